@@ -10,7 +10,7 @@ message(STATUS "Plugin for Wireshark ${Wireshark_VERSION}")
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_library(kparse_plugin MODULE ${sources})
 set_target_properties(kparse_plugin PROPERTIES
-  PREFIX "" OUTPUT_NAME kparse LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/plugins)
+  UNITY_BUILD OFF PREFIX "" OUTPUT_NAME kparse LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/plugins)
 target_compile_definitions(kparse_plugin PRIVATE WS_BUILD_DLL HAVE_SSIZE_T KPARSE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(kparse_plugin PRIVATE kparse epan)
 # What is missing shall show here, not when Wireshark starts.

@@ -1,28 +1,16 @@
 # SPDX-License-Identifier: MIT
-# kparse_test(NAME [TOGETHER] SOURCES... USES...): one GoogleTest program that sees the private headers of just the targets it
-# uses. TOGETHER: no name is used twice, so that with KPARSE_PCH the sources are compiled as one, which takes less than half.
+# kparse_test(NAME SOURCES... USES...): one GoogleTest program that sees the private headers of just the targets it uses.
 
 add_compile_options(-Wno-conversion -Wno-missing-field-initializers)  # tests name just what they mean
 
-if(KPARSE_PCH)  # one for all of them
-  file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/pch.cpp CONTENT "// SPDX-License-Identifier: MIT\n")
-  add_executable(kparse_test_pch ${CMAKE_CURRENT_BINARY_DIR}/pch.cpp)  # a program as they are: -fPIE has to agree
-  target_link_libraries(kparse_test_pch PRIVATE GTest::gtest_main)
-  target_compile_features(kparse_test_pch PRIVATE cxx_std_20)
-  target_precompile_headers(kparse_test_pch PRIVATE <gtest/gtest.h> <filesystem> <fstream> <map> <sstream> <string> <vector>)
-endif()
-
 function(kparse_test name)
-  cmake_parse_arguments(arg "TOGETHER" "" "SOURCES;USES" ${ARGN})
+  cmake_parse_arguments(arg "" "" "SOURCES;USES" ${ARGN})
   list(TRANSFORM arg_SOURCES PREPEND ${CMAKE_CURRENT_LIST_DIR}/)  # in an include(): the folder of the caller
   add_executable(${name} ${arg_SOURCES})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${arg_USES} GTest::gtest_main)
   target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
-  if(KPARSE_PCH)
-    target_precompile_headers(${name} REUSE_FROM kparse_test_pch)
-    set_target_properties(${name} PROPERTIES UNITY_BUILD "${arg_TOGETHER}" UNITY_BUILD_BATCH_SIZE 0)
-  endif()
+  target_compile_options(${name} PRIVATE -Og)  # optimising a test takes longer than running it
   gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600)
 endfunction()
 

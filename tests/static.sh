@@ -3,21 +3,15 @@
 # What clang warns of and clang-tidy finds (.clang-tidy says what is looked for), as errors, in files of the library, the
 # command and the plugin.
 # usage: tests/static.sh [FILE...]     without files: all, half an hour on two processors
-# Takes build/release as it was built, or makes of it what the files need. The last line is "N checked, N wrong"; status 1
-# if something was found.
+# The last line is "N checked, N wrong"; status 1 if something was found.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 2
 . tools/packages.sh
 
 install_packages $build_packages $plugin_packages $static_packages || exit 2
 work=build/static
-mkdir -p $work
-if [ ! -e build/release/compile_commands.json ]; then
-  cmake --preset release -DKPARSE_TESTS=OFF >/dev/null || exit 2
-fi
-cmake --build --preset release --target libkparse/generated/schema_tables.cpp libkparse/generated-lint/error_severity_table.inc >/dev/null || exit 2
-# clang can't read gcc's precompiled headers, and needs none.
-sed 's/ -Winvalid-pch//; s/ -include [^ ]*cmake_pch\.hxx//' build/release/compile_commands.json >$work/compile_commands.json
+cmake --preset release -B $work -DKPARSE_TESTS=OFF -DKPARSE_UNITY=OFF >/dev/null || exit 2  # each file has to stand alone
+cmake --build $work --target libkparse/generated/schema_tables.cpp libkparse/generated-lint/error_severity_table.inc >/dev/null || exit 2
 
 if [ $# -gt 0 ]; then
   files=("$@")

@@ -16,11 +16,3 @@ endforeach()
 if(KPARSE_COMMAND)
   include(commands/part.cmake)
 endif()
-
-# Where most of the time goes that a build from nothing takes.
-if(KPARSE_PCH)
-  if(KPARSE_COMMAND)
-    target_precompile_headers(kparse_tool_commands PRIVATE <CLI/App.hpp> <fmt/format.h>)
-  endif()
-  target_precompile_headers(kparse_tool_report PRIVATE <absl/container/btree_set.h> <absl/container/flat_hash_map.h> <fmt/format.h>)
-endif()

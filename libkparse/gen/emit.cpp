@@ -10,7 +10,7 @@
 namespace kschema {
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string string_literal(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {
     if (c == '"' || c == '\\') out += '\\';
@@ -93,7 +93,7 @@ class Emitter {
 
   int root(const std::string& name, const Range& versions, const std::vector<Field>& list) {
     const int at = next_++;
-    rows_ += "{" + quoted(name) + ",Type::structure,false,false,false,false,false,Mark::none,-1," + range_of(versions) +
+    rows_ += "{" + string_literal(name) + ",Type::structure,false,false,false,false,false,Mark::none,-1," + range_of(versions) +
              ",{},{},no_node," + std::to_string(count(list)) + ",\"\"},\n";
     return at;
   }
@@ -102,11 +102,11 @@ class Emitter {
     for (const Field& f : list) {
       const int at = next_++;
       const auto flag = [](bool b) { return b ? "true," : "false,"; };
-      rows_ += "{" + quoted(f.name) + "," + type_of(f.type) + "," + flag(f.array) + flag(f.secret) + flag(f.noflex) +
+      rows_ += "{" + string_literal(f.name) + "," + type_of(f.type) + "," + flag(f.array) + flag(f.secret) + flag(f.noflex) +
                flag(f.key) + flag(f.ignorable) + "Mark::" + (f.mark.empty() ? "none" : snake_case(f.mark)) + "," +
                std::to_string(f.tag) + "," + range_of(f.versions) + "," + range_of(f.nullable) + "," +
                range_of(f.tagged) + "," + std::to_string(parent) + "," + std::to_string(count(f.fields)) + "," +
-               quoted(f.default_value.value_or("")) + "},\n";
+               string_literal(f.default_value.value_or("")) + "},\n";
       if (!path.empty()) node_of_[path + "." + f.name] = at;
       const std::string id = identifier(f.name);
       if (f.type == "struct") {
@@ -126,7 +126,7 @@ class Emitter {
       nodes_ += "namespace " + identifier(m.name) + " {\ninline constexpr NodeId self = " + std::to_string(at) + ";\n";
       rows(m.fields, at, m.name);
       nodes_ += "}\n";
-      messages_ += "{" + quoted(m.name) + "," + kind_of(m.kind) + "," + quoted(m.area) + "," +
+      messages_ += "{" + string_literal(m.name) + "," + kind_of(m.kind) + "," + string_literal(m.area) + "," +
                    std::to_string(m.api_key) + "," + range_of(m.versions) + "," + range_of(m.flexible) + "," +
                    std::to_string(at) + "},\n";
     }
@@ -135,8 +135,8 @@ class Emitter {
       for (const Alternative& a : m.alternatives) {
         const int at = root(m.name, {a.version, a.version}, a.fields);
         rows(a.fields, at, "");
-        alternatives += "{" + quoted(m.name) + "," + std::to_string(a.version) + "," + (a.flexible ? "true" : "false") +
-                        "," + quoted(a.from) + "," + quoted(a.to) + "," + std::to_string(at) + "},\n";
+        alternatives += "{" + string_literal(m.name) + "," + std::to_string(a.version) + "," + (a.flexible ? "true" : "false") +
+                        "," + string_literal(a.from) + "," + string_literal(a.to) + "," + std::to_string(at) + "},\n";
       }
     list("AltLayout", "alt_layouts", alternatives);
   }
@@ -152,9 +152,9 @@ class Emitter {
       const Message& m = *pair.first;
       const Change c = support(key, s_.releases.current);
       const std::string name = m.name.substr(0, m.name.size() - 7);
-      out += "{" + std::to_string(key) + "," + quoted(name) + ",&message_rows[" + std::to_string(index_of(pair.first)) +
+      out += "{" + std::to_string(key) + "," + string_literal(name) + ",&message_rows[" + std::to_string(index_of(pair.first)) +
              "],&message_rows[" + std::to_string(index_of(pair.second)) + "]," + range_of(c.stable) + "," +
-             range_of(c.unstable) + "," + quoted(m.was) + "," + quoted(m.listeners) + "},\n";
+             range_of(c.unstable) + "," + string_literal(m.was) + "," + string_literal(m.listeners) + "},\n";
       for (; next < key; ++next) by_key += "-1,";
       by_key += std::to_string(n) + ",";
       api_names_[name] = n;
@@ -169,10 +169,10 @@ class Emitter {
     std::map<std::string, std::size_t> sorted;
     for (const Message& m : s_.messages) sorted[m.name] = index_of(&m);
     std::string out;
-    for (const auto& [name, at] : sorted) out += "{" + quoted(name) + "," + std::to_string(at) + "},\n";
+    for (const auto& [name, at] : sorted) out += "{" + string_literal(name) + "," + std::to_string(at) + "},\n";
     list("NameRow", "message_names", out);
     out.clear();
-    for (const auto& [name, at] : api_names_) out += "{" + quoted(name) + "," + std::to_string(at) + "},\n";
+    for (const auto& [name, at] : api_names_) out += "{" + string_literal(name) + "," + std::to_string(at) + "},\n";
     list("NameRow", "api_names", out);
   }
 
@@ -187,7 +187,7 @@ class Emitter {
       key.insert(0, 6 - key.size(), '0');
       // Sorted as the enum Kind is: metadata, coordinator_key, coordinator_value.
       const char rank = m.kind == "metadata" ? '0' : ends_with(kind, "key") ? '1' : '2';
-      sorted[rank + m.area + "\x01" + key] = "{" + kind + "," + quoted(m.area) + "," + std::to_string(m.api_key) + "," +
+      sorted[rank + m.area + "\x01" + key] = "{" + kind + "," + string_literal(m.area) + "," + std::to_string(m.api_key) + "," +
                                              std::to_string(index_of(&m)) + "},\n";
     }
     std::string out;
@@ -202,8 +202,8 @@ class Emitter {
     for (const auto& e : errors) {
       std::string was;
       for (const auto& w : e.was) was += (was.empty() ? "" : " ") + w;
-      out += "{" + std::to_string(e.code) + "," + quoted(e.name) + "," + (e.retriable ? "true" : "false") + "," +
-             quoted(e.first) + "," + quoted(was) + "},\n";
+      out += "{" + std::to_string(e.code) + "," + string_literal(e.name) + "," + (e.retriable ? "true" : "false") + "," +
+             string_literal(e.first) + "," + string_literal(was) + "},\n";
     }
     list("ErrorName", "errors", out);
     std::string values, enums;
@@ -211,8 +211,8 @@ class Emitter {
     std::size_t first = 0;
     for (std::size_t i = 0; i < s_.enums.size(); ++i) {
       const Enum& e = s_.enums[i];
-      for (const auto& v : e.values) values += "{" + std::to_string(v.value) + "," + quoted(v.name) + "},\n";
-      enums += "{" + quoted(e.name) + ",{enum_values_rows+" + std::to_string(first) + "," +
+      for (const auto& v : e.values) values += "{" + std::to_string(v.value) + "," + string_literal(v.name) + "},\n";
+      enums += "{" + string_literal(e.name) + ",{enum_values_rows+" + std::to_string(first) + "," +
                std::to_string(e.values.size()) + "}},\n";
       first += e.values.size();
       for (const auto& use : e.uses)
@@ -238,7 +238,7 @@ class Emitter {
 
   void releases() {
     std::string out;
-    for (const auto& name : s_.releases.names) out += quoted(name) + ",\n";
+    for (const auto& name : s_.releases.names) out += string_literal(name) + ",\n";
     list("std::string_view", "releases", out);
     out.clear();
     for (const auto& [key, pair] : apis_)

@@ -60,7 +60,7 @@ TEST(Options, Defaults) {
   EXPECT_EQ(o.format, Format::text);
   EXPECT_EQ(o.max_batch, 268435456u);
   EXPECT_EQ(o.max_ratio, 2000u);
-  EXPECT_EQ(o.bytes, BytesMode::automatic);
+  EXPECT_EQ(o.bytes, BytesAs::text);
   EXPECT_EQ(o.records, RecordsMode::full);
   EXPECT_FALSE(o.show_secrets);
   EXPECT_FALSE(o.filter.any());
@@ -131,7 +131,7 @@ TEST(Options, Values) {
   ASSERT_EQ(o.topic_ids.size(), 1u);
   EXPECT_EQ(o.topic_ids[0].name, "__cluster_metadata");
   EXPECT_EQ(o.topic_ids[0].id[15], 1);
-  EXPECT_EQ(o.bytes, BytesMode::hex);
+  EXPECT_EQ(o.bytes, BytesAs::hex);
   EXPECT_EQ(o.names, NamesMode::all);
   EXPECT_EQ(o.records, RecordsMode::batches);
   EXPECT_EQ(o.threads, 2u);

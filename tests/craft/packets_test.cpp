@@ -67,7 +67,7 @@ std::string big(const std::string& settings) {
                     "  - {request: Heartbeat, version: 0, body: {groupId: g}, answer: {}}\n";
 }
 
-Seen craft(const Folder& folder, const std::string& script) {
+Seen craft_packets(const Folder& folder, const std::string& script) {
   write_file(folder / "s.yaml", script);
   const Result r = run({"craft", (folder / "s.yaml").string(), "-o", (folder / "x.pcapng").string()});
   EXPECT_EQ(r.status, 0) << r.err;
@@ -78,7 +78,7 @@ std::string report(const Folder& folder) { return run({"report", "--format", "js
 TEST(CraftedPackets, SegmentsAndChecksums) {
   for (const char* server : {"10.0.0.9:9092", "'[2001:db8::9]:9092'"}) {
     const Folder folder;
-    const Seen s = craft(folder, big(std::string("mss: 1000\nserver: ") + server + "\n"));
+    const Seen s = craft_packets(folder, big(std::string("mss: 1000\nserver: ") + server + "\n"));
     EXPECT_EQ(s.largest, 1000u);
     EXPECT_GT(s.data, 20u);
     EXPECT_EQ(s.syns, 2u);
@@ -91,21 +91,21 @@ TEST(CraftedPackets, SegmentsAndChecksums) {
 
 TEST(CraftedPackets, TroubleIsWhatItSays) {
   const Folder folder;
-  const Seen whole = craft(folder, big("mss: 100\n"));
-  const Seen lossy = craft(folder, big("mss: 100\nseed: 5\ntrouble: {loss: 0.2}\n"));
+  const Seen whole = craft_packets(folder, big("mss: 100\n"));
+  const Seen lossy = craft_packets(folder, big("mss: 100\nseed: 5\ntrouble: {loss: 0.2}\n"));
   EXPECT_LT(lossy.data, whole.data);
   EXPECT_GT(lossy.data, whole.data / 2);
   EXPECT_EQ(report(folder).find("\"lostBytes\":0,"), std::string::npos);
 
-  const Seen twice = craft(folder, big("mss: 100\ntrouble: {duplicate: 1}\n"));
+  const Seen twice = craft_packets(folder, big("mss: 100\ntrouble: {duplicate: 1}\n"));
   EXPECT_EQ(twice.data, 2 * whole.data);
   EXPECT_NE(report(folder).find("\"duplicatePackets\":" + std::to_string(whole.data)), std::string::npos);
 
-  const Seen again = craft(folder, big("mss: 100\ntrouble: {retransmit: 1}\n"));
+  const Seen again = craft_packets(folder, big("mss: 100\ntrouble: {retransmit: 1}\n"));
   EXPECT_EQ(again.data, 2 * whole.data);
   EXPECT_NE(report(folder).find("\"lostBytes\":0"), std::string::npos);
 
-  const Seen mixed = craft(folder, big("mss: 100\nseed: 9\ntrouble: {reorder: 0.3}\n"));
+  const Seen mixed = craft_packets(folder, big("mss: 100\nseed: 9\ntrouble: {reorder: 0.3}\n"));
   EXPECT_EQ(mixed.bytes, whole.bytes);
   EXPECT_NE(report(folder).find("\"undecoded\":0"), std::string::npos);
   EXPECT_NE(read_file(folder / "x.pcapng"), "");
@@ -114,30 +114,30 @@ TEST(CraftedPackets, TroubleIsWhatItSays) {
 TEST(CraftedPackets, TheSameScriptGivesTheSameBytes) {
   const Folder folder;
   const std::string script = big("mss: 100\nseed: 5\ntrouble: {loss: 0.1, reorder: 0.2, duplicate: 0.1}\n");
-  craft(folder, script);
+  craft_packets(folder, script);
   const std::string first = read_file(folder / "x.pcapng");
-  craft(folder, script);
+  craft_packets(folder, script);
   EXPECT_EQ(read_file(folder / "x.pcapng"), first);
-  craft(folder, big("mss: 100\nseed: 6\ntrouble: {loss: 0.1, reorder: 0.2, duplicate: 0.1}\n"));
+  craft_packets(folder, big("mss: 100\nseed: 6\ntrouble: {loss: 0.1, reorder: 0.2, duplicate: 0.1}\n"));
   EXPECT_NE(read_file(folder / "x.pcapng"), first);
 }
 
 TEST(CraftedPackets, LeftOutAndCut) {
   const Folder folder;
-  const Seen whole = craft(folder, big("mss: 1000\n"));
-  const Seen less = craft(folder, big("mss: 1000\nlose: [5, 6]\n"));
+  const Seen whole = craft_packets(folder, big("mss: 1000\n"));
+  const Seen less = craft_packets(folder, big("mss: 1000\nlose: [5, 6]\n"));
   EXPECT_EQ(less.packets + 2, whole.packets);
   EXPECT_NE(report(folder).find("\"lostBytes\":2000"), std::string::npos);
-  const Seen cut = craft(folder, big("mss: 1000\nsnaplen: 96\n"));
+  const Seen cut = craft_packets(folder, big("mss: 1000\nsnaplen: 96\n"));
   EXPECT_EQ(cut.packets, whole.packets);
   EXPECT_GT(cut.cut, 10u);
 }
 
 TEST(CraftedPackets, Ends) {
   const Folder folder;
-  EXPECT_EQ(craft(folder, "handshake: false\nclose: open\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n").packets, 2u);
-  EXPECT_EQ(craft(folder, "handshake: false\nclose: reset\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n").packets, 3u);
-  EXPECT_EQ(craft(folder, "steps: []\n").packets, 6u);
+  EXPECT_EQ(craft_packets(folder, "handshake: false\nclose: open\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n").packets, 2u);
+  EXPECT_EQ(craft_packets(folder, "handshake: false\nclose: reset\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n").packets, 3u);
+  EXPECT_EQ(craft_packets(folder, "steps: []\n").packets, 6u);
 }
 
 }  // namespace

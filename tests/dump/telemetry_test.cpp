@@ -22,7 +22,7 @@ std::string fixed64(int id, std::uint64_t v) {
 }
 std::string number(int id, int v) { return {static_cast<char>(id << 3), static_cast<char>(v)}; }
 
-Bytes view(const std::string& s) { return {reinterpret_cast<const std::uint8_t*>(s.data()), s.size()}; }
+Bytes raw(const std::string& s) { return {reinterpret_cast<const std::uint8_t*>(s.data()), s.size()}; }
 
 std::string metrics() {
   const std::string attribute = message(7, message(1, "node") + message(2, message(1, "n1")));
@@ -42,7 +42,7 @@ const std::string expected =
     R"({"attributes":{"node":"n1"},"startTimeNs":5,"timeNs":6,"value":42}]},)"
     R"({"name":"b.time","type":"histogram","temporality":"cumulative","points":[{"attributes":{},"timeNs":6,"count":3,"sum":2.5}]}]}]}]})";
 
-TEST(Telemetry, Metrics) { EXPECT_EQ(payload("telemetry", view(metrics()), 0), expected); }
+TEST(Telemetry, Metrics) { EXPECT_EQ(payload("telemetry", raw(metrics()), 0), expected); }
 
 TEST(Telemetry, InABody) {
   const std::string m = metrics();
@@ -63,13 +63,13 @@ TEST(Telemetry, BrokenOnesSaySo) {
   const std::string m = metrics();
   Error error;
   for (std::size_t size = 1; size < m.size(); ++size) {
-    const std::string json = payload("telemetry", view(m).first(size), 0, -1, &error);
+    const std::string json = payload("telemetry", raw(m).first(size), 0, -1, &error);
     ASSERT_EQ(error.code, Code::corrupt) << size;
     ASSERT_TRUE(valid_json(json)) << json;
   }
-  EXPECT_TRUE(valid_json(payload("telemetry", view(m), 1, -1, &error)));  // not gzip
+  EXPECT_TRUE(valid_json(payload("telemetry", raw(m), 1, -1, &error)));  // not gzip
   EXPECT_NE(error.code, Code::none);
-  EXPECT_EQ(payload("telemetry", view(m), 9, -1, &error), "");
+  EXPECT_EQ(payload("telemetry", raw(m), 9, -1, &error), "");
   EXPECT_EQ(error.code, Code::unknownCodec);
 }
 
@@ -77,7 +77,7 @@ TEST(Telemetry, DeepValuesEnd) {
   std::string value = message(1, "x");
   for (int n = 0; n < 3000; ++n) value = message(5, message(1, value));
   const std::string m = message(1, message(1, message(1, message(1, "k") + message(2, value))));
-  EXPECT_TRUE(valid_json(payload("telemetry", view(m), 0)));
+  EXPECT_TRUE(valid_json(payload("telemetry", raw(m), 0)));
 }
 
 }  // namespace

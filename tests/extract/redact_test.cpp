@@ -20,7 +20,7 @@ std::string batches() {
   return all;
 }
 
-std::string script() {
+std::string secret_script() {
   return R"(
 clientId: the-client
 steps:
@@ -93,7 +93,7 @@ struct Redacted : ::testing::TestWithParam<const char*> {
   Folder folder;
   fs::path in = folder / "in.pcapng", out = folder / "out.pcapng";
   std::string extract(const std::vector<std::string>& more = {}) {
-    write_file(folder / "s.yaml", script());
+    write_file(folder / "s.yaml", secret_script());
     Result r = run({"craft", (folder / "s.yaml").string(), in.string()});
     EXPECT_EQ(r.status, 0) << r.err;
     std::vector<std::string> command = {"extract", "--conversation", "0", GetParam(), in.string(), "-o", out.string()};

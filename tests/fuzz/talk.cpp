@@ -11,9 +11,9 @@ namespace {
 
 constexpr std::size_t most_bytes = 1u << 20, most_steps = 4096;
 
-class Reading {
+class TalkReading {
  public:
-  explicit Reading(Bytes b) : in_(b) {}
+  explicit TalkReading(Bytes b) : in_(b) {}
 
   Talk all() {
     const std::uint8_t options = in_.u8();
@@ -130,6 +130,6 @@ class Reading {
 
 }  // namespace
 
-Talk read_talk(Bytes b) { return Reading(b).all(); }
+Talk read_talk(Bytes b) { return TalkReading(b).all(); }
 
 }  // namespace kparse::fuzz

@@ -109,7 +109,7 @@ void try_all(Bytes in) {
   }
 }
 
-std::vector<Blob> examples() {
+std::vector<Blob> example_bytes() {
   std::vector<Blob> out;
   for (const auto& name : test::vector_names()) out.push_back(test::vector(name));
   for (const char* s :
@@ -123,14 +123,14 @@ std::vector<Blob> examples() {
 }
 
 TEST(Property, EveryPrefix) {
-  for (const Blob& e : examples()) {
+  for (const Blob& e : example_bytes()) {
     for (std::size_t n = 0; n <= e.size(); ++n) try_all(Bytes(e).first(n));
   }
 }
 
 TEST(Property, EveryFlippedByte) {
   std::mt19937 random(1);
-  for (const Blob& e : examples()) {
+  for (const Blob& e : example_bytes()) {
     for (std::size_t i = 0; i < e.size(); ++i) {
       Blob bad = e;
       bad[i] ^= static_cast<std::uint8_t>(1 + random() % 255);
@@ -141,7 +141,7 @@ TEST(Property, EveryFlippedByte) {
 
 TEST(Property, Noise) {
   std::mt19937 random(2);
-  const auto all = examples();
+  const auto all = example_bytes();
   for (int i = 0; i < 1500; ++i) {
     Blob bad = all[random() % all.size()];
     for (unsigned n = 1 + random() % 8; n > 0; --n) bad[random() % bad.size()] = static_cast<std::uint8_t>(random());

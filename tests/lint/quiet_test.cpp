@@ -10,7 +10,7 @@
 namespace kparse::test {
 namespace {
 
-std::string test_name(const testing::TestParamInfo<std::string>& info) {
+std::string quiet_name(const testing::TestParamInfo<std::string>& info) {
   std::string name = info.param;
   std::replace(name.begin(), name.end(), '-', '_');
   return name;
@@ -26,7 +26,7 @@ TEST_P(Quiet, NothingToComplainOf) {
     EXPECT_LT(f.rule->severity, Severity::warning) << text_of({f});
 }
 
-INSTANTIATE_TEST_SUITE_P(Traffic, Quiet, testing::ValuesIn(fixtures_of("quiet")), test_name);
+INSTANTIATE_TEST_SUITE_P(Traffic, Quiet, testing::ValuesIn(fixtures_of("quiet")), quiet_name);
 
 /// Where the blocks of a pcapng begin: section header, interface description, packets.
 std::vector<std::size_t> blocks_of(const std::string& whole) {

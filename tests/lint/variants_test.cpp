@@ -9,7 +9,7 @@
 namespace kparse::test {
 namespace {
 
-std::string test_name(const testing::TestParamInfo<std::string>& info) {
+std::string variant_name(const testing::TestParamInfo<std::string>& info) {
   std::string name = info.param;
   std::replace_if(name.begin(), name.end(), [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
   return name;
@@ -55,7 +55,7 @@ TEST_P(Variants, Miss) {
   nothing_else(findings);
 }
 
-INSTANTIATE_TEST_SUITE_P(Rules, Variants, testing::ValuesIn(fixtures_of("variants")), test_name);
+INSTANTIATE_TEST_SUITE_P(Rules, Variants, testing::ValuesIn(fixtures_of("variants")), variant_name);
 GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(Variants);
 
 }  // namespace

@@ -112,7 +112,7 @@ std::string about(const Made& m) {
 }
 
 /// On the heap to its last byte, so that a sanitizer sees a read past the end.
-Keeper read_exactly(Bytes set) {
+Keeper read_copy(Bytes set) {
   const auto block = std::make_unique<std::uint8_t[]>(set.size());
   std::copy(set.begin(), set.end(), block.get());
   return read_all({block.get(), set.size()});
@@ -137,7 +137,7 @@ TEST(RandomBatches, ComeBackAsTheyWere) {
   Maker make(11);
   for (int i = 0; i < 4000; ++i) {
     const Made m = make.make(i % 50 == 0 ? 60'000 : 300);
-    const Keeper k = read_exactly(m.bytes);
+    const Keeper k = read_copy(m.bytes);
     ASSERT_TRUE(all_right(k)) << about(m);
     std::vector<Wanted> wanted = m.records;
     for (Wanted& w : wanted) {
@@ -165,9 +165,9 @@ TEST(RandomBatches, EveryPrefix) {
   Maker make(12);
   for (int i = 0; i < 150; ++i) {
     const Made m = make.make(40);
-    const std::vector<Wanted> whole = records_of(read_exactly(m.bytes));
+    const std::vector<Wanted> whole = records_of(read_copy(m.bytes));
     for (std::size_t n = 0; n < m.bytes.size(); ++n) {
-      const Keeper k = read_exactly(Bytes(m.bytes).first(n));
+      const Keeper k = read_copy(Bytes(m.bytes).first(n));
       ASSERT_FALSE(k.complaint() || k.crc_bad()) << about(m) << " cut to " << n;
       const std::vector<Wanted> some = records_of(k);
       ASSERT_LT(some.size(), whole.size());
@@ -193,7 +193,7 @@ TEST(RandomBatches, EveryFlippedByte) {
   std::size_t flips = 0;
   for (int i = 0; i < 300; ++i) {
     Made m = make.make(40);
-    const Keeper whole = read_exactly(m.bytes);
+    const Keeper whole = read_copy(m.bytes);
     std::size_t at = 0;
     for (std::size_t k = 0; k < m.bytes.size(); ++k, ++flips) {
       if (at + 1 < whole.batches.size() && whole.batches[at + 1].batch.position <= k) ++at;
@@ -201,7 +201,7 @@ TEST(RandomBatches, EveryFlippedByte) {
       const bool covered = in_batch >= 8 && !(m.batch.magic == 2 && in_batch >= 12 && in_batch < 16);
       const auto flip = static_cast<std::uint8_t>(1 + make.roll(255));
       m.bytes[k] ^= flip;
-      const Keeper damaged = read_exactly(m.bytes);
+      const Keeper damaged = read_copy(m.bytes);
       m.bytes[k] ^= flip;
       const std::string where = about(m) + " byte " + std::to_string(k) + " ^ " + std::to_string(flip);
       if (covered) {

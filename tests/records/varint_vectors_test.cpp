@@ -81,7 +81,7 @@ void check_in_record(const rapidjson::Document& row, const std::string& kind, By
   }
 }
 
-void run(const std::vector<std::string>& lines) {
+void run_vectors(const std::vector<std::string>& lines) {
   for (const std::string& line : lines) {
     rapidjson::Document row;
     row.Parse(line.c_str());
@@ -96,7 +96,7 @@ void run(const std::vector<std::string>& lines) {
 TEST(Varints, BesideTheTest) {
   const auto lines = lines_of(data_file("varints.jsonl"));
   ASSERT_GT(lines.size(), 300u);
-  run(lines);
+  run_vectors(lines);
 }
 
 TEST(Varints, All) {
@@ -104,7 +104,7 @@ TEST(Varints, All) {
   if (!std::filesystem::exists(path)) GTEST_SKIP() << path << " isn't there";
   const auto lines = lines_of(path);
   ASSERT_GT(lines.size(), 1300u);
-  run(lines);
+  run_vectors(lines);
 }
 
 }  // namespace

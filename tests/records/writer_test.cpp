@@ -27,12 +27,12 @@ Blob write(const NewBatch& batch, std::span<const NewRecord> records, Error* err
   return Blob(out.view().begin() + 6, out.view().end());
 }
 
-constexpr std::int64_t time = 1475280000000;
+constexpr std::int64_t some_time = 1475280000000;
 
 TEST(RecordWriterTest, TheExampleOfTheFormatDescription) {
   const RecordHeader headers[] = {{"a", view("1")}, {"a", {}}, {"b", view("")}};
-  const NewRecord records[] = {{.timestamp = time, .key = view("k1"), .value = view("v1"), .headers = headers},
-                               {.timestamp = time + 5}};
+  const NewRecord records[] = {{.timestamp = some_time, .key = view("k1"), .value = view("v1"), .headers = headers},
+                               {.timestamp = some_time + 5}};
   EXPECT_EQ(
       write({.base_offset = 42}, records),
       from_hex("000000000000002a0000004dffffffff025bc6cc26000000000001000001577d8a5400000001577d8a5405ffffffffffffffff"
@@ -40,16 +40,16 @@ TEST(RecordWriterTest, TheExampleOfTheFormatDescription) {
 }
 
 TEST(RecordWriterTest, OldMessages) {
-  const NewRecord hi[] = {{.timestamp = time, .value = view("hi")}};
+  const NewRecord hi[] = {{.timestamp = some_time, .value = view("hi")}};
   EXPECT_EQ(write({.magic = 0, .base_offset = 7}, hi),
             from_hex("000000000000000700000010fd6ebddb0000ffffffff000000026869"));
   EXPECT_EQ(write({.magic = 1, .base_offset = 7}, hi),
             from_hex("000000000000000700000018af24409a0100000001577d8a5400ffffffff000000026869"));
 }
 
-const NewRecord abc[] = {{.timestamp = time, .value = view("a")},
-                         {.timestamp = time + 5, .value = view("b")},
-                         {.timestamp = time + 3, .value = view("c")}};
+const NewRecord abc[] = {{.timestamp = some_time, .value = view("a")},
+                         {.timestamp = some_time + 5, .value = view("b")},
+                         {.timestamp = some_time + 3, .value = view("c")}};
 
 TEST(RecordWriterTest, CompressedMessagesCountFromTheBase) {
   NewBatch batch{.magic = 1, .codec = Codec::snappy, .base_offset = 10};
@@ -68,12 +68,12 @@ TEST(RecordWriterTest, CompressedMessagesCountFromTheBase) {
   EXPECT_EQ(inner_of(set), inner);
   const Keeper ours = read_all(set);
   EXPECT_EQ(ours.batches[0].batch.base_offset, 12) << "the last record's";
-  EXPECT_EQ(ours.batches[0].batch.base_timestamp, time + 5) << "the largest";
+  EXPECT_EQ(ours.batches[0].batch.base_timestamp, some_time + 5) << "the largest";
   EXPECT_TRUE(ours.batches[0].batch.crc_valid);
   EXPECT_FALSE(ours.batches[0].batch.xerial);
   ASSERT_EQ(ours.batches[0].records.size(), 3u);
   EXPECT_EQ(ours.batches[0].records[2].record.offset, 12);
-  EXPECT_EQ(ours.batches[0].records[2].record.timestamp, time + 3);
+  EXPECT_EQ(ours.batches[0].records[2].record.timestamp, some_time + 3);
 
   batch.timestamp_type = TimestampType::LogAppendTime;
   batch.log_append_time = 1500000000000;
@@ -147,7 +147,7 @@ TEST(RecordWriterTest, ProducerFields) {
   EXPECT_EQ(b.batch.producer_epoch, 7);
   EXPECT_EQ(b.records[1].record.sequence, 0) << "from the largest to 0";
   EXPECT_EQ(b.batch.last_offset_delta, 2);
-  EXPECT_EQ(b.batch.max_timestamp, time + 5);
+  EXPECT_EQ(b.batch.max_timestamp, some_time + 5);
 }
 
 TEST(RecordWriterTest, TransactionMarkers) {
@@ -156,7 +156,7 @@ TEST(RecordWriterTest, TransactionMarkers) {
   Writer out;
   for (const bool commit : {true, false}) {
     writer.begin({.base_offset = 5, .producer_id = 4000, .producer_epoch = 3, .transactional = true, .control = true});
-    writer.add_end_transaction(commit, 9, time);
+    writer.add_end_transaction(commit, 9, some_time);
     EXPECT_FALSE(writer.finish(scratch, out));
   }
   const Keeper ours = read_all(out.view());
@@ -171,18 +171,18 @@ TEST(RecordWriterTest, TransactionMarkers) {
 TEST(RecordWriterTest, EmptiedAndAgedBatches) {
   // As Kafka's filterTo leaves them.
   const Keeper emptied = read_all(write(
-      {.codec = Codec::gzip, .base_offset = 9, .base_sequence = 4, .max_timestamp = time, .last_offset_delta = 2}, {}));
+      {.codec = Codec::gzip, .base_offset = 9, .base_sequence = 4, .max_timestamp = some_time, .last_offset_delta = 2}, {}));
   EXPECT_FALSE(emptied.batches[0].error);
   EXPECT_EQ(emptied.batches[0].batch.batch_length, 49);
   EXPECT_EQ(emptied.batches[0].batch.count, 0);
   EXPECT_EQ(emptied.batches[0].batch.base_timestamp, -1);
-  EXPECT_EQ(emptied.batches[0].batch.max_timestamp, time);
+  EXPECT_EQ(emptied.batches[0].batch.max_timestamp, some_time);
   EXPECT_EQ(emptied.batches[0].batch.last_offset_delta, 2);
 
-  const Keeper aged = read_all(write({.delete_horizon = time + 86'400'000}, abc));
+  const Keeper aged = read_all(write({.delete_horizon = some_time + 86'400'000}, abc));
   EXPECT_TRUE(aged.batches[0].batch.has_delete_horizon);
-  EXPECT_EQ(aged.batches[0].batch.base_timestamp, time + 86'400'000);
-  EXPECT_EQ(aged.batches[0].records[1].record.timestamp, time + 5);
+  EXPECT_EQ(aged.batches[0].batch.base_timestamp, some_time + 86'400'000);
+  EXPECT_EQ(aged.batches[0].records[1].record.timestamp, some_time + 5);
 
   EXPECT_TRUE(write({.magic = 1, .codec = Codec::gzip}, {}).empty());
 }

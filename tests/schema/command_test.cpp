@@ -110,7 +110,7 @@ TEST(SchemaCommand, Names) {
   EXPECT_EQ(find_in_schema("alterisr").api, find_api(56));
   EXPECT_EQ(find_in_schema("fetchrequest").message, find_message("FetchRequest"));
   EXPECT_EQ(find_in_schema("OFFSETCOMMITKEY").message, find_message("OffsetCommitKey"));
-  const Found typo = find_in_schema("Metdata");
+  const SchemaMatch typo = find_in_schema("Metdata");
   EXPECT_EQ(typo.api, nullptr);
   EXPECT_EQ(typo.message, nullptr);
   EXPECT_EQ(typo.nearest, "Metadata");

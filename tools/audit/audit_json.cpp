@@ -8,7 +8,7 @@
 namespace kparse::audit {
 namespace {
 
-std::string api_name(std::int16_t key) {
+std::string name_or_key(std::int16_t key) {
   const Api* api = find_api(key);
   return api ? std::string(api->name) : std::to_string(key);
 }
@@ -20,7 +20,7 @@ void since(JsonWriter& json, const Judged& j) {
 
 void write_call(JsonWriter& json, const Call& call, const Judged& judged, std::size_t target) {
   json.begin_object();
-  story::text(json, "api", api_name(call.api_key));
+  story::text(json, "api", name_or_key(call.api_key));
   story::number(json, "apiKey", call.api_key);
   story::number(json, "version", call.version);
   json.key("count");
@@ -99,7 +99,7 @@ void write_csv(cli::Output& out, const Audit& audit) {
     for (const auto& [call, judged] : j.calls) {
       who.client_id_null ? csv.empty() : csv.text(who.client_id);
       csv.text(hosts).text(who.software).text(who.software_version).text(who.principal);
-      csv.text(who.inter_broker ? "true" : "false").text(api_name(call->api_key)).number(call->version).number(call->count);
+      csv.text(who.inter_broker ? "true" : "false").text(name_or_key(call->api_key)).number(call->version).number(call->count);
       csv.text(cli::rfc3339(call->first.time_ns)).text(cli::rfc3339(call->last.time_ns)).text(line_of(audit.target));
       csv.text(name_of(judged.verdict)).text(judged.since ? line_of(*judged.since) : std::string_view{});
       csv.text(reason_text(*call, judged, audit.target));

@@ -9,8 +9,6 @@
 namespace kparse::audit {
 namespace {
 
-constexpr std::int16_t key_api_versions = 18;
-
 void add(Calls& to, const Call& from, std::size_t most, std::uint64_t& left_out) {
   const auto key = std::pair(from.api_key, from.version);
   auto at = to.find(key);

@@ -10,8 +10,6 @@
 namespace kparse::audit {
 namespace {
 
-constexpr std::int16_t key_api_versions = 18;
-
 /// Clients do without these where a broker doesn't have them: DescribeCluster and DescribeTopicPartitions (Metadata in
 /// their place), GetTelemetrySubscriptions, PushTelemetry.
 constexpr bool dispensable(std::int16_t key) noexcept { return key == 60 || key == 71 || key == 72 || key == 75; }

@@ -2,11 +2,6 @@
 #include "capture/decoder.h"
 
 namespace kparse::capture {
-namespace {
-
-std::uint16_t u16(const Bytes& b, std::size_t at) { return load_be<std::uint16_t>(b.data() + at); }
-
-}  // namespace
 
 Decoded Decoder::decode(const Packet& p, Segment& out) {
   out_ = &out;

@@ -48,6 +48,7 @@ class Decoder {
   Decoded tcp(Span);
   Decoded fragment(const Fragment&, std::uint8_t protocol);
 
+  static std::uint16_t u16(Bytes b, std::size_t at) noexcept { return load_be<std::uint16_t>(b.data() + at); }
   static bool drop(Span& s, std::size_t n) noexcept;
   bool deeper() noexcept { return ++depth_ <= 24; }
 

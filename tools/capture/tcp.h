@@ -105,6 +105,8 @@ class TcpTable {
   [[nodiscard]] std::size_t live() const noexcept { return live_; }
 
  private:
+  static constexpr std::uint64_t far = 64u << 20;  // sequence numbers so far from all others are another connection's
+
   struct Reference {
     std::uint64_t due;
     Conn* conn;

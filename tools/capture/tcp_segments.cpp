@@ -7,8 +7,6 @@
 namespace kparse::capture {
 namespace {
 
-constexpr std::uint64_t far = 64u << 20;  // an ACK so far off says nothing
-
 struct SynOptions {
   std::uint16_t mss = 0;
   std::int8_t window_shift = -1;

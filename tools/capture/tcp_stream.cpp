@@ -5,11 +5,6 @@
 #include "capture/tcp.h"
 
 namespace kparse::capture {
-namespace {
-
-constexpr std::uint64_t far = 64u << 20;  // an ACK so far off says nothing
-
-}  // namespace
 
 void TcpTable::on_payload(Conn& c, int d, const Segment& s) {
   Direction& me = c.directions_[d];

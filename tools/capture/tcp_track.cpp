@@ -8,7 +8,6 @@
 namespace kparse::capture {
 namespace {
 
-constexpr std::uint64_t far = 64u << 20;  // sequence numbers so far from all others are another connection's
 constexpr std::uint64_t near = 1u << 20;
 constexpr std::uint64_t reset_ahead = 16u << 20;  // a large window; what lies between may be lost
 constexpr std::int64_t anew_ns = 1'000'000'000;   // a capture has nothing so far out of place

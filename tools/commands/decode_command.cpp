@@ -18,20 +18,6 @@
 namespace kparse::cli {
 namespace {
 
-BytesAs bytes_as(BytesMode m) {
-  switch (m) {
-    case BytesMode::base64:
-      return BytesAs::base64;
-    case BytesMode::hex:
-      return BytesAs::hex;
-    case BytesMode::none:
-      return BytesAs::nothing;
-    case BytesMode::automatic:
-      break;
-  }
-  return BytesAs::text;
-}
-
 class Decode final : public Command {
  public:
   CommandInfo info() const override {
@@ -71,7 +57,7 @@ class Decode final : public Command {
     json.show_secrets = o.show_secrets || payload_->count() > 0;
     json.unknown_tags = unknown_tags_;
     if (raw_records_) json.records = RecordsAs::base64;
-    json.bytes = bytes_as(o.bytes);
+    json.bytes = o.bytes;
     json.record_limits.max_batch = o.max_batch;
     json.record_limits.max_ratio = o.max_ratio;
     HeaderSetup headers;

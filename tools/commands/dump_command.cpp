@@ -23,10 +23,7 @@ JsonOptions json_options(const CommonOptions& o, DraftDecoder* draft) {
   j.records = o.records == RecordsMode::full      ? RecordsAs::full
               : o.records == RecordsMode::batches ? RecordsAs::batches
                                                   : RecordsAs::nothing;
-  j.bytes = o.bytes == BytesMode::base64 ? BytesAs::base64
-            : o.bytes == BytesMode::hex  ? BytesAs::hex
-            : o.bytes == BytesMode::none ? BytesAs::nothing
-                                         : BytesAs::text;
+  j.bytes = o.bytes;
   j.record_limits.max_batch = o.max_batch;
   j.record_limits.max_ratio = o.max_ratio;
   j.record_limits.draft = draft;

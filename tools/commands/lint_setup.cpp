@@ -7,10 +7,10 @@
 namespace kparse::cli {
 namespace {
 
-constexpr const char* group = "Rules";
+constexpr const char* rules_group = "Rules";
 
 void add_list(CLI::App& app, const char* flag, const char* type, std::vector<std::string>& to, const char* help, bool commas) {
-  auto* option = app.add_option(flag, to, help)->type_name(type)->allow_extra_args(false)->group(group);
+  auto* option = app.add_option(flag, to, help)->type_name(type)->allow_extra_args(false)->group(rules_group);
   if (commas) option->delimiter(',');
 }
 
@@ -19,8 +19,8 @@ void add_list(CLI::App& app, const char* flag, const char* type, std::vector<std
 void ConfigOptions::add(CLI::App& app) {
   app.add_option("--config", file_, "Read FILE instead of the nearest .kparse.toml (here or in a folder above)")
       ->type_name("FILE")
-      ->group(group);
-  app.add_flag("--no-config", none_, "Read no .kparse.toml")->group(group);
+      ->group(rules_group);
+  app.add_flag("--no-config", none_, "Read no .kparse.toml")->group(rules_group);
 }
 
 bool ConfigOptions::load(Context& context, findings::Config& config) const {

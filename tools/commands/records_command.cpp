@@ -17,18 +17,8 @@
 namespace kparse::cli {
 namespace {
 
-BytesAs bytes_as(BytesMode m) {
-  switch (m) {
-    case BytesMode::automatic: return BytesAs::text;
-    case BytesMode::base64: return BytesAs::base64;
-    case BytesMode::hex: return BytesAs::hex;
-    case BytesMode::none: return BytesAs::nothing;
-  }
-  return BytesAs::text;
-}
-
 std::unique_ptr<RecordOut> make_out(const CommonOptions& o, Output& out, RecordExtras extras) {
-  const BytesAs bytes = bytes_as(o.bytes);
+  const BytesAs bytes = o.bytes;
   if (o.format == Format::ndjson) return std::make_unique<RecordJson>(out, o.captures, bytes, o.show_secrets, extras);
   if (o.format == Format::csv) return std::make_unique<RecordCsv>(out, o.captures, bytes, o.show_secrets, extras);
   return std::make_unique<RecordText>(out, bytes, Painter(o.color, out.is_terminal()), o.show_secrets, extras);

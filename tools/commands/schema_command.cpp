@@ -41,7 +41,7 @@ class SchemaCommand final : public Command {
         print_api_table(context.out, paint);
       return status_done;
     }
-    const Found found = find_in_schema(name_);
+    const SchemaMatch found = find_in_schema(name_);
     if (!found.api && !found.message)
       return usage_error(context, "schema",
                          "no API or message is called '" + name_ + "'" +

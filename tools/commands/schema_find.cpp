@@ -20,8 +20,8 @@ std::string lower(std::string_view text) {
 
 }  // namespace
 
-Found find_in_schema(std::string_view name) {
-  Found found;
+SchemaMatch find_in_schema(std::string_view name) {
+  SchemaMatch found;
   int key = 0;
   if (const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), key);
       error == std::errc{} && end == name.data() + name.size()) {

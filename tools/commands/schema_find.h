@@ -10,13 +10,13 @@
 namespace kparse::cli {
 
 /// One of `api` and `message` is set, or none and `nearest` may have the name that was most likely meant.
-struct Found {
+struct SchemaMatch {
   const Api* api = nullptr;
   const Message* message = nullptr;
   std::string nearest;
 };
 
 /// "Fetch", "fetch", "1" and former names ("AlterIsr") are APIs; "FetchRequest", "offsetcommitkey" are messages.
-[[nodiscard]] Found find_in_schema(std::string_view name);
+[[nodiscard]] SchemaMatch find_in_schema(std::string_view name);
 
 }  // namespace kparse::cli

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "commands/json_document.h"
 #include "commands/schema_about.h"
 #include "kparse/enums.h"
 #include "kparse/json.h"
@@ -199,12 +200,6 @@ void message_members(JsonWriter& w, const Message& m, std::optional<int> version
     w.end_object();
   }
   w.end_array();
-}
-
-void begin_document(JsonWriter& w) {
-  w.begin_object();
-  w.key("schemaVersion");
-  w.integer(schema_version);
 }
 
 std::string end_document(JsonWriter& w) {

@@ -16,7 +16,7 @@ using cli::human_count;
 using cli::human_duration;
 using story::number;
 
-constexpr std::size_t shown = 12;
+constexpr std::size_t rows_shown = 12;
 
 void write_side(JsonWriter& json, std::string_view name, const NetworkSide& s) {
   const auto count = [&json](std::string_view n, std::uint64_t v) { number(json, n, static_cast<std::int64_t>(v)); };
@@ -89,7 +89,7 @@ void print_network(cli::Output& out, const cli::Painter& paint, const Everything
   out.print("\n{}\n", paint(cli::Style::bold, "Network"));
   std::size_t n = 0;
   for (const auto& [address, row] : all.network) {
-    if (n++ >= shown) break;
+    if (n++ >= rows_shown) break;
     std::vector<std::string> lines;
     if (row.refused > 0) lines.push_back(fmt::format("refused {} (RST to a SYN)", connections(row.refused)));
     if (row.unheard > 0) lines.push_back(fmt::format("didn't answer {} (no SYN came back)", connections(row.unheard)));
@@ -102,8 +102,8 @@ void print_network(cli::Output& out, const cli::Painter& paint, const Everything
     const std::string indent(2 + address.size() + 2, ' ');
     for (std::size_t i = 1; i < lines.size(); ++i) out.print("{}{}\n", indent, lines[i]);
   }
-  if (all.network.size() > shown)
-    out.print("  {}\n", paint(cli::Style::dim, fmt::format("… {} more (--format json)", all.network.size() - shown)));
+  if (all.network.size() > rows_shown)
+    out.print("  {}\n", paint(cli::Style::dim, fmt::format("… {} more (--format json)", all.network.size() - rows_shown)));
   if (all.tcp.late_bytes > 0)
     out.print("  {} came after they had been given up\n", human_bytes(all.tcp.late_bytes));
   if (all.tcp.stray_packets > 0) out.print("  {} packets fit no connection\n", human_count(all.tcp.stray_packets));

@@ -14,6 +14,8 @@ namespace {
 
 using cli::Style;
 
+}  // namespace
+
 Style style_of(Severity s) {
   switch (s) {
     case Severity::error: return Style::red;
@@ -23,8 +25,6 @@ Style style_of(Severity s) {
   }
   return Style::dim;
 }
-
-}  // namespace
 
 std::vector<std::string_view> sources_of(const RuleInfo& rule) {
   std::vector<std::string_view> sources;

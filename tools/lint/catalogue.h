@@ -16,6 +16,7 @@ namespace kparse::findings {
 
 using Rules = std::span<const RuleInfo* const>;
 
+[[nodiscard]] cli::Style style_of(Severity);
 /// What stands between "; " in RuleInfo::sources.
 [[nodiscard]] std::vector<std::string_view> sources_of(const RuleInfo&);
 /// "500 ms", "0.05", "104857600 bytes".

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "lint/catalogue.h"
 #include "lint/findings_out.h"
 #include "lint/wrap.h"
 #include "output/human.h"
@@ -18,16 +19,6 @@ using cli::Style;
 
 constexpr std::size_t shown_of_a_rule = 5, shown_at_the_top = 8;
 constexpr Severity worst_first[] = {Severity::error, Severity::warning, Severity::notice, Severity::info};
-
-Style style_of(Severity s) {
-  switch (s) {
-    case Severity::error: return Style::red;
-    case Severity::warning: return Style::yellow;
-    case Severity::notice: return Style::cyan;
-    case Severity::info: break;
-  }
-  return Style::dim;
-}
 
 /// "3 errors, 1 warning".
 std::string counts(const Found& found) {

@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/json.h"
 #include "output/when.h"
 
 namespace kparse::cli {
 
 enum class Format : std::uint8_t { text, json, ndjson, csv, sarif, markdown };
-enum class BytesMode : std::uint8_t { automatic, base64, hex, none };  ///< how keys, values and header values are shown
 enum class NamesMode : std::uint8_t { first, all };                    ///< all: topic ids are learnt in a first pass
 enum class RecordsMode : std::uint8_t { none, batches, full };
 
@@ -60,7 +60,7 @@ struct CommonOptions {
   Format format = Format::text;
   std::string output;    ///< "" = standard output
   unsigned threads = 0;  ///< 0 = as many as there are
-  BytesMode bytes = BytesMode::automatic;
+  BytesAs bytes = BytesAs::text;
   NamesMode names = NamesMode::first;
   RecordsMode records = RecordsMode::full;
   bool show_secrets = false;

@@ -17,7 +17,7 @@ namespace {
 using cli::Align;
 using cli::human_count;
 
-std::string api_name(std::int16_t key) {
+std::string name_or_key(std::int16_t key) {
   const Api* api = find_api(key);
   return api ? std::string(api->name) : std::to_string(key);
 }
@@ -28,7 +28,7 @@ std::string calls_shown(const Calls& calls, std::size_t most) {
   std::vector<std::pair<std::uint64_t, std::string>> apis;
   for (const auto& [key, versions] : by_api) {
     std::uint64_t total = 0;
-    std::string text = api_name(key) + " ";
+    std::string text = name_or_key(key) + " ";
     for (const auto& [version, n] : versions) {
       text += total == 0 ? std::to_string(version) : "/" + std::to_string(version);
       total += n;
@@ -119,7 +119,7 @@ void json_clients(JsonWriter& json, const Report& r) {
     json.key("apis");
     json.begin_object();
     for (const auto& [key, versions] : c->calls.by_api()) {
-      json.key(api_name(key));
+      json.key(name_or_key(key));
       json.begin_object();
       for (const auto& [version, n] : versions) count(json, std::to_string(version), n);
       json.end_object();

@@ -56,9 +56,9 @@ void TopicRow::merge(TopicRow&& o) {
   null_values += o.null_values;
   with_headers += o.with_headers;
   if (o.last_timestamp < o.first_timestamp) return;
-  const bool none = last_timestamp < first_timestamp;
-  first_timestamp = none ? o.first_timestamp : std::min(first_timestamp, o.first_timestamp);
-  last_timestamp = none ? o.last_timestamp : std::max(last_timestamp, o.last_timestamp);
+  const bool untimed = last_timestamp < first_timestamp;
+  first_timestamp = untimed ? o.first_timestamp : std::min(first_timestamp, o.first_timestamp);
+  last_timestamp = untimed ? o.last_timestamp : std::max(last_timestamp, o.last_timestamp);
 }
 
 std::vector<NamedTopic> named_topics(const TopicTable& table, const Cluster& cluster) {

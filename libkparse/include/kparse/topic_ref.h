@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "kparse/same.h"
+
 namespace kparse {
 
 /// A topic as the wire names it: by name, by id, or both.
@@ -12,6 +14,12 @@ struct TopicRef {
   std::string_view name;              ///< "" when only an id is on the wire and nothing has named it yet
   const std::uint8_t* id = nullptr;   ///< 16 bytes, or nullptr
 };
+
+/// Named alike: both by the same id, or both by the same name and no id.
+[[nodiscard]] inline bool same_topic(const TopicRef& a, const TopicRef& b) noexcept {
+  if (a.id && b.id) return same_id(a.id, b.id);
+  return !a.id && !b.id && same_text(a.name, b.name);
+}
 
 struct PartitionRef {
   TopicRef topic;

@@ -11,12 +11,10 @@ namespace kparse {
 
 namespace {
 
-constexpr std::uint8_t magic[4] = {0x04, 0x22, 0x4d, 0x18};
+constexpr std::uint8_t lz4_magic[4] = {0x04, 0x22, 0x4d, 0x18};
 constexpr std::uint8_t flag_dictionary = 0x01;
 constexpr std::uint8_t flag_content_size = 0x08;
 constexpr std::uint64_t densest = 255;
-
-std::uint32_t load_le32(const std::uint8_t* at) noexcept { return __builtin_bswap32(load_be<std::uint32_t>(at)); }
 
 struct Header {
   std::array<std::uint8_t, 15> bytes{};  // a copy: its checksum may have to be mended
@@ -27,7 +25,7 @@ struct Header {
 
 Error read_header(Bytes in, Lz4Header mode, Header& out, bool& wrong_checksum) noexcept {
   if (in.size() < 7) return truncated(in.size(), 7, in.size());
-  if (std::memcmp(in.data(), magic, sizeof magic) != 0) return corrupt(0);
+  if (std::memcmp(in.data(), lz4_magic, sizeof lz4_magic) != 0) return corrupt(0);
   const std::uint8_t flags = in[4];
   if (flags & flag_dictionary) return corrupt(4);
   out.size = flags & flag_content_size ? 15 : 7;

@@ -9,8 +9,8 @@
 namespace kparse {
 namespace {
 
-constexpr std::string_view magic("\x82SNAPPY\0", 8);
-constexpr std::uint32_t largest = std::numeric_limits<std::int32_t>::max();
+constexpr std::string_view xerial_magic("\x82SNAPPY\0", 8);
+constexpr std::uint32_t largest_block = std::numeric_limits<std::int32_t>::max();
 
 /// False: no memory.
 bool write_block(Bytes in, Writer& out) noexcept {
@@ -27,19 +27,19 @@ bool write_block(Bytes in, Writer& out) noexcept {
 
 Error write_snappy(Bytes in, Writer& out, const CompressOptions& options) noexcept {
   if (!options.xerial) {
-    if (in.size() > largest) return input_too_large(largest, in.size());
+    if (in.size() > largest_block) return input_too_large(largest_block, in.size());
     return write_block(in, out) ? Error{} : no_memory();
   }
-  out.text(magic);
+  out.text(xerial_magic);
   out.be(options.xerial_version);
   out.be(options.xerial_compatible);
-  const std::size_t block = std::clamp(options.xerial_block, 1u, largest);
+  const std::size_t block = std::clamp(options.xerial_block, 1u, largest_block);
   while (!in.empty()) {
     const std::size_t at = out.size();
     out.be(std::int32_t{0});
     if (!write_block(in.first(std::min(block, in.size())), out)) return no_memory();
     const std::size_t size = out.size() - at - 4;
-    if (size > largest) return input_too_large(largest, block);
+    if (size > largest_block) return input_too_large(largest_block, block);
     out.patch_be(at, static_cast<std::int32_t>(size));
     in = in.subspan(std::min(block, in.size()));
   }

@@ -9,8 +9,6 @@ namespace {
 constexpr std::uint32_t prime1 = 2654435761u, prime2 = 2246822519u, prime3 = 3266489917u, prime4 = 668265263u,
                         prime5 = 374761393u;
 
-std::uint32_t load_le32(const std::uint8_t* at) noexcept { return __builtin_bswap32(load_be<std::uint32_t>(at)); }
-
 /// The last bytes, less than 16.
 std::uint32_t finish(std::uint32_t h, Bytes in) noexcept {
   std::size_t at = 0;

@@ -13,4 +13,8 @@ namespace kparse {
 /// The same, of less than 16 bytes.
 [[nodiscard]] std::uint32_t xxh32_short(Bytes) noexcept;
 
+[[nodiscard]] inline std::uint32_t load_le32(const std::uint8_t* at) noexcept {
+  return __builtin_bswap32(load_be<std::uint32_t>(at));
+}
+
 }  // namespace kparse

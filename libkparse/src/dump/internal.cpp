@@ -13,7 +13,7 @@ struct Topic {
   std::string_view name, area;
   bool framed;
 };
-constexpr std::array<Topic, 5> topics{{{"__consumer_offsets", "group-coordinator", false},
+constexpr std::array<Topic, 5> internal_topics{{{"__consumer_offsets", "group-coordinator", false},
                                        {"__transaction_state", "transaction-coordinator", false},
                                        {"__share_group_state", "share-coordinator", false},
                                        {"__cluster_metadata", "metadata", true},
@@ -21,7 +21,7 @@ constexpr std::array<Topic, 5> topics{{{"__consumer_offsets", "group-coordinator
 
 const Topic* find_topic(std::string_view name) noexcept {
   if (!name.starts_with("__")) return nullptr;
-  for (const Topic& t : topics)
+  for (const Topic& t : internal_topics)
     if (t.name == name) return &t;
   return nullptr;
 }
@@ -59,7 +59,7 @@ PayloadResult named(const PayloadOut& to, const Message& m, int version, Bytes b
 PayloadResult by_area(const PayloadOut& to, Kind kind, std::string_view area, int type, int version, Bytes b) noexcept {
   const std::size_t before = to.json.size();
   const Message* first = nullptr;
-  for (const Topic& t : topics) {
+  for (const Topic& t : internal_topics) {
     if (t.framed || (!area.empty() && area != t.area)) continue;
     const Message* m = find_message(kind, type, t.area);
     if (!m || !m->versions.has(version)) continue;

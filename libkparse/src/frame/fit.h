@@ -36,4 +36,7 @@ enum class Fit : std::uint8_t {
 /// id may have control characters if all else fits exactly.
 [[nodiscard]] Fit fit_request(const RequestHead&, Bytes data, std::uint32_t size, bool at_its_place = false) noexcept;
 
+inline constexpr std::uint32_t largest_request = 104'857'600;  ///< socket.request.max.bytes
+inline constexpr std::size_t sound_enough = 4096;  ///< well-formed bytes by which a frame that isn't whole is believed
+
 }  // namespace kparse::frame

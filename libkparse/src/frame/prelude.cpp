@@ -16,8 +16,6 @@ namespace {
 constexpr std::size_t most_kept = 128u << 10;  // bytes a direction
 constexpr std::size_t most_pieces = 16384;
 constexpr std::uint64_t most_looked_at = 16u << 20;  // a direction; then it isn't Kafka
-constexpr std::size_t sound_enough = 4096;           // of a first request that isn't whole
-constexpr std::uint32_t largest_request = 104'857'600;
 constexpr std::uint32_t largest_answer = 256u << 20;
 constexpr std::size_t least_header = 12;        // size, API, version, correlation id
 constexpr std::int32_t first_ids = 1 << 24;     // clients begin at 0 or 1, or count over all their connections

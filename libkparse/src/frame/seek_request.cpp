@@ -9,7 +9,6 @@ namespace kparse::frame {
 
 namespace {
 
-constexpr std::uint32_t largest_request = 104'857'600;  // socket.request.max.bytes
 constexpr std::size_t least = 4 + 10;                   // a header with a null client id
 
 /// The first 12 bytes of a request, cheap. Nearly all places fail at the first compare.

@@ -10,10 +10,9 @@ namespace kparse::frame {
 namespace {
 
 constexpr std::uint32_t largest = 256u << 20;
-constexpr std::size_t least = 8;  // size and correlation id
+constexpr std::size_t least_response = 8;  // size and correlation id
 constexpr std::size_t window_limit = 256u << 10;
 constexpr std::size_t far = 64u << 10, far_behind_gap = 16u << 20;  // bytes that an answer lacks
-constexpr std::size_t sound_enough = 4096;
 constexpr std::int64_t largest_step = 32;
 
 bool begins_response(const std::uint8_t* p) noexcept {
@@ -38,12 +37,12 @@ bool is_record_data(Bytes from) noexcept {
 
 /// Does a whole answer to an awaited request begin anywhere in `b`?
 bool holds_response(Bytes b, const Tracker& tracker, Budget& budget) noexcept {
-  for (std::size_t at = 0; at + least <= b.size(); ++at) {
+  for (std::size_t at = 0; at + least_response <= b.size(); ++at) {
     const Bytes from = b.subspan(at);
     if (!begins_response(from.data()) || !tracker.awaits(id_of(from))) continue;
     const auto size = load_be<std::uint32_t>(from.data());
     if (size > from.size() - 4 || size < 32 || !budget.spend(size)) continue;
-    if (tracker.fits(id_of(from), from.subspan(least, size - 4), size - 4) == Tracker::Fits::exactly) return true;
+    if (tracker.fits(id_of(from), from.subspan(least_response, size - 4), size - 4) == Tracker::Fits::exactly) return true;
   }
   return false;
 }
@@ -51,7 +50,7 @@ bool holds_response(Bytes b, const Tracker& tracker, Budget& budget) noexcept {
 }  // namespace
 
 bool plausible_neighbour(Bytes from, std::int32_t id) noexcept {
-  if (from.size() < least || !begins_response(from.data())) return false;
+  if (from.size() < least_response || !begins_response(from.data())) return false;
   const std::int32_t other = id_of(from);
   if (other < -1) return false;
   return std::abs(static_cast<std::int64_t>(other) - id) <= 256 || other >= sasl_ids ||
@@ -59,7 +58,7 @@ bool plausible_neighbour(Bytes from, std::int32_t id) noexcept {
 }
 
 bool response_header(Bytes from) noexcept {
-  return from.size() >= least && begins_response(from.data()) && id_of(from) >= -1;
+  return from.size() >= least_response && begins_response(from.data()) && id_of(from) >= -1;
 }
 
 namespace {
@@ -67,9 +66,9 @@ namespace {
 /// The same of a header of which only the first bytes are there, or none.
 bool plausible_beginning(Bytes rest, std::int32_t id) noexcept {
   const auto bits = static_cast<std::uint32_t>(id);
-  std::array<std::uint8_t, least> header{0, 0, 0, least};
+  std::array<std::uint8_t, least_response> header{0, 0, 0, least_response};
   for (std::size_t n = 0; n < 4; ++n) header[4 + n] = static_cast<std::uint8_t>(bits >> (24 - 8 * n));
-  std::copy_n(rest.begin(), std::min(rest.size(), least), header.begin());
+  std::copy_n(rest.begin(), std::min(rest.size(), least_response), header.begin());
   return plausible_neighbour(header, id);
 }
 
@@ -79,7 +78,7 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
   const auto size = load_be<std::uint32_t>(b.data());
   const std::size_t full = 4 + static_cast<std::size_t>(size);
   const std::int32_t id = id_of(b);
-  const Bytes after_id = b.subspan(least, std::min<std::size_t>(b.size(), full) - least);
+  const Bytes after_id = b.subspan(least_response, std::min<std::size_t>(b.size(), full) - least_response);
   if (!budget_.spend(64 + after_id.size())) return Verdict::no;
   std::size_t sound = 0;
   const Tracker::Fits fits = tracker.fits(id, after_id, size - 4, &sound);
@@ -99,11 +98,11 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
   if (fits == Tracker::Fits::exactly && size >= 32) return Verdict::yes;
   const Bytes rest = b.subspan(full);
   const bool sure = fits == Tracker::Fits::exactly && edge != Edge::none;  // needn't wait for the next one
-  if (rest.size() < least && !last && !sure) {
-    need_ = full + least;
+  if (rest.size() < least_response && !last && !sure) {
+    need_ = full + least_response;
     return Verdict::wait;
   }
-  const bool followed = rest.size() >= least && begins_response(rest.data());
+  const bool followed = rest.size() >= least_response && begins_response(rest.data());
   if (fits == Tracker::Fits::exactly)
     return plausible_beginning(rest, id) || (followed && tracker.awaits(id_of(rest))) ? Verdict::yes : Verdict::no;
   // A rough fit counts if a sound one follows.
@@ -114,7 +113,7 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
     need_ = full + next;
     return Verdict::wait;
   }
-  return tracker.fits(id_of(rest), rest.subspan(least, next - least), next - least) == Tracker::Fits::exactly
+  return tracker.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) == Tracker::Fits::exactly
              ? Verdict::yes
              : Verdict::no;
 }
@@ -129,9 +128,9 @@ Verdict ResponseSeeker::chain(Bytes b, bool last) noexcept {
   std::int32_t id = 0;
   std::int64_t step = 1;
   for (int n = 0; n < 3; ++n) {
-    if (b.size() - at < least) {
+    if (b.size() - at < least_response) {
       if (last) return n >= 2 && at == b.size() ? Verdict::yes : Verdict::no;
-      need_ = at + least;
+      need_ = at + least_response;
       return Verdict::wait;
     }
     const Bytes from = b.subspan(at);
@@ -152,7 +151,7 @@ Verdict ResponseSeeker::chain(Bytes b, bool last) noexcept {
     if (from.size() < full && (last || at + full > window_limit / 2)) return n >= 2 ? Verdict::yes : Verdict::no;
     if (from.size() < full) {
       if (n >= 2) return Verdict::yes;
-      need_ = at + full + least;
+      need_ = at + full + least_response;
       return Verdict::wait;
     }
     at += full;
@@ -176,7 +175,7 @@ Sought ResponseSeeker::found(Bytes window, std::size_t at) noexcept {
   // Answers to requests that nobody has seen may stand before it: sizes that lead here exactly are hardly chance.
   std::size_t from = 0;
   const std::int32_t id = id_of(window.subspan(at));
-  while (from < at && at - from >= least && plausible_neighbour(window.subspan(from), id))
+  while (from < at && at - from >= least_response && plausible_neighbour(window.subspan(from), id))
     from += 4 + static_cast<std::size_t>(load_be<std::uint32_t>(window.data() + from));
   const std::size_t begin = from == at ? 0 : at;
   scanned_ = need_ = seen_ = 0;
@@ -196,7 +195,7 @@ Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, boo
   if (need_ > window.size() && !last) return {};
   need_ = 0;
   if (last && edge == Edge::gap && tracker.requests() > 0 && tiled(window, tracker.newest_id())) return found(window, 0);
-  for (; scanned_ + least <= window.size(); ++scanned_) {
+  for (; scanned_ + least_response <= window.size(); ++scanned_) {
     const std::uint8_t* p = window.data() + scanned_;
     if (!begins_response(p)) continue;
     const Bytes from = window.subspan(scanned_);

@@ -34,4 +34,6 @@ inline void write_draft_int(DraftForm form, std::int32_t v, Writer& out) noexcep
   out.be(v);
 }
 
+inline constexpr std::size_t entry_overhead = 12;  ///< offset, size
+
 }  // namespace kparse

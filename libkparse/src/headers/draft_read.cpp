@@ -10,7 +10,6 @@ namespace kparse {
 
 namespace {
 
-constexpr std::size_t entry_overhead = 12;  // offset, size
 constexpr std::size_t fixed = 14;           // CRC, magic, attributes, timestamp
 
 constexpr DraftProfileInfo profiles[] = {

@@ -11,8 +11,6 @@ namespace kparse {
 
 namespace {
 
-constexpr std::size_t entry_overhead = 12;
-
 void put(std::string_view name, Bytes value, Writer& out) noexcept {
   out.varint(static_cast<std::int32_t>(name.size()));
   out.text(name);

@@ -31,13 +31,13 @@ bool zeros(const std::uint8_t* at, std::size_t pieces) noexcept {
   return any == 0;
 }
 
-bool hex(std::uint8_t c) noexcept { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); }
+bool lower_hex(std::uint8_t c) noexcept { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); }
 
-bool is_hex(std::string_view s, std::size_t least, std::size_t most) noexcept {
-  if (s.size() < least || s.size() > most) return false;
+bool is_hex(std::string_view s, std::size_t shortest, std::size_t longest) noexcept {
+  if (s.size() < shortest || s.size() > longest) return false;
   for (const char c : s) {
     const auto b = static_cast<std::uint8_t>(c);
-    if (!hex(b) && !(b >= 'A' && b <= 'F')) return false;
+    if (!lower_hex(b) && !(b >= 'A' && b <= 'F')) return false;
   }
   return true;
 }
@@ -57,7 +57,7 @@ bool valid_traceparent(Bytes value) noexcept {
   const std::uint8_t* v = value.data();
   if (v[2] != '-' || v[35] != '-' || v[52] != '-') return false;
   if (!all_hex(v + 3) || !all_hex(v + 19) || !all_hex(v + 36)) return false;
-  if (!hex(v[0]) || !hex(v[1]) || !hex(v[53]) || !hex(v[54])) return false;
+  if (!lower_hex(v[0]) || !lower_hex(v[1]) || !lower_hex(v[53]) || !lower_hex(v[54])) return false;
   if (v[0] == 'f' && v[1] == 'f') return false;
   if (zeros(v + 3, 4) || zeros(v + 36, 2)) return false;
   const bool version_00 = v[0] == '0' && v[1] == '0';

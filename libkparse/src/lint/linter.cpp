@@ -30,16 +30,16 @@ constexpr std::int16_t key_produce = 0;
 
 constexpr bool has(std::uint64_t hooks, Hook h) noexcept { return (hooks >> static_cast<unsigned>(h)) & 1; }
 
-/// A rule's values live here, since rules only see a pointer.
-struct Loaded {
-  std::vector<double> options;
-  std::unique_ptr<Rule> rule;
-  std::bitset<lint::max_rules> instead;  ///< RuleInfo::instead, as numbers
-};
-
 }  // namespace
 
 struct Linter::Impl final : lint::Desk {
+  /// A rule's values live here, since rules only see a pointer.
+  struct Loaded {
+    std::vector<double> options;
+    std::unique_ptr<Rule> rule;
+    std::bitset<lint::max_rules> instead;  ///< RuleInfo::instead, as numbers
+  };
+
   Impl(const LintOptions& o, const Cluster& c, FindingListener* listener)
       : options_(o), cluster_(c), listener_(listener), findings_(o.max_findings), compaction_(*this), body_pass_(body_rules_),
         record_pass_(record_rules_, o.records, *this) {

@@ -10,9 +10,9 @@
 namespace kparse::lint {
 namespace {
 
-class Reader {
+class NumberReader {
  public:
-  Reader(Bytes all, OddVarints& found) : at_(all.data()), end_(at_ + all.size()), found_(found) {}
+  NumberReader(Bytes all, OddVarints& found) : at_(all.data()), end_(at_ + all.size()), found_(found) {}
 
   bool records(std::int32_t count) noexcept {
     for (record_ = 0; record_ < count; ++record_) {
@@ -89,7 +89,7 @@ class Reader {
 
 OddVarints odd_varints(Bytes opened, std::int32_t count) noexcept {
   OddVarints found;
-  (void)Reader(opened, found).records(std::min(count, OddVarints::records));
+  (void)NumberReader(opened, found).records(std::min(count, OddVarints::records));
   return found;
 }
 

@@ -5,7 +5,10 @@
 
 namespace kparse::lint {
 
-#define KPARSE_RULE_NAME(name) extern const RuleEntry name;
+#define KPARSE_RULE_NAME(name) \
+  namespace name {             \
+  extern const RuleEntry rule_entry; \
+  }
 #include "lint_rules.inc"
 #undef KPARSE_RULE_NAME
 
@@ -26,7 +29,7 @@ bool matches(std::string_view pattern, std::string_view id) noexcept {
 const std::vector<const RuleEntry*>& all() {
   static const std::vector<const RuleEntry*> rules = [] {
     std::vector<const RuleEntry*> r{
-#define KPARSE_RULE_NAME(name) &name,
+#define KPARSE_RULE_NAME(name) &name::rule_entry,
 #include "lint_rules.inc"
 #undef KPARSE_RULE_NAME
     };

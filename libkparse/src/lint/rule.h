@@ -228,7 +228,7 @@ class PerConn {
   std::vector<Place> places_;  ///< by slot
 };
 
-// How a rule gets into the catalogue: KPARSE_RULE at the end of its file. The name is the file's, without .cpp.
+// How a rule gets into the catalogue: KPARSE_RULE at the end of its file, in a namespace of the file's name.
 
 enum class Hook : std::uint8_t {
 #define KPARSE_HOOK(name) name,
@@ -267,8 +267,8 @@ std::unique_ptr<Rule> make_rule(Desk& desk, const RuleInfo& info, const double* 
   return std::make_unique<R>(desk, info, options);
 }
 
-#define KPARSE_RULE(name, Class, ...) \
-  extern const RuleEntry name;        \
-  const RuleEntry name { RuleInfo{__VA_ARGS__}, hooks_of<Class>(), &make_rule<Class> }
+#define KPARSE_RULE(Class, ...)      \
+  extern const RuleEntry rule_entry; \
+  const RuleEntry rule_entry { RuleInfo{__VA_ARGS__}, hooks_of<Class>(), &make_rule<Class> }
 
 }  // namespace kparse::lint

@@ -8,7 +8,7 @@
 namespace kparse {
 namespace {
 
-namespace ask = node::find_coordinator_request;
+namespace find = node::find_coordinator_request;
 namespace found = node::find_coordinator_response;
 namespace meta = node::metadata_response::topics;
 namespace produced = node::produce_response::responses;
@@ -21,8 +21,8 @@ bool is_zero(Bytes id) noexcept {
 }  // namespace
 
 void add_cluster_interest(Interest& i) {
-  for (const NodeId n : {ask::key,
-                         ask::key_type,
+  for (const NodeId n : {find::key,
+                         find::key_type,
                          found::coordinators::key,
                          found::coordinators::node_id,
                          found::coordinators::host,
@@ -51,10 +51,10 @@ void add_cluster_interest(Interest& i) {
 }
 
 void CoordinatorRequestSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
-  if (node == ask::key_type) asked.type = static_cast<std::int8_t>(v);
+  if (node == find::key_type) asked.type = static_cast<std::int8_t>(v);
 }
 void CoordinatorRequestSink::string(NodeId node, std::string_view v, Bytes) noexcept {
-  if (node == ask::key) asked.key = v;
+  if (node == find::key) asked.key = v;
 }
 
 void ClusterSink::begin_struct(NodeId node, const std::uint8_t*) noexcept {

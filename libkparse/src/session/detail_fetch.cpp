@@ -11,11 +11,6 @@ namespace {
 
 constexpr std::int16_t session_not_found = 70, invalid_session_epoch = 71, topic_id_error = 106;
 
-bool same(const TopicRef& a, const TopicRef& b) noexcept {
-  if (a.id && b.id) return same_id(a.id, b.id);
-  return !a.id && !b.id && same_text(a.name, b.name);
-}
-
 /// From the request itself, or from the session.
 class Offsets final : public AskedOffsets {
  public:
@@ -26,7 +21,7 @@ class Offsets final : public AskedOffsets {
     try {
       if (session_) return session_->offset(topic, partition);
       if (next_ >= named_.size()) next_ = 0;
-      if (next_ < named_.size() && named_[next_].partition == partition && same(named_[next_].topic, topic))
+      if (next_ < named_.size() && named_[next_].partition == partition && same_topic(named_[next_].topic, topic))
         return named_[next_++].offset;
       if (!sorted_) {
         sorted_.emplace();
@@ -186,7 +181,7 @@ void DetailReader::share_acknowledged(const KeptRequest& asked, bool answered, s
     std::int16_t result = error;
     for (std::size_t i = 0; answered && error == 0 && i < results.size() && i < 256; ++i) {
       const std::size_t at = (hint + i) % results.size();
-      if (results[at].partition != range.partition || !same(results[at].topic, range.topic)) continue;
+      if (results[at].partition != range.partition || !same_topic(results[at].topic, range.topic)) continue;
       result = results[at].error;
       hint = at;
       break;

@@ -9,8 +9,6 @@
 namespace kparse {
 namespace {
 
-constexpr int key_produce = 0, key_fetch = 1, key_join_group = 11;
-
 Interest detail_interest(const std::vector<Part>& parts) {
   Interest i = Interest::nothing();
   add_interest(parts, i);

@@ -5,14 +5,6 @@
 #include "session/detail_walk.h"
 
 namespace kparse {
-namespace {
-
-bool same(const TopicRef& a, const TopicRef& b) noexcept {
-  if (a.id && b.id) return std::memcmp(a.id, b.id, 16) == 0;
-  return !a.id && !b.id && a.name == b.name;
-}
-
-}  // namespace
 
 std::string_view name_of(TxnCall::Kind k) noexcept {
   switch (k) {
@@ -107,7 +99,7 @@ std::int16_t DetailReader::result_of(const Row& row, std::size_t& hint) const no
   constexpr std::size_t patience = 256;
   for (std::size_t i = 0; i < rows.size() && i < patience; ++i) {
     const std::size_t at = (hint + i) % rows.size();
-    if (rows[at].partition != row.partition || !same(rows[at].topic, row.topic)) continue;
+    if (rows[at].partition != row.partition || !same_topic(rows[at].topic, row.topic)) continue;
     hint = at + 1;
     return rows[at].error;
   }
@@ -228,7 +220,7 @@ void DetailReader::rows_answer(const Response& r, const KeptRequest* asked) {
     const Row* found = nullptr;
     for (std::size_t i = 0; i < questions.size() && i < 256 && !found; ++i) {
       const std::size_t at = (hint + i) % questions.size();
-      if (questions[at].partition == row.partition && same(questions[at].topic, row.topic)) {
+      if (questions[at].partition == row.partition && same_topic(questions[at].topic, row.topic)) {
         found = &questions[at];
         hint = at + 1;
       }

@@ -16,9 +16,6 @@
 namespace kparse {
 namespace {
 
-constexpr int key_produce = 0, key_fetch = 1, key_sasl_handshake = 17, key_sasl_authenticate = 36,
-              key_fetch_snapshot = 59, key_share_fetch = 78;
-
 Via via_of(int api_key) noexcept {
   switch (api_key) {
     case key_produce:

@@ -29,13 +29,13 @@ Role by_mark(const Field& f) {
   }
 }
 
-struct Named {
+struct NamedRole {
   std::string_view message, field;
   Role role;
 };
 
 // Fields that mean something in one message only.
-constexpr Named named[] = {
+constexpr NamedRole named_roles[] = {
     {"ProduceResponse", "baseOffset", Role::produced_at},
     {"ProduceResponse", "logAppendTimeMs", Role::append_time},
     {"FetchSnapshotResponse", "endOffset", Role::snapshot_end},
@@ -52,7 +52,7 @@ std::vector<Role> make_roles() {
     for (int n = m.root + 1; n <= m.root + field(m.root).below; ++n) {
       const Field& f = field(static_cast<NodeId>(n));
       roles[n] = by_mark(f);
-      for (const Named& special : named)
+      for (const NamedRole& special : named_roles)
         if (special.message == m.name && special.field == f.name) roles[n] = special.role;
     }
   }

@@ -13,7 +13,7 @@
 namespace kparse::tls {
 namespace {
 
-constexpr std::size_t max_names = 8, max_text = 255;
+constexpr std::size_t max_names = 8, max_name_text = 255;
 
 struct CertificateFreed {
   void operator()(X509* p) const noexcept { X509_free(p); }
@@ -22,7 +22,7 @@ struct CertificateFreed {
 
 void add(std::vector<std::string>& names, const unsigned char* at, int n) {
   if (at == nullptr || n <= 0 || names.size() >= max_names) return;
-  std::string name(reinterpret_cast<const char*>(at), std::min<std::size_t>(static_cast<std::size_t>(n), max_text));
+  std::string name(reinterpret_cast<const char*>(at), std::min<std::size_t>(static_cast<std::size_t>(n), max_name_text));
   if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
 }
 

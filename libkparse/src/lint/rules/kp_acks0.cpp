@@ -2,7 +2,7 @@
 #include "lint/rule.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_acks0 {
 namespace {
 
 class Acks0 final : public Rule {
@@ -47,7 +47,7 @@ class Acks0 final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_acks0, Acks0, .id = "KP-ACKS0", .severity = Severity::info, .scope = RuleScope::client,
+KPARSE_RULE(Acks0, .id = "KP-ACKS0", .severity = Severity::info, .scope = RuleScope::client,
             .condition = "A Produce request has acks 0. Counted by client and topic.",
             .why = "There is no response on the wire at all: missing answers are right, and losses can't be seen.",
             .fix = "Use acks=1 or all if losses matter.",
@@ -55,4 +55,4 @@ KPARSE_RULE(kp_acks0, Acks0, .id = "KP-ACKS0", .severity = Severity::info, .scop
                        "come.",
             .sources = "kafka-go#176; shotover#1188", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_acks0

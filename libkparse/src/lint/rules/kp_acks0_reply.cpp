@@ -4,7 +4,7 @@
 
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_acks0_reply {
 namespace {
 
 class Acks0Reply final : public Rule {
@@ -42,10 +42,10 @@ class Acks0Reply final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_acks0_reply, Acks0Reply, .id = "KP-ACKS0-REPLY", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Acks0Reply, .id = "KP-ACKS0-REPLY", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A response has the correlation id of a Produce request with acks=0.",
             .why = "Clients have no such request in flight any more and disconnect.",
             .fix = "It is a bug of the server or proxy: acks=0 is never answered.",
             .example = "10.0.0.9:9092 answered a Produce with acks=0 (id 0).", .sources = "kop#1875");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_acks0_reply

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_acks_invalid {
 namespace {
 
 class AcksInvalid final : public Rule {
@@ -18,10 +18,10 @@ class AcksInvalid final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_acks_invalid, AcksInvalid, .id = "KP-ACKS-INVALID", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(AcksInvalid, .id = "KP-ACKS-INVALID", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "acks in a Produce request of version 2 or later isn't -1, 0 or 1 (before 0.9 larger numbers were "
                          "legal).",
             .why = "The broker answers INVALID_REQUIRED_ACKS (21).", .fix = "Set acks to all, 1 or 0.",
             .example = "Produce with acks 2: only -1 (all), 0 and 1 exist.", .sources = "kop#1875; ProduceRequest.json");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_acks_invalid

@@ -5,7 +5,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_advertised {
 namespace {
 
 constexpr double patience = 3;   // seconds without an answer to a SYN; it is sent again after one and after two more
@@ -126,7 +126,7 @@ class Advertised final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_advertised, Advertised, .id = "KP-ADVERTISED", .severity = Severity::error, .scope = RuleScope::capture,
+KPARSE_RULE(Advertised, .id = "KP-ADVERTISED", .severity = Severity::error, .scope = RuleScope::capture,
             .condition = "A broker in a Metadata, FindCoordinator or DescribeCluster answer has host localhost, 127.*, ::1, "
                          "0.0.0.0, :: or an empty name, and the connection's server isn't on loopback or the client's own "
                          "host; or it has an address to which SYNs in the capture fail and that nobody ever reached.",
@@ -136,4 +136,4 @@ KPARSE_RULE(kp_advertised, Advertised, .id = "KP-ADVERTISED", .severity = Severi
                        "broker is at 10.0.0.9.",
             .sources = "kafkajs#769; kafka-ui#2021");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_advertised

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_api_unknown {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-SASL-GSSAPI-RAW"};
@@ -22,11 +22,11 @@ class ApiUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_api_unknown, ApiUnknown, .id = "KP-API-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(ApiUnknown, .id = "KP-API-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "A request with a plausible header has an API key that isn't in the tables.",
             .why = "Newer than this program, or a private extension. Framing and latency are still right.",
             .fix = "Update kparse.",
             .example = "API key 120 v0 from 10.0.0.1:50000 isn't known here: only its header is shown.",
             .sources = "kafka#23544", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_api_unknown

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_apiv_fallback {
 namespace {
 
 constexpr std::int16_t key_api_versions = 18, unsupported_version = 35;
@@ -48,7 +48,7 @@ class Fallback final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_apiv_fallback, Fallback, .id = "KP-APIV-FALLBACK", .severity = Severity::info,
+KPARSE_RULE(Fallback, .id = "KP-APIV-FALLBACK", .severity = Severity::info,
             .scope = RuleScope::connection,
             .condition = "An ApiVersions answer has error 35: its body is version 0 whatever was asked, with no entry or one "
                          "for ApiVersions.",
@@ -58,4 +58,4 @@ KPARSE_RULE(kp_apiv_fallback, Fallback, .id = "KP-APIV-FALLBACK", .severity = Se
             .example = "10.0.0.9:9092 doesn't know ApiVersions v4; the client went on with v3.",
             .sources = "KIP-511; sarama#3328", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_apiv_fallback

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/header_tags.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_apiv_hdr {
 namespace {
 
 class ApiVersionsHeader final : public Rule {
@@ -22,7 +22,7 @@ class ApiVersionsHeader final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_apiv_hdr, ApiVersionsHeader, .id = "KP-APIV-HDR", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(ApiVersionsHeader, .id = "KP-APIV-HDR", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "An ApiVersions answer of version 3 or later can be read to its exact end only with a tag buffer in "
                          "its header, though this API's answers always have header version 0.",
             .why = "Clients read the error code one byte too early and fail to start.",
@@ -30,4 +30,4 @@ KPARSE_RULE(kp_apiv_hdr, ApiVersionsHeader, .id = "KP-APIV-HDR", .severity = Sev
             .example = "10.0.0.9:9092 wrote a tag buffer into the header of its ApiVersions v3 answer.",
             .sources = "KIP-511; kayrock#48");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_apiv_hdr

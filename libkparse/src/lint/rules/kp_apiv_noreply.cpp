@@ -3,7 +3,7 @@
 
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_apiv_noreply {
 namespace {
 
 constexpr std::int16_t key_api_versions = 18;
@@ -76,7 +76,7 @@ class NoReply final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_apiv_noreply, NoReply, .id = "KP-APIV-NOREPLY", .severity = Severity::warning,
+KPARSE_RULE(NoReply, .id = "KP-APIV-NOREPLY", .severity = Severity::warning,
             .scope = RuleScope::connection,
             .condition = "An ApiVersions request has no Kafka answer: some seconds passed on the open connection, later "
                          "requests were answered instead, the server closed, or its next bytes aren't Kafka. Not where "
@@ -87,4 +87,4 @@ KPARSE_RULE(kp_apiv_noreply, NoReply, .id = "KP-APIV-NOREPLY", .severity = Sever
             .example = "ApiVersions v3 from 10.0.0.1:50000 got no answer: the client gave up after 12 s.",
             .sources = "KIP-35; fluent-bit#6399; kcat#67; aiokafka#91", .options = options, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_apiv_noreply

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/broken_records.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_count {
 namespace {
 
 class BatchCount final : public BatchRule {
@@ -33,7 +33,7 @@ class BatchCount final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_count, BatchCount, .id = "KP-BATCH-COUNT", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchCount, .id = "KP-BATCH-COUNT", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A batch has fewer or more records than its header says, bytes are left after the last, "
                 "or the number is negative; of produced ones 0 is wrong too. Fetched batches that "
@@ -46,4 +46,4 @@ KPARSE_RULE(kp_batch_count, BatchCount, .id = "KP-BATCH-COUNT", .severity = Seve
             .example = "Batch at orders-0 says 3 records, 2 are there (0 bytes left).",
             .sources = "KAFKA-5031; kafka#3156");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_count

@@ -3,7 +3,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_len {
 namespace {
 
 class BatchLen final : public BatchRule {
@@ -49,7 +49,7 @@ class BatchLen final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_len, BatchLen, .id = "KP-BATCH-LEN", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchLen, .id = "KP-BATCH-LEN", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A batch's length is less than its format needs (49 for magic 2), or it reaches past the "
                 "records of its partition. At the end of what was fetched that is normal: KP-PARTIAL.",
@@ -60,4 +60,4 @@ KPARSE_RULE(kp_batch_len, BatchLen, .id = "KP-BATCH-LEN", .severity = Severity::
             .example = "Batch at orders-0 says 40 bytes, 71 are there; the least for magic 2 is 49.",
             .sources = "DefaultRecordBatch");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_len

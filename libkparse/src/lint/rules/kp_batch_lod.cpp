@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_lod {
 namespace {
 
 class BatchLod final : public BatchRule {
@@ -31,7 +31,7 @@ class BatchLod final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_lod, BatchLod, .id = "KP-BATCH-LOD", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchLod, .id = "KP-BATCH-LOD", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "Of a produced batch lastOffsetDelta + 1 isn't its number of records; of a fetched one a "
                 "record lies beyond lastOffsetDelta.",
@@ -40,4 +40,4 @@ KPARSE_RULE(kp_batch_lod, BatchLod, .id = "KP-BATCH-LOD", .severity = Severity::
             .example = "Batch for orders-0: 2 records need lastOffsetDelta 1, it is 0.",
             .sources = "sarama#1026; sarama#1032");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_lod

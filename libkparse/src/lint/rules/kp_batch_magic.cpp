@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_magic {
 namespace {
 
 class BatchMagic final : public BatchRule {
@@ -34,7 +34,7 @@ class BatchMagic final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_magic, BatchMagic, .id = "KP-BATCH-MAGIC", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchMagic, .id = "KP-BATCH-MAGIC", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "The magic byte isn't 0, 1 or 2; or the messages produced to one partition differ in it.",
             .why =
                 "This isn't a record format of Kafka: the writer is wrong, or the reader has lost its "
@@ -43,4 +43,4 @@ KPARSE_RULE(kp_batch_magic, BatchMagic, .id = "KP-BATCH-MAGIC", .severity = Seve
             .example = "Batch at orders-0 has magic 3: there are 0, 1 and 2.",
             .sources = "LegacyRecord; DefaultRecordBatch");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_magic

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_maxts {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-VARINT-RANGE"};
@@ -56,7 +56,7 @@ class BatchMaxts final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_maxts, BatchMaxts, .id = "KP-BATCH-MAXTS", .severity = Severity::warning,
+KPARSE_RULE(BatchMaxts, .id = "KP-BATCH-MAXTS", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A produced batch of magic 2 with CreateTime has another maxTimestamp than the largest "
@@ -71,4 +71,4 @@ KPARSE_RULE(kp_batch_maxts, BatchMaxts, .id = "KP-BATCH-MAXTS", .severity = Seve
                 "1700000000000 (orders, 1 batches).",
             .sources = "sarama#3108; redpanda#25200", .healthy = true, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_maxts

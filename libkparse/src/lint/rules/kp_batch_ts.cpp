@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/inner_messages.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_ts {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-VARINT-RANGE"};
@@ -33,7 +33,7 @@ class BatchTs final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_ts, BatchTs, .id = "KP-BATCH-TS", .severity = Severity::warning, .scope = RuleScope::batch,
+KPARSE_RULE(BatchTs, .id = "KP-BATCH-TS", .severity = Severity::warning, .scope = RuleScope::batch,
             .condition =
                 "Produce v2 or later writes a record whose own time (base plus delta; magic 1: its "
                 "timestamp) is negative, with CreateTime.",
@@ -44,4 +44,4 @@ KPARSE_RULE(kp_batch_ts, BatchTs, .id = "KP-BATCH-TS", .severity = Severity::war
             .example = "10.0.0.2:50000 (\"billing\") writes records without a time (-1) to orders.",
             .sources = "redpanda#3824", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_ts

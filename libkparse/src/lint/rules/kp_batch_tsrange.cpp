@@ -4,7 +4,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_batch_tsrange {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -52,7 +52,7 @@ class BatchTsrange final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_batch_tsrange, BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warning,
+KPARSE_RULE(BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A produced record's time is more than ts-future-hours after the packet that brings it. "
@@ -66,4 +66,4 @@ KPARSE_RULE(kp_batch_tsrange, BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity 
                 "after the capture's clock.",
             .sources = "kafka-go#266; sarama#1455", .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_batch_tsrange

@@ -2,7 +2,7 @@
 #include "kparse/releases.h"
 #include "lint/advertised.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_broker_floor {
 namespace {
 
 /// What every answer of a broker lists, and what tells releases apart best.
@@ -68,7 +68,7 @@ class BrokerFloor final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_broker_floor, BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = Severity::info,
+KPARSE_RULE(BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = Severity::info,
             .scope = RuleScope::capture,
             .condition = "An ApiVersions answer without error lists ranges that tell the broker's generation (Fetch from 4 on "
                          "is 4.x; Produce from 0 on says nothing: 4.x lists it on purpose). Once for each server.",
@@ -76,4 +76,4 @@ KPARSE_RULE(kp_broker_floor, BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = S
             .example = "10.0.0.9:9092 looks like Kafka 4.1.",
             .sources = "KIP-896; kafka#18727", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_broker_floor

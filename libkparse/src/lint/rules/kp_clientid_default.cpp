@@ -3,7 +3,7 @@
 
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_clientid_default {
 namespace {
 
 constexpr std::string_view fixed[] = {"rdkafka",         "sarama",  "kafkajs",      "kgo",        "no-kafka-client",
@@ -49,7 +49,7 @@ class ClientIdDefault final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_clientid_default, ClientIdDefault, .id = "KP-CLIENTID-DEFAULT", .severity = Severity::info,
+KPARSE_RULE(ClientIdDefault, .id = "KP-CLIENTID-DEFAULT", .severity = Severity::info,
             .scope = RuleScope::client,
             .condition = "The client id is one that a client library takes when none is set: rdkafka, sarama, kafkajs, kgo, "
                          "kafka-python-*, aiokafka-*, producer-N, consumer-*-N, adminclient-N, pykafka and the like.",
@@ -58,4 +58,4 @@ KPARSE_RULE(kp_clientid_default, ClientIdDefault, .id = "KP-CLIENTID-DEFAULT", .
             .example = "10.0.0.1:50000 uses the default client id \"consumer-billing-1\".",
             .sources = "Defaults of the client libraries", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_clientid_default

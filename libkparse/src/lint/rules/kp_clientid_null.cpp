@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_clientid_null {
 namespace {
 
 class ClientIdNull final : public Rule {
@@ -16,7 +16,7 @@ class ClientIdNull final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_clientid_null, ClientIdNull, .id = "KP-CLIENTID-NULL", .severity = Severity::notice,
+KPARSE_RULE(ClientIdNull, .id = "KP-CLIENTID-NULL", .severity = Severity::notice,
             .scope = RuleScope::connection,
             .condition = "The client id in a request header is null or empty (header version 1 or later), on a "
                          "connection not known to be between brokers.",
@@ -26,4 +26,4 @@ KPARSE_RULE(kp_clientid_null, ClientIdNull, .id = "KP-CLIENTID-NULL", .severity 
             .example = "10.0.0.1:50000 sends no client id.",
             .sources = "redpanda#6570; KAFKA-3088", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_clientid_null

@@ -7,7 +7,7 @@
 #include "lint/inner_messages.h"
 #include "lint/lz4_frame.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_codec_mismatch {
 namespace {
 
 class CodecMismatch final : public BatchRule {
@@ -68,7 +68,7 @@ class CodecMismatch final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_codec_mismatch, CodecMismatch, .id = "KP-CODEC-MISMATCH", .severity = Severity::error,
+KPARSE_RULE(CodecMismatch, .id = "KP-CODEC-MISMATCH", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
                 "A batch says that it is compressed and its CRC is right, but it can't be decompressed: "
@@ -78,4 +78,4 @@ KPARSE_RULE(kp_codec_mismatch, CodecMismatch, .id = "KP-CODEC-MISMATCH", .severi
             .example = "Batch at orders-0 offset 0 says zstd but holds zeros only.",
             .sources = "kafkajs#911; kafkajs#971");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_codec_mismatch

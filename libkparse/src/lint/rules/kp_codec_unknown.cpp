@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_codec_unknown {
 namespace {
 
 class CodecUnknown final : public BatchRule {
@@ -19,9 +19,9 @@ class CodecUnknown final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_codec_unknown, CodecUnknown, .id = "KP-CODEC-UNKNOWN", .severity = Severity::error,
+KPARSE_RULE(CodecUnknown, .id = "KP-CODEC-UNKNOWN", .severity = Severity::error,
             .scope = RuleScope::batch, .condition = "The codec in a batch's attributes is 5, 6 or 7.",
             .why = "Nobody can open it.", .fix = "Mend the attributes: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.",
             .example = "Batch at orders-0: codec 5 doesn't exist.", .sources = "Kafka CompressionType");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_codec_unknown

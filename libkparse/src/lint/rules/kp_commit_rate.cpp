@@ -6,7 +6,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_commit_rate {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -87,7 +87,7 @@ class CommitRate final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_commit_rate, CommitRate, .id = "KP-COMMIT-RATE", .severity = Severity::notice, .scope = RuleScope::group,
+KPARSE_RULE(CommitRate, .id = "KP-COMMIT-RATE", .severity = Severity::notice, .scope = RuleScope::group,
             .condition =
                 "A member sends more than commit-rate OffsetCommit a second over 10 s, or more than commit-same-share "
                 "of its at least 20 commits on a connection repeat offsets that are committed already.",
@@ -95,4 +95,4 @@ KPARSE_RULE(kp_commit_rate, CommitRate, .id = "KP-COMMIT-RATE", .severity = Seve
             .example = "g: 10.0.0.1:50000 commits 2.1 times a second (19 of 20 unchanged).",
             .sources = "OffsetCommit's cost", .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_commit_rate

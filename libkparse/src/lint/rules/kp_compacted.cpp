@@ -2,7 +2,7 @@
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_compacted {
 namespace {
 
 class Compacted final : public BatchRule {
@@ -23,7 +23,7 @@ class Compacted final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_compacted, Compacted, .id = "KP-COMPACTED", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(Compacted, .id = "KP-COMPACTED", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "A fetched batch of magic 2 has fewer records than offsets, or none at all. Control "
                 "batches aren't looked at.",
@@ -36,4 +36,4 @@ KPARSE_RULE(kp_compacted, Compacted, .id = "KP-COMPACTED", .severity = Severity:
                 "is 112.",
             .sources = "sarama#1006; kafkajs#562; ruby-kafka#555", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_compacted

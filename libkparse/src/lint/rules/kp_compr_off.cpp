@@ -4,7 +4,7 @@
 #include "kparse/compress.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_compr_off {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -77,7 +77,7 @@ class ComprOff final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_compr_off, ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "A client that sent compressed batches to a topic earlier in the capture (or any, with "
                          "expect-compression) sends it many uncompressed ones in a row, each large and such that zstd shrinks it much. "
                          "Single uncompressed batches among compressed ones are normal (kafka-python, franz-go).",
@@ -87,4 +87,4 @@ KPARSE_RULE(kp_compr_off, ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::
                        "times.",
             .sources = "librdkafka#4956; KAFKA-18659; kafka#18727", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_compr_off

@@ -6,7 +6,7 @@
 #include "lint/rule.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_conn_churn {
 namespace {
 
 constexpr RuleOption options[] = {{"churn-per-minute", 20, "", "connections"},
@@ -64,7 +64,7 @@ class Churn final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_conn_churn, Churn, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(Churn, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "One client address with one client id (or none) opens more than churn-per-minute connections to one "
                          "server within a minute, each with fewer than churn-requests answered requests. Connections "
                          "refused before any byte don't count, nor those of which the capture has no request.",
@@ -75,4 +75,4 @@ KPARSE_RULE(kp_conn_churn, Churn, .id = "KP-CONN-CHURN", .severity = Severity::w
                        "average.",
             .sources = "segmentio/kafka-go#1286; kafka#18291", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_conn_churn

@@ -4,7 +4,7 @@
 #include "lint/advertised.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_controller_listener {
 namespace {
 
 constexpr std::int16_t key_produce = 0, key_metadata = 3, key_api_versions = 18, key_vote = 52,
@@ -83,7 +83,7 @@ class ControllerListener final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_controller_listener, ControllerListener, .id = "KP-CONTROLLER-LISTENER", .severity = Severity::error,
+KPARSE_RULE(ControllerListener, .id = "KP-CONTROLLER-LISTENER", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "An ApiVersions answer without error lists BrokerRegistration or Vote but neither Produce nor "
                          "Metadata, and the client then sends an API that isn't listed, or closes without any other "
@@ -94,4 +94,4 @@ KPARSE_RULE(kp_controller_listener, ControllerListener, .id = "KP-CONTROLLER-LIS
                        "clients.",
             .sources = "librdkafka#4203");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_controller_listener

@@ -3,7 +3,7 @@
 #include "lint/rule.h"
 #include "lint/subject.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_coord_loop {
 namespace {
 
 constexpr RuleOption options[] = {{"coord-loop-min", 5, "times", "tries in a row without a coordinator"}};
@@ -81,7 +81,7 @@ class CoordLoop final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_coord_loop, CoordLoop, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
+    CoordLoop, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "FindCoordinator answers a client COORDINATOR_NOT_AVAILABLE (15) coord-loop-min or more times in a row for one "
         "group or transactional id, or names a broker that answers NOT_COORDINATOR (16) and names it again, as often.",
@@ -90,4 +90,4 @@ KPARSE_RULE(
     .example = "g: no coordinator after 5 tries (FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15)).",
     .sources = "librdkafka#2086; librdkafka#2275", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_coord_loop

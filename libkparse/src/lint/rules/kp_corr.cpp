@@ -3,7 +3,7 @@
 
 #include "lint/out_of_turn.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_corr {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-ACKS0-REPLY"};
@@ -60,7 +60,7 @@ class Corr final : public OutOfTurnRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_corr, Corr, .id = "KP-CORR", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Corr, .id = "KP-CORR", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "A response's correlation id is that of a later request than the oldest that waits, which is answered "
                          "afterwards; or it is no request's, though the connection is complete from its SYN. Not among raw "
                          "SASL tokens, not for the answer of a Produce with acks=0, not where bytes are missing.",
@@ -72,4 +72,4 @@ KPARSE_RULE(kp_corr, Corr, .id = "KP-CORR", .severity = Severity::error, .scope 
                        "Heartbeat is answered after it, in packet 10.",
             .sources = "redpanda#25636; kop#199; kafka-python#1748", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_corr

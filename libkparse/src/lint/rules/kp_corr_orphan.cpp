@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_corr_orphan {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-CORR"};
@@ -36,7 +36,7 @@ class Orphan final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_corr_orphan, Orphan, .id = "KP-CORR-ORPHAN", .severity = Severity::info, .scope = RuleScope::connection,
+KPARSE_RULE(Orphan, .id = "KP-CORR-ORPHAN", .severity = Severity::info, .scope = RuleScope::connection,
             .condition = "Responses have no request, since the capture began later or lost it. Once for a connection, with "
                          "their number.",
             .why = "Without the request the API isn't known, so the body isn't decoded.",
@@ -44,4 +44,4 @@ KPARSE_RULE(kp_corr_orphan, Orphan, .id = "KP-CORR-ORPHAN", .severity = Severity
             .example = "2 responses on 10.0.0.1:50000 to 10.0.0.9:9092 have no request in the capture.",
             .sources = "Kafka's response header has no API key", .healthy = true, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_corr_orphan

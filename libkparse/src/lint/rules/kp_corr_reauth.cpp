@@ -2,7 +2,7 @@
 #include "kparse/node.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_corr_reauth {
 namespace {
 
 namespace answer = node::sasl_authenticate_response;
@@ -64,7 +64,7 @@ class Reauth final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_corr_reauth, Reauth, .id = "KP-CORR-REAUTH", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(Reauth, .id = "KP-CORR-REAUTH", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "SaslHandshake or SaslAuthenticate comes after other requests on a connection that has authenticated "
                          "already (KIP-368).",
             .why = "Its correlation ids are a sequence of their own and may repeat: a reader that expects one sequence mixes "
@@ -73,4 +73,4 @@ KPARSE_RULE(kp_corr_reauth, Reauth, .id = "KP-CORR-REAUTH", .severity = Severity
             .example = "10.0.0.1:50000 authenticates again in mid-connection (session lifetime 2500 ms).",
             .sources = "KAFKA-9854; kafka#8471; KIP-368", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_corr_reauth

@@ -4,7 +4,7 @@
 
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_corr_req {
 namespace {
 
 constexpr std::size_t looked_at = 256;
@@ -43,7 +43,7 @@ class SameId final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_corr_req, SameId, .id = "KP-CORR-REQ", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(SameId, .id = "KP-CORR-REQ", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "Two requests that wait for their answers on one connection have the same correlation id. Ids that "
                          "merely go backwards or have gaps are normal.",
             .why = "Their answers can be told apart by order only (pykafka and the old SimpleConsumer always send 0).",
@@ -51,4 +51,4 @@ KPARSE_RULE(kp_corr_req, SameId, .id = "KP-CORR-REQ", .severity = Severity::noti
             .example = "Requests in packets 4 and 6 are both outstanding with correlation id 7.",
             .sources = "kafka-python#1748; pykafka", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_corr_req

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/out_of_turn.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_corr_skip {
 namespace {
 
 class Skip final : public OutOfTurnRule {
@@ -20,7 +20,7 @@ class Skip final : public OutOfTurnRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_corr_skip, Skip, .id = "KP-CORR-SKIP", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(Skip, .id = "KP-CORR-SKIP", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "A response has the id of a later request than the oldest that waits, and the skipped one (not "
                          "Produce with acks=0, not ApiVersions) is never answered. Not where bytes are missing.",
             .why = "Either the server ignores that API, or one answer got lost. A client that pairs by order is wrong from "
@@ -29,4 +29,4 @@ KPARSE_RULE(kp_corr_skip, Skip, .id = "KP-CORR-SKIP", .severity = Severity::warn
             .example = "Request Metadata with correlation id 10 was skipped: later ones are answered.",
             .sources = "KAFKA-4669; allegro/hermes#819; Kafka 0.9 ignores unknown APIs");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_corr_skip

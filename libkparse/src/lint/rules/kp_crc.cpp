@@ -5,7 +5,7 @@
 #include "lint/crc_explanation.h"
 #include "lint/inner_messages.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_crc {
 namespace {
 
 class Crc final : public BatchRule {
@@ -56,7 +56,7 @@ class Crc final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_crc, Crc, .id = "KP-CRC", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(Crc, .id = "KP-CRC", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "The stored checksum differs: magic 2 has CRC-32C from the attributes to the end, magic "
                 "0 and 1 CRC-32 from the magic byte to the end, messages inside a compressed one too. "
@@ -74,4 +74,4 @@ KPARSE_RULE(kp_crc, Crc, .id = "KP-CRC", .severity = Severity::error, .scope = R
                 "checksum).",
             .sources = "redpanda#5685; redpanda#27671; KAFKA-8722");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_crc

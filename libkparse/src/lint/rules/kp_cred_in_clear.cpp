@@ -5,7 +5,7 @@
 
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_cred_in_clear {
 namespace {
 
 bool has(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
@@ -117,7 +117,7 @@ class CredInClear final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_cred_in_clear, CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning,
+KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition = "On a connection without TLS: a salted password of AlterUserScramCredentials, a delegation token's "
                          "HMAC, or the value, neither null nor hidden, of a config whose name has password, secret, jaas, or "
@@ -126,4 +126,4 @@ KPARSE_RULE(kp_cred_in_clear, CredInClear, .id = "KP-CRED-IN-CLEAR", .severity =
             .example = "IncrementalAlterConfigs carries a secret in clear (listener.name.sasl.ssl.keystore.password).",
             .sources = "KIP-554; KIP-48; Kafka's message schemas", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_cred_in_clear

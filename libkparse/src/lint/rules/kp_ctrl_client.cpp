@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ctrl_client {
 namespace {
 
 class CtrlClient final : public BatchRule {
@@ -17,11 +17,11 @@ class CtrlClient final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ctrl_client, CtrlClient, .id = "KP-CTRL-CLIENT", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(CtrlClient, .id = "KP-CTRL-CLIENT", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "A produced batch has the control bit.",
             .why = "Markers are written by brokers only; the broker refuses the batch (87).",
             .fix = "Mend the attributes: bit 5 belongs to the broker.",
             .example = "10.0.0.2:50000 (\"billing\") sends a control batch to orders-0.",
             .sources = "DefaultRecordBatch; LogValidator");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ctrl_client

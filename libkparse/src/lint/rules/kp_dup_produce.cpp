@@ -10,7 +10,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_dup_produce {
 namespace {
 
 constexpr RuleOption options[] = {{"dup-minutes", 5, "min", "what is sent again later isn't taken for a retry"}};
@@ -192,7 +192,7 @@ class DupProduce final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_dup_produce, DupProduce, .id = "KP-DUP-PRODUCE", .severity = Severity::warning,
+KPARSE_RULE(DupProduce, .id = "KP-DUP-PRODUCE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A batch without a producer id has the same records, count and base timestamp for the same partition "
@@ -204,4 +204,4 @@ KPARSE_RULE(kp_dup_produce, DupProduce, .id = "KP-DUP-PRODUCE", .severity = Seve
             .example = "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after no answer.",
             .sources = "librdkafka#1958; kafka-python#1118", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_dup_produce

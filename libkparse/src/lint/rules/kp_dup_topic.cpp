@@ -8,7 +8,7 @@
 #include "kparse/node.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_dup_topic {
 namespace {
 
 Interest interest() {
@@ -92,10 +92,10 @@ class DupTopic final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_dup_topic, DupTopic, .id = "KP-DUP-TOPIC", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(DupTopic, .id = "KP-DUP-TOPIC", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "Two elements of the array of topics of a Fetch or Produce request or response are the same topic.",
             .why = "Legal, but a reader that puts topics into a map loses partitions.",
             .fix = "Server: group partitions by topic. Client: read it as a list.",
             .example = "orders appears 2 times in one Fetch response.", .sources = "sarama#1905", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_dup_topic

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "lint/error_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_err_degraded {
 namespace {
 
 using ErrDegraded = ErrorRule<Severity::warning>;
 
 }  // namespace
 
-KPARSE_RULE(kp_err_degraded, ErrDegraded, .id = "KP-ERR-DEGRADED", .severity = Severity::warning,
+KPARSE_RULE(ErrDegraded, .id = "KP-ERR-DEGRADED", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition =
                 "As KP-ERR-REFUSED for codes that are a warning for that API: missing replicas, limits, positions that "
@@ -20,4 +20,4 @@ KPARSE_RULE(kp_err_degraded, ErrDegraded, .id = "KP-ERR-DEGRADED", .severity = S
                 "min.insync.replicas: bring replicas back; clients retry meanwhile.",
             .sources = "Kafka's Errors", .instead = error_rules_instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_err_degraded

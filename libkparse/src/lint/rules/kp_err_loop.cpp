@@ -9,7 +9,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_err_loop {
 namespace {
 
 constexpr RuleOption options[] = {{"err-loop-min", 10, "times", "the same error so often is a loop"},
@@ -119,7 +119,7 @@ class ErrLoop final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_err_loop, ErrLoop, .id = "KP-ERR-LOOP", .severity = Severity::warning, .scope = RuleScope::client,
+    ErrLoop, .id = "KP-ERR-LOOP", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A client gets the same error code of severity notice or info from the same API for the same topic or group "
         "err-loop-min or more times within err-loop-seconds. Clients that share an address and an id aren't added up; "
@@ -130,4 +130,4 @@ KPARSE_RULE(
     .example = "10.0.0.1:50000 (\"t1\") got UNSTABLE_OFFSET_COMMIT (88) from OffsetFetch for group g 4 times in 1.5 s.",
     .sources = "redpanda#6423", .options = options, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_err_loop

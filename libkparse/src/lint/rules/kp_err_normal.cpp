@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "lint/error_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_err_normal {
 namespace {
 
 using ErrNormal = ErrorRule<Severity::info>;
 
 }  // namespace
 
-KPARSE_RULE(kp_err_normal, ErrNormal, .id = "KP-ERR-NORMAL", .severity = Severity::info, .scope = RuleScope::frame,
+KPARSE_RULE(ErrNormal, .id = "KP-ERR-NORMAL", .severity = Severity::info, .scope = RuleScope::frame,
             .condition = "As KP-ERR-REFUSED for codes that belong to the protocol's ordinary course.",
             .why = "Part of the protocol's ordinary course.", .fix = "Nothing.",
             .example =
@@ -16,4 +16,4 @@ KPARSE_RULE(kp_err_normal, ErrNormal, .id = "KP-ERR-NORMAL", .severity = Severit
                 "the member joins again.",
             .sources = "Kafka's Errors", .healthy = true, .instead = error_rules_instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_err_normal

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "lint/error_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_err_refused {
 namespace {
 
 using ErrRefused = ErrorRule<Severity::error>;
 
 }  // namespace
 
-KPARSE_RULE(kp_err_refused, ErrRefused, .id = "KP-ERR-REFUSED", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(ErrRefused, .id = "KP-ERR-REFUSED", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "A response has an error code that is an error for that API (config, access, data, client, fencing), "
                 "and no rule says it more exactly. Folded by client, API, code and topic or group.",
@@ -19,4 +19,4 @@ KPARSE_RULE(kp_err_refused, ErrRefused, .id = "KP-ERR-REFUSED", .severity = Seve
                 "the ACL for this topic.",
             .sources = "Kafka's Errors", .instead = error_rules_instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_err_refused

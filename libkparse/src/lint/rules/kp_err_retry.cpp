@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "lint/error_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_err_retry {
 namespace {
 
 using ErrRetry = ErrorRule<Severity::notice>;
 
 }  // namespace
 
-KPARSE_RULE(kp_err_retry, ErrRetry, .id = "KP-ERR-RETRY", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(ErrRetry, .id = "KP-ERR-RETRY", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "As KP-ERR-REFUSED for codes that clients get over by themselves.",
             .why = "Clients recover by themselves; many of them cost time (see KP-ERR-LOOP).",
             .fix = "Nothing if rare.",
@@ -17,4 +17,4 @@ KPARSE_RULE(kp_err_retry, ErrRetry, .id = "KP-ERR-RETRY", .severity = Severity::
                 "client refreshes its metadata.",
             .sources = "Kafka's Errors; kafka#22617", .healthy = true, .instead = error_rules_instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_err_retry

@@ -2,7 +2,7 @@
 #include "lint/fetched_batches.h"
 #include "lint/subject.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_fetch_before {
 namespace {
 
 class FetchBefore final : public Rule {
@@ -28,7 +28,7 @@ class FetchBefore final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_fetch_before, FetchBefore, .id = "KP-FETCH-BEFORE", .severity = Severity::notice,
+KPARSE_RULE(FetchBefore, .id = "KP-FETCH-BEFORE", .severity = Severity::notice,
             .scope = RuleScope::frame,
             .condition =
                 "A Fetch answer has a whole batch whose last offset is below the offset that was asked for. A batch "
@@ -38,4 +38,4 @@ KPARSE_RULE(kp_fetch_before, FetchBefore, .id = "KP-FETCH-BEFORE", .severity = S
             .example = "orders-0: the answer to offset 5 begins with a batch that ends at 4.",
             .sources = "KAFKA-5360; kafka#3191");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_fetch_before

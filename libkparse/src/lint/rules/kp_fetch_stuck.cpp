@@ -4,7 +4,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_fetch_stuck {
 namespace {
 
 constexpr std::int16_t key_list_offsets = 2;
@@ -93,7 +93,7 @@ class FetchStuck final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_fetch_stuck, FetchStuck, .id = "KP-FETCH-STUCK", .severity = Severity::error, .scope = RuleScope::client,
+KPARSE_RULE(FetchStuck, .id = "KP-FETCH-STUCK", .severity = Severity::error, .scope = RuleScope::client,
             .condition =
                 "A client fetches the same partition at the same offset fetch-stuck-min or more times in a row, on one "
                 "connection or one after the other (then not at offset 0, nor after a ListOffsets), each after the "
@@ -104,4 +104,4 @@ KPARSE_RULE(kp_fetch_stuck, FetchStuck, .id = "KP-FETCH-STUCK", .severity = Seve
             .example = "10.0.0.1:50000 (\"t1\") fetched orders-0 at offset 5 3 times and got records each time.",
             .sources = "Dekaf#1717; Dekaf#1727", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_fetch_stuck

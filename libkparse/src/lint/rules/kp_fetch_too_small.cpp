@@ -7,7 +7,7 @@
 #include "lint/rule.h"
 #include "lint/subject.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_fetch_too_small {
 namespace {
 
 constexpr std::int16_t key_fetch = 1;
@@ -97,7 +97,7 @@ class FetchTooSmall final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_fetch_too_small, FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error,
+KPARSE_RULE(FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
                 "All that a Fetch answer has for a partition is the beginning of a batch or message that is larger "
@@ -108,4 +108,4 @@ KPARSE_RULE(kp_fetch_too_small, FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .seve
             .example = "orders-0: the record at offset 5 needs 83 bytes, the fetch allows 60.",
             .sources = "ruby-kafka#429; pykafka#102; KAFKA-2515; KIP-74");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_fetch_too_small

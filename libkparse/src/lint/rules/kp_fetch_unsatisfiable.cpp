@@ -6,7 +6,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_fetch_unsatisfiable {
 namespace {
 
 constexpr std::int16_t key_fetch = 1;
@@ -73,7 +73,7 @@ class FetchUnsatisfiable final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_fetch_unsatisfiable, FetchUnsatisfiable, .id = "KP-FETCH-UNSATISFIABLE", .severity = Severity::error,
+KPARSE_RULE(FetchUnsatisfiable, .id = "KP-FETCH-UNSATISFIABLE", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
                 "min_bytes of a Fetch is above the sum of what it (or its session) allows for all its partitions, or "
@@ -83,4 +83,4 @@ KPARSE_RULE(kp_fetch_unsatisfiable, FetchUnsatisfiable, .id = "KP-FETCH-UNSATISF
             .example = "Fetch of 10.0.0.1:50000 (\"t1\") wants at least 4987 bytes but allows only 4096.",
             .sources = "kafka-python#73");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_fetch_unsatisfiable

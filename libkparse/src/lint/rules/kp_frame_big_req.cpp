@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/big_requests.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_big_req {
 namespace {
 
 class Big final : public BigRequestRule {
@@ -20,7 +20,7 @@ class Big final : public BigRequestRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_big_req, Big, .id = "KP-FRAME-BIG-REQ", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Big, .id = "KP-FRAME-BIG-REQ", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request's size is above socket-request-max, and the server closes the connection (FIN or RST) "
                          "without an answer to it.",
             .why = "The broker refuses by the size alone, before it reads, so no error code reaches the client. "
@@ -30,4 +30,4 @@ KPARSE_RULE(kp_frame_big_req, Big, .id = "KP-FRAME-BIG-REQ", .severity = Severit
                        "broker closed the connection.",
             .sources = "metersphere#33006", .options = big_request_options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_big_req

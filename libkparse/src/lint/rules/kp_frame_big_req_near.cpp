@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/big_requests.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_big_req_near {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-FRAME-BIG-REQ"};
@@ -21,7 +21,7 @@ class Near final : public BigRequestRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_big_req_near, Near, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Severity::warning,
+KPARSE_RULE(Near, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition = "A request's size is above socket-request-max, and it is answered or the connection stays open.",
             .why = "This broker allows it; another, or one with the default, would close the connection.",
@@ -29,4 +29,4 @@ KPARSE_RULE(kp_frame_big_req_near, Near, .id = "KP-FRAME-BIG-REQ-NEAR", .severit
             .example = "Request Metadata of 20 bytes is larger than the default socket.request.max.bytes (19).",
             .sources = "metersphere#33006", .options = big_request_options, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_big_req_near

@@ -4,7 +4,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_big_rsp {
 namespace {
 
 constexpr RuleOption options[] = {{"receive-max", 100000000, "bytes", "the client's receive.message.max.bytes"},
@@ -42,7 +42,7 @@ class BigResponse final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_big_rsp, BigResponse, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning,
+KPARSE_RULE(BigResponse, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition = "A response's size is above receive-max, and the client closes or resets the connection before, or "
                          "within receive-grace-ms after, its last byte.",
@@ -54,4 +54,4 @@ KPARSE_RULE(kp_frame_big_rsp, BigResponse, .id = "KP-FRAME-BIG-RSP", .severity =
                        "will probably ask for the same again.",
             .sources = "librdkafka#1616; confluent-kafka-dotnet#90", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_big_rsp

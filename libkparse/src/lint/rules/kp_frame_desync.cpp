@@ -4,7 +4,7 @@
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_desync {
 namespace {
 
 constexpr RuleOption options[] = {{"max-frame", 104857600, "bytes", "a larger size field of printable letters is text"}};
@@ -56,7 +56,7 @@ class Desync final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_desync, Desync, .id = "KP-FRAME-DESYNC", .severity = Severity::error,
+KPARSE_RULE(Desync, .id = "KP-FRAME-DESYNC", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "After at least one good frame of that direction, and with nothing of it missing in the capture, the "
                          "size field is negative, or above max-frame with four printable letters that are no word of "
@@ -69,4 +69,4 @@ KPARSE_RULE(kp_frame_desync, Desync, .id = "KP-FRAME-DESYNC", .severity = Severi
                        "1819239265 (\"loca\"); the last good frame is Metadata v4 in packet 4.",
             .sources = "librdkafka#1955", .options = options, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_desync

@@ -4,7 +4,7 @@
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_http {
 namespace {
 
 constexpr std::string_view words[] = {"GET ", "POST", "HEAD", "PUT ", "HTTP", "OPTI",
@@ -62,7 +62,7 @@ class Http final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_http, Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "Where a frame should begin, never inside one, stands the first word of another protocol: GET, "
                          "POST, HEAD, PUT, HTTP, OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only on ports that "
                          "are Kafka's: somebody speaks it there, or 9092 to 9096 and 9098 (also 19092 and so on).",
@@ -73,4 +73,4 @@ KPARSE_RULE(kp_frame_http, Http, .id = "KP-FRAME-HTTP", .severity = Severity::er
                        "HTTP/1.1\" (read as a frame size: 1195725856).",
             .sources = "redpanda#2727; kroxylicious#3012; librdkafka#1616");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_http

@@ -4,7 +4,7 @@
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_short {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-FRAME-HTTP", "KP-FRAME-TLS"};
@@ -57,7 +57,7 @@ class Short final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_short, Short, .id = "KP-FRAME-SHORT", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Short, .id = "KP-FRAME-SHORT", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request's size is 0 to 7 or a response's 0 to 3, on a connection that is Kafka's or a port that "
                          "is; not where raw SASL tokens may stand, after SaslHandshake v0.",
             .why = "A request's header has at least 8 bytes, a response's 4. The broker closes on such a frame.",
@@ -65,4 +65,4 @@ KPARSE_RULE(kp_frame_short, Short, .id = "KP-FRAME-SHORT", .severity = Severity:
             .example = "client 10.0.0.1:50000 sent a frame of 0 bytes: too short for a Kafka header.",
             .sources = "Kafka's RequestHeader, NetworkReceive", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_short

@@ -6,7 +6,7 @@
 #include "lint/rule.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_tls {
 namespace {
 
 bool record_header(Bytes b) noexcept {
@@ -77,7 +77,7 @@ class Tls final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_tls, Tls, .id = "KP-FRAME-TLS", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Tls, .id = "KP-FRAME-TLS", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "The client begins with a TLS hello on a Kafka port and no TLS answer follows before the connection "
                          "ends; or the server's first bytes, after plain requests, are a TLS record (an alert, mostly).",
             .why = "TLS settings of client and listener differ. Read as a size, a TLS record makes clients allocate "
@@ -88,4 +88,4 @@ KPARSE_RULE(kp_frame_tls, Tls, .id = "KP-FRAME-TLS", .severity = Severity::error
                        "the server closed the connection.",
             .sources = "kafka#5940; KAFKA-4493; kafkajs#1643; kroxylicious#997");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_tls

@@ -4,7 +4,7 @@
 #include "lint/rule.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_trail {
 namespace {
 
 constexpr std::string_view better[] = {"KP-APIV-HDR", "KP-TAGBUF"};
@@ -29,7 +29,7 @@ class Trail final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_trail, Trail, .id = "KP-FRAME-TRAIL", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(Trail, .id = "KP-FRAME-TRAIL", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A whole frame has bytes behind its last field. Not an ApiVersions v0 request with four zero bytes "
                          "(librdkafka 0.11), nor a SASL token.",
             .why = "The sender encodes another version than it announces, or adds something. Brokers ignore it in "
@@ -38,4 +38,4 @@ KPARSE_RULE(kp_frame_trail, Trail, .id = "KP-FRAME-TRAIL", .severity = Severity:
             .example = "Heartbeat v0 has 3 bytes left over after its last field: 01 02 03.",
             .sources = "librdkafka 0.11: ApiVersions v0", .instead = better);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_trail

@@ -2,7 +2,7 @@
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_trunc {
 namespace {
 
 class Trunc final : public Rule {
@@ -38,7 +38,7 @@ class Trunc final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_trunc, Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "FIN, RST or the capture's end comes inside a frame, and none of that direction's bytes before it "
                          "are missing in the capture.",
             .why = "The last frame of a client that closes, or of a capture, is often cut. Its fields behind the cut aren't "
@@ -47,4 +47,4 @@ KPARSE_RULE(kp_frame_trunc, Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity:
             .example = "Metadata frame ends early: 92 of 100 bytes never came (its sender ended the stream).",
             .sources = "librdkafka ends with a partial frame", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_trunc

@@ -2,7 +2,7 @@
 #include "lint/rule.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_frame_under {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-NULL-ARRAY",   "KP-NULL-STRING", "KP-NULL-RECORDS", "KP-TAGBUF",
@@ -39,7 +39,7 @@ class Under final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_frame_under, Under, .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Under, .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A field of a whole frame, of an API and version that are known, reaches beyond the frame's end, and "
                          "no rule says more of it.",
             .why = "The sender left out a field or wrote a wrong length, or the answer's version isn't the request's.",
@@ -47,4 +47,4 @@ KPARSE_RULE(kp_frame_under, Under, .id = "KP-FRAME-UNDER", .severity = Severity:
             .example = "Heartbeat v0 ends 3 bytes before field memberId at offset 9 is complete.",
             .sources = "Kafka's message schemas", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_frame_under

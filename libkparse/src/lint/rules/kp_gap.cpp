@@ -2,7 +2,7 @@
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_gap {
 namespace {
 
 class Missed final : public Rule {
@@ -19,7 +19,7 @@ class Missed final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_gap, Missed, .id = "KP-GAP", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(Missed, .id = "KP-GAP", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "Bytes of a Kafka stream were sent, as later bytes, a FIN or the peer's ACK prove, but aren't in the "
                          "capture, or were cut by the snapshot length. Reading goes on at the next header.",
             .why = "Counts after it are lower bounds. Nothing about the gap is the sender's fault.",
@@ -28,4 +28,4 @@ KPARSE_RULE(kp_gap, Missed, .id = "KP-GAP", .severity = Severity::notice, .scope
                        "within aren't shown.",
             .sources = "RFC 9293", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_gap

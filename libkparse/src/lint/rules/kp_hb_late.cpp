@@ -4,7 +4,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hb_late {
 namespace {
 
 class HbLate final : public Rule {
@@ -96,7 +96,7 @@ class HbLate final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hb_late, HbLate, .id = "KP-HB-LATE", .severity = Severity::warning, .scope = RuleScope::group,
+KPARSE_RULE(HbLate, .id = "KP-HB-LATE", .severity = Severity::warning, .scope = RuleScope::group,
             .condition =
                 "Between two requests of a member to its coordinator (Heartbeat, JoinGroup, SyncGroup, OffsetCommit), "
                 "on connections without loss, is more time than the session timeout of its JoinGroup; waiting for "
@@ -105,4 +105,4 @@ KPARSE_RULE(kp_hb_late, HbLate, .id = "KP-HB-LATE", .severity = Severity::warnin
             .fix = "Look at the client's pauses; raise session.timeout.ms.",
             .example = "g: m-1 sent no heartbeat for 12001 ms; the session timeout is 10000 ms.", .sources = "KIP-62");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hb_late

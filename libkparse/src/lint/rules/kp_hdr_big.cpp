@@ -2,7 +2,7 @@
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_big {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -52,7 +52,7 @@ class HdrBig final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_big, HdrBig, .id = "KP-HDR-BIG", .severity = Severity::warning, .scope = RuleScope::record,
+KPARSE_RULE(HdrBig, .id = "KP-HDR-BIG", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
                 "The headers of a record take more than hdr-bytes, or at least hdr-min-bytes and more "
                 "than hdr-share of it.",
@@ -65,4 +65,4 @@ KPARSE_RULE(kp_hdr_big, HdrBig, .id = "KP-HDR-BIG", .severity = Severity::warnin
                 "\"kafka_dlt-exception-stacktrace\").",
             .sources = "spring-kafka#1996", .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_big

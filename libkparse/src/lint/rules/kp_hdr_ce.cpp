@@ -4,7 +4,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_ce {
 namespace {
 
 class HdrCe final : public BatchRule {
@@ -62,7 +62,7 @@ class HdrCe final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_ce, HdrCe, .id = "KP-HDR-CE", .severity = Severity::warning, .scope = RuleScope::record,
+KPARSE_RULE(HdrCe, .id = "KP-HDR-CE", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
                 "A record has a ce_* header but lacks ce_specversion, ce_id, ce_source or ce_type, or "
                 "has ce_datacontenttype where content-type belongs. One finding a client and topic.",
@@ -73,4 +73,4 @@ KPARSE_RULE(kp_hdr_ce, HdrCe, .id = "KP-HDR-CE", .severity = Severity::warning, 
                 "missing.",
             .sources = "cloudevents/sdk-java#67; cloudevents/spec#812", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_ce

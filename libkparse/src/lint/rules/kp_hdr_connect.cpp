@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/marked_topics.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_connect {
 namespace {
 
 constexpr std::string_view family = "__connect.errors.";
@@ -37,11 +37,11 @@ class HdrConnect final : public MarkedTopics<FirstFailure> {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_connect, HdrConnect, .id = "KP-HDR-CONNECT", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrConnect, .id = "KP-HDR-CONNECT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition = "Records have __connect.errors.* headers. Counted by topic.",
             .why = "They show what failed where in Kafka Connect.",
             .fix = "See the header __connect.errors.exception.message.",
             .example = "dlq: dead letters of connector sink-1, stage VALUE_CONVERTER, from orders.",
             .sources = "KIP-298; kafka#5159", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_connect

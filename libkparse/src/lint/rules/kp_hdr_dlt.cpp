@@ -2,7 +2,7 @@
 #include "lint/dead_letters.h"
 #include "lint/marked_topics.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_dlt {
 namespace {
 
 struct FirstLetter {
@@ -37,7 +37,7 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_dlt, HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have kafka_dlt-*, kafka_original-*, dead-letter-*, x-original-* or "
                 "retry_topic-* headers. Counted by topic.",
@@ -45,4 +45,4 @@ KPARSE_RULE(kp_hdr_dlt, HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, 
             .example = "orders-dlt holds dead letters: from orders, java.lang.IllegalStateException.",
             .sources = "spring-kafka#1995; smallrye#1913", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_dlt

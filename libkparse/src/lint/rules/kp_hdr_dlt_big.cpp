@@ -6,7 +6,7 @@
 #include "lint/batch_rule.h"
 #include "lint/dead_letters.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_dlt_big {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -74,7 +74,7 @@ class HdrDltBig final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_dlt_big, HdrDltBig, .id = "KP-HDR-DLT-BIG", .severity = Severity::warning,
+KPARSE_RULE(HdrDltBig, .id = "KP-HDR-DLT-BIG", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
                 "The stack traces in a record's dead letter headers take more than dlt-bytes, or a "
@@ -84,4 +84,4 @@ KPARSE_RULE(kp_hdr_dlt_big, HdrDltBig, .id = "KP-HDR-DLT-BIG", .severity = Sever
             .example = "orders-dlt: a record carries 20500 bytes of stack traces (5 copies).",
             .sources = "spring-kafka#1996", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_dlt_big

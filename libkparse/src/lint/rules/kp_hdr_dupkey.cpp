@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/header_tallies.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_dupkey {
 namespace {
 
 class HdrDupkey final : public BatchRule {
@@ -32,11 +32,11 @@ class HdrDupkey final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_dupkey, HdrDupkey, .id = "KP-HDR-DUPKEY", .severity = Severity::info, .scope = RuleScope::record,
+KPARSE_RULE(HdrDupkey, .id = "KP-HDR-DUPKEY", .severity = Severity::info, .scope = RuleScope::record,
             .condition = "A record has several headers of one name. Counted by topic and name.",
             .why = "KIP-82 allows it, but readers that make a map of them keep one.",
             .fix = "Read headers as a list, or take the last.",
             .example = "Header \"retry\" occurs up to 3 times a record in orders.",
             .sources = "KIP-82; spring-kafka#1996", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_dupkey

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/header_tallies.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_nullval {
 namespace {
 
 class HdrNullval final : public BatchRule {
@@ -29,11 +29,11 @@ class HdrNullval final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_nullval, HdrNullval, .id = "KP-HDR-NULLVAL", .severity = Severity::info, .scope = RuleScope::record,
+KPARSE_RULE(HdrNullval, .id = "KP-HDR-NULLVAL", .severity = Severity::info, .scope = RuleScope::record,
             .condition = "Headers of records have a null value. Counted by topic and name.",
             .why = "It is allowed, but some clients throw on it or turn it into an empty value.",
             .fix = "Avoid null values where the readers aren't known.",
             .example = "Header \"h\" in orders has null values (1).",
             .sources = "kafka-backup#155; kafkajs#1786; kafka-python#2004", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_nullval

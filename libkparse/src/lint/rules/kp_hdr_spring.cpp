@@ -5,7 +5,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_spring {
 namespace {
 
 class HdrSpring final : public BatchRule {
@@ -58,7 +58,7 @@ class HdrSpring final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_spring, HdrSpring, .id = "KP-HDR-SPRING", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrSpring, .id = "KP-HDR-SPRING", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have headers that Spring for Apache Kafka writes: spring_json_header_types, "
                 "__TypeId__, __KeyTypeId__, __ContentTypeId__. Counted by topic.",
@@ -66,4 +66,4 @@ KPARSE_RULE(kp_hdr_spring, HdrSpring, .id = "KP-HDR-SPRING", .severity = Severit
             .example = "orders: Spring headers (spring_json_header_types, __TypeId__).", .sources = "spring-kafka#492",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_spring

@@ -3,7 +3,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_spring_quoted {
 namespace {
 
 class HdrSpringQuoted final : public BatchRule {
@@ -62,7 +62,7 @@ class HdrSpringQuoted final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_spring_quoted, HdrSpringQuoted, .id = "KP-HDR-SPRING-QUOTED", .severity = Severity::notice,
+KPARSE_RULE(HdrSpringQuoted, .id = "KP-HDR-SPRING-QUOTED", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "A header that spring_json_header_types lists as java.lang.String has a value in JSON "
@@ -72,4 +72,4 @@ KPARSE_RULE(kp_hdr_spring_quoted, HdrSpringQuoted, .id = "KP-HDR-SPRING-QUOTED",
             .example = "orders: header \"kind\" has a value in JSON quotes.",
             .sources = "spring-kafka#1013; spring-kafka#1346; brave#829", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_spring_quoted

@@ -4,7 +4,7 @@
 #include "lint/batch_rule.h"
 #include "lint/trace_headers.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_trace {
 namespace {
 
 class HdrTrace final : public BatchRule {
@@ -55,7 +55,7 @@ class HdrTrace final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_trace, HdrTrace, .id = "KP-HDR-TRACE", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrTrace, .id = "KP-HDR-TRACE", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have a header with the context of a trace: traceparent, tracestate, baggage, "
                 "b3, X-B3-*, uber-trace-id, elasticapmtraceparent, x-datadog-*, sw8. Counted by topic, "
@@ -64,4 +64,4 @@ KPARSE_RULE(kp_hdr_trace, HdrTrace, .id = "KP-HDR-TRACE", .severity = Severity::
             .example = "50 % of the records in orders carry traceparent.",
             .sources = "apm#747; opentelemetry-java-instrumentation", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_trace

@@ -4,7 +4,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_trace_bad {
 namespace {
 
 class HdrTraceBad final : public BatchRule {
@@ -59,7 +59,7 @@ class HdrTraceBad final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_trace_bad, HdrTraceBad, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
+KPARSE_RULE(HdrTraceBad, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
                 "A traceparent isn't version, 32, 16 and 2 lower-case hex digits with dashes between (55 "
@@ -71,4 +71,4 @@ KPARSE_RULE(kp_hdr_trace_bad, HdrTraceBad, .id = "KP-HDR-TRACE-BAD", .severity =
                 "\"00-00000000000000000000000000000000-2222222222222222-01\" (the trace id is zero).",
             .sources = "dapr#7372; apm#748; W3C Trace Context");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_trace_bad

@@ -6,7 +6,7 @@
 #include "lint/batch_rule.h"
 #include "lint/trace_headers.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hdr_trace_lost {
 namespace {
 
 class HdrTraceLost final : public BatchRule {
@@ -99,7 +99,7 @@ class HdrTraceLost final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hdr_trace_lost, HdrTraceLost, .id = "KP-HDR-TRACE-LOST", .severity = Severity::notice,
+KPARSE_RULE(HdrTraceLost, .id = "KP-HDR-TRACE-LOST", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "Of at least 10 records that a client writes to a topic some have a trace header and "
@@ -110,4 +110,4 @@ KPARSE_RULE(kp_hdr_trace_lost, HdrTraceLost, .id = "KP-HDR-TRACE-LOST", .severit
             .example = "10.0.0.2:50000 (\"billing\") writes trace headers in only 40 % of its records to orders.",
             .sources = "opentelemetry-java-instrumentation#4854", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hdr_trace_lost

@@ -4,7 +4,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_hot_partition {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -52,7 +52,7 @@ class HotPartition final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_hot_partition, HotPartition, .id = "KP-HOT-PARTITION", .severity = Severity::notice,
+KPARSE_RULE(HotPartition, .id = "KP-HOT-PARTITION", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "Of at least 3 partitions of a topic that are produced to, one gets more than "
@@ -61,4 +61,4 @@ KPARSE_RULE(kp_hot_partition, HotPartition, .id = "KP-HOT-PARTITION", .severity 
             .example = "orders-0 gets 6.5 times as much as the others.", .sources = "BuiltInPartitioner",
             .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_hot_partition

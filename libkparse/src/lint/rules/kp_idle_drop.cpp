@@ -2,7 +2,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_idle_drop {
 namespace {
 
 constexpr RuleOption options[] = {{"idle-seconds", 200, "s", "without any segment"},
@@ -61,7 +61,7 @@ class IdleDrop final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_idle_drop, IdleDrop, .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(IdleDrop, .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "After idle-seconds or more without any segment in either direction, a request hears nothing and is "
                          "sent again idle-retrans or more times, or is answered with RST.",
             .why = "A load balancer or firewall forgot the idle connection without telling anyone. The first request "
@@ -70,4 +70,4 @@ KPARSE_RULE(kp_idle_drop, IdleDrop, .id = "KP-IDLE-DROP", .severity = Severity::
             .example = "After 240 s of silence the next request on 10.0.0.1:50000 to 10.0.0.9:9092 got a reset.",
             .sources = "librdkafka#3109; azure-event-hubs-for-kafka#105", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_idle_drop

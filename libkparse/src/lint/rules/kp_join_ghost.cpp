@@ -7,7 +7,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_join_ghost {
 namespace {
 
 constexpr RuleOption options[] = {{"ghost-ms", 1000, "ms", "member ids handed out within this time are one client's"}};
@@ -104,7 +104,7 @@ class JoinGhost final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_join_ghost, JoinGhost, .id = "KP-JOIN-GHOST", .severity = Severity::error, .scope = RuleScope::group,
+    JoinGhost, .id = "KP-JOIN-GHOST", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "Two JoinGroup answers with MEMBER_ID_REQUIRED (79) give one client (address and client id) two member ids "
         "within ghost-ms, after requests without one on the same connection or on two of which one is closed, and only "
@@ -114,4 +114,4 @@ KPARSE_RULE(
     .example = "g: member id m-aaaa was handed out and never used; the group waited 45 s for it.",
     .sources = "librdkafka#5570; kafka-python#2598; KIP-394", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_join_ghost

@@ -3,7 +3,7 @@
 #include "lint/rule.h"
 #include "lint/subject.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_join_loop {
 namespace {
 
 constexpr RuleOption options[] = {{"join-loop-min", 3, "times", "joins without the id that was given, in a row"}};
@@ -50,7 +50,7 @@ class JoinLoop final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_join_loop, JoinLoop, .id = "KP-JOIN-LOOP", .severity = Severity::warning, .scope = RuleScope::group,
+KPARSE_RULE(JoinLoop, .id = "KP-JOIN-LOOP", .severity = Severity::warning, .scope = RuleScope::group,
             .condition =
                 "After MEMBER_ID_REQUIRED (79) the same connection sends JoinGroup without a member id again, "
                 "join-loop-min or more times in a row.",
@@ -58,4 +58,4 @@ KPARSE_RULE(kp_join_loop, JoinLoop, .id = "KP-JOIN-LOOP", .severity = Severity::
             .example = "g: 10.0.0.1:50000 ignores the member id that it was given (3 times).",
             .sources = "kafka-python#2598; KIP-394", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_join_loop

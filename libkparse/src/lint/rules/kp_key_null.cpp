@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_key_null {
 namespace {
 
 class KeyNull final : public BatchRule {
@@ -40,7 +40,7 @@ class KeyNull final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_key_null, KeyNull, .id = "KP-KEY-NULL", .severity = Severity::notice, .scope = RuleScope::topic,
+KPARSE_RULE(KeyNull, .id = "KP-KEY-NULL", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
                 "A client produces records with a null key and others with a key to one topic; or null "
                 "keys to a topic that is known to be compacted.",
@@ -51,4 +51,4 @@ KPARSE_RULE(kp_key_null, KeyNull, .id = "KP-KEY-NULL", .severity = Severity::not
             .example = "orders: 3 records of 10.0.0.2:50000 (\"billing\") have no key, others have one.",
             .sources = "LogValidator", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_key_null

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/inner_messages.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_legacy_inner {
 namespace {
 
 class LegacyInner final : public BatchRule {
@@ -30,7 +30,7 @@ class LegacyInner final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_legacy_inner, LegacyInner, .id = "KP-LEGACY-INNER", .severity = Severity::warning,
+KPARSE_RULE(LegacyInner, .id = "KP-LEGACY-INNER", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A compressed message of magic 1 with several messages inside is produced, and their "
@@ -40,4 +40,4 @@ KPARSE_RULE(kp_legacy_inner, LegacyInner, .id = "KP-LEGACY-INNER", .severity = S
             .example = "10.0.0.2:50000 (\"billing\") writes inner offsets 0, 0 in a magic 1 wrapper to orders.",
             .sources = "sarama#903; KAFKA-9669; kafka-node#1226", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_legacy_inner

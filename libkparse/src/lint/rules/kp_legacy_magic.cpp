@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/inner_messages.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_legacy_magic {
 namespace {
 
 class LegacyMagic final : public BatchRule {
@@ -25,11 +25,11 @@ class LegacyMagic final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_legacy_magic, LegacyMagic, .id = "KP-LEGACY-MAGIC", .severity = Severity::error,
+KPARSE_RULE(LegacyMagic, .id = "KP-LEGACY-MAGIC", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition = "A message inside a compressed message of magic 0 or 1 has another magic.",
             .why = "Log cleaners and consumers fail on it.", .fix = "Write both with the same magic.",
             .example = "Wrapper of magic 1 at orders-0 holds messages of magic 0.",
             .sources = "KAFKA-4298; kafka#2019");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_legacy_magic

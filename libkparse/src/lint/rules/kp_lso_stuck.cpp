@@ -3,7 +3,7 @@
 #include "lint/rule.h"
 #include "lint/subject.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_lso_stuck {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -51,7 +51,7 @@ class LsoStuck final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_lso_stuck, LsoStuck, .id = "KP-LSO-STUCK", .severity = Severity::warning, .scope = RuleScope::topic,
+    LsoStuck, .id = "KP-LSO-STUCK", .severity = Severity::warning, .scope = RuleScope::topic,
     .condition =
         "The last stable offset of a partition is below its high watermark and the same for lso-seconds, over at least "
         "3 Fetch answers of one broker.",
@@ -60,4 +60,4 @@ KPARSE_RULE(
     .example = "orders-0: last stable offset stays at 5 while the high watermark is 9 (60 s).",
     .sources = "brod#659; redpanda#6423; KIP-664", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_lso_stuck

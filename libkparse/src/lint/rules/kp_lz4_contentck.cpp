@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/lz4_frame.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_lz4_contentck {
 namespace {
 
 class Lz4Contentck final : public BatchRule {
@@ -23,7 +23,7 @@ class Lz4Contentck final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_lz4_contentck, Lz4Contentck, .id = "KP-LZ4-CONTENTCK", .severity = Severity::error,
+KPARSE_RULE(Lz4Contentck, .id = "KP-LZ4-CONTENTCK", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
                 "An LZ4 frame has checksums of its content or of its blocks, and one differs from the "
@@ -34,4 +34,4 @@ KPARSE_RULE(kp_lz4_contentck, Lz4Contentck, .id = "KP-LZ4-CONTENTCK", .severity 
                 "sent.",
             .example = "orders-0 offset 0: LZ4 content checksum is wrong.", .sources = "KAFKA-20528; kafka#22162");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_lz4_contentck

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/lz4_frame.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_lz4_contentck_seen {
 namespace {
 
 class Lz4ContentckSeen final : public BatchRule {
@@ -26,7 +26,7 @@ class Lz4ContentckSeen final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_lz4_contentck_seen, Lz4ContentckSeen, .id = "KP-LZ4-CONTENTCK-SEEN", .severity = Severity::info,
+KPARSE_RULE(Lz4ContentckSeen, .id = "KP-LZ4-CONTENTCK-SEEN", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "LZ4 frames have checksums of their content or blocks, and they are right. Counted by "
@@ -34,4 +34,4 @@ KPARSE_RULE(kp_lz4_contentck_seen, Lz4ContentckSeen, .id = "KP-LZ4-CONTENTCK-SEE
             .why = "It is allowed; Java doesn't look at those of the content.", .fix = "Nothing.",
             .example = "orders: LZ4 frames carry content checksums.", .sources = "KAFKA-20528", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_lz4_contentck_seen

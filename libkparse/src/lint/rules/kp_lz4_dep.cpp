@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/lz4_frame.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_lz4_dep {
 namespace {
 
 class Lz4Dep final : public BatchRule {
@@ -24,11 +24,11 @@ class Lz4Dep final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_lz4_dep, Lz4Dep, .id = "KP-LZ4-DEP", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(Lz4Dep, .id = "KP-LZ4-DEP", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "An LZ4 frame has bit 5 of FLG clear: its blocks are linked.",
             .why = "Java refuses it: the broker answers UNKNOWN_SERVER_ERROR (-1), consumers throw.",
             .fix = "Write independent blocks (bit 5 of FLG).",
             .example = "10.0.0.2:50000 (\"billing\") writes LZ4 with linked blocks to orders.",
             .sources = "kafka-python#1476; pykafka#914");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_lz4_dep

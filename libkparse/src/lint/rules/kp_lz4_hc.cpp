@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/lz4_frame.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_lz4_hc {
 namespace {
 
 class Lz4Hc final : public BatchRule {
@@ -23,7 +23,7 @@ class Lz4Hc final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_lz4_hc, Lz4Hc, .id = "KP-LZ4-HC", .severity = Severity::warning, .scope = RuleScope::batch,
+KPARSE_RULE(Lz4Hc, .id = "KP-LZ4-HC", .severity = Severity::warning, .scope = RuleScope::batch,
             .condition =
                 "In magic 1 or 2 the header checksum of an LZ4 frame is that of magic number and "
                 "descriptor; it is to be that of the descriptor alone.",
@@ -32,4 +32,4 @@ KPARSE_RULE(kp_lz4_hc, Lz4Hc, .id = "KP-LZ4-HC", .severity = Severity::warning, 
             .example = "orders-0: LZ4 header checksum is computed over the magic too (1a, right is 82).",
             .sources = "KIP-57; kafka-python#522; sarama#875");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_lz4_hc

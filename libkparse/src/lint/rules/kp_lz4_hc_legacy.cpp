@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/lz4_frame.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_lz4_hc_legacy {
 namespace {
 
 class Lz4HcLegacy final : public BatchRule {
@@ -20,7 +20,7 @@ class Lz4HcLegacy final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_lz4_hc_legacy, Lz4HcLegacy, .id = "KP-LZ4-HC-LEGACY", .severity = Severity::info,
+KPARSE_RULE(Lz4HcLegacy, .id = "KP-LZ4-HC-LEGACY", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "As KP-LZ4-HC in magic 0, where it is the rule; brokers write it too when they convert "
@@ -29,4 +29,4 @@ KPARSE_RULE(kp_lz4_hc_legacy, Lz4HcLegacy, .id = "KP-LZ4-HC-LEGACY", .severity =
             .example = "orders-0: LZ4 with the old header checksum, as magic 0 has it.", .sources = "KIP-57",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_lz4_hc_legacy

@@ -6,7 +6,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_meta_storm {
 namespace {
 
 constexpr RuleOption options[] = {{"meta-rate", 5, "requests a second", "more are a storm"},
@@ -82,7 +82,7 @@ class MetaStorm final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_meta_storm, MetaStorm, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(MetaStorm, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
                 "A client sends more than meta-rate Metadata requests in each second for longer than meta-seconds. "
                 "Clients that share an address and an id aren't added up.",
@@ -91,4 +91,4 @@ KPARSE_RULE(kp_meta_storm, MetaStorm, .id = "KP-META-STORM", .severity = Severit
             .example = "10.0.0.1:50000 (\"t1\") sends 10.4 Metadata requests a second (missing).",
             .sources = "librdkafka#4577; KAFKA-7655", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_meta_storm

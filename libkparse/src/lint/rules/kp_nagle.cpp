@@ -3,7 +3,7 @@
 #include "lint/keys.h"
 #include "lint/send_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_nagle {
 namespace {
 
 constexpr RuleOption options[] = {{"nagle-ms", 35, "ms", "an ACK that comes so late was delayed"},
@@ -54,7 +54,7 @@ class Nagle final : public SendRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_nagle, Nagle, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(Nagle, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "At least nagle-min times a frame's last segment, shorter than the MSS, leaves only after an ACK that "
                          "came nagle-ms or more after the segment before it. Not inside TLS.",
             .why = "Nagle's algorithm and delayed ACKs together add some 40 ms to requests of certain sizes.",
@@ -63,4 +63,4 @@ KPARSE_RULE(kp_nagle, Nagle, .id = "KP-NAGLE", .severity = Severity::warning, .s
                        "ms each, 3 times.",
             .sources = "librdkafka#4986; confluent-kafka-dotnet#1734; RFC 1122", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_nagle

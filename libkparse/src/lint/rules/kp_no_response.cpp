@@ -5,7 +5,7 @@
 #include "lint/telling.h"
 #include "lint/waits.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_no_response {
 namespace {
 
 constexpr RuleOption options[] = {{"no-response-seconds", 30, "s", "beside what the request asks to wait"}};
@@ -80,7 +80,7 @@ class NoResponse final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_no_response, NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A request (not Produce with acks=0, not ControlledShutdown) has no answer although "
                          "no-response-seconds and its own wait have passed on the open connection, or the server closed or "
                          "reset the connection first. Not where the client closed before that or the capture ends, nor "
@@ -91,4 +91,4 @@ KPARSE_RULE(kp_no_response, NoResponse, .id = "KP-NO-RESPONSE", .severity = Seve
             .example = "Metadata v4 (id 1) got no answer: the server closed the connection.",
             .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_no_response

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_noapiv {
 namespace {
 
 std::string key_of(const Conn& c) { return std::string(c.client_host()) + '\n' + c.client_id; }
@@ -48,7 +48,7 @@ class NoApiVersions final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_noapiv, NoApiVersions, .id = "KP-NOAPIV", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(NoApiVersions, .id = "KP-NOAPIV", .severity = Severity::notice, .scope = RuleScope::client,
             .condition = "A connection seen from its SYN sends requests and never ApiVersions, and no other connection of the "
                          "same client address and client id sent it either.",
             .why = "The client guesses: such clients break when old versions are removed. Second connections without "
@@ -57,4 +57,4 @@ KPARSE_RULE(kp_noapiv, NoApiVersions, .id = "KP-NOAPIV", .severity = Severity::n
             .example = "10.0.0.1:50000 (\"legacy-agent\") never asks for the broker's versions.",
             .sources = "KIP-35; kafka#18291", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_noapiv

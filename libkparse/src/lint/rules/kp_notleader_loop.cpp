@@ -4,7 +4,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_notleader_loop {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -111,7 +111,7 @@ class NotLeaderLoop final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_notleader_loop, NotLeaderLoop, .id = "KP-NOTLEADER-LOOP", .severity = Severity::warning,
+KPARSE_RULE(NotLeaderLoop, .id = "KP-NOTLEADER-LOOP", .severity = Severity::warning,
             .scope = RuleScope::client,
             .condition =
                 "A broker answers NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75) "
@@ -121,4 +121,4 @@ KPARSE_RULE(kp_notleader_loop, NotLeaderLoop, .id = "KP-NOTLEADER-LOOP", .severi
             .example = "10.0.0.1:50000 (\"t1\") keeps asking 10.0.0.2:9092 for orders-0 though broker 2 leads it.",
             .sources = "KIP-320; KIP-951", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_notleader_loop

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_null_array {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-APIV-HDR", "KP-TAGBUF", "KP-VARINT-RANGE"};
@@ -21,11 +21,11 @@ class NullArray final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_null_array, NullArray, .id = "KP-NULL-ARRAY", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(NullArray, .id = "KP-NULL-ARRAY", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "An array's length is null (-1, in compact form 0) where the schema of that version allows none.",
             .why = "Strict readers fail on it. Typical: 0 written for an empty compact array.",
             .fix = "Write 1 for an empty compact array, a 32-bit 0 for a classic one.",
             .example = "ApiVersions v3: apiKeys is null but may not be (compact arrays: 0 is null, 1 is empty).",
             .sources = "KIP-482; kop#665; redpanda#11358; redpanda#296", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_null_array

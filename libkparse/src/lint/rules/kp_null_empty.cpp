@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/empty_values.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_null_empty {
 namespace {
 
 class NullEmpty final : public EmptyValues {
@@ -22,7 +22,7 @@ class NullEmpty final : public EmptyValues {
 
 }  // namespace
 
-KPARSE_RULE(kp_null_empty, NullEmpty, .id = "KP-NULL-EMPTY", .severity = Severity::notice, .scope = RuleScope::topic,
+KPARSE_RULE(NullEmpty, .id = "KP-NULL-EMPTY", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
                 "A client produces records with a key and a value of length 0, which isn't null. Counted "
                 "by client and topic; topics known to be compacted have KP-NULL-EMPTY-COMPACTED.",
@@ -31,4 +31,4 @@ KPARSE_RULE(kp_null_empty, NullEmpty, .id = "KP-NULL-EMPTY", .severity = Severit
             .example = "10.0.0.2:50000 (\"billing\") wrote 1 empty values (length 0, not null) to orders.",
             .sources = "platformatic#217", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_null_empty

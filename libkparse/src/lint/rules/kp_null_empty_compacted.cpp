@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/empty_values.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_null_empty_compacted {
 namespace {
 
 class NullEmptyCompacted final : public EmptyValues {
@@ -23,7 +23,7 @@ class NullEmptyCompacted final : public EmptyValues {
 
 }  // namespace
 
-KPARSE_RULE(kp_null_empty_compacted, NullEmptyCompacted, .id = "KP-NULL-EMPTY-COMPACTED", .severity = Severity::warning,
+KPARSE_RULE(NullEmptyCompacted, .id = "KP-NULL-EMPTY-COMPACTED", .severity = Severity::warning,
             .scope = RuleScope::topic,
             .condition =
                 "As KP-NULL-EMPTY, in a topic that is named by --compacted or whose cleanup.policy with "
@@ -37,4 +37,4 @@ KPARSE_RULE(kp_null_empty_compacted, NullEmptyCompacted, .id = "KP-NULL-EMPTY-CO
                 "delete nothing.",
             .sources = "platformatic#217");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_null_empty_compacted

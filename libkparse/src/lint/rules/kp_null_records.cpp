@@ -2,7 +2,7 @@
 #include "kparse/node.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_null_records {
 namespace {
 
 namespace fetched = node::fetch_response::responses;
@@ -73,7 +73,7 @@ class NullRecords final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_null_records, NullRecords, .id = "KP-NULL-RECORDS", .severity = Severity::warning,
+KPARSE_RULE(NullRecords, .id = "KP-NULL-RECORDS", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition = "A partition of a Fetch answer has null records and error code 0, or one of a ShareFetch answer "
                          "that says it acquired some. Partitions with an error may have null.",
@@ -82,4 +82,4 @@ KPARSE_RULE(kp_null_records, NullRecords, .id = "KP-NULL-RECORDS", .severity = S
             .example = "Fetch answer for orders-0: records are null without an error.",
             .sources = "kafka#18726; KAFKA-18646; kafka#19131");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_null_records

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_null_string {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-APIV-HDR", "KP-TAGBUF", "KP-VARINT-RANGE"};
@@ -21,7 +21,7 @@ class NullString final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_null_string, NullString, .id = "KP-NULL-STRING", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(NullString, .id = "KP-NULL-STRING", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "The length of a string or of bytes is null where the schema of that version allows none.",
             .why = "Strict readers fail on it.",
             .fix = "Write an empty string, or use a version in which the field may be null.",
@@ -29,4 +29,4 @@ KPARSE_RULE(kp_null_string, NullString, .id = "KP-NULL-STRING", .severity = Seve
             .sources = "redpanda#5451",
             .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_null_string

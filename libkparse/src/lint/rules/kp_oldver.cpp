@@ -2,7 +2,7 @@
 #include "kparse/upgrade.h"
 #include "lint/old_calls.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_oldver {
 namespace {
 
 class OldVersion final : public OldCallRule {
@@ -19,7 +19,7 @@ class OldVersion final : public OldCallRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_oldver, OldVersion, .id = "KP-OLDVER", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(OldVersion, .id = "KP-OLDVER", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "A request's version is below what Kafka 4 serves (Produce 0 to 2 among them, though 4.x advertises "
                          "them). One finding for each client address, client id, API and version. Not between brokers.",
             .why = "After an upgrade to Kafka 4 the broker closes this client's connections without an error.",
@@ -28,4 +28,4 @@ KPARSE_RULE(kp_oldver, OldVersion, .id = "KP-OLDVER", .severity = Severity::warn
                        "only.",
             .sources = "KIP-896", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_oldver

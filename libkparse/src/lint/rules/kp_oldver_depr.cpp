@@ -2,7 +2,7 @@
 #include "kparse/upgrade.h"
 #include "lint/old_calls.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_oldver_depr {
 namespace {
 
 class OldDeprecated final : public OldCallRule {
@@ -18,7 +18,7 @@ class OldDeprecated final : public OldCallRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_oldver_depr, OldDeprecated, .id = "KP-OLDVER-DEPR", .severity = Severity::notice,
+KPARSE_RULE(OldDeprecated, .id = "KP-OLDVER-DEPR", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition = "A request's version is on the deprecated list of 3.7 to 3.9 but still served by Kafka 4: Produce 3 "
                          "to 6, Metadata 0 to 3, FindCoordinator 0, JoinGroup 0 and 1, SaslHandshake 0, DeleteGroups 0. "
@@ -29,4 +29,4 @@ KPARSE_RULE(kp_oldver_depr, OldDeprecated, .id = "KP-OLDVER-DEPR", .severity = S
                        "4 still takes it.",
             .sources = "KIP-896; kafka-python-ng#208", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_oldver_depr

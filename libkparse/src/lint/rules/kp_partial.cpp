@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_partial {
 namespace {
 
 class Partial final : public BatchRule {
@@ -29,7 +29,7 @@ class Partial final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_partial, Partial, .id = "KP-PARTIAL", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(Partial, .id = "KP-PARTIAL", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "The last batch of a partition in a Fetch or ShareFetch answer is cut by the size limit, "
                 "or it is what a broker fills down-converted answers up with (offset -1, magic 0, "
@@ -38,4 +38,4 @@ KPARSE_RULE(kp_partial, Partial, .id = "KP-PARTIAL", .severity = Severity::info,
             .example = "orders-0: the answer ends in a cut batch (60 of 83 bytes).",
             .sources = "Dekaf#1716; franz-go#883; kafka-go#258", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_partial

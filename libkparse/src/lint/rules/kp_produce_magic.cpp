@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_produce_magic {
 namespace {
 
 class ProduceMagic final : public BatchRule {
@@ -19,7 +19,7 @@ class ProduceMagic final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_produce_magic, ProduceMagic, .id = "KP-PRODUCE-MAGIC", .severity = Severity::error,
+KPARSE_RULE(ProduceMagic, .id = "KP-PRODUCE-MAGIC", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition = "A Produce request of version 3 or later holds messages of magic 0 or 1.",
             .why = "The broker refuses it: INVALID_RECORD (87) or UNSUPPORTED_FOR_MESSAGE_FORMAT (43).",
@@ -27,4 +27,4 @@ KPARSE_RULE(kp_produce_magic, ProduceMagic, .id = "KP-PRODUCE-MAGIC", .severity 
             .example = "Produce v7 to orders-0 has message format 1: v3 and later need 2.",
             .sources = "ProduceRequest.validateRecords");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_produce_magic

@@ -3,7 +3,7 @@
 
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_produce_multi {
 namespace {
 
 class ProduceMulti final : public BatchRule {
@@ -57,7 +57,7 @@ class ProduceMulti final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_produce_multi, ProduceMulti, .id = "KP-PRODUCE-MULTI", .severity = Severity::error,
+KPARSE_RULE(ProduceMulti, .id = "KP-PRODUCE-MULTI", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
                 "A partition of a Produce request of version 3 or later doesn't hold exactly one batch. "
@@ -67,4 +67,4 @@ KPARSE_RULE(kp_produce_multi, ProduceMulti, .id = "KP-PRODUCE-MULTI", .severity 
             .example = "Produce v7 has 2 batches for orders-0: exactly one is allowed.",
             .sources = "KAFKA-8428; kafka#6816");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_produce_multi

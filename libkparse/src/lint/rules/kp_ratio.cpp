@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ratio {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -52,7 +52,7 @@ class Ratio final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ratio, Ratio, .id = "KP-RATIO", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(Ratio, .id = "KP-RATIO", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
                 "At least ratio-min-batches compressed batches that a client sent to a topic take "
                 "ratio-share or more of what they hold.",
@@ -63,4 +63,4 @@ KPARSE_RULE(kp_ratio, Ratio, .id = "KP-RATIO", .severity = Severity::notice, .sc
             .example = "gzip saves nothing in orders (10.0.0.2:50000 (\"billing\")).", .sources = "CompressionType",
             .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ratio

@@ -4,7 +4,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_rebal_storm {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -78,7 +78,7 @@ class RebalStorm final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_rebal_storm, RebalStorm, .id = "KP-REBAL-STORM", .severity = Severity::warning, .scope = RuleScope::group,
+    RebalStorm, .id = "KP-REBAL-STORM", .severity = Severity::warning, .scope = RuleScope::group,
     .condition =
         "After its first storm-grace-seconds in the capture a group goes through more than storm-generations "
         "generations (or epochs) within a minute. Two generations of the cooperative protocol are one rebalance.",
@@ -89,4 +89,4 @@ KPARSE_RULE(
     .example = "g: 6 rebalances in a minute (7 joins and 0 leaves since it was first seen).",
     .sources = "kafkajs#1361; KAFKA-9801", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_rebal_storm

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/broken_records.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_rec_hdr {
 namespace {
 
 class RecHdr final : public BatchRule {
@@ -27,7 +27,7 @@ class RecHdr final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_rec_hdr, RecHdr, .id = "KP-REC-HDR", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecHdr, .id = "KP-REC-HDR", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
                 "A record's number of headers is negative or more than its bytes could hold, or a "
                 "header's name has a negative length or one past the record's end.",
@@ -35,4 +35,4 @@ KPARSE_RULE(kp_rec_hdr, RecHdr, .id = "KP-REC-HDR", .severity = Severity::error,
             .fix = "Write the number as a zig-zag varint, 0 for none. Names of headers can't be null.",
             .example = "Record 0 of the batch at orders-0: header count -27.", .sources = "kafka-ts#7; kafkajs#911");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_rec_hdr

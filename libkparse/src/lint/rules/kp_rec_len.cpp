@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/broken_records.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_rec_len {
 namespace {
 
 class RecLen final : public BatchRule {
@@ -30,7 +30,7 @@ class RecLen final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_rec_len, RecLen, .id = "KP-REC-LEN", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecLen, .id = "KP-REC-LEN", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
                 "A record's length is negative or goes past the end of its batch, or its fields take "
                 "less or more. Where the headers are to blame it is KP-REC-HDR, where the compressed "
@@ -40,4 +40,4 @@ KPARSE_RULE(kp_rec_len, RecLen, .id = "KP-REC-LEN", .severity = Severity::error,
             .example = "Record 1 of the batch at orders-0: length 40, 10 bytes are there.",
             .sources = "KAFKA-13149; kafka#11080");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_rec_len

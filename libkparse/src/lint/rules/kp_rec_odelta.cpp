@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_rec_odelta {
 namespace {
 
 class RecOdelta final : public BatchRule {
@@ -18,10 +18,10 @@ class RecOdelta final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_rec_odelta, RecOdelta, .id = "KP-REC-ODELTA", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecOdelta, .id = "KP-REC-ODELTA", .severity = Severity::error, .scope = RuleScope::record,
             .condition = "In a produced batch record i has another offsetDelta than i. One finding a batch.",
             .why = "The broker refuses the batch or has to write it anew; offsets come out wrong.",
             .fix = "Number the records of a batch 0, 1, 2, ...",
             .example = "Record 1 of the batch for orders-0 has offsetDelta 0.", .sources = "sarama#1013; kop#1992");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_rec_odelta

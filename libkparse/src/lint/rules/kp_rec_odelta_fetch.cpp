@@ -2,7 +2,7 @@
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_rec_odelta_fetch {
 namespace {
 
 class RecOdeltaFetch final : public BatchRule {
@@ -28,7 +28,7 @@ class RecOdeltaFetch final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_rec_odelta_fetch, RecOdeltaFetch, .id = "KP-REC-ODELTA-FETCH", .severity = Severity::notice,
+KPARSE_RULE(RecOdeltaFetch, .id = "KP-REC-ODELTA-FETCH", .severity = Severity::notice,
             .scope = RuleScope::record,
             .condition = "In a fetched batch of magic 2 the offsetDeltas don't grow from record to record.",
             .why = "Two records share an offset, or they are out of order: commits and seeks go wrong.",
@@ -36,4 +36,4 @@ KPARSE_RULE(kp_rec_odelta_fetch, RecOdeltaFetch, .id = "KP-REC-ODELTA-FETCH", .s
             .example = "Record 1 of the batch at orders-0 offset 100 has offsetDelta 0 after 0.",
             .sources = "sarama#1015");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_rec_odelta_fetch

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/broken_records.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_rec_trunc {
 namespace {
 
 class RecTrunc final : public BatchRule {
@@ -21,11 +21,11 @@ class RecTrunc final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_rec_trunc, RecTrunc, .id = "KP-REC-TRUNC", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecTrunc, .id = "KP-REC-TRUNC", .severity = Severity::error, .scope = RuleScope::record,
             .condition = "What a whole compressed batch or message holds ends inside a record or inner message.",
             .why = "Consumers can't get past it.",
             .fix = "Look at the producer: it cut the content before compressing it.",
             .example = "The records in the batch at orders-0 offset 100 end in the middle of record 1.",
             .sources = "kafka-python#710; kafka-python#713");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_rec_trunc

@@ -2,7 +2,7 @@
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_retrans {
 namespace {
 
 constexpr RuleOption options[] = {{"retrans-share", 1, "%", "of the data segments of a direction"},
@@ -44,7 +44,7 @@ class Retrans final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_retrans, Retrans, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(Retrans, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "More than retrans-share of a direction's data segments, and at least retrans-min, have bytes that "
                          "were sent before. Keep-alives, and packets that the capture has twice, don't count.",
             .why = "Loss or reordering on the path adds latency that isn't the broker's.",
@@ -52,4 +52,4 @@ KPARSE_RULE(kp_retrans, Retrans, .id = "KP-RETRANS", .severity = Severity::notic
             .example = "5 of 10 segments from client 10.0.0.1:50000 were sent again.", .sources = "dpkp/kafka-python#73; RFC 9293",
             .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_retrans

@@ -3,7 +3,7 @@
 #include "lint/one_field.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_fail {
 namespace {
 
 constexpr std::int16_t key_sasl_authenticate = 36, authentication_failed = 58;
@@ -36,7 +36,7 @@ class SaslFail final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_fail, SaslFail, .id = "KP-SASL-FAIL", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(SaslFail, .id = "KP-SASL-FAIL", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "A SaslAuthenticate answer has error 58.",
             .why = "Wrong user, password or token; the broker closes the connection afterwards.",
             .fix = "Check the credentials.",
@@ -44,4 +44,4 @@ KPARSE_RULE(kp_sasl_fail, SaslFail, .id = "KP-SASL-FAIL", .severity = Severity::
                        "to invalid credentials with SASL mechanism SCRAM-SHA-256.",
             .sources = "KIP-152; kaf#212");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_fail

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_gssapi_raw {
 namespace {
 
 /// RFC 2743: application tag 0x60 and a DER length; 0x82 announces one of two bytes.
@@ -48,7 +48,7 @@ class GssapiRaw final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_gssapi_raw, GssapiRaw, .id = "KP-SASL-GSSAPI-RAW", .severity = Severity::error,
+KPARSE_RULE(GssapiRaw, .id = "KP-SASL-GSSAPI-RAW", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "A frame of the client begins with 60 82, or with 60 and a DER length that matches, at the "
                          "connection's start or right after ApiVersions, with no SaslHandshake before it.",
@@ -58,4 +58,4 @@ KPARSE_RULE(kp_sasl_gssapi_raw, GssapiRaw, .id = "KP-SASL-GSSAPI-RAW", .severity
                        "24706).",
             .sources = "KIP-896; franz-go#1224; RFC 2743");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_gssapi_raw

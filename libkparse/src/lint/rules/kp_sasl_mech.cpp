@@ -3,7 +3,7 @@
 #include "lint/one_field.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_mech {
 namespace {
 
 constexpr std::int16_t key_sasl_handshake = 17, unsupported_mechanism = 33;
@@ -39,11 +39,11 @@ class SaslMechanism final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_mech, SaslMechanism, .id = "KP-SASL-MECH", .severity = Severity::error,
+KPARSE_RULE(SaslMechanism, .id = "KP-SASL-MECH", .severity = Severity::error,
             .scope = RuleScope::connection, .condition = "A SaslHandshake answer has error 33.",
             .why = "Authentication can't begin.",
             .fix = "Set sasl.mechanism to one that is offered, or enable it on the listener.",
             .example = "10.0.0.9:9092 doesn't offer SASL mechanism PLAIN; it offers SCRAM-SHA-256, SCRAM-SHA-512.",
             .sources = "kaf#212; KIP-43");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_mech

@@ -4,7 +4,7 @@
 #include "lint/refusal.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_missing {
 namespace {
 
 constexpr std::int16_t key_sasl_handshake = 17, key_api_versions = 18, key_sasl_authenticate = 36;
@@ -88,7 +88,7 @@ class SaslMissing final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_missing, SaslMissing, .id = "KP-SASL-MISSING", .severity = Severity::error,
+KPARSE_RULE(SaslMissing, .id = "KP-SASL-MISSING", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "A connection seen from its SYN sends a request other than ApiVersions without any SASL exchange, "
                          "the server closes it without answering such a request, its advertised list has SaslHandshake, "
@@ -100,4 +100,4 @@ KPARSE_RULE(kp_sasl_missing, SaslMissing, .id = "KP-SASL-MISSING", .severity = S
                        "listener wants SASL and the client didn't start it.",
             .sources = "aiokafka#753; franz-go#16; brod#516", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_missing

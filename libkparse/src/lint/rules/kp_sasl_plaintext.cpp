@@ -2,7 +2,7 @@
 #include "kparse/payload.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_plaintext {
 namespace {
 
 constexpr std::int16_t key_sasl_authenticate = 36;
@@ -50,7 +50,7 @@ class SaslPlaintext final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_plaintext, SaslPlaintext, .id = "KP-SASL-PLAINTEXT", .severity = Severity::warning,
+KPARSE_RULE(SaslPlaintext, .id = "KP-SASL-PLAINTEXT", .severity = Severity::warning,
             .scope = RuleScope::connection,
             .condition = "A PLAIN or OAUTHBEARER token, raw or in SaslAuthenticate, is readable since the connection isn't "
                          "TLS. The secret itself is never printed.",
@@ -58,4 +58,4 @@ KPARSE_RULE(kp_sasl_plaintext, SaslPlaintext, .id = "KP-SASL-PLAINTEXT", .severi
             .example = "alice authenticates with PLAIN without TLS: the secret is readable for anyone on the path.",
             .sources = "RFC 4616; RFC 7628; shotover#1574", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_plaintext

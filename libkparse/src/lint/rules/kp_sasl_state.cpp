@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_state {
 namespace {
 
 constexpr std::int16_t key_sasl_handshake = 17, key_sasl_authenticate = 36, illegal_sasl_state = 34;
@@ -28,7 +28,7 @@ class SaslState final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_state, SaslState, .id = "KP-SASL-STATE", .severity = Severity::error,
+KPARSE_RULE(SaslState, .id = "KP-SASL-STATE", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "Any answer has error 34: mostly that to SaslHandshake or SaslAuthenticate.",
             .why = "A SASL client met a listener without SASL, or the steps came out of order.",
@@ -37,4 +37,4 @@ KPARSE_RULE(kp_sasl_state, SaslState, .id = "KP-SASL-STATE", .severity = Severit
                        "this listener, or not at this point.",
             .sources = "KIP-152; Kafka's KafkaApis.handleSaslHandshakeRequest");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_state

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sasl_v0 {
 namespace {
 
 class SaslV0 final : public Rule {
@@ -17,7 +17,7 @@ class SaslV0 final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sasl_v0, SaslV0, .id = "KP-SASL-V0", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(SaslV0, .id = "KP-SASL-V0", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "A SaslHandshake of version 0 is answered without error: the frames that follow are a size and a raw "
                          "token, without a Kafka header.",
             .why = "Readers and proxies must change to tokens until the next valid header; a wrong password closes the "
@@ -26,4 +26,4 @@ KPARSE_RULE(kp_sasl_v0, SaslV0, .id = "KP-SASL-V0", .severity = Severity::notice
             .example = "10.0.0.1:50000 (\"billing\") uses SaslHandshake v0: raw tokens follow.",
             .sources = "KIP-43; KIP-152; shotover#1574; kop#667", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sasl_v0

@@ -3,7 +3,7 @@
 #include "lint/keys.h"
 #include "lint/send_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_send_stall {
 namespace {
 
 constexpr RuleOption options[] = {{"stall-ms", 200, "ms", "a longer pause inside a frame is told"}};
@@ -32,7 +32,7 @@ class Stall final : public SendRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_send_stall, Stall, .id = "KP-SEND-STALL", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(Stall, .id = "KP-SEND-STALL", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "Between two segments of one frame the sender paused longer than stall-ms, though the peer's window "
                          "was open and all before was acknowledged. Not inside TLS.",
             .why = "The delay is in the sending process (CPU, garbage collection, a lock), not on the network.",
@@ -40,4 +40,4 @@ KPARSE_RULE(kp_send_stall, Stall, .id = "KP-SEND-STALL", .severity = Severity::n
             .example = "client 10.0.0.1:50000 paused 300 ms inside the Metadata frame in packets 4 to 6.",
             .sources = "librdkafka#4919", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_send_stall

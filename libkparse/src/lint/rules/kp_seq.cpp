@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/sequences.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_seq {
 namespace {
 
 class Seq final : public SequenceRule {
@@ -22,7 +22,7 @@ class Seq final : public SequenceRule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_seq, Seq, .id = "KP-SEQ", .severity = Severity::error, .scope = RuleScope::batch,
+    Seq, .id = "KP-SEQ", .severity = Severity::error, .scope = RuleScope::batch,
     .condition =
         "A batch of an idempotent producer doesn't have the sequence that follows the one before (same producer id, "
         "epoch and partition, all connections to the broker), isn't a retry, no batch before it was refused and "
@@ -35,4 +35,4 @@ KPARSE_RULE(
     .example = "Producer 74 epoch 0 on orders-0: sequence 158 where 157 is due.",
     .sources = "kafkajs#598; sarama#1070; KAFKA-12152; KIP-98; KIP-360");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_seq

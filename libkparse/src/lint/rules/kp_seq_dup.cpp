@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/sequences.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_seq_dup {
 namespace {
 
 class SeqDup final : public SequenceRule {
@@ -22,7 +22,7 @@ class SeqDup final : public SequenceRule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_seq_dup, SeqDup, .id = "KP-SEQ-DUP", .severity = Severity::notice, .scope = RuleScope::batch,
+    SeqDup, .id = "KP-SEQ-DUP", .severity = Severity::notice, .scope = RuleScope::batch,
     .condition =
         "A batch has the producer id, epoch, partition, base sequence, count and records of one before: a retry.",
     .why = "Normal after a timeout or a leader change; the broker drops the second copy.",
@@ -30,4 +30,4 @@ KPARSE_RULE(
     .example = "Producer 74 sent sequence 155 of orders-0 again (2 records).", .sources = "sarama#1070; KIP-98",
     .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_seq_dup

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/sequences.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_seq_dup_changed {
 namespace {
 
 class SeqDupChanged final : public SequenceRule {
@@ -22,7 +22,7 @@ class SeqDupChanged final : public SequenceRule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_seq_dup_changed, SeqDupChanged, .id = "KP-SEQ-DUP-CHANGED", .severity = Severity::warning,
+    SeqDupChanged, .id = "KP-SEQ-DUP-CHANGED", .severity = Severity::warning,
     .scope = RuleScope::batch,
     .condition =
         "A batch has the producer id, epoch, partition, base sequence and count of one before, and other record bytes.",
@@ -31,4 +31,4 @@ KPARSE_RULE(
     .example = "Producer 74 sent sequence 155 of orders-0 again with other contents.",
     .sources = "sarama#1070; KIP-98");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_seq_dup_changed

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_seq_neg {
 namespace {
 
 class SeqNeg final : public BatchRule {
@@ -19,10 +19,10 @@ class SeqNeg final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_seq_neg, SeqNeg, .id = "KP-SEQ-NEG", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(SeqNeg, .id = "KP-SEQ-NEG", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "A produced batch has a producer id, but a negative base sequence.",
             .why = "The broker refuses it (87): only its own markers have -1.",
             .fix = "Number the batches of an idempotent producer from 0.",
             .example = "Producer 74 on orders-0 sends baseSequence -1.", .sources = "ProducerStateManager");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_seq_neg

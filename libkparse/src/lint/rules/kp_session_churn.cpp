@@ -3,7 +3,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_session_churn {
 namespace {
 
 constexpr RuleOption options[] = {{"session-churn-min", 3, "fetches", "in a row that each open a session"}};
@@ -36,7 +36,7 @@ class SessionChurn final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_session_churn, SessionChurn, .id = "KP-SESSION-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
+    SessionChurn, .id = "KP-SESSION-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "session-churn-min or more Fetches in a row of one connection with session id 0 and epoch 0 are each answered "
         "with another session id that isn't 0. Epoch -1 asks for none, and id 0 in the answer is a full cache.",
@@ -45,4 +45,4 @@ KPARSE_RULE(
     .example = "10.0.0.1:50000 (\"t1\") opens a new fetch session with every Fetch (3).",
     .sources = "sarama#1644; KAFKA-9137; KIP-227", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_session_churn

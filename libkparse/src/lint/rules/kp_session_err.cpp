@@ -5,7 +5,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_session_err {
 namespace {
 
 class SessionErr final : public Rule {
@@ -40,7 +40,7 @@ class SessionErr final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_session_err, SessionErr, .id = "KP-SESSION-ERR", .severity = Severity::notice,
+KPARSE_RULE(SessionErr, .id = "KP-SESSION-ERR", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition =
                 "A Fetch answer's own error code is 70, 71, 103 or 106, or that of ShareFetch or ShareAcknowledge is "
@@ -50,4 +50,4 @@ KPARSE_RULE(kp_session_err, SessionErr, .id = "KP-SESSION-ERR", .severity = Seve
             .example = "10.0.0.1:50000 (\"t1\"): fetch session 7 is gone (FETCH_SESSION_ID_NOT_FOUND).",
             .sources = "sarama#1644; KIP-227", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_session_err

@@ -7,7 +7,7 @@
 #include "lint/rule.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_silent {
 namespace {
 
 constexpr RuleOption options[] = {{"silent-factor", 2, "times", "its heartbeat interval or fetch wait"},
@@ -91,7 +91,7 @@ class Silent final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_silent, Silent, .id = "KP-SILENT", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(Silent, .id = "KP-SILENT", .severity = Severity::notice, .scope = RuleScope::client,
             .condition = "A client that fetched or sent heartbeats at a steady pace, at least 10 times, sends nothing on any "
                          "connection for silent-factor times that pace and at least silent-seconds, with nothing "
                          "outstanding, while the connection stays open and the capture goes on.",
@@ -100,4 +100,4 @@ KPARSE_RULE(kp_silent, Silent, .id = "KP-SILENT", .severity = Severity::notice, 
             .example = "10.0.0.1:50000 (\"t1\") has sent nothing for 90 s; the connection is open.",
             .sources = "kafka-python#1310", .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_silent

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/latency.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_slow {
 namespace {
 
 constexpr RuleOption options[] = {{"slow-ms", 5000, "ms", "a request that takes longer is slow"}};
@@ -25,7 +25,7 @@ class Slow final : public LatencyRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_slow, Slow, .id = "KP-SLOW", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(Slow, .id = "KP-SLOW", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A request's latency is above slow-ms after the waits that it asks for: Fetch's and ShareFetch's "
                          "max wait, a rebalance in JoinGroup and SyncGroup, throttling, a Produce with acks=-1 that times "
                          "out; and the time that the request before it on the connection took.",
@@ -34,4 +34,4 @@ KPARSE_RULE(kp_slow, Slow, .id = "KP-SLOW", .severity = Severity::warning, .scop
             .example = "Metadata v4 took 6000 ms (its answer began after 6000 ms).",
             .sources = "Allegro's post on tail latencies", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_slow

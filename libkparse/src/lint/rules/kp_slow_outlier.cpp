@@ -6,7 +6,7 @@
 
 #include "lint/latency.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_slow_outlier {
 namespace {
 
 constexpr RuleOption options[] = {{"outlier-factor", 5, "times", "above the API's p99"},
@@ -102,11 +102,11 @@ class Outlier final : public LatencyRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_slow_outlier, Outlier, .id = "KP-SLOW-OUTLIER", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(Outlier, .id = "KP-SLOW-OUTLIER", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "A request's latency without its waits, as for KP-SLOW, is above outlier-factor times the p99 of its "
                          "API and above 100 ms, with at least outlier-min requests of that API.",
             .why = "A tail that averages hide.", .fix = "Look at the broker's disk and garbage collection at that time.",
             .example = "Metadata v4 took 300 ms; 99 of 100 take at most 1 ms.",
             .sources = "Allegro's post on tail latencies", .healthy = true, .options = options, .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_slow_outlier

@@ -3,7 +3,7 @@
 
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_snaplen {
 namespace {
 
 class Snaplen final : public Rule {
@@ -50,10 +50,10 @@ class Snaplen final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_snaplen, Snaplen, .id = "KP-SNAPLEN", .severity = Severity::notice, .scope = RuleScope::capture,
+KPARSE_RULE(Snaplen, .id = "KP-SNAPLEN", .severity = Severity::notice, .scope = RuleScope::capture,
             .condition = "At least one packet of a Kafka connection was captured shorter than it was on the wire.",
             .why = "A snapshot length below the packet size loses the payload.", .fix = "Capture with -s 0.",
             .example = "1 packet is cut to 64 bytes; what was cut can't be decoded.", .sources = "pcap",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_snaplen

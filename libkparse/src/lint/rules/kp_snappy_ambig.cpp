@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/snappy_form.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_snappy_ambig {
 namespace {
 
 class SnappyAmbig final : public BatchRule {
@@ -22,7 +22,7 @@ class SnappyAmbig final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_snappy_ambig, SnappyAmbig, .id = "KP-SNAPPY-AMBIG", .severity = Severity::notice,
+KPARSE_RULE(SnappyAmbig, .id = "KP-SNAPPY-AMBIG", .severity = Severity::notice,
             .scope = RuleScope::batch,
             .condition =
                 "A raw snappy payload begins with 0x82, the first byte of snappy-java's framing, but not "
@@ -32,4 +32,4 @@ KPARSE_RULE(kp_snappy_ambig, SnappyAmbig, .id = "KP-SNAPPY-AMBIG", .severity = S
             .example = "orders: raw snappy that begins with 0x82 as a xerial header does.",
             .sources = "snappy-java#142", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_snappy_ambig

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/snappy_form.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_snappy_le {
 namespace {
 
 class SnappyLe final : public BatchRule {
@@ -21,7 +21,7 @@ class SnappyLe final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_snappy_le, SnappyLe, .id = "KP-SNAPPY-LE", .severity = Severity::notice, .scope = RuleScope::batch,
+KPARSE_RULE(SnappyLe, .id = "KP-SNAPPY-LE", .severity = Severity::notice, .scope = RuleScope::batch,
             .condition =
                 "A snappy payload has the framing's 8 bytes, but version numbers that make sense in "
                 "little-endian only.",
@@ -30,4 +30,4 @@ KPARSE_RULE(kp_snappy_le, SnappyLe, .id = "KP-SNAPPY-LE", .severity = Severity::
             .example = "orders: xerial header with byte-swapped version fields (01 00 00 00 01 00 00 00).",
             .sources = "kafka-python#2414");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_snappy_le

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/snappy_form.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_snappy_raw {
 namespace {
 
 class SnappyRaw final : public BatchRule {
@@ -22,7 +22,7 @@ class SnappyRaw final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_snappy_raw, SnappyRaw, .id = "KP-SNAPPY-RAW", .severity = Severity::notice, .scope = RuleScope::batch,
+KPARSE_RULE(SnappyRaw, .id = "KP-SNAPPY-RAW", .severity = Severity::notice, .scope = RuleScope::batch,
             .condition =
                 "A snappy payload is one raw block without snappy-java's framing. Counted by client and "
                 "topic.",
@@ -33,4 +33,4 @@ KPARSE_RULE(kp_snappy_raw, SnappyRaw, .id = "KP-SNAPPY-RAW", .severity = Severit
             .example = "10.0.0.2:50000 (\"billing\") writes raw snappy to orders.",
             .sources = "kafka-protocol-rs#79; kafka-go#306", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_snappy_raw

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/snappy_form.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_snappy_xerial {
 namespace {
 
 class SnappyXerial final : public BatchRule {
@@ -21,7 +21,7 @@ class SnappyXerial final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_snappy_xerial, SnappyXerial, .id = "KP-SNAPPY-XERIAL", .severity = Severity::info,
+KPARSE_RULE(SnappyXerial, .id = "KP-SNAPPY-XERIAL", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "A snappy payload begins with the 8 bytes of snappy-java's framing and big-endian "
@@ -32,4 +32,4 @@ KPARSE_RULE(kp_snappy_xerial, SnappyXerial, .id = "KP-SNAPPY-XERIAL", .severity 
             .fix = "Nothing.", .example = "orders: snappy in xerial framing (version 1, 1 blocks).",
             .sources = "kafka-python#127", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_snappy_xerial

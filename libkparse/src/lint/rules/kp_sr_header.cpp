@@ -7,7 +7,7 @@
 #include "lint/batch_rule.h"
 #include "lint/schema_headers.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sr_header {
 namespace {
 
 class SrHeader final : public BatchRule {
@@ -72,11 +72,11 @@ class SrHeader final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sr_header, SrHeader, .id = "KP-SR-HEADER", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(SrHeader, .id = "KP-SR-HEADER", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have __value_schema_id or __key_schema_id: 0 and an int32, or 1 and a GUID. "
                 "Counted by topic.",
             .why = "The value has no prefix then.", .fix = "Nothing.", .example = "orders: schema ids in headers (17).",
             .sources = "confluent-kafka-python#1978", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sr_header

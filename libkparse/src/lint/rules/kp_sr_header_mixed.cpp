@@ -7,7 +7,7 @@
 #include "lint/schema_headers.h"
 #include "lint/schema_prefix.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sr_header_mixed {
 namespace {
 
 class SrHeaderMixed final : public BatchRule {
@@ -75,7 +75,7 @@ class SrHeaderMixed final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sr_header_mixed, SrHeaderMixed, .id = "KP-SR-HEADER-MIXED", .severity = Severity::notice,
+KPARSE_RULE(SrHeaderMixed, .id = "KP-SR-HEADER-MIXED", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition = "A topic has records as in KP-SR-HEADER, and others whose value has a registry's prefix.",
             .why = "Old deserializers can't read the former.",
@@ -83,4 +83,4 @@ KPARSE_RULE(kp_sr_header_mixed, SrHeaderMixed, .id = "KP-SR-HEADER-MIXED", .seve
             .example = "orders mixes schema ids in headers (1 records) and in the value (1).",
             .sources = "confluent-kafka-python#1978; akhq#2550", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sr_header_mixed

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/schema_topics.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sr_prefix {
 namespace {
 
 class SrPrefix final : public SchemaTopics {
@@ -25,7 +25,7 @@ class SrPrefix final : public SchemaTopics {
 
 }  // namespace
 
-KPARSE_RULE(kp_sr_prefix, SrPrefix, .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(SrPrefix, .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "At least 3 and 90 % of a topic's keys or values that aren't null begin with 0 and an "
                 "int32 between 1 and 10^7, of which there are a few only.",
@@ -33,4 +33,4 @@ KPARSE_RULE(kp_sr_prefix, SrPrefix, .id = "KP-SR-PREFIX", .severity = Severity::
             .example = "orders: values carry schema ids 17 (registry prefix).", .sources = "schema-registry#150",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sr_prefix

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/schema_topics.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sr_prefix_mixed {
 namespace {
 
 class SrPrefixMixed final : public SchemaTopics {
@@ -27,7 +27,7 @@ class SrPrefixMixed final : public SchemaTopics {
 
 }  // namespace
 
-KPARSE_RULE(kp_sr_prefix_mixed, SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice,
+KPARSE_RULE(SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "Of at least 10 keys or values of a topic that aren't null, 10 to 90 % have the prefix "
@@ -37,4 +37,4 @@ KPARSE_RULE(kp_sr_prefix_mixed, SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .seve
             .example = "orders mixes values with and without a schema prefix (6 of 10 have one).",
             .sources = "kafka-connect-hdfs#202; apicurio-registry#4199", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sr_prefix_mixed

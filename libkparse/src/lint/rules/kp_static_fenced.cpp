@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_static_fenced {
 namespace {
 
 constexpr std::int16_t fenced_instance_id = 82;
@@ -50,10 +50,10 @@ class StaticFenced final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    kp_static_fenced, StaticFenced, .id = "KP-STATIC-FENCED", .severity = Severity::error, .scope = RuleScope::group,
+    StaticFenced, .id = "KP-STATIC-FENCED", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "An answer has FENCED_INSTANCE_ID (82). A static member that comes back while its place is free gets none.",
     .why = "Two processes run with the same group.instance.id.", .fix = "Give each process an id of its own.",
     .example = "g: instance i-1 was taken over by another member.", .sources = "KIP-345");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_static_fenced

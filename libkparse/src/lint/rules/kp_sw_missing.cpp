@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_sw_missing {
 namespace {
 
 /// Java's correlation ids for what goes before authentication: a version 0 there says nothing of the client.
@@ -44,7 +44,7 @@ class SoftwareMissing final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_sw_missing, SoftwareMissing, .id = "KP-SW-MISSING", .severity = Severity::notice,
+KPARSE_RULE(SoftwareMissing, .id = "KP-SW-MISSING", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition = "All ApiVersions requests of a client address and client id are below version 3; not counting the "
                          "version 0 that Java clients send before SASL. A retry after error 35 follows one that told.",
@@ -54,4 +54,4 @@ KPARSE_RULE(kp_sw_missing, SoftwareMissing, .id = "KP-SW-MISSING", .severity = S
                        "v2).",
             .sources = "KIP-511; platformatic#343", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_sw_missing

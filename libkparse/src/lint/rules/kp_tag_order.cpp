@@ -2,7 +2,7 @@
 #include "lint/header_tags.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_tag_order {
 namespace {
 
 class TagOrder final : public Rule {
@@ -46,11 +46,11 @@ class TagOrder final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_tag_order, TagOrder, .id = "KP-TAG-ORDER", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(TagOrder, .id = "KP-TAG-ORDER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "The numbers of the tagged fields of one struct aren't strictly ascending.",
             .why = "KIP-482 demands ascending, unique tags; strict readers refuse others.",
             .fix = "Sort tagged fields by number when writing.",
             .example = "Metadata v12: tags 5, 1 in MetadataRequest aren't in ascending order.",
             .sources = "KIP-482");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_tag_order

@@ -2,7 +2,7 @@
 #include "lint/header_tags.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_tag_unknown {
 namespace {
 
 class TagUnknown final : public Rule {
@@ -44,7 +44,7 @@ class TagUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_tag_unknown, TagUnknown, .id = "KP-TAG-UNKNOWN", .severity = Severity::info, .scope = RuleScope::frame,
+KPARSE_RULE(TagUnknown, .id = "KP-TAG-UNKNOWN", .severity = Severity::info, .scope = RuleScope::frame,
             .condition = "A tagged field's number isn't in the schema of that version.",
             .why = "Legal: readers skip it. The peer is newer than this program, or uses a private extension.",
             .fix = "Nothing.",
@@ -52,4 +52,4 @@ KPARSE_RULE(kp_tag_unknown, TagUnknown, .id = "KP-TAG-UNKNOWN", .severity = Seve
             .sources = "KIP-482",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_tag_unknown

@@ -5,7 +5,7 @@
 #include "lint/header_tags.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_tagbuf {
 namespace {
 
 /// Where the tag buffer of a request's header is due: after the client id. 0: that isn't there.
@@ -85,7 +85,7 @@ class TagBuffer final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_tagbuf, TagBuffer, .id = "KP-TAGBUF", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(TagBuffer, .id = "KP-TAGBUF", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A frame that can't be read to its exact end can be with a tag buffer less in its header (in a "
                          "flexible version), or with one more (in another). Not of ApiVersions answers, whose header "
                          "never has one.",
@@ -96,4 +96,4 @@ KPARSE_RULE(kp_tagbuf, TagBuffer, .id = "KP-TAGBUF", .severity = Severity::error
                        "none).",
             .sources = "KIP-482; kafkajs#1419; redpanda#6585");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_tagbuf

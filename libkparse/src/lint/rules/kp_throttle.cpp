@@ -4,7 +4,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_throttle {
 namespace {
 
 constexpr RuleOption options[] = {{"throttle-ms", 1, "ms", "answers with at least this throttle time count"}};
@@ -47,11 +47,11 @@ class Throttle final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_throttle, Throttle, .id = "KP-THROTTLE", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(Throttle, .id = "KP-THROTTLE", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "Answers to a client have a throttle time of throttle-ms or more; summed by client and API.",
             .why = "A quota is hit: the client slows down by design.",
             .fix = "Raise the quota, or send and fetch less.",
             .example = "10.0.0.1:50000 (\"t1\") is throttled by 10.0.0.2:9092: 3850 ms in 1 answer (Fetch).",
             .sources = "librdkafka#5592; KIP-219", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_throttle

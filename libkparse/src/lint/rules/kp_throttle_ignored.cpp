@@ -6,7 +6,7 @@
 #include "lint/subject.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_throttle_ignored {
 namespace {
 
 constexpr std::int16_t key_heartbeat = 12, key_api_versions = 18;
@@ -65,7 +65,7 @@ class ThrottleIgnored final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_throttle_ignored, ThrottleIgnored, .id = "KP-THROTTLE-IGNORED", .severity = Severity::notice,
+KPARSE_RULE(ThrottleIgnored, .id = "KP-THROTTLE-IGNORED", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition =
                 "On the same connection the client sends another request (no Heartbeat, no ApiVersions) within the "
@@ -76,4 +76,4 @@ KPARSE_RULE(kp_throttle_ignored, ThrottleIgnored, .id = "KP-THROTTLE-IGNORED", .
             .example = "10.0.0.1:50000 (\"t1\") sends again 3750 ms before its throttle time is over.",
             .sources = "brod#321; KIP-219");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_throttle_ignored

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_tiny_batch {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -64,7 +64,7 @@ class TinyBatch final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_tiny_batch, TinyBatch, .id = "KP-TINY-BATCH", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(TinyBatch, .id = "KP-TINY-BATCH", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
                 "Over tiny-seconds or longer a client sends more than tiny-rate batches a second to a "
                 "topic, at least half of which have at most tiny-records records.",
@@ -75,4 +75,4 @@ KPARSE_RULE(kp_tiny_batch, TinyBatch, .id = "KP-TINY-BATCH", .severity = Severit
             .example = "10.0.0.2:50000 (\"billing\") sends 91 batches a second to orders with 1 records each.",
             .sources = "KafkaProducer; DefaultRecordBatch", .healthy = true, .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_tiny_batch

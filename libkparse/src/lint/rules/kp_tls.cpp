@@ -3,7 +3,7 @@
 
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_tls {
 namespace {
 
 bool closed(TlsSealed why) noexcept {
@@ -54,7 +54,7 @@ class Sealed final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_tls, Sealed, .id = "KP-TLS", .severity = Severity::info, .scope = RuleScope::connection,
+KPARSE_RULE(Sealed, .id = "KP-TLS", .severity = Severity::info, .scope = RuleScope::connection,
             .condition = "Both directions of a connection are TLS and nothing of it can be opened: the secrets aren't known, "
                          "or don't fit.",
             .why = "What is inside isn't counted anywhere else in the output.",
@@ -63,4 +63,4 @@ KPARSE_RULE(kp_tls, Sealed, .id = "KP-TLS", .severity = Severity::info, .scope =
                        "without a key log.",
             .sources = "codecentric.de; kapturekafka.dev", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_tls

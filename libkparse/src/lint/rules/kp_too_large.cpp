@@ -2,7 +2,7 @@
 #include "lint/refused_batch.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_too_large {
 namespace {
 
 class TooLarge final : public TooLargeRule {
@@ -27,7 +27,7 @@ class TooLarge final : public TooLargeRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_too_large, TooLarge, .id = "KP-TOO-LARGE", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(TooLarge, .id = "KP-TOO-LARGE", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A partition of a Produce is answered MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18), and what "
                 "the client sends to it next isn't smaller, or nothing follows on the connection; where it was one "
@@ -42,4 +42,4 @@ KPARSE_RULE(kp_too_large, TooLarge, .id = "KP-TOO-LARGE", .severity = Severity::
                 "MESSAGE_TOO_LARGE (10), and the next has 83 bytes.",
             .sources = "KAFKA-8350; kafka#20358; librdkafka#488");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_too_large

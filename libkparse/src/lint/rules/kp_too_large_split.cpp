@@ -2,7 +2,7 @@
 #include "lint/refused_batch.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_too_large_split {
 namespace {
 
 class TooLargeSplit final : public TooLargeRule {
@@ -20,7 +20,7 @@ class TooLargeSplit final : public TooLargeRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_too_large_split, TooLargeSplit, .id = "KP-TOO-LARGE-SPLIT", .severity = Severity::notice,
+KPARSE_RULE(TooLargeSplit, .id = "KP-TOO-LARGE-SPLIT", .severity = Severity::notice,
             .scope = RuleScope::batch,
             .condition =
                 "A partition of a Produce is answered MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18), and what "
@@ -30,4 +30,4 @@ KPARSE_RULE(kp_too_large_split, TooLargeSplit, .id = "KP-TOO-LARGE-SPLIT", .seve
             .example = "10.0.0.1:50000 (\"t1\") splits a batch of 83 bytes for orders that was too large.",
             .sources = "KAFKA-8350; kafka#20358", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_too_large_split

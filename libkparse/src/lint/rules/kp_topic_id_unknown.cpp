@@ -5,7 +5,7 @@
 
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_topic_id_unknown {
 namespace {
 
 class TopicIdUnknown final : public Rule {
@@ -46,7 +46,7 @@ class TopicIdUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_topic_id_unknown, TopicIdUnknown, .id = "KP-TOPIC-ID-UNKNOWN", .severity = Severity::info,
+KPARSE_RULE(TopicIdUnknown, .id = "KP-TOPIC-ID-UNKNOWN", .severity = Severity::info,
             .scope = RuleScope::topic,
             .condition = "A topic id is used whose name no message of the capture tells, nor --topic-id.",
             .why = "Produce 13, Fetch 13 and later carry ids only.",
@@ -54,4 +54,4 @@ KPARSE_RULE(kp_topic_id_unknown, TopicIdUnknown, .id = "KP-TOPIC-ID-UNKNOWN", .s
             .example = "Topic id QK0VpgQ5RyGbxMXwWqPxbA has no name in this capture.", .sources = "KIP-516; OBI#431",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_topic_id_unknown

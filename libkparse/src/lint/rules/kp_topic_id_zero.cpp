@@ -4,7 +4,7 @@
 #include "kparse/node.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_topic_id_zero {
 namespace {
 
 Interest interest() {
@@ -44,7 +44,7 @@ class TopicIdZero final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_topic_id_zero, TopicIdZero, .id = "KP-TOPIC-ID-ZERO", .severity = Severity::error,
+KPARSE_RULE(TopicIdZero, .id = "KP-TOPIC-ID-ZERO", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition = "An all-zero topic id in the topics or the forgotten topics of a Fetch request of version 13 or "
                          "later, or in a Produce request of version 13 or later.",
@@ -53,4 +53,4 @@ KPARSE_RULE(kp_topic_id_zero, TopicIdZero, .id = "KP-TOPIC-ID-ZERO", .severity =
             .example = "Fetch v13 of 10.0.0.1:50000 (\"billing\") has an all-zero topic id (topics.topicId).",
             .sources = "KIP-516; Dekaf#815; kafka#9944");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_topic_id_zero

@@ -8,7 +8,7 @@
 #include "lint/one_field.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_topic_recreated {
 namespace {
 
 constexpr std::int16_t key_metadata = 3, key_create_topics = 19, key_describe_topic_partitions = 75;
@@ -74,7 +74,7 @@ class TopicRecreated final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_topic_recreated, TopicRecreated, .id = "KP-TOPIC-RECREATED", .severity = Severity::warning,
+KPARSE_RULE(TopicRecreated, .id = "KP-TOPIC-RECREATED", .severity = Severity::warning,
             .scope = RuleScope::topic,
             .condition = "One name has two topic ids in the Metadata, DescribeTopicPartitions or CreateTopics answers of one "
                          "cluster, one after the other.",
@@ -83,4 +83,4 @@ KPARSE_RULE(kp_topic_recreated, TopicRecreated, .id = "KP-TOPIC-RECREATED", .sev
             .example = "orders was deleted and made anew: id QK0VpgQ5RyGbxMXwWqPxbA, then 9bX3m5tcQpOq8w1Xnc3l7A.",
             .sources = "KIP-516; franz-go#1426; KAFKA-12257");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_topic_recreated

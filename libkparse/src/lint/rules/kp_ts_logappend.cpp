@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ts_logappend {
 namespace {
 
 class TsLogappend final : public BatchRule {
@@ -28,7 +28,7 @@ class TsLogappend final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ts_logappend, TsLogappend, .id = "KP-TS-LOGAPPEND", .severity = Severity::info,
+KPARSE_RULE(TsLogappend, .id = "KP-TS-LOGAPPEND", .severity = Severity::info,
             .scope = RuleScope::topic,
             .condition =
                 "Fetched batches or messages have attribute bit 3: a record's time is the batch's "
@@ -37,4 +37,4 @@ KPARSE_RULE(kp_ts_logappend, TsLogappend, .id = "KP-TS-LOGAPPEND", .severity = S
             .example = "orders uses LogAppendTime: times are the broker's.",
             .sources = "ruby-kafka#706; kafka_protocol#60", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ts_logappend

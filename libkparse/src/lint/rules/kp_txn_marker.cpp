@@ -2,7 +2,7 @@
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_txn_marker {
 namespace {
 
 class TxnMarker final : public BatchRule {
@@ -52,7 +52,7 @@ class TxnMarker final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_txn_marker, TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
             .condition = "Fetched control batches that commit or abort a transaction. Counted by topic.",
             .why =
                 "A marker takes an offset but holds no data; since KIP-890 (TV2) it has the epoch after "
@@ -60,4 +60,4 @@ KPARSE_RULE(kp_txn_marker, TxnMarker, .id = "KP-TXN-MARKER", .severity = Severit
             .fix = "Nothing.", .example = "orders-0: 2 commits, 1 aborts seen.",
             .sources = "brod#659; platformatic#391; KIP-890", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_txn_marker

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_txn_nopid {
 namespace {
 
 class TxnNopid final : public BatchRule {
@@ -30,7 +30,7 @@ class TxnNopid final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_txn_nopid, TxnNopid, .id = "KP-TXN-NOPID", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(TxnNopid, .id = "KP-TXN-NOPID", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A produced batch has the transactional bit, but no producer id; or its request (v3 or "
                 "later) names no transactional id.",
@@ -38,4 +38,4 @@ KPARSE_RULE(kp_txn_nopid, TxnNopid, .id = "KP-TXN-NOPID", .severity = Severity::
             .fix = "Call InitProducerId first, and name the transactional id in the request.",
             .example = "Transactional batch for orders-0 without a producer id.", .sources = "ProduceRequest; KIP-98");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_txn_nopid

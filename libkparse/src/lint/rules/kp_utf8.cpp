@@ -4,7 +4,7 @@
 #include "kparse/text.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_utf8 {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-TAGBUF"};
@@ -56,11 +56,11 @@ class Utf8 final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_utf8, Utf8, .id = "KP-UTF8", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(Utf8, .id = "KP-UTF8", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A string field (not bytes; of records the names of headers only) isn't valid UTF-8.",
             .why = "Java reads it with replacement characters, others throw; names no longer match.",
             .fix = "Write UTF-8.",
             .example = "Metadata v4: topics.name isn't valid UTF-8: 6f 72 64 e9 72 73.",
             .sources = "Kafka's protocol guide: strings are UTF-8", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_utf8

@@ -2,7 +2,7 @@
 #include "lint/header_tags.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_varint_overlong {
 namespace {
 
 class VarintOverlong final : public Rule {
@@ -45,7 +45,7 @@ class VarintOverlong final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_varint_overlong, VarintOverlong, .id = "KP-VARINT-OVERLONG", .severity = Severity::notice,
+KPARSE_RULE(VarintOverlong, .id = "KP-VARINT-OVERLONG", .severity = Severity::notice,
             .scope = RuleScope::frame,
             .condition = "A variable-length number has more bytes than it needs: its last byte is 0 and isn't its only one. In "
                          "records: of a batch's first two; after 4096 batches, of one in 16.",
@@ -53,4 +53,4 @@ KPARSE_RULE(kp_varint_overlong, VarintOverlong, .id = "KP-VARINT-OVERLONG", .sev
             .example = "Variable-length number at topics is written with 2 bytes where 1 does.",
             .sources = "Protocol Buffers' encoding, which Kafka's varints follow");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_varint_overlong

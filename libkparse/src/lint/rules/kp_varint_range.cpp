@@ -3,7 +3,7 @@
 
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_varint_range {
 namespace {
 
 class VarintRange final : public Rule {
@@ -67,7 +67,7 @@ class VarintRange final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_varint_range, VarintRange, .id = "KP-VARINT-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(VarintRange, .id = "KP-VARINT-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A variable-length number takes more than 5 bytes for 32 bits or 10 for 64, or its value doesn't "
                          "fit (in records: of a batch's first two; after 4096 batches, of one in 16). Numbers of 64 bits "
                          "(timestamp deltas) may take 10.",
@@ -76,4 +76,4 @@ KPARSE_RULE(kp_varint_range, VarintRange, .id = "KP-VARINT-RANGE", .severity = S
             .example = "Variable-length number at topics doesn't fit its type: ff ff ff ff ff 01.",
             .sources = "franz-go#324; Kafka's ByteUtils");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_varint_range

@@ -2,7 +2,7 @@
 #include "lint/refusal.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ver_dropped {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-SASL-GSSAPI-RAW", "KP-FRAME-HTTP", "KP-FRAME-TLS"};
@@ -47,7 +47,7 @@ class Dropped final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ver_dropped, Dropped, .id = "KP-VER-DROPPED", .severity = Severity::error,
+KPARSE_RULE(Dropped, .id = "KP-VER-DROPPED", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "The last request before the server's FIN or RST has no answer, is not ApiVersions, and its version "
                          "is below the Kafka 4 floor, unknown here, or outside what the server advertised; or its API is "
@@ -59,4 +59,4 @@ KPARSE_RULE(kp_ver_dropped, Dropped, .id = "KP-VER-DROPPED", .severity = Severit
                        "(\"legacy-agent\") without an answer: it doesn't take this version.",
             .sources = "KIP-896; kafka#18291; kafka-proxy#221", .instead = instead);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ver_dropped

@@ -5,7 +5,7 @@
 
 #include "lint/advertised.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ver_mixed {
 namespace {
 
 constexpr std::int16_t key_produce = 0, key_metadata = 3, key_api_versions = 18;
@@ -111,7 +111,7 @@ class Mixed final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ver_mixed, Mixed, .id = "KP-VER-MIXED", .severity = Severity::notice, .scope = RuleScope::capture,
+KPARSE_RULE(Mixed, .id = "KP-VER-MIXED", .severity = Severity::notice, .scope = RuleScope::capture,
             .condition = "Two brokers that one Metadata answer names advertise different ranges for an API on clients' "
                          "listeners.",
             .why = "A client that negotiates only once sends the wrong versions to some of them.",
@@ -120,4 +120,4 @@ KPARSE_RULE(kp_ver_mixed, Mixed, .id = "KP-VER-MIXED", .severity = Severity::not
                        "to 17 and 16): an upgrade is under way, or a proxy answers.",
             .sources = "kafkajs#1656", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ver_mixed

@@ -2,7 +2,7 @@
 #include "lint/advertised.h"
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ver_range {
 namespace {
 
 class VersionRange final : public AdvertisedRule {
@@ -27,7 +27,7 @@ class VersionRange final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ver_range, VersionRange, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(VersionRange, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request, not ApiVersions, has a version outside the range that this server address advertised "
                          "last in an ApiVersions answer without error, on any connection of the capture before it.",
             .why = "The broker closes the connection or doesn't answer. The client ignored what it was told, or used another "
@@ -37,4 +37,4 @@ KPARSE_RULE(kp_ver_range, VersionRange, .id = "KP-VER-RANGE", .severity = Severi
             .example = "Fetch v12 sent to 10.0.0.9:9092, which advertised 4 to 11.",
             .sources = "KIP-35; librdkafka#4887; librdkafka#4870; kafkajs#1656; kroxylicious#441");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ver_range

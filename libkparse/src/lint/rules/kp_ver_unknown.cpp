@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/telling.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_ver_unknown {
 namespace {
 
 class VersionUnknown final : public Rule {
@@ -20,11 +20,11 @@ class VersionUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_ver_unknown, VersionUnknown, .id = "KP-VER-UNKNOWN", .severity = Severity::notice,
+KPARSE_RULE(VersionUnknown, .id = "KP-VER-UNKNOWN", .severity = Severity::notice,
             .scope = RuleScope::frame,
             .condition = "A request's API is known, but its version is above the newest in the tables.",
             .why = "The layout isn't known, so nothing is guessed.", .fix = "Update kparse.",
             .example = "Metadata v99 is newer than this program's tables (up to v13): only its header is shown.",
             .sources = "KIP-1313");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_ver_unknown

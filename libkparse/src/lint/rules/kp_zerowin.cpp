@@ -5,7 +5,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_zerowin {
 namespace {
 
 constexpr RuleOption options[] = {{"zerowin-min", 3, "", "times that the window closes"},
@@ -81,7 +81,7 @@ class ZeroWindow final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(kp_zerowin, ZeroWindow, .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(ZeroWindow, .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "While a frame is on its way its receiver announces window 0 at least zerowin-min times, or once for "
                          "longer than zerowin-ms.",
             .why = "A small receive buffer or a slow reader limits the throughput, not the broker or the network.",
@@ -90,4 +90,4 @@ KPARSE_RULE(kp_zerowin, ZeroWindow, .id = "KP-ZEROWIN", .severity = Severity::wa
                        "than data comes.",
             .sources = "logstash-integration-kafka#209; RFC 9293", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_zerowin

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/zstd_frames.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_zstd_frames {
 namespace {
 
 class ZstdFramesRule final : public BatchRule {
@@ -21,10 +21,10 @@ class ZstdFramesRule final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_zstd_frames, ZstdFramesRule, .id = "KP-ZSTD-FRAMES", .severity = Severity::info,
+KPARSE_RULE(ZstdFramesRule, .id = "KP-ZSTD-FRAMES", .severity = Severity::info,
             .scope = RuleScope::batch, .condition = "A zstd payload has more than one frame, skippable ones counting.",
             .why = "Readers that decode one frame only lose what follows.", .fix = "Decode to the end of the payload.",
             .example = "orders-0 offset 0: 2 zstd frames back to back.", .sources = "kafka-python-ng#202",
             .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_zstd_frames

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/zstd_frames.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_zstd_nosize {
 namespace {
 
 class ZstdNosize final : public BatchRule {
@@ -18,9 +18,9 @@ class ZstdNosize final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_zstd_nosize, ZstdNosize, .id = "KP-ZSTD-NOSIZE", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(ZstdNosize, .id = "KP-ZSTD-NOSIZE", .severity = Severity::info, .scope = RuleScope::batch,
             .condition = "A zstd frame doesn't tell the size of its content. Counted by client and topic.",
             .why = "Readers have to decode it as a stream. Java, librdkafka and rskafka write this.", .fix = "Nothing.",
             .example = "orders: zstd frames without content size.", .sources = "kafka-python-ng#202", .healthy = true);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_zstd_nosize

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/batch_rule.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_zstd_ver {
 namespace {
 
 class ZstdVer final : public BatchRule {
@@ -28,7 +28,7 @@ class ZstdVer final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_zstd_ver, ZstdVer, .id = "KP-ZSTD-VER", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(ZstdVer, .id = "KP-ZSTD-VER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "Produce before v7 sends zstd, or Fetch before v10 is answered with "
                 "UNSUPPORTED_COMPRESSION_TYPE (76). Zstd that is given to an old Fetch without an error "
@@ -38,4 +38,4 @@ KPARSE_RULE(kp_zstd_ver, ZstdVer, .id = "KP-ZSTD-VER", .severity = Severity::err
             .example = "Produce v3 and zstd on orders-0: zstd needs Produce v7, Fetch v10.",
             .sources = "librdkafka#4951; KIP-110");
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_zstd_ver

@@ -2,7 +2,7 @@
 #include "lint/batch_rule.h"
 #include "lint/zstd_frames.h"
 
-namespace kparse::lint {
+namespace kparse::lint::kp_zstd_window {
 namespace {
 
 constexpr RuleOption options[] = {
@@ -25,10 +25,10 @@ class ZstdWindow final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(kp_zstd_window, ZstdWindow, .id = "KP-ZSTD-WINDOW", .severity = Severity::warning,
+KPARSE_RULE(ZstdWindow, .id = "KP-ZSTD-WINDOW", .severity = Severity::warning,
             .scope = RuleScope::batch, .condition = "The window of a zstd frame is larger than zstd-window.",
             .why = "Readers with the usual limit of 8 MiB may refuse it.",
             .fix = "Use a lower compression level, or a window log of at most 23.",
             .example = "orders-0 offset 0: zstd window of 16777216 bytes.", .sources = "RFC 8878", .options = options);
 
-}  // namespace kparse::lint
+}  // namespace kparse::lint::kp_zstd_window
