@@ -23,6 +23,11 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 48)
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")  # -O0 makes the sanitizer runs of the whole test data too slow
 add_compile_options(-Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wnon-virtual-dtor)
+add_compile_options(-fno-plt)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  # gcc clears structs of over 80 bytes with rep stos, which takes longer to start than a small frame to be read.
+  add_compile_options(-mstringop-strategy=libcall)
+endif()
 if(KPARSE_WERROR)
   add_compile_options(-Werror $<$<CXX_COMPILER_ID:GNU>:-Wno-error=array-bounds>)  # gcc 12 sees them in std::string (PR105651)
 endif()

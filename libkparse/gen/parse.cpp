@@ -166,6 +166,7 @@ class Parser {
     if (line.indent % 2) return say(line, "indented by an odd number of blanks");
     const std::size_t depth = static_cast<std::size_t>(line.indent) / 2;
     if (depth > levels_.size()) return say(line, "indented deeper than the line above allows");
+    if (depth > 12) return say(line, "nested more than 12 deep: the decoder's stacks are of a fixed size");
     levels_.resize(depth);
     Field f = read_field(line);
     auto& fields = *levels_.back().fields;

@@ -16,12 +16,16 @@
 namespace kparse::capture {
 
 struct ConnKey {
-  std::array<std::uint8_t, 40> bytes{};  // both addresses and ports, the lower endpoint first, then the IP version
+  std::array<std::uint64_t, 5> words{};  // both addresses, the lower endpoint first; then their ports and the IP version
 
-  bool operator==(const ConnKey&) const = default;
+  // Word by word, as they were written: wider loads would wait for the stores.
+  bool operator==(const ConnKey& o) const noexcept {
+    return words[4] == o.words[4] && words[0] == o.words[0] && words[2] == o.words[2] && words[1] == o.words[1] &&
+           words[3] == o.words[3];
+  }
   template <class H>
   friend H AbslHashValue(H h, const ConnKey& k) {
-    return H::combine_contiguous(std::move(h), k.bytes.data(), k.bytes.size());
+    return H::combine(std::move(h), k.words[0], k.words[1], k.words[2], k.words[3], k.words[4]);
   }
 };
 

@@ -5,6 +5,7 @@ namespace kparse::capture {
 
 Decoded Decoder::decode(const Packet& p, Segment& out) {
   out_ = &out;
+  if (plain_tcp(p)) return Decoded::tcp;
   time_ns_ = p.stamp.time_ns;
   depth_ = 0;
   whole_used_ = 0;

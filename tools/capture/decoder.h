@@ -34,6 +34,7 @@ class Decoder {
     Bytes data;            // present
     std::size_t wire = 0;  // at least data.size()
   };
+  bool plain_tcp(const Packet&);
   Decoded link(Span, std::uint16_t link_type);
   Decoded ethernet(Span);
   Decoded ether_type(std::uint16_t type, Span);
@@ -46,6 +47,7 @@ class Decoder {
   Decoded gre(Span);
   Decoded udp(Span);
   Decoded tcp(Span);
+  bool tcp_header(Bytes, std::size_t wire);
   Decoded fragment(const Fragment&, std::uint8_t protocol);
 
   static std::uint16_t u16(Bytes b, std::size_t at) noexcept { return load_be<std::uint16_t>(b.data() + at); }

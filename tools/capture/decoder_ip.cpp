@@ -163,24 +163,54 @@ Decoded Decoder::udp(Span s) {
   return Decoded::other;
 }
 
-Decoded Decoder::tcp(Span s) {
-  const Bytes b = s.data;
-  if (b.size() < 20) return Decoded::undecodable;
+/// All of a segment that doesn't come from the IP header.
+inline bool Decoder::tcp_header(Bytes b, std::size_t wire) {
+  if (b.size() < 20) return false;
   const std::size_t header = std::size_t{b[12]} / 16 * 4;
-  if (header < 20 || header > s.wire) return Decoded::undecodable;
+  if (header < 20 || header > wire) return false;
   Segment& t = *out_;
-  t.source = {key_.source, u16(b, 0), key_.v6};
-  t.destination = {key_.destination, u16(b, 2), key_.v6};
+  t.source.port = u16(b, 0);
+  t.destination.port = u16(b, 2);
   t.seq = load_be<std::uint32_t>(b.data() + 4);
   t.acknowledged = load_be<std::uint32_t>(b.data() + 8);
   t.flags = b[13];
   t.window = u16(b, 14);
-  t.ip_id = key_.v6 ? 0 : key_.id;
   const std::size_t present = std::min(header, b.size());
   t.options = b.subspan(20, present - 20);
   t.payload = b.subspan(present);
-  t.wire_payload = static_cast<std::uint32_t>(s.wire - header);
+  t.wire_payload = static_cast<std::uint32_t>(wire - header);
+  return true;
+}
+
+Decoded Decoder::tcp(Span s) {
+  if (!tcp_header(s.data, s.wire)) return Decoded::undecodable;
+  Segment& t = *out_;
+  t.source.ip = key_.source;
+  t.destination.ip = key_.destination;
+  t.source.v6 = t.destination.v6 = key_.v6;
+  t.ip_id = key_.v6 ? 0 : key_.id;
   return Decoded::tcp;
+}
+
+/// What nearly all packets are, in one step: whole, Ethernet or Linux cooked, IPv4 without options, no fragment, TCP.
+bool Decoder::plain_tcp(const Packet& p) {
+  const std::size_t ip_at = p.link_type == 1 ? 14 : p.link_type == 113 ? 16 : p.link_type == 276 ? 20 : 0;
+  if (ip_at == 0 || p.data.size() < ip_at + 40 || p.data.size() != p.wire_length) return false;
+  const Bytes b = p.data.subspan(ip_at);
+  if (u16(p.data, p.link_type == 276 ? 0 : ip_at - 2) != 0x0800 || b[0] != 0x45 || u16(b, 2) != b.size() ||
+      (u16(b, 6) & 0x3fff) != 0 || b[9] != 6 || !tcp_header(b.subspan(20), b.size() - 20))
+    return false;
+  const auto address = [b](std::size_t at, Endpoint& to) {
+    std::uint32_t v4 = 0;
+    std::memcpy(&v4, b.data() + at, 4);
+    const std::uint32_t all __attribute__((vector_size(16))) = {v4, 0, 0, 0};  // one store, which loads needn't wait for
+    std::memcpy(to.ip.data(), &all, 16);
+    to.v6 = false;
+  };
+  address(12, out_->source);
+  address(16, out_->destination);
+  out_->ip_id = u16(b, 4);
+  return true;
 }
 
 }  // namespace kparse::capture

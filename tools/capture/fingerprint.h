@@ -2,6 +2,7 @@
 // Cheap hashes that tell whether a packet came before.
 #pragma once
 
+#include <bit>
 #include <cstdint>
 #include <cstring>
 
@@ -21,18 +22,21 @@ inline std::uint64_t content_print(Bytes b) noexcept {
   const auto word = [&](std::size_t at) {
     std::uint64_t w;
     std::memcpy(&w, b.data() + at, 8);
-    h = mix(h, w);
+    h = std::rotl(h, 11) + w;  // mixed once, at the end: a multiplication for each would wait for the one before
   };
   if (b.size() < 8) {
-    std::uint64_t w = 0;
-    if (!b.empty()) std::memcpy(&w, b.data(), b.size());
-    return mix(h, w);
+    for (const std::uint8_t byte : b) h = h << 8 | byte;
+    return mix(h, 0);
   }
   const std::size_t last = b.size() - 8;
-  const std::size_t step = b.size() <= 128 ? 8 : b.size() / 16;
-  for (std::size_t at = 0; at < last; at += step) word(at);
+  if (b.size() <= 128) {
+    for (std::size_t at = 0; at < last; at += 8) word(at);
+  } else {
+#pragma GCC unroll 16
+    for (std::size_t n = 0; n < 16; ++n) word(n * (b.size() / 16));
+  }
   word(last);
-  return h;
+  return mix(h, 0);
 }
 
 inline std::uint64_t packet_print(const Segment& s, std::uint64_t content) noexcept {
@@ -45,11 +49,11 @@ inline std::uint64_t packet_print(const Segment& s, std::uint64_t content) noexc
     std::memcpy(&w, s.options.data() + at, 8);
     h = mix(h, w);
   }
-  if (at < s.options.size()) {
-    std::uint64_t w = 0;
-    std::memcpy(&w, s.options.data() + at, s.options.size() - at);
-    h = mix(h, w);
+  if (at + 4 <= s.options.size()) {
+    h = mix(h, load_be<std::uint32_t>(s.options.data() + at));
+    at += 4;
   }
+  for (; at < s.options.size(); ++at) h = mix(h, s.options[at]);  // cut by the snapshot length
   return h | 1;  // 0 is an empty place
 }
 

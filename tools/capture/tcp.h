@@ -70,6 +70,7 @@ struct TcpOptions {
   /// A connection that was reset, or whose ends were seen but not all before them, is kept for so many TCP packets of
   /// the capture, for the same reason.
   std::uint32_t linger_packets = 1024;
+  bool short_cut = true;  ///< for segments that come in turn; off to test that it changes nothing
 };
 
 struct TcpStats {
@@ -114,6 +115,8 @@ class TcpTable {
   };
 
   // tcp_table.cpp: which connection
+  bool in_turn(const Conn&, int d, const Segment&) const;
+  void pass_on(Conn&, int d, const Segment&);
   Conn& open(const ConnKey&, const Segment&, bool swapped);
   Conn& reopen(Conn&, const Segment&);
   void close(Conn&, CloseReason);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <tuple>
 
 #include "capture/tcp.h"
 
@@ -8,22 +9,48 @@ namespace {
 
 /// True: source and destination change places in the key.
 bool make_key(const Segment& s, ConnKey& key) {
-  const int order = std::memcmp(s.source.ip.data(), s.destination.ip.data(), 16);
-  const bool swapped = order > 0 || (order == 0 && s.source.port > s.destination.port);
-  const Endpoint& low = swapped ? s.destination : s.source;
-  const Endpoint& high = swapped ? s.source : s.destination;
-  std::uint8_t* at = key.bytes.data();
-  std::memcpy(at, low.ip.data(), 16);
-  std::memcpy(at + 16, high.ip.data(), 16);
-  std::memcpy(at + 32, &low.port, 2);
-  std::memcpy(at + 34, &high.port, 2);
-  at[36] = s.source.v6 ? 1 : 0;
+  const auto words = [](const Endpoint& e) {
+    return std::tuple(std::uint64_t{e.port}, load_be<std::uint64_t>(e.ip.data()), load_be<std::uint64_t>(e.ip.data() + 8));
+  };
+  const bool swapped = words(s.source) > words(s.destination);
+  const auto [low_port, low0, low1] = words(swapped ? s.destination : s.source);
+  const auto [high_port, high0, high1] = words(swapped ? s.source : s.destination);
+  key.words = {low0, low1, high0, high1, low_port << 32 | high_port << 16 | s.source.v6};
   return swapped;
 }
 
 }  // namespace
 
 TcpTable::~TcpTable() = default;
+
+/// The next segment of a connection on which nothing is out of place: whole, and its ACK of what has come out.
+inline bool TcpTable::in_turn(const Conn& c, int d, const Segment& s) const {
+  const Direction& me = c.directions_[d];
+  const Direction& peer = c.directions_[1 - d];
+  constexpr std::uint8_t telling = Segment::syn | Segment::fin | Segment::rst | Segment::ack;
+  return (s.flags & telling) == Segment::ack && !c.closed_ && !c.troubled_ && !c.silent_ && me.based && peer.based &&
+         peer.acked_known && me.fin == Direction::none && s.payload.size() == s.wire_payload &&
+         s.seq == static_cast<std::uint32_t>(me.next) && static_cast<std::uint32_t>(peer.next) - s.acknowledged <= far &&
+         options_.short_cut;
+}
+
+/// What the rest of add() comes to for such a segment.
+inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
+  Direction& me = c.directions_[d];
+  Direction& peer = c.directions_[1 - d];
+  ++me.packets;
+  me.last_arrival = c.arrivals_;
+  if (tells_segments_) tell(c, d, s, false);
+  if (const std::uint64_t acked = peer.position(s.acknowledged); acked > peer.acked)
+    peer.acked_before = std::exchange(peer.acked, acked);
+  const std::uint64_t at = me.next;
+  me.sent(at, at + s.wire_payload);
+  if (s.wire_payload == 0) return;
+  me.next += s.wire_payload;
+  me.run.stamp = now_;
+  me.run.arrival = c.arrivals_;
+  handler_.on_data(c, d, at - me.origin, s.payload, now_, now_);
+}
 
 void TcpTable::add(const Segment& s, const Stamp& stamp) {
   now_ = stamp;
@@ -45,6 +72,10 @@ void TcpTable::add(const Segment& s, const Stamp& stamp) {
     if (tells_segments_ && !c->closed_) tell(*c, d, s, true);
     last_ = c;
     return;
+  }
+  if (in_turn(*c, d, s)) {
+    last_ = c;
+    return pass_on(*c, d, s);
   }
   bool strange = false;
   if (s.has(Segment::syn)) {

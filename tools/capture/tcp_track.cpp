@@ -38,8 +38,10 @@ bool TcpTable::duplicate(Conn& c, int d, const Segment& s) {
   // ACKs do.
   const bool plain = s.wire_payload == 0 && (s.flags & (Segment::syn | Segment::fin)) == 0;
   const std::int64_t window = s.ip_id != 0 ? 10'000'000'000 : plain ? 5'000'000 : 100'000'000;
+#pragma GCC unroll 8
   for (std::size_t i = 0; i < Direction::recent; ++i) {
-    if (me.whole_prints[i] != all) continue;
+    if (me.whole_prints[i] != all) [[likely]]
+      continue;
     const std::int64_t then = me.prints[i].time_ns;
     if (std::max(p.time_ns - then, then - p.time_ns) <= window) {
       ++stats_.duplicate_packets;

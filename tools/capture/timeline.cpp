@@ -99,7 +99,7 @@ bool Timeline::start(Input& in) {
   return false;
 }
 
-bool Timeline::advance(Input& in) {
+inline bool Timeline::advance(Input& in) {
   const bool packet = in.source->next(in.head);
   const auto& s = in.source->secrets();
   for (; in.secrets < s.size(); ++in.secrets) secrets_.push_back(s[in.secrets]);
@@ -143,7 +143,7 @@ const Packet* Timeline::next_any() {
 
 const Packet* Timeline::next() {
   while (const Packet* p = next_any()) {
-    if (filter_.passes(*p)) return p;
+    if (filter_.empty() || filter_.passes(*p)) return p;
   }
   // ended early by `stop`: what the open files gave so far counts
   for (Input* in : open_) {

@@ -4,10 +4,12 @@
 #include <algorithm>
 #include <iterator>
 
+#include "kparse/same.h"
+
 namespace kparse::cli {
 
 void ClientIds::request(std::uint64_t serial, std::string_view client_id, bool null) {
-  if (!changes_.empty() && changes_.back().null == null && changes_.back().client_id == client_id) return;
+  if (!changes_.empty() && changes_.back().null == null && same_text(changes_.back().client_id, client_id)) return;
   if (changes_.size() >= max_changes) changes_.erase(changes_.begin());
   changes_.push_back({serial, null, std::string(client_id)});
 }

@@ -4,6 +4,15 @@
 #include <algorithm>
 
 namespace kparse::cli {
+namespace {
+
+constexpr std::uint64_t max_spare = 16u << 20;  // bytes
+
+std::uint64_t room_of(const HeldProduce& h) noexcept {
+  return sizeof h + h.client_id.capacity() + h.bytes.capacity() + h.parts.capacity() * sizeof(HeldProduce::Part);
+}
+
+}  // namespace
 
 void TopicKey::assign(const TopicRef& t) {
   has_id = t.id != nullptr;
@@ -12,7 +21,8 @@ void TopicKey::assign(const TopicRef& t) {
     std::copy_n(t.id, id.size(), id.begin());
     name.clear();
   } else {
-    name = t.name;
+    id = {};
+    if (!same_text(name, t.name)) name = t.name;
   }
 }
 
@@ -20,6 +30,7 @@ HeldProduce& ProduceHold::add(const ConversationInfo& c, const Request& r) {
   if (spare_.empty()) {
     entries_.emplace_back();
   } else {
+    spare_bytes_ -= room_of(spare_.front());
     entries_.splice(entries_.end(), spare_, spare_.begin());
   }
   HeldProduce& h = entries_.back();
@@ -27,7 +38,7 @@ HeldProduce& ProduceHold::add(const ConversationInfo& c, const Request& r) {
   h.serial = r.serial;
   h.first = r.frame.first;
   h.completed = r.frame.completed;
-  h.client_id = r.client_id;
+  if (!same_text(h.client_id, r.client_id)) h.client_id = r.client_id;
   h.client_id_null = r.client_id_null;
   h.parts.clear();
   h.bytes.clear();
@@ -69,11 +80,16 @@ void ProduceHold::release(HeldProduce& h) {
   const auto at = place_of(waiting, h.serial);
   if (at == waiting.end()) return;
   const Entries::iterator entry = *at;
-  waiting.erase(at);
+  if (at == waiting.begin()) {
+    waiting.pop_front();
+  } else {
+    waiting.erase(at);
+  }
   held_ -= h.weight;
   // One large request doesn't make all later ones large.
-  if (h.bytes.capacity() <= 1u << 20 && spare_.size() < 64) {
-    spare_.splice(spare_.end(), entries_, entry);
+  if (h.bytes.capacity() <= 1u << 20 && spare_bytes_ < max_spare) {
+    spare_bytes_ += room_of(h);
+    spare_.splice(spare_.begin(), entries_, entry);  // the next to be used: it is in the cache
   } else {
     entries_.erase(entry);
   }

@@ -76,6 +76,7 @@ class ProduceHold {
   std::uint64_t held_ = 0;                ///< bytes, with what goes with them
   Entries entries_;
   Entries spare_;
+  std::uint64_t spare_bytes_ = 0;
   absl::node_hash_map<std::uint64_t, Waiting> by_conversation_;
 };
 

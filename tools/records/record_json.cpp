@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "records/record_json.h"
 
-#include <cstring>
-
+#include "kparse/same.h"
 #include "output/human.h"
 
 namespace kparse::cli {
@@ -34,23 +33,30 @@ void RecordJson::flush() {
   lines_.shrink(4 * enough);
 }
 
-bool RecordJson::Place::is(const RecordsPlace& p) const noexcept {
-  return conversation == p.conversation.number && partition == p.partition && via == p.via && topic == p.topic &&
-         client_id_null == p.client_id_null && client_id == p.client_id && has_id == (p.topic_id != nullptr) &&
-         (!has_id || std::memcmp(id.data(), p.topic_id, id.size()) == 0);
+void RecordJson::write_packet(const RecordsPlace& p) {
+  first_ = p.first;
+  time_ns_ = p.completed.time_ns;
+  JsonWriter& w = shared_;
+  w.clear();
+  w.begin_object();
+  w.key("capture");
+  w.string(p.first.file < captures_.size() ? std::string_view(captures_[p.first.file]) : std::string_view{});
+  w.key("packet");
+  w.unsigned_integer(p.first.packet);
+  w.key("time");
+  char time[rfc3339_size];
+  w.string(rfc3339(p.completed.time_ns, time));
+  w.raw(party_members_.view());
+  packet_size_ = w.size();
 }
 
-void RecordJson::write_place(const RecordsPlace& p) {
-  place_.conversation = p.conversation.number;
-  place_.client_id = p.client_id;
-  place_.client_id_null = p.client_id_null;
-  place_.via = p.via;
-  place_.topic = p.topic;
-  place_.has_id = p.topic_id != nullptr;
-  if (place_.has_id) std::memcpy(place_.id.data(), p.topic_id, place_.id.size());
-  place_.partition = p.partition;
+void RecordJson::write_party(const RecordsPlace& p) {
+  party_.conversation = p.conversation.number;
+  party_.client_id = p.client_id;
+  party_.client_id_null = p.client_id_null;
+  party_.via = p.via;
 
-  JsonWriter& w = place_members_;
+  JsonWriter& w = party_members_;
   w.clear();
   w.key("conversation");
   w.unsigned_integer(p.conversation.number);
@@ -62,6 +68,15 @@ void RecordJson::write_place(const RecordsPlace& p) {
   write_text_or_null(w, p.client_id, p.client_id_null);
   w.key("via");
   w.string(name_of(p.via));
+}
+
+void RecordJson::begin_field(const RecordsPlace& p) {
+  const bool same_party = party_members_.size() != 0 && party_.conversation == p.conversation.number && party_.via == p.via &&
+                          party_.client_id_null == p.client_id_null && same_text(party_.client_id, p.client_id);
+  if (!same_party) write_party(p);
+  if (!same_party || p.first != first_ || p.completed.time_ns != time_ns_) write_packet(p);
+  JsonWriter& w = shared_;
+  w.truncate(packet_size_);
   w.key("topic");
   write_text_or_null(w, p.topic, p.topic.empty());
   w.key("topicId");
@@ -72,21 +87,6 @@ void RecordJson::write_place(const RecordsPlace& p) {
   }
   w.key("partition");
   w.integer(p.partition);
-}
-
-void RecordJson::begin_field(const RecordsPlace& p) {
-  JsonWriter& w = shared_;
-  w.clear();
-  w.begin_object();
-  w.key("capture");
-  w.string(p.first.file < captures_.size() ? std::string_view(captures_[p.first.file]) : std::string_view{});
-  w.key("packet");
-  w.unsigned_integer(p.first.packet);
-  w.key("time");
-  char time[rfc3339_size];
-  w.string(rfc3339(p.completed.time_ns, time));
-  if (place_members_.size() == 0 || !place_.is(p)) write_place(p);
-  w.raw(place_members_.view());
   field_size_ = w.size();
   internal_.set_topic(p.topic);
 }

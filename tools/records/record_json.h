@@ -2,7 +2,6 @@
 // Records as JSON, one a line (COMMAND: "records --format ndjson").
 #pragma once
 
-#include <array>
 #include <string>
 #include <vector>
 
@@ -27,7 +26,8 @@ class RecordJson final : public RecordOut {
 
  private:
   void flush();
-  void write_place(const RecordsPlace&);
+  void write_party(const RecordsPlace&);
+  void write_packet(const RecordsPlace&);
   void write_head(const Batch&);
 
   Output& out_;
@@ -40,17 +40,17 @@ class RecordJson final : public RecordOut {
   JsonWriter lines_;
 
   /// What a field has in common with the one before, nearly always.
-  struct Place {
+  struct Party {
     std::uint64_t conversation = 0;
-    std::string client_id, topic;
-    bool client_id_null = false, has_id = false;
+    std::string client_id;
+    bool client_id_null = false;
     Via via = Via::produce;
-    std::array<std::uint8_t, 16> id{};
-    std::int32_t partition = 0;
-    [[nodiscard]] bool is(const RecordsPlace&) const noexcept;
   };
-  Place place_;
-  JsonWriter place_members_;       ///< empty: none yet
+  Party party_;
+  JsonWriter party_members_;  ///< empty: none yet
+  Stamp first_;               ///< with the time and the party: what shared_ begins with,
+  std::int64_t time_ns_ = 0;
+  std::size_t packet_size_ = 0;  ///< up to here
   /// The same of a batch.
   struct Head {
     TimestampType timestamp_type;

@@ -78,7 +78,8 @@ void RecordObserver::end_response(const ConversationInfo& c, const Response& r, 
   response_ = nullptr;
   if (!r.matched) return;
   if (HeldProduce* h = hold_.find(c, r.serial)) {
-    std::stable_sort(answers_.begin(), answers_.begin() + static_cast<std::ptrdiff_t>(answer_count_),
+    if (answer_count_ > 1)  // it allocates
+      std::stable_sort(answers_.begin(), answers_.begin() + static_cast<std::ptrdiff_t>(answer_count_),
                      [](const Answer& a, const Answer& b) { return std::tie(a.partition, a.topic) < std::tie(b.partition, b.topic); });
     give_held(*h);
   }

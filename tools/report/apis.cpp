@@ -6,6 +6,7 @@
 namespace kparse::report {
 
 void ApiRow::merge(ApiRow&& o) {
+  last_version = nullptr;
   requests += o.requests;
   responses += o.responses;
   no_answer_due += o.no_answer_due;
@@ -20,9 +21,8 @@ void ApiRow::merge(ApiRow&& o) {
   long_polls += o.long_polls;
 }
 
-ApiRow& Apis::row(std::int16_t key, const Api* api) {
+ApiRow& Apis::look_up(std::int16_t key, const Api* api) {
   const bool common = key >= 0 && static_cast<std::size_t>(key) < known_.size();
-  if (common && known_[static_cast<std::size_t>(key)]) return *known_[static_cast<std::size_t>(key)];
   auto& row = rows_[key];
   if (!row) {
     row = std::make_unique<ApiRow>();

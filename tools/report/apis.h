@@ -24,7 +24,12 @@ struct ApiRow {
   Histogram own_latency;                 ///< ns, without the answers that came empty after waiting for data
   Histogram first_byte;                  ///< ns, likewise
   std::uint64_t long_polls = 0;          ///< answers that came empty after waiting
+  std::pair<const std::int16_t, std::uint64_t>* last_version = nullptr;  ///< short cut into `versions`
 
+  void count_version(std::int16_t version) {
+    if (!last_version || last_version->first != version) last_version = &*versions.try_emplace(version).first;
+    ++last_version->second;
+  }
   void merge(ApiRow&& other);
   [[nodiscard]] std::uint64_t unanswered() const noexcept {
     return requests > responses + no_answer_due ? requests - responses - no_answer_due : 0;
@@ -34,12 +39,17 @@ struct ApiRow {
 /// At most one row for each of the 65,536 keys there can be.
 class Apis {
  public:
-  ApiRow& row(std::int16_t key, const Api*);
+  ApiRow& row(std::int16_t key, const Api* api) {
+    const auto at = static_cast<std::size_t>(key);
+    return at < known_.size() && known_[at] ? *known_[at] : look_up(key, api);
+  }
   void merge(Apis&& other);
   /// By key.
   [[nodiscard]] std::vector<const ApiRow*> sorted() const;
 
  private:
+  ApiRow& look_up(std::int16_t key, const Api*);
+
   std::array<ApiRow*, 128> known_{};     ///< short cut
   absl::flat_hash_map<std::int16_t, std::unique_ptr<ApiRow>> rows_;
 };

@@ -72,6 +72,8 @@ class BoundedTable {
   }
 
   [[nodiscard]] std::size_t size() const noexcept { return by_key_.size(); }
+  /// How often a slot was given to another key.
+  [[nodiscard]] std::uint64_t evictions() const noexcept { return evictions_; }
   [[nodiscard]] FullTable full() const { return {std::string(name_), limit_, left_out_}; }
   [[nodiscard]] FullTable long_keys() const { return {std::string(name_), max_key, too_long_, FullTable::Why::long_key}; }
   /// Sorted by key.
@@ -105,6 +107,7 @@ class BoundedTable {
       std::pop_heap(by_rank_.begin(), by_rank_.end(), before);
       by_rank_.pop_back();
       left_out_ += slot->row.weight();
+      ++evictions_;
       by_key_.erase(slot->key);
       slot->row = Row{};
     }
@@ -122,7 +125,7 @@ class BoundedTable {
   std::string_view name_;
   std::size_t limit_;
   std::uint64_t left_out_ = 0, too_long_ = 0;
-  std::uint64_t uids_ = 0;
+  std::uint64_t uids_ = 0, evictions_ = 0;
   std::deque<Slot> slots_;
   absl::flat_hash_map<std::string_view, Slot*> by_key_;  ///< keys live in the slots
   std::vector<Slot*> by_rank_;                           ///< heap, the largest rank first; made when the table is full

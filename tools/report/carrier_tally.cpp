@@ -13,7 +13,7 @@ bool ids_are_numbers(Carrier c) noexcept { return c == Carrier::confluent || c =
 
 }  // namespace
 
-void CarrierTally::add(const ValueFinding& f) {
+void CarrierTally::add(ValueFinding f) {
   ++counts_[static_cast<std::size_t>(f.carrier)];
   if (info_of(f.carrier).same_id) add_id(f.carrier, f.id, 1);
 }

@@ -18,7 +18,7 @@ class CarrierTally {
   static constexpr std::size_t most_ids = 4;  ///< so many schemas a topic may have at once
 
   /// A record's headers, by their marks (HeaderConvention).
-  void headers(std::uint64_t marks) noexcept {
+  [[gnu::always_inline]] void headers(std::uint64_t marks) noexcept {
     if (marks == 0) return;
     if (marks != last_marks_) {
       last_marks_ = marks;
@@ -28,7 +28,7 @@ class CarrierTally {
       ++counts_[static_cast<std::size_t>(__builtin_ctzll(left))];
   }
   /// A record whose value isn't null.
-  void value(const Record& r) {
+  [[gnu::always_inline]] void value(const Record& r) {
     const ValueFinding f = recognise_value(r.value, r.timestamp, r.key);
     if (f.carrier != Carrier::none) add(f);
   }
@@ -48,7 +48,7 @@ class CarrierTally {
     std::uint64_t id, count;
   };
   static constexpr std::size_t most_seen = 16;  ///< ids of a carrier; with more there is no agreement
-  void add(const ValueFinding&);
+  void add(ValueFinding);
   void add_id(Carrier, std::uint64_t id, std::uint64_t count);
 
   std::array<std::uint64_t, carrier_count> counts_{};

@@ -5,9 +5,8 @@
 
 namespace kparse::report {
 
-ConversationState::Client& ConversationState::request(const Request& r, ClientTable& table, KeyBuilder& key) {
-  if (current_ && (r.same_client || (current_->name.null == r.client_id_null && current_->name.id == r.client_id))) [[likely]]
-    return *current_;
+ConversationState::Client& ConversationState::find_client(const Request& r, ClientTable& table, KeyBuilder& key) {
+  if (current_ && current_->name.null == r.client_id_null && current_->name.id == r.client_id) return *current_;
   const auto found = std::find_if(clients_.begin(), clients_.end(), [&](const Client& c) {
     return c.name.null == r.client_id_null && c.name.id == r.client_id;
   });
@@ -22,15 +21,27 @@ ConversationState::Client& ConversationState::request(const Request& r, ClientTa
     current_->name = {r.client_id_null, std::string(r.client_id)};
   }
   changes_.emplace_back(r.serial, current_);
-  if (changes_.size() > max_changes) changes_.pop_front();
+  current_from_ = r.serial;
+  if (changes_.size() >= 2 * max_changes) changes_.erase(changes_.begin(), changes_.end() - max_changes);
   return *current_;
 }
 
-const ConversationState::Client* ConversationState::client_of(std::uint64_t serial) const noexcept {
+ConversationState::Client* ConversationState::earlier_client(std::uint64_t serial) const noexcept {
   if (changes_.empty()) return nullptr;
   auto after = std::upper_bound(changes_.begin(), changes_.end(), serial,
                                 [](std::uint64_t s, const auto& change) { return s < change.first; });
   return after == changes_.begin() ? after->second : std::prev(after)->second;
+}
+
+bool ConversationState::first_meeting(std::uint64_t uid, bool way, Client& client) {
+  if (client.has_met(uid, way)) return false;
+  const std::uint64_t n = uid << 1 | way;
+  if (n < 64) {
+    client.met_early |= std::uint64_t{1} << n;
+    return true;
+  }
+  client.met_last = n;
+  return met_.emplace(n, &client).second;
 }
 
 void ConversationState::software(Client& client, const ClientSoftwareSeen& seen, ClientTable& table, KeyBuilder& key) {
@@ -62,7 +73,6 @@ void ConversationState::forget() {
   clients_.clear();
   changes_.clear();
   met_.clear();
-  last_met_ = {};
   current_ = nullptr;
 }
 

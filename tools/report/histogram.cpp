@@ -5,6 +5,15 @@
 
 namespace kparse::report {
 
+void Histogram::add_any(std::int64_t value) {
+  ++count_;
+  sum_ += value;
+  if (value < min_ || count_ == 1) min_ = value;
+  if (value > max_ || count_ == 1) max_ = value;
+  if (buckets_.empty()) return add_exact(value);
+  add_bucket(value, 1);
+}
+
 void Histogram::add_exact(std::int64_t value) {
   if (exact_.size() < exact_limit) return exact_.push_back(value);
   leave_exact();

@@ -14,13 +14,11 @@ namespace kparse::report {
 /// Adding costs a few clock ticks; memory is at most 30 KB, as much as the greatest value needs.
 class Histogram {
  public:
-  void add(std::int64_t value) {
+  [[gnu::always_inline]] void add(std::int64_t value) {
+    if (value < min_ || value > max_ || value < 0 || buckets_.empty()) return add_any(value);
     ++count_;
-    sum_ += value;
-    if (value < min_ || count_ == 1) min_ = value;
-    if (value > max_ || count_ == 1) max_ = value;
-    if (buckets_.empty()) return add_exact(value);
-    add_bucket(value, 1);
+    sum_ += static_cast<std::uint64_t>(value);
+    ++buckets_[bucket_of(static_cast<std::uint64_t>(value))];  // they reach as far as max_
   }
   /// The same value so many times.
   void add(std::int64_t value, std::uint64_t times) {
@@ -47,12 +45,12 @@ class Histogram {
   static constexpr unsigned linear_bits = 6;
 
   static std::size_t bucket_of(std::uint64_t value) noexcept {
-    if (value < 128) return value;
-    const unsigned shift = static_cast<unsigned>(std::bit_width(value)) - (linear_bits + 1);
+    const unsigned shift = static_cast<unsigned>(std::bit_width(value | 1u << linear_bits)) - (linear_bits + 1);
     return (shift << linear_bits) + (value >> shift);
   }
   static std::int64_t middle_of(std::size_t bucket) noexcept;
 
+  [[gnu::cold]] void add_any(std::int64_t value);
   void add_exact(std::int64_t value);
   void add_bucket(std::int64_t value, std::uint64_t times) {
     if (value < 0) [[unlikely]] {

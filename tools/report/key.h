@@ -21,15 +21,15 @@ class KeyBuilder {
   /// Integers so that keys sort as the numbers do.
   KeyBuilder& number(std::int64_t v) {
     const std::uint64_t u = static_cast<std::uint64_t>(v) ^ (std::uint64_t{1} << 63);
-    for (int shift = 56; shift >= 0; shift -= 8) key_.push_back(static_cast<char>(u >> shift));
+    const auto big_endian = load_be<std::uint64_t>(reinterpret_cast<const std::uint8_t*>(&u));
+    key_.append(reinterpret_cast<const char*>(&big_endian), sizeof big_endian);
     return *this;
   }
   /// Ends itself: what follows is never taken for a part of it. Of any length.
   KeyBuilder& text(std::string_view v) {
-    for (const char c : v) {
-      key_.push_back(c);
-      if (c == '\0') key_.push_back('\1');
-    }
+    for (std::size_t nul = 0; (nul = v.find('\0')) != v.npos; v.remove_prefix(nul + 1))
+      key_.append(v.substr(0, nul + 1)).push_back('\1');
+    key_.append(v);
     key_.push_back('\0');
     key_.push_back('\0');
     return *this;
@@ -49,6 +49,9 @@ struct TopicKey {
   std::string name;                  ///< "" by id
   std::optional<std::string> id;     ///< 16 bytes
 
+  [[nodiscard, gnu::always_inline]] bool is(const TopicRef& t) const noexcept {
+    return t.id ? id && same_id(id->data(), t.id) : !id && same_text(name, t.name);
+  }
   static TopicKey of(const TopicRef& t) {
     TopicKey key;
     if (t.id) {

@@ -23,6 +23,9 @@ class RecordCounter {
   void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
 
  private:
+  template <bool shared>
+  struct Sink;
+
   RecordOptions options_;
   const HeaderRegister& names_;
   Scratch scratch_;

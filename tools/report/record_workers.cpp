@@ -55,18 +55,13 @@ struct RecordWorkers::Counts {
                              .partition = i.partition,
                              .records = Bytes(p.bytes).subspan(i.records, i.end - i.records),
                              .unread = i.unread};
-      TopicTable::Slot* slot = nullptr;
-      if (i.via != Via::snapshot) {
-        key.clear();
-        add_topic(key, seen.topic);
-        slot = data.topics.find_or_add(key.view(), 0);
-      }
+      TopicTable::Slot* const slot = i.via == Via::snapshot ? nullptr : topics.find(data.topics, seen.topic, 0);
       counter.count(seen, slot ? &slot->row : nullptr, data.headers, data.seen);
     }
   }
 
   RecordCounter counter;
-  KeyBuilder key;
+  TopicFinder topics;
   ReportData data;
 };
 
@@ -87,8 +82,9 @@ RecordWorkers::~RecordWorkers() {
 }
 
 void RecordWorkers::add(const RecordsSeen& r) {
+  if (r.records.empty() && r.unread == 0) return;
   filling_->add(r);
-  if (filling_->bytes.size() >= pack_bytes) hand_on();
+  if (filling_->bytes.size() + filling_->items.size() * sizeof(Pack::Item) >= pack_bytes) hand_on();
 }
 
 void RecordWorkers::hand_on() {

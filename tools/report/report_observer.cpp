@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "kparse/same.h"
-
 namespace kparse::report {
 namespace {
 
@@ -17,11 +15,6 @@ constexpr std::int64_t ms = 1'000'000;
 bool moves_records(std::int16_t key) noexcept { return key == key_produce || key == key_fetch || key == key_share_fetch; }
 
 ClientName name_of(const ConversationState::Client* client) { return client ? client->name : ClientName{}; }
-
-bool same_topic(const TopicKey& key, const TopicRef& t) noexcept {
-  if (t.id) return key.id && same_id(key.id->data(), t.id);
-  return !key.id && same_text(key.name, t.name);
-}
 
 }  // namespace
 
@@ -59,8 +52,8 @@ ReportObserver::~ReportObserver() = default;
 ReportData ReportObserver::finish() {
   for (auto& [number, conversation] : conversations_) close(*conversation, {});
   conversations_.clear();
-  last_conversation_ = nullptr;
-  last_topic_ = nullptr;
+  by_slot_.clear();
+  topics_ = {};
   now_ = {};
   if (workers_) workers_->finish(data_);
   workers_.reset();
@@ -69,13 +62,16 @@ ReportData ReportObserver::finish() {
   return out;
 }
 
-ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
-  if (last_conversation_ && last_number_ == info.number) [[likely]] return *last_conversation_;
+inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
+  ConversationState* const state = info.slot < by_slot_.size() ? by_slot_[info.slot] : nullptr;
+  return state && state->number == info.number ? *state : look_up(info);
+}
+
+ConversationState& ReportObserver::look_up(const ConversationInfo& info) {
   auto& state = conversations_[info.number];
   if (!state) state = std::make_unique<ConversationState>(info);
-  last_number_ = info.number;
-  last_conversation_ = state.get();
-  return *state;
+  if (info.slot >= by_slot_.size()) by_slot_.resize(std::size_t{info.slot} + 1);
+  return *(by_slot_[info.slot] = state.get());
 }
 
 void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) {
@@ -96,7 +92,7 @@ void ReportObserver::begin_request(const ConversationInfo& info, const Request& 
     ++data_.seen.no_answer_due;
     ++api.no_answer_due;
   }
-  ++api.versions[r.version];
+  api.count_version(r.version);
   now_.conversation = &c;
   now_.client = now_.sender = &client;
   now_.api = &api;
@@ -169,7 +165,10 @@ void ReportObserver::add_latency(const ConversationInfo& info, const Response& r
   api.first_byte.add(r.first_byte_ns);
   // A fetch may wait for data as long as the client allows. Only past that, with a margin, it was slow.
   if (now_.may_wait && r.latency_ns < wait + std::max(wait / 2, 50 * ms)) return;
-  if (!data_.slowest.may_enter(r.latency_ns)) return;
+  if (data_.slowest.may_enter(r.latency_ns)) add_slow(info, r);
+}
+
+[[gnu::noinline]] void ReportObserver::add_slow(const ConversationInfo& info, const Response& r) {
   data_.slowest.add({.api_key = r.api_key,
                      .version = r.request_version,
                      .api = r.api,
@@ -217,44 +216,40 @@ void ReportObserver::on_error(const ErrorSeen& e) {
   }
 }
 
-TopicTable::Slot* ReportObserver::topic(const TopicRef& t) {
-  if (last_topic_ && last_topic_->uid == last_topic_uid_ && same_topic(last_topic_->row.topic, t)) [[likely]] return last_topic_;
-  key_.clear();
-  add_topic(key_, t);
-  TopicTable::Slot* slot = data_.topics.find_or_add(key_.view());
-  if (!slot) return nullptr;
-  if (slot->row.mentions == 0) slot->row.topic = TopicKey::of(t);
-  last_topic_ = slot;
-  last_topic_uid_ = slot->uid;
-  return slot;
+[[gnu::always_inline]] inline TopicRow* ReportObserver::mention(const TopicRef& topic, std::int32_t partition, bool produced) {
+  if (!now_.topic || !now_.topic->topic.is(topic)) {
+    now_.topic = find_topic(topic, produced);
+    if (!now_.topic) return nullptr;
+  }
+  ++now_.topic->mentions;
+  now_.topic->partitions.add(partition);
+  return now_.topic;
 }
 
-// The hosts of clients are as many as conversations, so once for each of these is enough.
-void ReportObserver::meet(TopicTable::Slot& slot, bool produced) {
-  ++slot.row.mentions;
-  if (!now_.conversation || !now_.client || !now_.conversation->first_meeting(slot.uid, produced, now_.client)) return;
+TopicRow* ReportObserver::find_topic(const TopicRef& topic, bool produced) {
+  TopicTable::Slot* const slot = topics_.find(data_.topics, topic);
+  if (!slot) return nullptr;
+  // The hosts of clients are as many as conversations, so once for each of these is enough.
+  if (now_.client && !now_.client->has_met(slot->uid, produced)) meet(*slot, produced);
+  return &slot->row;
+}
+
+[[gnu::noinline]] void ReportObserver::meet(TopicTable::Slot& slot, bool produced) {
+  if (!now_.conversation->first_meeting(slot.uid, produced, *now_.client)) return;
   TopicFlow& flow = produced ? slot.row.produced : slot.row.fetched;
   flow.clients.add({now_.client->name, now_.conversation->host});
 }
 
 void ReportObserver::on_records(const RecordsSeen& r) {
-  TopicTable::Slot* const slot = r.via == Via::snapshot ? nullptr : topic(r.topic);
-  if (slot) {
-    meet(*slot, r.via == Via::produce);
-    slot->row.partitions.add(r.partition);
-  }
+  TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce);
   if (workers_) return workers_->add(r);
-  counter_.count(r, slot ? &slot->row : nullptr, data_.headers, data_.seen, listener_);
+  counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
   if (r.also) r.also->end_records();
 }
 
 void ReportObserver::on_partition(const PartitionSeen& p) {
-  if (!now_.api || !moves_records(now_.api->key)) return;
-  if (TopicTable::Slot* slot = topic(p.topic)) {
-    meet(*slot, now_.api->key == key_produce);
-    slot->row.partitions.add(p.partition);
-  }
+  if (now_.api && moves_records(now_.api->key)) mention(p.topic, p.partition, now_.api->key == key_produce);
 }
 
 void ReportObserver::on_group(const GroupSeen& g) {
@@ -351,7 +346,7 @@ void ReportObserver::on_close(const ConversationInfo& info, Stamp) {
     return;
   }
   close(*found->second, info.proxied);
-  if (last_conversation_ == found->second.get()) last_conversation_ = nullptr;
+  if (info.slot < by_slot_.size()) by_slot_[info.slot] = nullptr;
   conversations_.erase(found);
 }
 

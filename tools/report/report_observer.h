@@ -87,9 +87,10 @@ class ReportObserver final : public Observer {
   /// The frame that events belong to.
   struct Current {
     ConversationState* conversation = nullptr;
-    const ConversationState::Client* client = nullptr;
+    ConversationState::Client* client = nullptr;
     ConversationState::Client* sender = nullptr;   ///< of a request
     ApiRow* api = nullptr;                         ///< nullptr: an answer without its request
+    TopicRow* topic = nullptr;                     ///< named last
     std::int16_t version = -1;
     Stamp first;
     bool response = false;
@@ -99,10 +100,13 @@ class ReportObserver final : public Observer {
   };
 
   ConversationState& state_of(const ConversationInfo&);
+  ConversationState& look_up(const ConversationInfo&);
   void close(ConversationState&, std::string_view proxied);
   void frame_error(const Frame&, const Error&, bool request);
   void add_latency(const ConversationInfo&, const Response&);
-  TopicTable::Slot* topic(const TopicRef&);
+  void add_slow(const ConversationInfo&, const Response&);
+  TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced);
+  TopicRow* find_topic(const TopicRef&, bool produced);
   void meet(TopicTable::Slot&, bool produced);
 
   ReportData data_;
@@ -112,10 +116,8 @@ class ReportObserver final : public Observer {
   KeyBuilder key_;
   absl::flat_hash_map<std::uint64_t, std::unique_ptr<ConversationState>> conversations_;
   absl::flat_hash_set<std::uint64_t> tls_;  ///< numbers of TLS conversations that last
-  std::uint64_t last_number_ = 0;
-  ConversationState* last_conversation_ = nullptr;
-  TopicTable::Slot* last_topic_ = nullptr;
-  std::uint64_t last_topic_uid_ = 0;
+  std::vector<ConversationState*> by_slot_;  ///< short cut, by ConversationInfo::slot
+  TopicFinder topics_;
   std::string last_group_;                         ///< told in this frame
   bool group_told_ = false;
   Current now_;

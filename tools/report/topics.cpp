@@ -7,7 +7,7 @@
 
 namespace kparse::report {
 
-void PartitionSet::add(std::int32_t partition) {
+void PartitionSet::add_new(std::int32_t partition) {
   if (partition < 0) return;
   if (partition >= limit) {
     beyond_ = true;
@@ -59,6 +59,13 @@ void TopicRow::merge(TopicRow&& o) {
   const bool untimed = last_timestamp < first_timestamp;
   first_timestamp = untimed ? o.first_timestamp : std::min(first_timestamp, o.first_timestamp);
   last_timestamp = untimed ? o.last_timestamp : std::max(last_timestamp, o.last_timestamp);
+}
+
+TopicTable::Slot* TopicFinder::look_up(TopicTable& table, const TopicRef& t, std::uint64_t weight) {
+  add_topic(key_.clear(), t);
+  TopicTable::Slot* const slot = table.find_or_add(key_.view(), weight);
+  if (slot && !slot->row.topic.is(t)) slot->row.topic = TopicKey::of(t);
+  return slot;
 }
 
 std::vector<NamedTopic> named_topics(const TopicTable& table, const Cluster& cluster) {

@@ -10,7 +10,7 @@
 #include "kparse/compress.h"
 #include "report/bounded_table.h"
 #include "report/carrier_tally.h"
-#include "report/headers.h"
+#include "report/header_places.h"
 #include "report/histogram.h"
 #include "report/names.h"
 
@@ -20,11 +20,16 @@ namespace kparse::report {
 class PartitionSet {
  public:
   static constexpr std::int32_t limit = 1 << 15;
-  void add(std::int32_t partition);
+  void add(std::int32_t partition) {
+    const auto n = static_cast<std::uint32_t>(partition);
+    if (n / 64 >= bits_.size() || !(bits_[n / 64] >> n % 64 & 1)) add_new(partition);
+  }
   void merge(const PartitionSet&);
   [[nodiscard]] std::uint64_t count() const noexcept;
 
  private:
+  [[gnu::noinline]] void add_new(std::int32_t partition);
+
   std::vector<std::uint64_t> bits_;
   bool beyond_ = false;
 };
@@ -58,6 +63,25 @@ struct TopicRow {
 };
 
 using TopicTable = BoundedTable<TopicRow>;
+
+/// Finds the rows of one table; those of lately without making a key.
+class TopicFinder {
+ public:
+  /// As BoundedTable::find_or_add.
+  [[gnu::always_inline]] TopicTable::Slot* find(TopicTable& table, const TopicRef& t, std::uint64_t weight = 1) {
+    TopicTable::Slot*& slot = recent_[cache_place(t, bits)];
+    if (!slot || !slot->row.topic.is(t)) [[unlikely]]
+      slot = look_up(table, t, weight);
+    return slot;
+  }
+
+ private:
+  static constexpr unsigned bits = 10;
+  [[gnu::noinline]] TopicTable::Slot* look_up(TopicTable&, const TopicRef&, std::uint64_t weight);
+
+  std::array<TopicTable::Slot*, 1 << bits> recent_{};
+  KeyBuilder key_;
+};
 
 /// A row by its name, with all ids that this name had.
 struct NamedTopic {

@@ -120,6 +120,7 @@ class CarrierFields {
 /// the numbers. Names may repeat where headers do.
 void describe(const CarrierSeen&, const Record&, CarrierFields&) noexcept;
 
+inline constexpr std::size_t traceparent_size = 55;  ///< of version 00; no other is shorter
 /// Is this a traceparent by the grammar of W3C Trace Context (section 3.2)? version "-" 32 hex "-" 16 hex "-" 2 hex,
 /// lower case, no id of zeros only, version not ff; a version after 00 may have more after a further "-". A few
 /// nanoseconds.

@@ -160,7 +160,7 @@ class Connection {
   /// In-order bytes of one direction; `offset` counts from the byte after the SYN, or from the first byte seen.
   /// `carried`: the packet that has these bytes; `now`: the packet that is being processed, which is another one when a
   /// segment that came too early is released.
-  void data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) noexcept;
+  void data(int direction, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now) noexcept;
   /// `bytes` of the stream at `offset` that will never come. `shown`: the first packet that tells of them; `now`: the
   /// one with which waiting for them ended.
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) noexcept;

@@ -68,6 +68,7 @@ class Program {
   [[nodiscard]] const Error& error() const noexcept { return error_; }
   [[nodiscard]] const Block& block(std::size_t n) const noexcept { return blocks_[n]; }
   [[nodiscard]] const Op& op(std::size_t n) const noexcept { return ops_[n]; }
+  [[nodiscard]] std::span<const Op> ops(const Block& b) const noexcept { return {ops_.data() + b.first_op, b.ops}; }
   [[nodiscard]] const Tag& tag(std::size_t n) const noexcept { return tags_[n]; }
   [[nodiscard]] const Part& part(std::size_t n) const noexcept { return parts_[n]; }
 

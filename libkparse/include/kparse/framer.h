@@ -53,7 +53,7 @@ class Framer {
   Framer& operator=(Framer&&) noexcept;
 
   /// Bytes of the stream, in order. What was given before is left out; what is missing between counts as a gap.
-  void data(std::uint64_t offset, Bytes, Stamp carried, Stamp now) noexcept;
+  void data(std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now) noexcept;
   void gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent = Extent::exact) noexcept;
   /// No more bytes: what is there of the last frame is handed on with error `cut`.
   void end(Stamp now) noexcept;

@@ -4,6 +4,7 @@
 // known payload in a bytes field gets a sibling NAME.decoded.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -51,10 +52,9 @@ class JsonWriter {
   void begin_array() noexcept { open('['); }
   void end_array() noexcept { put(']'); }
   /// `name` needs no escapes: a field name, a literal.
-  void key(std::string_view name) noexcept {
+  [[gnu::always_inline]] void key(std::string_view name) noexcept {
     if (!room(name.size() + 4)) return;
-    comma();
-    char* out = data_ + size_;
+    char* out = after_comma();
     *out++ = '"';
     std::memcpy(out, name.data(), name.size());  // of a literal: a few stores
     out += name.size();
@@ -88,29 +88,41 @@ class JsonWriter {
   /// 16 bytes, base64url without padding.
   void uuid(const std::uint8_t*) noexcept;
   /// Written as it is: a JSON value, or the parts of one.
-  void raw(std::string_view json) noexcept;
+  void raw(std::string_view json) noexcept { literal(json); }
   void newline() noexcept { put('\n'); }
 
  private:
   // A value always ends in another character than these, so the last one tells whether a comma is due.
-  void comma() noexcept {
-    if (size_ == 0) return;
-    const char last = data_[size_ - 1];
-    if (last == '{' || last == '[' || last == ':' || last == ',' || last == '\n') return;
-    put(',');
+  static constexpr std::array<bool, 256> ends_value = [] {
+    std::array<bool, 256> all{};
+    all.fill(true);
+    all['{'] = all['['] = all[':'] = all[','] = all['\n'] = false;
+    return all;
+  }();
+  /// Where the next value begins. There must be room for the comma; the size is the caller's to set.
+  char* after_comma() noexcept {
+    char* out = data_ + size_;
+    if (size_ != 0 && ends_value[static_cast<std::uint8_t>(out[-1])]) *out++ = ',';
+    return out;
   }
-  void open(char c) noexcept {
-    comma();
-    put(c);
-  }
+  void comma() noexcept { literal({}); }
+  void open(char c) noexcept { literal({&c, 1}); }
   void put(char c) noexcept {
     if (room(1)) data_[size_++] = c;
   }
   void append(std::string_view) noexcept;
-  void literal(std::string_view) noexcept;
+  [[gnu::always_inline]] void literal(std::string_view text) noexcept {
+    if (!room(text.size() + 1)) return;
+    char* const out = after_comma();
+    size_ = static_cast<std::size_t>(out - data_) + text.size();
+    if (!text.empty()) std::memcpy(out, text.data(), text.size());
+  }
   /// Returns whether it was valid; `printable_only`: ends at what isn't printable, and returns false.
   template <bool printable_only>
   bool escape(std::string_view) noexcept;
+  /// The same in quotes.
+  template <bool printable_only>
+  bool quote(std::string_view) noexcept;
   [[nodiscard]] bool room(std::size_t n) noexcept { return n <= capacity_ - size_ || grow(n); }
   bool grow(std::size_t n) noexcept;
 

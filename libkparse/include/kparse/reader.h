@@ -28,17 +28,18 @@ class Reader {
   }
 
   /// Always false. The first error stays.
-  bool fail(Code code, std::uint64_t need, std::uint64_t have, NodeId node = no_node) noexcept {
+  [[gnu::cold, gnu::noinline]] bool fail(Code code, std::uint64_t need, std::uint64_t have, NodeId node = no_node) noexcept {
     if (!error_) error_ = {.code = code, .limit = limit_, .node = node, .offset = offset(), .need = need, .have = have};
     end_ = at_;
     return false;
   }
 
   /// True when `n` bytes are there.
-  [[nodiscard]] bool need(std::uint64_t n, NodeId node = no_node) noexcept {
+  [[nodiscard, gnu::always_inline]] bool need(std::uint64_t n, NodeId node = no_node) noexcept {
     if (n <= left()) [[likely]]
       return true;
-    return fail(Code::truncated, n, left(), node);
+    fail(Code::truncated, n, left(), node);
+    return false;
   }
 
   /// Big-endian integer or, for one byte, the byte.
@@ -63,7 +64,7 @@ class Reader {
     return true;
   }
 
-  std::uint32_t uvarint(NodeId node = no_node) noexcept {
+  [[gnu::always_inline]] std::uint32_t uvarint(NodeId node = no_node) noexcept {
     std::uint32_t v = 0;
     const std::uint8_t* next = read_uvarint(at_, end_, v);
     if (!next) {

@@ -15,6 +15,7 @@ namespace detail {
 
 /// What stands at a place of a record set.
 struct Entry {
+  Entry() noexcept {}  // NOLINT: with = default gcc clears it by a call
   bool partial = false;    ///< the set ends within it
   std::uint64_t need = 0;  ///< partial: size of the whole, 0 unknown
   std::uint64_t end = 0;   ///< where the next one begins
@@ -48,21 +49,6 @@ void add_draft_headers(Bytes set, const Batch&, const RecordOptions&, Record&) n
 [[nodiscard]] Error record_error(Bytes data, std::uint64_t at, std::uint64_t base) noexcept;
 [[nodiscard]] std::int16_t control_type(Bytes key) noexcept;
 
-/// A length, any negative one meaning null, and so many bytes.
-[[nodiscard]] inline const std::uint8_t* read_nullable(const std::uint8_t* at, const std::uint8_t* end,
-                                                       Bytes& out) noexcept {
-  std::int32_t length = 0;
-  at = read_varint(at, end, length);
-  if (!at || length > end - at) [[unlikely]]
-    return nullptr;
-  if (length < 0) {
-    out = {};
-    return at;
-  }
-  out = {at, static_cast<std::size_t>(length)};
-  return at + length;
-}
-
 /// A sink that reads the headers of each record anyway may check them itself: it has a member checks_headers, and its
 /// record() returns whether they are whole, to their last byte. False: nothing of the record counts.
 template <class S>
@@ -82,15 +68,14 @@ concept ChecksHeaders = requires { S::checks_headers; };
 
 /// One record of magic 2. nullptr: not one (record_error tells why). `check`: its headers, too.
 template <bool check = true>
-[[nodiscard]] inline const std::uint8_t* read_record(const std::uint8_t* at, const std::uint8_t* end, Record& out,
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_record(const std::uint8_t* at, const std::uint8_t* end, Record& out,
                                                      std::int64_t& timestamp_delta,
                                                      std::int32_t& offset_delta) noexcept {
-  std::int32_t length = 0;
-  at = read_varint(at, end, length);
-  if (!at || length <= 0 || length > end - at) [[unlikely]]
+  Bytes all;
+  const std::uint8_t* const stop = read_nullable(at, end, all);
+  if (!stop || all.empty()) [[unlikely]]
     return nullptr;
-  const std::uint8_t* const stop = at + length;
-  ++at;  // attributes: unused
+  at = all.data() + 1;  // attributes: unused
   if (!(at = read_varlong(at, stop, timestamp_delta))) [[unlikely]]
     return nullptr;
   if (!(at = read_varint(at, stop, offset_delta))) [[unlikely]]
@@ -138,7 +123,7 @@ template <class S>
     Record record;
     std::int64_t timestamp_delta = 0;
     std::int32_t offset_delta = 0;
-    const auto failed = [&]() noexcept {
+    const auto failed = [&codec_error, data, at, base]() __attribute__((always_inline)) {
       return codec_error ? codec_error : record_error(data, static_cast<std::uint64_t>(at - data.data()), base);
     };
     const std::uint8_t* const next = read_record<!ChecksHeaders<S>>(at, end, record, timestamp_delta, offset_delta);

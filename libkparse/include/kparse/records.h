@@ -10,6 +10,7 @@
 #include "kparse/bytes.h"
 #include "kparse/compress.h"
 #include "kparse/error.h"
+#include "kparse/varint.h"
 
 namespace kparse {
 
@@ -80,18 +81,53 @@ struct Record {
 /// "UNKNOWN", as Kafka treats types that it doesn't know.
 [[nodiscard]] std::string_view control_type_name(std::int16_t type) noexcept;
 
+namespace detail {
+
+/// A length, any negative one meaning null, and so many bytes.
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_nullable(const std::uint8_t* at,
+                                                                           const std::uint8_t* end, Bytes& out) noexcept {
+  std::uint32_t zigzagged = 0;
+  if (!(at = read_uvarint(at, end, zigzagged))) [[unlikely]]
+    return nullptr;
+  if (zigzagged & 1) {
+    out = {};
+    return at;
+  }
+  const std::size_t length = zigzagged / 2;
+  if (length > static_cast<std::size_t>(end - at)) [[unlikely]]
+    return nullptr;
+  out = {at, length};
+  return at + length;
+}
+
+}  // namespace detail
+
 /// Walks a record's headers, which read_records has checked already: cannot fail.
 class HeaderReader {
  public:
   explicit HeaderReader(const Record& r) noexcept
       : at_(r.headers.data()), end_(r.headers.data() + r.headers.size()), left_(r.header_count) {}
-  [[nodiscard]] bool next(RecordHeader& out) noexcept;
+  [[nodiscard]] inline bool next(RecordHeader& out) noexcept;
 
  private:
   const std::uint8_t* at_;
   const std::uint8_t* end_;
   std::int32_t left_;
 };
+
+[[gnu::always_inline]] inline bool HeaderReader::next(RecordHeader& out) noexcept {
+  if (left_ <= 0) return false;
+  --left_;
+  Bytes name;
+  at_ = detail::read_nullable(at_, end_, name);
+  if (at_) at_ = detail::read_nullable(at_, end_, out.value);
+  if (!at_) {  // not the view of a record that was read
+    left_ = 0;
+    return false;
+  }
+  out.name = text(name);
+  return true;
+}
 
 /// A message of a KIP-82 draft. Views into it and into the decoder.
 struct DraftRecord {

@@ -21,6 +21,11 @@ struct TopicRef {
   return !a.id && !b.id && same_text(a.name, b.name);
 }
 
+/// See cache_place() of a text. By its id where it has one.
+[[nodiscard]] inline std::size_t cache_place(const TopicRef& t, unsigned bits) noexcept {
+  return cache_place(t.id ? text({t.id, 16}) : t.name, bits);
+}
+
 struct PartitionRef {
   TopicRef topic;
   std::int32_t partition = -1;

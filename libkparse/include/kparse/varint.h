@@ -12,8 +12,12 @@
 namespace kparse {
 
 namespace detail {
-const std::uint8_t* long_uvarint(const std::uint8_t* at, const std::uint8_t* end, std::uint32_t& out) noexcept;
-const std::uint8_t* long_uvarlong(const std::uint8_t* at, const std::uint8_t* end, std::uint64_t& out) noexcept;
+/// Comes back in registers: a reference would keep the caller's number in memory on its short way, too.
+struct LongVarint {
+  const std::uint8_t* next;
+  std::uint64_t value;
+};
+[[gnu::pure, gnu::cold]] LongVarint long_varint(const std::uint8_t* at, const std::uint8_t* end, int max_bytes) noexcept;
 }  // namespace detail
 
 inline constexpr int max_varint_bytes = 5;
@@ -27,35 +31,43 @@ inline constexpr int max_varlong_bytes = 10;
 }
 
 /// Unsigned (compact lengths, tag numbers).
-[[nodiscard]] inline const std::uint8_t* read_uvarint(const std::uint8_t* at, const std::uint8_t* end,
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_uvarint(const std::uint8_t* at, const std::uint8_t* end,
                                                       std::uint32_t& out) noexcept {
-  if (at < end && *at < 0x80) [[likely]] {
+  if (at >= end) [[unlikely]]
+    return nullptr;
+  if (__builtin_expect(*at < 0x80, 1)) {
     out = *at;
     return at + 1;
   }
-  if (end - at >= 2 && at[1] < 0x80) {
+  if (at + 1 != end && at[1] < 0x80) {
     out = (at[0] & 0x7fu) | std::uint32_t{at[1]} << 7;
     return at + 2;
   }
-  return detail::long_uvarint(at, end, out);
+  const detail::LongVarint v = detail::long_varint(at, end, max_varint_bytes);
+  if (v.next) out = static_cast<std::uint32_t>(v.value);
+  return v.next;
 }
 
 /// Unsigned, 64 bits.
-[[nodiscard]] inline const std::uint8_t* read_uvarlong(const std::uint8_t* at, const std::uint8_t* end,
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_uvarlong(const std::uint8_t* at, const std::uint8_t* end,
                                                        std::uint64_t& out) noexcept {
-  if (at < end && *at < 0x80) [[likely]] {
+  if (at >= end) [[unlikely]]
+    return nullptr;
+  if (__builtin_expect(*at < 0x80, 1)) {
     out = *at;
     return at + 1;
   }
-  if (end - at >= 2 && at[1] < 0x80) {
+  if (at + 1 != end && at[1] < 0x80) {
     out = (at[0] & 0x7fu) | std::uint64_t{at[1]} << 7;
     return at + 2;
   }
-  return detail::long_uvarlong(at, end, out);
+  const detail::LongVarint v = detail::long_varint(at, end, max_varlong_bytes);
+  if (v.next) out = v.value;
+  return v.next;
 }
 
 /// Zigzag, 32 bits (lengths and offset deltas in records).
-[[nodiscard]] inline const std::uint8_t* read_varint(const std::uint8_t* at, const std::uint8_t* end,
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_varint(const std::uint8_t* at, const std::uint8_t* end,
                                                      std::int32_t& out) noexcept {
   std::uint32_t v = 0;
   at = read_uvarint(at, end, v);
@@ -64,7 +76,7 @@ inline constexpr int max_varlong_bytes = 10;
 }
 
 /// Zigzag, 64 bits (timestamp deltas).
-[[nodiscard]] inline const std::uint8_t* read_varlong(const std::uint8_t* at, const std::uint8_t* end,
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_varlong(const std::uint8_t* at, const std::uint8_t* end,
                                                       std::int64_t& out) noexcept {
   std::uint64_t v = 0;
   at = read_uvarlong(at, end, v);

@@ -27,10 +27,7 @@ class Walker {
 
   Error run() noexcept {
     const Program::Block& root = program_.block(0);
-    sink_.begin_struct(root.node, reader_.at());
-    const bool whole = fields(root);
-    sink_.end_struct(root.node, reader_.at());
-    if (!whole) return reader_.error();
+    if (!structs(root, 1, true)) return reader_.error();
     if (reader_.left() > 0) note(Note::Rule::surplusBytes, root.node, reader_.left(), 0);
     return {};
   }
@@ -39,31 +36,33 @@ class Walker {
   using Op = Program::Op;
   using Kind = Program::Op::Kind;
 
-  // Recursion is as deep as the schema nests: at most 8. Only this function calls itself, through what is inlined below:
+  // Recursion is as deep as the schema nests: at most 12. Only this function calls itself, through what is inlined below:
   // a call for each field would cost more than reading it.
-  bool fields(const Program::Block& block) noexcept {
-    for (std::size_t n = block.first_op, end = n + block.ops; n < end; ++n)
-      if (!step(program_.op(n))) return false;
-    return !block.flexible || tags(block);
-  }
-
-  // Compares before the jump by a table, which processors foresee badly: nearly all fields are of these two kinds.
-  KPARSE_INLINE bool step(const Op& op) noexcept {
-    if (op.kind == Kind::fixed) return fixed(op);
-    if (op.kind == Kind::run) return run(op);
-    switch (op.kind) {
-      case Kind::text:
-      case Kind::blob:
-        return counted(op, op.nullable);
-      case Kind::structure:
-        return structure(op);
-      case Kind::fixed_array:
-      case Kind::text_array:
-      case Kind::structure_array:
-        return array(op);
-      default:
+  [[gnu::noinline]] bool structs(const Program::Block& block, std::uint32_t count, bool told) noexcept {
+    const std::span<const Op> ops = program_.ops(block);
+    for (; count > 0; --count) {
+      if (told) sink_.begin_struct(block.node, reader_.at());
+      const bool whole = fields(ops) && (!block.flexible || tags(block));
+      if (told) sink_.end_struct(block.node, reader_.at());
+      if (!whole) [[unlikely]]
         return false;
     }
+    return true;
+  }
+
+  KPARSE_INLINE bool fields(std::span<const Op> ops) noexcept {
+    for (const Op& op : ops)
+      if (!step(op)) [[unlikely]]
+        return false;
+    return true;
+  }
+
+  // Compares, the most frequent first: a jump by a table is foreseen badly.
+  KPARSE_INLINE bool step(const Op& op) noexcept {
+    if (op.kind <= Kind::fixed) [[likely]]
+      return op.kind == Kind::fixed ? fixed(op) : run(op);
+    if (op.kind <= Kind::blob) return counted(op, op.nullable);
+    return op.kind == Kind::structure ? structure(op) : array(op);
   }
 
   KPARSE_INLINE bool run(const Op& op) noexcept {
@@ -77,21 +76,18 @@ class Walker {
 
   KPARSE_INLINE bool fixed(const Op& op) noexcept {
     // An integer of any size, without a jump for each: from eight bytes that begin with it.
-    if (op.type >= Type::int8 && op.type <= Type::uint32 && reader_.left() >= 8) [[likely]] {
-      const Bytes span = reader_.take(op.size);
-      const auto word = load_be<std::uint64_t>(span.data());
-      const unsigned behind = 64 - 8 * op.size;
-      sink_.integer(op.node, op.type >= Type::uint16 ? static_cast<std::int64_t>(word >> behind)
-                                                     : static_cast<std::int64_t>(word) >> behind,
-                    span);
-      return true;
-    }
     if (!reader_.need(op.size, op.node)) return false;
-    value(op, reader_.take(op.size));
+    const bool eight = reader_.left() >= 8;
+    const Bytes span = reader_.take(op.size);
+    if (op.type >= Type::int8 && op.type <= Type::int64 && eight) [[likely]] {
+      sink_.integer(op.node, load_be<std::int64_t>(span.data()) >> (64 - 8 * op.size), span);
+    } else {
+      value(op, span);
+    }
     return true;
   }
 
-  KPARSE_INLINE void value(const Op& op, Bytes span) noexcept {
+  [[gnu::noinline]] void value(const Op& op, Bytes span) noexcept {
     const std::uint8_t* at = span.data();
     switch (op.type) {
       case Type::boolean:
@@ -127,12 +123,12 @@ class Walker {
   }
 
   /// A length or count; negative means null. Java's arithmetic: a compact one is an int32 that wraps.
-  std::int32_t length(const Op& op, bool is_short) noexcept {
+  KPARSE_INLINE std::int32_t length(const Op& op, bool is_short) noexcept {
     if (op.compact) return static_cast<std::int32_t>(reader_.uvarint(op.node) - 1u);
     return is_short ? reader_.be<std::int16_t>(op.node) : reader_.be<std::int32_t>(op.node);
   }
 
-  void null(const Op& op, const std::uint8_t* start, bool allowed) noexcept {
+  KPARSE_INLINE void null(const Op& op, const std::uint8_t* start, bool allowed) noexcept {
     if (!op.wanted) return;
     if (!allowed) note(Note::Rule::nullNotAllowed, op.node, 0, 0, start);
     sink_.null(op.node, reader_.since(start));
@@ -163,7 +159,7 @@ class Walker {
     return true;
   }
 
-  KPARSE_INLINE bool structure(const Op& op) noexcept {
+  [[gnu::noinline]] bool structure(const Op& op) noexcept {
     if (op.nullable) {
       const std::uint8_t* start = reader_.at();
       const bool absent = op.tagged ? reader_.uvarint(op.node) == 0 : reader_.be<std::int8_t>(op.node) < 0;
@@ -174,16 +170,7 @@ class Walker {
       }
       if (op.wanted) sink_.framing(op.node, reader_.since(start));
     }
-    return element(op);
-  }
-
-  KPARSE_INLINE bool element(const Op& op) noexcept {
-    const Program::Block& block = program_.block(op.block);
-    if (!op.wanted) return fields(block);
-    sink_.begin_struct(op.node, reader_.at());
-    const bool whole = fields(block);
-    sink_.end_struct(op.node, reader_.at());
-    return whole;
+    return structs(program_.block(op.block), 1, op.wanted);
   }
 
   KPARSE_INLINE bool array(const Op& op) noexcept {
@@ -207,20 +194,13 @@ class Walker {
   }
 
   KPARSE_INLINE bool elements(const Op& op, std::uint32_t n) noexcept {
-    switch (op.kind) {
-      case Kind::fixed_array:
-        for (; n > 0; --n)
-          if (!fixed(op)) return false;
-        return true;
-      case Kind::text_array:
-        for (; n > 0; --n)
-          if (!counted(op, false)) return false;  // an array may be null, its elements never
-        return true;
-      default:
-        for (; n > 0; --n)
-          if (!element(op)) return false;
-        return true;
-    }
+    return op.kind == Kind::structure_array ? structs(program_.block(op.block), n, op.wanted) : values(op, n);
+  }
+
+  [[gnu::noinline]] bool values(const Op& op, std::uint32_t n) noexcept {
+    for (; n > 0; --n)  // an array may be null, its elements never
+      if (!(op.kind == Kind::fixed_array ? fixed(op) : counted(op, false))) return false;
+    return true;
   }
 
   struct TagHead {
@@ -247,7 +227,7 @@ class Walker {
     return count == 0 || tags_after(block, count, start);
   }
 
-  bool tags_after(const Program::Block& block, std::uint32_t count, const std::uint8_t* start) noexcept {
+  [[gnu::noinline]] bool tags_after(const Program::Block& block, std::uint32_t count, const std::uint8_t* start) noexcept {
     const std::uint8_t* last[max_known_tags] = {};
     const bool ordered = count < 2 || !(block.wanted || block.tags > 0) || survey(block, count, last);
     if (!ordered && block.wanted) note(Note::Rule::tagOrder, block.node, 0, 0, start);
@@ -321,7 +301,7 @@ class Walker {
     reader_.leave(start + size, outer);
   }
 
-  void note(Note::Rule rule, NodeId node, std::uint64_t have, std::uint64_t need,
+  KPARSE_INLINE void note(Note::Rule rule, NodeId node, std::uint64_t have, std::uint64_t need,
             const std::uint8_t* at = nullptr) noexcept {
     const auto offset = at ? static_cast<std::uint64_t>(at - begin_) : reader_.offset();
     sink_.note(Note{.rule = rule, .node = node, .offset = offset, .have = have, .need = need});

@@ -30,7 +30,7 @@ bool answered_as_version_0(const Message& m, int version) noexcept {
 
 /// Looked up by the root row: most messages have none.
 bool has_alternatives(const Message& m) noexcept {
-  static const auto* const known = [] {
+  static const auto* const known = []() __attribute__((noinline)) {
     auto* bits = new (std::nothrow) bool[fields().size()]();
     for (const AltLayout& alt : alt_layouts())
       if (const Message* of = find_message(alt.message); of && bits) bits[of->root] = true;
@@ -39,12 +39,9 @@ bool has_alternatives(const Message& m) noexcept {
   return known && known[m.root];
 }
 
-}  // namespace
-
-Layout layout_for(const Message& m, int version, Bytes body) noexcept {
+[[gnu::noinline]] Layout layout_that_fits(const Message& m, int version, Bytes body) noexcept {
   Layout newest{.message = &m, .version = version};
   const bool old_broker = answered_as_version_0(m, version);
-  if (!old_broker && !has_alternatives(m)) return newest;
   ProgramSet& programs = silent_programs();
   if (fits(programs.get(m, version), body)) return newest;
   if (old_broker) {
@@ -63,6 +60,13 @@ Layout layout_for(const Message& m, int version, Bytes body) noexcept {
             .note = {.rule = Note::Rule::altLayout, .node = m.root}};
   }
   return newest;
+}
+
+}  // namespace
+
+Layout layout_for(const Message& m, int version, Bytes body) noexcept {
+  if (answered_as_version_0(m, version) || has_alternatives(m)) return layout_that_fits(m, version, body);
+  return {.message = &m, .version = version};
 }
 
 }  // namespace kparse

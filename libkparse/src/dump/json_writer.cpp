@@ -81,11 +81,6 @@ std::ptrdiff_t JsonWriter::replace(std::size_t from, std::size_t to, std::string
   return static_cast<std::ptrdiff_t>(length) - static_cast<std::ptrdiff_t>(to - from);
 }
 
-void JsonWriter::literal(std::string_view text) noexcept {
-  comma();
-  append(text);
-}
-
 void JsonWriter::key(std::string_view name, std::string_view suffix) noexcept {
   comma();
   put('"');
@@ -102,15 +97,15 @@ void JsonWriter::escaped_key(std::string_view name) noexcept {
 void JsonWriter::integer(std::int64_t v) noexcept {
   constexpr std::size_t longest = 20;
   if (!room(longest + 1)) return;
-  comma();
-  size_ = static_cast<std::size_t>(std::to_chars(data_ + size_, data_ + size_ + longest, v).ptr - data_);
+  char* const out = after_comma();
+  size_ = static_cast<std::size_t>(std::to_chars(out, out + longest, v).ptr - data_);
 }
 
 void JsonWriter::unsigned_integer(std::uint64_t v) noexcept {
   constexpr std::size_t longest = 20;
   if (!room(longest + 1)) return;
-  comma();
-  size_ = static_cast<std::size_t>(std::to_chars(data_ + size_, data_ + size_ + longest, v).ptr - data_);
+  char* const out = after_comma();
+  size_ = static_cast<std::size_t>(std::to_chars(out, out + longest, v).ptr - data_);
 }
 
 void JsonWriter::float64(double v) noexcept {
@@ -164,11 +159,6 @@ void JsonWriter::uuid(const std::uint8_t* id) noexcept {
   out = encode_triples(last, 1, url_letters, out) - 2;
   *out++ = '"';
   size_ = static_cast<std::size_t>(out - data_);
-}
-
-void JsonWriter::raw(std::string_view json) noexcept {
-  comma();
-  append(json);
 }
 
 }  // namespace kparse

@@ -24,9 +24,9 @@ struct Connection::Impl {
   ConnectionOptions options;
   ConnectionHandler& handler;
   Phase phase = Phase::undecided;
+  int client = 0;
   std::unique_ptr<Prelude> prelude;  // until decided
   std::optional<Dialogue> dialogue;  // afterwards
-  int client = 0;
   bool told[2] = {false, false};     // other: how this direction begins
   bool ended[2] = {false, false};    // undecided: what comes after is no part of the stream
 
@@ -104,7 +104,7 @@ void Connection::set_higher_port(int direction) noexcept {
   if (impl_->phase == Impl::Phase::undecided) impl_->prelude->higher_port = direction;
 }
 
-void Connection::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) noexcept {
+void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::kafka) {
     i.dialogue->data(i.side(direction), offset, b, carried, now);

@@ -31,7 +31,7 @@ void Dialogue::begin_missed(Side side) noexcept {
   edge_[n] = Edge::first;
 }
 
-void Dialogue::data(Side side, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) noexcept {
+void Dialogue::data(Side side, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   if (ended_[static_cast<int>(side)]) return;
   catch_up(now);
   if (side == Side::client) client_heard_ = true;
@@ -73,8 +73,12 @@ void Dialogue::finish(Stamp now) noexcept {
 }
 
 /// Answers that were passed over may belong to requests that have come since.
-void Dialogue::catch_up(Stamp now) noexcept {
+inline void Dialogue::catch_up(const Stamp& now) noexcept {
   last_ = now;
+  if (!held_.empty() || server_.seeking()) look_again(now);
+}
+
+void Dialogue::look_again(const Stamp& now) noexcept {
   while (held_.full(now.time_ns, client_heard_ || start_[static_cast<int>(Side::client)].known)) {
     (void)server_frame(held_.front(), false);
     held_.pop();
@@ -141,7 +145,7 @@ bool Dialogue::on_frame(const Frame& f) noexcept {
 
 void Dialogue::client_frame(const Frame& f) noexcept {
   Request r;
-  SaslToken t;
+  SaslToken& t = token_;
   if (tracker_.client(f, r, t) == Tracker::Got::token) {
     handler_.on_sasl(t);
     if (!held_.empty()) release_held(true);
@@ -173,7 +177,7 @@ void Dialogue::client_frame(const Frame& f) noexcept {
 // What nobody asked for is an answer whose request is late or lost, or no answer but what a wrong size led to.
 Dialogue::Taken Dialogue::server_frame(const Frame& f, bool may_wait, bool may_deny) noexcept {
   Response r;
-  SaslToken t;
+  SaslToken& t = token_;
   const auto denied = [&] {
     return may_deny && client_heard_ && f.whole() && response_seeker_.holds_answer(f.data, tracker_);
   };
@@ -200,7 +204,7 @@ void Dialogue::release_held(bool may_wait) noexcept {
   }
 }
 
-void Dialogue::tell_unanswered() noexcept {
+[[gnu::always_inline]] inline void Dialogue::tell_unanswered() noexcept {
   std::uint64_t serial = 0;
   while (tracker_.take_unanswered(serial)) handler_.on_unanswered(serial);
 }

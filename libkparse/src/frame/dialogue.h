@@ -23,7 +23,7 @@ class Dialogue final : public FramerHost {
 
   /// See Connection::begin_missed.
   void begin_missed(Side) noexcept;
-  void data(Side, std::uint64_t offset, Bytes, Stamp carried, Stamp now) noexcept;
+  void data(Side, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now) noexcept;
   void missing(Side, const Missing&, Stamp now) noexcept;
   void end(Side, Stamp now) noexcept;
   /// What stays incomplete was so with the last packet that brought something.
@@ -46,23 +46,26 @@ class Dialogue final : public FramerHost {
   [[nodiscard]] Taken server_frame(const Frame&, bool may_wait, bool may_deny = false) noexcept;
   void release_held(bool may_wait) noexcept;
   void tell_unanswered() noexcept;
-  void catch_up(Stamp now) noexcept;
+  void catch_up(const Stamp& now) noexcept;
+  [[gnu::noinline]] void look_again(const Stamp& now) noexcept;
 
   ConnectionHandler& handler_;
   Tracker tracker_;
   Framer client_, server_;
+  HeldFrames held_;
+  Stamp last_;  ///< of the newest event
+  bool client_heard_ = false;
+  bool ended_[2] = {};
+  // From here on: not needed while all is in order.
   const std::uint32_t max_frame_;
   Start start_[2];
   RequestSeeker request_seeker_;
   ResponseSeeker response_seeker_;
-  HeldFrames held_;
-  bool client_heard_ = false;
-  bool ended_[2] = {};
   bool named_ = false;
   ResponseSeeker::Edge edge_[2];         ///< of the window of this side's search
   std::uint64_t searched_requests_ = 0;  ///< Tracker::requests() when the server's search last ran
   Stamp searched_at_;
-  Stamp last_;  ///< of the newest event
+  SaslToken token_;  ///< for the tracker to fill in: not made anew for each frame
 };
 
 }  // namespace kparse::frame

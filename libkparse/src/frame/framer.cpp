@@ -50,7 +50,7 @@ struct Framer::State {
   /// Hands on the whole frames that `b` begins with; returns the bytes used. Stops at a frame that isn't whole, and
   /// where the place turns out to be wrong.
   template <class StampsAt>
-  std::size_t parse(Bytes b, std::uint64_t offset, Stamp now, const StampsAt& stamps_at) noexcept {
+  std::size_t parse(Bytes b, std::uint64_t offset, const Stamp& now, const StampsAt& stamps_at) noexcept {
     std::size_t at = 0;
     while (phase == Phase::collecting && b.size() - at >= 4) {
       const Bytes rest = b.subspan(at);
@@ -70,16 +70,16 @@ struct Framer::State {
       checked = enough;
       if (rest.size() - 4 < size) break;
       const std::uint64_t start = offset + at;
-      Frame f;
-      f.from = side;
-      f.offset = start;
-      f.offset_exact = exact;
-      f.size = size;
-      f.data = rest.subspan(4, size);
-      f.first = stamps_at(start).carried;
       const Stamps& end = stamps_at(start + 3 + size);
-      f.last = end.carried;
-      f.completed = end.now;
+      const Frame f{.from = side,
+                    .offset = start,
+                    .size = size,
+                    .data = rest.subspan(4, size),
+                    .error = {},
+                    .first = stamps_at(start).carried,
+                    .last = end.carried,
+                    .completed = end.now,
+                    .offset_exact = exact};
       checked = false;
       if (!host.on_frame(f)) {
         lose_place(start, rest, now);
@@ -100,7 +100,7 @@ struct Framer::State {
     return (b.size() < head ? head : 4 + static_cast<std::size_t>(size)) - b.size();
   }
 
-  void parse_buffer(Stamp now) noexcept {
+  void parse_buffer(const Stamp& now) noexcept {
     buffer.drop(parse(buffer.view(), buffer.offset(), now,
                       [this](std::uint64_t o) -> const Stamps& { return buffer.stamps(o); }));
   }
@@ -223,8 +223,14 @@ bool Framer::seeking() const noexcept { return s_->phase == State::Phase::seekin
 std::uint64_t Framer::next_offset() const noexcept { return s_->next; }
 std::uint64_t Framer::lost_at() const noexcept { return s_->lost_at; }
 
-void Framer::data(std::uint64_t offset, Bytes b, Stamp carried, Stamp now) noexcept {
+void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   State& s = *s_;
+  // The middle of a long frame: most packets of most captures.
+  if (offset == s.next && s.checked && s.phase == State::Phase::collecting && b.size() < s.wanted() &&
+      s.buffer.extend(b, carried, now)) {
+    s.next += b.size();
+    return;
+  }
   if (offset > s.next) gap(s.next, offset - s.next, false, now);
   if (offset < s.next) {
     const std::uint64_t known = s.next - offset;

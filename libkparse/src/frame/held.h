@@ -5,7 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <vector>
 
 #include "kparse/connection.h"
@@ -45,7 +45,7 @@ class HeldFrames {
     Frame frame;
     std::vector<std::uint8_t> data;
   };
-  std::deque<Held> frames_;
+  std::list<Held> frames_;
   std::size_t bytes_ = 0;
 };
 

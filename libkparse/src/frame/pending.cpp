@@ -11,7 +11,7 @@ constexpr std::uint32_t patience = 32;    // answers after which a request that 
 constexpr std::size_t silent_limit = 64;  // acks=0 requests whose ids are remembered
 }  // namespace
 
-void PendingTable::close(std::size_t place, State state) noexcept {
+inline void PendingTable::close(std::size_t place, State state) noexcept {
   Entry& e = entries_[head_ + place];
   if (e.state == State::waits) --waiting_;
   if (e.state == State::silent) --silent_;
@@ -23,32 +23,14 @@ void PendingTable::close(std::size_t place, State state) noexcept {
   e.state = state;
 }
 
-Pending PendingTable::at(std::size_t place) const noexcept {
-  const Entry& e = entries_[head_ + place];
-  Pending p;
-  p.api = find_api(e.key);
-  p.key = e.key;
-  p.version = e.version;
-  p.whole = e.whole;
-  p.silent = e.silent;
-  p.serial = e.serial;
-  p.offset = e.offset;
-  p.first = p.last = p.completed = {e.completed_ns, e.completed_packet, e.completed_file};
-  if (e.ends == same) return p;
-  p.first = ends_[e.ends].first;
-  p.last = ends_[e.ends].last;
-  return p;
-}
-
-std::uint32_t PendingTable::keep_ends(const Pending& p) noexcept {
-  if (p.first == p.completed && p.last == p.completed) return same;
+std::uint32_t PendingTable::keep_ends(const Frame& f) noexcept {
   if (free_ends_.empty()) {
-    ends_.push_back({p.first, p.last});
+    ends_.push_back({f.first, f.last});
     return static_cast<std::uint32_t>(ends_.size() - 1);
   }
   const std::uint32_t place = free_ends_.back();
   free_ends_.pop_back();
-  ends_[place] = {p.first, p.last};
+  ends_[place] = {f.first, f.last};
   return place;
 }
 
@@ -62,7 +44,7 @@ void PendingTable::drop_front() noexcept {
     head_ = 0;
     first_waiting_ = 0;
     open_.reset();
-  } else if (head_ >= 16 && head_ > (entries_.size() - head_) / 2) {  // two are moved for each that goes, at most
+  } else if (head_ >= 16 && head_ > entries_.size() - head_) {  // one is moved for each that goes, at most
     entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(head_));
     ids_.erase(ids_.begin(), ids_.begin() + static_cast<std::ptrdiff_t>(head_));
     first_waiting_ -= std::min(first_waiting_, head_);
@@ -71,49 +53,52 @@ void PendingTable::drop_front() noexcept {
   first_waiting_ = std::max(first_waiting_, head_);
 }
 
-void PendingTable::push(std::int32_t id, const Pending& p) noexcept {
-  // The oldest makes room, whatever it is.
+// The oldest makes room, whatever it is.
+void PendingTable::make_room(bool silent) noexcept {
   const auto oldest = [this](State wanted) {
     for (std::size_t i = 0; head_ + i < entries_.size(); ++i)
       if (entries_[head_ + i].state == wanted) return i;
     return none;
   };
-  if (p.silent && silent_ >= silent_limit)
+  if (silent && silent_ >= silent_limit)
     if (const std::size_t i = oldest(State::silent); i != none) close(i, State::done);
   if (entries_.size() - head_ >= limit_) {
     if (entries_[head_].state != State::silent) given_up_.push_back(entries_[head_].serial);
     close(0, State::done);
   }
   drop_front();
-  ids_.push_back(id);
-  entries_.push_back({.serial = p.serial,
-                      .offset = p.offset,
-                      .completed_ns = p.completed.time_ns,
-                      .completed_packet = p.completed.packet,
-                      .completed_file = p.completed.file,
-                      .ends = keep_ends(p),
-                      .passed_at = 0,
-                      .key = p.key,
-                      .version = p.version,
-                      .state = p.silent ? State::silent : State::waits,
-                      .whole = p.whole,
-                      .silent = p.silent});
-  if (open_) {
-    ++(*open_)[bucket(id)];
-  } else if (entries_.size() - head_ > filter_from) {
-    make_filter();
-  }
-  ++(p.silent ? silent_ : waiting_);
 }
 
-void PendingTable::make_filter() noexcept {
+void PendingTable::push(const Request& r) noexcept {
+  const bool silent = !r.answer_expected;
+  if (silent || ids_.size() - head_ >= limit_) make_room(silent);
+  const Frame& f = r.frame;
+  ids_.push_back(r.correlation_id);
+  entries_.emplace_back() = {.serial = r.serial,
+                             .offset = f.offset,
+                             .completed_ns = f.completed.time_ns,
+                             .completed_packet = f.completed.packet,
+                             .completed_file = f.completed.file,
+                             .ends = f.first == f.completed && f.last == f.completed ? same : keep_ends(f),
+                             .passed_at = 0,
+                             .key = r.api_key,
+                             .version = r.version,
+                             .state = silent ? State::silent : State::waits,
+                             .whole = f.whole(),
+                             .silent = silent};
+  if (open_) ++(*open_)[bucket(r.correlation_id)];
+  ++(silent ? silent_ : waiting_);
+}
+
+void PendingTable::make_filter() const noexcept {
   open_.reset(new (std::nothrow) Filter{});
   if (!open_) return;  // it only saves time
   for (std::size_t i = head_; i < entries_.size(); ++i)
     if (entries_[i].state != State::done) ++(*open_)[bucket(ids_[i])];
 }
 
-std::size_t PendingTable::find(std::int32_t id, std::size_t from) const noexcept {
+std::size_t PendingTable::search(std::int32_t id, std::size_t from) const noexcept {
+  if (!open_ && ids_.size() - head_ > filter_from) make_filter();
   if (open_ && (*open_)[bucket(id)] == 0) return none;
   std::size_t second = none;
   const std::int32_t* const begin = ids_.data() + head_;
@@ -165,6 +150,7 @@ void PendingTable::give_up_all() noexcept {
 }
 
 bool PendingTable::take_given_up(std::uint64_t& serial) noexcept {
+  if (given_up_.empty()) return false;
   if (given_up_read_ < given_up_.size()) {
     serial = given_up_[given_up_read_++];
     return true;

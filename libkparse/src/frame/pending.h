@@ -8,8 +8,7 @@
 #include <memory>
 #include <vector>
 
-#include "kparse/schema.h"
-#include "kparse/stamp.h"
+#include "kparse/connection.h"
 
 namespace kparse::frame {
 
@@ -31,16 +30,28 @@ class PendingTable {
 
   explicit PendingTable(std::uint32_t limit) noexcept : limit_(limit) {}
 
-  void push(std::int32_t id, const Pending&) noexcept;
+  void push(const Request&) noexcept;
   /// The first with this id at or after place `from` that waits for an answer; failing that, a silent one.
-  [[nodiscard]] std::size_t find(std::int32_t id, std::size_t from) const noexcept;
+  [[nodiscard]] std::size_t find(std::int32_t id, std::size_t from) const noexcept {
+    const bool due = from == 0 && waiting_ > 0 && ids_[head_] == id && entries_[head_].state == State::waits;
+    return due ? 0 : search(id, from);
+  }
   [[nodiscard]] bool has(std::int32_t id) const noexcept { return find(id, 0) != none; }
   /// The first that waits for an answer.
   [[nodiscard]] std::size_t oldest() const noexcept;
   [[nodiscard]] std::int32_t id(std::size_t place) const noexcept { return ids_[head_ + place]; }
   /// Was this one passed over by later answers?
   [[nodiscard]] bool passed(std::size_t place) const noexcept { return entries_[head_ + place].state == State::passed; }
-  [[nodiscard]] Pending at(std::size_t place) const noexcept;
+  [[nodiscard, gnu::always_inline]] Pending at(std::size_t place) const noexcept {
+    const Entry& e = entries_[head_ + place];
+    const Stamp completed{e.completed_ns, e.completed_packet, e.completed_file};
+    Pending p{find_api(e.key), e.key, e.version, e.whole, e.silent, e.serial, e.offset, completed, completed, completed};
+    if (e.ends != same) {
+      p.first = ends_[e.ends].first;
+      p.last = ends_[e.ends].last;
+    }
+    return p;
+  }
   /// Takes it out. What was sent before it and waits still has been passed over, and is given up some answers later.
   void answer(std::size_t place) noexcept;
   /// Is there one that waits and hasn't been passed over, and no other?
@@ -73,8 +84,10 @@ class PendingTable {
   using Filter = std::array<std::uint16_t, 1024>;
   static constexpr std::size_t filter_from = 64;  ///< entries
   static std::size_t bucket(std::int32_t id) noexcept { return static_cast<std::uint32_t>(id) % 1024; }
-  void make_filter() noexcept;
-  [[nodiscard]] std::uint32_t keep_ends(const Pending&) noexcept;
+  [[nodiscard]] std::size_t search(std::int32_t id, std::size_t from) const noexcept;
+  void make_filter() const noexcept;
+  void make_room(bool silent) noexcept;
+  [[nodiscard]] std::uint32_t keep_ends(const Frame&) noexcept;
   void close(std::size_t place, State) noexcept;
   void drop_front() noexcept;
 
@@ -84,7 +97,7 @@ class PendingTable {
   std::vector<Entry> entries_;
   std::vector<Ends> ends_;
   std::vector<std::uint32_t> free_ends_;  ///< places in ends_
-  std::unique_ptr<Filter> open_;
+  mutable std::unique_ptr<Filter> open_;  ///< made by the first search among many
   std::size_t waiting_ = 0, silent_ = 0;
   std::size_t first_waiting_ = 0;  ///< no entry before this place (from the vector's start) is in state waits
   std::uint64_t answers_ = 0;

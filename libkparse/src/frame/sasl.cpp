@@ -63,7 +63,7 @@ void SaslPhase::answered(std::uint64_t serial, bool accepted) noexcept {
     state_ = State::tokens;
 }
 
-bool SaslPhase::client_token(const Frame& f, const RequestHead& h, bool early, std::string_view client_id) noexcept {
+bool SaslPhase::judge_client(const Frame& f, const RequestHead& h, bool early, std::string_view client_id) noexcept {
   const bool gssapi = early && state_ == State::none && is_gssapi_token(f.data, f.size);
   if (gssapi) mechanism_ = "GSSAPI";
   if (state_ == State::none && !gssapi && !(early && f.whole() && looks_like_token(Side::client, f.data))) return false;

@@ -29,7 +29,9 @@ class SaslPhase {
   void answered(std::uint64_t serial, bool accepted) noexcept;
 
   /// Counts it as a token if it is one. `client_id`: of the last request. `early`: no ordinary request was seen so far.
-  [[nodiscard]] bool client_token(const Frame&, const RequestHead&, bool early, std::string_view client_id) noexcept;
+  [[nodiscard]] bool client_token(const Frame& f, const RequestHead& h, bool early, std::string_view client_id) noexcept {
+    return (early || state_ != State::none) && judge_client(f, h, early, client_id);
+  }
 
   enum class ServerFrame : std::uint8_t { response, token, unclear };
   /// For a server frame whose first bytes are no awaited correlation id; counts it if it is a token.
@@ -50,6 +52,7 @@ class SaslPhase {
   [[nodiscard]] std::string_view mechanism() const noexcept { return mechanism_; }
 
  private:
+  [[nodiscard]] bool judge_client(const Frame&, const RequestHead&, bool early, std::string_view client_id) noexcept;
   [[nodiscard]] bool counts_on(Bytes) const noexcept;
 
   enum class State : std::uint8_t { none, asked, tokens };

@@ -110,6 +110,7 @@ void StreamBuffer::drop(std::size_t n) noexcept {
 
 const Stamps& StreamBuffer::stamps(std::uint64_t offset) const noexcept {
   const auto from = marks_.begin() + static_cast<std::ptrdiff_t>(first_mark_);
+  if (offset >= marks_.back().offset) return marks_.back().stamps;
   const auto after =
       std::upper_bound(from, marks_.end(), offset, [](std::uint64_t o, const Mark& m) { return o < m.offset; });
   return std::prev(after == from ? after + 1 : after)->stamps;

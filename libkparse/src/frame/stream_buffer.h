@@ -4,6 +4,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
+#include <utility>
 #include <vector>
 
 #include "kparse/bytes.h"
@@ -32,6 +34,16 @@ class StreamBuffer {
 
   /// False: no memory, nothing was added. `edges`: only the stamps of the first and the last piece matter.
   [[nodiscard]] bool append(std::uint64_t offset, Bytes, const Stamps&, bool edges) noexcept;
+  /// append() with `edges` of a third or later piece for which there is room. False: nothing was added.
+  [[nodiscard]] bool extend(Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+    if (b.empty() || b.size() > capacity_ - end_ || marks_.size() < first_mark_ + 2) return false;
+    Mark& last = marks_.back();
+    last.offset = offset_ + size();
+    last.stamps.carried = carried;
+    last.stamps.now = now;
+    std::memcpy(data_ + std::exchange(end_, end_ + b.size()), b.data(), b.size());
+    return true;
+  }
   void drop(std::size_t n) noexcept;
   void clear() noexcept { drop(size()); }
   /// Of the byte at this offset, which must be in the buffer. O(log pieces).

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/tracker.h"
 
+#include <new>
 #include <string>
 
 #include "frame/fit.h"
@@ -74,11 +75,11 @@ struct Tracker::State {
 
   void fill(const Frame& f, const RequestHead& h, Request& r) noexcept;
   void answered(const Frame& f, const Pending& p, Response& r) noexcept;
-  [[nodiscard]] std::size_t find(std::int32_t id, const Frame&) const noexcept;
+  [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&) const noexcept;
   [[nodiscard]] std::size_t due(Bytes id_begin) const noexcept;
 };
 
-void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) noexcept {
+[[gnu::always_inline]] inline void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) noexcept {
   r.frame = f;
   r.header_whole = h.state == RequestHead::State::whole;
   r.serial = serial++;
@@ -106,27 +107,16 @@ void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) noex
   if (h.key == produce && h.api && r.header_whole && h.version >= 0)
     r.answer_expected = acks_of(h.version, *h.api->request, r.body) != 0;
 
-  Pending p;
-  p.api = h.api;
-  p.key = h.key;
-  p.version = h.version;
-  p.silent = !r.answer_expected;
-  p.whole = f.whole();
-  p.serial = r.serial;
-  p.offset = f.offset;
-  p.first = f.first;
-  p.last = f.last;
-  p.completed = f.completed;
   repeats = repeats || (r.serial > 0 && h.correlation_id == last_id);
   last_id = h.correlation_id;
-  pending.push(h.correlation_id, p);
+  pending.push(r);
 }
 
-std::size_t Tracker::State::find(std::int32_t id, const Frame& f) const noexcept {
+std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) const noexcept {
   const Bytes after_id = f.data.subspan(4);
   const std::size_t total = f.size - 4;
   const std::size_t first = pending.find(id, 0);
-  if (first == PendingTable::none || !lossy) return first;
+  if (first == PendingTable::none) return first;
   const bool several = pending.find(id, first + 1) != PendingTable::none;
   if (!several && !repeats) return first;
   // Order no longer tells which of them: time and the layout may.
@@ -159,7 +149,8 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   State& s = *s_;
   const bool read = s.head_of && s.head_of == f.data.data() && s.head.state == RequestHead::State::whole;
   s.head_of = nullptr;
-  const RequestHead h = read ? s.head : frame::read_request_head(f.data, f.size);
+  if (!read) s.head = frame::read_request_head(f.data, f.size);
+  const RequestHead& h = s.head;
   if (s.sasl.client_token(f, h, s.early, s.client_id)) {
     t.frame = f;
     t.mechanism = s.sasl.mechanism();
@@ -171,7 +162,7 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   return Got::message;
 }
 
-void Tracker::State::answered(const Frame& f, const Pending& p, Response& r) noexcept {
+[[gnu::always_inline]] inline void Tracker::State::answered(const Frame& f, const Pending& p, Response& r) noexcept {
   r.matched = true;
   r.api = p.api;
   r.api_key = p.key;
@@ -209,7 +200,7 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   State& s = *s_;
   const bool has_id = f.data.size() >= 4;
   const std::int32_t id = has_id ? load_be<std::int32_t>(f.data.data()) : 0;
-  std::size_t at = has_id && f.size >= 4 ? s.find(id, f) : PendingTable::none;
+  std::size_t at = has_id && f.size >= 4 ? (s.lossy ? s.find_after_loss(id, f) : s.pending.find(id, 0)) : PendingTable::none;
   // Whose id is damaged answers what is due: brokers answer in the order of the requests. After a loss that may be one that
   // nobody has seen, but then the client's next request mustn't lose its answer to this one where all have the same id.
   if (!has_id && f.size >= 4 && (!s.lossy || (s.repeats && s.pending.one_waits()))) at = s.due(f.data);
@@ -235,8 +226,8 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   r.correlation_id = id;
   if (at == PendingTable::none) return Got::message;
   const Pending p = s.pending.at(at);
-  s.pending.answer(at);
   s.answered(f, p, r);
+  s.pending.answer(at);
   if (p.key == sasl_handshake && p.version == 0) {
     const bool refused = r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) != 0;
     s.sasl.answered(p.serial, !refused);
@@ -256,7 +247,7 @@ bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) noexcept {
   }
   if (s.sasl.client_may_send_token() && size <= largest_token) return true;
   if (s.early && (frame::is_gssapi_token(head, size) || frame::looks_like_token(Side::client, head))) return true;
-  const RequestHead& h = s.head = frame::read_request_head(head, size);
+  const RequestHead& h = *new (&s.head) RequestHead(frame::read_request_head(head, size));  // in place: no copy
   s.head_of = head.data();
   if (h.state == RequestHead::State::bad) return false;
   if (!h.fixed_part) return true;

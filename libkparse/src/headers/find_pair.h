@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include <algorithm>
 #include <cstring>
 
 #if defined(__x86_64__)
@@ -20,26 +21,26 @@ inline const bool has_avx2 = (__builtin_cpu_init(), __builtin_cpu_supports("avx2
 [[gnu::target("avx2")]] [[nodiscard]] inline bool has_pair_wide(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
   constexpr std::size_t apart = 3, step = 32;
   const __m256i first = _mm256_set1_epi8(static_cast<char>(a)), second = _mm256_set1_epi8(static_cast<char>(b));
-  const std::uint8_t* const last = in.data() + in.size() - step - apart;
-  for (const std::uint8_t* at = in.data();; at += step) {
-    if (at > last) at = last;
-    const __m256i x = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(at));
-    const __m256i y = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(at + apart));
-    if (_mm256_movemask_epi8(_mm256_and_si256(_mm256_cmpeq_epi8(x, first), _mm256_cmpeq_epi8(y, second))) != 0) return true;
-    if (at == last) return false;
-  }
+  const std::size_t last = in.size() - step - apart;
+  // Four steps between two branches, the last four overlapping those before: values of a topic differ in length, but
+  // seldom by so much.
+  const auto hits = [&](std::size_t at) __attribute__((target("avx2"), always_inline)) {
+    const __m256i x = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(in.data() + at));
+    const __m256i y = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(in.data() + at + apart));
+    return _mm256_cmpeq_epi8(x, first) & _mm256_cmpeq_epi8(y, second);
+  };
+  if (last < 3 * step) return _mm256_movemask_epi8(hits(0) | hits(std::min(step, last)) | hits(std::min(2 * step, last)) | hits(last)) != 0;
+  for (std::size_t at = 0; at < last - 3 * step; at += 4 * step)
+    if (_mm256_movemask_epi8(hits(at) | hits(at + step) | hits(at + 2 * step) | hits(at + 3 * step)) != 0) return true;
+  return _mm256_movemask_epi8(hits(last - 3 * step) | hits(last - 2 * step) | hits(last - step) | hits(last)) != 0;
 }
 
 }  // namespace detail
 #endif
 
-/// Is there a byte `a` with `b` three places behind it? Many places at a time: most JSON values are told from
-/// CloudEvents by this alone, at a third of what memmem needs for short ones.
-[[nodiscard]] inline bool has_pair(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
+/// has_pair() on any processor.
+[[gnu::noinline]] [[nodiscard]] inline bool has_pair_narrow(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
   constexpr std::size_t apart = 3, step = 16;
-#if defined(__x86_64__)
-  if (detail::has_avx2 && in.size() >= 2 * step + apart) return detail::has_pair_wide(in, a, b);
-#endif
   using Block = std::uint8_t __attribute__((vector_size(step)));
   const auto at = [&](std::size_t i) noexcept {
     Block first, second;
@@ -73,6 +74,15 @@ inline const bool has_avx2 = (__builtin_cpu_init(), __builtin_cpu_supports("avx2
     if (any(at(i))) return true;
   }
   return any(at(last));
+}
+
+/// Is there a byte `a` with `b` three places behind it? Many places at a time: most JSON values are told from
+/// CloudEvents by this alone, at a third of what memmem needs for short ones.
+[[nodiscard]] inline bool has_pair(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
+#if defined(__x86_64__)
+  if (detail::has_avx2 && in.size() >= 32 + 3) return detail::has_pair_wide(in, a, b);
+#endif
+  return has_pair_narrow(in, a, b);
 }
 
 }  // namespace kparse

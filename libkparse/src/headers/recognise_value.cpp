@@ -8,6 +8,7 @@
 #include "headers/plain_text.h"
 #include "headers/string_map_shapes.h"
 #include "kparse/carriers.h"
+#include "kparse/saturate.h"
 #include "kparse/wrappers.h"
 
 namespace kparse {
@@ -16,6 +17,7 @@ namespace {
 
 constexpr std::int64_t largest_id = 1'000'000;
 constexpr std::int64_t day_ms = 86'400'000;
+constexpr std::string_view event_sign = "\"specversion\"";
 
 bool plausible(std::int64_t id) noexcept { return id >= 1 && id <= largest_id; }
 
@@ -24,7 +26,7 @@ bool plausible(std::int64_t id) noexcept { return id >= 1 && id <= largest_id; }
 bool holds_time(Bytes v, std::int64_t timestamp) noexcept {
   const bool known = timestamp > 0;
   const std::int64_t from = known ? timestamp - 30 * day_ms : 1'262'304'000'000;
-  const std::int64_t to = known ? timestamp + 30 * day_ms : 2'208'988'800'000;
+  const std::int64_t to = known ? saturated_sum(timestamp, 30 * day_ms) : 2'208'988'800'000;
   for (std::size_t at = 0; at <= 4 && at + 8 <= v.size(); ++at) {
     const auto t = load_be<std::int64_t>(v.data() + at);
     if (t >= from && t <= to) return true;
@@ -108,8 +110,7 @@ bool is_connect(Bytes v) noexcept {
 }
 
 bool is_structured_event(Bytes v) noexcept {
-  constexpr std::string_view sign = "\"specversion\"";
-  if (!has_pair(v, sign[2], sign[5]) || !memmem(v.data(), v.size(), sign.data(), sign.size())) return false;
+  if (!memmem(v.data(), v.size(), event_sign.data(), event_sign.size())) return false;
   static constexpr std::string_view wanted[] = {"specversion", "id", "source", "type"};
   unsigned seen = 0;
   JsonMembers members(v);
@@ -128,10 +129,13 @@ ValueFinding from_json(Bytes v) noexcept {
   return {};
 }
 
-}  // namespace
+/// False: from_json() finds nothing. `v`: at least five bytes.
+bool may_be_json_carrier(Bytes v) noexcept {
+  return std::memcmp(v.data() + 1, "\"sch", 4) == 0 || std::memcmp(v.data() + 1, "\"hea", 4) == 0 ||
+         has_pair(v, event_sign[2], event_sign[5]);
+}
 
-ValueFinding recognise_value(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
-  if (v.size() < 5) return {};
+[[gnu::noinline]] ValueFinding by_first_byte(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
   switch (v[0]) {
     case 0x00:
       return from_zero(v, timestamp, key);
@@ -153,6 +157,13 @@ ValueFinding recognise_value(Bytes v, std::int64_t timestamp, Bytes key) noexcep
       if (is_avro_map(v) || is_pairs(v)) return {Carrier::string_map, Confidence::likely};
       return {};
   }
+}
+
+}  // namespace
+
+ValueFinding recognise_value(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
+  if (v.size() < 5 || (v[0] == '{' && !may_be_json_carrier(v))) return {};
+  return by_first_byte(v, timestamp, key);
 }
 
 }  // namespace kparse

@@ -53,7 +53,7 @@ std::string_view part(std::string_view& rest, std::string_view separator) noexce
 }  // namespace
 
 bool valid_traceparent(Bytes value) noexcept {
-  if (value.size() < 55) return false;
+  if (value.size() < traceparent_size) return false;
   const std::uint8_t* v = value.data();
   if (v[2] != '-' || v[35] != '-' || v[52] != '-') return false;
   if (!all_hex(v + 3) || !all_hex(v + 19) || !all_hex(v + 36)) return false;
@@ -61,7 +61,7 @@ bool valid_traceparent(Bytes value) noexcept {
   if (v[0] == 'f' && v[1] == 'f') return false;
   if (zeros(v + 3, 4) || zeros(v + 36, 2)) return false;
   const bool version_00 = v[0] == '0' && v[1] == '0';
-  return value.size() == 55 || (!version_00 && v[55] == '-');
+  return value.size() == traceparent_size || (!version_00 && v[traceparent_size] == '-');
 }
 
 bool is_b3_trace_id(std::string_view s) noexcept { return is_hex(s, 16, 16) || is_hex(s, 32, 32); }

@@ -38,13 +38,13 @@ class BatchRule : public Rule {
   [[nodiscard]] std::int16_t version() const noexcept {
     return frames().request ? frames().request->version : frames().response->request_version;
   }
-  [[nodiscard]] Spot spot(const RecordsSeen& r) { return desk_.client_topics().at(conn(), r.topic, frame()); }
+  [[nodiscard]] Spot spot(const RecordsSeen& r) { return desk_.spot(r); }
   [[nodiscard]] const ClientTopics::Topic& topic_at(std::uint32_t n) { return desk_.client_topics().topic(n); }
   [[nodiscard]] const ClientTopics::Pair& pair_at(std::uint32_t n) { return desk_.client_topics().pair(n); }
 
   /// Found in a records field. `message`: a function of Text& and const Partition&.
   template <class F>
-  void found(const RecordsSeen& r, F&& message, std::uint64_t count = 1, std::string_view cause = {}) {
+  [[gnu::cold, gnu::noinline]] void found(const RecordsSeen& r, F&& message, std::uint64_t count = 1, std::string_view cause = {}) {
     std::string made;
     std::string_view name = r.topic.name;
     if (name.empty()) name = made = topic(r.topic);

@@ -62,7 +62,7 @@ class BySerial {
     head_ = (head_ + 1) & (ring_.size() - 1);
     --count_;
   }
-  void grow() {
+  [[gnu::noinline]] void grow() {
     std::vector<Item> more(ring_.empty() ? 8 : 2 * ring_.size());
     for (std::size_t n = 0; n < count_; ++n) more[n] = at(n);
     ring_ = std::move(more);

@@ -8,21 +8,16 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 #include "kparse/topic_ref.h"
+#include "lint/connection.h"
 #include "lint/room.h"
 #include "lint/witness.h"
 
 namespace kparse::lint {
 
-/// What one place of the traffic is about. Numbers count from 0 and are dense; `none`: the table was full.
-struct Spot {
-  static constexpr std::uint32_t none = 0xffffffff;
-  std::uint32_t topic = none;
-  std::uint32_t pair = none;  ///< this client (host and client id) and this topic
-};
-
-/// Bounded: what there is no room for has no number. Never allocates for what it knows already; the same place as before
+/// Bounded: what there is no room for has no number. Never allocates for what it knows already; a place of lately
 /// costs a few compares.
 class ClientTopics {
  public:
@@ -39,40 +34,26 @@ class ClientTopics {
     Witness first;
   };
 
-  /// `frame`: the one at hand, which names the topic.
-  Spot at(const Conn& c, const TopicRef& t, const Frame& frame) {
-    // Within a frame the same bytes name the same topic.
-    if (c.number == conn_ && frame.offset == offset_ && frame.from == side_ && t.name.data() == name_at_ &&
-        t.name.size() == topic_name_.size() && t.id == id_at_)
-      return newest_;
-    const Spot s = at(c, t, frame.first);
-    offset_ = frame.offset;
-    side_ = frame.from;
-    name_at_ = t.name.data();
-    id_at_ = t.id;
-    return s;
-  }
   Spot at(const Conn& c, const TopicRef& t, const Stamp& now) {
-    offset_ = nowhere;
-    if (c.number == conn_ && same_topic(t) && c.client_id == client_id_) return newest_;
-    conn_ = c.number;
-    client_id_ = c.client_id;
-    topic_name_ = t.name;
-    topic_id_.assign(t.name.empty() && t.id ? std::string_view(reinterpret_cast<const char*>(t.id), 16) : "");
-    return newest_ = look_up(c, t, now);
+    const TopicRef named = t.name.empty() ? t : TopicRef{.name = t.name};
+    Recent& topic = recent_[cache_place(named, recent_bits)];
+    if (topic.number != Spot::none && same_topic(topic.ref, named)) {
+      const Spot s = c.spots[topic.number % c.spots.size()];
+      if (s.topic == topic.number) return s;
+    }
+    const Spot s = look_up(c, t, now);
+    if (s.topic == Spot::none) return s;
+    topic = {topics_[s.topic].ref(), s.topic};
+    return c.spots[s.topic % c.spots.size()] = s;
   }
   [[nodiscard]] const Topic& topic(std::uint32_t n) const noexcept { return topics_[n]; }
   [[nodiscard]] const Pair& pair(std::uint32_t n) const noexcept { return pairs_[n]; }
 
  private:
-  [[nodiscard]] bool same_topic(const TopicRef& t) const noexcept {
-    if (!t.name.empty()) return t.name == topic_name_;
-    return topic_name_.empty() && t.id && std::string_view(reinterpret_cast<const char*>(t.id), 16) == topic_id_;
-  }
-  Spot look_up(const Conn& c, const TopicRef& t, const Stamp& now) {
+  [[gnu::noinline]] Spot look_up(const Conn& c, const TopicRef& t, const Stamp& now) {
     Spot s;
     key_.assign(1, t.name.empty() ? 'i' : 'n');
-    key_ += t.name.empty() ? std::string_view(topic_id_) : t.name;
+    key_ += t.name.empty() && t.id ? text({t.id, 16}) : t.name;
     if (const auto there = by_topic_.find(key_); there != by_topic_.end()) {
       s.topic = there->second;
     } else if (room_for_topics_.beside(topics_.size())) {
@@ -103,34 +84,38 @@ class ClientTopics {
   std::deque<Pair> pairs_;
   std::unordered_map<std::string, std::uint32_t> by_topic_, by_pair_;
   Room room_for_topics_, room_for_pairs_;
-  std::uint64_t conn_ = ~std::uint64_t{0};
-  static constexpr std::uint64_t nowhere = ~std::uint64_t{0};
-  std::uint64_t offset_ = nowhere;
-  Side side_ = Side::client;
-  const char* name_at_ = nullptr;
-  const std::uint8_t* id_at_ = nullptr;
-  std::string client_id_, topic_name_, topic_id_, key_;
-  Spot newest_;
+  struct Recent {
+    TopicRef ref;  ///< into topics_
+    std::uint32_t number = Spot::none;
+  };
+  static constexpr unsigned recent_bits = 8;
+  std::array<Recent, 1 << recent_bits> recent_;
+  std::string key_;
 };
 
 /// A rule's state for each topic, or each pair.
 template <class T>
 class BySpot {
  public:
-  /// nullptr: the number is Spot::none.
+  /// nullptr: the number is Spot::none. Valid until a higher number is asked for.
   T* get(std::uint32_t n) {
     if (n == Spot::none) return nullptr;
-    if (n >= all_.size()) all_.resize(std::size_t{n} + 1);
-    return &all_[n];
+    if (n >= all_.size()) grow(n);
+    return &all_[n].value;
   }
   /// f(number, T&) for all that there are, touched or not.
   template <class F>
   void each(F f) {
-    for (std::uint32_t n = 0; n < all_.size(); ++n) f(n, all_[n]);
+    for (std::uint32_t n = 0; n < all_.size(); ++n) f(n, all_[n].value);
   }
 
  private:
-  std::deque<T> all_;
+  struct Place {  // so that there is no vector<bool>
+    T value{};
+  };
+  [[gnu::noinline]] void grow(std::uint32_t n) { all_.resize(std::size_t{n} + 1); }
+
+  std::vector<Place> all_;
 };
 
 }  // namespace kparse::lint

@@ -2,6 +2,7 @@
 // What rules know of a connection.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <string>
@@ -26,6 +27,13 @@ struct Asked {
   Stamp first, completed;
 };
 
+/// What one place of the traffic is about. Numbers count from 0 and are dense; `none`: the table was full.
+struct Spot {
+  static constexpr std::uint32_t none = 0xffffffff;
+  std::uint32_t topic = none;
+  std::uint32_t pair = none;  ///< this client (host and client id) and this topic
+};
+
 enum class End : std::uint8_t { open, fin, rst };
 
 /// Kept by the Linter from a connection's first packet until after its on_close.
@@ -35,6 +43,7 @@ struct Conn {
   std::uint32_t slot = 0;            ///< small: no other open connection has it
   std::string client_id;             ///< of the newest request that had one
   bool client_id_null = true;
+  mutable std::array<Spot, 8> spots;  ///< ClientTopics' short cut for this client id, by topic
   std::string mechanism, user;       ///< SASL
   bool kafka = false;                ///< it speaks Kafka
   bool tls = false;                  ///< it began with TLS (opened or not)

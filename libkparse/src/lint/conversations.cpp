@@ -54,9 +54,7 @@ Interest replica_interest() {
 
 Conversations::Conversations() : fetch_replica_(replica_interest()) {}
 
-Held& Conversations::of(const ConversationInfo& info) {
-  if (newest_ && newest_->conn.number == info.number) [[likely]]
-    return *newest_;
+Held& Conversations::look_up(const ConversationInfo& info) {
   std::unique_ptr<Held>& h = table_[info.number];
   if (!h) {
     h = std::make_unique<Held>();
@@ -113,7 +111,10 @@ void Conversations::request(Held& h, const Request& r) {
   ++c.requests;
   if (!r.client_id_null || c.requests == 1) {
     c.client_id_null = r.client_id_null;
-    if (c.client_id != r.client_id) c.client_id = r.client_id;
+    if (!same_text(c.client_id, r.client_id)) {
+      c.client_id = r.client_id;
+      c.spots = {};
+    }
   }
   c.inter_broker = c.inter_broker || between_brokers(r.api_key);
   if (r.api_key == key_fetch && !c.inter_broker && r.known) learn_replica(c, r);
@@ -139,6 +140,11 @@ void Conversations::request(Held& h, const Request& r) {
 
 bool Conversations::take(Held& h, std::uint64_t serial, Asked& out) {
   auto& waiting = h.conn.outstanding;
+  if (!waiting.empty() && waiting.front().serial == serial) {
+    out = waiting.front();
+    waiting.pop_front();
+    return true;
+  }
   const auto at = std::ranges::find(waiting, serial, &Asked::serial);
   if (at == waiting.end()) return false;
   out = *at;

@@ -28,7 +28,7 @@ class Conversations {
   Conversations();
 
   /// Makes it when it is new.
-  Held& of(const ConversationInfo&);
+  Held& of(const ConversationInfo& info) { return newest_ && newest_->conn.number == info.number ? *newest_ : look_up(info); }
   [[nodiscard]] const Held* find(std::uint64_t number) const noexcept;
   void drop(std::uint64_t number);
 
@@ -38,6 +38,7 @@ class Conversations {
   bool take(Held&, std::uint64_t serial, Asked& out);
 
  private:
+  Held& look_up(const ConversationInfo&);
   void learn_replica(Conn&, const Request&);
 
   std::unordered_map<std::uint64_t, std::unique_ptr<Held>> table_;

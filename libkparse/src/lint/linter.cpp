@@ -12,6 +12,7 @@
 #include "lint/compaction.h"
 #include "lint/conversations.h"
 #include "lint/finding_table.h"
+#include "lint/header_tags.h"
 #include "lint/record_pass.h"
 #include "lint/registry.h"
 
@@ -59,6 +60,8 @@ struct Linter::Impl final : lint::Desk {
     }
     for (const std::string_view id : {"KP-APIV-HDR", "KP-TAGBUF"})
       if (const int n = lint::rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
+    of_produce_ = lists_;
+    for (auto& rules : of_produce_) std::erase_if(rules, [](const Rule* r) { return !r->wants_produce(); });
     body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
     record_rules_ = {list(Hook::begin_batch), list(Hook::on_header),  list(Hook::end_record),
                      list(Hook::end_batch),   list(Hook::on_partial), list(Hook::end_records),
@@ -70,12 +73,22 @@ struct Linter::Impl final : lint::Desk {
   [[nodiscard]] bool wanted(Hook h) const noexcept { return !list(h).empty(); }
 
   template <class F, class... A>
-  void each(Hook h, F f, const A&... args) {
+  [[gnu::always_inline]] void each(Hook h, F f, const A&... args) {
     for (Rule* r : list(h)) (r->*f)(args...);
+  }
+  /// begin_* and end_* of a Request or Response.
+  template <class F, class M, class... A>
+  [[gnu::always_inline]] void each_of(Hook h, F f, const M& m, const A&... args) {
+    const Conn& c = *conn_;
+    for (Rule* r : (m.api_key == key_produce ? of_produce_ : lists_)[static_cast<std::size_t>(h)]) (r->*f)(c, m, args...);
+  }
+  void header_tags(Bytes tags) {
+    if (tags.size() > 1) each(Hook::on_header_tags, &Rule::on_header_tags, tags);
   }
 
   Held& enter(const ConversationInfo& info) {
     held_ = &conversations_.of(info);
+    conn_ = &held_->conn;
     return *held_;
   }
   /// What rules said of the request whose answer is at hand.
@@ -102,7 +115,7 @@ struct Linter::Impl final : lint::Desk {
                (here_ & others).any() || (asked_said_ && (*asked_said_ & others).any())) {
       return false;
     }
-    const Conn* const c = p.conn ? p.conn : conn();
+    const Conn* const c = p.conn ? p.conn : conn_;
     here_.set(static_cast<std::size_t>(n));
     Stamp at = end_;
     std::string_view api;
@@ -138,8 +151,6 @@ struct Linter::Impl final : lint::Desk {
     const auto bit = static_cast<std::size_t>(n);
     return here_.test(bit) || (asked_said_ && asked_said_->test(bit));
   }
-  const lint::Frames& frames() const noexcept override { return frames_; }
-  const Conn* conn() const noexcept override { return held_ ? &held_->conn : nullptr; }
   const Conn* conn(std::uint64_t number) const noexcept override {
     const Held* const h = conversations_.find(number);
     return h ? &h->conn : nullptr;
@@ -169,7 +180,7 @@ struct Linter::Impl final : lint::Desk {
   lint::RecordPass record_pass_;
   bool records_lent_ = false;   ///< somebody else opens them
   std::array<Loaded, lint::max_rules> loaded_;
-  std::array<std::vector<Rule*>, static_cast<std::size_t>(Hook::count_)> lists_;
+  std::array<std::vector<Rule*>, static_cast<std::size_t>(Hook::count_)> lists_, of_produce_;
   std::unordered_map<const RuleInfo*, int> numbers_;   ///< findings may come with every frame: no search by id
   std::bitset<lint::max_rules> telling_;   ///< rules whose word counts for others: what is known about the whole of traffic isn't
 
@@ -197,7 +208,7 @@ struct Linter::Impl final : lint::Desk {
   std::optional<std::int32_t> throttle_ms_;
 
   Held* held_ = nullptr;
-  lint::Frames frames_;
+  using Desk::frames_, Desk::conn_, Desk::spot_;
   Asked asked_;
   std::bitset<lint::max_rules> here_;                    ///< rules that spoke of the frame at hand
   std::bitset<lint::max_rules> asked_bits_;
@@ -229,6 +240,7 @@ std::vector<Finding> Linter::finish(Stamp end) {
   Impl& i = *impl_;
   i.end_ = end;
   i.held_ = nullptr;
+  i.conn_ = nullptr;
   i.leave();
   i.each(Hook::on_finish, &Rule::on_finish, end);
   return i.findings_.take();
@@ -269,7 +281,8 @@ void Linter::begin_request(const ConversationInfo& c, const Request& r) {
   i.frames_.request = &r;
   i.conversations_.request(h, r);
   i.compaction_.request(r);
-  i.each(Hook::begin_request, &Rule::begin_request, h.conn, r);
+  i.header_tags(lint::header_tags(r));
+  i.each_of(Hook::begin_request, &Rule::begin_request, r);
 }
 
 void Linter::end_request(const ConversationInfo& c, const Request& r, const Error& e) {
@@ -277,7 +290,7 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   Held& h = i.enter(c);
   if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
     i.body_pass_.body(*r.api->request, r.version, r.body);
-  i.each(Hook::end_request, &Rule::end_request, h.conn, r, e);
+  i.each_of(Hook::end_request, &Rule::end_request, r, e);
   if ((i.here_ & i.telling_).any() && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();
 }
@@ -293,16 +306,17 @@ void Linter::begin_response(const ConversationInfo& c, const Response& r) {
     i.recall(h, r.serial);
   }
   i.compaction_.response(r);
-  i.each(Hook::begin_response, &Rule::begin_response, h.conn, r);
+  i.header_tags(lint::header_tags(r));
+  i.each_of(Hook::begin_response, &Rule::begin_response, r);
 }
 
 void Linter::end_response(const ConversationInfo& c, const Response& r, const Error& e) {
   Impl& i = *impl_;
-  Held& h = i.enter(c);
+  i.enter(c);
   if (i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
     i.body_pass_.body(*r.api->response, r.version, r.body);
   i.tell_answered(r, e);
-  i.each(Hook::end_response, &Rule::end_response, h.conn, r, e);
+  i.each_of(Hook::end_response, &Rule::end_response, r, e);
   i.leave();
 }
 
@@ -321,6 +335,7 @@ void Linter::on_transactional_id(std::string_view t) {
 }
 
 void Linter::on_records(const RecordsSeen& r) {
+  impl_->spot_.reset();
   impl_->each(Hook::on_records, &Rule::on_records, r);
   if (!impl_->record_rules_.any()) return;
   impl_->record_pass_.begin(r);
@@ -387,6 +402,7 @@ void Linter::on_close(const ConversationInfo& c, Stamp at) {
   Held& h = i.enter(c);
   i.each(Hook::on_close, &Rule::on_close, h.conn, at);
   i.held_ = nullptr;
+  i.conn_ = nullptr;
   i.here_.reset();
   i.conversations_.drop(c.number);
 }

@@ -160,8 +160,7 @@ void RecordPass::end_records() noexcept {
   for (Rule* r : rules_.end_records) r->end_records(*sink_->field, sink_->batches);
 }
 
-RecordPass::Name* RecordPass::name(std::size_t place, std::string_view text) {
-  if (place < at_place_.size() && at_place_[place] && at_place_[place]->text == text) return at_place_[place];
+RecordPass::Name* RecordPass::look_up(std::size_t place, std::string_view text) {
   Name* found = nullptr;
   if (const auto at = by_text_.find(text); at != by_text_.end()) {
     found = at->second;

@@ -53,7 +53,11 @@ class RecordPass final : public RecordListener {
     std::uint64_t seen_in = 0;   ///< the newest record that has it
     std::int32_t times = 0;      ///< ... so often
   };
-  Name* name(std::size_t place, std::string_view);
+  Name* name(std::size_t place, std::string_view text) {
+    Name* const last = place < at_place_.size() ? at_place_[place] : nullptr;
+    return last && same_text(last->text, text) ? last : look_up(place, text);
+  }
+  Name* look_up(std::size_t place, std::string_view);
 
   const RecordRules& rules_;
   RecordOptions options_;

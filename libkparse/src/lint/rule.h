@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -63,8 +64,8 @@ class Desk {
   /// Did this rule (by id) find something in the frame at hand, or (for a response) in its request?
   [[nodiscard]] virtual bool said_here(std::string_view id) const = 0;
 
-  [[nodiscard]] virtual const Frames& frames() const noexcept = 0;
-  [[nodiscard]] virtual const Conn* conn() const noexcept = 0;      ///< nullptr in on_finish
+  [[nodiscard]] const Frames& frames() const noexcept { return frames_; }
+  [[nodiscard]] const Conn* conn() const noexcept { return conn_; }  ///< nullptr in on_finish
   [[nodiscard]] virtual const Conn* conn(std::uint64_t number) const noexcept = 0;   ///< one that is still open
   [[nodiscard]] virtual const Cluster& cluster() const noexcept = 0;
   [[nodiscard]] virtual const LintOptions& options() const noexcept = 0;
@@ -77,6 +78,16 @@ class Desk {
   [[nodiscard]] ClientTopics& client_topics() noexcept { return client_topics_; }
   /// Of all tables, the rules' own too.
   [[nodiscard]] const std::vector<const Room*>& rooms() const noexcept { return rooms_; }
+  /// Of the records field at hand: looked up once for all rules.
+  [[nodiscard]] Spot spot(const RecordsSeen& r) {
+    if (!spot_) spot_ = client_topics_.at(*conn_, r.topic, (frames_.request ? frames_.request->frame : frames_.response->frame).first);
+    return *spot_;
+  }
+
+ protected:
+  Frames frames_;
+  const Conn* conn_ = nullptr;
+  std::optional<Spot> spot_;
 
  private:
   friend class Room;
@@ -92,6 +103,9 @@ class Rule {
   virtual ~Rule() = default;
   Rule(const Rule&) = delete;
   Rule& operator=(const Rule&) = delete;
+
+  /// False: begin_* and end_* needn't come for Produce, of which there may be millions.
+  [[nodiscard]] virtual bool wants_produce() const noexcept { return true; }
 
   // As in Observer (kparse/events.h).
   virtual void on_conversation(const Conn&) {}
@@ -130,6 +144,8 @@ class Rule {
   virtual void on_versions(const VersionsTold&) {}
   virtual void on_segment(const Conn&, const SegmentSeen&) {}
 
+  virtual void on_header_tags(Bytes /*from their count on*/) {}  ///< of a frame's header, unless just a 0; before begin_*
+
   // Of bodies: all fields are walked where a rule overrides one of these. Before end_*.
   virtual void on_note(const Note&, Bytes /*body*/) {}                      ///< walk.h; bad UTF-8 too
   virtual void on_unknown_tag(NodeId /*its struct*/, std::uint32_t /*tag*/, Bytes /*value*/, Bytes /*body*/) {}
@@ -154,7 +170,7 @@ class Rule {
  protected:
   /// `message` (a function of Text&) is called for the first of its kind only, unless Place::renewed. True: it was.
   template <class F>
-  bool hit(const Place& place, F&& message) {
+  [[gnu::cold, gnu::noinline]] bool hit(const Place& place, F&& message) {
     if (!desk_.found(info_, place)) return false;
     Text text;
     message(text);
@@ -206,10 +222,8 @@ template <class T>
 class PerConn {
  public:
   T& operator[](const Conn& c) {
-    if (c.slot >= places_.size()) places_.resize(c.slot + 1);
-    Place& p = places_[c.slot];
-    if (p.number != c.number || !p.value) p = {c.number, std::make_unique<T>()};
-    return *p.value;
+    T* const there = find(c);
+    return there ? *there : make(c);
   }
   [[nodiscard]] T* find(const Conn& c) {
     if (c.slot >= places_.size()) return nullptr;
@@ -225,6 +239,12 @@ class PerConn {
     std::uint64_t number = 0;
     std::unique_ptr<T> value;
   };
+  [[gnu::noinline]] T& make(const Conn& c) {
+    if (c.slot >= places_.size()) places_.resize(c.slot + 1);
+    places_[c.slot] = {c.number, std::make_unique<T>()};
+    return *places_[c.slot].value;
+  }
+
   std::vector<Place> places_;  ///< by slot
 };
 

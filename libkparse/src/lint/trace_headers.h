@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "kparse/same.h"
+
 namespace kparse::lint {
 
 struct TraceHeader {
@@ -34,6 +36,7 @@ inline constexpr std::array<TraceHeader, 9> trace_headers{{{"traceparent"},
 
 /// Its place in trace_headers; -1: none of them. Case doesn't count.
 [[nodiscard]] inline int trace_header(std::string_view name) noexcept {
+  if (same_text(name, trace_headers[0].name)) return 0;
   for (std::size_t i = 0; i < trace_headers.size(); ++i) {
     const TraceHeader& h = trace_headers[i];
     if (same_letters(h.beginning ? name.substr(0, h.name.size()) : name, h.name)) return static_cast<int>(i);

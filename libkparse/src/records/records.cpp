@@ -23,20 +23,6 @@ std::string_view control_type_name(std::int16_t type) noexcept {
   return type >= 0 && static_cast<std::size_t>(type) < names.size() ? names[static_cast<std::size_t>(type)] : "UNKNOWN";
 }
 
-bool HeaderReader::next(RecordHeader& out) noexcept {
-  if (left_ <= 0) return false;
-  --left_;
-  Bytes name;
-  at_ = detail::read_nullable(at_, end_, name);
-  if (at_) at_ = detail::read_nullable(at_, end_, out.value);
-  if (!at_) {  // not the view of a record that was read
-    left_ = 0;
-    return false;
-  }
-  out.name = text(name);
-  return true;
-}
-
 namespace detail {
 
 std::int16_t control_type(Bytes key) noexcept {

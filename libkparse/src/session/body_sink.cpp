@@ -13,17 +13,11 @@ bool is_zero(const std::uint8_t* id) noexcept {
 }  // namespace
 
 // Level 0 is the request's; the message itself is level 1.
-void BodySink::begin_struct(NodeId, const std::uint8_t*) noexcept {
-  if (++depth_ < max_levels) [[likely]]
-    return levels_.enter(depth_, levels_[depth_ - 1]);
-  const Level around = top();
-  levels_.enter(max_levels - 1, around);
-}
+[[gnu::always_inline]] inline void BodySink::begin_struct(NodeId, const std::uint8_t*) noexcept { levels_.enter(); }
 
-void BodySink::end_struct(NodeId, const std::uint8_t*) noexcept {
-  if (depth_ == 0) return;
-  if (Level& l = top(); l.has != 0 || l.pending_count != 0) leave(l);
-  --depth_;
+[[gnu::always_inline]] inline void BodySink::end_struct(NodeId, const std::uint8_t*) noexcept {
+  if (Level& l = top(); l.has_news()) leave(l);
+  levels_.leave();
 }
 
 void BodySink::leave(Level& l) noexcept {
@@ -50,10 +44,10 @@ void BodySink::leave(Level& l) noexcept {
   }
 }
 
-void BodySink::tell_partition(const TopicRef& topic, std::int32_t partition) noexcept {
-  for (int i = std::min(depth_, max_levels - 1); i > 0; --i) {
-    levels_[i].has |= Level::told_partition;
-    if (levels_[i].own_topic()) break;
+inline void BodySink::tell_partition(const TopicRef& topic, std::int32_t partition) noexcept {
+  for (Level* l = &top(); l != &levels_.outermost(); --l) {
+    l->has |= Level::told_partition;
+    if (l->own_topic()) break;
   }
   c_.observer.on_partition({.topic = topic, .partition = partition});
 }
@@ -67,7 +61,7 @@ void BodySink::error(NodeId node, std::int16_t code) noexcept {
   l.pending[l.pending_count++] = {code, node};
 }
 
-void BodySink::tell_errors(Level& l) noexcept {
+[[gnu::noinline]] void BodySink::tell_errors(Level& l) noexcept {
   for (int i = 0; i < l.pending_count; ++i) {
     c_.observer.on_error({.code = l.pending[i].code,
                           .node = l.pending[i].node,
@@ -79,23 +73,38 @@ void BodySink::tell_errors(Level& l) noexcept {
 }
 
 // A name and an id in one struct belong together, whatever the message.
-void BodySink::pair(Level& l) noexcept {
+[[gnu::noinline]] void BodySink::pair(Level& l) noexcept {
   constexpr auto both = Level::own_name | Level::own_id;
   if ((l.has & both) != both) return;
   c_.cluster.learn_topic(l.topic.id, l.topic.name);
   c_.observer.on_topic_id({.name = l.topic.name, .id = l.topic.id});
 }
 
-void BodySink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+// Those that each partition of Produce and Fetch has.
+[[gnu::always_inline]] inline void BodySink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+  Level& l = top();
+  const Role role = c_.roles[node];
+  if (role == Role::partition) {
+    l.partition = static_cast<std::int32_t>(v);
+    l.has |= Level::own_partition;
+    slice_.reset();
+  } else if (role == Role::error && v == 0) {
+    l.last_error = 0;
+  } else if (role == Role::produced_at) {
+    l.has |= Level::produced;
+    l.base_offset = v;
+  } else if (role == Role::append_time) {
+    l.append_time = v;
+  } else if (role != Role::throttle || v > 0) {
+    other_integer(node, v);
+  }
+}
+
+void BodySink::other_integer(NodeId node, std::int64_t v) noexcept {
   Level& l = top();
   switch (c_.roles[node]) {
     case Role::error:
       if (c_.response) error(node, static_cast<std::int16_t>(v));
-      break;
-    case Role::partition:
-      l.partition = static_cast<std::int32_t>(v);
-      l.has |= Level::own_partition;
-      slice_ = {};
       break;
     case Role::partitions:
       if (l.has_topic()) tell_partition(l.topic, static_cast<std::int32_t>(v));
@@ -106,21 +115,16 @@ void BodySink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
       found_.max_wait_ms = static_cast<std::int32_t>(v);
       break;
     case Role::throttle:
-      if (v > 0) c_.observer.on_throttle(static_cast<std::int32_t>(v));
+      c_.observer.on_throttle(static_cast<std::int32_t>(v));
       break;
     case Role::broker_id: l.broker_id = static_cast<std::int32_t>(v); break;
     case Role::port:
       l.port = static_cast<std::int32_t>(v);
       l.has |= Level::own_endpoint;
       break;
-    case Role::produced_at:
-      l.has |= Level::produced;
-      l.base_offset = v;
-      break;
-    case Role::append_time: l.append_time = v; break;
-    case Role::snapshot_end: slice_.end_offset = v; break;
-    case Role::snapshot_epoch: slice_.epoch = v; break;
-    case Role::snapshot_position: slice_.position = v; break;
+    case Role::snapshot_end: slice().end_offset = v; break;
+    case Role::snapshot_epoch: slice().epoch = v; break;
+    case Role::snapshot_position: slice().position = v; break;
     default: break;
   }
 }
@@ -139,16 +143,19 @@ void BodySink::uuid(NodeId node, Bytes id) noexcept {
   }
 }
 
-void BodySink::string(NodeId node, std::string_view v, Bytes) noexcept {
+[[gnu::always_inline]] inline void BodySink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  if (c_.roles[node] != Role::topic) return other_string(node, v);
+  if (v.empty()) return;  // clients that ask by id send "" as well as null
+  Level& l = top();
+  l.topic.name = v;
+  l.has |= Level::own_name;
+  if (l.has & Level::own_id) return pair(l);
+  l.topic.id = nullptr;
+}
+
+void BodySink::other_string(NodeId node, std::string_view v) noexcept {
   Level& l = top();
   switch (c_.roles[node]) {
-    case Role::topic:
-      if (v.empty()) break;  // clients that ask by id send "" as well as null
-      l.topic.name = v;
-      if (!(l.has & Level::own_id)) l.topic.id = nullptr;
-      l.has |= Level::own_name;
-      pair(l);
-      break;
     case Role::topics:
       if (!v.empty()) tell_partition({.name = v, .id = nullptr}, -1);
       break;
@@ -190,27 +197,27 @@ void BodySink::records(NodeId node, Bytes v, Bytes) noexcept {
   tell_records({.via = c_.via, .topic = l.topic, .partition = l.partition, .records = v, .position = 0, .unread = 0});
 }
 
-void BodySink::snapshot(Bytes v) noexcept {
+[[gnu::noinline]] void BodySink::snapshot(Bytes v) noexcept {
   const Level& l = top();
-  slice_.topic = l.topic.name;
-  slice_.partition = l.partition;
-  slice_.bytes = v;
+  slice().topic = l.topic.name;
+  slice().partition = l.partition;
+  slice().bytes = v;
   if (v.empty()) return;
   RecordsSeen seen{.via = Via::snapshot, .topic = l.topic, .partition = l.partition, .records = {}, .position = 0, .unread = 0};
-  const std::uint64_t unread = c_.snapshots.add(slice_, [&](std::uint64_t position, Bytes batches) noexcept {
+  const std::uint64_t unread = c_.snapshots.add(slice(), [&](std::uint64_t position, Bytes batches) noexcept {
     seen.position = position;
     seen.records = batches;
     tell_records(seen);
   });
   if (unread == 0) return;
   seen.records = {};
-  seen.position = static_cast<std::uint64_t>(slice_.position) + v.size() - unread;
+  seen.position = static_cast<std::uint64_t>(slice().position) + v.size() - unread;
   seen.unread = unread;
   tell_records(seen);
 }
 
-void BodySink::tell_records(const RecordsSeen& seen) noexcept {
-  c_.learn(c_.with, seen);
+inline void BodySink::tell_records(const RecordsSeen& seen) noexcept {
+  if (seen.via != Via::produce && seen.topic.name.starts_with('_')) c_.learn(c_.with, seen);
   if (!c_.batches) return c_.observer.on_records(seen);
   RecordsSeen shared = seen;
   shared.also = c_.batches;
@@ -221,9 +228,7 @@ void BodySink::tell_records(const RecordsSeen& seen) noexcept {
 
 // Here, where the events' bodies can be put into the walk.
 Error BodySink::read(const Program& program, Bytes body) noexcept {
-  const Error error = walk(program, body, *this);
-  while (depth_ > 0) end_struct(no_node, nullptr);
-  return error;
+  return walk(program, body, *this);
 }
 
 }  // namespace kparse

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "kparse/cluster.h"
@@ -19,6 +20,7 @@ namespace kparse {
 
 /// What the interpreter wants back from a body, beside the events.
 struct BodyFindings {
+  BodyFindings() noexcept {}  // NOLINT: with = default gcc clears it by a call
   std::string_view group, mechanism, software_name, software_version;
   Bytes auth_bytes;
   bool has_auth = false;
@@ -30,7 +32,7 @@ struct BodyFindings {
 
 class BodySink : public Sink {
  public:
-  /// `learn_records(RecordsSeen)`: sees records fields before the observer does.
+  /// `learn`: sees what is fetched of internal topics before the observer does.
   struct Context {
     const Role* roles;
     Cluster& cluster;
@@ -45,7 +47,8 @@ class BodySink : public Sink {
     void* with;
   };
 
-  explicit BodySink(const Context& c) noexcept : c_(c) { levels_[0].group = c.group; }
+  /// `c` must outlive it.
+  explicit BodySink(const Context& c) noexcept : c_(c) { top().group = c.group; }
 
   /// Walks it and tells all; what open structs hold back too where it breaks off.
   Error read(const Program&, Bytes body) noexcept;
@@ -60,7 +63,10 @@ class BodySink : public Sink {
   void records(NodeId, Bytes, Bytes) noexcept;
 
  private:
-  Level& top() noexcept { return levels_[depth_ < max_levels ? depth_ : max_levels - 1]; }
+  Level& top() noexcept { return levels_.top(); }
+  SnapshotSlice& slice() noexcept { return slice_ ? *slice_ : slice_.emplace(); }
+  void other_integer(NodeId, std::int64_t) noexcept;
+  void other_string(NodeId, std::string_view) noexcept;
   void error(NodeId, std::int16_t) noexcept;
   void tell_errors(Level&) noexcept;
   void tell_partition(const TopicRef&, std::int32_t) noexcept;
@@ -69,10 +75,9 @@ class BodySink : public Sink {
   void snapshot(Bytes) noexcept;
   void tell_records(const RecordsSeen&) noexcept;
 
-  Context c_;
+  const Context& c_;
   BodyFindings found_;
-  SnapshotSlice slice_;
-  int depth_ = 0;
+  std::optional<SnapshotSlice> slice_;
   Levels levels_;
 };
 

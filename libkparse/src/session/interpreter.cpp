@@ -46,7 +46,7 @@ std::string_view mechanism_of(Bytes token) noexcept {
 }
 
 /// Bytes that the capture lacks are the cause; where decoding ran into that is what the walk tells.
-Error both(const Error& frame, const Error& walk) noexcept {
+inline Error both(const Error& frame, const Error& walk) noexcept {
   if (!frame || !walk) return frame ? frame : walk;
   Error e = frame;
   e.node = walk.node;
@@ -82,14 +82,14 @@ InterpreterPrograms::~InterpreterPrograms() = default;
 InterpreterPrograms::InterpreterPrograms(InterpreterPrograms&&) noexcept = default;
 
 struct Interpreter::State {
-  RequestMemory requests;
-  SnapshotJoiner snapshots;
-  std::string mechanism;       ///< of the last SaslHandshake
-  bool token_awaited = false;  ///< the next token of the client is the first one of an exchange
-  std::string user;            ///< from a raw token: belongs to the next request
+  std::unique_ptr<DetailReader> details;
   bool user_known = false;
   bool errors = false;         ///< the answer at hand tells of any
-  std::unique_ptr<DetailReader> details;
+  bool token_awaited = false;  ///< the next token of the client is the first one of an exchange
+  RequestMemory requests;
+  SnapshotJoiner snapshots;
+  std::string mechanism;  ///< of the last SaslHandshake
+  std::string user;       ///< from a raw token: belongs to the next request
 };
 
 Interpreter::Interpreter(const ConversationInfo& info, Cluster& cluster, InterpreterPrograms& programs,
@@ -100,7 +100,6 @@ Interpreter::Interpreter(const ConversationInfo& info, Cluster& cluster, Interpr
 Interpreter::~Interpreter() = default;
 
 void Interpreter::speaks_kafka() {
-  if (announced_) return;
   announced_ = true;
   state_ = std::make_unique<State>();
   if (wants_ != Wants::basics && wants_ != Wants::segments) {
@@ -112,7 +111,7 @@ void Interpreter::speaks_kafka() {
 
 Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial, bool response) {
   const RequestFacts* facts = response ? state_->requests.find(serial) : nullptr;
-  BodySink sink({.roles = programs_.roles.data(),
+  const BodySink::Context context{.roles = programs_.roles.data(),
                  .cluster = cluster_,
                  .observer = observer_,
                  .snapshots = state_->snapshots,
@@ -122,20 +121,21 @@ Error Interpreter::walk_body(const Message& message, int version, Bytes body, st
                  .group = facts ? std::string_view(facts->group) : std::string_view{},
                  .learn = [](void* self, const RecordsSeen& r) noexcept { static_cast<Interpreter*>(self)->learn(r); },
                  .batches = state_->details ? state_->details->batches() : nullptr,
-                 .with = this});
+                 .with = this};
+  BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
   const Error error = sink.read(programs_.programs.get(layout), body);
   if (response) {
     answered(message.api_key, facts, sink.findings());
     state_->errors = sink.findings().errors;
-  } else {
+  } else if (message.api_key != key_produce) {  // it has none of that, and comes most often
     asked(message.api_key, serial, sink.findings());
   }
   return error;
 }
 
 void Interpreter::learn(const RecordsSeen& r) noexcept {
-  if (r.via == Via::produce || r.records.empty()) return;
+  if (r.records.empty()) return;
   const std::string_view area = MetadataTopics::area_of(r.topic.name);
   if (!area.empty()) programs_.metadata.learn(r.records, area, cluster_, observer_);
 }
@@ -169,7 +169,7 @@ void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFin
 }
 
 void Interpreter::on_request(const Request& r) {
-  speaks_kafka();
+  if (!announced_) speaks_kafka();
   observer_.begin_request(info_, r);
   if (state_->user_known) {
     state_->user_known = false;
@@ -186,7 +186,7 @@ void Interpreter::on_request(const Request& r) {
 }
 
 void Interpreter::on_response(const Response& r) {
-  speaks_kafka();
+  if (!announced_) speaks_kafka();
   observer_.begin_response(info_, r);
   Error error = r.frame.error;
   if (r.matched) {
@@ -202,7 +202,7 @@ void Interpreter::on_response(const Response& r) {
 }
 
 void Interpreter::on_sasl(const SaslToken& t) {
-  speaks_kafka();
+  if (!announced_) speaks_kafka();
   State& s = *state_;
   if (t.frame.from == Side::client && (s.token_awaited || s.mechanism.empty()) && t.frame.whole()) {
     s.token_awaited = false;

@@ -18,8 +18,8 @@ struct Level {
   // Nearest around: taken over from the struct outside.
   TopicRef topic;
   std::int32_t partition = -1;
-  std::string_view group, member;
   std::int32_t broker_id = -1;
+  std::string_view group;
 
   // Of this struct itself.
   enum : std::uint8_t {
@@ -33,8 +33,10 @@ struct Level {
     produced = 128,                 ///< answers a produced partition
   };
   std::uint8_t has = 0;             ///< together: most structs have nothing that is told when they end
-  std::string_view host;
+  std::uint8_t pending_count = 0;
+  std::int16_t last_error = 0;
   std::int32_t port = -1;
+  std::string_view member, host;
   std::int64_t base_offset = -1;
   std::int64_t append_time = -1;
 
@@ -44,9 +46,11 @@ struct Level {
     NodeId node;
   };
   std::array<Pending, 4> pending;   ///< the first pending_count
-  std::uint8_t pending_count = 0;
-  std::int16_t last_error = 0;
 
+  /// Is there anything to tell when it ends?
+  [[nodiscard]] bool has_news() const noexcept {
+    return pending_count != 0 || (has & told_partition ? has & ~(told_partition | own_name | own_id) : has) != 0;
+  }
   [[nodiscard]] bool own_topic() const noexcept { return (has & (own_name | own_id)) != 0; }
   [[nodiscard]] bool has_topic() const noexcept { return topic.id || !topic.name.empty(); }
 
@@ -58,25 +62,27 @@ struct Level {
   explicit Level(Around o) noexcept
       : topic(o.level.topic),
         partition(o.level.partition),
-        group(o.level.group),
-        member(o.level.member),
-        broker_id(o.level.broker_id) {}
+        broker_id(o.level.broker_id),
+        group(o.level.group) {}
 };
 
-/// Deeper than any schema nests; what were deeper would share the last level.
+/// Deeper than kschema lets a message nest.
 inline constexpr int max_levels = 16;
 
 /// The structs around a place, outermost first. Those that no walk comes to cost nothing.
 class Levels {
  public:
-  Levels() noexcept { new (at(0)) Level; }
-  Level& operator[](int n) noexcept { return *std::launder(at(n)); }
-  /// Makes level `n`, inside of the one before.
-  void enter(int n, const Level& around) noexcept { new (at(n)) Level(Level::Around{around}); }
+  Levels() noexcept : top_(new(bytes_) Level) {}
+  Levels(const Levels&) = delete;
+  Levels& operator=(const Levels&) = delete;
+  Level& top() noexcept { return *top_; }
+  Level& outermost() noexcept { return *std::launder(reinterpret_cast<Level*>(bytes_)); }
+  void enter() noexcept { top_ = new (top_ + 1) Level(Level::Around{*top_}); }
+  void leave() noexcept { --top_; }
 
  private:
   static_assert(std::is_trivially_destructible_v<Level>);
-  Level* at(int n) noexcept { return reinterpret_cast<Level*>(bytes_) + n; }
+  Level* top_;
   alignas(Level) std::byte bytes_[sizeof(Level) * max_levels];
 };
 

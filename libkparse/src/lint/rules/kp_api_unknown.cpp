@@ -10,6 +10,8 @@ class ApiUnknown final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api || !r.header_whole || r.api_key < 0 || r.version < 0) return;
     const std::string what = subject(frames()).text();

@@ -10,6 +10,8 @@ class Fallback final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   // The body is of version 0 then, whatever was asked; its error code stands first.
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (r.api_key != key_api_versions || !r.matched || r.body.size() < 2) return;

@@ -8,6 +8,8 @@ class ApiVersionsHeader final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_response(const Conn& c, const Response& r) override {
     if (r.api_key != 18 || !r.matched || r.request_version < 3 || !r.frame.whole() || r.frame.data.size() < 6) return;
     const Message& m = *r.api->response;

@@ -22,6 +22,7 @@ class ComprOff final : public Rule {
 
   void begin_batch(const RecordsSeen& seen, const Batch& b) override {
     if (seen.via != Via::produce || !b.readable || b.control) return;
+    if (b.codec == Codec::none && static_cast<double>(b.payload.size()) <= option(1)) return;
     const Conn& c = conn();
     key_.assign(c.client_host());
     (key_ += '\n') += c.client_id;
@@ -33,7 +34,6 @@ class ComprOff final : public Rule {
       }
       return;
     }
-    if (static_cast<double>(b.payload.size()) <= option(1)) return;
     Row* const r = option(0) != 0 ? rows_.get(key_, room_) : rows_.find(key_);
     if (!r || r->done || (!r->compressed && option(0) == 0)) return;
     const double ratio = ratio_of(b.payload);

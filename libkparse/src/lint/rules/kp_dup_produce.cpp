@@ -29,7 +29,7 @@ class DupProduce final : public Rule {
     const Request* const r = frames().request;
     if (b.via != Via::produce || !r || b.batch.producer_id >= 0 || !r->answer_expected) return;
     const Key key{.partition = partition_key(b.topic, b.partition),
-                  .contents = mixed(crc32c(beginning(b.batch.payload)), b.batch.crc),
+                  .contents = b.batch.crc_valid ? b.batch.crc : mixed(crc32c(beginning(b.batch.payload)), b.batch.crc),
                   .size = b.batch.payload.size(),
                   .count = b.batch.count,
                   .time = b.batch.base_timestamp};
@@ -39,7 +39,7 @@ class DupProduce final : public Rule {
         say({.topic = topic(b.topic), .partition = b.partition}, who(conn()), key.count, d->code);
       if (later) doubts_.erase(key);
     }
-    const Spot spot = desk_.client_topics().at(conn(), b.topic, r->frame);
+    const Spot spot = desk_.client_topics().at(conn(), b.topic, r->frame.first);
     sent_[conn()].add(r->serial, {.key = key, .at = r->frame.first, .topic = spot.topic, .partition = b.partition});
     Newest& n = newest_of(key);
     const std::uint64_t hash = Hash{}(key);

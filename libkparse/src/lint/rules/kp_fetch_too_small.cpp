@@ -16,6 +16,8 @@ class FetchTooSmall final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != key_fetch || !reader_.read(r, limits_)) return;
     State& s = states_[c];

@@ -15,6 +15,8 @@ class FetchUnsatisfiable final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != key_fetch) return;
     if (!reader_.read(r, limits_)) return sessions_.drop(c);

@@ -10,10 +10,10 @@ class Trunc final : public Rule {
   using Rule::Rule;
 
   void end_request(const Conn& c, const Request& r, const Error&) override {
-    look(c, r.frame, r.api_key < 0 ? "Request" : api_text(r.api, r.api_key));
+    if (!r.frame.whole()) look(c, r.frame, r.api_key < 0 ? "Request" : api_text(r.api, r.api_key));
   }
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    look(c, r.frame, r.matched ? api_text(r.api, r.api_key) : "Response");
+    if (!r.frame.whole()) look(c, r.frame, r.matched ? api_text(r.api, r.api_key) : "Response");
   }
 
  private:

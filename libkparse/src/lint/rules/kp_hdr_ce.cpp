@@ -11,18 +11,16 @@ class HdrCe final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
-  bool wants_header(std::string_view name) override { return name.starts_with("ce_") || name == "content-type"; }
+  bool wants_header(std::string_view name) override { return name.starts_with("ce_"); }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {
     const std::string_view name = h.header.name;
-    if (name.starts_with("ce_")) any_ = true;
     for (std::size_t n = 0; n < names.size(); ++n)
       if (name == names[n]) here_ |= 1u << n;
   }
-  void end_record(const RecordsSeen&, const Batch&, const Record&) override {
+  void end_record(const RecordsSeen&, const Batch&, const Record& record) override {
     const std::uint32_t here = std::exchange(here_, 0);
-    if (!std::exchange(any_, false)) return;
     const std::uint32_t missing = ~here & required;
-    const bool misnamed = (here & datacontenttype) && !(here & content_type);
+    const bool misnamed = (here & datacontenttype) && !has_content_type(record);
     if ((missing == 0 && !misnamed) || records_++ > 0) return;
     missing_ = missing;
     misnamed_ = misnamed;
@@ -50,10 +48,16 @@ class HdrCe final : public BatchRule {
   }
 
  private:
-  static constexpr std::array<std::string_view, 6> names{"ce_specversion",     "ce_id",       "ce_source", "ce_type",
-                                                         "ce_datacontenttype", "content-type"};
-  static constexpr std::uint32_t required = 15, datacontenttype = 16, content_type = 32;
-  bool any_ = false;
+  static constexpr std::array<std::string_view, 5> names{"ce_specversion",     "ce_id",       "ce_source", "ce_type",
+                                                         "ce_datacontenttype"};
+  static constexpr std::uint32_t required = 15, datacontenttype = 16;
+
+  static bool has_content_type(const Record& record) noexcept {
+    HeaderReader reader(record);
+    for (RecordHeader h; reader.next(h);)
+      if (h.name == "content-type") return true;
+    return false;
+  }
   std::uint32_t here_ = 0;
   std::uint64_t records_ = 0;  ///< of the batch, that are incomplete; the first one:
   std::uint32_t missing_ = 0;

@@ -35,7 +35,9 @@ class HdrTraceBad final : public BatchRule {
 
  private:
   static bool is_hex(std::string_view s) noexcept {
-    return std::ranges::all_of(s, [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
+    std::uint8_t wrong = 0;  // no branch: which digits of an id are letters nobody foresees
+    for (const char c : s) wrong |= (static_cast<std::uint8_t>(c - '0') > 9) & (static_cast<std::uint8_t>(c - 'a') > 5);
+    return wrong == 0;
   }
   static bool is_zero(std::string_view s) noexcept { return s.find_first_not_of('0') == s.npos; }
 

@@ -18,6 +18,8 @@ class NoResponse final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_request(const Conn& c, const Request& r) override {
     const std::int64_t wait = waits_.of(r);
     if (wait == 0) return;

@@ -55,6 +55,8 @@ class NullRecords final : public Rule {
  public:
   NullRecords(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), programs_(interest()) {}
 
+  bool wants_produce() const noexcept override { return false; }
+
   void end_response(const Conn&, const Response& r, const Error& e) override {
     if ((r.api_key != 1 && r.api_key != 78) || !r.matched || !r.known || e) return;
     NullSink sink;

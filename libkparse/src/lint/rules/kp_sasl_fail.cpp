@@ -12,6 +12,8 @@ class SaslFail final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (r.api_key != key_sasl_authenticate || !r.matched || !r.known || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != authentication_failed) return;

@@ -12,6 +12,8 @@ class SaslMechanism final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key == key_sasl_handshake && r.known && r.header_whole)
       asked_[c] = request_.read(*r.api->request, r.version, r.body, 64);

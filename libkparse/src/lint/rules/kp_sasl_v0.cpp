@@ -8,6 +8,8 @@ class SaslV0 final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (r.api_key != 17 || !r.matched || r.version != 0 || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != 0) return;

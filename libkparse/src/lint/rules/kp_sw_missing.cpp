@@ -11,6 +11,8 @@ class SoftwareMissing final : public Rule {
  public:
   using Rule::Rule;
 
+  bool wants_produce() const noexcept override { return false; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != 18 || !r.header_whole || c.inter_broker) return;
     if (r.version == 0 && r.correlation_id >= reserved_ids) return;

@@ -9,8 +9,7 @@ class TagOrder final : public Rule {
  public:
   using Rule::Rule;
 
-  void begin_request(const Conn&, const Request& r) override { header(header_tags(r)); }
-  void begin_response(const Conn&, const Response& r) override { header(header_tags(r)); }
+  void on_header_tags(Bytes tags) override { header(tags); }
 
   void on_note(const Note& n, Bytes body) override {
     if (n.rule == Note::Rule::tagOrder && n.offset < body.size())

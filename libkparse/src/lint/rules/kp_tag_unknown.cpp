@@ -9,8 +9,7 @@ class TagUnknown final : public Rule {
  public:
   using Rule::Rule;
 
-  void begin_request(const Conn&, const Request& r) override { header(header_tags(r)); }
-  void begin_response(const Conn&, const Response& r) override { header(header_tags(r)); }
+  void on_header_tags(Bytes tags) override { header(tags); }
 
   void on_unknown_tag(NodeId node, std::uint32_t tag, Bytes value, Bytes) override {
     if (repeated(node, tag, subject(frames()).version)) return;

@@ -9,8 +9,7 @@ class VarintOverlong final : public Rule {
  public:
   using Rule::Rule;
 
-  void begin_request(const Conn&, const Request& r) override { header(header_tags(r)); }
-  void begin_response(const Conn&, const Response& r) override { header(header_tags(r)); }
+  void on_header_tags(Bytes tags) override { header(tags); }
 
   void on_overlong(NodeId node, Bytes encoding, Bytes) override {
     if (encoding.size() > 1 && encoding.back() == 0) say(path(node), encoding);

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: MIT
+// The inside of a JSON string as far as it is printable ASCII: as it is, quotes and backslashes behind a backslash.
+#pragma once
+
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <cstring>
+
+#if defined(__x86_64__)
+#include <immintrin.h>
+#endif
+
+namespace kparse {
+
+struct EasyRun {
+  char* end;         ///< of what was written
+  std::size_t took;  ///< bytes of the text
+};
+/// So many bytes behind EasyRun::end may be written to.
+inline constexpr std::size_t easy_slack = 32;
+
+namespace easy {
+
+template <class T>
+T load(const char* at) noexcept {
+  T v;
+  std::memcpy(&v, at, sizeof v);
+  return v;
+}
+
+/// All eight are written as they are.
+inline bool plain(std::uint64_t v) noexcept {
+  constexpr std::uint64_t ones = 0x0101010101010101, tops = ones << 7;
+  const std::uint64_t quote = v ^ (ones * '"'), slash = v ^ (ones * '\\'), del = v ^ (ones * 0x7f);
+  return (((v - ones * 0x20) | (quote - ones) | (slash - ones) | (del - ones) | v) & tops) == 0;
+}
+
+/// On any processor.
+inline EasyRun narrow(const char* text, std::size_t size, char* to) noexcept {
+  for (std::size_t at = 0; at < size;) {
+    if (size - at >= 8 && plain(load<std::uint64_t>(text + at))) {
+      std::memcpy(to, text + at, 8);
+      to += 8;
+      at += 8;
+      continue;
+    }
+    for (const std::size_t stop = size - at < 8 ? size : at + 8; at < stop; ++at) {
+      const char c = text[at];
+      if (static_cast<std::uint8_t>(c - 0x20) >= 0x5f) return {to, at};
+      *to = '\\';
+      to += (c == '"') | (c == '\\');  // no branch: quotes in JSON are everywhere
+      *to++ = c;
+    }
+  }
+  return {to, size};
+}
+
+#if defined(__x86_64__)
+inline const bool has_wide = (__builtin_cpu_init(), __builtin_cpu_supports("ssse3") && __builtin_cpu_supports("popcnt"));
+
+/// Shuffles of eight bytes and a backslash behind them, by which of the eight need it.
+inline constexpr auto spread = [] {
+  std::array<std::array<char, 16>, 256> all{};
+  for (unsigned bits = 0; bits < all.size(); ++bits) {
+    for (unsigned from = 0, to = 0; from < 8; ++from) {
+      if (bits >> from & 1) all[bits][to++] = 8;
+      all[bits][to++] = static_cast<char>(from);
+    }
+  }
+  return all;
+}();
+/// Sixteen from place 16 + n on: the shuffle that moves bytes down by n (-16 to 16), with zeros for the rest.
+inline constexpr auto slide = [] {
+  std::array<char, 48> all{};
+  for (unsigned n = 0; n < all.size(); ++n) all[n] = static_cast<char>(n / 16 == 1 ? n - 16 : 0x80);
+  return all;
+}();
+
+/// The last `left` (below 16) of `size` (from 4 on) bytes, then zeros. Reads nothing outside the text.
+[[gnu::target("ssse3")]] inline __m128i tail(const char* text, std::size_t size, std::size_t left) noexcept {
+  if (size >= 16) return _mm_shuffle_epi8(load<__m128i>(text + size - 16), load<__m128i>(&slide[32 - left]));
+  if (size >= 8) {
+    return _mm_cvtsi64_si128(load<std::int64_t>(text)) |
+           _mm_shuffle_epi8(_mm_cvtsi64_si128(load<std::int64_t>(text + size - 8)), load<__m128i>(&slide[24 - size]));
+  }
+  return _mm_cvtsi64_si128(load<std::uint32_t>(text) | std::int64_t{load<std::uint32_t>(text + size - 4)} << 8 * (size - 4));
+}
+
+/// Sixteen at a time, at the same cost however many quotes there are. `size`: at least 4.
+[[gnu::target("ssse3,popcnt")]] inline EasyRun wide(const char* text, std::size_t size, char* to) noexcept {
+  const __m128i backslash = _mm_set1_epi8('\\');
+  for (std::size_t at = 0;; at += 16) {
+    const __m128i v = size - at >= 16 ? load<__m128i>(text + at) : tail(text, size, size - at);
+    // Signed, and one up: DEL and all above it are below a blank too.
+    const auto hard = static_cast<unsigned>(_mm_movemask_epi8(_mm_cmplt_epi8(_mm_add_epi8(v, _mm_set1_epi8(1)), _mm_set1_epi8(0x21))));
+    const auto marked = static_cast<unsigned>(_mm_movemask_epi8(_mm_cmpeq_epi8(v, _mm_set1_epi8('"')) | _mm_cmpeq_epi8(v, backslash)));
+    const __m128i low = _mm_shuffle_epi8(_mm_unpacklo_epi64(v, backslash), load<__m128i>(spread[marked & 0xff].data()));
+    const __m128i high = _mm_shuffle_epi8(_mm_unpackhi_epi64(v, backslash), load<__m128i>(spread[marked >> 8].data()));
+    std::memcpy(to, &low, 16);
+    std::memcpy(to + 8 + __builtin_popcount(marked & 0xff), &high, 16);
+    if (hard != 0) {  // at the latest the zeros behind the text
+      const auto n = static_cast<unsigned>(std::countr_zero(hard));
+      return {to + n + __builtin_popcount(marked & ((1u << n) - 1)), at + n};
+    }
+    to += 16 + __builtin_popcount(marked);
+  }
+}
+#endif
+
+}  // namespace easy
+
+/// Writes at most twice as many bytes as it takes.
+inline EasyRun easy_run(const char* text, std::size_t size, char* to) noexcept {
+#if defined(__x86_64__)
+  if (easy::has_wide && size >= 4) return easy::wide(text, size, to);
+#endif
+  return easy::narrow(text, size, to);
+}
+
+}  // namespace kparse
