@@ -11,6 +11,9 @@ function(kparse_test name)
   target_link_libraries(${name} PRIVATE ${arg_USES} GTest::gtest_main)
   target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
   target_compile_options(${name} PRIVATE -Og)  # optimising a test takes longer than running it
+  if(KPARSE_FUZZ)
+    target_compile_options(${name} PRIVATE -O0 -fno-sanitize=fuzzer-no-link)
+  endif()
   gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600)
 endfunction()
 

@@ -93,8 +93,8 @@ class Emitter {
 
   int root(const std::string& name, const Range& versions, const std::vector<Field>& list) {
     const int at = next_++;
-    rows_ += "{" + string_literal(name) + ",Type::structure,false,false,false,false,false,Mark::none,-1," + range_of(versions) +
-             ",{},{},no_node," + std::to_string(count(list)) + ",\"\"},\n";
+    rows_ += "{" + string_literal(name) + ",Type::structure,false,false,false,false,false,Mark::none,-1," +
+             range_of(versions) + ",{},{},no_node," + std::to_string(count(list)) + ",\"\"},\n";
     return at;
   }
 
@@ -102,10 +102,11 @@ class Emitter {
     for (const Field& f : list) {
       const int at = next_++;
       const auto flag = [](bool b) { return b ? "true," : "false,"; };
-      rows_ += "{" + string_literal(f.name) + "," + type_of(f.type) + "," + flag(f.array) + flag(f.secret) + flag(f.noflex) +
-               flag(f.key) + flag(f.ignorable) + "Mark::" + (f.mark.empty() ? "none" : snake_case(f.mark)) + "," +
-               std::to_string(f.tag) + "," + range_of(f.versions) + "," + range_of(f.nullable) + "," +
-               range_of(f.tagged) + "," + std::to_string(parent) + "," + std::to_string(count(f.fields)) + "," +
+      rows_ += "{" + string_literal(f.name) + "," + type_of(f.type) + "," + flag(f.array) + flag(f.secret) +
+               flag(f.noflex) + flag(f.key) + flag(f.ignorable) +
+               "Mark::" + (f.mark.empty() ? "none" : snake_case(f.mark)) + "," + std::to_string(f.tag) + "," +
+               range_of(f.versions) + "," + range_of(f.nullable) + "," + range_of(f.tagged) + "," +
+               std::to_string(parent) + "," + std::to_string(count(f.fields)) + "," +
                string_literal(f.default_value.value_or("")) + "},\n";
       if (!path.empty()) node_of_[path + "." + f.name] = at;
       const std::string id = identifier(f.name);
@@ -135,8 +136,9 @@ class Emitter {
       for (const Alternative& a : m.alternatives) {
         const int at = root(m.name, {a.version, a.version}, a.fields);
         rows(a.fields, at, "");
-        alternatives += "{" + string_literal(m.name) + "," + std::to_string(a.version) + "," + (a.flexible ? "true" : "false") +
-                        "," + string_literal(a.from) + "," + string_literal(a.to) + "," + std::to_string(at) + "},\n";
+        alternatives += "{" + string_literal(m.name) + "," + std::to_string(a.version) + "," +
+                        (a.flexible ? "true" : "false") + "," + string_literal(a.from) + "," + string_literal(a.to) +
+                        "," + std::to_string(at) + "},\n";
       }
     list("AltLayout", "alt_layouts", alternatives);
   }
@@ -152,9 +154,10 @@ class Emitter {
       const Message& m = *pair.first;
       const Change c = support(key, s_.releases.current);
       const std::string name = m.name.substr(0, m.name.size() - 7);
-      out += "{" + std::to_string(key) + "," + string_literal(name) + ",&message_rows[" + std::to_string(index_of(pair.first)) +
-             "],&message_rows[" + std::to_string(index_of(pair.second)) + "]," + range_of(c.stable) + "," +
-             range_of(c.unstable) + "," + string_literal(m.was) + "," + string_literal(m.listeners) + "},\n";
+      out += "{" + std::to_string(key) + "," + string_literal(name) + ",&message_rows[" +
+             std::to_string(index_of(pair.first)) + "],&message_rows[" + std::to_string(index_of(pair.second)) + "]," +
+             range_of(c.stable) + "," + range_of(c.unstable) + "," + string_literal(m.was) + "," +
+             string_literal(m.listeners) + "},\n";
       for (; next < key; ++next) by_key += "-1,";
       by_key += std::to_string(n) + ",";
       api_names_[name] = n;
@@ -187,8 +190,8 @@ class Emitter {
       key.insert(0, 6 - key.size(), '0');
       // Sorted as the enum Kind is: metadata, coordinator_key, coordinator_value.
       const char rank = m.kind == "metadata" ? '0' : ends_with(kind, "key") ? '1' : '2';
-      sorted[rank + m.area + "\x01" + key] = "{" + kind + "," + string_literal(m.area) + "," + std::to_string(m.api_key) + "," +
-                                             std::to_string(index_of(&m)) + "},\n";
+      sorted[rank + m.area + "\x01" + key] = "{" + kind + "," + string_literal(m.area) + "," +
+                                             std::to_string(m.api_key) + "," + std::to_string(index_of(&m)) + "},\n";
     }
     std::string out;
     for (const auto& [key, row] : sorted) out += row;
@@ -202,8 +205,8 @@ class Emitter {
     for (const auto& e : errors) {
       std::string was;
       for (const auto& w : e.was) was += (was.empty() ? "" : " ") + w;
-      out += "{" + std::to_string(e.code) + "," + string_literal(e.name) + "," + (e.retriable ? "true" : "false") + "," +
-             string_literal(e.first) + "," + string_literal(was) + "},\n";
+      out += "{" + std::to_string(e.code) + "," + string_literal(e.name) + "," + (e.retriable ? "true" : "false") +
+             "," + string_literal(e.first) + "," + string_literal(was) + "},\n";
     }
     list("ErrorName", "errors", out);
     std::string values, enums;

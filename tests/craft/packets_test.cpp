@@ -135,8 +135,16 @@ TEST(CraftedPackets, LeftOutAndCut) {
 
 TEST(CraftedPackets, Ends) {
   const Folder folder;
-  EXPECT_EQ(craft_packets(folder, "handshake: false\nclose: open\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n").packets, 2u);
-  EXPECT_EQ(craft_packets(folder, "handshake: false\nclose: reset\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n").packets, 3u);
+  EXPECT_EQ(
+      craft_packets(
+          folder, "handshake: false\nclose: open\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n")
+          .packets,
+      2u);
+  EXPECT_EQ(
+      craft_packets(
+          folder, "handshake: false\nclose: reset\nacks: false\nsteps: [{request: Metadata, version: 1, answer: {}}]\n")
+          .packets,
+      3u);
   EXPECT_EQ(craft_packets(folder, "steps: []\n").packets, 6u);
 }
 

@@ -56,9 +56,30 @@ TEST(Properties, LeavesTileDamagedBodies) {
   for (const Vector& v : small()) {
     if (v.body.size() > 200) continue;
     for (std::size_t at = 0; at < v.body.size(); ++at) {
-      for (const std::uint8_t flip : {0x01, 0x80, 0xff}) {
+      for (const std::uint8_t flip : {0x01, 0x02, 0x04, 0x08, 0x10, 0x20, 0x40, 0x80, 0xff}) {
         Blob damaged = v.body;
         damaged[at] ^= flip;
+        (void)tree.fill(programs, {.message = v.message, .version = v.version}, damaged);
+        ASSERT_EQ(untiled(tree, damaged.size()), "") << name(v) << ", byte " << at;
+      }
+    }
+  }
+}
+
+// At every place, so that nested lengths and counts get them too: 2^31 - 1, the least, -2; the same as varints; one too
+// long.
+TEST(Properties, LeavesTileBodiesWithExtremeLengths) {
+  const Blob claims[] = {{0x7f, 0xff, 0xff, 0xff},       {0x80, 0, 0, 0},
+                         {0xff, 0xff, 0xff, 0xfe},       {0x80, 0x80, 0x80, 0x80, 0x08},
+                         {0xff, 0xff, 0xff, 0xff, 0x0f}, {0x80, 0x80, 0x80, 0x80, 0x80, 0}};
+  ProgramSet programs(Interest::everything());
+  Tree tree;
+  for (const Vector& v : small()) {
+    if (v.body.size() > 200) continue;
+    for (const Blob& claim : claims) {
+      for (std::size_t at = 0; at + claim.size() <= v.body.size(); ++at) {
+        Blob damaged = v.body;
+        std::copy(claim.begin(), claim.end(), damaged.data() + at);
         (void)tree.fill(programs, {.message = v.message, .version = v.version}, damaged);
         ASSERT_EQ(untiled(tree, damaged.size()), "") << name(v) << ", byte " << at;
       }

@@ -7,6 +7,7 @@
 #include <memory>
 #include <random>
 
+#include "dump/easy_run.h"
 #include "json_check.h"
 
 namespace kparse::test {
@@ -185,6 +186,25 @@ TEST(Bytes, Modes) {
   JsonWriter w;
   write_bytes(w, {}, BytesAs::base64);
   EXPECT_EQ(w.view(), "null");
+}
+
+// Buffers of their exact sizes: the sanitizers see a byte too many.
+TEST(JsonWriter, EasyRunsOfEveryLengthEndAnywhere) {
+  std::mt19937 random(1);
+  for (std::size_t size = 1; size < 70; ++size) {
+    for (std::size_t stop = 0; stop <= size; ++stop) {
+      std::vector<char> in(size), out(2 * size + easy_slack);
+      for (char& c : in) c = "\"\\ ~ab"[random() % 6];
+      if (stop < size) in[stop] = "\0\x1f\x7f\x80\xff"[random() % 5];
+      std::string written;
+      for (std::size_t n = 0; n < stop; ++n) (written += in[n] == '"' || in[n] == '\\' ? "\\" : "") += in[n];
+      for (const auto way : {easy_run, easy::narrow}) {
+        const EasyRun run = way(in.data(), size, out.data());
+        ASSERT_EQ(run.took, stop);
+        ASSERT_EQ(std::string(out.data(), run.end), written);
+      }
+    }
+  }
 }
 
 }  // namespace

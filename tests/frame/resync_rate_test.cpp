@@ -171,7 +171,7 @@ TEST_P(ResyncRate, FalseOnesAreRare) {
               static_cast<unsigned long long>(tally.searches), static_cast<unsigned long long>(tally.wrong),
               100.0 * static_cast<double>(tally.wrong) / static_cast<double>(tally.searches));
   // When the start of a frame is lost, nothing tells frames in its payload from those of the stream.
-  const double most = GetParam().second == Kind::frames_inside ? 1 : 0.0015;
+  const double most = GetParam().second == Kind::frames_inside ? 0.87 : 0.0015;
   EXPECT_LE(static_cast<double>(tally.wrong), most * static_cast<double>(tally.searches));
 }
 

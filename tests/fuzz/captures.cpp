@@ -59,6 +59,10 @@ void segments(Bytes input) {
   Input in(input);
   Tiles tiles;
   capture::TcpTable tcp(tiles, small);
+  Tiles long_tiles;
+  capture::TcpOptions long_options = small;
+  long_options.short_cut = false;
+  capture::TcpTable long_way(long_tiles, long_options);
   Stamp now{.time_ns = 1};
   std::uint32_t next[6][2] = {};
   std::uint8_t content[256];
@@ -84,9 +88,12 @@ void segments(Bytes input) {
     ++now.packet;
     now.time_ns += (flags & 0x40) != 0 ? 50'000'000 : 100;
     tcp.add(s, now);
+    long_way.add(s, now);
   }
+  long_way.finish();
   tcp.finish();
   tiles.finish();
+  KPARSE_HOLDS(tiles.heard == long_tiles.heard);
   KPARSE_HOLDS(tcp.stats().lost_bytes == tiles.lost_bytes && tcp.stats().cut_bytes == tiles.cut_bytes);
 }
 

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "capture/fingerprint.h"
 #include "capture/tcp.h"
 #include "targets.h"
 
@@ -13,12 +14,15 @@ class Tiles final : public capture::StreamHandler {
  public:
   [[nodiscard]] bool wants_segments() const noexcept override { return true; }
   void on_open(capture::Conn& c, const Stamp&) override { KPARSE_HOLDS(open_.emplace(c.number(), Ends{}).second); }
-  void on_data(capture::Conn& c, int direction, std::uint64_t offset, Bytes b, const Stamp&, const Stamp&) override {
+  void on_data(capture::Conn& c, int direction, std::uint64_t offset, Bytes b, const Stamp& carried,
+               const Stamp& now) override {
     KPARSE_HOLDS(!b.empty());
-    sum_ += b[0] + b[b.size() - 1];
+    hear({b[0], b[b.size() - 1], carried.packet, now.packet});
     advance(c, direction, offset, b.size());
   }
-  void on_gap(capture::Conn& c, int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp&, const Stamp&) override {
+  void on_gap(capture::Conn& c, int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown,
+              const Stamp& now) override {
+    hear({cut, shown.packet, now.packet});
     KPARSE_HOLDS(bytes > 0);
     (cut ? cut_bytes : lost_bytes) += bytes;
     advance(c, direction, offset, bytes);
@@ -32,6 +36,7 @@ class Tiles final : public capture::StreamHandler {
   void finish() const { KPARSE_HOLDS(open_.empty()); }
 
   std::uint64_t lost_bytes = 0, cut_bytes = 0;
+  std::uint64_t heard = 0;  ///< a hash of the data and gaps, in their order
 
  private:
   struct Ends {
@@ -47,10 +52,13 @@ class Tiles final : public capture::StreamHandler {
     Ends& e = of(c);
     KPARSE_HOLDS(!e.ended[direction] && e.at[direction] == offset);
     e.at[direction] += bytes;
+    hear({c.number(), static_cast<std::uint64_t>(direction), bytes});
+  }
+  void hear(std::initializer_list<std::uint64_t> numbers) {
+    for (const std::uint64_t n : numbers) heard = capture::mix(heard, n);
   }
 
   std::map<std::uint64_t, Ends> open_;
-  unsigned sum_ = 0;
 };
 
 }  // namespace kparse::fuzz

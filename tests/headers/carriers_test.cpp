@@ -332,5 +332,10 @@ TEST(Traceparent, FollowsTheGrammar) {  // W3C Trace Context, section 3.2
   }
 }
 
+TEST(RecogniseValue, AtTheEndOfTime) {
+  const std::uint8_t value[] = {0, 0, 0, 0, 7, 'a', 'b', 'c', 'd', 'e'};
+  EXPECT_EQ(recognise_value(value, INT64_MAX).carrier, Carrier::confluent);
+}
+
 }  // namespace
 }  // namespace kparse

@@ -202,7 +202,7 @@ TEST(Property, RandomDraftsComeBack) {
 
 // Sixteen or thirty-two places at a time find what one at a time finds, and look at nothing behind the end.
 TEST(FindPair, EveryPlaceOfEveryLength) {
-  for (std::size_t size = 0; size <= 200; ++size) {
+  for (std::size_t size = 0; size <= 420; ++size) {
     const auto in = std::make_unique<std::uint8_t[]>(size);
     std::memset(in.get(), 'p', size);
     const Bytes bytes(in.get(), size);

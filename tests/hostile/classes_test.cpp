@@ -139,6 +139,7 @@ TEST(HostileClass, MessagesInsideMessagesInsideMessages) {
   }
   const Tally t = read(set.view(), scratch, {.verify_crc = false});
   EXPECT_EQ(t.batches, 1u);
+  EXPECT_EQ(t.errors.size(), 1u);
   EXPECT_LE(t.records, 1u);
 }
 

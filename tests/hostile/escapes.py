@@ -9,6 +9,8 @@ import csv
 import io
 import json
 import os
+import pty
+import subprocess
 import sys
 import tempfile
 
@@ -66,7 +68,7 @@ def problem(form, out):
                 json.loads(document)
         except ValueError as e:
             return f"no JSON: {e}"
-        if bad := [c for c in obeyed(text) if int(c, 16) < 32]:
+        if bad := obeyed(text):
             return f"raw control characters: {bad}"
         return None
     if form == "csv":
@@ -77,7 +79,23 @@ def problem(form, out):
         return None
     if bad := obeyed(text):
         return f"a terminal would obey {bad}"
+    if "line\nfeed" in text:
+        return "a name begins a line of its own"
     return None
+
+
+def on_a_terminal(words):
+    ours, theirs = pty.openpty()
+    out = b""
+    with subprocess.Popen(words, stdout=theirs, stderr=subprocess.DEVNULL):
+        os.close(theirs)
+        try:
+            while more := os.read(ours, 65536):
+                out += more
+        except OSError:  # how a terminal says that the other end is closed
+            pass
+    os.close(ours)
+    return out.replace(b"\r\r\n", b"\n")
 
 
 def is_number(field):
@@ -106,7 +124,13 @@ def main():
                 if problems:
                     wrong += 1
                     print(f"{ran.replace(capture, 'CAPTURE')}: {what}: {problems}")
-        if missing := {"report", "frames", "dump", "records", "groups", "txns", "trace", "lint", "audit"} - showing:
+        for command in ("frames", "records", "audit"):
+            out = on_a_terminal([kparse, command, "--format", "csv", capture])
+            checked += 1
+            if bad := problem("text", out) if b"owned" in out else "nothing of the capture":
+                wrong += 1
+                print(f"{command}: CSV on a terminal: {bad}")
+        if missing := {"report", "frames", "dump", "records", "groups", "txns", "trace", "lint", "audit", "diff"} - showing:
             wrong += 1
             print(f"nothing of the capture is in the output of {sorted(missing)}")
         if left := os.listdir(empty):

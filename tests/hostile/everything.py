@@ -5,6 +5,8 @@ import os
 import re
 import subprocess
 
+OTHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "samples", "captures", "otel-traceparent.pcap")
+
 # Arguments for each command, "FORMAT" being each of its formats. None: what it shows is what the user gave it, or
 # nothing of a capture. A command that isn't here is an error: new ones have to be looked at.
 RUNS = {
@@ -15,7 +17,7 @@ RUNS = {
     "groups": [["--all"], []],
     "txns": [["--all"]],
     "trace": [["--list"], ["--by", "key", "--list"], ["--by", "trace", "--list"]],
-    "diff": [["CAPTURE"]],
+    "diff": [[OTHER]],
     "lint": [["--all"], []],
     "audit": [[]],
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
@@ -44,7 +46,7 @@ def outputs(kparse, capture, folder, captures_only=False):
     for command in commands(kparse):
         for form in formats(kparse, command):
             for run in RUNS[command]:
-                words = [kparse, command] + (["--format", form] if form else []) + [capture if w == "CAPTURE" else w for w in run]
+                words = [kparse, command] + (["--format", form] if form else []) + run
                 written = None
                 if command == "extract":
                     written = os.path.join(folder, "out.pcapng")
@@ -62,9 +64,12 @@ def outputs(kparse, capture, folder, captures_only=False):
         report = os.path.join(folder, "report.json")
         with open(report, "wb") as f:
             f.write(subprocess.run([kparse, "report", "--format", "json", capture], capture_output=True, check=True).stdout)
-        p = subprocess.run([kparse, "diff", "--format", form, report, report], capture_output=True, cwd=folder)
+        p = subprocess.run([kparse, "diff", "--format", form, OTHER, report], capture_output=True, cwd=folder)
         yield f"diff {form} of reports", form, p.stdout, p.stderr
         os.remove(report)
+    for words in (["dump", "--output", "no/such/folder"], ["dump", "--keylog", capture], ["craft", "-o", "no/such/folder"], ["decode", "--records"]):
+        p = subprocess.run([kparse, *words, capture], capture_output=True, cwd=folder)  # what is said of a failure
+        yield " ".join(words), "text", b"", p.stderr
     baseline = os.path.join(folder, "baseline.json")
     p = subprocess.run([kparse, "lint", "--write-baseline", baseline, capture], capture_output=True, cwd=folder)
     with open(baseline, "rb") as f:

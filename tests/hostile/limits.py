@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: MIT
 """Captures that are made to fill tables: memory stays bounded, and the report says what was full.
 
-usage: limits.py KPARSE [SCALE]     SCALE: 1 is 100,000 connections, 2^20 topics, 10^6 header names (default 0.04)
+usage: limits.py KPARSE [--full]     --full: 100,000 connections, 2^20 topics, 10^6 header names; else just past the limits
 Prints seconds and the largest resident size of each command.
 """
+import gzip
 import json
 import os
 import struct
@@ -18,7 +19,7 @@ from packets import ACK, ETHERNET, FIN, PSH, SYN, Packet, ethernet, write_pcap  
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
 COMMANDS = (["report", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
-            ["trace", "--format", "json"], ["audit", "--format", "json"], ["frames"], ["records"])
+            ["trace", "--format", "json"], ["audit", "--format", "json"], ["frames"], ["records", "--bytes", "none"], ["dump"])
 
 
 def frame(content):
@@ -143,11 +144,8 @@ def header_names(n):
     t = Connection(c, 0).open()
     for k in range(0, n, 1000):
         headers = b"".join(varint(len(x)) + x + varint(-1) for i in range(k, k + 1000) for x in [b"header-%d" % i])
-        record = b"\0" + varint(0) + varint(0) + varint(-1) + varint(1) + b"v" + varint(1000) + headers
-        record = varint(len(record)) + record
-        after = struct.pack(">ibIhiqqqhii", 0, 2, 0, 0, 0, 1, 1, -1, -1, -1, 1) + record
-        batch = struct.pack(">qi", 0, len(after)) + after
-        body = struct.pack(">hhi", -1, -1, 1000) + struct.pack(">i", 1) + string(b"t") + struct.pack(">iii", 1, 0, len(batch)) + batch
+        content = bytes(3) + varint(-1) + varint(1) + b"v" + varint(1000) + headers
+        body = struct.pack(">hhi", -1, -1, 1000) + array([string(b"t") + array([bytes(4) + frame(batch(varint(len(content)) + content))])])
         t.say(0, request(0, 3, k, b"c", body))
         t.say(1, answer(k, struct.pack(">i", 1) + string(b"t") + struct.pack(">iihqq", 1, 0, 0, k, -1) + struct.pack(">i", 0)))
     t.close()
@@ -177,10 +175,70 @@ def clock_back(n):
     return c
 
 
-# Size at scale 1; tables that have to be named as full, where more than so many things came.
-KINDS = ((connections, 100_000, {"clients": 10_000}), (connections_at_once, 100_000, {}), (syn_flood, 1_000_000, {"connections without data": 65_536}), (topics, 2**20, {"topics": 10_000}),
-         (topic_ids, 2**20, {}), (header_names, 1_000_000, {"header names by topic": 20_000}), (endless_api_versions, 500_000, {"clients": 10_000}),
-         (clock_back, 200_000, {}))
+def array(items):
+    items = list(items)
+    return struct.pack(">i", len(items)) + b"".join(items)
+
+
+def record(value=b"v"):
+    content = bytes(3) + varint(-1) + varint(len(value)) + value + varint(0)
+    return varint(len(content)) + content
+
+
+def batch(payload, count=1, codec=0, producer=-1):
+    return bytes(8) + frame(struct.pack(">ibIhiqqqhii", 0, 2, 0, codec, count - 1, 1, 1, producer, 0, 0, count) + payload)
+
+
+def produced(by_topic, client=b"c", error=0):
+    """One Produce and its answer. by_topic: names to the records of their partitions."""
+    c = Capture()
+    t = Connection(c, 0).open().say(0, request(18, 0, 0)).say(1, answer(0, API_VERSIONS))
+
+    def each(f):
+        return array(string(name) + array(struct.pack(">i", i) + f(r) for i, r in enumerate(sets)) for name, sets in by_topic.items())
+    t.say(0, request(0, 3, 1, client, struct.pack(">hhi", -1, -1, 1000) + each(frame)))
+    t.say(1, answer(1, each(lambda _: struct.pack(">hqq", error, 0, -1)) + bytes(4))).close()
+    return c
+
+
+def long_client_id(n):
+    """Once on the wire, and in the row of each topic and error."""
+    return produced({b"t%d" % i: [b""] for i in range(n)}, b"x" * 32000, error=6)
+
+
+def long_topic(n):
+    """Once on the wire, for all its partitions."""
+    return produced({b"x" * 32000: [batch(record(), producer=1)] * n})
+
+
+def bomb(n):
+    """Blocks of zstd, four bytes for 128 KiB."""
+    return produced({b"t": [batch(bytes.fromhex("28b52ffd0058" + "02001000" * n), codec=4)]})
+
+
+def tiny_records(n):
+    return produced({b"t": [batch(gzip.compress(record() * n), n, codec=1)]})
+
+
+def many_large_batches(n):
+    """Each within the limits of a batch, all in one small frame."""
+    return produced({b"t": [batch(gzip.compress(record(b"a" * 4_000_000)), codec=1) * n]})
+
+
+# What makes it; its size in the tests, and the MiB that no command may pass there; its full size; the limit that the report has to name.
+KINDS = ((connections, 12_000, 80, 100_000, "clients"),
+         (connections_at_once, 4_000, 80, 100_000, None),
+         (syn_flood, 80_000, 320, 1_000_000, "connections without data"),
+         (topics, 40_000, 80, 2**20, "topics"),
+         (topic_ids, 40_000, 64, 2**20, None),
+         (header_names, 40_000, 64, 1_000_000, "header names by topic"),
+         (endless_api_versions, 20_000, 64, 500_000, "clients"),
+         (clock_back, 8_000, 64, 200_000, None),
+         (long_client_id, 3_000, 64, 10_000, "names"),
+         (long_topic, 3_000, 64, 10_000, "names"),
+         (bomb, 2_500, 64, 2_500, None),
+         (tiny_records, 200_000, 64, 1_000_000, None),
+         (many_large_batches, 120, 320, 120, None))
 
 
 def run(kparse, words, capture, out):
@@ -195,20 +253,20 @@ def run(kparse, words, capture, out):
 
 def main():
     if sys.argv[1] == "--make":  # in a process of its own: a child's peak counts from what its parent has
-        make = next(k for k, _, _ in KINDS if k.__name__ == sys.argv[2])
+        make = next(k for k, *_ in KINDS if k.__name__ == sys.argv[2])
         write_pcap(sys.argv[4], ETHERNET, make(int(sys.argv[3])).packets)
         return
-    kparse, scale = os.path.abspath(sys.argv[1]), float(sys.argv[2]) if len(sys.argv) > 2 else 0.04
-    most = 1024  # MiB
+    kparse, at_full_size = os.path.abspath(sys.argv[1]), "--full" in sys.argv
     checked = wrong = 0
     with tempfile.TemporaryDirectory() as work:
         capture, out = os.path.join(work, "capture.pcap"), os.path.join(work, "out")
-        for make, full, tables in KINDS:
-            n = int(full * scale)
+        for make, n, most, full, table in KINDS:
+            if at_full_size:
+                n, most = full, 1024
             subprocess.run([sys.executable, os.path.abspath(__file__), "--make", make.__name__, str(n), capture], check=True)
             size = os.path.getsize(capture) / 2**20
             for words in COMMANDS:
-                status, seconds, peak, err = run(kparse, words, capture, out)
+                status, seconds, peak, err = run(kparse, words, capture, out if words[0] == "report" else os.devnull)
                 checked += 1
                 print(f"{make.__name__} {n}, {size:.0f} MiB: {words[0]}: {seconds:.2f} s, {peak:.0f} MiB", flush=True)
                 if status not in (0, 1) or peak > most:
@@ -218,10 +276,9 @@ def main():
                 if words[0] == "report":
                     with open(out, encoding="utf-8") as f:
                         said = {t["name"]: t for t in json.load(f)["seen"]["limits"]}
-                    for table, room in tables.items():
-                        if n > room * 1.2 and table not in said:
-                            wrong += 1
-                            print(f"  the table {table} must have been full, limits: {said}")
+                    if table and table not in said:
+                        wrong += 1
+                        print(f"  the limit of {table} must have been reached, limits: {said}")
     print(f"{checked} checked, {wrong} wrong")
     sys.exit(1 if wrong else 0)
 

@@ -75,6 +75,7 @@ def metadata_record(kparse, key, message, body):
 
 def conversations(kparse):
     yield sasl("PLAIN", [f"\0alice\0{secret('plain')}"], [""])
+    yield sasl("PLAIN", [f"alice\0{secret('plain, malformed')}\0"], [""])
     yield sasl("PLAIN", [f"\0alice\0{secret('plain raw')}"], [""], 0)
     for version in (1, 0):
         for mechanism in ("SCRAM-SHA-256", "SCRAM-SHA-512"):
@@ -99,7 +100,8 @@ def conversations(kparse):
                 {"name": "my.own.setting", "value": secret("config described"), "isSensitive": True,
                  "synonyms": [{"name": "my.own.setting", "value": secret("synonym"), "source": 1}]}]}]}},
            {"request": "CreateTopics", "version": 5, "body": {"topics": [{"name": "t", "numPartitions": 1, "replicationFactor": 1,
-            "configs": [{"name": "x.ssl.key.password", "value": secret("config of a new topic")}]}]}, "answer": {"topics": []}},
+            "configs": [{"name": "x.ssl.key.password", "value": secret("config of a new topic")},
+                        {"name": "SSL_KEYSTORE_KEY", "value": secret("config in upper case")}]}]}, "answer": {"topics": []}},
            {"request": "AlterUserScramCredentials", "version": 0, "body": {"deletions": [], "upsertions": [
                {"name": "bob", "mechanism": 1, "iterations": 4096, "salt": token(secret("salt")), "saltedPassword": token(secret("salted password"))}]},
             "answer": {"results": []}}]

@@ -18,11 +18,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr RuleOption slow_options[] = {{"slow-ms", 500, "ms", "what takes longer is slow"}, {"share", 0.05, "", "of all"}};
+constexpr RuleOption slow_options[] = {{"slow-ms", 500, "ms", "what takes longer is slow"},
+                                       {"share", 0.05, "", "of all"}};
 constexpr std::string_view better[] = {"KP-BETTER"};
-constexpr RuleInfo slow = {.id = "KP-SLOWLY", .severity = Severity::warning, .scope = RuleScope::frame,
-                           .condition = "It takes longer than slow-ms.", .why = "People wait.", .fix = "Look at the broker's disks.",
-                           .example = "Fetch took 612 ms.", .sources = "KIP-1; Kafka's RequestChannel", .options = slow_options,
+constexpr RuleInfo slow = {.id = "KP-SLOWLY",
+                           .severity = Severity::warning,
+                           .scope = RuleScope::frame,
+                           .condition = "It takes longer than slow-ms.",
+                           .why = "People wait.",
+                           .fix = "Look at the broker's disks.",
+                           .example = "Fetch took 612 ms.",
+                           .sources = "KIP-1; Kafka's RequestChannel",
+                           .options = slow_options,
                            .instead = better};
 constexpr RuleInfo fact = {.id = "KP-FACT", .severity = Severity::info, .scope = RuleScope::client, .condition = "A fact.",
                            .why = "To know it.", .fix = "Nothing.", .example = "It is so.", .sources = "KIP-2", .healthy = true};

@@ -171,7 +171,8 @@ TEST(RecordWriterTest, TransactionMarkers) {
 TEST(RecordWriterTest, EmptiedAndAgedBatches) {
   // As Kafka's filterTo leaves them.
   const Keeper emptied = read_all(write(
-      {.codec = Codec::gzip, .base_offset = 9, .base_sequence = 4, .max_timestamp = some_time, .last_offset_delta = 2}, {}));
+      {.codec = Codec::gzip, .base_offset = 9, .base_sequence = 4, .max_timestamp = some_time, .last_offset_delta = 2},
+      {}));
   EXPECT_FALSE(emptied.batches[0].error);
   EXPECT_EQ(emptied.batches[0].batch.batch_length, 49);
   EXPECT_EQ(emptied.batches[0].batch.count, 0);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <map>
+#include <random>
 #include <set>
 #include <string>
 
@@ -206,6 +207,38 @@ TEST(RecordCounter, NamesThatAreNoUtf8AreOneWhenTheyPrintAlike) {
   const Counted c = count({batch({{.key = "k", .value = "v", .headers = {{"bad\xff", "1"}, {"bad\xfe", "2"}}}})});
   ASSERT_EQ(c.headers.size(), 1u);
   EXPECT_EQ(c.headers[0].count, 2u);
+}
+
+// Runs of records with the same names, which differ from the run before in one header: counted here by a map.
+TEST(RecordCounter, HeadersThatAreNearlyTheUsualOnes) {
+  std::mt19937 random(1);
+  std::vector<std::string> names{""};
+  for (const std::size_t size : {1, 7, 8, 14, 15, 16, 17, 63, 64})
+    for (const char last : {'a', 'b'}) names.push_back(std::string(size - 1, 'n') + last);
+  std::map<std::string, NamedHeader> expected;
+  std::vector<Made> records;
+  std::vector<Header> headers;
+  for (int n = 0; n < 5000; ++n) {
+    if (n % 40 == 0) headers.resize(1 + random() % 4);
+    if (n % 3 == 0) headers[random() % headers.size()].first = names[random() % names.size()];
+    std::set<std::string> here;
+    for (auto& [name, value] : headers) {
+      value = std::string(random() % 2 ? random() % 4 : random() % 90, 'v');
+      if (random() % 30 == 0) value.reset();
+      NamedHeader& e = expected[name];
+      ++e.count;
+      e.records += here.insert(name).second;
+      e.nulls += !value;
+      e.bytes += name.size() + value.value_or("").size();
+    }
+    records.push_back({.key = "k", .value = "v", .headers = headers});
+  }
+  const Counted c = count({batch(records)});
+  ASSERT_EQ(c.headers.size(), expected.size());
+  for (const auto& [name, e] : expected) {
+    const NamedHeader& h = header(c, name);
+    EXPECT_EQ(std::tie(h.count, h.records, h.nulls, h.bytes), std::tie(e.count, e.records, e.nulls, e.bytes)) << name;
+  }
 }
 
 }  // namespace

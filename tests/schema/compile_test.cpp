@@ -40,6 +40,9 @@ TEST(Compile, Syntax) {
   EXPECT_EQ(in_data("  a  int32  3-1\n"), "t.k:2: unknown word '3-1'");
   EXPECT_EQ(in_data("   a  int32\n"), "t.k:2: indented by an odd number of blanks");
   EXPECT_EQ(in_data("  a  int32\n    b  int32\n"), "t.k:3: indented deeper than the line above allows");
+  std::string deep;
+  for (std::size_t depth = 1; depth <= 13; ++depth) deep += std::string(2 * depth, ' ') + "a  []\n";
+  EXPECT_NE(in_data(deep).find("t.k:14: nested more than 12 deep"), std::string::npos);
   EXPECT_EQ(in_data("  a  int32  default\n"), "t.k:2: 'default' needs a value");
   EXPECT_EQ(complaints("data D 0+\n"), "t.k:1: '0+' is no closed range of versions");
   EXPECT_EQ(complaints("data D\n"), "t.k:1: a name and versions are missing");

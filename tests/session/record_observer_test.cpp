@@ -186,5 +186,24 @@ TEST_F(RecordObserverTest, APartialBatchInAFetchIsNormal) {
   EXPECT_EQ(take().size(), 2u);
 }
 
+TEST_F(RecordObserverTest, ATopicByNameAfterOneByIdHasItsOffsets) {
+  const std::uint8_t id[16] = {7};
+  const TopicRef by_id{.name = {}, .id = id};
+  answer(observer_, produce(observer_, {{by_id, 0, {"x"}}}), {{by_id, 0, 4}});
+  answer(observer_, produce(observer_, {{named("t"), 0, {"y"}}}), {{named("t"), 0, 9}});
+  EXPECT_EQ(take(), (Lines{"produce c ?-0@4 x", "produce c t-0@9 y"}));
+}
+
+TEST_F(RecordObserverTest, ASmallRequestDoesNotKeepTheMemoryOfALargeOne) {
+  ProduceHold hold;
+  for (const std::size_t size : {500'000, 100}) {
+    HeldProduce& h = hold.add(info_, request("c"));
+    hold.add_part(named("t"), 0, std::vector<std::uint8_t>(size));
+    hold.complete();
+    EXPECT_LE(h.bytes.capacity(), 2 * size);
+    hold.release(h);
+  }
+}
+
 }  // namespace
 }  // namespace kparse::cli

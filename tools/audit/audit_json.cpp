@@ -99,7 +99,10 @@ void write_csv(cli::Output& out, const Audit& audit) {
     for (const auto& [call, judged] : j.calls) {
       who.client_id_null ? csv.empty() : csv.text(who.client_id);
       csv.text(hosts).text(who.software).text(who.software_version).text(who.principal);
-      csv.text(who.inter_broker ? "true" : "false").text(name_or_key(call->api_key)).number(call->version).number(call->count);
+      csv.text(who.inter_broker ? "true" : "false")
+          .text(name_or_key(call->api_key))
+          .number(call->version)
+          .number(call->count);
       csv.text(cli::rfc3339(call->first.time_ns)).text(cli::rfc3339(call->last.time_ns)).text(line_of(audit.target));
       csv.text(name_of(judged.verdict)).text(judged.since ? line_of(*judged.since) : std::string_view{});
       csv.text(reason_text(*call, judged, audit.target));

@@ -16,7 +16,8 @@
 namespace kparse::capture {
 
 struct ConnKey {
-  std::array<std::uint64_t, 5> words{};  // both addresses, the lower endpoint first; then their ports and the IP version
+  std::array<std::uint64_t, 5>
+      words{};  // both addresses, the lower endpoint first; then their ports and the IP version
 
   // Word by word, as they were written: wider loads would wait for the stores.
   bool operator==(const ConnKey& o) const noexcept {

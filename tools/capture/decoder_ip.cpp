@@ -203,7 +203,8 @@ bool Decoder::plain_tcp(const Packet& p) {
   const auto address = [b](std::size_t at, Endpoint& to) {
     std::uint32_t v4 = 0;
     std::memcpy(&v4, b.data() + at, 4);
-    const std::uint32_t all __attribute__((vector_size(16))) = {v4, 0, 0, 0};  // one store, which loads needn't wait for
+    const std::uint32_t all
+        __attribute__((vector_size(16))) = {v4, 0, 0, 0};  // one store, which loads needn't wait for
     std::memcpy(to.ip.data(), &all, 16);
     to.v6 = false;
   };

@@ -10,7 +10,8 @@ namespace {
 /// True: source and destination change places in the key.
 bool make_key(const Segment& s, ConnKey& key) {
   const auto words = [](const Endpoint& e) {
-    return std::tuple(std::uint64_t{e.port}, load_be<std::uint64_t>(e.ip.data()), load_be<std::uint64_t>(e.ip.data() + 8));
+    return std::tuple(std::uint64_t{e.port}, load_be<std::uint64_t>(e.ip.data()),
+                      load_be<std::uint64_t>(e.ip.data() + 8));
   };
   const bool swapped = words(s.source) > words(s.destination);
   const auto [low_port, low0, low1] = words(swapped ? s.destination : s.source);
@@ -30,8 +31,8 @@ inline bool TcpTable::in_turn(const Conn& c, int d, const Segment& s) const {
   constexpr std::uint8_t telling = Segment::syn | Segment::fin | Segment::rst | Segment::ack;
   return (s.flags & telling) == Segment::ack && !c.closed_ && !c.troubled_ && !c.silent_ && me.based && peer.based &&
          peer.acked_known && me.fin == Direction::none && s.payload.size() == s.wire_payload &&
-         s.seq == static_cast<std::uint32_t>(me.next) && static_cast<std::uint32_t>(peer.next) - s.acknowledged <= far &&
-         options_.short_cut;
+         s.seq == static_cast<std::uint32_t>(me.next) &&
+         static_cast<std::uint32_t>(peer.next) - s.acknowledged <= far && options_.short_cut;
 }
 
 /// What the rest of add() comes to for such a segment.

@@ -59,6 +59,7 @@ class Decode final : public Command {
     if (raw_records_) json.records = RecordsAs::base64;
     json.bytes = o.bytes;
     json.record_limits.max_batch = o.max_batch;
+    json.max_listed = std::max(json.max_listed, o.max_batch);
     json.record_limits.max_ratio = o.max_ratio;
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;

@@ -25,6 +25,7 @@ JsonOptions json_options(const CommonOptions& o, DraftDecoder* draft) {
                                                   : RecordsAs::nothing;
   j.bytes = o.bytes;
   j.record_limits.max_batch = o.max_batch;
+  j.max_listed = std::max(j.max_listed, o.max_batch);
   j.record_limits.max_ratio = o.max_ratio;
   j.record_limits.draft = draft;
   return j;
@@ -124,7 +125,7 @@ class Dump final : public Observer {
   /// For text: everything about a frame but its body, in one line.
   void heading(const ConversationInfo& c, Side from, const Stamp& first, std::int64_t time_ns, std::string_view what) {
     if (options_.format != Format::text) return;
-    mark_ = w_.size();
+    w_.truncate(1);  // the heading stands for the members so far
     const bool up = from == Side::client;
     heading_ = fmt::format("packet {}  {}  conversation {}  {} > {}  ", first.packet, human_time(time_ns), c.number,
                            up ? c.client : c.server, up ? c.server : c.client);
@@ -180,16 +181,14 @@ class Dump final : public Observer {
       return;
     }
     if (options_.format == Format::text) {
-      std::string_view rest = w_.view().substr(mark_);
-      if (rest.starts_with(',')) rest.remove_prefix(1);
-      text_ = paint_(Style::bold, heading_) + '\n';
-      if (rest != "}") append_json_as_text(text_, fmt::format("{{{}", rest), 2, paint_);
-      text_ += '\n';
-      out_.write(text_);
+      out_.write(paint_(Style::bold, heading_) + '\n');
+      write_json_as_text(out_, w_.view(), 2, paint_);
+      out_.write('\n');
     } else {
       w_.newline();
       out_.write(w_.view());
     }
+    w_.clear();
     w_.shrink(1u << 20);
   }
 
@@ -200,8 +199,7 @@ class Dump final : public Observer {
   JsonDump json_;
   BodyFacts facts_;
   Painter paint_;
-  std::string heading_, text_;
-  std::size_t mark_ = 0;
+  std::string heading_;
   bool lost_ = false;
   std::unordered_map<std::uint64_t, Context> contexts_;
 };

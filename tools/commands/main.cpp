@@ -2,6 +2,7 @@
 // The kparse command: finds the command, has its options parsed, runs it, and turns what happened into an exit status.
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <memory>
 #include <new>
@@ -154,17 +155,33 @@ int run(std::vector<std::string> args) {
                                near.empty() ? "" : fmt::format("; did you mean '{}'?", near)));
 }
 
+/// Of the exception at hand.
+int say_failure() noexcept {
+  try {
+    throw;
+  } catch (const std::bad_alloc&) {
+    std::fputs("kparse: out of memory\n", stderr);
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "kparse: %s\n", error.what());
+  } catch (...) {
+    std::abort();
+  }
+  return status_input;
+}
+
 }  // namespace
 
 }  // namespace kparse::cli
 
 int main(int argc, char** argv) {
+  // Memory may run out below what is noexcept, or on another thread. A core file would hold the capture's secrets.
+  std::set_terminate([] {
+    if (std::current_exception()) std::_Exit(kparse::cli::say_failure());
+    std::abort();
+  });
   try {
     return kparse::cli::run({argv + 1, argv + argc});
-  } catch (const std::bad_alloc&) {
-    std::fputs("kparse: out of memory\n", stderr);
-  } catch (const std::exception& error) {
-    std::fprintf(stderr, "kparse: %s\n", error.what());
+  } catch (const std::exception&) {
+    return kparse::cli::say_failure();
   }
-  return kparse::cli::status_input;
 }

@@ -103,7 +103,8 @@ void print_network(cli::Output& out, const cli::Painter& paint, const Everything
     for (std::size_t i = 1; i < lines.size(); ++i) out.print("{}{}\n", indent, lines[i]);
   }
   if (all.network.size() > rows_shown)
-    out.print("  {}\n", paint(cli::Style::dim, fmt::format("… {} more (--format json)", all.network.size() - rows_shown)));
+    out.print("  {}\n",
+              paint(cli::Style::dim, fmt::format("… {} more (--format json)", all.network.size() - rows_shown)));
   if (all.tcp.late_bytes > 0)
     out.print("  {} came after they had been given up\n", human_bytes(all.tcp.late_bytes));
   if (all.tcp.stray_packets > 0) out.print("  {} packets fit no connection\n", human_count(all.tcp.stray_packets));

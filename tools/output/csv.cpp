@@ -6,13 +6,18 @@
 #include <fmt/format.h>
 
 #include "output/output.h"
+#include "output/text.h"
 
 namespace kparse::cli {
 
 Csv& Csv::raw(std::string_view cell) {
   if (!first_) out_.write(',');
   first_ = false;
-  out_.write(cell);
+  if (out_.is_terminal()) {  // CSV has no escapes of its own
+    out_.write(printable(cell));
+  } else {
+    out_.write(cell);
+  }
   return *this;
 }
 

@@ -1,80 +1,145 @@
 // SPDX-License-Identifier: MIT
 #include "output/json_text.h"
 
-#include <rapidjson/document.h>
+#include <rapidjson/memorystream.h>
+#include <rapidjson/reader.h>
 
-#include <algorithm>
 #include <charconv>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
 
 namespace kparse::cli {
 namespace {
 
-using Value = rapidjson::Value;
+using rapidjson::SizeType;
 
-std::string_view text_of(const Value& v) { return {v.GetString(), v.GetStringLength()}; }
+/// The first pass: what the line of an array has to know before its elements come.
+struct ArraySizes : rapidjson::BaseReaderHandler<rapidjson::UTF8<>, ArraySizes> {
+  static constexpr std::size_t an_object = SIZE_MAX;
+  std::vector<SizeType> sizes;    ///< in the order of their beginnings; 0: it has scalars only
+  std::vector<std::size_t> open;  ///< places in `sizes`
 
-std::string scalar(const Value& v) {
-  if (v.IsNull()) return "null";
-  if (v.IsBool()) return v.GetBool() ? "true" : "false";
-  if (v.IsString()) return v.GetStringLength() ? printable(text_of(v)) : "\"\"";
-  char digits[32];
-  char* end = digits;
-  if (v.IsInt64())
-    end = std::to_chars(digits, digits + sizeof digits, v.GetInt64()).ptr;
-  else if (v.IsUint64())
-    end = std::to_chars(digits, digits + sizeof digits, v.GetUint64()).ptr;
-  else
-    end = std::to_chars(digits, digits + sizeof digits, v.GetDouble()).ptr;
-  return {digits, end};
-}
-
-bool is_scalar(const Value& v) { return !v.IsObject() && !v.IsArray(); }
-bool is_flat(const Value& v) { return v.IsArray() && std::all_of(v.Begin(), v.End(), is_scalar); }
-
-void object(std::string& to, const Value& v, int indent, const Painter& paint);
-
-void member(std::string& to, std::string_view name, const Value& v, int indent, const Painter& paint) {
-  to.append(static_cast<std::size_t>(indent), ' ');
-  to += paint(Style::cyan, printable(name));
-  if (is_scalar(v)) {
-    to += "  " + scalar(v) + '\n';
-  } else if (is_flat(v)) {
-    to += "  [";
-    for (const Value& x : v.GetArray()) to += (&x == v.Begin() ? "" : ", ") + scalar(x);
-    to += "]\n";
-  } else if (v.IsObject()) {
-    to += '\n';
-    object(to, v, indent + 2, paint);
-  } else {
-    to += "  " + std::to_string(v.Size()) + '\n';
-    for (const Value& x : v.GetArray()) {
-      const std::size_t start = to.size();
-      if (x.IsObject())
-        object(to, x, indent + 4, paint);
-      else
-        member(to, "", x, indent + 4, paint);
-      if (to.size() > start + static_cast<std::size_t>(indent) + 2)
-        to[start + static_cast<std::size_t>(indent) + 2] = '-';
-    }
+  bool StartObject() { return enter(an_object); }
+  bool StartArray() {
+    sizes.push_back(0);
+    return enter(sizes.size() - 1);
   }
-}
+  bool EndObject(SizeType) {
+    open.pop_back();
+    return true;
+  }
+  bool EndArray(SizeType size) {
+    if (sizes[open.back()] != 0) sizes[open.back()] = size;
+    return EndObject(size);
+  }
+  bool enter(std::size_t place) {
+    if (!open.empty() && open.back() != an_object) sizes[open.back()] = 1;
+    open.push_back(place);
+    return true;
+  }
+};
 
-void object(std::string& to, const Value& v, int indent, const Painter& paint) {
-  for (const auto& m : v.GetObject()) member(to, text_of(m.name), m.value, indent, paint);
+class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, IndentedLines> {
+ public:
+  IndentedLines(Output& out, const SizeType* sizes, std::size_t indent, const Painter& paint)
+      : out_(out), sizes_(sizes), paint_(paint), open_{{Shape::outside, indent}} {}
+
+  bool Null() { return scalar("null"); }
+  bool Bool(bool v) { return scalar(v ? "true" : "false"); }
+  bool Int(int v) { return number(v); }
+  bool Uint(unsigned v) { return number(v); }
+  bool Int64(std::int64_t v) { return number(v); }
+  bool Uint64(std::uint64_t v) { return number(v); }
+  bool Double(double v) { return number(v); }
+  bool String(const char* at, SizeType size, bool) { return scalar(size > 0 ? printable({at, size}) : "\"\""); }
+  bool Key(const char* at, SizeType size, bool) {
+    begin_line();
+    out_.write(paint_(Style::cyan, printable({at, size})));
+    return true;
+  }
+  bool StartObject() {
+    const Open around = open_.back();
+    if (around.shape == Shape::object) out_.write('\n');
+    dash_ = around.shape == Shape::list;
+    open_.push_back({Shape::object, around.indent + (around.shape == Shape::object ? 2 : 0)});
+    return true;
+  }
+  bool StartArray() {
+    begin_value();
+    const SizeType size = *sizes_++;
+    out_.write(size == 0 ? "[" : std::to_string(size) + '\n');
+    open_.push_back({size == 0 ? Shape::line : Shape::list, open_.back().indent + 4});
+    comma_ = false;
+    return true;
+  }
+  bool EndObject(SizeType) {
+    dash_ = false;
+    open_.pop_back();
+    return true;
+  }
+  bool EndArray(SizeType size) {
+    if (open_.back().shape == Shape::line) out_.write("]\n");
+    return EndObject(size);
+  }
+
+ private:
+  enum class Shape : std::uint8_t { outside, object, list, line };
+  struct Open {
+    Shape shape;
+    std::size_t indent;  ///< of what is inside
+  };
+
+  void begin_line() {
+    blanks_.assign(open_.back().indent, ' ');
+    if (std::exchange(dash_, false) || open_.back().shape == Shape::list) blanks_[blanks_.size() - 2] = '-';
+    out_.write(blanks_);
+  }
+  void begin_value() {
+    if (open_.back().shape == Shape::list) begin_line();
+    out_.write("  ");
+  }
+  bool scalar(std::string_view text) {
+    const bool in_line = open_.back().shape == Shape::line;
+    if (!in_line) begin_value();
+    if (in_line && std::exchange(comma_, true)) out_.write(", ");
+    out_.write(text);
+    if (!in_line) out_.write('\n');
+    return true;
+  }
+  bool number(auto v) {
+    char digits[32];
+    return scalar({digits, std::to_chars(digits, digits + sizeof digits, v).ptr});
+  }
+
+  Output& out_;
+  const SizeType* sizes_;
+  const Painter& paint_;
+  std::vector<Open> open_;
+  std::string blanks_;
+  bool dash_ = false;   ///< the next line is the first of a list's element
+  bool comma_ = false;  ///< the line has an element already
+};
+
+// Iterative: the nesting of record sets inside payloads inside bodies is bounded, but costs no trust this way.
+bool read_json(std::string_view json, auto& handler) {
+  rapidjson::MemoryStream in(json.data(), json.size());
+  return !rapidjson::Reader().Parse<rapidjson::kParseIterativeFlag>(in, handler).IsError();
 }
 
 }  // namespace
 
-void append_json_as_text(std::string& to, std::string_view json, int indent, const Painter& paint) {
-  // Iterative: the nesting of record sets inside payloads inside bodies is bounded, but costs no trust this way.
-  rapidjson::Document d;
-  d.Parse<rapidjson::kParseIterativeFlag>(json.data(), json.size());
-  if (d.HasParseError() || !d.IsObject()) {
-    to += json;
-    to += '\n';
+// Twice through the text: as a document it would take ten times its size.
+void write_json_as_text(Output& out, std::string_view json, int indent, const Painter& paint) {
+  ArraySizes arrays;
+  if (!json.starts_with('{') || !read_json(json, arrays)) {
+    out.write(json);
+    out.write('\n');
     return;
   }
-  object(to, d, indent, paint);
+  IndentedLines lines(out, arrays.sizes.data(), static_cast<std::size_t>(indent), paint);
+  read_json(json, lines);
 }
 
 }  // namespace kparse::cli

@@ -119,6 +119,9 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
   std::optional<Filter> filter;
   if (options.filter.any() || options.from_ns || options.to_ns) filter.emplace(options, cluster, observer);
   Summary s = read_once(options, captures, secrets, cluster, filter ? *filter : observer, diagnostics, true, out);
+  if (cluster.names_cut() > 0)
+    diagnostics.warning(
+        "", "names of more than " + std::to_string(max_name) + " bytes may be cut there; dump has them whole");
   s.unreadable = s.unreadable || secrets.unreadable();
   return s;
 }

@@ -61,6 +61,14 @@ void ProduceHold::add_part(const TopicRef& topic, std::int32_t partition, Bytes 
   held_ += more;
 }
 
+void ProduceHold::complete() {
+  HeldProduce& h = entries_.back();
+  if (room_of(h) <= 2 * h.weight) return;
+  h.client_id.shrink_to_fit();
+  h.parts.shrink_to_fit();
+  h.bytes.shrink_to_fit();
+}
+
 /// Answers mostly come in the order of their requests.
 ProduceHold::Waiting::iterator ProduceHold::place_of(Waiting& waiting, std::uint64_t serial) {
   if (!waiting.empty() && waiting.front()->serial == serial) return waiting.begin();

@@ -58,6 +58,8 @@ class ProduceHold {
   HeldProduce& add(const ConversationInfo&, const Request&);
   /// Copies a records field into the entry that add() gave last.
   void add_part(const TopicRef&, std::int32_t partition, Bytes records);
+  /// After its last part: a small request doesn't keep the memory of a large one before it.
+  void complete();
   /// nullptr when it isn't held. Valid until release().
   [[nodiscard]] HeldProduce* find(const ConversationInfo&, std::uint64_t serial);
   void release(HeldProduce&);

@@ -71,8 +71,9 @@ void RecordJson::write_party(const RecordsPlace& p) {
 }
 
 void RecordJson::begin_field(const RecordsPlace& p) {
-  const bool same_party = party_members_.size() != 0 && party_.conversation == p.conversation.number && party_.via == p.via &&
-                          party_.client_id_null == p.client_id_null && same_text(party_.client_id, p.client_id);
+  const bool same_party = party_members_.size() != 0 && party_.conversation == p.conversation.number &&
+                          party_.via == p.via && party_.client_id_null == p.client_id_null &&
+                          same_text(party_.client_id, p.client_id);
   if (!same_party) write_party(p);
   if (!same_party || p.first != first_ || p.completed.time_ns != time_ns_) write_packet(p);
   JsonWriter& w = shared_;

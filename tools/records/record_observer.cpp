@@ -61,6 +61,7 @@ void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) 
 
 void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error&) {
   request_ = nullptr;
+  if (held_) hold_.complete();
   held_ = nullptr;
   while (HeldProduce* h = hold_.surplus()) {
     answer_count_ = 0;
@@ -80,7 +81,9 @@ void RecordObserver::end_response(const ConversationInfo& c, const Response& r, 
   if (HeldProduce* h = hold_.find(c, r.serial)) {
     if (answer_count_ > 1)  // it allocates
       std::stable_sort(answers_.begin(), answers_.begin() + static_cast<std::ptrdiff_t>(answer_count_),
-                     [](const Answer& a, const Answer& b) { return std::tie(a.partition, a.topic) < std::tie(b.partition, b.topic); });
+                       [](const Answer& a, const Answer& b) {
+                         return std::tie(a.partition, a.topic) < std::tie(b.partition, b.topic);
+                       });
     give_held(*h);
   }
 }

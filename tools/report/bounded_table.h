@@ -23,6 +23,7 @@ struct FullTable {
   enum class Why : std::uint8_t {
     rows,      ///< it was full: `limit` rows
     long_key,  ///< names of more than `limit` bytes
+    cut,       ///< of names what is beyond `limit` bytes
   };
   std::string name;
   std::uint64_t limit = 0;
@@ -43,14 +44,14 @@ class BoundedTable {
   struct Slot {
     std::string key;
     std::uint64_t rank = 0;
-    std::uint64_t uid = 0;   ///< changes when the slot is given to another key; for those who keep pointers
+    std::uint64_t uid = 0;  ///< changes when the slot is given to another key
     Row row;
   };
 
   BoundedTable(std::string_view name, std::size_t limit) : name_(name), limit_(limit) {}
 
-  /// nullptr: the key is left out; `weight` events go with it. The pointer stays; its uid tells whether it still holds
-  /// the same key.
+  /// nullptr: the key is left out; `weight` events go with it. The pointer stays; it holds the same key until
+  /// evictions() changes.
   Slot* find_or_add(std::string_view key, std::uint64_t weight = 1) {
     const auto found = by_key_.find(key);
     if (found != by_key_.end()) return found->second;

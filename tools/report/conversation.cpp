@@ -6,10 +6,10 @@
 namespace kparse::report {
 
 ConversationState::Client& ConversationState::find_client(const Request& r, ClientTable& table, KeyBuilder& key) {
-  if (current_ && current_->name.null == r.client_id_null && current_->name.id == r.client_id) return *current_;
-  const auto found = std::find_if(clients_.begin(), clients_.end(), [&](const Client& c) {
-    return c.name.null == r.client_id_null && c.name.id == r.client_id;
-  });
+  const std::string_view id = kept_name(r.client_id);
+  if (current_ && current_->name.null == r.client_id_null && current_->name.id == id) return *current_;
+  const auto found = std::find_if(clients_.begin(), clients_.end(),
+                                  [&](const Client& c) { return c.name.null == r.client_id_null && c.name.id == id; });
   if (found != clients_.end()) {
     current_ = &*found;
   } else {
@@ -18,7 +18,7 @@ ConversationState::Client& ConversationState::find_client(const Request& r, Clie
       forget();
     }
     current_ = &clients_.emplace_back();
-    current_->name = {r.client_id_null, std::string(r.client_id)};
+    current_->name = {r.client_id_null, std::string(id)};
   }
   changes_.emplace_back(r.serial, current_);
   current_from_ = r.serial;

@@ -20,7 +20,8 @@ namespace kparse::report {
 class ConversationState {
  public:
   static constexpr std::size_t max_clients = 1024;
-  /// Where the client id changed from one request to the next, so that an answer finds the client of its request.
+  /// Where the client id changed from one request to the next, so that an answer finds the client of its request:
+  /// so many are kept at least, twice as many at most.
   static constexpr std::size_t max_changes = 1024;
 
   explicit ConversationState(const ConversationInfo& info)

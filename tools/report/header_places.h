@@ -14,13 +14,14 @@
 
 namespace kparse::report {
 
-/// The header rows of the record before, by place: nearly all records of a topic have the same headers in the same order,
-/// so most are found by one comparison.
+/// The header rows of the record before, by place: nearly all records of a topic have the same headers in the same
+/// order, so most are found by one comparison.
 class HeaderPlaces {
  public:
-  /// Counts the headers of a record of magic 2, if they are whole and have the names of those before. False: nothing was
-  /// counted, count() is next.
-  [[nodiscard, gnu::always_inline]] bool count_usual(const Record& r, const HeaderTable& table, HeaderSums& sums) noexcept {
+  /// Counts the headers of a record of magic 2, if they are whole and have the names of those before. False: nothing
+  /// was counted, count() is next.
+  [[nodiscard, gnu::always_inline]] bool count_usual(const Record& r, const HeaderTable& table,
+                                                     HeaderSums& sums) noexcept {
     if (__builtin_expect(r.header_count != usual_ || table.evictions() != evictions_, 0)) return false;
     const std::span<Place> places(places_.data(), static_cast<std::size_t>(usual_));
     const std::uint8_t* at = r.headers.data();
@@ -51,7 +52,7 @@ class HeaderPlaces {
   HeaderSums count(HeaderReader, const HeaderMeaning&, const TopicRef&, HeaderTable&, KeyBuilder&);
 
  private:
-  static constexpr std::size_t max_places = 256;
+  static constexpr std::size_t max_places = 64;
   static constexpr std::size_t max_usual_name = 63;  ///< its length has one byte
 
   struct Place {

@@ -8,8 +8,8 @@
 
 namespace kparse::report {
 
-HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meaning, const TopicRef& topic, HeaderTable& table,
-                        KeyBuilder& key) {
+HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meaning, const TopicRef& topic,
+                               HeaderTable& table, KeyBuilder& key) {
   key.clear();
   add_topic(key, topic);
   key.text(name);

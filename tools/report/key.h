@@ -27,11 +27,14 @@ class KeyBuilder {
   }
   /// Ends itself: what follows is never taken for a part of it. Of any length.
   KeyBuilder& text(std::string_view v) {
-    for (std::size_t nul = 0; (nul = v.find('\0')) != v.npos; v.remove_prefix(nul + 1))
-      key_.append(v.substr(0, nul + 1)).push_back('\1');
-    key_.append(v);
-    key_.push_back('\0');
-    key_.push_back('\0');
+    std::size_t at = key_.size();
+    key_.resize(at + 2 * v.size());
+    char* const to = key_.data();
+    for (const char c : v) {
+      to[at++] = c;
+      if (c == '\0') to[at++] = '\1';
+    }
+    key_.resize(at + 2);  // two zeros
     return *this;
   }
   KeyBuilder& optional(bool null, std::string_view v) {

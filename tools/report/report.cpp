@@ -29,6 +29,7 @@ Report::Report(const ReportData& d, const Cluster& cluster, const cli::Summary& 
       brokers(named_brokers(d.servers, d.endpoints)),
       full(full_tables(d)) {
   if (cluster.left_out() > 0) full.push_back({"topic ids", cluster.limit(), cluster.left_out()});
+  if (cluster.names_cut() > 0) full.push_back({"names", max_name, cluster.names_cut(), FullTable::Why::cut});
   if (s.tcp.evicted > 0) full.push_back({"live connections", capture::TcpOptions{}.max_connections, s.tcp.evicted});
   if (s.tcp.silent_evicted > 0)
     full.push_back({"connections without data", capture::TcpOptions{}.max_silent, s.tcp.silent_evicted});

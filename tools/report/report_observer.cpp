@@ -216,7 +216,8 @@ void ReportObserver::on_error(const ErrorSeen& e) {
   }
 }
 
-[[gnu::always_inline]] inline TopicRow* ReportObserver::mention(const TopicRef& topic, std::int32_t partition, bool produced) {
+[[gnu::always_inline]] inline TopicRow* ReportObserver::mention(const TopicRef& topic, std::int32_t partition,
+                                                                bool produced) {
   if (!now_.topic || !now_.topic->topic.is(topic)) {
     now_.topic = find_topic(topic, produced);
     if (!now_.topic) return nullptr;

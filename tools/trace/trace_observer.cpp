@@ -38,6 +38,7 @@ void TraceObserver::begin_response(const ConversationInfo& c, const Response& r)
   replica_ = replicas_.contains(c.number);
   seen_reader();
   read_from_ = seen_.read.size();
+  asked_.clear();
   share_group_.clear();
   share_ = false;
 }
@@ -170,7 +171,7 @@ void TraceObserver::on_records(const RecordsSeen& r) {
     taker.written.first = first_;
     taker.written.at = at_;
     taker.written.whole = whole_;
-    waiting_[{conversation_->number, serial_}].push_back(seen_.written.size());
+    waiting_[{conversation_->number, serial_}].emplace(key, seen_.written.size());
     seen_.written.push_back(taker.written);
     return;
   }
@@ -184,9 +185,8 @@ void TraceObserver::on_produce_answered(const ProduceAnswered& p) {
   const auto it = waiting_.find({conversation_->number, p.request_serial});
   if (it == waiting_.end()) return;
   const PartitionKey key{seen_.names.of(p.topic), p.partition};
-  for (const std::size_t n : it->second) {
-    Written& w = seen_.written[n];
-    if (w.partition != key) continue;
+  for (auto [at, end] = it->second.equal_range(key); at != end; at = it->second.erase(at)) {
+    Written& w = seen_.written[at->second];
     if (p.error != 0) {
       seen_.failed += w.count;
       w.count = 0;
@@ -234,11 +234,7 @@ void TraceObserver::seen_reader() {
 void TraceObserver::on_partition_fetched(const PartitionFetched& p) {
   if (p.asked_offset < 0 || replica_) return;
   const PartitionKey key{seen_.names.of(p.topic), p.partition};
-  for (std::size_t i = read_from_; i < seen_.read.size(); ++i) {
-    Read& r = seen_.read[i];
-    if (r.partition != key || r.from >= p.asked_offset) continue;
-    r.from = std::min(p.asked_offset, saturated_sum(r.to, 1));
-  }
+  if (seen_.read.size() > read_from_) asked_[key] = p.asked_offset;
 }
 
 void TraceObserver::on_share_acquired(const ShareAcquired& s) {
@@ -255,10 +251,15 @@ void TraceObserver::end_response(const ConversationInfo& c, const Response& r, c
   }
   if (readers_.size() < 100'000) readers_.try_emplace(c.number, Span{at_, at_});
   for (std::size_t i = read_from_; i < seen_.read.size(); ++i) {
-    seen_.read[i].actor = who;
-    seen_.read[i].conversation = c.number;
+    Read& read = seen_.read[i];
+    read.actor = who;
+    read.conversation = c.number;
+    if (const auto asked = asked_.find(read.partition); asked != asked_.end() && read.from < asked->second)
+      read.from = std::min(asked->second, saturated_sum(read.to, 1));
   }
-  std::erase_if(seen_.read, [](const Read& x) { return x.from > x.to; });
+  const auto first = seen_.read.begin() + static_cast<std::ptrdiff_t>(read_from_);
+  seen_.read.erase(std::remove_if(first, seen_.read.end(), [](const Read& x) { return x.from > x.to; }),
+                   seen_.read.end());
 }
 
 void TraceObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) { settle({c.number, serial}); }

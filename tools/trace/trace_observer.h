@@ -74,7 +74,7 @@ class TraceObserver final : public Observer {
   std::map<std::uint64_t, Span> readers_;
   std::map<std::string, std::uint32_t> mark_numbers_;
   std::vector<Marked> marked_;
-  std::map<RequestKey, std::vector<std::size_t>> waiting_;  ///< indexes into seen_.written
+  std::map<RequestKey, std::multimap<PartitionKey, std::size_t>> waiting_;  ///< indexes into seen_.written
   std::set<std::uint64_t> replicas_;                        ///< conversations of brokers that fetch
   std::map<std::string, story::Limit> event_limits_;
   std::uint64_t written_out_ = 0, read_out_ = 0, marked_out_ = 0, actors_out_ = 0;
@@ -85,6 +85,7 @@ class TraceObserver final : public Observer {
   Stamp first_, at_;
   /// Of the answer at hand.
   std::size_t read_from_ = 0;
+  std::map<PartitionKey, std::int64_t> asked_;  ///< offsets
   std::string share_group_;
   bool share_ = false;
 };

@@ -443,15 +443,16 @@ void TxnObserver::batch(const BatchSeen& b) {
     ++out_.sent;
     return;
   }
-  sent_[{scene_->conversation->number, serial_}].push_back(sent);
+  sent_[{scene_->conversation->number, serial_}].emplace(sent.partition, sent);
 }
 
 void TxnObserver::produce_answered(const ProduceAnswered& a) {
   const auto it = sent_.find({scene_->conversation->number, a.request_serial});
   if (it == sent_.end()) return;
   const PartitionKey key{scene_->topics.of_frame(a.topic), a.partition};
-  const auto s = std::find_if(it->second.begin(), it->second.end(), [&](const Sent& x) { return x.partition == key; });
-  if (s == it->second.end()) return;
+  const auto first = it->second.lower_bound(key);
+  if (first == it->second.end() || first->first != key) return;
+  const Sent* const s = &first->second;
   Producer& p = producers_[s->producer];
   Txn* t = s->transaction >= 0 ? &p.transactions[static_cast<std::size_t>(s->transaction)] : nullptr;
   if (a.error != 0) fault(p, t, "produce", a.error);
@@ -470,7 +471,7 @@ void TxnObserver::produce_answered(const ProduceAnswered& a) {
     }
     if (t->outcome == Outcome::open && is_fencing(a.error)) close(p, *t, Outcome::fenced);
   }
-  it->second.erase(s);
+  it->second.erase(first);
   if (it->second.empty()) sent_.erase(it);
   answered();
 }

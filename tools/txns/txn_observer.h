@@ -105,7 +105,7 @@ class TxnObserver final : public Observer {
   std::map<std::pair<std::string, std::int64_t>, std::size_t> by_key_;
   std::map<std::int64_t, std::size_t> by_id_;                ///< the newest with that producer id
   std::map<std::string, std::size_t, std::less<>> by_name_;  ///< the newest with that transactional id
-  std::map<RequestKey, std::vector<Sent>> sent_;
+  std::map<RequestKey, std::multimap<PartitionKey, Sent>> sent_;
   std::map<RequestKey, std::size_t> ends_;                                        ///< EndTxn that waits, by producer
   std::map<std::tuple<std::int64_t, PartitionKey, std::int64_t>, bool> markers_;  ///< already told
   /// Bytes that the capture lacks were on the wire after `from` and before `to`.

@@ -64,6 +64,15 @@ class Cluster {
   [[nodiscard]] std::size_t limit() const noexcept { return limit_; }
   /// Pairings that found the table full: not 0 means that some topics stay without their name.
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
+  /// kept_name(), counted where that is less than the whole.
+  [[nodiscard]] std::string_view cut_name(std::string_view name) noexcept {
+    if (name.size() <= max_name) [[likely]]
+      return name;
+    ++names_cut_;
+    return kept_name(name);
+  }
+  /// How often frames had a client id, topic, group or the like of more than max_name bytes.
+  [[nodiscard]] std::uint64_t names_cut() const noexcept { return names_cut_; }
 
  private:
   using Id = std::array<std::uint8_t, 16>;
@@ -73,7 +82,7 @@ class Cluster {
   };
 
   std::size_t limit_;
-  std::uint64_t left_out_ = 0;
+  std::uint64_t left_out_ = 0, names_cut_ = 0;
   std::unordered_map<Id, std::string, Hash> topics_;
   std::unordered_map<std::int32_t, Endpoint> brokers_;
   std::unique_ptr<ClusterState> state_;

@@ -47,10 +47,10 @@ class JsonWriter {
   /// Gives memory back that one huge value took.
   void shrink(std::size_t keep) noexcept;
 
-  void begin_object() noexcept { open('{'); }
-  void end_object() noexcept { put('}'); }
-  void begin_array() noexcept { open('['); }
-  void end_array() noexcept { put(']'); }
+  [[gnu::always_inline]] void begin_object() noexcept { open('{'); }
+  [[gnu::always_inline]] void end_object() noexcept { put('}'); }
+  [[gnu::always_inline]] void begin_array() noexcept { open('['); }
+  [[gnu::always_inline]] void end_array() noexcept { put(']'); }
   /// `name` needs no escapes: a field name, a literal.
   [[gnu::always_inline]] void key(std::string_view name) noexcept {
     if (!room(name.size() + 4)) return;
@@ -67,7 +67,7 @@ class JsonWriter {
   /// Any text as a key.
   void escaped_key(std::string_view name) noexcept;
 
-  void null() noexcept { literal("null"); }
+  [[gnu::always_inline]] void null() noexcept { literal("null"); }
   void boolean(bool v) noexcept { literal(v ? "true" : "false"); }
   void integer(std::int64_t) noexcept;
   void unsigned_integer(std::uint64_t) noexcept;
@@ -100,14 +100,14 @@ class JsonWriter {
     return all;
   }();
   /// Where the next value begins. There must be room for the comma; the size is the caller's to set.
-  char* after_comma() noexcept {
+  [[gnu::always_inline]] char* after_comma() noexcept {
     char* out = data_ + size_;
     if (size_ != 0 && ends_value[static_cast<std::uint8_t>(out[-1])]) *out++ = ',';
     return out;
   }
   void comma() noexcept { literal({}); }
-  void open(char c) noexcept { literal({&c, 1}); }
-  void put(char c) noexcept {
+  [[gnu::always_inline]] void open(char c) noexcept { literal({&c, 1}); }
+  [[gnu::always_inline]] void put(char c) noexcept {
     if (room(1)) data_[size_++] = c;
   }
   void append(std::string_view) noexcept;
@@ -123,8 +123,8 @@ class JsonWriter {
   /// The same in quotes.
   template <bool printable_only>
   bool quote(std::string_view) noexcept;
-  [[nodiscard]] bool room(std::size_t n) noexcept { return n <= capacity_ - size_ || grow(n); }
-  bool grow(std::size_t n) noexcept;
+  [[nodiscard, gnu::always_inline]] bool room(std::size_t n) noexcept { return n <= capacity_ - size_ || grow(n); }
+  [[gnu::cold]] bool grow(std::size_t n) noexcept;
 
   char* data_ = nullptr;
   std::size_t size_ = 0, capacity_ = 0;
@@ -153,6 +153,9 @@ struct JsonOptions {
   RecordsAs records = RecordsAs::full;
   BytesAs bytes = BytesAs::text;
   RecordOptions record_limits{};
+  /// Once a body or record set has so many bytes of JSON, no more records are listed: their batches have the error
+  /// tooLarge. A small frame can hold many batches that each keep within record_limits.
+  std::uint64_t max_listed = 256u << 20;
 };
 
 /// What the decoding of a body can't know from the body itself. All may be left unset.

@@ -28,7 +28,8 @@ class Reader {
   }
 
   /// Always false. The first error stays.
-  [[gnu::cold, gnu::noinline]] bool fail(Code code, std::uint64_t need, std::uint64_t have, NodeId node = no_node) noexcept {
+  [[gnu::cold, gnu::noinline]] bool fail(Code code, std::uint64_t need, std::uint64_t have,
+                                         NodeId node = no_node) noexcept {
     if (!error_) error_ = {.code = code, .limit = limit_, .node = node, .offset = offset(), .need = need, .have = have};
     end_ = at_;
     return false;

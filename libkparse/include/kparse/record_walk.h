@@ -15,7 +15,7 @@ namespace detail {
 
 /// What stands at a place of a record set.
 struct Entry {
-  Entry() noexcept {}  // NOLINT: with = default gcc clears it by a call
+  Entry() noexcept {}      // NOLINT: with = default gcc clears it by a call
   bool partial = false;    ///< the set ends within it
   std::uint64_t need = 0;  ///< partial: size of the whole, 0 unknown
   std::uint64_t end = 0;   ///< where the next one begins
@@ -68,9 +68,10 @@ concept ChecksHeaders = requires { S::checks_headers; };
 
 /// One record of magic 2. nullptr: not one (record_error tells why). `check`: its headers, too.
 template <bool check = true>
-[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_record(const std::uint8_t* at, const std::uint8_t* end, Record& out,
-                                                     std::int64_t& timestamp_delta,
-                                                     std::int32_t& offset_delta) noexcept {
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_record(const std::uint8_t* at,
+                                                                         const std::uint8_t* end, Record& out,
+                                                                         std::int64_t& timestamp_delta,
+                                                                         std::int32_t& offset_delta) noexcept {
   Bytes all;
   const std::uint8_t* const stop = read_nullable(at, end, all);
   if (!stop || all.empty()) [[unlikely]]
@@ -123,7 +124,7 @@ template <class S>
     Record record;
     std::int64_t timestamp_delta = 0;
     std::int32_t offset_delta = 0;
-    const auto failed = [&codec_error, data, at, base]() __attribute__((always_inline)) {
+    const auto failed = [&codec_error, data, at, base ]() __attribute__((always_inline)) {
       return codec_error ? codec_error : record_error(data, static_cast<std::uint64_t>(at - data.data()), base);
     };
     const std::uint8_t* const next = read_record<!ChecksHeaders<S>>(at, end, record, timestamp_delta, offset_delta);

@@ -85,7 +85,8 @@ namespace detail {
 
 /// A length, any negative one meaning null, and so many bytes.
 [[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_nullable(const std::uint8_t* at,
-                                                                           const std::uint8_t* end, Bytes& out) noexcept {
+                                                                           const std::uint8_t* end,
+                                                                           Bytes& out) noexcept {
   std::uint32_t zigzagged = 0;
   if (!(at = read_uvarint(at, end, zigzagged))) [[unlikely]]
     return nullptr;

@@ -9,6 +9,12 @@
 
 namespace kparse {
 
+/// Events have at most so many bytes of a name or other text of a body; Cluster::names_cut() tells. The wire allows
+/// 32,767, once for any number of partitions, and tables copy names row by row. Kafka's own limit for topics is 249.
+inline constexpr std::size_t max_name = 1024;
+/// What a table keeps of a client id, which a Request has whole.
+[[nodiscard]] constexpr std::string_view kept_name(std::string_view name) noexcept { return name.substr(0, max_name); }
+
 /// A topic as the wire names it: by name, by id, or both.
 struct TopicRef {
   std::string_view name;              ///< "" when only an id is on the wire and nothing has named it yet

@@ -17,7 +17,8 @@ struct LongVarint {
   const std::uint8_t* next;
   std::uint64_t value;
 };
-[[gnu::pure, gnu::cold]] LongVarint long_varint(const std::uint8_t* at, const std::uint8_t* end, int max_bytes) noexcept;
+[[gnu::pure, gnu::cold]] LongVarint long_varint(const std::uint8_t* at, const std::uint8_t* end,
+                                                int max_bytes) noexcept;
 }  // namespace detail
 
 inline constexpr int max_varint_bytes = 5;
@@ -31,8 +32,9 @@ inline constexpr int max_varlong_bytes = 10;
 }
 
 /// Unsigned (compact lengths, tag numbers).
-[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_uvarint(const std::uint8_t* at, const std::uint8_t* end,
-                                                      std::uint32_t& out) noexcept {
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_uvarint(const std::uint8_t* at,
+                                                                          const std::uint8_t* end,
+                                                                          std::uint32_t& out) noexcept {
   if (at >= end) [[unlikely]]
     return nullptr;
   if (__builtin_expect(*at < 0x80, 1)) {
@@ -49,8 +51,9 @@ inline constexpr int max_varlong_bytes = 10;
 }
 
 /// Unsigned, 64 bits.
-[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_uvarlong(const std::uint8_t* at, const std::uint8_t* end,
-                                                       std::uint64_t& out) noexcept {
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_uvarlong(const std::uint8_t* at,
+                                                                           const std::uint8_t* end,
+                                                                           std::uint64_t& out) noexcept {
   if (at >= end) [[unlikely]]
     return nullptr;
   if (__builtin_expect(*at < 0x80, 1)) {
@@ -67,8 +70,9 @@ inline constexpr int max_varlong_bytes = 10;
 }
 
 /// Zigzag, 32 bits (lengths and offset deltas in records).
-[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_varint(const std::uint8_t* at, const std::uint8_t* end,
-                                                     std::int32_t& out) noexcept {
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_varint(const std::uint8_t* at,
+                                                                         const std::uint8_t* end,
+                                                                         std::int32_t& out) noexcept {
   std::uint32_t v = 0;
   at = read_uvarint(at, end, v);
   if (at) out = zigzag(v);
@@ -76,8 +80,9 @@ inline constexpr int max_varlong_bytes = 10;
 }
 
 /// Zigzag, 64 bits (timestamp deltas).
-[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_varlong(const std::uint8_t* at, const std::uint8_t* end,
-                                                      std::int64_t& out) noexcept {
+[[nodiscard, gnu::always_inline]] inline const std::uint8_t* read_varlong(const std::uint8_t* at,
+                                                                          const std::uint8_t* end,
+                                                                          std::int64_t& out) noexcept {
   std::uint64_t v = 0;
   at = read_uvarlong(at, end, v);
   if (at) out = zigzag(v);

@@ -36,8 +36,8 @@ class Walker {
   using Op = Program::Op;
   using Kind = Program::Op::Kind;
 
-  // Recursion is as deep as the schema nests: at most 12. Only this function calls itself, through what is inlined below:
-  // a call for each field would cost more than reading it.
+  // Recursion is as deep as the schema nests: at most 12. Only this function calls itself, through what is inlined
+  // below: a call for each field would cost more than reading it.
   [[gnu::noinline]] bool structs(const Program::Block& block, std::uint32_t count, bool told) noexcept {
     const std::span<const Op> ops = program_.ops(block);
     for (; count > 0; --count) {
@@ -227,7 +227,8 @@ class Walker {
     return count == 0 || tags_after(block, count, start);
   }
 
-  [[gnu::noinline]] bool tags_after(const Program::Block& block, std::uint32_t count, const std::uint8_t* start) noexcept {
+  [[gnu::noinline]] bool tags_after(const Program::Block& block, std::uint32_t count,
+                                    const std::uint8_t* start) noexcept {
     const std::uint8_t* last[max_known_tags] = {};
     const bool ordered = count < 2 || !(block.wanted || block.tags > 0) || survey(block, count, last);
     if (!ordered && block.wanted) note(Note::Rule::tagOrder, block.node, 0, 0, start);
@@ -302,7 +303,7 @@ class Walker {
   }
 
   KPARSE_INLINE void note(Note::Rule rule, NodeId node, std::uint64_t have, std::uint64_t need,
-            const std::uint8_t* at = nullptr) noexcept {
+                          const std::uint8_t* at = nullptr) noexcept {
     const auto offset = at ? static_cast<std::uint64_t>(at - begin_) : reader_.offset();
     sink_.note(Note{.rule = rule, .node = node, .offset = offset, .have = have, .need = need});
   }

@@ -35,7 +35,8 @@ bool has_alternatives(const Message& m) noexcept {
     for (const AltLayout& alt : alt_layouts())
       if (const Message* of = find_message(alt.message); of && bits) bits[of->root] = true;
     return bits;
-  }();
+  }
+  ();
   return known && known[m.root];
 }
 

@@ -57,7 +57,8 @@ inline EasyRun narrow(const char* text, std::size_t size, char* to) noexcept {
 }
 
 #if defined(__x86_64__)
-inline const bool has_wide = (__builtin_cpu_init(), __builtin_cpu_supports("ssse3") && __builtin_cpu_supports("popcnt"));
+inline const bool has_wide =
+    (__builtin_cpu_init(), __builtin_cpu_supports("ssse3") && __builtin_cpu_supports("popcnt"));
 
 /// Shuffles of eight bytes and a backslash behind them, by which of the eight need it.
 inline constexpr auto spread = [] {
@@ -84,7 +85,8 @@ inline constexpr auto slide = [] {
     return _mm_cvtsi64_si128(load<std::int64_t>(text)) |
            _mm_shuffle_epi8(_mm_cvtsi64_si128(load<std::int64_t>(text + size - 8)), load<__m128i>(&slide[24 - size]));
   }
-  return _mm_cvtsi64_si128(load<std::uint32_t>(text) | std::int64_t{load<std::uint32_t>(text + size - 4)} << 8 * (size - 4));
+  return _mm_cvtsi64_si128(load<std::uint32_t>(text) | std::int64_t{load<std::uint32_t>(text + size - 4)}
+                                                           << 8 * (size - 4));
 }
 
 /// Sixteen at a time, at the same cost however many quotes there are. `size`: at least 4.
@@ -93,8 +95,10 @@ inline constexpr auto slide = [] {
   for (std::size_t at = 0;; at += 16) {
     const __m128i v = size - at >= 16 ? load<__m128i>(text + at) : tail(text, size, size - at);
     // Signed, and one up: DEL and all above it are below a blank too.
-    const auto hard = static_cast<unsigned>(_mm_movemask_epi8(_mm_cmplt_epi8(_mm_add_epi8(v, _mm_set1_epi8(1)), _mm_set1_epi8(0x21))));
-    const auto marked = static_cast<unsigned>(_mm_movemask_epi8(_mm_cmpeq_epi8(v, _mm_set1_epi8('"')) | _mm_cmpeq_epi8(v, backslash)));
+    const auto hard = static_cast<unsigned>(
+        _mm_movemask_epi8(_mm_cmplt_epi8(_mm_add_epi8(v, _mm_set1_epi8(1)), _mm_set1_epi8(0x21))));
+    const auto marked =
+        static_cast<unsigned>(_mm_movemask_epi8(_mm_cmpeq_epi8(v, _mm_set1_epi8('"')) | _mm_cmpeq_epi8(v, backslash)));
     const __m128i low = _mm_shuffle_epi8(_mm_unpacklo_epi64(v, backslash), load<__m128i>(spread[marked & 0xff].data()));
     const __m128i high = _mm_shuffle_epi8(_mm_unpackhi_epi64(v, backslash), load<__m128i>(spread[marked >> 8].data()));
     std::memcpy(to, &low, 16);

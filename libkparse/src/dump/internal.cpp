@@ -14,10 +14,10 @@ struct Topic {
   bool framed;
 };
 constexpr std::array<Topic, 5> internal_topics{{{"__consumer_offsets", "group-coordinator", false},
-                                       {"__transaction_state", "transaction-coordinator", false},
-                                       {"__share_group_state", "share-coordinator", false},
-                                       {"__cluster_metadata", "metadata", true},
-                                       {"__remote_log_metadata", "storage", true}}};
+                                                {"__transaction_state", "transaction-coordinator", false},
+                                                {"__share_group_state", "share-coordinator", false},
+                                                {"__cluster_metadata", "metadata", true},
+                                                {"__remote_log_metadata", "storage", true}}};
 
 const Topic* find_topic(std::string_view name) noexcept {
   if (!name.starts_with("__")) return nullptr;

@@ -23,6 +23,7 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
   Impl& shared = *impl_;
   shared.note_count = 0;
   shared.facts = {};
+  shared.begun_at = out.size();
   shared.tags.clear();
   const Layout layout = layout_for(m, version, body);
   const Program& program = shared.programs.get(layout);
@@ -39,6 +40,7 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
 }
 
 Error JsonDump::records(JsonWriter& out, Bytes record_set, std::string_view topic) noexcept {
+  impl_->begun_at = out.size();
   out.begin_object();
   const Error first = write_record_set(*impl_, out, record_set, topic);
   out.end_object();

@@ -27,10 +27,21 @@ constexpr std::array<char, 256> escapes = [] {
 
 constexpr std::size_t piece_size = 16 * 1024;  // so that room is asked for seldom, and not much too much
 
+/// Beyond ASCII: C1 controls, line separators and bidi controls. JSON allows them, but a terminal acts on them.
+bool obeyed(std::uint32_t c) noexcept {
+  return c < 0xa0 || c == 0x61c || c == 0x200e || c == 0x200f || (c >= 0x2028 && c <= 0x202e) ||
+         (c >= 0x2066 && c <= 0x2069);
+}
+
 }  // namespace
 
 template <bool printable_only>
 bool JsonWriter::escape(std::string_view text) noexcept {
+  const auto by_number = [this](std::uint32_t c) {
+    constexpr char digits[] = "0123456789abcdef";
+    const char code[6] = {'\\', 'u', digits[c >> 12], digits[c >> 8 & 15], digits[c >> 4 & 15], digits[c & 15]};
+    append({code, sizeof code});
+  };
   bool valid = true;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t piece = std::min(piece_size, text.size() - at);
@@ -43,15 +54,18 @@ bool JsonWriter::escape(std::string_view text) noexcept {
     if (escapes[b] == 1) {
       const Utf8Piece sequence = utf8_piece(text, at);
       if (printable_only && (!sequence.valid || sequence.code < 0xa0)) return false;
-      append(sequence.valid ? text.substr(at, sequence.size) : "\xef\xbf\xbd");
+      if (sequence.valid && obeyed(sequence.code)) {
+        by_number(sequence.code);
+      } else {
+        append(sequence.valid ? text.substr(at, sequence.size) : "\xef\xbf\xbd");
+      }
       valid = valid && sequence.valid;
       at += sequence.size;
       continue;
     }
     if (printable_only) return false;
     if (escapes[b] == 'u') {
-      const char code[6] = {'\\', 'u', '0', '0', "0123456789abcdef"[b >> 4], "0123456789abcdef"[b & 15]};
-      append({code, sizeof code});
+      by_number(b);
     } else {
       const char code[2] = {'\\', escapes[b]};
       append({code, sizeof code});

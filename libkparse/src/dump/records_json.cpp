@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "dump/records_json.h"
 
+#include <algorithm>
+
 #include "dump/payloads.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
@@ -29,10 +31,12 @@ class RecordsSink : public RecordSink {
       out_.key("records");
       out_.begin_array();
     }
-    return listed_;
+    unlisted_ = false;
+    return listed_ && has_room();
   }
 
   void record(const Batch& b, const Record& r) noexcept {
+    if (!has_room()) return;
     out_.begin_object();
     integer("offset", r.offset);
     integer("timestamp", r.timestamp);
@@ -53,7 +57,9 @@ class RecordsSink : public RecordSink {
     out_.end_object();
   }
 
-  void end_batch(const Batch&, const Error& error) noexcept {
+  void end_batch(const Batch& b, Error error) noexcept {
+    if (unlisted_)
+      error = {.code = Code::tooLarge, .limit = Limit::frame, .offset = b.position, .need = shared_.options.max_listed};
     if (listed_) out_.end_array();
     if (error) {
       out_.key("error");
@@ -83,6 +89,11 @@ class RecordsSink : public RecordSink {
   struct Span {
     std::size_t from, to;
   };
+
+  bool has_room() noexcept {
+    unlisted_ = out_.size() - std::min(out_.size(), shared_.begun_at) > shared_.options.max_listed;
+    return !unlisted_;
+  }
 
   void integer(std::string_view name, std::int64_t v) noexcept {
     out_.key(name);
@@ -167,6 +178,7 @@ class RecordsSink : public RecordSink {
   JsonWriter& out_;
   std::string_view topic_;
   bool listed_ = false;
+  bool unlisted_ = false;  ///< records of this batch found no room
   std::uint64_t partial_bytes_ = 0, partial_need_ = 0;
   Error first_error_;
 };

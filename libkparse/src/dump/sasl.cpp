@@ -96,6 +96,7 @@ std::optional<Plain> plain(Text token) noexcept {
   const std::size_t first = token.find('\0');
   const std::size_t second = first == Text::npos ? first : token.find('\0', first + 1);
   if (second == Text::npos) return std::nullopt;
+  if (first > 0 && second + 1 == token.size()) return std::nullopt;  // "user NUL password NUL": the second is no name
   return Plain{token.substr(0, first), token.substr(first + 1, second - first - 1), token.substr(second + 1)};
 }
 

@@ -10,9 +10,15 @@ namespace kparse {
 bool sensitive_config(std::string_view name) noexcept {
   static constexpr std::array<std::string_view, 8> words{
       "password", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates"};
-  // As they are: config names are in lower case. Upper case is in the names of loggers (DelegationTokenManager), whose
-  // values are levels.
-  return std::any_of(words.begin(), words.end(), [&](std::string_view word) { return name.find(word) != name.npos; });
+  // In lower case, or in upper case as in an environment. Mixed case is in the names of loggers
+  // (DelegationTokenManager), whose values are levels.
+  const auto upper = [](char given, char c) {
+    return c == '.' ? given == '.' || given == '_' : given == c - 'a' + 'A';
+  };
+  return std::any_of(words.begin(), words.end(), [&](std::string_view word) {
+    return name.find(word) != name.npos ||
+           std::search(name.begin(), name.end(), word.begin(), word.end(), upper) != name.end();
+  });
 }
 
 bool JsonSink::secret_bytes(const Field& f, Bytes v) noexcept {

@@ -23,6 +23,7 @@ struct JsonDump::Impl {
   JsonWriter tags;  ///< "$tags" of the structs that are open
   std::array<Note, max_notes> notes;
   std::uint64_t note_count = 0;
+  std::size_t begun_at = 0;  ///< size of the output before the body or record set at hand
   BodyFacts facts;
   Scratch records_scratch;  ///< in use while records are told
   Scratch payload_scratch;

@@ -45,7 +45,8 @@ class PendingTable {
   [[nodiscard, gnu::always_inline]] Pending at(std::size_t place) const noexcept {
     const Entry& e = entries_[head_ + place];
     const Stamp completed{e.completed_ns, e.completed_packet, e.completed_file};
-    Pending p{find_api(e.key), e.key, e.version, e.whole, e.silent, e.serial, e.offset, completed, completed, completed};
+    Pending p{find_api(e.key), e.key,    e.version, e.whole,   e.silent,
+              e.serial,        e.offset, completed, completed, completed};
     if (e.ends != same) {
       p.first = ends_[e.ends].first;
       p.last = ends_[e.ends].last;

@@ -29,7 +29,8 @@ class SaslPhase {
   void answered(std::uint64_t serial, bool accepted) noexcept;
 
   /// Counts it as a token if it is one. `client_id`: of the last request. `early`: no ordinary request was seen so far.
-  [[nodiscard]] bool client_token(const Frame& f, const RequestHead& h, bool early, std::string_view client_id) noexcept {
+  [[nodiscard]] bool client_token(const Frame& f, const RequestHead& h, bool early,
+                                  std::string_view client_id) noexcept {
     return (early || state_ != State::none) && judge_client(f, h, early, client_id);
   }
 

@@ -42,7 +42,8 @@ bool holds_response(Bytes b, const Tracker& tracker, Budget& budget) noexcept {
     if (!begins_response(from.data()) || !tracker.awaits(id_of(from))) continue;
     const auto size = load_be<std::uint32_t>(from.data());
     if (size > from.size() - 4 || size < 32 || !budget.spend(size)) continue;
-    if (tracker.fits(id_of(from), from.subspan(least_response, size - 4), size - 4) == Tracker::Fits::exactly) return true;
+    if (tracker.fits(id_of(from), from.subspan(least_response, size - 4), size - 4) == Tracker::Fits::exactly)
+      return true;
   }
   return false;
 }
@@ -113,7 +114,8 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
     need_ = full + next;
     return Verdict::wait;
   }
-  return tracker.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) == Tracker::Fits::exactly
+  return tracker.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) ==
+                 Tracker::Fits::exactly
              ? Verdict::yes
              : Verdict::no;
 }

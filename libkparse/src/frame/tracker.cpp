@@ -200,7 +200,8 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   State& s = *s_;
   const bool has_id = f.data.size() >= 4;
   const std::int32_t id = has_id ? load_be<std::int32_t>(f.data.data()) : 0;
-  std::size_t at = has_id && f.size >= 4 ? (s.lossy ? s.find_after_loss(id, f) : s.pending.find(id, 0)) : PendingTable::none;
+  std::size_t at =
+      has_id && f.size >= 4 ? (s.lossy ? s.find_after_loss(id, f) : s.pending.find(id, 0)) : PendingTable::none;
   // Whose id is damaged answers what is due: brokers answer in the order of the requests. After a loss that may be one that
   // nobody has seen, but then the client's next request mustn't lose its answer to this one where all have the same id.
   if (!has_id && f.size >= 4 && (!s.lossy || (s.repeats && s.pending.one_waits()))) at = s.due(f.data);

@@ -58,7 +58,7 @@ constexpr CarrierInfo table[] = {
     {C::linkedin_segment, "linkedin-segment", "LinkedIn's large message segment", true, certain, false,
      "its checksum, and numbers that hold"},
     {C::string_map, "string-map", "Map<String, String>", true, likely, false,
-     "an Avro map of two or more printable header_names; a=1&b=2 of two or more; {\"headers\": strings, and one more member}; "
+     "an Avro map of two or more printable names; a=1&b=2 of two or more; {\"headers\": strings, and one more member}; "
      "in a header also one flat JSON object of strings"},
 };
 
@@ -151,8 +151,8 @@ std::string_view name_of(Carrier c) noexcept { return info_of(c).name; }
 std::span<const HeaderConvention> header_conventions() noexcept { return header_names; }
 
 const HeaderConvention* find_header_convention(std::string_view name) noexcept {
-  const auto* const found =
-      std::find_if(std::begin(header_names), std::end(header_names), [name](const auto& c) { return fits_pattern(name, c.pattern); });
+  const auto* const found = std::find_if(std::begin(header_names), std::end(header_names),
+                                         [name](const auto& c) { return fits_pattern(name, c.pattern); });
   return found == std::end(header_names) ? nullptr : found;
 }
 

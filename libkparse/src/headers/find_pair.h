@@ -29,7 +29,9 @@ inline const bool has_avx2 = (__builtin_cpu_init(), __builtin_cpu_supports("avx2
     const __m256i y = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(in.data() + at + apart));
     return _mm256_cmpeq_epi8(x, first) & _mm256_cmpeq_epi8(y, second);
   };
-  if (last < 3 * step) return _mm256_movemask_epi8(hits(0) | hits(std::min(step, last)) | hits(std::min(2 * step, last)) | hits(last)) != 0;
+  if (last < 3 * step)
+    return _mm256_movemask_epi8(hits(0) | hits(std::min(step, last)) | hits(std::min(2 * step, last)) | hits(last)) !=
+           0;
   for (std::size_t at = 0; at < last - 3 * step; at += 4 * step)
     if (_mm256_movemask_epi8(hits(at) | hits(at + step) | hits(at + 2 * step) | hits(at + 3 * step)) != 0) return true;
   return _mm256_movemask_epi8(hits(last - 3 * step) | hits(last - 2 * step) | hits(last - step) | hits(last)) != 0;

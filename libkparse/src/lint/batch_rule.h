@@ -44,7 +44,8 @@ class BatchRule : public Rule {
 
   /// Found in a records field. `message`: a function of Text& and const Partition&.
   template <class F>
-  [[gnu::cold, gnu::noinline]] void found(const RecordsSeen& r, F&& message, std::uint64_t count = 1, std::string_view cause = {}) {
+  [[gnu::cold, gnu::noinline]] void found(const RecordsSeen& r, F&& message, std::uint64_t count = 1,
+                                          std::string_view cause = {}) {
     std::string made;
     std::string_view name = r.topic.name;
     if (name.empty()) name = made = topic(r.topic);

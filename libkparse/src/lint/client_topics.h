@@ -56,7 +56,7 @@ class ClientTopics {
     key_ += t.name.empty() && t.id ? text({t.id, 16}) : t.name;
     if (const auto there = by_topic_.find(key_); there != by_topic_.end()) {
       s.topic = there->second;
-    } else if (room_for_topics_.beside(topics_.size())) {
+    } else if (room_for_topics_.beside(topics_.size(), key_ != refused_)) {
       s.topic = static_cast<std::uint32_t>(topics_.size());
       Topic& made = topics_.emplace_back();
       made.name = t.name;
@@ -64,6 +64,7 @@ class ClientTopics {
       made.first = witness_of(c, now);
       by_topic_.emplace(key_, s.topic);
     } else {
+      refused_ = key_;
       return s;
     }
     key_.assign(reinterpret_cast<const char*>(&s.topic), sizeof s.topic);
@@ -91,6 +92,7 @@ class ClientTopics {
   static constexpr unsigned recent_bits = 8;
   std::array<Recent, 1 << recent_bits> recent_;
   std::string key_;
+  std::string refused_;  ///< the topic left out last: it counts once, however many rules ask
 };
 
 /// A rule's state for each topic, or each pair.

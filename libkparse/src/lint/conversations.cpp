@@ -111,8 +111,8 @@ void Conversations::request(Held& h, const Request& r) {
   ++c.requests;
   if (!r.client_id_null || c.requests == 1) {
     c.client_id_null = r.client_id_null;
-    if (!same_text(c.client_id, r.client_id)) {
-      c.client_id = r.client_id;
+    if (!same_text(c.client_id, kept_name(r.client_id))) {
+      c.client_id = kept_name(r.client_id);
       c.spots = {};
     }
   }

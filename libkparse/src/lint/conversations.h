@@ -28,7 +28,9 @@ class Conversations {
   Conversations();
 
   /// Makes it when it is new.
-  Held& of(const ConversationInfo& info) { return newest_ && newest_->conn.number == info.number ? *newest_ : look_up(info); }
+  Held& of(const ConversationInfo& info) {
+    return newest_ && newest_->conn.number == info.number ? *newest_ : look_up(info);
+  }
   [[nodiscard]] const Held* find(std::uint64_t number) const noexcept;
   void drop(std::uint64_t number);
 

@@ -80,7 +80,8 @@ struct Linter::Impl final : lint::Desk {
   template <class F, class M, class... A>
   [[gnu::always_inline]] void each_of(Hook h, F f, const M& m, const A&... args) {
     const Conn& c = *conn_;
-    for (Rule* r : (m.api_key == key_produce ? of_produce_ : lists_)[static_cast<std::size_t>(h)]) (r->*f)(c, m, args...);
+    for (Rule* r : (m.api_key == key_produce ? of_produce_ : lists_)[static_cast<std::size_t>(h)])
+      (r->*f)(c, m, args...);
   }
   void header_tags(Bytes tags) {
     if (tags.size() > 1) each(Hook::on_header_tags, &Rule::on_header_tags, tags);

@@ -18,7 +18,8 @@ class Refusals {
 
   void advertised(std::string_view server, const Ranges& r) { servers_.put(server, r); }
   void answered(std::string_view server, std::int16_t key, std::int16_t version) {
-    if (key == last_.key && version == last_.version && same_text(server, last_.server)) return;   // answers come in runs
+    if (key == last_.key && version == last_.version && same_text(server, last_.server))
+      return;  // answers come in runs
     last_ = Entry(server, key, version);
     if (!served_.contains(last_) && room_.beside(served_.size())) served_.insert(last_);
   }

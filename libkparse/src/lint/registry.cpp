@@ -5,8 +5,8 @@
 
 namespace kparse::lint {
 
-#define KPARSE_RULE_NAME(name) \
-  namespace name {             \
+#define KPARSE_RULE_NAME(name)       \
+  namespace name {                   \
   extern const RuleEntry rule_entry; \
   }
 #include "lint_rules.inc"

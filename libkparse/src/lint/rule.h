@@ -65,7 +65,7 @@ class Desk {
   [[nodiscard]] virtual bool said_here(std::string_view id) const = 0;
 
   [[nodiscard]] const Frames& frames() const noexcept { return frames_; }
-  [[nodiscard]] const Conn* conn() const noexcept { return conn_; }  ///< nullptr in on_finish
+  [[nodiscard]] const Conn* conn() const noexcept { return conn_; }                  ///< nullptr in on_finish
   [[nodiscard]] virtual const Conn* conn(std::uint64_t number) const noexcept = 0;   ///< one that is still open
   [[nodiscard]] virtual const Cluster& cluster() const noexcept = 0;
   [[nodiscard]] virtual const LintOptions& options() const noexcept = 0;
@@ -80,7 +80,9 @@ class Desk {
   [[nodiscard]] const std::vector<const Room*>& rooms() const noexcept { return rooms_; }
   /// Of the records field at hand: looked up once for all rules.
   [[nodiscard]] Spot spot(const RecordsSeen& r) {
-    if (!spot_) spot_ = client_topics_.at(*conn_, r.topic, (frames_.request ? frames_.request->frame : frames_.response->frame).first);
+    if (!spot_)
+      spot_ = client_topics_.at(*conn_, r.topic,
+                                (frames_.request ? frames_.request->frame : frames_.response->frame).first);
     return *spot_;
   }
 
@@ -144,7 +146,8 @@ class Rule {
   virtual void on_versions(const VersionsTold&) {}
   virtual void on_segment(const Conn&, const SegmentSeen&) {}
 
-  virtual void on_header_tags(Bytes /*from their count on*/) {}  ///< of a frame's header, unless just a 0; before begin_*
+  virtual void on_header_tags(Bytes /*from their count on*/) {
+  }  ///< of a frame's header, unless just a 0; before begin_*
 
   // Of bodies: all fields are walked where a rule overrides one of these. Before end_*.
   virtual void on_note(const Note&, Bytes /*body*/) {}                      ///< walk.h; bad UTF-8 too

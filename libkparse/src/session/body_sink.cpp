@@ -122,9 +122,15 @@ void BodySink::other_integer(NodeId node, std::int64_t v) noexcept {
       l.port = static_cast<std::int32_t>(v);
       l.has |= Level::own_endpoint;
       break;
-    case Role::snapshot_end: slice().end_offset = v; break;
-    case Role::snapshot_epoch: slice().epoch = v; break;
-    case Role::snapshot_position: slice().position = v; break;
+    case Role::snapshot_end:
+      slice().end_offset = v;
+      break;
+    case Role::snapshot_epoch:
+      slice().epoch = v;
+      break;
+    case Role::snapshot_position:
+      slice().position = v;
+      break;
     default: break;
   }
 }
@@ -144,6 +150,7 @@ void BodySink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 [[gnu::always_inline]] inline void BodySink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = c_.cluster.cut_name(v);
   if (c_.roles[node] != Role::topic) return other_string(node, v);
   if (v.empty()) return;  // clients that ask by id send "" as well as null
   Level& l = top();
@@ -227,8 +234,6 @@ inline void BodySink::tell_records(const RecordsSeen& seen) noexcept {
 }
 
 // Here, where the events' bodies can be put into the walk.
-Error BodySink::read(const Program& program, Bytes body) noexcept {
-  return walk(program, body, *this);
-}
+Error BodySink::read(const Program& program, Bytes body) noexcept { return walk(program, body, *this); }
 
 }  // namespace kparse

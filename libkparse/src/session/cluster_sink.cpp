@@ -54,6 +54,7 @@ void CoordinatorRequestSink::integer(NodeId node, std::int64_t v, Bytes) noexcep
   if (node == find::key_type) asked.type = static_cast<std::int8_t>(v);
 }
 void CoordinatorRequestSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   if (node == find::key) asked.key = v;
 }
 
@@ -177,6 +178,7 @@ void ClusterSink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 void ClusterSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   switch (node) {
     case meta::name:
       topic_.name = v;

@@ -39,7 +39,7 @@ struct AssignmentSink : Sink {
   std::string_view topic;
 
   explicit AssignmentSink(Listing<PartitionRef>& p) noexcept : partitions(p) {}
-  void string(NodeId, std::string_view v, Bytes) noexcept { topic = v; }
+  void string(NodeId, std::string_view v, Bytes) noexcept { topic = kept_name(v); }
   void integer(NodeId, std::int64_t v, Bytes) noexcept {
     partitions.push({.topic = {.name = topic, .id = nullptr}, .partition = static_cast<std::int32_t>(v)});
   }

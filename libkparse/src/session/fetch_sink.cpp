@@ -115,6 +115,7 @@ void FetchRequestSink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 void FetchRequestSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   if (node == ask::topics::topic || node == ask::forgotten_topics_data::topic)
     target_.topic = {.name = v, .id = nullptr};
   if (node == ask::rack_id) f_.asked.rack = v;
@@ -207,6 +208,7 @@ void FetchResponseSink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 void FetchResponseSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   if (node == got::responses::topic) topic_ = {.name = v, .id = nullptr};
 }
 

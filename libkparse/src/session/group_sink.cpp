@@ -111,6 +111,7 @@ void GroupSink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 void GroupSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   switch (parts_[node]) {
     case Part::group:
       f_.call.group = v;

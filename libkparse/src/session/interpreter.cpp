@@ -111,17 +111,18 @@ void Interpreter::speaks_kafka() {
 
 Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial, bool response) {
   const RequestFacts* facts = response ? state_->requests.find(serial) : nullptr;
-  const BodySink::Context context{.roles = programs_.roles.data(),
-                 .cluster = cluster_,
-                 .observer = observer_,
-                 .snapshots = state_->snapshots,
-                 .via = via_of(message.api_key),
-                 .response = response,
-                 .serial = serial,
-                 .group = facts ? std::string_view(facts->group) : std::string_view{},
-                 .learn = [](void* self, const RecordsSeen& r) noexcept { static_cast<Interpreter*>(self)->learn(r); },
-                 .batches = state_->details ? state_->details->batches() : nullptr,
-                 .with = this};
+  const BodySink::Context context{
+      .roles = programs_.roles.data(),
+      .cluster = cluster_,
+      .observer = observer_,
+      .snapshots = state_->snapshots,
+      .via = via_of(message.api_key),
+      .response = response,
+      .serial = serial,
+      .group = facts ? std::string_view(facts->group) : std::string_view{},
+      .learn = [](void* self, const RecordsSeen& r) noexcept { static_cast<Interpreter*>(self)->learn(r); },
+      .batches = state_->details ? state_->details->batches() : nullptr,
+      .with = this};
   BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
   const Error error = sink.read(programs_.programs.get(layout), body);
@@ -170,6 +171,7 @@ void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFin
 
 void Interpreter::on_request(const Request& r) {
   if (!announced_) speaks_kafka();
+  (void)cluster_.cut_name(r.client_id);
   observer_.begin_request(info_, r);
   if (state_->user_known) {
     state_->user_known = false;

@@ -18,7 +18,7 @@ struct Pairs : Sink {
   void begin_struct(NodeId, const std::uint8_t*) noexcept { forget(); }
   void end_struct(NodeId, const std::uint8_t*) noexcept { forget(); }
   void string(NodeId, std::string_view v, Bytes) noexcept {
-    name = v;
+    name = kept_name(v);
     pair();
   }
   void uuid(NodeId, Bytes v) noexcept {

@@ -100,6 +100,7 @@ void RowSink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 void RowSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   switch (parts_[node]) {
     case Part::group:
       section().group = v;

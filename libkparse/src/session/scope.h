@@ -45,7 +45,7 @@ struct Level {
     std::int16_t code;
     NodeId node;
   };
-  std::array<Pending, 4> pending;   ///< the first pending_count
+  std::array<Pending, 4> pending;  ///< the first pending_count
 
   /// Is there anything to tell when it ends?
   [[nodiscard]] bool has_news() const noexcept {
@@ -60,10 +60,7 @@ struct Level {
   };
   /// A struct inside of that one.
   explicit Level(Around o) noexcept
-      : topic(o.level.topic),
-        partition(o.level.partition),
-        broker_id(o.level.broker_id),
-        group(o.level.group) {}
+      : topic(o.level.topic), partition(o.level.partition), broker_id(o.level.broker_id), group(o.level.group) {}
 };
 
 /// Deeper than kschema lets a message nest.
@@ -72,7 +69,7 @@ inline constexpr int max_levels = 16;
 /// The structs around a place, outermost first. Those that no walk comes to cost nothing.
 class Levels {
  public:
-  Levels() noexcept : top_(new(bytes_) Level) {}
+  Levels() noexcept : top_(new (bytes_) Level) {}
   Levels(const Levels&) = delete;
   Levels& operator=(const Levels&) = delete;
   Level& top() noexcept { return *top_; }

@@ -178,6 +178,7 @@ void ShareSink::uuid(NodeId node, Bytes id) noexcept {
 }
 
 void ShareSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+  v = kept_name(v);
   if (node == fetch::group_id || node == ack::group_id) f_.group = v;
   if (node == fetch::member_id || node == ack::member_id) f_.member = v;
 }

@@ -22,7 +22,8 @@ struct CertificateFreed {
 
 void add(std::vector<std::string>& names, const unsigned char* at, int n) {
   if (at == nullptr || n <= 0 || names.size() >= max_names) return;
-  std::string name(reinterpret_cast<const char*>(at), std::min<std::size_t>(static_cast<std::size_t>(n), max_name_text));
+  std::string name(reinterpret_cast<const char*>(at),
+                   std::min<std::size_t>(static_cast<std::size_t>(n), max_name_text));
   if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
 }
 
