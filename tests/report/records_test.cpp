@@ -220,11 +220,11 @@ TEST(RecordCounter, HeadersThatAreNearlyTheUsualOnes) {
   std::vector<Header> headers;
   for (int n = 0; n < 5000; ++n) {
     if (n % 40 == 0) headers.resize(1 + random() % 4);
-    if (n % 3 == 0) headers[random() % headers.size()].first = names[random() % names.size()];
+    if (random() % 10 == 0) headers[random() % headers.size()].first = names[random() % names.size()];
     std::set<std::string> here;
     for (auto& [name, value] : headers) {
-      value = std::string(random() % 2 ? random() % 4 : random() % 90, 'v');
-      if (random() % 30 == 0) value.reset();
+      if (!value || random() % 20 == 0) value = std::string(random() % 2 ? random() % 4 : random() % 90, 'v');
+      if (random() % 60 == 0) value.reset();
       NamedHeader& e = expected[name];
       ++e.count;
       e.records += here.insert(name).second;
@@ -239,6 +239,14 @@ TEST(RecordCounter, HeadersThatAreNearlyTheUsualOnes) {
     const NamedHeader& h = header(c, name);
     EXPECT_EQ(std::tie(h.count, h.records, h.nulls, h.bytes), std::tie(e.count, e.records, e.nulls, e.bytes)) << name;
   }
+}
+
+TEST(RecordCounter, ABadTraceparentAmongGoodOnesOfItsLength) {
+  std::vector<Made> records(20, {.key = "k", .value = "v", .headers = {{"a", "1"}, {"traceparent", trace}}});
+  records[15].headers[1].second->back() = 'x';
+  const Counted c = count({batch(records)});
+  EXPECT_EQ(header(c, "traceparent").count, 20u);
+  EXPECT_EQ(header(c, "traceparent").invalid, 1u);
 }
 
 }  // namespace

@@ -1,18 +1,42 @@
 // SPDX-License-Identifier: MIT
 #include "report/header_places.h"
 
-#include <cstring>
+#include <span>
+#include <utility>
+
+#include "kparse/same.h"
 
 namespace kparse::report {
 
-HeaderPlaces::Place::Place(HeaderRow& r) noexcept
-    : length(1 + r.name.size()), name(r.name), row(&r), is_traceparent(r.is_traceparent) {
-  if (length > sizeof words) return;
-  by_words_from = sizeof words;
-  auto* const wire = reinterpret_cast<std::uint8_t*>(words);
-  wire[0] = static_cast<std::uint8_t>(2 * name.size());
-  std::memcpy(wire + 1, name.data(), name.size());
-  std::memset(masks, 0xff, length);
+void HeaderPlaces::settle() noexcept {
+  const std::uint64_t records = std::exchange(unsettled_, 0);
+  if (records == 0) return;
+  for (const Place& p : std::span(places_).first(usual_)) {
+    p.row->count += records;
+    p.row->bytes += records * (p.row->name.size() + p.value_size);
+  }
+}
+
+bool HeaderPlaces::measure(Bytes headers) {
+  settle();
+  layout_.forget();
+  const std::uint8_t *at = headers.data(), *const end = at + headers.size();
+  std::uint64_t bytes = 0;
+  for (Place& p : std::span(places_).first(usual_)) {
+    Bytes name, value;
+    if (!(at = detail::read_nullable(at, end, name)) || !name.data() || !same_text(text(name), p.row->name) ||
+        !(at = detail::read_nullable(at, end, value)) || !value.data())
+      return false;
+    p.value_at = static_cast<std::uint32_t>(value.data() - headers.data());
+    p.value_size = static_cast<std::uint32_t>(value.size());
+    bytes += name.size() + value.size();
+  }
+  if (at != end) return false;
+  same_size_ = bytes == sums_.bytes ? same_size_ + 1 : 1;
+  sums_.bytes = bytes;
+  if (same_size_ % steady == 0)
+    layout_.learn(headers, HeaderReader({.key = {}, .value = {}, .header_count = usual_, .headers = headers}));
+  return true;
 }
 
 void HeaderPlaces::forget_evicted(const HeaderTable& table) noexcept {
@@ -22,6 +46,8 @@ void HeaderPlaces::forget_evicted(const HeaderTable& table) noexcept {
 
 HeaderSums HeaderPlaces::count(HeaderReader headers, const HeaderMeaning& meaning, const TopicRef& topic,
                                HeaderTable& table, KeyBuilder& key) {
+  settle();
+  layout_.forget();
   forget_evicted(table);
   const std::uint64_t evictions = evictions_;
   HeaderSums sums;
@@ -35,12 +61,12 @@ HeaderSums HeaderPlaces::count(HeaderReader headers, const HeaderMeaning& meanin
       forget_evicted(table);
       if (i < max_places) {
         if (i >= places_.size()) places_.resize(i + 1);
-        places_[i] = row ? Place(*row) : Place();
+        places_[i].row = row;
       }
     }
     const std::uint64_t bytes = h.name.size() + h.value.size();
     sums.bytes += bytes;
-    usual = usual && row && row->last_record != meaning.record && h.value.data() && h.name.size() <= max_usual_name;
+    usual = usual && row && row->last_record != meaning.record && h.value.data();
     if (!row) continue;
     ++row->count;
     row->repeats += row->last_record == meaning.record;
@@ -51,8 +77,10 @@ HeaderSums HeaderPlaces::count(HeaderReader headers, const HeaderMeaning& meanin
     sums.marks |= row->marks;
   }
   usual_ = usual && i <= max_places && evictions == evictions_ ? static_cast<std::int32_t>(i) : -1;
-  marks_ = sums.marks;
-  return sums;
+  trace_ = nullptr;
+  for (std::int32_t n = 0; n < usual_; ++n)
+    if (places_[n].row->is_traceparent) trace_ = &places_[n];
+  return sums_ = sums;
 }
 
 }  // namespace kparse::report

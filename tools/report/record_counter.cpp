@@ -70,7 +70,7 @@ struct RecordCounter::Sink : RecordSink {
     }
   }
 
-  [[gnu::noinline, gnu::cold]] HeaderSums count_headers(const Batch& batch, HeaderReader headers) {
+  [[gnu::noinline]] HeaderSums count_headers(const Batch& batch, HeaderReader headers) {
     const DraftDecoder* const draft = counter.options_.draft;
     const HeaderMeaning meaning{counter.names_, ++counter.record_, batch.draft && draft && draft->int_keys()};
     if (row) return row->places.count(headers, meaning, field.topic, table, counter.key_);
@@ -101,6 +101,7 @@ struct RecordCounter::Sink : RecordSink {
       seen.uncompressed_bytes += batch.uncompressed;
     }
     if (!row) return;
+    row->places.settle();
     TopicFlow& flow = produced ? row->produced : row->fetched;
     ++flow.batches;
     (batch.control ? flow.control_records : flow.records) += records;

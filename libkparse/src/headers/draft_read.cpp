@@ -10,7 +10,7 @@ namespace kparse {
 
 namespace {
 
-constexpr std::size_t fixed = 14;           // CRC, magic, attributes, timestamp
+constexpr std::size_t draft_prefix = 14;           // CRC, magic, attributes, timestamp
 
 constexpr DraftProfileInfo profiles[] = {
     {DraftProfile::kip82_varint, "kip82-varint",
@@ -50,7 +50,7 @@ class DraftParser {
  public:
   DraftParser(Bytes body, DraftProfile profile, DraftForm form, DraftMessage& out) noexcept
       : begin_(body.data()),
-        at_(begin_ + fixed),
+        at_(begin_ + draft_prefix),
         end_(begin_ + body.size()),
         profile_(profile),
         form_(form),
@@ -189,8 +189,8 @@ std::optional<DraftProfile> find_draft_profile(std::string_view name) noexcept {
 
 Error read_draft_message(Bytes entry, DraftProfile profile, DraftMessage& out) noexcept {
   out = {};
-  if (entry.size() < entry_overhead + fixed) {
-    return {.code = Code::truncated, .limit = Limit::record, .need = entry_overhead + fixed, .have = entry.size()};
+  if (entry.size() < entry_overhead + draft_prefix) {
+    return {.code = Code::truncated, .limit = Limit::record, .need = entry_overhead + draft_prefix, .have = entry.size()};
   }
   const std::int64_t offset = load_be<std::int64_t>(entry.data());
   Error e = read_draft_body(entry.subspan(entry_overhead), profile, out);
@@ -200,7 +200,7 @@ Error read_draft_message(Bytes entry, DraftProfile profile, DraftMessage& out) n
 }
 
 Error read_draft_body(Bytes body, DraftProfile profile, DraftMessage& out) noexcept {
-  if (body.size() < fixed) return {.code = Code::truncated, .limit = Limit::record, .need = fixed, .have = body.size()};
+  if (body.size() < draft_prefix) return {.code = Code::truncated, .limit = Limit::record, .need = draft_prefix, .have = body.size()};
   DraftMessage common;
   common.crc = load_be<std::uint32_t>(body.data());
   common.attributes = body[5];

@@ -22,18 +22,18 @@ bool write_message(const NewMessage& m, Writer& out) noexcept {
   out.be(m.offset);
   const std::size_t size_at = out.size();
   out.be(std::int32_t{0});
-  const std::size_t crc_at = out.size();
+  const std::size_t checksum_at = out.size();
   out.be(std::uint32_t{0});
   out.be(m.magic);
   out.be(m.attributes);
   if (m.magic == 1) out.be(m.timestamp);
   write_int32_sized(m.key, m.key_length, out);
   write_int32_sized(m.value, m.value_length, out);
-  const std::size_t size = out.size() - crc_at;
+  const std::size_t size = out.size() - checksum_at;
   if (size > largest_message) return false;
   if (!out.ok()) return true;
   out.patch_be(size_at, m.length.value_or(static_cast<std::int32_t>(size)));
-  out.patch_be(crc_at, crc32(out.view().subspan(crc_at + 4)) ^ m.crc_xor);
+  out.patch_be(checksum_at, crc32(out.view().subspan(checksum_at + 4)) ^ m.crc_xor);
   return true;
 }
 
