@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: MIT
 # kparse_test(NAME SOURCES... USES...): one GoogleTest program that sees the private headers of just the targets it uses.
 
-add_compile_options(-Wno-conversion -Wno-missing-field-initializers)  # tests name just what they mean
+# Tests name just what they mean, and files that are compiled together needn't know of one another's constants.
+add_compile_options(-Wno-conversion -Wno-missing-field-initializers -Wno-shadow)
+if(KPARSE_FUZZ)  # both for RapidJSON 1.1
+  add_compile_options(-Wno-ambiguous-reversed-operator -fsanitize-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/fuzz/sanitizer-ignore.txt)
+endif()
 
 function(kparse_test name)
   cmake_parse_arguments(arg "" "" "SOURCES;USES" ${ARGN})

@@ -100,7 +100,7 @@ finish_checks() {
   done
 }
 
-packages="$build_packages $plugin_packages $test_packages $static_packages"
+packages="$build_packages $plugin_packages $test_packages $static_packages $fuzz_packages"
 [ ! -d "$shared" ] || packages="$packages $check_packages"
 step "installing packages" install_packages $packages
 
@@ -110,15 +110,15 @@ run_tests release
 say "clang-tidy"
 if tests/static.sh libkparse/src/{wire,compress,records}/*.cpp; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
 # What reads bytes of strangers, not what prints: sanitizers more than double what a build takes.
-build asan -DKPARSE_TESTS=ON -DKPARSE_COMMAND=OFF \
+# With clang, so that one build serves the sanitizers, the fuzzers and a second compiler's warnings.
+build fuzz -DKPARSE_WERROR=ON \
   -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;session;tls"
-run_tests asan
-# KPARSE_FUZZ_SECONDS=N fuzzes, too: N seconds each target (clang; some minutes to build).
-if [ -n "${KPARSE_FUZZ_SECONDS-}" ]; then
-  say "fuzzing, $KPARSE_FUZZ_SECONDS s each"
-  step "installing clang" install_packages clang libclang-rt-14-dev
-  if tests/fuzz/run.sh "$KPARSE_FUZZ_SECONDS"; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
-fi
+run_tests fuzz
+seconds=${KPARSE_FUZZ_SECONDS:-5}
+say "fuzzing, $seconds s a target"
+step "building the fuzz targets" cmake --build --preset fuzz -j "$jobs" --target fuzz
+export KPARSE_FUZZ_SEED=${KPARSE_FUZZ_SEED:-1}
+if KPARSE_FUZZ_BUILD=build/fuzz tests/fuzz/run.sh "$seconds"; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
 
 say "checks against $shared"
 check "real captures" truth.py "$shared/captures/real"

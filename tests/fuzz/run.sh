@@ -4,6 +4,7 @@
 # there are processors. Status 0: nothing was found. What was found is in build/fuzz/findings.
 #   --keep    afterwards the corpora of this folder are made anew, of what adds to the code that is reached
 # KPARSE_FUZZ_BUILD: a build folder of the preset fuzz instead of build/fuzz, used as it is.
+# KPARSE_FUZZ_SEED: of the mutations; without it each run has others.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 
@@ -17,7 +18,8 @@ jobs=$(nproc)
 build=${KPARSE_FUZZ_BUILD-}
 if [ -z "$build" ]; then
   build=build/fuzz
-  command -v clang++ >/dev/null || { echo "clang++ isn't here"; exit 2; }
+  . tools/packages.sh
+  install_packages $build_packages $fuzz_packages libgtest-dev || exit 2
   cmake --preset fuzz >/dev/null && cmake --build --preset fuzz -j "$jobs" --target fuzz || exit 2
 fi
 work=$build/corpora findings=$build/findings
@@ -36,7 +38,7 @@ fuzz_one() {
   local t=$1 log=$findings/$1.log
   mkdir -p "$work/$t"
   [ ! -e "$(corpus_of "$t")" ] || "$build/tests/fuzz_driver" --unpack "$(corpus_of "$t")" "$work/$t" || return 1
-  if "$build/tests/fuzz_$t" "$work/$t" "${limits[@]}" -max_total_time="$seconds" -dict=tests/fuzz/kafka.dict \
+  if "$build/tests/fuzz_$t" "$work/$t" "${limits[@]}" -seed="${KPARSE_FUZZ_SEED:-0}" -max_total_time="$seconds" -dict=tests/fuzz/kafka.dict \
       -artifact_prefix="$findings/$t-" -print_final_stats=1 >"$log" 2>&1; then
     echo "$t: $(sed -n 's/^stat::number_of_executed_units: *//p' "$log") inputs, $(grep -o 'cov: [0-9]*' "$log" | tail -n 1), nothing found"
   else

@@ -19,7 +19,7 @@ if(KPARSE_TOOLS)
   target_link_libraries(fuzz_driver PRIVATE kparse_fuzz_targets)
 
   if(KPARSE_FUZZ)
-    foreach(part kparse_fuzz_targets kparse_tool_lint kparse_tool_diff)
+    foreach(part kparse_tool_output kparse_tool_lint kparse_tool_diff)
       target_compile_options(${part} PRIVATE -fsanitize-ignorelist=${folder}/sanitizer-ignore.txt)
     endforeach()
     foreach(target ${targets})

@@ -23,15 +23,15 @@ namespace {
 
 using test::Blob;
 
-std::string shown(Bytes b) {
+std::string vector_text(Bytes b) {
   if (!b.data()) return "null";
   const bool plain = std::ranges::all_of(b, [](std::uint8_t c) { return c >= ' ' && c < 127; });
   return plain ? '"' + test::string(b) + '"' : "x" + test::to_hex(b);
 }
 
-std::string shown(const Headers& headers) {
+std::string vector_text(const Headers& headers) {
   std::string out;
-  for (const RecordHeader& h : headers) out += " " + std::string(h.name) + "=" + shown(h.value);
+  for (const RecordHeader& h : headers) out += " " + std::string(h.name) + "=" + vector_text(h.value);
   return out;
 }
 
@@ -42,13 +42,13 @@ Way draft(DraftProfile profile, DraftForm form) {
   return [=](Bytes in, Writer& out) -> std::string {
     DraftMessage m;
     if (const Error e = read_draft_message(in, profile, m)) return std::string(name_of(e.code));
-    std::string text = std::to_string(m.offset) + "@" + std::to_string(m.timestamp) + " " + shown(m.key) + " " +
-                       shown(m.value) + " " + std::string(name_of(m.form));
+    std::string text = std::to_string(m.offset) + "@" + std::to_string(m.timestamp) + " " + vector_text(m.key) + " " +
+                       vector_text(m.value) + " " + std::string(name_of(m.form));
     std::vector<IntHeader> headers;
     IntHeaderReader reader(m);
     for (IntHeader h; reader.next(h);) {
       headers.push_back(h);
-      text += " " + std::to_string(h.key) + "=" + shown(h.value);
+      text += " " + std::to_string(h.key) + "=" + vector_text(h.value);
     }
     return write_draft_message(m, headers, profile, form, out) ? text : "not written";
   };
@@ -77,8 +77,8 @@ struct Copy : RecordSink {
     HeaderReader reader(r);
     for (RecordHeader h; reader.next(h);) headers.push_back(h);
     writer.add({.timestamp = r.timestamp, .key = r.key, .value = r.value, .headers = headers});
-    text += std::to_string(r.offset) + "@" + std::to_string(r.timestamp) + " " + shown(r.key) + " " + shown(r.value) +
-            shown(Headers(r)) + "; ";
+    text += std::to_string(r.offset) + "@" + std::to_string(r.timestamp) + " " + vector_text(r.key) + " " + vector_text(r.value) +
+            vector_text(Headers(r)) + "; ";
   }
   void end_batch(const Batch& b, const Error& e) noexcept {
     if (e || !b.crc_valid || b.inner_crc_bad) text += "damaged";
@@ -121,8 +121,8 @@ std::string lone_record(Bytes in, Writer& out) {
   writer.add({.offset = offset, .timestamp = time, .key = r.key, .value = r.value, .headers = headers});
   if (writer.finish(scratch, batch)) return "not written";
   out.bytes(batch.view().subspan(61));
-  return "+" + std::to_string(offset) + "@+" + std::to_string(time) + " " + shown(r.key) + " " + shown(r.value) +
-         shown(Headers(r));
+  return "+" + std::to_string(offset) + "@+" + std::to_string(time) + " " + vector_text(r.key) + " " + vector_text(r.value) +
+         vector_text(Headers(r));
 }
 
 Way packed(Codec codec, CompressOptions options = {}) {
@@ -131,7 +131,7 @@ Way packed(Codec codec, CompressOptions options = {}) {
     const Decompressed d = decompress(codec, in, read, {}, options.lz4_header);
     if (d.error) return std::string(name_of(d.error.code));
     if (compress(codec, d.data, write, out, options)) return "not written";
-    std::string text = shown(d.data);
+    std::string text = vector_text(d.data);
     if (d.xerial) text += " " + std::to_string(d.xerial_version) + "," + std::to_string(d.xerial_compatible);
     if (d.lz4_wrong_header_checksum) text += " wrong header checksum";
     return text;
@@ -145,7 +145,7 @@ std::string two_streams(Bytes in, Writer& out) {
   if (d.error) return std::string(name_of(d.error.code));
   for (const Bytes half : {d.data.first(5), d.data.subspan(5)})
     if (compress(Codec::snappy, half, write, out)) return "not written";
-  return shown(d.data);
+  return vector_text(d.data);
 }
 
 Way schema_id(SchemaPrefix::Form form, bool indexes) {
@@ -155,7 +155,7 @@ Way schema_id(SchemaPrefix::Form form, bool indexes) {
     std::string text = form == SchemaPrefix::Form::confluent ? std::to_string(p.id) : test::to_hex(p.uuid);
     if (!indexes) {
       write_schema_prefix(p, out);
-      return text + " " + shown(p.payload);
+      return text + " " + vector_text(p.payload);
     }
     MessageIndexes m;
     if (!read_message_indexes(p.payload, m)) return "no indexes";
@@ -179,7 +179,7 @@ Way embedded(EmbeddedHeaders::Form form) {
       items.push_back(i);
       text += std::string(i.name) + "=" + std::string(i.value) + " ";
     }
-    return write_embedded_headers(form, items, h.payload, out) ? text + shown(h.payload) : "not written";
+    return write_embedded_headers(form, items, h.payload, out) ? text + vector_text(h.payload) : "not written";
   };
 }
 
@@ -191,9 +191,9 @@ std::string linkedin(Bytes in, Writer& out) {
   Bytes rest = h.headers;
   for (LinkedInHeaders::Item i; h.next(rest, i);) {
     items.push_back(i);
-    text += (h.int_keys ? std::to_string(i.key) : std::string(i.name)) + "=" + shown(i.value) + " ";
+    text += (h.int_keys ? std::to_string(i.key) : std::string(i.name)) + "=" + vector_text(i.value) + " ";
   }
-  return write_linkedin_headers(h.int_keys, items, h.value, out) ? text + shown(h.value) : "not written";
+  return write_linkedin_headers(h.int_keys, items, h.value, out) ? text + vector_text(h.value) : "not written";
 }
 
 std::string segment_text(const LinkedInSegment& s) {
@@ -205,7 +205,7 @@ std::string segment(Bytes in, Writer& out) {
   LinkedInSegment s;
   if (!read_linkedin_segment(in, s)) return "none";
   write_linkedin_segment(s, out);
-  return segment_text(s) + " " + shown(s.payload);
+  return segment_text(s) + " " + vector_text(s.payload);
 }
 
 std::string segment_header(Bytes in, Writer& out) {
@@ -227,14 +227,14 @@ std::string map(Bytes in, Writer& out) {
   return text + std::string(name_of(m.form()));
 }
 
-struct Example {
+struct NamedExample {
   const char* name;
   std::string text;
   Way way;
 };
 
 /// In the file's order.
-std::vector<Example> examples() {
+std::vector<NamedExample> named_examples() {
   using P = DraftProfile;
   using F = DraftForm;
   const std::string at = "42@1475280000000 ", k1v1 = at + "\"k1\" \"v1\" ";
@@ -302,7 +302,7 @@ std::string opened(Bytes message) {
 
 TEST(Vectors, EveryOneReadAndWritten) {
   std::vector<std::string> names;
-  for (const Example& e : examples()) {
+  for (const NamedExample& e : named_examples()) {
     names.emplace_back(e.name);
     const Blob bytes = test::vector(e.name);
     Writer out;

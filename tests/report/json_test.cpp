@@ -127,7 +127,9 @@ TEST(ReportJson, ATableThatTakesNoLongNamesIsNotFull) {
   Script script(observer);
   auto t = script.talk(1);
   const std::string long_name(5000, 'x');
-  script.request(t, {.key = 3, .version = 12, .client_id = long_name}, at(0, 1), [](Observer&) {});
+  script.request(t, {.key = 3, .version = 12, .client_id = "c"}, at(0, 1), [&](Observer& o) {
+    o.on_principal({.mechanism = "PLAIN", .user = long_name});
+  });
   const auto d = document(observer.finish());
   EXPECT_EQ(d["clients"].Size(), 0u);
   ASSERT_EQ(d["seen"]["limits"].Size(), 1u);
