@@ -6,7 +6,7 @@ build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 valgrind"
 static_packages="clang-tidy"
-fuzz_packages="clang libclang-rt-14-dev"
+fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
 check_packages="python3"  # for the checks in ../shared only
 
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.

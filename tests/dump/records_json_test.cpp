@@ -91,5 +91,19 @@ TEST(RecordsJson, NullAndEmpty) {
   EXPECT_EQ(empty["topicData"][0]["partitionData"][0]["records"].MemberCount(), 1u);
 }
 
+TEST(RecordsJson, BatchesPastTheBudgetSaySo) {
+  const Blob one = some_set();
+  Blob two = one;
+  two.insert(two.end(), one.begin(), one.end());
+  JsonDump d({.max_listed = records(one, RecordsAs::full).size()});
+  JsonWriter out;
+  EXPECT_EQ(d.records(out, two).code, Code::tooLarge);
+  const auto json = parsed(std::string(out.view()));
+  EXPECT_EQ(json["batches"][0]["records"].Size(), 1u);
+  EXPECT_FALSE(json["batches"][0].HasMember("error"));
+  EXPECT_EQ(json["batches"][1]["records"].Size(), 0u);
+  EXPECT_STREQ(json["batches"][1]["error"]["code"].GetString(), "tooLarge");
+}
+
 }  // namespace
 }  // namespace kparse::test

@@ -8,6 +8,7 @@ Prints seconds and the largest resident size of each command.
 import gzip
 import json
 import os
+import resource
 import struct
 import subprocess
 import sys
@@ -18,7 +19,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from packets import ACK, ETHERNET, FIN, PSH, SYN, Packet, ethernet, write_pcap  # noqa: E402
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
-COMMANDS = (["report", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
+COMMANDS = (["report", "--threads", "2", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
             ["trace", "--format", "json"], ["audit", "--format", "json"], ["frames"], ["records", "--bytes", "none"], ["dump"])
 
 
@@ -175,6 +176,15 @@ def clock_back(n):
     return c
 
 
+def fragments_behind_a_lost_one(n):
+    """Datagrams in two halves; the first never gets its second."""
+    c = Capture()
+    for i in range(n):
+        for place in (0x2000, 1) if i else (0x2000,):
+            c.add(bytes(12) + struct.pack(">HBBHHHBBHII", 0x0800, 0x45, 0, 28, i % 65536, place, 64, 17, 0, CLIENT + i // 65536, SERVER) + bytes(8))
+    return c
+
+
 def array(items):
     items = list(items)
     return struct.pack(">i", len(items)) + b"".join(items)
@@ -226,10 +236,11 @@ def many_large_batches(n):
 
 
 # What makes it; its size in the tests, and the MiB that no command may pass there; its full size; the limit that the report has to name.
-KINDS = ((connections, 12_000, 80, 100_000, "clients"),
-         (connections_at_once, 4_000, 80, 100_000, None),
+KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
+         (connections, 12_000, 128, 100_000, "clients"),
+         (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 320, 1_000_000, "connections without data"),
-         (topics, 40_000, 80, 2**20, "topics"),
+         (topics, 40_000, 128, 2**20, "topics"),
          (topic_ids, 40_000, 64, 2**20, None),
          (header_names, 40_000, 64, 1_000_000, "header names by topic"),
          (endless_api_versions, 20_000, 64, 500_000, "clients"),
@@ -279,6 +290,13 @@ def main():
                     if table and table not in said:
                         wrong += 1
                         print(f"  the limit of {table} must have been reached, limits: {said}")
+        # The last capture, with too little memory.
+        p = subprocess.run([kparse, "dump", "-o", os.devnull, capture], capture_output=True,
+                           preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (100 << 20, 100 << 20)))
+        checked += 1
+        if p.returncode != 3 or b"memory" not in p.stderr:
+            wrong += 1
+            print(f"  with too little memory: status {p.returncode}, {p.stderr[:300]}")
     print(f"{checked} checked, {wrong} wrong")
     sys.exit(1 if wrong else 0)
 

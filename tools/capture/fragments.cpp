@@ -25,7 +25,7 @@ bool Fragments::add(const FragmentKey& key, const Fragment& f, std::uint8_t firs
   if (fresh) {
     d.time_ns = time_ns;
     d.serial = ++serial_;
-    order_.emplace_back(d.serial, key);
+    order_.emplace(d.serial, key);
   }
   if (f.offset == 0) d.protocol = first_protocol;
   if (!f.more && !d.total_known) {
@@ -53,15 +53,12 @@ bool Fragments::add(const FragmentKey& key, const Fragment& f, std::uint8_t firs
 void Fragments::put(Datagram& d, const Fragment& f) {
   std::uint32_t from = f.offset;
   const std::uint32_t to = f.offset + f.wire_length;
-  while (from < to && d.pieces.size() < max_pieces) {
-    const auto next = std::upper_bound(d.pieces.begin(), d.pieces.end(), from,
-                                       [](std::uint32_t at, const Piece& p) { return at < p.offset; });
-    if (next != d.pieces.begin()) {
-      const Piece& before = *std::prev(next);
-      if (const std::uint32_t end = before.offset + before.wire_length; end > from) {
-        from = end;
-        continue;
-      }
+  auto next = std::partition_point(d.pieces.begin(), d.pieces.end(),
+                                   [from](const Piece& p) { return p.offset + p.wire_length <= from; });
+  for (; from < to && d.pieces.size() < max_pieces; ++next) {
+    if (next != d.pieces.end() && next->offset <= from) {
+      from = next->offset + next->wire_length;
+      continue;
     }
     const std::uint32_t end = next == d.pieces.end() ? to : std::min(to, next->offset);
     const std::size_t skip = from - f.offset;
@@ -73,27 +70,22 @@ void Fragments::put(Datagram& d, const Fragment& f) {
     d.bytes += p.data.size() + sizeof(Piece);
     bytes_ += p.data.size() + sizeof(Piece);
     d.covered += end - from;
-    d.pieces.insert(next, std::move(p));
+    next = d.pieces.insert(next, std::move(p));
     from = end;
   }
 }
 
 void Fragments::drop(std::map<FragmentKey, Datagram>::iterator at) {
   bytes_ -= at->second.bytes;
+  order_.erase(at->second.serial);
   table_.erase(at);
 }
 
 void Fragments::make_room() {
-  while (!order_.empty()) {
-    const auto at = table_.find(order_.front().second);
-    const bool there = at != table_.end() && at->second.serial == order_.front().first;
-    if (there && table_.size() <= max_datagrams_ && bytes_ <= max_bytes_) return;
-    if (there) {
-      drop(at);
-      ++given_up_;
-      ++full_;
-    }
-    order_.pop_front();
+  while (table_.size() > max_datagrams_ || bytes_ > max_bytes_) {
+    drop(table_.find(order_.begin()->second));
+    ++given_up_;
+    ++full_;
   }
 }
 

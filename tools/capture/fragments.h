@@ -4,7 +4,6 @@
 
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <vector>
 
@@ -68,8 +67,7 @@ class Fragments {
 
   std::size_t max_datagrams_, max_bytes_, bytes_ = 0;
   std::map<FragmentKey, Datagram> table_;
-  std::deque<std::pair<std::uint64_t, FragmentKey>>
-      order_;  // oldest first; entries of finished ones stay until they get there
+  std::map<std::uint64_t, FragmentKey> order_;  // by serial: oldest first
   std::uint64_t serial_ = 0, given_up_ = 0, full_ = 0;
 };
 

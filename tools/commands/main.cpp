@@ -88,6 +88,8 @@ std::string indented(std::string_view text) {
 /// Usage errors of CLI11 in one line.
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
+Output* unfinished = nullptr;  ///< for an end without destructors
+
 int run_command(const CommandRow& row, std::vector<std::string> args) {
   const std::string name(row.name);
   const auto command = row.make();
@@ -125,6 +127,8 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   if (!out.open(options.output)) return status_input;
   handle_interrupts();
   Context context{options, out, diagnostics};
+  unfinished = &out;
+  const std::unique_ptr<Output, void (*)(Output*)> until_here(&out, [](Output*) { unfinished = nullptr; });
   const int status = command->run(context);
   if (status == status_usage) {
     out.discard();
@@ -176,6 +180,7 @@ int say_failure() noexcept {
 int main(int argc, char** argv) {
   // Memory may run out below what is noexcept, or on another thread. A core file would hold the capture's secrets.
   std::set_terminate([] {
+    if (kparse::cli::unfinished) kparse::cli::unfinished->discard();
     if (std::current_exception()) std::_Exit(kparse::cli::say_failure());
     std::abort();
   });

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "kparse/saturate.h"
+
 namespace kparse::details {
 
 namespace {
@@ -95,7 +97,7 @@ void NetworkObserver::on_segment(const ConversationInfo& c, const SegmentSeen& s
       Rare& rare = st.rare_of(me);
       if (rare.full_since >= 0) {
         const std::int64_t lasted = std::max<std::int64_t>(0, now - rare.full_since);
-        rare.full_ns += lasted;
+        rare.full_ns = saturated_sum(rare.full_ns, lasted);
         rare.longest_full_ns = std::max(rare.longest_full_ns, lasted);
         rare.full_since = -1;
       }
@@ -131,7 +133,7 @@ void NetworkObserver::on_close(const ConversationInfo& c, Stamp) {
     if (!st.rare) continue;
     const Rare& rare = st.rare_of(d);
     side.full += rare.full;
-    side.full_ns += rare.full_ns;
+    side.full_ns = saturated_sum(side.full_ns, rare.full_ns);
     side.longest_full_ns = std::max(side.longest_full_ns, rare.longest_full_ns);
     if (rare.ended_after_ns < 0) continue;
     side.shortest_idle_ns =

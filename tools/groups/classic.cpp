@@ -5,6 +5,8 @@
 
 #include "groups/group_state.h"
 
+#include "kparse/saturate.h"
+
 namespace kparse::groups {
 namespace {
 
@@ -261,7 +263,9 @@ void GroupState::close_generation() {
   // What is on its way between Connect's workers isn't followed.
   if (measured && !(cooperative() && group_.protocol_type == "connect")) {
     group_.standstill_ns = std::max<std::int64_t>(group_.standstill_ns, 0);
-    if (!cooperative()) group_.standstill_ns += std::max<std::int64_t>(0, now_.last_sync.time_ns - begin.time_ns);
+    if (!cooperative())
+      group_.standstill_ns =
+          saturated_sum(group_.standstill_ns, std::max<std::int64_t>(0, now_.last_sync.time_ns - begin.time_ns));
   }
   // What members heard is all there is to compare with only if all of them were seen.
   before_known_ = now_.complete && !now_.patched;

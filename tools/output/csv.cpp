@@ -10,10 +10,12 @@
 
 namespace kparse::cli {
 
+Csv::Csv(Output& out) : out_(out), terminal_(out.is_terminal()) {}
+
 Csv& Csv::raw(std::string_view cell) {
   if (!first_) out_.write(',');
   first_ = false;
-  if (out_.is_terminal()) {  // CSV has no escapes of its own
+  if (terminal_) {  // CSV has no escapes of its own
     out_.write(printable(cell));
   } else {
     out_.write(cell);

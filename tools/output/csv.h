@@ -15,7 +15,7 @@ class Output;
 /// pipes get control characters as they are; a terminal gets them made printable.
 class Csv {
  public:
-  explicit Csv(Output& out) : out_(out) {}
+  explicit Csv(Output&);
 
   Csv& text(std::string_view);
   template <std::integral T>
@@ -31,6 +31,7 @@ class Csv {
   Csv& raw(std::string_view);
 
   Output& out_;
+  const bool terminal_;
   std::string cell_;
   bool first_ = true;
 };

@@ -8,7 +8,7 @@ namespace kparse::cli {
 namespace {
 
 bool lists(const std::vector<std::string>& list, std::string_view what) {
-  return std::find(list.begin(), list.end(), what) != list.end();
+  return std::ranges::find(list, kept_name(what), kept_name) != list.end();
 }
 
 /// 22 characters of base64url, as Kafka prints an id. A topic may have such a name as well: it is taken for both.

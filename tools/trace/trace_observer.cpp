@@ -288,14 +288,16 @@ class Had {
     auto it = ranges_.upper_bound(from);
     if (it != ranges_.begin() && std::prev(it)->second >= from) --it;
     std::int64_t low = from, high = to;
+    bool covered = false;  // to its end; `at` can't say so at the end of int64
     while (it != ranges_.end() && it->first <= to) {
       if (it->first > at) f(at, it->first - 1);
+      covered = covered || it->second >= to;
       at = std::max(at, saturated_sum(it->second, 1));
       low = std::min(low, it->first);
       high = std::max(high, it->second);
       it = ranges_.erase(it);
     }
-    if (at <= to) f(at, to);
+    if (at <= to && !covered) f(at, to);
     ranges_[low] = high;
   }
 
@@ -401,7 +403,7 @@ TraceSeen TraceObserver::finish(const Cluster& cluster) {
     std::int64_t offset = m.offset;
     if (m.written != ~std::size_t{0}) {
       if (m.written >= s.written.size() || s.written[m.written].base < 0 || s.written[m.written].count == 0) continue;
-      offset += s.written[m.written].base;
+      offset = saturated_sum(offset, s.written[m.written].base);
     }
     s.marked.emplace(std::pair{s.names.same(m.partition), offset}, m.mark);
   }

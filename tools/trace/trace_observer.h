@@ -95,6 +95,7 @@ void each_way(const TraceSeen& seen, F f) {
   auto w = seen.written.begin();
   auto r = seen.read.begin();
   std::vector<const Read*> open;
+  std::set<std::uint32_t> readers;
   while (w != seen.written.end() || r != seen.read.end()) {
     // The next partition in either list.
     const bool written_first =
@@ -121,15 +122,14 @@ void each_way(const TraceSeen& seen, F f) {
       for (; r != r_end && r->from <= offset; ++r)
         if (r->to >= offset) open.push_back(&*r);
       Way way{.partition = key, .offset = offset, .written = nullptr, .read = {}};
-      for (auto x = w; x != w_end && x->base <= offset; ++x)
-        if (saturated_sum(x->base, x->count - 1) >= offset && !way.written) way.written = &*x;
+      for (auto x = w; x != w_end && x->base <= offset && !way.written; ++x)
+        if (saturated_sum(x->base, x->count - 1) >= offset) way.written = &*x;
       std::vector<const Read*> all = open;
       std::stable_sort(all.begin(), all.end(),
                        [](const Read* a, const Read* b) { return story::earlier(a->at, b->at); });
-      for (const Read* x : all) {
-        const auto same = [&](const Read* y) { return y->actor == x->actor; };
-        if (std::none_of(way.read.begin(), way.read.end(), same)) way.read.push_back(x);
-      }
+      readers.clear();
+      for (const Read* x : all)
+        if (readers.insert(x->actor).second) way.read.push_back(x);
       if (!f(way)) return;
     }
     w = w_end;

@@ -25,7 +25,7 @@ struct PolicySink : Sink {
   }
   void string(NodeId n, std::string_view v, Bytes) noexcept {
     if (n == create::name || n == config::resource_name) {
-      topic = v;
+      topic = kept_name(v);
     } else if (n == create::configs::name || n == config::configs::name) {
       name = v;
     } else if (name == "cleanup.policy" && type == resource_topic && v.find("compact") != v.npos) {

@@ -62,7 +62,7 @@ class FetchLimitsSink : public Sink {
         break;
     }
   }
-  void string(NodeId, std::string_view v, Bytes) noexcept { topic_ = topic_key({.name = v}); }
+  void string(NodeId, std::string_view v, Bytes) noexcept { topic_ = topic_key({.name = kept_name(v)}); }
   void uuid(NodeId, Bytes id) noexcept { topic_ = topic_key({{}, id.data()}); }
   void end_struct(NodeId n, const std::uint8_t*) noexcept {
     if (n == node::fetch_request::topics::partitions::self) l_.partitions.push_back(at_);

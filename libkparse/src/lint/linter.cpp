@@ -159,7 +159,7 @@ struct Linter::Impl final : lint::Desk {
   const Cluster& cluster() const noexcept override { return cluster_; }
   const LintOptions& options() const noexcept override { return options_; }
   std::string name_of(const TopicRef& t) const override {
-    if (!t.name.empty()) return std::string(t.name);
+    if (!t.name.empty()) return std::string(kept_name(t.name));
     if (!t.id) return "?";
     if (const std::string_view name = cluster_.topic_name(t.id); !name.empty()) return std::string(name);
     char text[uuid_text_size];

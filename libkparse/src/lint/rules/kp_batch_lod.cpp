@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/saturate.h"
 #include "lint/batch_rule.h"
 
 namespace kparse::lint::kp_batch_lod {
@@ -21,10 +22,11 @@ class BatchLod final : public BatchRule {
       });
       return;
     }
-    if (!f.opened || f.records == 0 || f.last_offset - b.base_offset <= b.last_offset_delta) return;
+    const std::int64_t delta = saturated_difference(f.last_offset, b.base_offset);
+    if (!f.opened || f.records == 0 || delta <= b.last_offset_delta) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << "Batch at " << at << " offset " << b.base_offset << ": a record has offsetDelta "
-        << f.last_offset - b.base_offset << ", lastOffsetDelta is " << b.last_offset_delta << ".";
+      t << "Batch at " << at << " offset " << b.base_offset << ": a record has offsetDelta " << delta
+        << ", lastOffsetDelta is " << b.last_offset_delta << ".";
     });
   }
 };
