@@ -239,7 +239,7 @@ def many_large_batches(n):
 KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
          (connections, 12_000, 128, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
-         (syn_flood, 80_000, 320, 1_000_000, "connections without data"),
+         (syn_flood, 80_000, 384, 1_000_000, "connections without data"),
          (topics, 40_000, 128, 2**20, "topics"),
          (topic_ids, 40_000, 64, 2**20, None),
          (header_names, 40_000, 64, 1_000_000, "header names by topic"),
@@ -249,7 +249,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (long_topic, 3_000, 64, 10_000, "names"),
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
-         (many_large_batches, 120, 320, 120, None))
+         (many_large_batches, 120, 384, 120, None))
 
 
 def run(kparse, words, capture, out):
