@@ -11,7 +11,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 2
 install_packages $build_packages $plugin_packages $static_packages || exit 2
 work=build/static
 cmake --preset release -B $work -DKPARSE_TESTS=OFF -DKPARSE_UNITY=OFF >/dev/null || exit 2  # each file has to stand alone
-cmake --build $work --target libkparse/generated/schema_tables.cpp libkparse/generated-lint/error_severity_table.inc >/dev/null || exit 2
+cmake --build $work --target libkparse/generated/schema_tables.cpp libkparse/generated-lint/error_severity_table.inc >$work/log ||
+  { cat $work/log; exit 2; }
 sed -i 's/ -mstringop-strategy=[a-z]*//' $work/compile_commands.json  # gcc's alone
 
 if [ $# -gt 0 ]; then

@@ -59,6 +59,4 @@ class AuditObserver final : public Observer {
 /// Only brokers send it to each other.
 [[nodiscard]] bool between_brokers(std::int16_t api_key) noexcept;
 
-inline constexpr std::int16_t key_api_versions = 18;
-
 }  // namespace kparse::audit

@@ -14,6 +14,8 @@
 
 namespace kparse::audit {
 
+inline constexpr std::int16_t key_api_versions = 18;
+
 /// Calls of one API in one version.
 struct Call {
   std::int16_t api_key = -1, version = -1;

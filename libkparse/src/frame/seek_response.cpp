@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "frame/fit.h"
 #include "frame/seek.h"
 
 namespace kparse::frame {
