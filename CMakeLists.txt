@@ -27,6 +27,9 @@ add_compile_options(-fno-plt)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   # gcc clears structs of over 80 bytes with rep stos, which takes longer to start than a small frame to be read.
   add_compile_options(-mstringop-strategy=libcall)
+  # It moves two members as one vector, which has to wait where they were just stored one by one; and it takes each
+  # observer for the base class, whose events do nothing.
+  add_compile_options(-fno-tree-slp-vectorize -fno-devirtualize-speculatively)
 endif()
 if(KPARSE_WERROR)
   add_compile_options(-Werror $<$<CXX_COMPILER_ID:GNU>:-Wno-error=array-bounds>)  # gcc 12 sees them in std::string (PR105651)

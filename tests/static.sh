@@ -13,7 +13,7 @@ work=build/static
 cmake --preset release -B $work -DKPARSE_TESTS=OFF -DKPARSE_UNITY=OFF >/dev/null || exit 2  # each file has to stand alone
 cmake --build $work --target libkparse/generated/schema_tables.cpp libkparse/generated-lint/error_severity_table.inc >$work/log ||
   { cat $work/log; exit 2; }
-sed -i 's/ -mstringop-strategy=[a-z]*//' $work/compile_commands.json  # gcc's alone
+sed -i 's/ -mstringop-strategy=[a-z]*//; s/ -fno-devirtualize-speculatively//' $work/compile_commands.json  # gcc's alone
 
 if [ $# -gt 0 ]; then
   files=("$@")

@@ -52,7 +52,7 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
   if (d.ok()) check(schema, d);
   if (!d.ok() || !out) return report(d, messages);
   const Emitted e = emit(schema);
-  return write(*out / "schema_tables.cpp", e.tables, messages) &&
+  return write(*out / "schema_tables.cpp", e.tables, messages) && write(*out / "schema/rows.h", e.rows, messages) &&
                  write(*out / "include/kparse/node.h", e.nodes, messages)
              ? 0
              : 2;

@@ -58,12 +58,14 @@ class Emitter {
     span("Field", "fields", "field_rows");
     span("Message", "messages", "message_rows");
     Emitted out;
-    out.tables =
-        "// SPDX-License-Identifier: MIT\n// Written by kschema from libkparse/schema/*.k.\n"
-        "#include \"schema/tables.h\"\n\nnamespace kparse::tables {\nnamespace {\n\n"
-        "constexpr Field field_rows[] = {\n" +
-        rows_ + "};\n\nconstexpr Message message_rows[] = {\n" + messages_ + "};\n\n" + tail_ + "}  // namespace\n\n" +
-        spans_ + "\n}  // namespace kparse::tables\n";
+    const std::string head = "// SPDX-License-Identifier: MIT\n// Written by kschema from libkparse/schema/*.k.\n";
+    out.rows = head + "#pragma once\n\n#include \"kparse/schema.h\"\n\nnamespace kparse::tables {\n\n" +
+               "inline constexpr Field field_rows[] = {\n" + rows_ +
+               "};\n\ninline constexpr Message message_rows[] = {\n" + messages_ +
+               "};\n\n}  // namespace kparse::tables\n";
+    out.tables = head + "#include \"schema/tables.h\"\n\n#include \"schema/rows.h\"\n\n" +
+                 "namespace kparse::tables {\nnamespace {\n\n" + tail_ + "}  // namespace\n\n" + spans_ +
+                 "\n}  // namespace kparse::tables\n";
     out.nodes =
         "// SPDX-License-Identifier: MIT\n// Names of the schema's rows. Written by kschema from "
         "libkparse/schema/*.k.\n"

@@ -47,5 +47,42 @@ TEST(Capture, FromFilesToStreams) {
   }
 }
 
+TEST(Capture, LooksAheadAmongManyConnections) {
+  struct Foreseeing : Recorder {
+    mutable std::map<std::uint64_t, std::string> steps;  // since the connection's last data
+    int foreseen = 0;
+    void prefetch(const Conn& c, int, int step) const noexcept override { steps[c.number()] += std::to_string(step); }
+    void on_data(Conn& c, int d, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) override {
+      foreseen += std::exchange(steps[c.number()], "") == "0123";
+      Recorder::on_data(c, d, offset, b, carried, now);
+    }
+  };
+  constexpr std::uint32_t connections = 300, rounds = 10;
+  const Pcapng ng;
+  Raw files[] = {pcap_header(), ng.section() + ng.interface(1)};
+  for (std::uint32_t n = 0; n < 2 * rounds * connections; ++n) {  // twice: the ports are used again
+    const std::uint32_t round = n / connections % rounds, isn = n < rounds * connections ? 0 : 1u << 30;
+    const auto port = static_cast<std::uint16_t>(20000 + n % connections);
+    const Raw t =
+        round == 0 ? tcp({.from = port, .seq = isn, .flags = 2}) : tcp({.from = port, .seq = isn + round}, u8(port));
+    const Raw packet = port % 2 ? ethernet(0x0800, ipv4(6, t)) : ethernet(0x86dd, ipv6(6, t));
+    files[0] = std::move(files[0]) + pcap_record({n * 1000, packet, 0});
+    files[1] = std::move(files[1]) + ng.enhanced(0, n, packet);
+  }
+  for (const Raw& file : files) {
+    Folder f;
+    Foreseeing r;
+    Capture c({f.write("many", file)}, r);
+    c.open();
+    while (c.step() != nullptr) {
+    }
+    c.finish();
+    ASSERT_EQ(r.all.size(), 2 * connections);
+    for (const auto& [number, talk] : r.all)
+      EXPECT_EQ(talk.stream[0], std::string(rounds - 1, static_cast<char>(20000 + number % connections)));
+    EXPECT_GT(r.foreseen, int{rounds * connections});  // more than half
+  }
+}
+
 }  // namespace
 }  // namespace kparse::capture

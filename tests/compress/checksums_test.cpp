@@ -17,6 +17,16 @@ TEST(Crc, CheckValues) {
   EXPECT_EQ(crc32c(Blob(32, 0xff)), 0x62a8ab43u);  // RFC 3720, B.4
 }
 
+TEST(Crc, EveryLengthAsBitByBit) {
+  Blob data;
+  for (std::uint32_t state = 0xffffffff; data.size() < 1100;) {
+    data.push_back(static_cast<std::uint8_t>((state >> 9) + data.size()));
+    state ^= data.back();
+    for (int bit = 0; bit < 8; ++bit) state = state & 1 ? state >> 1 ^ 0x82f63b78 : state >> 1;
+    ASSERT_EQ(crc32c(Blob(data)), ~state) << data.size();  // a copy: nothing behind it may be read
+  }
+}
+
 template <class T, class Read>
 void expect_number(Read read, std::string_view hex, T value, std::ptrdiff_t used) {
   const Blob in = from_hex(hex);

@@ -207,5 +207,34 @@ TEST(JsonWriter, EasyRunsOfEveryLengthEndAnywhere) {
   }
 }
 
+TEST(Writer, NumbersOfEveryLength) {
+  std::vector<std::uint64_t> all = {1ull << 63};
+  for (std::uint64_t n = 0; n < 10'000; ++n) all.insert(all.end(), {n, n * 10'001, n * 0x9e3779b97f4a7c15 >> n % 64});
+  for (std::uint64_t n = 0, ten = 1; n < 20; ++n, ten *= 10) all.insert(all.end(), {ten - 1, ten, 0 - ten});
+  JsonWriter w;
+  for (const std::uint64_t v : all) {
+    w.clear();
+    w.unsigned_integer(v);
+    w.integer(static_cast<std::int64_t>(0 - v));
+    ASSERT_EQ(w.view(), std::to_string(v) + ',' + std::to_string(static_cast<std::int64_t>(0 - v)));
+  }
+}
+
+TEST(Writer, ShortStringsAreEscapedAtEveryPlace) {
+  JsonWriter w;  // the short way needs a buffer that is there already
+  for (std::size_t size = 1; size <= 34; ++size) {
+    for (std::size_t at = 0; at < size; ++at) {
+      for (const char c : {' ', '~', '"', '\\', '\x1f', '\x7f', '\x80', '\xff'}) {
+        std::string s = std::string("0123456789abcdefghijklmnopqrstuvwxyz").substr(0, size);
+        s[at] = c;
+        w.clear();
+        w.null();
+        (void)w.string(s);
+        ASSERT_EQ(w.view(), "null," + string(s));
+      }
+    }
+  }
+}
+
 }  // namespace
 }  // namespace kparse::test

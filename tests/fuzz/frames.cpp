@@ -64,9 +64,10 @@ class Heard final : public ConnectionHandler {
 };
 
 /// `piece`: 0 as they come.
-Heard play(const Talk& talk, std::size_t piece) {
+Heard play(const Talk& talk, std::size_t piece, bool short_cut = true) {
   Heard heard;
-  Connection connection({.trust_port = talk.trust_port, .max_frame = 1u << 20, .max_pending = 64}, heard);
+  Connection connection(
+      {.trust_port = talk.trust_port, .max_frame = 1u << 20, .max_pending = 64, .short_cut = short_cut}, heard);
   Stamp now{.time_ns = 1, .packet = 0};
   std::uint64_t offset[2] = {};
   if (talk.syn) connection.syn_from(0);
@@ -115,6 +116,7 @@ void same(const Heard& pieces, const Heard& whole) {
 void frames(Bytes input) {
   const Talk talk = read_talk(input);
   const Heard whole = play(talk, 0);
+  KPARSE_HOLDS(play(talk, 0, false).all == whole.all);
   if (!talk.syn) {  // where a packet begins and ends then tells what the bytes are
     (void)play(talk, 7);
     return;

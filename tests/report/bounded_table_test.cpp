@@ -8,6 +8,8 @@
 
 #include <gtest/gtest.h>
 
+#include "report/topics.h"
+
 namespace kparse::report {
 namespace {
 
@@ -103,6 +105,24 @@ TEST(BoundedTable, HugeKeysAreLeftOut) {
   EXPECT_EQ(other.find_or_add(std::string(Table::max_key + 2, 'x'), 3), nullptr);
   t.merge(std::move(other));
   EXPECT_EQ(t.long_keys().left_out, 4u);
+}
+
+TEST(TopicFinder, TellsApartWhatDiffersInOneByte) {
+  for (const std::size_t limit : {5, 1000}) {  // rows that go to other topics, and rows that stay
+    TopicTable table("topics", limit);
+    TopicFinder finder;
+    for (std::size_t round = 0; round < 2 * 25; ++round) {
+      for (std::size_t size = round % 25, at = 0; at <= size; ++at) {
+        std::string name(size, 'a');
+        if (at < size) name[at] = 'b';
+        const auto* const id = size == 16 ? reinterpret_cast<const std::uint8_t*>(name.data()) : nullptr;
+        for (const TopicRef& t : {TopicRef{name}, TopicRef{name, id}}) {
+          const TopicTable::Slot* const slot = finder.find(table, t);
+          ASSERT_TRUE(slot ? slot->row.topic.is(t) : limit == 5) << name;
+        }
+      }
+    }
+  }
 }
 
 }  // namespace

@@ -90,5 +90,15 @@ TEST(Histogram, MergedIsTheSameAsOne) {
   }
 }
 
+TEST(Histogram, KeepsItsMeanAndBucketsAtEverySize) {
+  for (int bits = 3; bits < 63; ++bits) {
+    const std::int64_t v = (std::int64_t{1} << bits) - 1;
+    Histogram h = of({0, 2 * v});
+    h.merge(of(std::vector<std::int64_t>(200, v)));
+    EXPECT_DOUBLE_EQ(h.mean(), static_cast<double>(v));
+    EXPECT_LE(std::abs(h.percentile(50) - v), v / 125);
+  }
+}
+
 }  // namespace
 }  // namespace kparse::report

@@ -36,10 +36,10 @@ TEST(ReportObserver, CountsCallsVersionsBytesAndLatency) {
   EXPECT_EQ(row.request_bytes, 9u * 34 + 54 + 14);
   EXPECT_EQ(row.versions.at(12), 9u);
   EXPECT_EQ(row.versions.at(13), 2u);
-  EXPECT_EQ(row.latency.percentile(50), 5 * ms);
-  EXPECT_EQ(row.latency.percentile(90), 9 * ms);
-  EXPECT_EQ(row.latency.percentile(99), 100 * ms);
-  EXPECT_DOUBLE_EQ(row.latency.mean(), 14.5 * ms);
+  EXPECT_EQ(row.latency().percentile(50), 5 * ms);
+  EXPECT_EQ(row.latency().percentile(90), 9 * ms);
+  EXPECT_EQ(row.latency().percentile(99), 100 * ms);
+  EXPECT_DOUBLE_EQ(row.latency().mean(), 14.5 * ms);
   EXPECT_EQ(d.seen.unanswered(), 1u);
 }
 
@@ -72,8 +72,8 @@ TEST(ReportObserver, LongPollsAreKeptApart) {
   const ReportData d = observer.finish();
   const ApiRow& row = api(d, fetch);
   EXPECT_EQ(row.long_polls, 5u);
-  EXPECT_EQ(row.latency.count(), 8u);
-  EXPECT_EQ(row.latency.max(), 502 * ms);
+  EXPECT_EQ(row.latency().count(), 8u);
+  EXPECT_EQ(row.latency().max(), 502 * ms);
   EXPECT_EQ(row.own_latency.count(), 3u);
   EXPECT_EQ(row.own_latency.percentile(50), 3 * ms);
   EXPECT_TRUE(d.slowest.rows().empty()) << "waiting for data as long as asked isn't slow";
@@ -240,7 +240,7 @@ TEST(ReportObserver, MergedIsTheSameAsOne) {
   merged.merge(right.finish());
   EXPECT_EQ(one.seen.records, merged.seen.records);
   EXPECT_EQ(one.seen.kafka_conversations, merged.seen.kafka_conversations);
-  EXPECT_EQ(api(one, produce).latency.percentile(90), api(merged, produce).latency.percentile(90));
+  EXPECT_EQ(api(one, produce).latency().percentile(90), api(merged, produce).latency().percentile(90));
   ASSERT_EQ(one.topics.size(), merged.topics.size());
   const Cluster cluster;
   const auto a = named_topics(one.topics, cluster), b = named_topics(merged.topics, cluster);

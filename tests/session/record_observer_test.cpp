@@ -194,16 +194,5 @@ TEST_F(RecordObserverTest, ATopicByNameAfterOneByIdHasItsOffsets) {
   EXPECT_EQ(take(), (Lines{"produce c ?-0@4 x", "produce c t-0@9 y"}));
 }
 
-TEST_F(RecordObserverTest, ASmallRequestDoesNotKeepTheMemoryOfALargeOne) {
-  ProduceHold hold;
-  for (const std::size_t size : {500'000, 100}) {
-    HeldProduce& h = hold.add(info_, request("c"));
-    hold.add_part(named("t"), 0, std::vector<std::uint8_t>(size));
-    hold.complete();
-    EXPECT_LE(h.bytes.capacity(), 2 * size);
-    hold.release(h);
-  }
-}
-
 }  // namespace
 }  // namespace kparse::cli

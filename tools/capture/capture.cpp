@@ -6,6 +6,7 @@
 namespace kparse::capture {
 
 const Packet* Capture::step() {
+  Flow* const guess = tcp_.live() >= Lookahead::worth_from ? lookahead_.step() : nullptr;
   const Packet* p = timeline_.next();
   if (p == nullptr) return nullptr;
   ++stats_.packets;
@@ -14,7 +15,7 @@ const Packet* Capture::step() {
       ++stats_.tcp;
       segment_.stored = static_cast<std::uint32_t>(p->data.size());
       segment_.missing = p->wire_length - std::min(p->wire_length, segment_.stored);
-      tcp_.add(segment_, p->stamp);
+      tcp_.add(segment_, p->stamp, guess);
       break;
     case Decoded::other:
       ++stats_.other;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "capture/decoder.h"
+#include "capture/lookahead.h"
 #include "capture/tcp.h"
 #include "capture/timeline.h"
 
@@ -25,7 +26,7 @@ struct CaptureStats {
 class Capture {
  public:
   Capture(std::vector<std::string> names, StreamHandler& handler, TimelineOptions timeline = {}, TcpOptions tcp = {})
-      : timeline_(std::move(names), timeline), tcp_(handler, tcp) {}
+      : timeline_(std::move(names), timeline), tcp_(handler, tcp), lookahead_(timeline_, tcp_, handler) {}
 
   /// See Timeline. Before open().
   [[nodiscard]] std::string filter(std::string expression) { return timeline_.filter(std::move(expression)); }
@@ -44,6 +45,7 @@ class Capture {
   Timeline timeline_;
   Decoder decoder_;
   TcpTable tcp_;
+  Lookahead lookahead_;
   Segment segment_;
   CaptureStats stats_;
 };

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "capture/endpoint.h"
+#include "kparse/prefetch.h"
 #include "kparse/stamp.h"
 
 namespace kparse::capture {
@@ -136,28 +137,35 @@ class Conn {
   /// Who sent the SYN; -1: not seen.
   [[nodiscard]] int syn_from() const noexcept { return syn_from_; }
   [[nodiscard]] const Stamp& first() const noexcept { return first_; }
+  /// What a segment of this direction needs.
+  void prefetch(int direction) const noexcept {
+    prefetch_bytes<88>(this);
+    prefetch_object(&directions_[direction]);
+    prefetch_bytes<64>(&directions_[1 - direction]);
+  }
 
   std::uint64_t user = 0;  ///< the handler's
 
  private:
   friend class TcpTable;
   std::uint64_t number_ = 0;
-  ConnKey key_;
   std::array<Endpoint, 2> ends_;
-  Stamp first_;
-  int syn_from_ = -1;
   bool closed_ = false, reset_ = false, troubled_ = false, holder_ = false, lingers_ = false;
   bool silent_ = true;    // no packet had data
   bool swapped_ = false;  // direction 0 comes from the higher endpoint of the key
+  std::uint64_t arrivals_ = 0;
+  Conn* newer_ = nullptr;
+  Conn* older_ = nullptr;
+  std::array<Direction, 2> directions_;
+  // From here on: not needed for a segment that comes in turn.
+  ConnKey key_;
+  Stamp first_;
+  int syn_from_ = -1;
   bool stray_ = false;
   int stray_direction_ = 0;
   std::uint32_t stray_seq_ = 0, stray_ack_ = 0;
   std::uint32_t old_isn_[2] = {0, 0}, old_high_[2] = {0, 0};  // of the connection before this one
   bool old_syn_[2] = {false, false}, old_known_[2] = {false, false};
-  std::uint64_t arrivals_ = 0;
-  std::array<Direction, 2> directions_;
-  Conn* newer_ = nullptr;
-  Conn* older_ = nullptr;
 };
 
 }  // namespace kparse::capture

@@ -18,6 +18,11 @@ enum class Decoded : std::uint8_t {
   undecodable,  ///< a header is cut off or contradicts itself, or the link type is unknown
 };
 
+/// Where IP begins behind Ethernet and the two kinds of Linux cooked header, without tags. 0: another link type.
+constexpr std::size_t usual_ip_offset(std::uint16_t link_type) noexcept {
+  return link_type == 1 ? 14 : link_type == 113 ? 16 : link_type == 276 ? 20 : 0;
+}
+
 /// Link types: Ethernet, Linux cooked v1 and v2, null/loop, raw IP, PPP (also with HDLC framing and over Ethernet),
 /// Cisco HDLC. Inside them VLAN tags of any kind, MPLS, PPPoE, PBB, LLC/SNAP, IPv4, IPv6 with extension headers,
 /// fragments of both, GRE (also NVGRE, PPTP), ERSPAN I to III, VXLAN, GENEVE, EtherIP, IP in IP, 6in4.

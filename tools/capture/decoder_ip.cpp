@@ -194,7 +194,7 @@ Decoded Decoder::tcp(Span s) {
 
 /// What nearly all packets are, in one step: whole, Ethernet or Linux cooked, IPv4 without options, no fragment, TCP.
 bool Decoder::plain_tcp(const Packet& p) {
-  const std::size_t ip_at = p.link_type == 1 ? 14 : p.link_type == 113 ? 16 : p.link_type == 276 ? 20 : 0;
+  const std::size_t ip_at = usual_ip_offset(p.link_type);
   if (ip_at == 0 || p.data.size() < ip_at + 40 || p.data.size() != p.wire_length) return false;
   const Bytes b = p.data.subspan(ip_at);
   if (u16(p.data, p.link_type == 276 ? 0 : ip_at - 2) != 0x0800 || b[0] != 0x45 || u16(b, 2) != b.size() ||

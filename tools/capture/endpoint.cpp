@@ -9,8 +9,13 @@ namespace kparse::capture {
 
 std::string Endpoint::address() const {
   char s[INET6_ADDRSTRLEN] = {};
-  inet_ntop(v6 ? AF_INET6 : AF_INET, ip.data(), s, sizeof s);
-  return s;
+  if (v6) return inet_ntop(AF_INET6, ip.data(), s, sizeof s);
+  char* at = s;  // inet_ntop() goes through sprintf
+  for (std::size_t n = 0; n < 4; ++n) {
+    at = std::to_chars(at, at + 3, ip[n]).ptr;
+    *at++ = '.';
+  }
+  return {s, at - 1};
 }
 
 std::string Endpoint::text() const { return (v6 ? "[" + address() + "]" : address()) + ":" + std::to_string(port); }

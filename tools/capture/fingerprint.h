@@ -32,15 +32,19 @@ inline std::uint64_t content_print(Bytes b) noexcept {
   if (b.size() <= 128) {
     for (std::size_t at = 0; at < last; at += 8) word(at);
   } else {
+    const std::size_t step = b.size() / 16;
 #pragma GCC unroll 16
-    for (std::size_t n = 0; n < 16; ++n) word(n * (b.size() / 16));
+    for (std::size_t n = 0, at = 0; n < 16; ++n, at += step) {
+      asm("" : "+r"(at), "+r"(h));  // else gcc works out all places first, and runs out of registers
+      word(at);
+    }
   }
   word(last);
   return mix(h, 0);
 }
 
 inline std::uint64_t packet_print(const Segment& s, std::uint64_t content) noexcept {
-  std::uint64_t h = mix(content, std::uint64_t{s.seq} << 32 | s.acknowledged);
+  std::uint64_t h = mix(0, std::uint64_t{s.seq} << 32 | s.acknowledged);
   h = mix(h, std::uint64_t{s.wire_payload} << 32 | std::uint64_t{s.window} << 16 | s.flags);
   h = mix(h, std::uint64_t{s.ip_id} << 32 | s.payload.size());
   std::size_t at = 0;
@@ -54,7 +58,7 @@ inline std::uint64_t packet_print(const Segment& s, std::uint64_t content) noexc
     at += 4;
   }
   for (; at < s.options.size(); ++at) h = mix(h, s.options[at]);  // cut by the snapshot length
-  return h | 1;  // 0 is an empty place
+  return (h + content) | 1;                                       // 0 is an empty place
 }
 
 }  // namespace kparse::capture

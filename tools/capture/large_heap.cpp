@@ -11,13 +11,13 @@
 
 namespace kparse::capture {
 
-void LargeHeap::grow() noexcept {
+void LargeHeap::check([[maybe_unused]] std::size_t things) noexcept {
 #ifdef __GLIBC__
   constexpr std::size_t few = 64;                         // for these the heap stays as it is
-  constexpr int step = 16 << 20;                          // the heap grows by so much at once: address space, not memory
+  constexpr int step = 64 << 20;  // the heap grows by so much at once: address space, not memory
   constexpr std::uintptr_t page = std::uintptr_t{2} << 20;
-  if (++things_ < few) return;
-  if (things_ == few) {
+  if (things < few) return;
+  if (!advised_) {
     mallopt(M_TOP_PAD, step);
     mallopt(M_TRIM_THRESHOLD, 2 * step);
   }

@@ -11,11 +11,10 @@ namespace kparse::capture {
 /// isn't glibc, nothing happens.
 class LargeHeap {
  public:
-  /// Tells that there is one thing more to be kept. Cheap.
-  void grow() noexcept;
+  /// Now and then, with how many there are. Costs nothing unless the heap has grown.
+  void check(std::size_t things) noexcept;
 
  private:
-  std::size_t things_ = 0;
   char* advised_ = nullptr;  ///< end of what was asked for
 };
 

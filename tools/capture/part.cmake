@@ -13,6 +13,7 @@ add_library(kparse_tool_capture STATIC
   capture/large_heap.cpp
   capture/libpcap.cpp
   capture/libpcap_reader.cpp
+  capture/lookahead.cpp
   capture/pcap_reader.cpp
   capture/pcapng_interface.cpp
   capture/pcapng_reader.cpp

@@ -27,7 +27,7 @@ class PcapReader final : public Reader {
     auto length = word<std::uint32_t>(h + 12);
     // Up to format 2.3 some writers had the two lengths the other way round.
     if (minor_ < 3 || (minor_ == 3 && caplen > length)) std::swap(caplen, length);
-    if (caplen > limit_) return stop("a packet length that can't be (" + std::to_string(caplen) + ")", at);
+    if (caplen > limit_) return bad_length(caplen, at);
     const std::int64_t time =
         std::int64_t{word<std::uint32_t>(h)} * 1'000'000'000 + std::int64_t{word<std::uint32_t>(h + 4)} * scale_;
     const std::uint8_t* all = w_.need(std::size_t{16} + caplen);
@@ -40,7 +40,23 @@ class PcapReader final : public Reader {
     return true;
   }
 
+  std::size_t preview(std::span<Packet> out) const noexcept override {
+    std::size_t n = 0;
+    for (Bytes rest = w_.rest(); n < out.size() && rest.size() >= 16; ++n) {
+      const std::size_t caplen = word<std::uint32_t>(&rest[8]);
+      if (caplen > rest.size() - 16) break;
+      out[n].data = rest.subspan(16, caplen);
+      out[n].link_type = link_type_;
+      rest = rest.subspan(16 + caplen);
+    }
+    return n;
+  }
+
  private:
+  [[gnu::cold, gnu::noinline]] bool bad_length(std::uint32_t length, std::uint64_t at) {
+    return stop("a packet length that can't be (" + std::to_string(length) + ")", at);
+  }
+
   template <class T>
   T word(const std::uint8_t* at) const noexcept {
     const T v = load_be<T>(at);

@@ -53,6 +53,18 @@ class PcapngReader final : public Reader {
     return false;
   }
 
+  std::size_t preview(std::span<Packet> out) const noexcept override {
+    std::size_t n = 0;
+    for (Bytes rest = w_.rest(); n < out.size() && rest.size() >= 32 && order_.u32(&rest[0]) == enhanced_packet; ++n) {
+      const std::uint32_t length = order_.u32(&rest[4]), interface = order_.u32(&rest[8]);
+      if (length < 32 || length > rest.size() || interface >= interfaces_.size()) break;
+      out[n].data = rest.subspan(28, std::min(order_.u32(&rest[20]), length - 32));
+      out[n].link_type = interfaces_[interface].link_type;
+      rest = rest.subspan(length);
+    }
+    return n;
+  }
+
   /// The first block; says in damage_ what is wrong with it.
   bool section(std::uint64_t at) {
     const std::uint8_t* h = w_.need(12);

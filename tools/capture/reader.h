@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +23,8 @@ class Reader {
   virtual ~Reader() = default;
   /// Sets data, wire_length, link_type and stamp.time_ns. False: the end, or damage().
   virtual bool next(Packet&) = 0;
+  /// Data and link type of the packets that follow, as far as they are at hand; returns how many. Reads nothing.
+  virtual std::size_t preview(std::span<Packet>) const noexcept { return 0; }
   [[nodiscard]] const std::optional<Damage>& damage() const noexcept { return damage_; }
   /// Secrets blocks met so far.
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return secrets_; }
@@ -32,12 +35,12 @@ class Reader {
     return false;
   }
   /// The source ended inside of something that began at `offset`.
-  bool cut(Window& w, const char* what, std::uint64_t offset) {
+  [[gnu::cold, gnu::noinline]] bool cut(Window& w, const char* what, std::uint64_t offset) {
     if (!damage_ && w.source().damage()) damage_ = w.source().damage();
     return stop(std::string("cut off inside ") + what, offset);
   }
   /// The source ended between two things: fine, unless it failed.
-  bool ended(Window& w) {
+  [[gnu::cold, gnu::noinline]] bool ended(Window& w) {
     if (!damage_ && w.source().damage()) damage_ = w.source().damage();
     return false;
   }

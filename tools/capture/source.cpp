@@ -28,21 +28,9 @@ bool Source::open() {
   return reader_ != nullptr;
 }
 
-bool Source::next(Packet& p) {
-  if (!reader_->next(p)) {
-    const bool stopped = stop_ != nullptr && stop_->load(std::memory_order_relaxed);
-    if (!stopped) info_.damage = reader_->damage();  // who ends the reading himself didn't find damage
-    return false;
-  }
-  p.stamp.packet = ++info_.packets;
-  p.stamp.file = number_;
-  info_.bytes += p.data.size();
-  info_.wire_bytes += p.wire_length;
-  info_.snaplen_cut += p.data.size() < p.wire_length ? 1 : 0;
-  const std::int64_t t = p.stamp.time_ns;
-  if (!info_.first_time || t < *info_.first_time) info_.first_time = t;
-  if (!info_.last_time || t > *info_.last_time) info_.last_time = t;
-  return true;
+void Source::ended() {
+  const bool stopped = stop_ != nullptr && stop_->load(std::memory_order_relaxed);
+  if (!stopped) info_.damage = reader_->damage();  // who ends the reading himself didn't find damage
 }
 
 }  // namespace kparse::capture

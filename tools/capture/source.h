@@ -28,6 +28,8 @@ class Source {
   bool open();
   /// The next packet, numbered from 1. False: the end, or info().damage.
   bool next(Packet&);
+  /// See Reader.
+  std::size_t preview(std::span<Packet> out) const noexcept { return reader_->preview(out); }
   [[nodiscard]] const FileInfo& info() const noexcept { return info_; }
   /// Secrets blocks of a pcapng met so far: a TLS stage asks after each packet, or once at the end.
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return reader_->secrets(); }
@@ -41,6 +43,8 @@ class Source {
   [[nodiscard]] bool holds() const noexcept { return holds_; }
 
  private:
+  [[gnu::cold]] void ended();
+
   FileInfo info_;
   bool holds_ = true;
   std::uint32_t number_;
@@ -51,5 +55,21 @@ class Source {
   std::unique_ptr<Window> window_;
   std::unique_ptr<Reader> reader_;
 };
+
+[[gnu::always_inline]] inline bool Source::next(Packet& p) {
+  if (!reader_->next(p)) {
+    ended();
+    return false;
+  }
+  p.stamp.packet = ++info_.packets;
+  p.stamp.file = number_;
+  info_.bytes += p.data.size();
+  info_.wire_bytes += p.wire_length;
+  info_.snaplen_cut += p.data.size() < p.wire_length ? 1 : 0;
+  const std::int64_t t = p.stamp.time_ns;
+  if (!info_.first_time || t < *info_.first_time) info_.first_time = t;
+  if (!info_.last_time || t > *info_.last_time) info_.last_time = t;
+  return true;
+}
 
 }  // namespace kparse::capture

@@ -54,6 +54,17 @@ class StreamHandler {
   virtual void on_end(Conn&, int /*direction*/, const Stamp&) {}
   /// The last call for this connection.
   virtual void on_close(Conn&, CloseReason, const Stamp&) {}
+
+  /// Data of this direction will probably come soon: see kparse/prefetch.h, with a step more for what Conn::user points
+  /// to. The connection may be closed.
+  virtual void prefetch(const Conn&, int /*direction*/, int /*step*/) const noexcept {}
+  static constexpr int prefetch_steps = kparse::prefetch_steps + 1;
+};
+
+/// One direction of a connection. The Conn lives as long as its table, but may have become another connection's.
+struct Flow {
+  Conn* conn = nullptr;
+  int direction = 0;
 };
 
 struct TcpOptions {
@@ -99,7 +110,8 @@ class TcpTable {
   TcpTable(const TcpTable&) = delete;
   TcpTable& operator=(const TcpTable&) = delete;
 
-  void add(const Segment&, const Stamp&);
+  /// `guess`: whose it probably is, which saves looking that up; put right if it isn't.
+  void add(const Segment&, const Stamp&, Flow* guess = nullptr);
   /// The end of the capture: closes all connections, in order of their numbers.
   void finish();
   [[nodiscard]] const TcpStats& stats() const noexcept { return stats_; }
@@ -115,6 +127,8 @@ class TcpTable {
   };
 
   // tcp_table.cpp: which connection
+  Flow look_up(const Segment&);
+  void out_of_turn(Conn*, int d, const Segment&);
   bool in_turn(const Conn&, int d, const Segment&) const;
   void pass_on(Conn&, int d, const Segment&);
   Conn& open(const ConnKey&, const Segment&, bool swapped);
@@ -176,7 +190,7 @@ class TcpTable {
   std::vector<Conn*> free_;
   Conn* newest_ = nullptr;  // live ones by last packet
   Conn* oldest_ = nullptr;
-  Conn* last_ = nullptr;  // had the last packet: the next is often its
+  std::array<Flow, 256> recent_{};  // guesses, by ports
   std::deque<Reference> lingering_, closed_, holders_;
   std::deque<Reference> silent_;  // in order of opening; entries of those that spoke since stay until they are in front
   std::size_t silent_count_ = 0;

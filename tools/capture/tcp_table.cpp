@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <cstring>
 #include <tuple>
 
 #include "capture/tcp.h"
@@ -20,6 +21,10 @@ bool make_key(const Segment& s, ConnKey& key) {
   return swapped;
 }
 
+[[gnu::always_inline]] inline bool same_end(const Endpoint& a, const Endpoint& b) {
+  return a.port == b.port && a.v6 == b.v6 && std::memcmp(a.ip.data(), b.ip.data(), a.ip.size()) == 0;
+}
+
 }  // namespace
 
 TcpTable::~TcpTable() = default;
@@ -35,7 +40,7 @@ inline bool TcpTable::in_turn(const Conn& c, int d, const Segment& s) const {
          static_cast<std::uint32_t>(peer.next) - s.acknowledged <= far && options_.short_cut;
 }
 
-/// What the rest of add() comes to for such a segment.
+/// What out_of_turn() comes to for such a segment.
 inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
   Direction& me = c.directions_[d];
   Direction& peer = c.directions_[1 - d];
@@ -53,37 +58,42 @@ inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
   handler_.on_data(c, d, at - me.origin, s.payload, now_, now_);
 }
 
-void TcpTable::add(const Segment& s, const Stamp& stamp) {
-  now_ = stamp;
-  ++stats_.packets;
-  if (!lingering_.empty()) close_lingering();
+[[gnu::noinline]] Flow TcpTable::look_up(const Segment& s) {
   ConnKey key;
   const bool swapped = make_key(s, key);
-  Conn* c = last_ != nullptr && last_->key_ == key ? last_ : nullptr;
-  if (c == nullptr) {
-    const auto at = table_.find(key);
-    c = at != table_.end() ? at->second : &open(key, s, swapped);
+  const auto at = table_.find(key);
+  Conn* const c = at != table_.end() ? at->second : &open(key, s, swapped);
+  return {c, swapped != c->swapped_ ? 1 : 0};
+}
+
+void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
+  now_ = stamp;
+  if (++stats_.packets % 64 == 0) heap_.check(live_);
+  if (!lingering_.empty()) close_lingering();
+  Flow& f = guess != nullptr ? *guess : recent_[(s.source.port * 0x9e3779b1u + s.destination.port * 0x85ebca6bu) >> 24];
+  if (f.conn == nullptr || f.conn->number_ == Direction::none || !same_end(f.conn->ends_[f.direction], s.source) ||
+      !same_end(f.conn->ends_[1 - f.direction], s.destination) ||
+      s.source.port == s.destination.port)  // it may talk to itself: then both directions fit
+    f = look_up(s);
+  Conn& c = *f.conn;
+  const int d = f.direction;
+  if (!c.closed_) {
+    ++c.arrivals_;
+    touch(c);
   }
-  int d = swapped != c->swapped_ ? 1 : 0;
-  if (!c->closed_) {
-    ++c->arrivals_;
-    touch(*c);
-  }
-  if (duplicate(*c, d, s)) {
-    if (tells_segments_ && !c->closed_) tell(*c, d, s, true);
-    last_ = c;
+  if (duplicate(c, d, s)) {
+    if (tells_segments_ && !c.closed_) tell(c, d, s, true);
     return;
   }
-  if (in_turn(*c, d, s)) {
-    last_ = c;
-    return pass_on(*c, d, s);
-  }
+  in_turn(c, d, s) ? pass_on(c, d, s) : out_of_turn(&c, d, s);
+}
+
+[[gnu::noinline]] void TcpTable::out_of_turn(Conn* c, int d, const Segment& s) {
   bool strange = false;
   if (s.has(Segment::syn)) {
     Conn* now = on_syn(*c, d, s);
     if (now == nullptr) {
       ++stats_.stray_packets;
-      last_ = c;
       return;
     }
     if (now != c) d = 0;
@@ -94,7 +104,6 @@ void TcpTable::add(const Segment& s, const Stamp& stamp) {
     d = 0;
     strange = false;
   }
-  last_ = c;
   Direction& me = c->directions_[d];
   if (c->closed_ || strange) {
     if (strange) ++stats_.stray_packets;
@@ -135,7 +144,6 @@ Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
   }
   Conn* c = nullptr;
   if (free_.empty()) {
-    heap_.grow();
     c = all_.emplace_back(std::make_unique<Conn>()).get();
   } else {
     c = free_.back();
@@ -216,7 +224,6 @@ void TcpTable::close(Conn& c, CloseReason reason) {
 
 void TcpTable::forget(Conn& c) {
   table_.erase(c.key_);
-  if (last_ == &c) last_ = nullptr;
   c.number_ = Direction::none;
   free_.push_back(&c);
 }

@@ -99,12 +99,15 @@ bool Timeline::start(Input& in) {
   return false;
 }
 
-inline bool Timeline::advance(Input& in) {
+[[gnu::always_inline]] inline bool Timeline::advance(Input& in) {
   const bool packet = in.source->next(in.head);
-  const auto& s = in.source->secrets();
-  for (; in.secrets < s.size(); ++in.secrets) secrets_.push_back(s[in.secrets]);
+  if (in.secrets < in.source->secrets().size()) copy_secrets(in);
   if (!packet) close(in);
   return packet;
+}
+
+void Timeline::copy_secrets(Input& in) {
+  for (const auto& s = in.source->secrets(); in.secrets < s.size(); ++in.secrets) secrets_.push_back(s[in.secrets]);
 }
 
 void Timeline::close(Input& in) {
@@ -113,19 +116,17 @@ void Timeline::close(Input& in) {
   in.source.reset();
 }
 
-const Packet* Timeline::next_any() {
+[[gnu::always_inline]] inline const Packet* Timeline::next_any() {
+  if (current_ != nullptr && !advance(*current_)) current_ = nullptr;
+  const bool alone = current_ != nullptr && open_.empty() &&
+                     (unopened_ == inputs_.size() || inputs_[unopened_]->first_time > current_->head.stamp.time_ns);
+  return alone ? &current_->head : earliest();
+}
+
+const Packet* Timeline::earliest() {
   if (current_ != nullptr) {
-    Input* c = std::exchange(current_, nullptr);
-    if (advance(*c)) {
-      const bool alone =
-          open_.empty() && (unopened_ == inputs_.size() || inputs_[unopened_]->first_time > c->head.stamp.time_ns);
-      if (alone) {
-        current_ = c;
-        return &c->head;
-      }
-      open_.push_back(c);
-      std::push_heap(open_.begin(), open_.end(), Later());
-    }
+    open_.push_back(std::exchange(current_, nullptr));
+    std::push_heap(open_.begin(), open_.end(), Later());
   }
   while (unopened_ < inputs_.size() &&
          (open_.empty() || inputs_[unopened_]->first_time <= open_.front()->head.stamp.time_ns)) {
@@ -139,6 +140,10 @@ const Packet* Timeline::next_any() {
   current_ = open_.back();
   open_.pop_back();
   return &current_->head;
+}
+
+std::size_t Timeline::preview(std::span<Packet> out) const noexcept {
+  return current_ != nullptr && open_.empty() && filter_.empty() ? current_->source->preview(out) : 0;
 }
 
 const Packet* Timeline::next() {

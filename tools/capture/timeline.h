@@ -37,6 +37,8 @@ class Timeline {
   void open();
   /// Null: the end. The packet is valid until the next call.
   [[nodiscard]] const Packet* next();
+  /// What next() will probably give: see Reader. Nothing where files overlap or a filter chooses.
+  std::size_t preview(std::span<Packet>) const noexcept;
   /// In the order given; complete when next() gave null.
   [[nodiscard]] const std::vector<FileInfo>& files() const noexcept { return files_; }
   /// Secrets blocks of all pcapng files read so far, in the order of reading. For a TLS stage: those of a file stand in
@@ -47,6 +49,8 @@ class Timeline {
   struct Input;
   struct Later;
   const Packet* next_any();
+  [[gnu::noinline]] const Packet* earliest();
+  [[gnu::cold, gnu::noinline]] void copy_secrets(Input&);
   bool start(Input&);
   bool advance(Input&);
   void peek(Input&);

@@ -92,8 +92,9 @@ std::string rfc3339(std::int64_t ns) {
 std::string_view rfc3339(std::int64_t ns, std::span<char, rfc3339_size> out) noexcept {
   const Civil c = civil_of(ns);
   char* at = out.data();
-  const auto put = [&at](std::int64_t number, int digits, char after) {
+  const auto put = [&at](std::int64_t number, int digits, char after) __attribute__((always_inline)) {
     auto value = static_cast<std::uint32_t>(number);
+#pragma GCC unroll 9
     for (int i = digits; i-- > 0; value /= 10) at[i] = static_cast<char>('0' + value % 10);
     at += digits;
     *at++ = after;

@@ -8,6 +8,7 @@
 #include "kparse/connection.h"
 #include "kparse/events.h"
 #include "kparse/interpreter.h"
+#include "kparse/prefetch.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::cli {
@@ -33,6 +34,12 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown, const Stamp& now);
   void end(int direction, const Stamp&);
   const ConversationInfo& info() const noexcept { return info_; }
+  /// See StreamHandler.
+  void prefetch(int direction, int step) const noexcept {
+    if (step == 0) return prefetch_object(this);
+    connection_.prefetch(direction, step - 1);
+    interpreter_.prefetch(step - 1);
+  }
   /// The connection is over: no more events, and the observer is told.
   void close(Stamp at);
 

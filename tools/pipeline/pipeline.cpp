@@ -71,6 +71,9 @@ class Dialogs final : public capture::StreamHandler {
     d->close(at);
     free_slots_.push_back(d->info().slot);
   }
+  void prefetch(const capture::Conn& c, int direction, int step) const noexcept override {
+    if (const Dialog* d = dialog(c)) d->prefetch(direction, step);
+  }
 
  private:
   static Dialog* dialog(const capture::Conn& c) noexcept {

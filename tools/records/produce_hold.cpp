@@ -2,112 +2,92 @@
 #include "records/produce_hold.h"
 
 #include <algorithm>
+#include <new>
+
+#include "kparse/prefetch.h"
 
 namespace kparse::cli {
-namespace {
 
-constexpr std::uint64_t max_spare = 16u << 20;  // bytes
-
-std::uint64_t room_of(const HeldProduce& h) noexcept {
-  return sizeof h + h.client_id.capacity() + h.bytes.capacity() + h.parts.capacity() * sizeof(HeldProduce::Part);
+void ProduceHold::Queue::prefetch() const noexcept {
+  if (!front_) return;
+  prefetch_object(&blocks_[head_]);
+  prefetch_object(&blocks_.back());
+  prefetch_bytes<512>(front_);
 }
 
-}  // namespace
+std::size_t ProduceHold::Queue::block_of(std::uint64_t serial) const noexcept {
+  if (head_ == blocks_.size() || blocks_[head_].last_serial >= serial) return head_;  // answers mostly come in order
+  return std::ranges::lower_bound(blocks_, serial, {}, &Block::last_serial) - blocks_.begin();
+}
 
-void TopicKey::assign(const TopicRef& t) {
-  has_id = t.id != nullptr;
-  // With an id the name is what happens to be known by now; it is looked up again when it is printed.
-  if (has_id) {
-    std::copy_n(t.id, id.size(), id.begin());
-    name.clear();
+void ProduceHold::add_block(Queue& q, std::size_t least) {
+  const bool shared = least <= shared_size / 4 && q.held_ >= shared_size / 4;  // small, and others wait already
+  const std::size_t capacity = shared ? shared_size : least;
+  if (shared && !spare_.empty()) {
+    q.blocks_.push_back({std::move(spare_.back()), capacity});
+    spare_.pop_back();
   } else {
-    id = {};
-    if (!same_text(name, t.name)) name = t.name;
+    while (!spare_.empty() && held_ + capacity + spare_.size() * shared_size > limit_) spare_.pop_back();
+    q.blocks_.push_back({std::make_unique_for_overwrite<std::uint8_t[]>(capacity), capacity});
   }
+  q.held_ += capacity;
+  held_ += capacity;
 }
 
-HeldProduce& ProduceHold::add(const ConversationInfo& c, const Request& r) {
-  if (spare_.empty()) {
-    entries_.emplace_back();
-  } else {
-    spare_bytes_ -= room_of(spare_.front());
-    entries_.splice(entries_.end(), spare_, spare_.begin());
+void ProduceHold::add(Queue& q, const Request& r, const RecordsSeen& seen) {
+  const bool first = q.blocks_.empty() || q.blocks_.back().last_serial != r.serial;
+  const std::string_view topic = wire_form(seen.topic);
+  const std::string_view client_id = first ? r.client_id : std::string_view{};
+  const std::size_t room = HeldField::room_for(topic.size() + client_id.size() + seen.records.size());
+  if (q.blocks_.empty() || !q.blocks_.back().data || room > q.blocks_.back().capacity - q.blocks_.back().end)
+    add_block(q, room);
+  Queue::Block& b = q.blocks_.back();
+  auto* const f = new (&b.data[b.end]) HeldField{.serial = r.serial,
+                                                 .order = fields_++,
+                                                 .first = r.frame.first,
+                                                 .completed = r.frame.completed,
+                                                 .partition = seen.partition,
+                                                 .records_size = static_cast<std::uint32_t>(seen.records.size()),
+                                                 .topic_size = static_cast<std::uint16_t>(topic.size()),
+                                                 .client_id_size = static_cast<std::uint16_t>(client_id.size()),
+                                                 .by_id = seen.topic.id != nullptr,
+                                                 .client_id_null = r.client_id_null,
+                                                 .taken = false};
+  char* to = reinterpret_cast<char*>(f + 1);
+  for (const std::string_view part : {topic, client_id, text(seen.records)}) to += part.copy(to, part.size());
+  b.end += room;
+  b.last_serial = r.serial;
+  if (!q.front_) q.front_ = f;
+  if (!q.listed_) by_age_.emplace(q.listed_.emplace(f->order), &q);
+}
+
+void ProduceHold::release(Queue& q, std::size_t from, std::size_t to) {
+  for (Queue::Block& b : std::span(q.blocks_).subspan(from, to - from)) {
+    while (b.begin < b.end && b.at(b.begin).taken) b.begin += b.at(b.begin).room();
+    if (b.begin < b.end || !b.data) continue;
+    if (b.capacity == shared_size) spare_.push_back(std::move(b.data));
+    b.data.reset();
+    q.held_ -= b.capacity;
+    held_ -= b.capacity;
+    ++q.spent_;
   }
-  HeldProduce& h = entries_.back();
-  h.conversation = &c;
-  h.serial = r.serial;
-  h.first = r.frame.first;
-  h.completed = r.frame.completed;
-  if (!same_text(h.client_id, r.client_id)) h.client_id = r.client_id;
-  h.client_id_null = r.client_id_null;
-  h.parts.clear();
-  h.bytes.clear();
-  by_conversation_[c.number].push_back(std::prev(entries_.end()));
-  h.weight = sizeof h + h.client_id.size();
-  held_ += h.weight;
-  return h;
-}
-
-void ProduceHold::add_part(const TopicRef& topic, std::int32_t partition, Bytes records) {
-  HeldProduce& h = entries_.back();
-  HeldProduce::Part& p = h.parts.emplace_back();
-  p.topic.assign(topic);
-  p.partition = partition;
-  p.at = h.bytes.size();
-  p.size = records.size();
-  h.bytes.insert(h.bytes.end(), records.begin(), records.end());
-  const std::uint64_t more = sizeof p + p.topic.name.size() + records.size();
-  h.weight += more;
-  held_ += more;
-}
-
-void ProduceHold::complete() {
-  HeldProduce& h = entries_.back();
-  if (room_of(h) <= 2 * h.weight) return;
-  h.client_id.shrink_to_fit();
-  h.parts.shrink_to_fit();
-  h.bytes.shrink_to_fit();
-}
-
-/// Answers mostly come in the order of their requests.
-ProduceHold::Waiting::iterator ProduceHold::place_of(Waiting& waiting, std::uint64_t serial) {
-  if (!waiting.empty() && waiting.front()->serial == serial) return waiting.begin();
-  const auto at = std::ranges::lower_bound(waiting, serial, {}, [](Entries::iterator e) { return e->serial; });
-  return at != waiting.end() && (*at)->serial == serial ? at : waiting.end();
-}
-
-HeldProduce* ProduceHold::find(const ConversationInfo& c, std::uint64_t serial) {
-  const auto of = by_conversation_.find(c.number);
-  if (of == by_conversation_.end()) return nullptr;
-  const auto at = place_of(of->second, serial);
-  return at == of->second.end() ? nullptr : &**at;
-}
-
-void ProduceHold::release(HeldProduce& h) {
-  Waiting& waiting = by_conversation_[h.conversation->number];
-  const auto at = place_of(waiting, h.serial);
-  if (at == waiting.end()) return;
-  const Entries::iterator entry = *at;
-  if (at == waiting.begin()) {
-    waiting.pop_front();
-  } else {
-    waiting.erase(at);
+  if (2 * q.spent_ > q.blocks_.size()) {
+    std::erase_if(q.blocks_, [](const Queue::Block& b) { return !b.data; });
+    if (q.blocks_.capacity() > 64 + 4 * q.blocks_.size()) q.blocks_.shrink_to_fit();
+    q.head_ = q.spent_ = 0;
   }
-  held_ -= h.weight;
-  // One large request doesn't make all later ones large.
-  if (h.bytes.capacity() <= 1u << 20 && spare_bytes_ < max_spare) {
-    spare_bytes_ += room_of(h);
-    spare_.splice(spare_.begin(), entries_, entry);  // the next to be used: it is in the cache
-  } else {
-    entries_.erase(entry);
-  }
+  while (q.head_ < q.blocks_.size() && !q.blocks_[q.head_].data) ++q.head_;
+  q.front_ = q.blocks_.empty() ? nullptr : &q.blocks_[q.head_].at(q.blocks_[q.head_].begin);
 }
 
-HeldProduce* ProduceHold::surplus() { return held_ > limit_ && !entries_.empty() ? &entries_.front() : nullptr; }
-
-HeldProduce* ProduceHold::oldest_of(const ConversationInfo& c) {
-  const auto of = by_conversation_.find(c.number);
-  return of == by_conversation_.end() || of->second.empty() ? nullptr : &*of->second.front();
+ProduceHold::Queue* ProduceHold::longest_waiting() {
+  while (!by_age_.empty()) {
+    Queue& q = *by_age_.begin()->second;
+    if (q.front_ && q.front_->order == q.listed_) return &q;
+    forget(q);
+    if (q.front_) by_age_.emplace(q.listed_.emplace(q.front_->order), &q);
+  }
+  return nullptr;
 }
 
 }  // namespace kparse::cli

@@ -2,84 +2,126 @@
 // Produced records wait for the broker's answer, which has their offsets.
 #pragma once
 
-#include <array>
 #include <cstdint>
-#include <deque>
-#include <list>
-#include <string>
+#include <map>
+#include <memory>
+#include <optional>
 #include <vector>
 
-#include "absl/container/node_hash_map.h"
 #include "kparse/events.h"
+#include "kparse/prefetch.h"
 
 namespace kparse::cli {
 
-/// A topic that outlives the frame that named it.
-struct TopicKey {
-  std::string name;                       ///< "" when the wire has only an id
-  std::array<std::uint8_t, 16> id{};
-  bool has_id = false;
+/// Its id, if it has one, else its name: a request and its answer use the same form.
+[[nodiscard]] inline std::string_view wire_form(const TopicRef& t) noexcept { return t.id ? text({t.id, 16}) : t.name; }
 
-  void assign(const TopicRef&);
-  /// What the wire said, not what is known of it by now: a request and its answer use the same form.
-  [[nodiscard]] bool operator==(const TopicKey&) const = default;
-  [[nodiscard]] auto operator<=>(const TopicKey&) const = default;
-};
-
-/// A produce request whose records are not printed yet.
-struct HeldProduce {
-  const ConversationInfo* conversation = nullptr;
-  std::uint64_t serial = 0;
+/// A records field of a Produce request. Its topic, client id and records stand behind it in memory.
+struct HeldField {
+  std::uint64_t serial;
+  std::uint64_t order;  ///< among those of all conversations
   Stamp first, completed;
-  std::string client_id;
-  bool client_id_null = true;
+  std::int32_t partition;
+  std::uint32_t records_size;
+  std::uint16_t topic_size, client_id_size;
+  bool by_id, client_id_null, taken;
 
-  struct Part {
-    TopicKey topic;
-    std::int32_t partition;
-    std::size_t at, size;                 ///< in `bytes`
-  };
-  std::vector<Part> parts;
-  std::vector<std::uint8_t> bytes;
-  std::uint64_t weight = 0;               ///< bytes of memory, nearly
+  [[nodiscard]] TopicRef topic() const noexcept {
+    return by_id ? TopicRef{{}, behind()} : TopicRef{text({behind(), topic_size}), nullptr};
+  }
+  /// Only the first field of a request has it.
+  [[nodiscard]] std::string_view client_id() const noexcept { return text({behind() + topic_size, client_id_size}); }
+  [[nodiscard]] Bytes records() const noexcept { return {behind() + topic_size + client_id_size, records_size}; }
+  [[nodiscard]] std::size_t room() const noexcept {
+    return room_for(std::size_t{topic_size} + client_id_size + records_size);
+  }
+  static constexpr std::size_t room_for(std::size_t bytes) noexcept { return sizeof(HeldField) + (bytes + 7) / 8 * 8; }
 
-  [[nodiscard]] Bytes records(const Part& p) const noexcept { return Bytes(bytes).subspan(p.at, p.size); }
+ private:
+  [[nodiscard]] const std::uint8_t* behind() const noexcept { return reinterpret_cast<const std::uint8_t*>(this + 1); }
 };
 
-/// Held requests in the order in which they came. Their memory is used again.
+/// The limit is for the memory that is really taken.
 class ProduceHold {
  public:
   static constexpr std::uint64_t default_limit = 64u << 20;
-  using Entries = std::list<HeldProduce>;
+
+  /// What waits of one conversation, in order. Small fields share a block: they come and go together.
+  class Queue {
+   public:
+    explicit Queue(const ConversationInfo& c) noexcept : conversation(c) {}
+    /// nullptr: none waits.
+    [[nodiscard]] const HeldField* oldest() const noexcept { return front_; }
+    void prefetch() const noexcept;
+
+    const ConversationInfo& conversation;
+
+   private:
+    friend class ProduceHold;
+    struct Block {
+      std::unique_ptr<std::uint8_t[]> data;  ///< nullptr: all is taken
+      std::size_t capacity;
+      std::size_t begin = 0, end = 0;  ///< from the first that isn't taken
+      std::uint64_t last_serial = 0;
+
+      [[nodiscard]] HeldField& at(std::size_t n) const noexcept { return *reinterpret_cast<HeldField*>(&data[n]); }
+    };
+    /// The first block that may have fields of this request.
+    [[nodiscard]] std::size_t block_of(std::uint64_t serial) const noexcept;
+
+    std::vector<Block> blocks_;
+    std::size_t head_ = 0;   ///< the first that has data
+    std::size_t spent_ = 0;  ///< those that have none
+    const HeldField* front_ = nullptr;
+    std::uint64_t held_ = 0;               ///< bytes
+    std::optional<std::uint64_t> listed_;  ///< its key in by_age_
+  };
 
   explicit ProduceHold(std::uint64_t limit = default_limit) : limit_(limit) {}
 
-  /// A new entry, the youngest.
-  HeldProduce& add(const ConversationInfo&, const Request&);
-  /// Copies a records field into the entry that add() gave last.
-  void add_part(const TopicRef&, std::int32_t partition, Bytes records);
-  /// After its last part: a small request doesn't keep the memory of a large one before it.
-  void complete();
-  /// nullptr when it isn't held. Valid until release().
-  [[nodiscard]] HeldProduce* find(const ConversationInfo&, std::uint64_t serial);
-  void release(HeldProduce&);
-  /// The oldest entry when more is held than the limit allows, else nullptr.
-  [[nodiscard]] HeldProduce* surplus();
-  /// The oldest one of a conversation, nullptr when none is left.
-  [[nodiscard]] HeldProduce* oldest_of(const ConversationInfo&);
-  /// That has no entry any more, and gets none.
-  void forget(const ConversationInfo& c) { by_conversation_.erase(c.number); }
+  /// Copies the field. Serials of a queue never go down.
+  void add(Queue&, const Request&, const RecordsSeen&);
+  /// Calls `use(field, client id)` for each field of this request, and lets go of them.
+  template <class F>
+  void take(Queue& q, std::uint64_t serial, const F& use) {
+    const HeldField* first = nullptr;
+    const std::size_t from = q.block_of(serial);
+    std::size_t to = from;
+    for (bool more = true; more && to < q.blocks_.size(); ++to) {
+      const Queue::Block& b = q.blocks_[to];
+      for (std::size_t n = b.begin; n < b.end && b.at(n).serial <= serial; n += b.at(n).room()) {
+        HeldField& f = b.at(n);
+        if (f.serial != serial || f.taken) continue;
+        if (!first) first = &f;
+        prefetch_bytes<512>(&b.data[0] + n + f.room());  // the next answer is in the same packet, mostly
+        use(f, first->client_id());
+        f.taken = true;
+      }
+      more = b.last_serial == serial;
+    }
+    if (first) release(q, from, to);
+  }
+  /// The queue with the oldest field when more is held than the limit allows, else nullptr.
+  [[nodiscard]] Queue* surplus() { return held_ > limit_ ? longest_waiting() : nullptr; }
+  /// Before an empty queue goes.
+  void forget(Queue& q) {
+    if (q.listed_) by_age_.erase(*q.listed_);
+    q.listed_.reset();
+  }
+  [[nodiscard]] std::uint64_t held() const noexcept { return held_; }  ///< bytes
 
  private:
-  using Waiting = std::deque<Entries::iterator>;  ///< in the order of their serials
-  [[nodiscard]] static Waiting::iterator place_of(Waiting&, std::uint64_t serial);
+  static constexpr std::size_t shared_size = 4096;
+
+  void add_block(Queue&, std::size_t least);
+  void release(Queue&, std::size_t from, std::size_t to);
+  Queue* longest_waiting();
 
   std::uint64_t limit_;
-  std::uint64_t held_ = 0;                ///< bytes, with what goes with them
-  Entries entries_;
-  Entries spare_;
-  std::uint64_t spare_bytes_ = 0;
-  absl::node_hash_map<std::uint64_t, Waiting> by_conversation_;
+  std::uint64_t held_ = 0, fields_ = 0;
+  std::vector<std::unique_ptr<std::uint8_t[]>> spare_;  ///< of shared_size; within the limit, too
+  /// By the order of a field that is, or once was, their oldest: brought up to date only when the limit is reached.
+  std::map<std::uint64_t, Queue*> by_age_;
 };
 
 }  // namespace kparse::cli

@@ -41,9 +41,9 @@ void RecordJson::write_packet(const RecordsPlace& p) {
   w.begin_object();
   w.key("capture");
   w.string(p.first.file < captures_.size() ? std::string_view(captures_[p.first.file]) : std::string_view{});
-  w.key("packet");
+  w.append(R"(,"packet":)");
   w.unsigned_integer(p.first.packet);
-  w.key("time");
+  w.append(R"(,"time":)");
   char time[rfc3339_size];
   w.string(rfc3339(p.completed.time_ns, time));
   w.raw(party_members_.view());
@@ -60,13 +60,13 @@ void RecordJson::write_party(const RecordsPlace& p) {
   w.clear();
   w.key("conversation");
   w.unsigned_integer(p.conversation.number);
-  w.key("client");
+  w.append(R"(,"client":)");
   w.string(p.conversation.client);
-  w.key("server");
+  w.append(R"(,"server":)");
   w.string(p.conversation.server);
-  w.key("clientId");
+  w.append(R"(,"clientId":)");
   write_text_or_null(w, p.client_id, p.client_id_null);
-  w.key("via");
+  w.append(R"(,"via":)");
   w.string(name_of(p.via));
 }
 
@@ -78,15 +78,15 @@ void RecordJson::begin_field(const RecordsPlace& p) {
   if (!same_party || p.first != first_ || p.completed.time_ns != time_ns_) write_packet(p);
   JsonWriter& w = shared_;
   w.truncate(packet_size_);
-  w.key("topic");
+  w.append(R"(,"topic":)");
   write_text_or_null(w, p.topic, p.topic.empty());
-  w.key("topicId");
+  w.append(R"(,"topicId":)");
   if (p.topic_id) {
     w.uuid(p.topic_id);
   } else {
     w.null();
   }
-  w.key("partition");
+  w.append(R"(,"partition":)");
   w.integer(p.partition);
   field_size_ = w.size();
   internal_.set_topic(p.topic);
@@ -116,7 +116,7 @@ void RecordJson::write_head(const Batch& b) {
 void RecordJson::begin_batch(const Batch& b) {
   JsonWriter& w = shared_;
   w.truncate(field_size_);
-  w.key("baseOffset");
+  w.append(R"(,"baseOffset":)");
   w.integer(b.base_offset);
   const Head head{b.timestamp_type, b.magic, b.codec, b.producer_id, b.producer_epoch, b.transactional, b.draft};
   if (head_members_.size() == 0 || head != head_) write_head(b);
@@ -127,38 +127,38 @@ void RecordJson::begin_batch(const Batch& b) {
 void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
   const bool secret = internal_.decode(b, r);
   JsonWriter& w = lines_;
-  w.raw(shared_.view());
-  w.key("offset");
+  w.append(shared_.view());
+  w.append(R"(,"offset":)");
   if (offset) {
     w.integer(*offset);
   } else {
     w.null();
   }
-  w.key("timestamp");
+  w.append(R"(,"timestamp":)");
   w.integer(r.timestamp);
-  w.key("sequence");
+  w.append(R"(,"sequence":)");
   w.integer(r.sequence);
-  w.key("control");
+  w.append(R"(,"control":)");
   if (b.control) {
     w.string(control_type_name(r.control_type));
   } else {
     w.null();
   }
-  w.key("keySize");
+  w.append(R"(,"keySize":)");
   w.integer(size_of(r.key));
-  w.key("valueSize");
+  w.append(R"(,"valueSize":)");
   w.integer(size_of(r.value));
   if (bytes_ != BytesAs::nothing) {
-    w.key("key");
+    w.append(R"(,"key":)");
     write_bytes(w, r.key, bytes_);
-    w.key("value");
+    w.append(R"(,"value":)");
     if (secret) {
       w.string("(redacted)");
     } else {
       write_bytes(w, r.value, bytes_);
     }
   }
-  w.key("headers");
+  w.append(R"(,"headers":)");
   write_headers(w, b, r, bytes_, extras_.draft);
   if (extras_.recognise) {
     w.key("carrier");
@@ -169,8 +169,7 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     }
   }
   if (const std::string_view members = internal_.members(); !members.empty()) w.raw(members);
-  w.end_object();
-  w.newline();
+  w.append("}\n");
   if (w.size() >= enough) flush();
 }
 

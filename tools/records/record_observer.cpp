@@ -2,12 +2,19 @@
 #include "records/record_observer.h"
 
 #include <algorithm>
-#include <tuple>
+#include <span>
+#include <utility>
 
+#include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
 
 namespace kparse::cli {
+namespace {
+
+constexpr auto answer_order = [](const auto& a) { return std::pair(a.partition, std::string_view(a.topic)); };
+
+}  // namespace
 
 struct RecordObserver::Sink : RecordSink {
   RecordObserver& self;
@@ -52,99 +59,98 @@ struct RecordObserver::Sink : RecordSink {
 RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out, std::uint64_t hold_limit)
     : cluster_(cluster), options_(options), out_(out), hold_(hold_limit) {}
 
+inline RecordObserver::Conversation& RecordObserver::state_of(const ConversationInfo& c) {
+  if (c.slot >= by_slot_.size()) by_slot_.resize(std::size_t{c.slot} + 1);
+  Conversation*& state = by_slot_[c.slot];
+  if (!state || state->number != c.number) [[unlikely]]
+    state = &conversations_.try_emplace(c.number, Conversation{c.number, ProduceHold::Queue(c), {}}).first->second;
+  return *state;
+}
+
+void RecordObserver::prefetch(const ConversationInfo& c, int step) const noexcept {
+  if (c.slot >= by_slot_.size()) return;
+  Conversation* const& state = by_slot_[c.slot];
+  if (step == 0) return prefetch_object(&state);
+  if (state) step == 1 ? prefetch_object(state) : state->waiting.prefetch();
+}
+
 void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) {
-  conversation_ = &c;
+  conversation_ = &state_of(c);
   request_ = &r;
-  held_ = nullptr;
-  clients_[c.number].request(r.serial, r.client_id, r.client_id_null);
+  if (!r.same_client) conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
 }
 
 void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error&) {
   request_ = nullptr;
-  if (held_) hold_.complete();
-  held_ = nullptr;
-  while (HeldProduce* h = hold_.surplus()) {
-    answer_count_ = 0;
-    give_held(*h);
-  }
+  answer_count_ = 0;
+  while (ProduceHold::Queue* const q = hold_.surplus()) give_held(*q, q->oldest()->serial);
 }
 
 void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  conversation_ = &c;
+  conversation_ = &state_of(c);
   response_ = &r;
   answer_count_ = 0;
 }
 
-void RecordObserver::end_response(const ConversationInfo& c, const Response& r, const Error&) {
+void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
   response_ = nullptr;
   if (!r.matched) return;
-  if (HeldProduce* h = hold_.find(c, r.serial)) {
-    if (answer_count_ > 1)  // it allocates
-      std::stable_sort(answers_.begin(), answers_.begin() + static_cast<std::ptrdiff_t>(answer_count_),
-                       [](const Answer& a, const Answer& b) {
-                         return std::tie(a.partition, a.topic) < std::tie(b.partition, b.topic);
-                       });
-    give_held(*h);
-  }
+  if (answer_count_ > 1)  // it allocates
+    std::ranges::stable_sort(std::span(answers_).first(answer_count_), {}, answer_order);
+  give_held(conversation_->waiting, r.serial);
 }
 
 void RecordObserver::on_records(const RecordsSeen& r) {
   unread_.snapshot_bytes += r.unread;
-  if (r.records.empty()) return;
-  if (request_) {
-    if (request_->answer_expected) {
-      if (!held_) held_ = &hold_.add(*conversation_, *request_);
-      hold_.add_part(r.topic, r.partition, r.records);
-    } else {
-      give({*conversation_, request_->frame.first, request_->frame.completed, request_->client_id, request_->client_id_null, r.via,
-            r.topic.name, r.topic.id, r.partition},
-           r.records, std::nullopt);
-    }
-  } else if (response_) {
-    const ClientIds::Found client = clients_[conversation_->number].of(response_->serial);
-    give({*conversation_, response_->frame.first, response_->frame.completed, client.client_id, client.null, r.via, r.topic.name,
-          r.topic.id, r.partition},
-         r.records, std::nullopt);
-  }
+  if (r.records.empty() || !(request_ || response_)) return;
+  if (request_ && request_->answer_expected) return hold_.add(conversation_->waiting, *request_, r);
+  const Frame& f = request_ ? request_->frame : response_->frame;
+  const ClientIds::Found client = request_ ? ClientIds::Found{request_->client_id, request_->client_id_null}
+                                           : conversation_->clients.of(response_->serial);
+  give({conversation_->waiting.conversation, f.first, f.completed, client.client_id, client.null, r.via, r.topic.name,
+        r.topic.id, r.partition},
+       r.records, std::nullopt);
 }
 
 void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   if (answer_count_ == answers_.size()) answers_.emplace_back();
   Answer& a = answers_[answer_count_++];
-  a.topic.assign(p.topic);
+  if (!same_text(a.topic, wire_form(p.topic))) a.topic = wire_form(p.topic);
   a.partition = p.partition;
   a.base_offset = p.error == 0 ? p.base_offset : -1;
 }
 
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
   answer_count_ = 0;
-  if (HeldProduce* h = hold_.find(c, serial)) give_held(*h);
+  give_held(state_of(c).waiting, serial);
 }
 
 void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
   answer_count_ = 0;
-  while (HeldProduce* h = hold_.oldest_of(c)) give_held(*h);
-  hold_.forget(c);
-  clients_.erase(c.number);
+  ProduceHold::Queue& q = state_of(c).waiting;
+  while (q.oldest()) give_held(q, q.oldest()->serial);
+  hold_.forget(q);
+  by_slot_[c.slot] = nullptr;
+  conversations_.erase(c.number);
 }
 
-std::optional<std::int64_t> RecordObserver::answer_for(const HeldProduce::Part& p) const {
-  const auto end = answers_.begin() + static_cast<std::ptrdiff_t>(answer_count_);
-  const auto it = std::lower_bound(answers_.begin(), end, p, [](const Answer& a, const HeldProduce::Part& b) {
-    return std::tie(a.partition, a.topic) < std::tie(b.partition, b.topic);
-  });
-  if (it == end || it->partition != p.partition || it->topic != p.topic || it->base_offset < 0) return std::nullopt;
+inline std::optional<std::int64_t> RecordObserver::answer_for(const HeldField& f) const {
+  const std::span all = std::span(answers_).first(answer_count_);
+  const std::string_view topic = wire_form(f.topic());
+  const auto it =
+      all.size() == 1 ? all.begin() : std::ranges::lower_bound(all, std::pair(f.partition, topic), {}, answer_order);
+  if (it == all.end() || it->partition != f.partition || !same_text(it->topic, topic) || it->base_offset < 0)
+    return std::nullopt;
   return it->base_offset;
 }
 
-void RecordObserver::give_held(HeldProduce& h) {
-  for (const HeldProduce::Part& p : h.parts) {
-    const std::uint8_t* id = p.topic.has_id ? p.topic.id.data() : nullptr;
-    give({*h.conversation, h.first, h.completed, h.client_id, h.client_id_null, Via::produce,
-          id ? cluster_.topic_name(id) : std::string_view(p.topic.name), id, p.partition},
-         h.records(p), answer_for(p));
-  }
-  hold_.release(h);
+void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
+  hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
+    const TopicRef t = f.topic();  // the name of an id may have become known meanwhile
+    give({q.conversation, f.first, f.completed, client_id, f.client_id_null, Via::produce,
+          t.id ? cluster_.topic_name(t.id) : t.name, t.id, f.partition},
+         f.records(), answer_for(f));
+  });
 }
 
 void RecordObserver::give(const RecordsPlace& place, Bytes records, std::optional<std::int64_t> base_offset) {

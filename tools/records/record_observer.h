@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
+#include "absl/container/node_hash_map.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "records/client_ids.h"
@@ -40,33 +40,40 @@ class RecordObserver final : public Observer {
   void on_produce_answered(const ProduceAnswered&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_close(const ConversationInfo&, Stamp) override;
+  void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
   struct Answer {
-    TopicKey topic;
     std::int32_t partition;
-    std::int64_t base_offset;            ///< -1: not written
+    std::string topic;         ///< its id, if it has one
+    std::int64_t base_offset;  ///< -1: not written
+  };
+  struct Conversation {
+    std::uint64_t number;
+    ProduceHold::Queue waiting;
+    ClientIds clients;
   };
   struct Sink;
 
+  Conversation& state_of(const ConversationInfo&);
   void give(const RecordsPlace&, Bytes records, std::optional<std::int64_t> base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
-  void give_held(HeldProduce&);
-  [[nodiscard]] std::optional<std::int64_t> answer_for(const HeldProduce::Part&) const;
+  void give_held(ProduceHold::Queue&, std::uint64_t serial);
+  [[nodiscard]] std::optional<std::int64_t> answer_for(const HeldField&) const;
 
   const Cluster& cluster_;
   const RecordOptions options_;
   RecordOut& out_;
   Scratch scratch_;
   ProduceHold hold_;
-  absl::flat_hash_map<std::uint64_t, ClientIds> clients_;  ///< by conversation
+  absl::node_hash_map<std::uint64_t, Conversation> conversations_;
+  std::vector<Conversation*> by_slot_;   ///< short cut
   std::vector<Answer> answers_;          ///< of the response at hand
   std::size_t answer_count_ = 0;
 
-  const ConversationInfo* conversation_ = nullptr;
+  Conversation* conversation_ = nullptr;
   const Request* request_ = nullptr;     ///< at hand
   const Response* response_ = nullptr;
-  HeldProduce* held_ = nullptr;          ///< of the request at hand
   Unread unread_;
   std::uint64_t records_ = 0;
 };

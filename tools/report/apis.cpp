@@ -15,7 +15,7 @@ void ApiRow::merge(ApiRow&& o) {
   response_bytes += o.response_bytes;
   for (const auto& [version, n] : o.versions) versions[version] += n;
   for (const auto& [code, n] : o.errors) errors[code] += n;
-  latency.merge(o.latency);
+  other_latency.merge(o.other_latency);
   own_latency.merge(o.own_latency);
   first_byte.merge(o.first_byte);
   long_polls += o.long_polls;

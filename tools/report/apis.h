@@ -20,15 +20,21 @@ struct ApiRow {
   std::uint64_t failed = 0;              ///< responses with at least one error code
   std::uint64_t request_bytes = 0, response_bytes = 0;  ///< with their size fields
   absl::flat_hash_map<std::int16_t, std::uint64_t> versions, errors;
-  Histogram latency;                     ///< ns, of all answers
   Histogram own_latency;                 ///< ns, without the answers that came empty after waiting for data
   Histogram first_byte;                  ///< ns, likewise
+  Histogram other_latency;               ///< ns, of the answers that own_latency lacks
   std::uint64_t long_polls = 0;          ///< answers that came empty after waiting
   std::pair<const std::int16_t, std::uint64_t>* last_version = nullptr;  ///< short cut into `versions`
 
   void count_version(std::int16_t version) {
     if (!last_version || last_version->first != version) last_version = &*versions.try_emplace(version).first;
     ++last_version->second;
+  }
+  /// ns, of all answers.
+  [[nodiscard]] Histogram latency() const {
+    Histogram all = own_latency;
+    all.merge(other_latency);
+    return all;
   }
   void merge(ApiRow&& other);
   [[nodiscard]] std::uint64_t unanswered() const noexcept {

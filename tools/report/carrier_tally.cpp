@@ -2,6 +2,7 @@
 #include "report/carrier_tally.h"
 
 #include <algorithm>
+#include <bit>
 #include <tuple>
 
 namespace kparse::report {
@@ -12,6 +13,13 @@ std::uint64_t bit(Carrier c) noexcept { return std::uint64_t{1} << static_cast<u
 bool ids_are_numbers(Carrier c) noexcept { return c == Carrier::confluent || c == Carrier::apicurio; }
 
 }  // namespace
+
+void CarrierTally::begin_run(std::uint64_t marks) noexcept {
+  for (std::uint64_t left = run_carriers_; left; left &= left - 1) counts_[std::countr_zero(left)] += run_;
+  run_ = 0;
+  run_marks_ = marks;
+  run_carriers_ = carriers_marked(marks);
+}
 
 void CarrierTally::add(ValueFinding f) {
   ++counts_[static_cast<std::size_t>(f.carrier)];
@@ -38,7 +46,7 @@ void CarrierTally::add_id(Carrier carrier, std::uint64_t id, std::uint64_t count
 }
 
 void CarrierTally::merge(const CarrierTally& o) {
-  for (std::size_t i = 0; i < counts_.size(); ++i) counts_[i] += o.counts_[i];
+  for (std::size_t i = 0; i < counts_.size(); ++i) counts_[i] += o.count_of(i);
   for (const Id& i : o.ids_) add_id(i.carrier, i.id, i.count);
   too_many_ |= o.too_many_;
   std::erase_if(ids_, [this](const Id& i) { return (too_many_ & bit(i.carrier)) != 0; });
@@ -47,7 +55,7 @@ void CarrierTally::merge(const CarrierTally& o) {
 std::vector<CarrierTally::Agreed> CarrierTally::agreed(std::uint64_t records, std::uint64_t values) const {
   std::vector<Agreed> out;
   for (const CarrierInfo& info : carriers()) {
-    Agreed a{info.carrier, counts_[static_cast<std::size_t>(info.carrier)], info.in_value ? values : records, {}};
+    Agreed a{info.carrier, count_of(static_cast<std::size_t>(info.carrier)), info.in_value ? values : records, {}};
     if (a.of < least_records || a.records * 100 < a.of * percent) continue;
     if (info.same_id) {
       std::vector<Id> ids;

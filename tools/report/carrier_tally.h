@@ -20,12 +20,8 @@ class CarrierTally {
   /// A record's headers, by their marks (HeaderConvention).
   [[gnu::always_inline]] void headers(std::uint64_t marks) noexcept {
     if (marks == 0) return;
-    if (marks != last_marks_) {
-      last_marks_ = marks;
-      last_carriers_ = carriers_marked(marks);
-    }
-    for (std::uint64_t left = last_carriers_; left; left &= left - 1)
-      ++counts_[static_cast<std::size_t>(__builtin_ctzll(left))];
+    if (marks != run_marks_) begin_run(marks);
+    ++run_;
   }
   /// A record whose value isn't null.
   [[gnu::always_inline]] void value(const Record& r) {
@@ -48,13 +44,17 @@ class CarrierTally {
     std::uint64_t id, count;
   };
   static constexpr std::size_t most_seen = 16;  ///< ids of a carrier; with more there is no agreement
+  [[gnu::noinline]] void begin_run(std::uint64_t marks) noexcept;
+  [[nodiscard]] std::uint64_t count_of(std::size_t carrier) const noexcept {
+    return counts_[carrier] + (run_carriers_ >> carrier & 1) * run_;
+  }
   void add(ValueFinding);
   void add_id(Carrier, std::uint64_t id, std::uint64_t count);
 
   std::array<std::uint64_t, carrier_count> counts_{};
   std::vector<Id> ids_;
   std::uint64_t too_many_ = 0;  ///< carriers (bits) with more ids
-  std::uint64_t last_marks_ = 0, last_carriers_ = 0;
+  std::uint64_t run_ = 0, run_marks_ = 0, run_carriers_ = 0;  ///< the last records, which counts_ lacks, had these
 };
 
 }  // namespace kparse::report

@@ -12,6 +12,7 @@
 
 #include "absl/container/flat_hash_set.h"
 #include "kparse/events.h"
+#include "kparse/prefetch.h"
 #include "report/clients.h"
 
 namespace kparse::report {
@@ -65,6 +66,10 @@ class ConversationState {
   void close(std::string_view proxied, ClientTable&, KeyBuilder&);
   /// True the first time that this client meets this row (by its uid) of a table.
   [[nodiscard]] bool first_meeting(std::uint64_t uid, bool way, Client&);
+  void prefetch(int step) const noexcept {
+    if (step == 0) return prefetch_bytes<72>(this);
+    if (current_) prefetch_bytes<32>(&current_->last_api);
+  }
 
  private:
   // What each frame needs stands together: with many conversations a frame costs the memory that it touches.

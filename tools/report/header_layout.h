@@ -3,6 +3,8 @@
 // record, so one comparison tells that the headers of the next are whole, and what they are called.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <cstring>
 #include <vector>
@@ -18,21 +20,23 @@ class HeaderLayout {
     forget();
     if (headers.size() < sizeof(Block) || headers.size() > max_size) return;
     size_ = headers.size();
-    bytes_.assign(headers.begin(), headers.end());
-    bytes_.resize(2 * size_, 0xff);
+    std::array<std::uint8_t, max_size> mask;
+    std::memset(mask.data(), 0xff, size_);
     for (RecordHeader h; reader.next(h);)
-      if (!h.value.empty()) std::memset(&bytes_[size_ + (h.value.data() - headers.data())], 0, h.value.size());
+      if (!h.value.empty()) std::memset(&mask[h.value.data() - headers.data()], 0, h.value.size());
+    pieces_.clear();
+    for (std::size_t at = 0; at < size_; at += mask[at] ? sizeof(Block) : 1) {
+      const std::size_t from = std::min(at, size_ - sizeof(Block));
+      if (mask[at]) pieces_.push_back({load(&headers[from]), load(&mask[from]), from});
+    }
   }
   void forget() noexcept { size_ = SIZE_MAX; }
 
   /// Do they differ from those that were learnt in nothing but the bytes of their values?
   [[nodiscard, gnu::always_inline]] bool fits(Bytes headers) const noexcept {
     if (headers.size() != size_) return false;
-    const std::uint8_t *const learnt = bytes_.data(), *const mask = learnt + size_;
-    const std::size_t last = size_ - sizeof(Block);
-    Block differs = (load(headers.data() + last) ^ load(learnt + last)) & load(mask + last);
-    for (std::size_t at = 0; at < last; at += sizeof(Block))
-      differs |= (load(headers.data() + at) ^ load(learnt + at)) & load(mask + at);
+    Block differs{};
+    for (const Piece& p : pieces_) differs |= (load(headers.data() + p.at) ^ p.bytes) & p.mask;
     return (differs[0] | differs[1]) == 0;
   }
 
@@ -45,8 +49,13 @@ class HeaderLayout {
     return b;
   }
 
+  struct Piece {
+    Block bytes, mask;  ///< 0 where a value is
+    std::size_t at;
+  };
+
   std::size_t size_ = SIZE_MAX;
-  std::vector<std::uint8_t> bytes_;  ///< the headers, then as many bytes that are 0 where a value is
+  std::vector<Piece> pieces_;  ///< together they have all names and lengths
 };
 
 }  // namespace kparse::report

@@ -2,20 +2,10 @@
 #include "report/header_places.h"
 
 #include <span>
-#include <utility>
 
 #include "kparse/same.h"
 
 namespace kparse::report {
-
-void HeaderPlaces::settle() noexcept {
-  const std::uint64_t records = std::exchange(unsettled_, 0);
-  if (records == 0) return;
-  for (const Place& p : std::span(places_).first(usual_)) {
-    p.row->count += records;
-    p.row->bytes += records * (p.row->name.size() + p.value_size);
-  }
-}
 
 bool HeaderPlaces::measure(Bytes headers) {
   settle();
@@ -29,7 +19,8 @@ bool HeaderPlaces::measure(Bytes headers) {
       return false;
     p.value_at = static_cast<std::uint32_t>(value.data() - headers.data());
     p.value_size = static_cast<std::uint32_t>(value.size());
-    bytes += name.size() + value.size();
+    p.bytes = name.size() + value.size();
+    bytes += p.bytes;
   }
   if (at != end) return false;
   same_size_ = bytes == sums_.bytes ? same_size_ + 1 : 1;

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
+#include <utility>
 #include <vector>
 
 #include "kparse/carriers.h"
@@ -30,7 +32,14 @@ class HeaderPlaces {
     return true;
   }
   /// Puts into the rows what count_usual() has counted: before anybody else uses the table.
-  void settle() noexcept;
+  [[gnu::always_inline]] void settle() noexcept {
+    const std::uint64_t records = std::exchange(unsettled_, 0);
+    if (records == 0) return;
+    for (const Place& p : std::span(places_).first(usual_)) {
+      p.row->count += records;
+      p.row->bytes += records * p.bytes;
+    }
+  }
 
   /// Counts any headers that are whole. Looks up what is new only.
   HeaderSums count(HeaderReader, const HeaderMeaning&, const TopicRef&, HeaderTable&, KeyBuilder&);
@@ -42,6 +51,7 @@ class HeaderPlaces {
   struct Place {
     HeaderRow* row = nullptr;                    ///< nullptr: left out
     std::uint32_t value_at = 0, value_size = 0;  ///< in the headers that were measured last
+    std::uint64_t bytes = 0;                     ///< of name and value
   };
   /// Finds the values of the usual names. False: these are other headers, or not whole.
   bool measure(Bytes headers);

@@ -12,6 +12,9 @@ void Histogram::add_any(std::int64_t value) {
   if (value > max_ || count_ == 1) max_ = value;
   if (buckets_.empty()) return add_exact(value);
   add_bucket(value, 1);
+  if (max_ < 0) return;
+  usual_from_ = static_cast<std::uint64_t>(std::max<std::int64_t>(min_, 0));
+  usual_width_ = static_cast<std::uint64_t>(max_) - usual_from_ + 1;
 }
 
 void Histogram::add_exact(std::int64_t value) {
@@ -31,7 +34,7 @@ void Histogram::merge(const Histogram& other) {
   min_ = count_ == 0 ? other.min_ : std::min(min_, other.min_);
   max_ = count_ == 0 ? other.max_ : std::max(max_, other.max_);
   count_ += other.count_;
-  sum_ += other.sum_;
+  sum_ += other.sum_ + other.usual_sum_;
   if (buckets_.empty() && other.buckets_.empty() && exact_.size() + other.exact_.size() <= exact_limit) {
     exact_.insert(exact_.end(), other.exact_.begin(), other.exact_.end());
     return;
@@ -44,7 +47,7 @@ void Histogram::merge(const Histogram& other) {
 }
 
 double Histogram::mean() const noexcept {
-  return count_ == 0 ? 0 : static_cast<double>(sum_) / static_cast<double>(count_);
+  return count_ == 0 ? 0 : static_cast<double>(sum_ + usual_sum_) / static_cast<double>(count_);
 }
 
 std::int64_t Histogram::middle_of(std::size_t bucket) noexcept {

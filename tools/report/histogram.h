@@ -15,9 +15,10 @@ namespace kparse::report {
 class Histogram {
  public:
   [[gnu::always_inline]] void add(std::int64_t value) {
-    if (value < min_ || value > max_ || value < 0 || buckets_.empty()) return add_any(value);
+    if (static_cast<std::uint64_t>(value) - usual_from_ >= usual_width_) return add_any(value);
     ++count_;
-    sum_ += static_cast<std::uint64_t>(value);
+    if (__builtin_add_overflow(usual_sum_, static_cast<std::uint64_t>(value), &usual_sum_)) [[unlikely]]
+      sum_ += Sum{1} << 64;
     ++buckets_[bucket_of(static_cast<std::uint64_t>(value))];  // they reach as far as max_
   }
   /// The same value so many times.
@@ -45,7 +46,13 @@ class Histogram {
   static constexpr unsigned linear_bits = 6;
 
   static std::size_t bucket_of(std::uint64_t value) noexcept {
-    const unsigned shift = static_cast<unsigned>(std::bit_width(value | 1u << linear_bits)) - (linear_bits + 1);
+    if (value < 2u << linear_bits) return value;
+    // Exponent and first bits of the mantissa are the bucket: quicker than counting bits on a baseline x86-64.
+    if (value < std::uint64_t{1} << 53) [[likely]] {
+      const auto bits = std::bit_cast<std::uint64_t>(static_cast<double>(static_cast<std::int64_t>(value)));
+      return (bits >> (52 - linear_bits)) - ((1022 + linear_bits) << linear_bits);
+    }
+    const unsigned shift = static_cast<unsigned>(std::bit_width(value)) - (linear_bits + 1);
     return (shift << linear_bits) + (value >> shift);
   }
   static std::int64_t middle_of(std::size_t bucket) noexcept;
@@ -64,6 +71,8 @@ class Histogram {
   void leave_exact();
 
   std::uint64_t count_ = 0;
+  std::uint64_t usual_from_ = 0, usual_width_ = 0;  ///< values that have a bucket and change neither min_ nor max_
+  std::uint64_t usual_sum_ = 0;                     ///< beside sum_
   std::int64_t min_ = 0, max_ = 0;
   __extension__ using Sum = __int128;
   Sum sum_ = 0;

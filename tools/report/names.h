@@ -33,6 +33,7 @@ class SmallSet {
   SmallSet() = default;
   explicit SmallSet(std::size_t limit) : limit_(limit) {}
   void add(const T& v) {
+    if (cut_ && !items_.empty() && items_.size() == limit_ && *items_.rbegin() < v) return;
     if (items_.insert(v).second && items_.size() > limit_) {
       items_.erase(std::prev(items_.end()));
       cut_ = true;

@@ -12,7 +12,7 @@ constexpr std::uint64_t offset_and_length = 12;  // of a batch or message, befor
 
 }  // namespace
 
-/// `shared`: a listener hears of each record. Without one a Record stays in registers.
+/// `shared`: a listener hears of batches or records. Without one they stay in registers.
 template <bool shared>
 struct RecordCounter::Sink : RecordSink {
   RecordCounter& counter;
@@ -23,31 +23,31 @@ struct RecordCounter::Sink : RecordSink {
   RecordListener* const also;
   std::uint64_t records = 0;  // of the batch at hand
 
-  bool begin_batch(const Batch& batch) noexcept {
-    if (shared) also->begin_batch(batch);
-    if (field.also) field.also->begin_batch(batch);
+  [[gnu::always_inline]] bool begin_batch(const Batch& batch) noexcept {
+    if (shared && also) also->begin_batch(batch);
+    if (shared && field.also) field.also->begin_batch(batch);
     records = 0;
     return true;
   }
 
-  static constexpr bool checks_headers = true;
+  static constexpr bool checks_headers = true, inlined = !shared;
 
   [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) noexcept {
     HeaderSums sums;
     if (r.header_count > 0) {
       if (!row || batch.draft || !row->places.count_usual(r, table, sums)) [[unlikely]] {
         if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
-        sums = count_headers(batch, HeaderReader(r));
+        sums = count_headers(batch.draft, HeaderReader(r));
       }
       seen.headers += static_cast<std::uint64_t>(r.header_count);
       seen.header_bytes += sums.bytes;
     }
-    if (shared) also->record(batch, r);
+    if (shared && also) also->record(batch, r);
     ++records;
     seen.key_bytes += r.key.size();
     seen.value_bytes += r.value.size();
     if (batch.control) [[unlikely]] {
-      if (field.also) field.also->record(batch, Record(r));
+      if (shared && field.also) field.also->record(batch, Record(r));
     } else if (row) {
       add_to(*row, r, sums);
     }
@@ -70,9 +70,9 @@ struct RecordCounter::Sink : RecordSink {
     }
   }
 
-  [[gnu::noinline]] HeaderSums count_headers(const Batch& batch, HeaderReader headers) {
+  [[gnu::noinline]] HeaderSums count_headers(bool of_draft, HeaderReader headers) {
     const DraftDecoder* const draft = counter.options_.draft;
-    const HeaderMeaning meaning{counter.names_, ++counter.record_, batch.draft && draft && draft->int_keys()};
+    const HeaderMeaning meaning{counter.names_, ++counter.record_, of_draft && draft && draft->int_keys()};
     if (row) return row->places.count(headers, meaning, field.topic, table, counter.key_);
     if (field.via != Via::snapshot) return HeaderPlaces().count(headers, meaning, field.topic, table, counter.key_);
     HeaderSums sums;
@@ -81,13 +81,13 @@ struct RecordCounter::Sink : RecordSink {
   }
 
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
-    if (shared) also->partial(bytes, need);
-    if (field.also) field.also->partial(bytes, need);
+    if (shared && also) also->partial(bytes, need);
+    if (shared && field.also) field.also->partial(bytes, need);
   }
 
-  void end_batch(const Batch& batch, const Error& error) noexcept {
-    if (shared) also->end_batch(batch, error);
-    if (field.also) field.also->end_batch(batch, error);
+  [[gnu::always_inline]] void end_batch(const Batch& batch, const Error& error) noexcept {
+    if (shared && also) also->end_batch(batch, error);
+    if (shared && field.also) field.also->end_batch(batch, error);
     const bool produced = field.via == Via::produce;
     ++seen.batches;
     seen.records += records;
@@ -117,7 +117,7 @@ struct RecordCounter::Sink : RecordSink {
 
 void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& headers, Seen& totals, RecordListener* also) {
   totals.unread_snapshot_bytes += seen.unread;
-  if (also) {
+  if (also || seen.also) {
     Sink<true> sink{{}, *this, seen, row, headers, totals, also};
     read_records(seen.records, options_, scratch_, sink);
   } else {

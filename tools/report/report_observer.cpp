@@ -54,7 +54,7 @@ ReportData ReportObserver::finish() {
   conversations_.clear();
   by_slot_.clear();
   topics_ = {};
-  now_ = {};
+  now_.reset();
   if (workers_) workers_->finish(data_);
   workers_.reset();
   ReportData out;
@@ -74,10 +74,15 @@ ConversationState& ReportObserver::look_up(const ConversationInfo& info) {
   return *(by_slot_[info.slot] = state.get());
 }
 
+void ReportObserver::prefetch(const ConversationInfo& info, int step) const noexcept {
+  if (info.slot >= by_slot_.size()) return;
+  if (step == 0) return prefetch_object(&by_slot_[info.slot]);
+  if (const ConversationState* const state = by_slot_[info.slot]) state->prefetch(step - 1);
+}
+
 void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) {
   ConversationState& c = state_of(info);
-  now_ = {};
-  group_told_ = false;
+  now_.reset();
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.requests;
   ++c.requests;
@@ -97,7 +102,7 @@ void ReportObserver::begin_request(const ConversationInfo& info, const Request& 
   now_.client = now_.sender = &client;
   now_.api = &api;
   now_.version = r.version;
-  now_.first = r.frame.first;
+  now_.first = &r.frame.first;
 }
 
 void ReportObserver::frame_error(const Frame& frame, const Error& error, bool request) {
@@ -113,13 +118,12 @@ void ReportObserver::frame_error(const Frame& frame, const Error& error, bool re
 
 void ReportObserver::end_request(const ConversationInfo&, const Request& r, const Error& error) {
   frame_error(r.frame, error, true);
-  now_ = {};
+  now_.reset();
 }
 
 void ReportObserver::begin_response(const ConversationInfo& info, const Response& r) {
   ConversationState& c = state_of(info);
-  now_ = {};
-  group_told_ = false;
+  now_.reset();
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.responses;
   ++c.responses;
@@ -127,7 +131,7 @@ void ReportObserver::begin_response(const ConversationInfo& info, const Response
   c.response_bytes += bytes;
   now_.conversation = &c;
   now_.response = true;
-  now_.first = r.frame.first;
+  now_.first = &r.frame.first;
   now_.version = r.version;
   if (!r.matched) return;
   ++data_.seen.matched;
@@ -148,18 +152,17 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
     if (now_.failed) ++now_.api->failed;
     add_latency(info, r);
   }
-  now_ = {};
+  now_.reset();
 }
 
-void ReportObserver::add_latency(const ConversationInfo& info, const Response& r) {
+[[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r) {
   ApiRow& api = *now_.api;
-  api.latency.add(r.latency_ns);
-  if (!r.timed()) return;
+  if (!r.timed()) return api.other_latency.add(r.latency_ns);
   const std::int64_t wait = now_.max_wait_ms > 0 ? now_.max_wait_ms * ms : 0;
   // Empty after nearly all the time that the client allowed: the broker had nothing, it was not slow.
   if (now_.may_wait && !now_.data_came && wait > 0 && r.latency_ns >= wait - wait / 10) {
     ++api.long_polls;
-    return;
+    return api.other_latency.add(r.latency_ns);
   }
   api.own_latency.add(r.latency_ns);
   api.first_byte.add(r.first_byte_ns);
@@ -201,8 +204,8 @@ void ReportObserver::on_error(const ErrorSeen& e) {
       row.partition = e.partition;
       row.group = e.group;
     }
-    if (fresh || earlier(now_.first, row.first)) {
-      row.first = now_.first;
+    if (fresh || earlier(*now_.first, row.first)) {
+      row.first = *now_.first;
       row.first_client = name_of(now_.client);
     }
     row.clients.add(name_of(now_.client));
@@ -218,20 +221,12 @@ void ReportObserver::on_error(const ErrorSeen& e) {
 
 [[gnu::always_inline]] inline TopicRow* ReportObserver::mention(const TopicRef& topic, std::int32_t partition,
                                                                 bool produced) {
-  if (!now_.topic || !now_.topic->topic.is(topic)) {
-    now_.topic = find_topic(topic, produced);
-    if (!now_.topic) return nullptr;
-  }
-  ++now_.topic->mentions;
-  now_.topic->partitions.add(partition);
-  return now_.topic;
-}
-
-TopicRow* ReportObserver::find_topic(const TopicRef& topic, bool produced) {
   TopicTable::Slot* const slot = topics_.find(data_.topics, topic);
   if (!slot) return nullptr;
   // The hosts of clients are as many as conversations, so once for each of these is enough.
   if (now_.client && !now_.client->has_met(slot->uid, produced)) meet(*slot, produced);
+  ++slot->row.mentions;
+  slot->row.partitions.add(partition);
   return &slot->row;
 }
 
@@ -243,18 +238,23 @@ TopicRow* ReportObserver::find_topic(const TopicRef& topic, bool produced) {
 
 void ReportObserver::on_records(const RecordsSeen& r) {
   TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce);
+  now_.topic = row;
   if (workers_) return workers_->add(r);
-  counter_.count(r, row, data_.headers, data_.seen, listener_);
+  if (!r.records.empty() || r.unread > 0) counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
   if (r.also) r.also->end_records();
 }
 
 void ReportObserver::on_partition(const PartitionSeen& p) {
-  if (now_.api && moves_records(now_.api->key)) mention(p.topic, p.partition, now_.api->key == key_produce);
+  if (now_.topic) {
+    ++std::exchange(now_.topic, nullptr)->mentions;
+  } else if (now_.api && moves_records(now_.api->key)) {
+    mention(p.topic, p.partition, now_.api->key == key_produce);
+  }
 }
 
 void ReportObserver::on_group(const GroupSeen& g) {
-  const bool told = group_told_ && last_group_ == g.group;
+  const bool told = now_.group_told && last_group_ == g.group;
   key_.clear().text(g.group);
   GroupTable::Slot* slot = data_.groups.find_or_add(key_.view());
   if (!slot) return;
@@ -264,7 +264,7 @@ void ReportObserver::on_group(const GroupSeen& g) {
   if (!g.member.empty()) row.members.add(std::string(g.member));
   if (told || now_.response || !now_.api) return;
   last_group_ = g.group;
-  group_told_ = true;
+  now_.group_told = true;
   row.calls.add(api_version(now_.api->key, now_.version));
   if (now_.client) row.clients.add({now_.client->name, now_.conversation->host});
   if (now_.api->key != key_find_coordinator) row.coordinators.add(now_.conversation->server);

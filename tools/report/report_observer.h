@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <new>
 #include <string>
 
 #include "absl/container/flat_hash_map.h"
@@ -82,6 +83,7 @@ class ReportObserver final : public Observer {
   void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
   void on_limit(const LimitReached&) override;
   void on_close(const ConversationInfo&, Stamp) override;
+  void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
   /// The frame that events belong to.
@@ -90,13 +92,16 @@ class ReportObserver final : public Observer {
     ConversationState::Client* client = nullptr;
     ConversationState::Client* sender = nullptr;   ///< of a request
     ApiRow* api = nullptr;                         ///< nullptr: an answer without its request
-    TopicRow* topic = nullptr;                     ///< named last
+    TopicRow* topic = nullptr;                     ///< of the records field that came last, until its partition is told
+    const Stamp* first = nullptr;
     std::int16_t version = -1;
-    Stamp first;
     bool response = false;
     bool failed = false;
     bool may_wait = false, data_came = false;
+    bool group_told = false;
     std::int32_t max_wait_ms = -1;
+
+    void reset() noexcept { new (this) Current; }  // in place: a copy would wait for the stores that made it
   };
 
   ConversationState& state_of(const ConversationInfo&);
@@ -106,7 +111,6 @@ class ReportObserver final : public Observer {
   void add_latency(const ConversationInfo&, const Response&);
   void add_slow(const ConversationInfo&, const Response&);
   TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced);
-  TopicRow* find_topic(const TopicRef&, bool produced);
   void meet(TopicTable::Slot&, bool produced);
 
   ReportData data_;
@@ -118,8 +122,7 @@ class ReportObserver final : public Observer {
   absl::flat_hash_set<std::uint64_t> tls_;  ///< numbers of TLS conversations that last
   std::vector<ConversationState*> by_slot_;  ///< short cut, by ConversationInfo::slot
   TopicFinder topics_;
-  std::string last_group_;                         ///< told in this frame
-  bool group_told_ = false;
+  std::string last_group_;  ///< told in this frame
   Current now_;
 };
 

@@ -81,7 +81,7 @@ void json_apis(JsonWriter& json, const Report& r) {
     count(json, "failed", a->failed);
     count(json, "requestBytes", a->request_bytes);
     count(json, "responseBytes", a->response_bytes);
-    percentiles(json, "latencyMs", a->latency, 1e-6);
+    percentiles(json, "latencyMs", a->latency(), 1e-6);
     percentiles(json, "ownLatencyMs", a->own_latency, 1e-6);
     percentiles(json, "firstByteMs", a->first_byte, 1e-6);
     json.key("longPoll");

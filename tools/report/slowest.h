@@ -4,8 +4,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <string>
-#include <vector>
 
 #include "kparse/schema.h"
 #include "kparse/stamp.h"
@@ -36,10 +36,10 @@ class Slowest {
   void add(SlowExchange);
   void merge(Slowest&& other);
   /// Slowest first.
-  [[nodiscard]] const std::vector<SlowExchange>& rows() const noexcept { return rows_; }
+  [[nodiscard]] const std::deque<SlowExchange>& rows() const noexcept { return rows_; }
 
  private:
-  std::vector<SlowExchange> rows_;
+  std::deque<SlowExchange> rows_;  ///< while a queue builds up each new one goes to the front
 };
 
 }  // namespace kparse::report

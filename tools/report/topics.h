@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <vector>
 
@@ -69,17 +70,46 @@ class TopicFinder {
  public:
   /// As BoundedTable::find_or_add.
   [[gnu::always_inline]] TopicTable::Slot* find(TopicTable& table, const TopicRef& t, std::uint64_t weight = 1) {
-    TopicTable::Slot*& slot = recent_[cache_place(t, bits)];
-    if (!slot || !slot->row.topic.is(t)) [[unlikely]]
-      slot = look_up(table, t, weight);
+    const Print print = print_of(t);
+    Recent& r = recent_[((print.head * odd + print.tail) ^ print.size) * odd >> (64 - bits)];
+    if (__builtin_expect(r.print == print && r.slot->uid == r.uid, 1) && (print.size <= 16 || r.slot->row.topic.is(t)))
+      return r.slot;
+    TopicTable::Slot* const slot = look_up(table, t, weight);
+    if (slot) r = {print, slot, slot->uid};
     return slot;
   }
 
  private:
   static constexpr unsigned bits = 10;
+  static constexpr std::uint64_t odd = 0x9e3779b97f4a7c15;
+  /// All of an id or of a name of up to 16 bytes; of a longer one its ends.
+  struct Print {
+    std::uint64_t head = 0, tail = 0;
+    std::int64_t size = -2;  ///< -1: an id
+    bool operator==(const Print&) const = default;
+  };
+  struct Recent {
+    Print print;
+    TopicTable::Slot* slot = nullptr;
+    std::uint64_t uid = 0;
+  };
+  /// No branch on the usual lengths: which topic comes next can't be foreseen.
+  [[gnu::always_inline]] static Print print_of(const TopicRef& t) noexcept {
+    if (t.id) return {load_be<std::uint64_t>(t.id), load_be<std::uint64_t>(t.id + 8), -1};
+    const auto* const at = reinterpret_cast<const std::uint8_t*>(t.name.data());
+    const std::int64_t n = std::ssize(t.name), inner = n >= 8 ? 4 : 0;
+    if (n < 4) [[unlikely]]
+      return n == 0 ? Print{0, 0, 0} : Print{at[0], at[n / 2] * 256u + at[n - 1], n};
+    const auto four = [at](std::int64_t from) {
+      std::uint32_t v = 0;
+      std::memcpy(&v, at + from, 4);
+      return std::uint64_t{v};
+    };
+    return {four(0) << 32 | four(inner), four(n - 4 - inner) << 32 | four(n - 4), n};
+  }
   [[gnu::noinline]] TopicTable::Slot* look_up(TopicTable&, const TopicRef&, std::uint64_t weight);
 
-  std::array<TopicTable::Slot*, 1 << bits> recent_{};
+  std::array<Recent, 1 << bits> recent_{};
   KeyBuilder key_;
 };
 

@@ -87,10 +87,21 @@ struct ValueFinding {
   Confidence confidence = Confidence::weak;
   std::uint64_t id = 0;  ///< of the schema; of 16 bytes a hash
 };
+
+namespace detail {
+/// False: JSON without a carrier. At least five bytes.
+[[nodiscard, gnu::pure]] bool may_be_json_carrier(Bytes value) noexcept;
+[[nodiscard]] ValueFinding by_first_byte(Bytes value, std::int64_t timestamp, Bytes key) noexcept;
+}  // namespace detail
+
 /// `timestamp`: of the record (ms, -1 unknown); bytes that hold it are no prefix. `key`: of the record; what Kafka
 /// keeps of groups and transactions (known by its keys where the topic has no name) has none either. A few nanoseconds
 /// for most values, those of JSON excepted, which are searched (about 10 GB/s).
-[[nodiscard]] ValueFinding recognise_value(Bytes value, std::int64_t timestamp, Bytes key = {}) noexcept;
+[[nodiscard, gnu::always_inline]] inline ValueFinding recognise_value(Bytes value, std::int64_t timestamp,
+                                                                      Bytes key = {}) noexcept {
+  if (value.size() < 5 || (value[0] == '{' && !detail::may_be_json_carrier(value))) return {};
+  return detail::by_first_byte(value, timestamp, key);
+}
 
 struct CarrierSeen {
   Carrier carrier = Carrier::none;

@@ -138,6 +138,7 @@ struct ConnectionOptions {
   bool trust_port = false;               ///< the caller knows that this is Kafka (--port-only): no detection
   std::uint32_t max_frame = 512u << 20;  ///< a larger size field isn't believed
   std::uint32_t max_pending = 16384;     ///< unanswered requests kept; past it the oldest is given up (on_unanswered)
+  bool short_cut = true;                 ///< for routine frames (tracker.h); off to test that it changes nothing
 };
 
 /// Not thread-safe; one per TCP connection. Memory: what is needed to hold the frames not yet whole, and the requests
@@ -175,6 +176,8 @@ class Connection {
   /// Decides by what is there whatever waits for more evidence, as finish() does; but the connection goes on. For
   /// viewers that show what is known so far.
   void settle(Stamp) noexcept;
+  /// Bytes of this direction will probably come soon: see prefetch.h.
+  void prefetch(int direction, int step) const noexcept;
 
  private:
   struct Impl;

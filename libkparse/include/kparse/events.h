@@ -119,7 +119,7 @@ class Observer {
   virtual void on_transactional_id(std::string_view) {}
   virtual void on_records(const RecordsSeen&) {}
   virtual void on_produce_answered(const ProduceAnswered&) {}
-  virtual void on_partition(const PartitionSeen&) {}
+  virtual void on_partition(const PartitionSeen&) {}  ///< after on_records: the partition of these records
   virtual void on_topic_id(const TopicIdSeen&) {}
   virtual void on_group(const GroupSeen&) {}
   virtual void on_broker(const BrokerSeen&) {}
@@ -158,6 +158,9 @@ class Observer {
   virtual void on_versions(const VersionsTold&) {}
   /// Of every TCP connection, Kafka or not; also before on_conversation, when client and server aren't told apart yet.
   virtual void on_segment(const ConversationInfo&, const SegmentSeen&) {}
+
+  /// Events of this connection will probably come soon: see prefetch.h. Also before on_conversation.
+  virtual void prefetch(const ConversationInfo&, int /*step*/) const noexcept {}
 };
 
 }  // namespace kparse

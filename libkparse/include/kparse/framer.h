@@ -21,6 +21,16 @@ struct Sought {
   bool found = false;    ///< a frame begins after them
 };
 
+/// Bytes that begin with a frame's size field, and what each Frame that is whole in them has in common.
+struct FrameRun {
+  Side from;
+  bool offset_exact;
+  std::uint32_t max_frame;
+  std::uint64_t offset;
+  Bytes bytes;
+  const Stamp &first, &last, &completed;
+};
+
 /// What a Framer asks and tells. All views live until the call returns.
 class FramerHost {
  public:
@@ -34,6 +44,8 @@ class FramerHost {
   /// The place is unknown: look for a frame in `window`, which begins where the last answer left off (drop) and grows.
   /// `last`: no more bytes will follow these without a gap.
   virtual Sought seek(Side, Bytes window, bool last) noexcept = 0;
+  /// A short cut: takes whole frames from the front, in place of plausible() and on_frame(). Returns their bytes.
+  virtual std::size_t take_routine(const FrameRun&) noexcept { return 0; }
   /// False: the frame, which is whole, is none, since another begins inside it for sure.
   virtual bool on_frame(const Frame&) noexcept = 0;
   /// The frame at this place is none (plausible, begins_frame or on_frame said so); `rest` begins with its size field.
@@ -61,6 +73,8 @@ class Framer {
   void settle(Stamp now) noexcept;
   /// A search may succeed now, since the host has learnt something.
   void search_again(Stamp now) noexcept;
+  /// See prefetch.h; two steps.
+  void prefetch(int step) const noexcept;
 
   [[nodiscard]] bool seeking() const noexcept;
   [[nodiscard]] std::uint64_t next_offset() const noexcept;

@@ -30,6 +30,7 @@ class InterpreterPrograms {
 
 struct InterpreterOptions {
   bool bodies = true;   ///< false: headers only, begin_* and end_* come without anything between (latency needs no more)
+  bool short_cut = true;  ///< for routine bodies of Produce and Fetch; off to test that it changes nothing
 };
 
 /// One per connection; give it to a Connection as its handler. Everything it holds must outlive it. Not thread-safe.
@@ -52,11 +53,15 @@ class Interpreter final : public ConnectionHandler {
   void on_resync(Side, std::uint64_t skipped, Stamp) override;
   /// The connection is over: call once, after the last event.
   void on_close(Stamp);
+  /// Its own memory and the observer's: see prefetch.h.
+  void prefetch(int step) const noexcept;
 
  private:
   struct State;
   void speaks_kafka();
   Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
+  bool tell_routine(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
+  void tell_records(RecordsSeen&) noexcept;
   void learn(const RecordsSeen&) noexcept;
   void asked(int api_key, std::uint64_t serial, const BodyFindings&);
   void answered(int api_key, const RequestFacts*, const BodyFindings&);

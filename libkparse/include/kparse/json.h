@@ -89,6 +89,13 @@ class JsonWriter {
   void uuid(const std::uint8_t*) noexcept;
   /// Written as it is: a JSON value, or the parts of one.
   void raw(std::string_view json) noexcept { literal(json); }
+  /// Text that brings its own comma, such as `,"name":` after a member.
+  [[gnu::always_inline]] void append(std::string_view json) noexcept {
+    if (json.empty() || !room(json.size())) return;
+    char* const out = data_ + size_;
+    size_ += json.size();
+    std::memcpy(out, json.data(), json.size());
+  }
   void newline() noexcept { put('\n'); }
 
  private:
@@ -110,7 +117,6 @@ class JsonWriter {
   [[gnu::always_inline]] void put(char c) noexcept {
     if (room(1)) data_[size_++] = c;
   }
-  void append(std::string_view) noexcept;
   [[gnu::always_inline]] void literal(std::string_view text) noexcept {
     if (!room(text.size() + 1)) return;
     char* const out = after_comma();
@@ -123,6 +129,8 @@ class JsonWriter {
   /// The same in quotes.
   template <bool printable_only>
   bool quote(std::string_view) noexcept;
+  /// False: nothing was written, since it is long or needs escapes.
+  bool quote_short(std::string_view) noexcept;
   [[nodiscard, gnu::always_inline]] bool room(std::size_t n) noexcept { return n <= capacity_ - size_ || grow(n); }
   [[gnu::cold]] bool grow(std::size_t n) noexcept;
 

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "kparse/compress.h"
+#include "kparse/crc.h"
 #include "kparse/records.h"
 #include "kparse/varint.h"
 
@@ -24,6 +25,53 @@ struct Entry {
   Bytes key;               ///< magic 0, 1: of the outer message
 };
 [[nodiscard]] Entry read_entry(Bytes set, std::uint64_t at, const RecordOptions&, Batch&) noexcept;
+
+inline constexpr std::uint64_t batch_header = 61;  ///< bytes
+
+/// The fields of a batch that can't be wrong by themselves. Its attributes are known already.
+[[gnu::always_inline]] inline void read_batch_header(Bytes entry, Batch& b) noexcept {
+  const std::uint8_t* const p = entry.data();
+  b.readable = true;
+  b.partition_leader_epoch = load_be<std::int32_t>(p + 12);
+  b.last_offset_delta = load_be<std::int32_t>(p + 23);
+  b.base_timestamp = load_be<std::int64_t>(p + 27);
+  b.max_timestamp = load_be<std::int64_t>(p + 35);
+  b.producer_id = load_be<std::int64_t>(p + 43);
+  b.producer_epoch = load_be<std::int16_t>(p + 51);
+  b.base_sequence = load_be<std::int32_t>(p + 53);
+  b.count = load_be<std::int32_t>(p + 57);
+  b.timestamp_type = b.attributes & 8 ? TimestampType::LogAppendTime : TimestampType::CreateTime;
+  b.transactional = b.attributes & 16;
+  b.control = b.attributes & 32;
+  b.has_delete_horizon = b.attributes & 64;
+  b.payload = entry.subspan(batch_header);
+}
+
+/// Size of the batch that `rest` begins with, if it is whole and neither its header nor its CRC is wrong; else 0.
+[[nodiscard, gnu::always_inline]] inline std::uint64_t sound_size(Bytes rest, const RecordOptions& options) noexcept {
+  if (rest.size() < batch_header) return 0;
+  const auto size = static_cast<std::uint64_t>(std::int64_t{load_be<std::int32_t>(&rest[8])} + 12);
+  if (size < batch_header || size > rest.size() || rest[16] != 2 || rest[21] != 0 ||
+      (rest[22] & 0x87) > static_cast<int>(Codec::zstd) || rest[57] >= 0x80)
+    return 0;
+  return !options.verify_crc || crc32c({&rest[21], size - 21}) == load_be<std::uint32_t>(&rest[17]) ? size : 0;
+}
+
+/// What read_entry() makes of such a one.
+[[nodiscard, gnu::always_inline]] inline Batch sound_batch(Bytes entry, std::uint64_t at,
+                                                           const RecordOptions& options) noexcept {
+  Batch b;
+  b.position = at;
+  b.base_offset = load_be<std::int64_t>(&entry[0]);
+  b.batch_length = static_cast<std::int32_t>(entry.size() - 12);
+  b.magic = 2;
+  b.crc = load_be<std::uint32_t>(&entry[17]);
+  b.crc_checked = b.crc_valid = options.verify_crc;
+  b.attributes = entry[22];
+  b.codec = static_cast<Codec>(b.attributes & 7);
+  read_batch_header(entry, b);
+  return b;
+}
 
 /// The batch's records or inner messages, uncompressed; with an error as far as they go.
 [[nodiscard]] Bytes open_payload(Batch&, std::uint64_t payload_at, const RecordOptions&, Scratch&, Error&) noexcept;
@@ -53,6 +101,11 @@ void add_draft_headers(Bytes set, const Batch&, const RecordOptions&, Record&) n
 /// record() returns whether they are whole, to their last byte. False: nothing of the record counts.
 template <class S>
 concept ChecksHeaders = requires { S::checks_headers; };
+
+/// A sink whose events are inlined, and pass no Batch on, may say so by a member `inlined`. Uncompressed batches then
+/// get a loop of their own, where only those fields of a header are read that the sink uses.
+template <class S>
+concept IsInlined = S::inlined;
 
 /// Header by header up to `stop`, where the last one has to end.
 [[nodiscard]] inline bool headers_whole(const std::uint8_t* at, const std::uint8_t* stop, std::int32_t count) noexcept {
@@ -107,11 +160,18 @@ template <bool check = true>
 }
 
 template <class S>
-[[nodiscard]] Error walk_batch(Batch& batch, std::uint64_t payload_at, const RecordOptions& options, Scratch& scratch,
-                               S& sink) noexcept {
+[[nodiscard, gnu::always_inline]] inline Error walk_batch(Batch& batch, std::uint64_t payload_at,
+                                                          const RecordOptions& options, Scratch& scratch,
+                                                          S& sink) noexcept {
   if (batch.count == 0) return {};  // emptied by compaction: whatever follows isn't even decompressed
   Error codec_error;
-  const Bytes data = open_payload(batch, payload_at, options, scratch, codec_error);
+  Bytes data = batch.payload;
+  if (batch.codec == Codec::none) {
+    batch.opened = data;
+    batch.uncompressed = data.size();
+  } else {
+    data = open_payload(batch, payload_at, options, scratch, codec_error);
+  }
   const std::uint64_t base = batch.codec == Codec::none ? payload_at : 0;
   const bool log_append = batch.timestamp_type == TimestampType::LogAppendTime;
   const std::int64_t first_offset = batch.base_offset, first_time = batch.base_timestamp, time = batch.max_timestamp;
@@ -120,16 +180,14 @@ template <class S>
 
   const std::uint8_t* at = data.data();
   const std::uint8_t* const end = at + data.size();
-  for (std::int32_t i = 0; i < count; ++i) {
+  std::int32_t i = 0;
+  for (; i < count; ++i) {
     Record record;
     std::int64_t timestamp_delta = 0;
     std::int32_t offset_delta = 0;
-    const auto failed = [&codec_error, data, at, base ]() __attribute__((always_inline)) {
-      return codec_error ? codec_error : record_error(data, static_cast<std::uint64_t>(at - data.data()), base);
-    };
     const std::uint8_t* const next = read_record<!ChecksHeaders<S>>(at, end, record, timestamp_delta, offset_delta);
     if (!next) [[unlikely]]
-      return failed();
+      break;
     record.offset = sum(first_offset, offset_delta);
     record.timestamp = log_append ? time : sum(first_time, timestamp_delta);
     record.sequence = sequence_at(first_sequence, offset_delta);
@@ -138,13 +196,14 @@ template <class S>
       record.control_type = control_type(record.key);
     if constexpr (ChecksHeaders<S>) {
       if (!sink.record(static_cast<const Batch&>(batch), static_cast<const Record&>(record))) [[unlikely]]
-        return failed();
+        break;
     } else {
       sink.record(static_cast<const Batch&>(batch), static_cast<const Record&>(record));
     }
     at = next;
   }
   if (codec_error) return codec_error;
+  if (i < count) return record_error(data, static_cast<std::uint64_t>(at - data.data()), base);
   if (at == end) return {};
   return {.code = Code::surplus,
           .limit = Limit::batch,
@@ -175,6 +234,29 @@ template <class S>
   return inner.error;
 }
 
+template <class S>
+[[gnu::always_inline]] inline void tell_batch(Batch& batch, const RecordOptions& options, Scratch& scratch,
+                                              S& sink) noexcept {
+  const Error error = sink.begin_batch(static_cast<const Batch&>(batch)) && options.open
+                          ? walk_batch(batch, batch.position + batch_header, options, scratch, sink)
+                          : Error{};
+  sink.end_batch(static_cast<const Batch&>(batch), error);
+}
+
+/// An entry that is no batch to be opened: a message, or one with an error.
+template <class S>
+[[gnu::noinline]] void walk_other(Bytes set, Batch& batch, const Entry& entry, const RecordOptions& options,
+                                  Scratch& scratch, S& sink) noexcept {
+  Error error = entry.error;
+  if (sink.begin_batch(static_cast<const Batch&>(batch)) && !error && options.open) {
+    const std::uint64_t payload_at =
+        batch.payload.data() ? static_cast<std::uint64_t>(batch.payload.data() - set.data()) : 0;
+    error = walk_message(set, batch, entry.key, payload_at, options, scratch, sink);
+    if (!error) error = entry.late;
+  }
+  sink.end_batch(static_cast<const Batch&>(batch), static_cast<const Error&>(error));
+}
+
 }  // namespace detail
 
 /// Reads all of a record set (the bytes of a `records` field, a log segment, a snapshot) into a sink (see RecordSink).
@@ -184,24 +266,29 @@ template <class S>
 template <class S>
 void read_records(Bytes record_set, const RecordOptions& options, Scratch& scratch, S& sink) noexcept {
   for (std::uint64_t at = 0; at < record_set.size();) {
-    Batch batch;
-    const detail::Entry entry = detail::read_entry(record_set, at, options, batch);
-    if (entry.partial) {
-      sink.partial(record_set.size() - at, entry.need);
-      return;
+    const std::uint64_t size = detail::sound_size(record_set.subspan(at), options);
+    if constexpr (detail::IsInlined<S>) {
+      if (constexpr int codec_or_control = 0x27; size != 0 && (record_set[at + 22] & codec_or_control) == 0) {
+        Batch plain = detail::sound_batch({&record_set[at], size}, at, options);
+        plain.codec = Codec::none;  // so that the compiler knows
+        plain.control = false;
+        detail::tell_batch(plain, options, scratch, sink);
+        at += size;
+        continue;
+      }
     }
-    at = entry.end;
-    Error error = entry.error;
-    const bool wanted = sink.begin_batch(static_cast<const Batch&>(batch));
-    if (!error && wanted && options.open) {
-      const std::uint64_t payload_at =
-          batch.payload.data() ? static_cast<std::uint64_t>(batch.payload.data() - record_set.data()) : 0;
-      error = batch.magic == 2 && !batch.draft
-                  ? detail::walk_batch(batch, payload_at, options, scratch, sink)
-                  : detail::walk_message(record_set, batch, entry.key, payload_at, options, scratch, sink);
-      if (!error) error = entry.late;
+    Batch batch = size != 0 ? detail::sound_batch({&record_set[at], size}, at, options) : Batch{};
+    at += size;
+    if (size == 0) [[unlikely]] {
+      const detail::Entry entry = detail::read_entry(record_set, at, options, batch);
+      if (entry.partial) return sink.partial(record_set.size() - at, entry.need);
+      at = entry.end;
+      if (entry.error || batch.magic != 2 || batch.draft) {
+        detail::walk_other(record_set, batch, entry, options, scratch, sink);
+        continue;
+      }
     }
-    sink.end_batch(static_cast<const Batch&>(batch), static_cast<const Error&>(error));
+    detail::tell_batch(batch, options, scratch, sink);
   }
 }
 

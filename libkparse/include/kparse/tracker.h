@@ -8,11 +8,11 @@
 #include <memory>
 
 #include "kparse/connection.h"
+#include "kparse/framer.h"
 
 namespace kparse {
 
-/// Not thread-safe. Memory: about 70 bytes an unanswered request, 50 more where it came in several packets, at most
-/// max_pending of them.
+/// Not thread-safe. Memory: 64 bytes an unanswered request, at most max_pending of them.
 ///
 /// Pairing: a broker answers in the order of the requests; the correlation id confirms it. Where order and id disagree
 /// the id wins: the requests passed over are given up 32 answers later (Kafka 0.9 skips what it doesn't know; some
@@ -33,6 +33,13 @@ class Tracker {
   Got client(const Frame&, Request&, SaslToken&) noexcept;
   /// Frames of the server, in order. `may_wait`: `unclear` is a welcome answer; without it a response stays unmatched.
   Got server(const Frame&, Response&, SaslToken&, bool may_wait) noexcept;
+
+  /// Most frames are routine: a request with the header of the one before but for the correlation id, or the answer
+  /// that is due to such a one. Tells the handler of those that the run begins with, as client() or server() and
+  /// take_unanswered() would have them, for a third of the cost. Returns their bytes.
+  std::size_t take_routine(const FrameRun&, ConnectionHandler&) noexcept;
+  /// For frames of this side. See prefetch.h; two steps.
+  void prefetch(Side, int step) const noexcept;
 
   /// What Framer asks: can a frame begin like this here? A header of the client's that was whole in `head` is not read again
   /// where client() comes next with a frame at the same address: the bytes must not have changed by then.

@@ -93,7 +93,7 @@ inline constexpr auto slide = [] {
 [[gnu::target("ssse3,popcnt")]] inline EasyRun wide(const char* text, std::size_t size, char* to) noexcept {
   const __m128i backslash = _mm_set1_epi8('\\');
   for (std::size_t at = 0;; at += 16) {
-    const __m128i v = size - at >= 16 ? load<__m128i>(text + at) : tail(text, size, size - at);
+    const __m128i v = __builtin_expect(size - at >= 16, 1) ? load<__m128i>(text + at) : tail(text, size, size - at);
     // Signed, and one up: DEL and all above it are below a blank too.
     const auto hard = static_cast<unsigned>(
         _mm_movemask_epi8(_mm_cmplt_epi8(_mm_add_epi8(v, _mm_set1_epi8(1)), _mm_set1_epi8(0x21))));
@@ -113,6 +113,25 @@ inline constexpr auto slide = [] {
 #endif
 
 }  // namespace easy
+
+/// Names, keys and ids. True: it has 4 to 32 bytes, none needs an escape, and it was copied. May write to 32 bytes.
+[[gnu::always_inline]] inline bool copy_short(const char* text, std::size_t size, char* to) noexcept {
+  using Chars = std::int8_t __attribute__((vector_size(16)));
+  using Quarters = std::uint32_t __attribute__((vector_size(16)));
+  using Halves = std::uint64_t __attribute__((vector_size(16)));
+  const auto odd = [](Chars v) { return std::bit_cast<Halves>((v < ' ') | (v == 0x7f) | (v == '"') | (v == '\\')); };
+  const auto copy = [text, to](auto piece, std::size_t at) {  // pieces overlap, to fit any size
+    std::memcpy(&piece, text + at, sizeof piece);
+    std::memcpy(to + at, &piece, sizeof piece);
+    return piece;
+  };
+  if (size < 4 || size > 32) return false;
+  const std::size_t inner = size >= 8 ? 4 : 0;
+  const Halves found = size > 16 ? odd(copy(Chars{}, 0)) | odd(copy(Chars{}, size - 16))
+                                 : odd(std::bit_cast<Chars>(Quarters{copy(0u, 0), copy(0u, inner),
+                                                                     copy(0u, size - 4 - inner), copy(0u, size - 4)}));
+  return (found[0] | found[1]) == 0;
+}
 
 /// Writes at most twice as many bytes as it takes.
 inline EasyRun easy_run(const char* text, std::size_t size, char* to) noexcept {

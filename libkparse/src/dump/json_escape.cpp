@@ -76,7 +76,7 @@ bool JsonWriter::escape(std::string_view text) noexcept {
 }
 
 template <bool printable_only>
-inline bool JsonWriter::quote(std::string_view text) noexcept {
+[[gnu::noinline]] bool JsonWriter::quote(std::string_view text) noexcept {
   const std::size_t piece = std::min(piece_size, text.size()), before = size_;
   if (!room(2 * piece + easy_slack + 3)) return true;
   char* const out = after_comma();
@@ -89,8 +89,17 @@ inline bool JsonWriter::quote(std::string_view text) noexcept {
   return valid;
 }
 
-bool JsonWriter::string(std::string_view text) noexcept { return quote<false>(text); }
-bool JsonWriter::printable_string(std::string_view text) noexcept { return quote<true>(text); }
+[[gnu::always_inline]] inline bool JsonWriter::quote_short(std::string_view text) noexcept {
+  if (capacity_ - size_ < easy_slack + 3) return false;
+  char* const out = after_comma();
+  if (!copy_short(text.data(), text.size(), out + 1)) return false;
+  out[0] = out[text.size() + 1] = '"';
+  size_ = static_cast<std::size_t>(out - data_) + text.size() + 2;
+  return true;
+}
+
+bool JsonWriter::string(std::string_view text) noexcept { return quote_short(text) || quote<false>(text); }
+bool JsonWriter::printable_string(std::string_view text) noexcept { return quote_short(text) || quote<true>(text); }
 
 void JsonWriter::joined_string(std::string_view a, std::string_view b) noexcept {
   comma();

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <utility>
 
+#include "dump/decimal.h"
 #include "kparse/json.h"
 
 namespace kparse {
@@ -64,12 +65,6 @@ void JsonWriter::shrink(std::size_t keep) noexcept {
   }
 }
 
-void JsonWriter::append(std::string_view text) noexcept {
-  if (text.empty() || !room(text.size())) return;
-  std::memcpy(data_ + size_, text.data(), text.size());
-  size_ += text.size();
-}
-
 std::ptrdiff_t JsonWriter::replace(std::size_t from, std::size_t to, std::string_view string) noexcept {
   const std::size_t length = string.size() + 2, tail = size_ - to;
   if (!room(length)) return 0;
@@ -95,17 +90,15 @@ void JsonWriter::escaped_key(std::string_view name) noexcept {
 }
 
 void JsonWriter::integer(std::int64_t v) noexcept {
-  constexpr std::size_t longest = 20;
-  if (!room(longest + 1)) return;
+  if (!room(decimal_room + 2)) return;
   char* const out = after_comma();
-  size_ = static_cast<std::size_t>(std::to_chars(out, out + longest, v).ptr - data_);
+  *out = '-';
+  const auto bits = static_cast<std::uint64_t>(v);
+  size_ = static_cast<std::size_t>(write_decimal(out + (v < 0), v < 0 ? 0 - bits : bits) - data_);
 }
 
 void JsonWriter::unsigned_integer(std::uint64_t v) noexcept {
-  constexpr std::size_t longest = 20;
-  if (!room(longest + 1)) return;
-  char* const out = after_comma();
-  size_ = static_cast<std::size_t>(std::to_chars(out, out + longest, v).ptr - data_);
+  if (room(decimal_room + 1)) size_ = static_cast<std::size_t>(write_decimal(after_comma(), v) - data_);
 }
 
 void JsonWriter::float64(double v) noexcept {

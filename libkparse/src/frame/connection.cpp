@@ -7,6 +7,7 @@
 
 #include "frame/dialogue.h"
 #include "frame/prelude.h"
+#include "kparse/prefetch.h"
 
 namespace kparse {
 
@@ -116,6 +117,12 @@ void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp&
   } else if (!i.told[direction] && !b.empty()) {
     i.begins(direction, offset, b, offset == 0, now);
   }
+}
+
+void Connection::prefetch(int direction, int step) const noexcept {
+  const Impl& i = *impl_;
+  if (step == 0) return prefetch_bytes<160>(&i);  // as far as a Dialogue is needed while all is in order
+  if (i.phase == Impl::Phase::kafka) i.dialogue->prefetch(i.side(direction), step - 1);
 }
 
 void Connection::gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown,

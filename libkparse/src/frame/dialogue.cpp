@@ -18,6 +18,7 @@ Dialogue::Dialogue(const ConnectionOptions& o, ConnectionHandler& handler, Start
       tracker_(o.max_pending),
       client_(Side::client, *this, client.offset, client.known, o.max_frame),
       server_(Side::server, *this, server.offset, server.known, o.max_frame),
+      short_cut_(o.short_cut),
       max_frame_(o.max_frame),
       start_{client, server},
       edge_{client.known ? Edge::none : Edge::first, server.known ? Edge::none : Edge::first} {}
@@ -36,6 +37,12 @@ void Dialogue::data(Side side, std::uint64_t offset, Bytes b, const Stamp& carri
   catch_up(now);
   if (side == Side::client) client_heard_ = true;
   (side == Side::client ? client_ : server_).data(offset, b, carried, now);
+}
+
+void Dialogue::prefetch(Side side, int step) const noexcept {
+  tracker_.prefetch(side, step);
+  if (side == Side::client) client_.prefetch(step);
+  if (side == Side::server || step == 0) server_.prefetch(step);  // catch_up() asks it
 }
 
 void Dialogue::missing(Side side, const Missing& m, Stamp now) noexcept {
@@ -131,6 +138,10 @@ void Dialogue::on_lost_place(Side side, Bytes rest, Stamp now) noexcept {
 void Dialogue::on_found_place(Side side, std::uint64_t skipped, Stamp now) noexcept {
   tracker_.lost(side);
   handler_.on_resync(side, skipped, now);
+}
+
+std::size_t Dialogue::take_routine(const FrameRun& run) noexcept {
+  return held_.empty() && short_cut_ ? tracker_.take_routine(run, handler_) : 0;
 }
 
 bool Dialogue::on_frame(const Frame& f) noexcept {

@@ -29,12 +29,14 @@ class Dialogue final : public FramerHost {
   /// What stays incomplete was so with the last packet that brought something.
   void settle(Stamp now) noexcept;
   void finish(Stamp now) noexcept;
+  void prefetch(Side, int step) const noexcept;
   /// No on_other any more.
   void set_named() noexcept { named_ = true; }
 
   bool plausible(Side, Bytes begin) noexcept override;
   bool begins_frame(Side, Bytes begin) noexcept override;
   Sought seek(Side, Bytes window, bool last) noexcept override;
+  std::size_t take_routine(const FrameRun&) noexcept override;
   bool on_frame(const Frame&) noexcept override;
   void on_lost_place(Side, Bytes rest, Stamp) noexcept override;
   void on_found_place(Side, std::uint64_t skipped, Stamp) noexcept override;
@@ -54,6 +56,7 @@ class Dialogue final : public FramerHost {
   Framer client_, server_;
   HeldFrames held_;
   Stamp last_;  ///< of the newest event
+  const bool short_cut_;
   bool client_heard_ = false;
   bool ended_[2] = {};
   // From here on: not needed while all is in order.

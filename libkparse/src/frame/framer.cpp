@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "frame/stream_buffer.h"
+#include "kparse/prefetch.h"
 
 namespace kparse {
 
@@ -48,8 +49,8 @@ struct Framer::State {
   }
 
   /// Hands on the whole frames that `b` begins with; returns the bytes used. Stops at a frame that isn't whole, and
-  /// where the place turns out to be wrong.
-  template <class StampsAt>
+  /// where the place turns out to be wrong. `one_piece`: all bytes have the same stamps.
+  template <bool one_piece, class StampsAt>
   std::size_t parse(Bytes b, std::uint64_t offset, const Stamp& now, const StampsAt& stamps_at) noexcept {
     std::size_t at = 0;
     while (phase == Phase::collecting && b.size() - at >= 4) {
@@ -59,6 +60,16 @@ struct Framer::State {
       if (!size_ok(size)) {
         lose_place(offset + at, rest, now);
         break;
+      }
+      if (rest.size() - 4 >= size) {
+        const Stamps &from = stamps_at(offset + at), &to = stamps_at(offset + at + 3 + size);
+        const Bytes run = one_piece ? rest : rest.first(4 + std::size_t{size});
+        if (const std::size_t taken =
+                host.take_routine({side, exact, max_frame, offset + at, run, from.carried, to.carried, to.now})) {
+          checked = false;
+          at += taken;
+          continue;
+        }
       }
       const Bytes begin = rest.first(std::min(rest.size(), 4 + head));
       const bool enough = begin.size() == 4 + head;
@@ -101,8 +112,8 @@ struct Framer::State {
   }
 
   void parse_buffer(const Stamp& now) noexcept {
-    buffer.drop(parse(buffer.view(), buffer.offset(), now,
-                      [this](std::uint64_t o) -> const Stamps& { return buffer.stamps(o); }));
+    buffer.drop(parse<false>(buffer.view(), buffer.offset(), now,
+                             [this](std::uint64_t o) -> const Stamps& { return buffer.stamps(o); }));
   }
 
   void search(Stamp now, bool last) noexcept {
@@ -223,6 +234,11 @@ bool Framer::seeking() const noexcept { return s_->phase == State::Phase::seekin
 std::uint64_t Framer::next_offset() const noexcept { return s_->next; }
 std::uint64_t Framer::lost_at() const noexcept { return s_->lost_at; }
 
+void Framer::prefetch(int step) const noexcept {
+  if (step == 0) return prefetch_object(s_.get());
+  s_->buffer.prefetch();
+}
+
 void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   State& s = *s_;
   // The middle of a long frame: most packets of most captures.
@@ -256,7 +272,7 @@ void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Sta
       if (s.phase == State::Phase::collecting) s.parse_buffer(now);
       if (s.phase == State::Phase::seeking) s.search(now, false);
     } else {
-      used = s.parse(b, offset, now, same);
+      used = s.parse<true>(b, offset, now, same);
       if (s.phase == State::Phase::collecting && used < b.size()) {
         s.keep(offset + used, b.subspan(used), stamps, true);
         used = b.size();

@@ -15,7 +15,7 @@ inline void PendingTable::close(std::size_t place, State state) noexcept {
   Entry& e = entries_[head_ + place];
   if (e.state == State::waits) --waiting_;
   if (e.state == State::silent) --silent_;
-  if (open_ && state == State::done) --(*open_)[bucket(ids_[head_ + place])];
+  if (index_ && state == State::done) --index_->open[bucket(e.id)];
   if (state == State::done && e.ends != same) {
     free_ends_.push_back(e.ends);
     e.ends = same;
@@ -23,32 +23,32 @@ inline void PendingTable::close(std::size_t place, State state) noexcept {
   e.state = state;
 }
 
-std::uint32_t PendingTable::keep_ends(const Frame& f) noexcept {
-  if (free_ends_.empty()) {
+void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
+  std::uint32_t ns = 0, packets = 0;
+  if (f.last == f.completed && f.first.file == f.completed.file &&
+      !__builtin_sub_overflow(f.completed.time_ns, f.first.time_ns, &ns) &&
+      !__builtin_sub_overflow(f.completed.packet, f.first.packet, &packets)) {
+    e.began_ns = ns;
+    e.began_packets = packets;
+  } else if (free_ends_.empty()) {
+    e.ends = static_cast<std::uint32_t>(ends_.size());
     ends_.push_back({f.first, f.last});
-    return static_cast<std::uint32_t>(ends_.size() - 1);
+  } else {
+    e.ends = free_ends_.back();
+    free_ends_.pop_back();
+    ends_[e.ends] = {f.first, f.last};
   }
-  const std::uint32_t place = free_ends_.back();
-  free_ends_.pop_back();
-  ends_[place] = {f.first, f.last};
-  return place;
 }
 
 void PendingTable::drop_front() noexcept {
   while (head_ < entries_.size() && entries_[head_].state == State::done) ++head_;
   if (head_ == entries_.size()) {
     entries_.clear();
-    ids_.clear();
     ends_.clear();
     free_ends_.clear();
     head_ = 0;
     first_waiting_ = 0;
-    open_.reset();
-  } else if (head_ >= 16 && head_ > entries_.size() - head_) {  // one is moved for each that goes, at most
-    entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(head_));
-    ids_.erase(ids_.begin(), ids_.begin() + static_cast<std::ptrdiff_t>(head_));
-    first_waiting_ -= std::min(first_waiting_, head_);
-    head_ = 0;
+    index_.reset();
   }
   first_waiting_ = std::max(first_waiting_, head_);
 }
@@ -67,48 +67,44 @@ void PendingTable::make_room(bool silent) noexcept {
     close(0, State::done);
   }
   drop_front();
+  if (entries_.size() < entries_.capacity()) return;
+  // Who has more than two requests in flight mostly has five, or many.
+  if (head_ <= entries_.size() / 4) return entries_.reserve(entries_.size() * (entries_.size() < 32 ? 4 : 2) + 2);
+  // Three are moved for each that goes, at most.
+  const auto gone = static_cast<std::ptrdiff_t>(head_);
+  entries_.erase(entries_.begin(), entries_.begin() + gone);
+  if (index_) index_->ids.erase(index_->ids.begin(), index_->ids.begin() + gone);
+  first_waiting_ -= head_;
+  head_ = 0;
 }
 
-void PendingTable::push(const Request& r) noexcept {
-  const bool silent = !r.answer_expected;
-  if (silent || ids_.size() - head_ >= limit_) make_room(silent);
-  const Frame& f = r.frame;
-  ids_.push_back(r.correlation_id);
-  entries_.emplace_back() = {.serial = r.serial,
-                             .offset = f.offset,
-                             .completed_ns = f.completed.time_ns,
-                             .completed_packet = f.completed.packet,
-                             .completed_file = f.completed.file,
-                             .ends = f.first == f.completed && f.last == f.completed ? same : keep_ends(f),
-                             .passed_at = 0,
-                             .key = r.api_key,
-                             .version = r.version,
-                             .state = silent ? State::silent : State::waits,
-                             .whole = f.whole(),
-                             .silent = silent};
-  if (open_) ++(*open_)[bucket(r.correlation_id)];
-  ++(silent ? silent_ : waiting_);
+void PendingTable::Index::add(std::int32_t id) noexcept {
+  ids.push_back(id);
+  ++open[bucket(id)];
 }
 
-void PendingTable::make_filter() const noexcept {
-  open_.reset(new (std::nothrow) Filter{});
-  if (!open_) return;  // it only saves time
-  for (std::size_t i = head_; i < entries_.size(); ++i)
-    if (entries_[i].state != State::done) ++(*open_)[bucket(ids_[i])];
+void PendingTable::make_index() const noexcept {
+  index_.reset(new (std::nothrow) Index);
+  if (!index_) return;  // it only saves time
+  index_->ids.resize(entries_.size());
+  for (std::size_t i = head_; i < entries_.size(); ++i) {
+    index_->ids[i] = entries_[i].id;
+    if (entries_[i].state != State::done) ++index_->open[bucket(entries_[i].id)];
+  }
 }
 
 std::size_t PendingTable::search(std::int32_t id, std::size_t from) const noexcept {
-  if (!open_ && ids_.size() - head_ > filter_from) make_filter();
-  if (open_ && (*open_)[bucket(id)] == 0) return none;
+  if (!index_ && entries_.size() - head_ > index_from) make_index();
+  if (index_ && index_->open[bucket(id)] == (from > 0 && due(id) ? 1 : 0)) return none;
+  const auto next = [&](std::size_t i) -> std::size_t {
+    const auto at = static_cast<std::ptrdiff_t>(std::min(i, entries_.size()));
+    if (index_) return std::find(index_->ids.begin() + at, index_->ids.end(), id) - index_->ids.begin();
+    return std::ranges::find(entries_.begin() + at, entries_.end(), id, &Entry::id) - entries_.begin();
+  };
   std::size_t second = none;
-  const std::int32_t* const begin = ids_.data() + head_;
-  const std::int32_t* const end = ids_.data() + ids_.size();
-  for (const std::int32_t* p = begin + std::min<std::size_t>(from, static_cast<std::size_t>(end - begin));
-       (p = std::find(p, end, id)) != end; ++p) {
-    const auto place = static_cast<std::size_t>(p - begin);
-    const State state = entries_[head_ + place].state;
-    if (state == State::waits) return place;
-    if (state != State::done && second == none) second = place;
+  for (std::size_t i = next(head_ + from); i < entries_.size(); i = next(i + 1)) {
+    if (entries_[i].state == State::waits) return i - head_;
+    if (entries_[i].state != State::done && second == none) second = i - head_;
   }
   return second;
 }

@@ -10,6 +10,7 @@ namespace kparse::frame {
 namespace {
 constexpr std::size_t max_marks =
     256u << 10;  // beyond, pieces share a mark: only one-byte packets by the 100,000 get there
+constexpr std::size_t least_capacity = 512;
 /// The memory of a thread's empty buffers, for the next that needs some. Of thousands of connections few are inside a
 /// frame at a time: what was used last is still in the processor's cache.
 class Spare {
@@ -57,7 +58,7 @@ bool StreamBuffer::make_room(std::size_t more) noexcept {
     begin_ = 0;
     if (capacity_ - end_ >= more) return true;
   }
-  const std::size_t wanted = std::max(capacity_ * 2, end_ + more);
+  const std::size_t wanted = std::max({capacity_ * 2, end_ + more, least_capacity});
   auto* p = static_cast<std::uint8_t*>(std::realloc(data_, wanted));
   if (!p) return false;
   data_ = p;
@@ -67,15 +68,12 @@ bool StreamBuffer::make_room(std::size_t more) noexcept {
 
 void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool edges) noexcept {
   const std::size_t n = marks_.size() - first_mark_;
-  if (n > 0) {
-    Mark& last = marks_.back();
-    if (last.stamps.carried == stamps.carried && last.stamps.now == stamps.now) return;
-    if (n > 1 && (edges || n >= max_marks)) {
-      last = {offset, stamps};
-      return;
-    }
-  }
-  marks_.push_back({offset, stamps});
+  if (n > 0 && marks_.back().stamps.carried == stamps.carried && marks_.back().stamps.now == stamps.now) return;
+  if (marks_.capacity() == 0) marks_.reserve(2);
+  Mark& m = n > 1 && (edges || n >= max_marks) ? marks_.back() : marks_.emplace_back();
+  m.offset = offset;
+  m.stamps.carried = stamps.carried;
+  m.stamps.now = stamps.now;
 }
 
 bool StreamBuffer::append(std::uint64_t offset, Bytes b, const Stamps& stamps, bool edges) noexcept {
@@ -110,10 +108,11 @@ void StreamBuffer::drop(std::size_t n) noexcept {
 
 const Stamps& StreamBuffer::stamps(std::uint64_t offset) const noexcept {
   const auto from = marks_.begin() + static_cast<std::ptrdiff_t>(first_mark_);
-  if (offset >= marks_.back().offset) return marks_.back().stamps;
+  if (offset >= marks_.back().offset || from + 1 == marks_.end()) return marks_.back().stamps;
+  if (offset < from[1].offset) return from->stamps;
   const auto after =
       std::upper_bound(from, marks_.end(), offset, [](std::uint64_t o, const Mark& m) { return o < m.offset; });
-  return std::prev(after == from ? after + 1 : after)->stamps;
+  return std::prev(after)->stamps;
 }
 
 }  // namespace kparse::frame

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kparse/bytes.h"
+#include "kparse/prefetch.h"
 #include "kparse/stamp.h"
 
 namespace kparse::frame {
@@ -48,6 +49,10 @@ class StreamBuffer {
   void clear() noexcept { drop(size()); }
   /// Of the byte at this offset, which must be in the buffer. O(log pieces).
   [[nodiscard]] const Stamps& stamps(std::uint64_t offset) const noexcept;
+  void prefetch() const noexcept {
+    if (marks_.data()) prefetch_bytes<2 * sizeof(Mark)>(marks_.data());
+    if (!empty()) prefetch_bytes<384>(data_ + begin_);
+  }
 
  private:
   struct Mark {

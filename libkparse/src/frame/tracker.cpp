@@ -26,10 +26,10 @@ constexpr std::int16_t sasl_authenticate = 36;
 constexpr std::int16_t unsupported_version = 35;
 
 /// A Produce request's acks, -1 where the bytes don't tell. Source: ProduceRequest.json.
-int acks_of(int version, const Message& m, Bytes body) noexcept {
+[[gnu::always_inline]] inline int acks_of(int version, bool flexible, Bytes body) noexcept {
   std::size_t at = 0;
   if (version >= 3) {
-    if (m.flexible.has(version) || version > m.versions.hi) {
+    if (flexible) {
       std::uint32_t n = 0;
       const std::uint8_t* p = read_uvarint(body.data(), body.data() + body.size(), n);
       if (!p) return -1;
@@ -55,13 +55,39 @@ bool broken_api_versions(Bytes after_id, std::size_t total) noexcept {
   return total >= 16 && total <= 4096 && after_id.size() == total && load_be<std::int16_t>(after_id.data()) == 0;
 }
 
+/// Of all frames of the run: next_frame() sets the rest.
+[[gnu::always_inline]] inline void begin_run(const FrameRun& run, Frame& f) noexcept {
+  f.from = run.from;
+  f.first = run.first;
+  f.last = run.last;
+  f.completed = run.completed;
+  f.offset_exact = run.offset_exact;
+}
+
+/// False: the frame at this place of the run isn't whole, or so long that its size may be the text of another protocol.
+[[gnu::always_inline]] inline bool next_frame(const FrameRun& run, std::size_t at, Frame& f) noexcept {
+  if (run.bytes.size() - at < 4) return false;
+  f.size = load_be<std::uint32_t>(run.bytes.data() + at);
+  if (f.size > run.bytes.size() - at - 4 || f.size > run.max_frame || f.size >= 16u << 20) return false;
+  f.offset = run.offset + at;
+  f.data = {run.bytes.data() + at + 4, f.size};
+  return true;
+}
+
 }  // namespace
 
 struct Tracker::State {
   explicit State(std::uint32_t max_pending) : pending(max_pending) {}
 
-  PendingTable pending;
-  SaslPhase sasl;
+  /// The header of the request before, where more of its kind need no judging.
+  struct Routine {
+    const Api* api = nullptr;  // nullptr: there is none
+    std::int16_t key = -1, version = -1, client_id_length = -1;
+    std::uint16_t length = 0;
+    bool flexible = false;  // it ends in a tag count of 0, and so does that of its answer
+  };
+
+  Routine routine;
   std::uint64_t serial = 0;
   std::string client_id;       // the newest that isn't null
   std::int32_t last_id = 0;
@@ -70,13 +96,22 @@ struct Tracker::State {
   bool repeats = false;  // this client uses an id for several requests
   bool lossy = false;    // frames of either side may be missing
   bool early = true;     // no request that comes after authentication was seen
-  RequestHead head;      // the one read last, for plausible(): nearly always its frame is the next to come
-  const std::uint8_t* head_of = nullptr;  // where it stands; nullptr: it is of no use
+  const std::uint8_t* head_of = nullptr;  // where `head` stands; nullptr: it is of no use
+  PendingTable pending;
+  SaslPhase sasl;
+  RequestHead head;  // the one read last, for plausible(): nearly always its frame is the next to come
 
   void fill(const Frame& f, const RequestHead& h, Request& r) noexcept;
   void answered(const Frame& f, const Pending& p, Response& r) noexcept;
   [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&) const noexcept;
   [[nodiscard]] std::size_t due(Bytes id_begin) const noexcept;
+  [[nodiscard]] Routine routine_of(const RequestHead&) const noexcept;
+  [[nodiscard]] bool has_routine_header(Bytes) const noexcept;
+  [[gnu::noinline]] std::size_t routine_requests(const FrameRun&, ConnectionHandler&) noexcept;
+  [[gnu::noinline]] std::size_t routine_responses(const FrameRun&, ConnectionHandler&) noexcept;
+  [[gnu::noinline]] void tell_unanswered(ConnectionHandler& handler) noexcept {
+    for (std::uint64_t given_up = 0; pending.take_given_up(given_up);) handler.on_unanswered(given_up);
+  }
 };
 
 [[gnu::always_inline]] inline void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) noexcept {
@@ -105,7 +140,7 @@ struct Tracker::State {
   }
   if (r.header_whole) r.body = f.data.subspan(h.length);
   if (h.key == produce && h.api && r.header_whole && h.version >= 0)
-    r.answer_expected = acks_of(h.version, *h.api->request, r.body) != 0;
+    r.answer_expected = acks_of(h.version, request_header_version(*h.api, h.version) == 2, r.body) != 0;
 
   repeats = repeats || (r.serial > 0 && h.correlation_id == last_id);
   last_id = h.correlation_id;
@@ -123,10 +158,10 @@ std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) con
   std::size_t at = first;
   for (int tries = 0; at != PendingTable::none && tries < 8; ++tries, at = pending.find(id, at + 1)) {
     const Pending p = pending.at(at);
-    if (p.first.time_ns > f.completed.time_ns) continue;
+    if (p.first_ns > f.completed.time_ns) continue;
     int layout = 0;
-    if (!p.api || !p.api->request->versions.has(p.version)) return at;
-    if (frame::fit_response(*p.api, p.version, after_id, total, layout) != Fit::bad) return at;
+    if (!p.api() || !p.api()->request->versions.has(p.version)) return at;
+    if (frame::fit_response(*p.api(), p.version, after_id, total, layout) != Fit::bad) return at;
   }
   return several ? first : PendingTable::none;
 }
@@ -151,6 +186,7 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   s.head_of = nullptr;
   if (!read) s.head = frame::read_request_head(f.data, f.size);
   const RequestHead& h = s.head;
+  s.routine = {};
   if (s.sasl.client_token(f, h, s.early, s.client_id)) {
     t.frame = f;
     t.mechanism = s.sasl.mechanism();
@@ -159,34 +195,23 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   s.fill(f, h, r);
   if (r.api_key != api_versions && r.api_key != sasl_handshake && r.api_key != sasl_authenticate) s.early = false;
   if (r.api_key == sasl_handshake && r.version == 0 && r.header_whole) s.sasl.asked(r.body, r.serial);
+  s.routine = s.routine_of(h);
   return Got::message;
 }
 
 [[gnu::always_inline]] inline void Tracker::State::answered(const Frame& f, const Pending& p, Response& r) noexcept {
-  r.matched = true;
-  r.api = p.api;
-  r.api_key = p.key;
-  r.version = r.request_version = p.version;
-  r.serial = p.serial;
-  r.expected = !p.silent;
-  r.request_first = p.first;
-  r.request_last = p.last;
-  r.request_completed = p.completed;
-  r.request_offset = p.offset;
-  r.request_whole = p.whole;
-  r.latency_ns = f.completed.time_ns - p.completed.time_ns;
-  r.first_byte_ns = f.first.time_ns - p.completed.time_ns;
+  r.api = p.api();
   const Bytes after_id = f.data.subspan(std::min<std::size_t>(f.data.size(), 4));
-  if (!p.api) return;
+  if (!r.api) return;
   if (p.key == api_versions && after_id.size() >= 2 && load_be<std::int16_t>(after_id.data()) == unsupported_version) {
     int layout = 0;
-    const bool has = p.api->request->versions.has(p.version);
-    const Fit fits = has ? frame::fit_response(*p.api, p.version, after_id, f.size - 4, layout) : Fit::bad;
+    const bool has = r.api->request->versions.has(p.version);
+    const Fit fits = has ? frame::fit_response(*r.api, p.version, after_id, f.size - 4, layout) : Fit::bad;
     if (fits == Fit::bad || fits == Fit::so_far) layout = 0;
     r.version = static_cast<std::int16_t>(layout);
   }
-  r.known = p.api->response->versions.has(r.version);
-  r.header_version = static_cast<std::int8_t>(p.version >= 0 ? response_header_version(*p.api, r.version) : 0);
+  r.known = r.api->response->versions.has(r.version);
+  r.header_version = static_cast<std::int8_t>(p.version >= 0 ? response_header_version(*r.api, r.version) : 0);
   r.body = after_id;
   if (r.header_version >= 1) {
     bool cut = false;
@@ -227,13 +252,99 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   r.correlation_id = id;
   if (at == PendingTable::none) return Got::message;
   const Pending p = s.pending.at(at);
+  s.pending.match(at, r);
   s.answered(f, p, r);
   s.pending.answer(at);
   if (p.key == sasl_handshake && p.version == 0) {
     const bool refused = r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) != 0;
-    s.sasl.answered(p.serial, !refused);
+    s.sasl.answered(r.serial, !refused);
+    s.routine = {};
   }
   return Got::message;
+}
+
+Tracker::State::Routine Tracker::State::routine_of(const RequestHead& h) const noexcept {
+  const bool flexible = h.header_version == 2;
+  if (!last_named || !h.known || h.length != 10 + h.client_id.size() + flexible || early ||
+      sasl.client_may_send_token() || h.key == api_versions || h.key == sasl_handshake)
+    return {};
+  return {.api = h.api,
+          .key = h.key,
+          .version = h.version,
+          .client_id_length = static_cast<std::int16_t>(h.client_id_null ? -1 : std::ssize(h.client_id)),
+          .length = static_cast<std::uint16_t>(h.length),
+          .flexible = flexible};
+}
+
+[[gnu::always_inline]] inline bool Tracker::State::has_routine_header(Bytes b) const noexcept {
+  return b.size() >= routine.length && load_be<std::int16_t>(b.data()) == routine.key &&
+         load_be<std::int16_t>(b.data() + 2) == routine.version &&
+         load_be<std::int16_t>(b.data() + 8) == routine.client_id_length &&
+         (last_null || same_text(text({b.data() + 10, client_id.size()}), client_id)) &&
+         (!routine.flexible || b[routine.length - 1] == 0);
+}
+
+std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHandler& handler) noexcept {
+  Request r;
+  begin_run(run, r.frame);
+  r.api = routine.api;
+  r.api_key = routine.key;
+  r.version = routine.version;
+  r.known = r.same_client = true;
+  r.header_version = static_cast<std::int8_t>(1 + routine.flexible);
+  r.client_id_null = last_null;
+  std::size_t at = 0;
+  for (; next_frame(run, at, r.frame) && has_routine_header(r.frame.data); at += 4 + r.frame.data.size()) {
+    const Bytes b = r.frame.data;
+    r.serial = serial++;
+    r.correlation_id = load_be<std::int32_t>(b.data() + 4);
+    r.client_id = text({b.data() + 10, last_null ? 0 : client_id.size()});
+    r.body = b.subspan(routine.length);
+    r.answer_expected = r.api_key != produce || acks_of(r.version, routine.flexible, r.body) != 0;
+    if (r.correlation_id == last_id) repeats = true;
+    last_id = r.correlation_id;
+    pending.push(r);
+    handler.on_request(r);
+    if (pending.any_given_up()) tell_unanswered(handler);
+  }
+  return at;
+}
+
+std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHandler& handler) noexcept {
+  Response r;
+  begin_run(run, r.frame);
+  r.api = routine.api;
+  r.known = true;
+  r.header_version = routine.flexible;
+  const std::size_t length = 4 + std::size_t{routine.flexible};
+  std::size_t at = 0;
+  for (; next_frame(run, at, r.frame) && r.frame.size >= length; at += 4 + r.frame.data.size()) {
+    const Bytes b = r.frame.data;
+    r.correlation_id = load_be<std::int32_t>(b.data());
+    if (!pending.due(r.correlation_id) || (routine.flexible && b[4] != 0)) break;
+    if (lossy && find_after_loss(r.correlation_id, r.frame) != 0) break;
+    const Pending p = pending.at(0);
+    if (p.key != routine.key || p.version != routine.version) break;
+    pending.match(0, r);
+    r.body = b.subspan(length);
+    pending.answer_due();
+    handler.on_response(r);
+    if (pending.any_given_up()) tell_unanswered(handler);
+  }
+  return at;
+}
+
+std::size_t Tracker::take_routine(const FrameRun& run, ConnectionHandler& handler) noexcept {
+  if (!s_->routine.api) return 0;
+  if (run.from == Side::server) return s_->routine_responses(run, handler);
+  s_->head_of = nullptr;
+  return s_->routine_requests(run, handler);
+}
+
+void Tracker::prefetch(Side side, int step) const noexcept {
+  if (step == 0) return prefetch_bytes<192>(s_.get());  // as far as routine frames need it
+  s_->pending.prefetch(side);
+  if (side == Side::client) prefetch_bytes<1>(s_->client_id.data());
 }
 
 bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) noexcept {
@@ -246,6 +357,8 @@ bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) noexcept {
     if (head.size() < 4 || size <= largest_stray) return true;
     return s.pending.has(load_be<std::int32_t>(head.data()));
   }
+  s.head_of = nullptr;
+  if (s.routine.api && s.has_routine_header(head)) return true;
   if (s.sasl.client_may_send_token() && size <= largest_token) return true;
   if (s.early && (frame::is_gssapi_token(head, size) || frame::looks_like_token(Side::client, head))) return true;
   const RequestHead& h = *new (&s.head) RequestHead(frame::read_request_head(head, size));  // in place: no copy
@@ -298,11 +411,11 @@ Tracker::Fits Tracker::fits(std::int32_t id, Bytes after_id, std::size_t total, 
     const Pending p = pending.at(at);
     int layout = 0;
     if (pending.passed(at) || total > largest_answer(p.key)) continue;
-    if (!p.api || !p.api->request->versions.has(p.version)) {
+    if (!p.api() || !p.api()->request->versions.has(p.version)) {
       best = Fits::roughly;
       continue;
     }
-    switch (frame::fit_response(*p.api, p.version, after_id, total, layout, sound)) {
+    switch (frame::fit_response(*p.api(), p.version, after_id, total, layout, sound)) {
       case Fit::exact:
         return Fits::exactly;
       case Fit::so_far:

@@ -129,13 +129,14 @@ ValueFinding from_json(Bytes v) noexcept {
   return {};
 }
 
-/// False: from_json() finds nothing. `v`: at least five bytes.
-bool may_be_json_carrier(Bytes v) noexcept {
+}  // namespace
+
+bool detail::may_be_json_carrier(Bytes v) noexcept {
   return std::memcmp(v.data() + 1, "\"sch", 4) == 0 || std::memcmp(v.data() + 1, "\"hea", 4) == 0 ||
          has_pair(v, event_sign[2], event_sign[5]);
 }
 
-[[gnu::noinline]] ValueFinding by_first_byte(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
+ValueFinding detail::by_first_byte(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
   switch (v[0]) {
     case 0x00:
       return from_zero(v, timestamp, key);
@@ -157,13 +158,6 @@ bool may_be_json_carrier(Bytes v) noexcept {
       if (is_avro_map(v) || is_pairs(v)) return {Carrier::string_map, Confidence::likely};
       return {};
   }
-}
-
-}  // namespace
-
-ValueFinding recognise_value(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
-  if (v.size() < 5 || (v[0] == '{' && !may_be_json_carrier(v))) return {};
-  return by_first_byte(v, timestamp, key);
 }
 
 }  // namespace kparse

@@ -23,6 +23,16 @@ bool valid_utf8(std::string_view s) noexcept {
   }
 }
 
+/// Its texts are all that can be written wrongly in a routine body.
+bool all_ascii(const RoutineBody& body) noexcept {
+  const char* before = nullptr;
+  for (const RoutineBody::Part& p : body.parts()) {
+    if (p.topic.name.data() != before && !ascii(p.topic.name)) return false;
+    before = p.topic.name.data();
+  }
+  return ascii(body.transactional_id) && ascii(body.other_text);
+}
+
 struct CheckSink : Sink {
   CheckSink(const BodyRules& r, Bytes b) : rules(r), all(b) {}
   const BodyRules& rules;
@@ -72,6 +82,7 @@ Interest of_any_length() {
 BodyPass::BodyPass(const BodyRules& rules) : rules_(rules), programs_(of_any_length()) {}
 
 void BodyPass::body(const Message& m, int version, Bytes bytes) {
+  if (routine_.read(m, version, bytes) && all_ascii(routine_)) return;
   const Layout layout = layout_for(m, version, bytes);
   CheckSink sink(rules_, bytes);
   if (layout.differs) sink.note(layout.note);

@@ -6,6 +6,7 @@
 
 #include "kparse/decode.h"
 #include "lint/rule.h"
+#include "session/routine_body.h"
 
 namespace kparse::lint {
 
@@ -23,6 +24,7 @@ class BodyPass {
  private:
   const BodyRules& rules_;
   ProgramSet programs_;
+  RoutineBody routine_;
 };
 
 }  // namespace kparse::lint

@@ -10,7 +10,6 @@ namespace kparse::detail {
 namespace {
 
 constexpr std::uint64_t up_to_magic = 17;  // every format has its magic byte as the 17th
-constexpr std::uint64_t batch_header = 61;
 constexpr std::uint16_t unused_attributes = 0xff80;
 
 Error bad_codec(int codec, std::uint64_t offset) noexcept {
@@ -73,20 +72,7 @@ void read_batch(Bytes entry, const RecordOptions& options, Batch& b, Entry& out)
                  .have = entry.size() - entry_overhead};
     return;
   }
-  b.readable = true;
-  b.partition_leader_epoch = load_be<std::int32_t>(p + 12);
-  b.last_offset_delta = load_be<std::int32_t>(p + 23);
-  b.base_timestamp = load_be<std::int64_t>(p + 27);
-  b.max_timestamp = load_be<std::int64_t>(p + 35);
-  b.producer_id = load_be<std::int64_t>(p + 43);
-  b.producer_epoch = load_be<std::int16_t>(p + 51);
-  b.base_sequence = load_be<std::int32_t>(p + 53);
-  b.count = load_be<std::int32_t>(p + 57);
-  b.timestamp_type = b.attributes & 8 ? TimestampType::LogAppendTime : TimestampType::CreateTime;
-  b.transactional = b.attributes & 16;
-  b.control = b.attributes & 32;
-  b.has_delete_horizon = b.attributes & 64;
-  b.payload = entry.subspan(batch_header);
+  read_batch_header(entry, b);
   const int codec = b.attributes & 7;
   if (codec > static_cast<int>(Codec::zstd)) {
     out.error = bad_codec(codec, b.position + 21);

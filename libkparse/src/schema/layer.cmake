@@ -16,11 +16,11 @@ target_link_libraries(kschema PRIVATE kschema_core)
 set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/host)
 
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
-file(MAKE_DIRECTORY ${generated}/include/kparse)
+file(MAKE_DIRECTORY ${generated}/include/kparse ${generated}/schema)
 file(GLOB k_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/schema/*.k)
 # kschema leaves files alone that already say so: a changed comment in a .k file compiles nothing again.
 add_custom_command(
-  OUTPUT ${generated}/schema_tables.cpp ${generated}/include/kparse/node.h
+  OUTPUT ${generated}/schema_tables.cpp ${generated}/schema/rows.h ${generated}/include/kparse/node.h
   COMMAND kschema compile ${CMAKE_CURRENT_SOURCE_DIR}/schema ${generated}
   DEPENDS kschema ${k_files}
   COMMENT "Compiling the schema"
@@ -31,7 +31,7 @@ kparse_layer(schema
   USES wire
 )
 target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp ${generated}/include/kparse/node.h)
-target_include_directories(kparse_schema PUBLIC ${generated}/include)
+target_include_directories(kparse_schema PUBLIC ${generated} ${generated}/include)
 target_include_directories(kparse PUBLIC $<BUILD_INTERFACE:${generated}/include>)
 add_dependencies(kparse kparse_schema)
 # The table of fields is one long constant; optimising it costs time and gains nothing.

@@ -223,16 +223,6 @@ void BodySink::records(NodeId node, Bytes v, Bytes) noexcept {
   tell_records(seen);
 }
 
-inline void BodySink::tell_records(const RecordsSeen& seen) noexcept {
-  if (seen.via != Via::produce && seen.topic.name.starts_with('_')) c_.learn(c_.with, seen);
-  if (!c_.batches) return c_.observer.on_records(seen);
-  RecordsSeen shared = seen;
-  shared.also = c_.batches;
-  c_.batches->begin(shared);
-  c_.observer.on_records(shared);
-  c_.batches->end();
-}
-
 // Here, where the events' bodies can be put into the walk.
 Error BodySink::read(const Program& program, Bytes body) noexcept { return walk(program, body, *this); }
 

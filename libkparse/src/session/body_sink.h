@@ -10,7 +10,6 @@
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "session/batch_pass.h"
 #include "session/request_memory.h"
 #include "session/roles.h"
 #include "session/scope.h"
@@ -32,7 +31,6 @@ struct BodyFindings {
 
 class BodySink : public Sink {
  public:
-  /// `learn`: sees what is fetched of internal topics before the observer does.
   struct Context {
     const Role* roles;
     Cluster& cluster;
@@ -42,8 +40,7 @@ class BodySink : public Sink {
     bool response;
     std::uint64_t serial;
     std::string_view group;        ///< of the request, for a response
-    void (*learn)(void* with, const RecordsSeen&) noexcept;
-    BatchPass* batches;            ///< hears of records fields, after the observer or from it; may be nullptr
+    void (*tell_records)(void* with, RecordsSeen&) noexcept;
     void* with;
   };
 
@@ -73,7 +70,7 @@ class BodySink : public Sink {
   void pair(Level&) noexcept;
   void leave(Level&) noexcept;
   void snapshot(Bytes) noexcept;
-  void tell_records(const RecordsSeen&) noexcept;
+  void tell_records(RecordsSeen seen) noexcept { c_.tell_records(c_.with, seen); }
 
   const Context& c_;
   BodyFindings found_;

@@ -6,11 +6,13 @@
 
 #include "kparse/decode.h"
 #include "kparse/payload.h"
+#include "kparse/prefetch.h"
 #include "session/body_sink.h"
 #include "session/detail_reader.h"
 #include "session/metadata_topics.h"
 #include "session/request_memory.h"
 #include "session/roles.h"
+#include "session/routine_body.h"
 #include "session/snapshot_joiner.h"
 
 namespace kparse {
@@ -75,6 +77,7 @@ struct InterpreterPrograms::Impl {
   ProgramSet programs{interest_in(roles)};
   MetadataTopics metadata;
   std::unique_ptr<DetailPrograms> details;   ///< made when the first observer wants any
+  RoutineBody routine;
 };
 
 InterpreterPrograms::InterpreterPrograms() : impl_(std::make_unique<Impl>()) {}
@@ -109,7 +112,60 @@ void Interpreter::speaks_kafka() {
   observer_.on_conversation(info_);
 }
 
-Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial, bool response) {
+void Interpreter::prefetch(int step) const noexcept {
+  if (step == 0 && state_) prefetch_bytes<40>(state_.get());
+  observer_.prefetch(info_, step);
+}
+
+[[gnu::always_inline]] inline void Interpreter::tell_records(RecordsSeen& seen) noexcept {
+  if (seen.via != Via::produce && seen.topic.name.starts_with('_')) learn(seen);
+  BatchPass* const batches = state_->details ? state_->details->batches() : nullptr;
+  if (!batches) return observer_.on_records(seen);
+  seen.also = batches;
+  batches->begin(seen);
+  observer_.on_records(seen);
+  batches->end();
+}
+
+// What walk_body() comes to for a routine body.
+[[gnu::always_inline]] inline bool Interpreter::tell_routine(const Message& message, int version, Bytes bytes,
+                                                             std::uint64_t serial, bool response) {
+  RoutineBody& body = programs_.routine;
+  if (!options_.short_cut || !body.read(message, version, bytes)) return false;
+  const bool produce = message.api_key == key_produce;
+  if (produce && !response) {
+    if (!body.transactional_id.empty()) observer_.on_transactional_id(body.transactional_id);
+    observer_.on_acks(body.acks);
+  }
+  const std::uint8_t* id = nullptr;
+  std::string_view name;
+  bool data = false;
+  for (const RoutineBody::Part& p : body.parts()) {
+    if (p.topic.id != id) name = cluster_.topic_name(id = p.topic.id);
+    // Member by member, as they were just stored: wider loads would wait.
+    if (!id) name = {p.topic.name.data(), p.topic.name.size()};
+    if (p.records.data()) {
+      data |= !p.records.empty();
+      RecordsSeen seen{
+          response ? Via::fetch : Via::produce, {name, id}, p.partition, {p.records.data(), p.records.size()}};
+      tell_records(seen);
+    }
+    observer_.on_partition({{name, id}, p.partition});
+    if (produce && response)
+      observer_.on_produce_answered({serial, {name, id}, p.partition, 0, p.base_offset, p.append_time});
+  }
+  if (response) state_->errors = false;
+  if (produce) return true;
+  BodyFindings found;
+  found.data = data;
+  found.has_wait = !response;
+  found.max_wait_ms = body.max_wait_ms;
+  response ? answered(key_fetch, state_->requests.find(serial), found) : asked(key_fetch, serial, found);
+  return true;
+}
+
+[[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
+                                               bool response) {
   const RequestFacts* facts = response ? state_->requests.find(serial) : nullptr;
   const BodySink::Context context{
       .roles = programs_.roles.data(),
@@ -120,8 +176,7 @@ Error Interpreter::walk_body(const Message& message, int version, Bytes body, st
       .response = response,
       .serial = serial,
       .group = facts ? std::string_view(facts->group) : std::string_view{},
-      .learn = [](void* self, const RecordsSeen& r) noexcept { static_cast<Interpreter*>(self)->learn(r); },
-      .batches = state_->details ? state_->details->batches() : nullptr,
+      .tell_records = [](void* self, RecordsSeen& r) noexcept { static_cast<Interpreter*>(self)->tell_records(r); },
       .with = this};
   BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
@@ -129,7 +184,7 @@ Error Interpreter::walk_body(const Message& message, int version, Bytes body, st
   if (response) {
     answered(message.api_key, facts, sink.findings());
     state_->errors = sink.findings().errors;
-  } else if (message.api_key != key_produce) {  // it has none of that, and comes most often
+  } else {
     asked(message.api_key, serial, sink.findings());
   }
   return error;
@@ -179,7 +234,8 @@ void Interpreter::on_request(const Request& r) {
   }
   Error error = r.frame.error;
   if (r.known && r.header_whole && r.api && r.api->request) {
-    if (options_.bodies) error = both(error, walk_body(*r.api->request, r.version, r.body, r.serial, false));
+    if (options_.bodies && !tell_routine(*r.api->request, r.version, r.body, r.serial, false))
+      error = both(error, walk_body(*r.api->request, r.version, r.body, r.serial, false));
     if (state_->details) state_->details->request(r);
   } else if (!error) {
     error = unread(r.api, r.api_key, r.version, r.known);
@@ -193,12 +249,13 @@ void Interpreter::on_response(const Response& r) {
   Error error = r.frame.error;
   if (r.matched) {
     if (r.known && r.header_whole && r.api && r.api->response) {
-      if (options_.bodies) error = both(error, walk_body(*r.api->response, r.version, r.body, r.serial, true));
+      if (options_.bodies && !tell_routine(*r.api->response, r.version, r.body, r.serial, true))
+        error = both(error, walk_body(*r.api->response, r.version, r.body, r.serial, true));
       if (state_->details) state_->details->response(r, state_->errors);
     } else if (!error) {
       error = unread(r.api, r.api_key, r.version, r.known);
     }
-    state_->requests.forget(r.serial);
+    if (r.api_key != key_produce) state_->requests.forget(r.serial);
   }
   observer_.end_response(info_, r, error);
 }

@@ -5,9 +5,12 @@
 
 #include <algorithm>
 
-namespace kparse {
+#include "wire/short_crc.h"
 
-std::uint32_t crc32c(Bytes data) noexcept {
+namespace kparse {
+namespace {
+
+[[gnu::noinline]] std::uint32_t any_crc32c(Bytes data) noexcept {
   constexpr std::size_t most = 1u << 30;  // ISA-L takes the length as an int
   std::uint32_t crc = 0xffffffff;
   while (!data.empty()) {
@@ -16,6 +19,16 @@ std::uint32_t crc32c(Bytes data) noexcept {
     data = data.subspan(n);
   }
   return ~crc;
+}
+
+}  // namespace
+
+std::uint32_t crc32c(Bytes data) noexcept {
+#if defined(__x86_64__)
+  if (data.size() >= short_crc::least && data.size() <= short_crc::most && short_crc::possible)
+    return short_crc::of(data);
+#endif
+  return any_crc32c(data);
 }
 
 std::uint32_t crc32(Bytes data) noexcept { return crc32_gzip_refl(0, data.data(), data.size()); }

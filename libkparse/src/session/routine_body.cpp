@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: MIT
+#include "session/routine_body.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "kparse/varint.h"
+#include "schema/rows.h"
+#include "session/api_keys.h"
+#include "session/roles.h"
+
+namespace kparse {
+namespace {
+
+using tables::field_rows;
+using tables::message_rows;
+
+/// The row after this one's subtree.
+constexpr int row_after(int node) noexcept { return node + 1 + field_rows[node].below; }
+
+/// Is each of these structs about one partition?
+constexpr bool is_part(int node) noexcept {
+  for (int n = node + 1; n < row_after(node); n = row_after(n))
+    if (role_by_mark(field_rows[n]) == Role::partition) return true;
+  return false;
+}
+
+/// Reads one body; lives in registers. Everywhere false means: not routine. So it does for a type or Role that a later
+/// version of the schema may bring.
+class RoutineReader {
+ public:
+  RoutineReader(Bytes body, RoutineBody& out) noexcept : at_(body.data()), end_(at_ + body.size()), out_(out) {}
+
+  template <int message, int version>
+  [[gnu::flatten]] static bool read(Bytes body, RoutineBody& out) noexcept {
+    out.transactional_id = {};
+    out.other_text = {};
+    out.count = 0;
+    RoutineReader r(body, out);
+    return r.structure<message, version, message_rows[message].root>() && r.at_ == r.end_;
+  }
+
+ private:
+  template <int message, int version, int node, int member = node + 1>
+  bool structure() noexcept {
+    if constexpr (member < row_after(node)) {
+      if constexpr (field_rows[member].versions.has(version) && !field_rows[member].tagged.has(version)) {
+        if (!value<message, version, member>()) return false;
+      }
+      return structure<message, version, node, row_after(member)>();
+    } else if constexpr (message_rows[message].flexible.has(version)) {
+      return at_ != end_ && *at_++ == 0;  // no tags
+    } else {
+      return true;
+    }
+  }
+
+  template <int message, int version, int node>
+  bool value() noexcept {
+    constexpr Field f = field_rows[node];
+    constexpr Role role = role_of(message_rows[message], f);
+    if constexpr (f.array || f.type == Type::string || f.type == Type::records) {
+      constexpr bool compact = message_rows[message].flexible.has(version) && !f.fixed;
+      constexpr bool nullable =
+          f.nullable.has(version) && (role == Role::none || role == Role::records || role == Role::transactional_id);
+      const std::int64_t n = compact                              ? compact_length()
+                             : f.type == Type::string && !f.array ? length<std::int16_t>()
+                                                                  : length<std::int32_t>();
+      if (static_cast<std::uint64_t>(n) > left()) return nullable && n == -1;
+      if constexpr (!f.array) return counted<role>(take(n));
+      if constexpr (f.array && f.type == Type::structure) return structs<message, version, node>(n);
+    }
+    if constexpr (!f.array) {
+      if constexpr (f.type == Type::int8) return integer<role, std::int8_t>();
+      if constexpr (f.type == Type::int16) return integer<role, std::int16_t>();
+      if constexpr (f.type == Type::int32) return integer<role, std::int32_t>();
+      if constexpr (f.type == Type::int64) return integer<role, std::int64_t>();
+      if constexpr (role == Role::topic_id) return topic_id();
+    }
+    return false;
+  }
+
+  template <int message, int version, int node>
+  bool structs(std::size_t n) noexcept {
+    constexpr bool parts = is_part(node);
+    if (parts && (n == 0 || n > RoutineBody::max_parts - out_.count)) return false;
+    for (; n > 0; --n) {
+      if constexpr (parts) part_ = &(out_.room[out_.count++] = {.topic = topic_, .records = {}});
+      if (!structure<message, version, node>()) return false;
+    }
+    return true;
+  }
+
+  template <Role role, class T>
+  bool integer() noexcept {
+    if (left() < sizeof(T)) return false;
+    const T v = load_be<T>(take(sizeof(T)).data());
+    if constexpr (role == Role::partition) {
+      part_->partition = v;
+    } else if constexpr (role == Role::produced_at) {
+      part_->base_offset = v;
+    } else if constexpr (role == Role::append_time) {
+      part_->append_time = v;
+    } else if constexpr (role == Role::acks) {
+      out_.acks = v;
+    } else if constexpr (role == Role::max_wait) {
+      out_.max_wait_ms = v;
+    } else {
+      return role == Role::none || (v == 0 && (role == Role::error || role == Role::throttle));
+    }
+    return true;
+  }
+
+  template <Role role>
+  bool counted(Bytes b) noexcept {
+    if constexpr (role == Role::records) {
+      part_->records = b;
+      return true;
+    }
+    if (b.size() > max_name) return false;
+    if constexpr (role == Role::topic) {
+      topic_.name = text(b);
+      return !b.empty();
+    } else if constexpr (role == Role::transactional_id) {
+      out_.transactional_id = text(b);
+      return true;
+    } else {
+      return role == Role::none && (b.empty() || std::exchange(out_.other_text, text(b)).empty());
+    }
+  }
+
+  bool topic_id() noexcept {
+    if (left() < 16) return false;
+    topic_.id = take(16).data();
+    return (load_be<std::uint64_t>(topic_.id) | load_be<std::uint64_t>(topic_.id + 8)) != 0;
+  }
+
+  static constexpr std::int64_t no_length = -2;
+  template <class T>
+  std::int64_t length() noexcept {
+    return left() < sizeof(T) ? no_length : load_be<T>(take(sizeof(T)).data());
+  }
+  std::int64_t compact_length() noexcept {
+    std::uint32_t n = 0;
+    const std::uint8_t* const next = read_uvarint(at_, end_, n);
+    if (!next || (next - at_ > 1 && (next[-1] == 0 || next - at_ == max_varint_bytes))) return no_length;
+    at_ = next;
+    return std::int64_t{n} - 1;
+  }
+
+  [[nodiscard]] std::size_t left() const noexcept { return static_cast<std::size_t>(end_ - at_); }
+  Bytes take(std::size_t n) noexcept { return {std::exchange(at_, at_ + n), n}; }
+
+  const std::uint8_t* at_;
+  const std::uint8_t* const end_;
+  RoutineBody& out_;
+  RoutineBody::Part* part_ = nullptr;
+  TopicRef topic_;
+};
+
+template <int api_key, Kind kind>
+[[gnu::always_inline]] inline bool read_routine(int version, Bytes body, RoutineBody& out) noexcept {
+  constexpr auto is_it = [](const Message& m) { return m.api_key == api_key && m.kind == kind; };
+  static constexpr int message = static_cast<int>(std::ranges::find_if(message_rows, is_it) - message_rows);
+  static constexpr auto by_version = []<int... v>(std::integer_sequence<int, v...>) {
+    return std::array{&RoutineReader::read<message, v>...};
+  }
+  (std::make_integer_sequence<int, message_rows[message].versions.hi + 1>{});
+  return static_cast<std::size_t>(version) < by_version.size() && by_version[version](body, out);
+}
+
+}  // namespace
+
+bool RoutineBody::read(const Message& m, int version, Bytes body) noexcept {
+  if (m.api_key == key_produce && m.kind == Kind::request)
+    return read_routine<key_produce, Kind::request>(version, body, *this);
+  if (m.api_key == key_produce && m.kind == Kind::response)
+    return read_routine<key_produce, Kind::response>(version, body, *this);
+  if (m.api_key == key_fetch && m.kind == Kind::request)
+    return read_routine<key_fetch, Kind::request>(version, body, *this);
+  if (m.api_key == key_fetch && m.kind == Kind::response)
+    return read_routine<key_fetch, Kind::response>(version, body, *this);
+  return false;
+}
+
+}  // namespace kparse

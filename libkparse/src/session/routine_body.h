@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: MIT
+// Nearly all frames of a busy cluster are Produce and Fetch with nothing to them but partitions and records. For these
+// the compiler unrolls the walk over the schema's rows, version by version. All others are walk()'s.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "kparse/bytes.h"
+#include "kparse/schema.h"
+#include "kparse/topic_ref.h"
+
+namespace kparse {
+
+/// Routine is a body that fits its version to the last byte and has no error code, throttle time, tagged field,
+/// forgotten topic, topic without a name or without partitions, forbidden null, padded varint, or text beyond max_name.
+/// Views point into the body. Large: keep one.
+struct RoutineBody {
+  struct Part {
+    TopicRef topic;  ///< as on the wire
+    std::int32_t partition = -1;
+    Bytes records;  ///< data() == nullptr: null, or no such field
+    std::int64_t base_offset = -1, append_time = -1;
+  };
+  static constexpr std::size_t max_parts = 1024;
+
+  /// False: it isn't routine, and the members say nothing.
+  [[nodiscard]] bool read(const Message& m, int version, Bytes body) noexcept;
+  [[nodiscard]] std::span<const Part> parts() const noexcept { return {room.data(), count}; }
+
+  std::string_view transactional_id;
+  std::string_view other_text;  ///< one that has no Role, such as the rack
+  std::int16_t acks = 0;
+  std::int32_t max_wait_ms = 0;
+  std::size_t count = 0;
+  std::array<Part, max_parts> room;
+};
+
+}  // namespace kparse
