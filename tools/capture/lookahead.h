@@ -27,6 +27,10 @@ class Lookahead {
   static constexpr std::size_t depth = StreamHandler::prefetch_steps + 2;  ///< the guess, the Conn, the handler's
   static constexpr std::size_t most = 512;                                 ///< packets looked at in one go
 
+  struct Coming {
+    Flow* guess;
+    bool data;  ///< else the handler has nothing to do
+  };
   void look();
 
   const Timeline& timeline_;
@@ -34,7 +38,7 @@ class Lookahead {
   StreamHandler& handler_;
   std::vector<Flow> guesses_;  ///< by a hash of addresses and ports: who had them last
   std::vector<Packet> packets_;
-  std::array<Flow*, most + depth + 1> coming_{};  ///< the guess for each packet, then &nobody_
+  std::array<Coming, most + depth + 1> coming_{};  ///< the packets, then nobody's
   std::size_t next_ = 0, count_ = 0;
   Flow nobody_;
 };

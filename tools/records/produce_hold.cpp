@@ -56,6 +56,7 @@ void ProduceHold::add(Queue& q, const Request& r, const RecordsSeen& seen) {
   char* to = reinterpret_cast<char*>(f + 1);
   for (const std::string_view part : {topic, client_id, text(seen.records)}) to += part.copy(to, part.size());
   b.end += room;
+  if (b.end < b.capacity) prefetch_bytes<448>(&b.data[b.end]);
   b.last_serial = r.serial;
   if (!q.front_) q.front_ = f;
   if (!q.listed_) by_age_.emplace(q.listed_.emplace(f->order), &q);

@@ -93,7 +93,12 @@ class ProduceHold {
         HeldField& f = b.at(n);
         if (f.serial != serial || f.taken) continue;
         if (!first) first = &f;
-        prefetch_bytes<512>(&b.data[0] + n + f.room());  // the next answer is in the same packet, mostly
+        // The next answer is in the same packet, mostly.
+        if (n + f.room() < b.end) {
+          prefetch_bytes<512>(&b.data[n + f.room()]);
+        } else if (to + 1 < q.blocks_.size()) {
+          prefetch_bytes<512>(q.blocks_[to + 1].data.get());
+        }
         use(f, first->client_id());
         f.taken = true;
       }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "records/record_json.h"
 
+#include "kparse/decimal.h"
 #include "kparse/same.h"
-#include "output/human.h"
 
 namespace kparse::cli {
 namespace {
@@ -15,6 +15,11 @@ void write_text_or_null(JsonWriter& w, std::string_view text, bool null) {
   } else {
     w.string(text);
   }
+}
+
+[[gnu::always_inline]] inline void write_number(JsonWriter& w, std::string_view before, std::int64_t v) {
+  if (char* const to = w.reserve(before.size() + decimal_room))
+    w.commit(write_decimal(to + before.copy(to, before.size()), v));
 }
 
 std::int64_t size_of(Bytes b) { return b.data() ? static_cast<std::int64_t>(b.size()) : -1; }
@@ -33,26 +38,41 @@ void RecordJson::flush() {
   lines_.shrink(4 * enough);
 }
 
+void RecordJson::set_time(std::int64_t ns) {
+  constexpr std::int64_t second = 1'000'000'000;
+  if (time_ns_ > 0 && ns > 0 && ns / second == time_ns_ / second) {
+    char digits[decimal_room];
+    write_decimal(digits, second + ns % second);  // a 1, then nine with their zeros
+    std::memcpy(time_ + rfc3339_size - 10, digits + 1, 9);
+  } else {
+    (void)rfc3339(ns, time_);
+  }
+  time_ns_ = ns;
+}
+
 void RecordJson::write_packet(const RecordsPlace& p) {
-  first_ = p.first;
-  time_ns_ = p.completed.time_ns;
   JsonWriter& w = shared_;
-  w.clear();
-  w.begin_object();
-  w.key("capture");
-  w.string(p.first.file < captures_.size() ? std::string_view(captures_[p.first.file]) : std::string_view{});
-  w.append(R"(,"packet":)");
-  w.unsigned_integer(p.first.packet);
-  w.append(R"(,"time":)");
-  char time[rfc3339_size];
-  w.string(rfc3339(p.completed.time_ns, time));
-  w.raw(party_members_.view());
+  if (capture_size_ == 0 || p.first.file != first_.file) {
+    w.clear();
+    w.begin_object();
+    w.key("capture");
+    w.string(p.first.file < captures_.size() ? std::string_view(captures_[p.first.file]) : std::string_view{});
+    capture_size_ = w.size();
+  }
+  w.truncate(capture_size_);
+  first_ = p.first;
+  set_time(p.completed.time_ns);
+  write_number(w, R"(,"packet":)", static_cast<std::int64_t>(p.first.packet));
+  w.append(R"(,"time":")");
+  w.append({time_, rfc3339_size});
+  w.append(R"(",)");
+  w.append(party_members_.view());
   packet_size_ = w.size();
 }
 
 void RecordJson::write_party(const RecordsPlace& p) {
   party_.conversation = p.conversation.number;
-  party_.client_id = p.client_id;
+  if (!same_text(party_.client_id, p.client_id)) party_.client_id = p.client_id;
   party_.client_id_null = p.client_id_null;
   party_.via = p.via;
 
@@ -80,14 +100,13 @@ void RecordJson::begin_field(const RecordsPlace& p) {
   w.truncate(packet_size_);
   w.append(R"(,"topic":)");
   write_text_or_null(w, p.topic, p.topic.empty());
-  w.append(R"(,"topicId":)");
   if (p.topic_id) {
+    w.key("topicId");
     w.uuid(p.topic_id);
   } else {
-    w.null();
+    w.append(R"(,"topicId":null)");
   }
-  w.append(R"(,"partition":)");
-  w.integer(p.partition);
+  write_number(w, R"(,"partition":)", p.partition);
   field_size_ = w.size();
   internal_.set_topic(p.topic);
 }
@@ -116,8 +135,7 @@ void RecordJson::write_head(const Batch& b) {
 void RecordJson::begin_batch(const Batch& b) {
   JsonWriter& w = shared_;
   w.truncate(field_size_);
-  w.append(R"(,"baseOffset":)");
-  w.integer(b.base_offset);
+  write_number(w, R"(,"baseOffset":)", b.base_offset);
   const Head head{b.timestamp_type, b.magic, b.codec, b.producer_id, b.producer_epoch, b.transactional, b.draft};
   if (head_members_.size() == 0 || head != head_) write_head(b);
   head_ = head;
@@ -128,26 +146,17 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
   const bool secret = internal_.decode(b, r);
   JsonWriter& w = lines_;
   w.append(shared_.view());
-  w.append(R"(,"offset":)");
-  if (offset) {
-    w.integer(*offset);
-  } else {
-    w.null();
-  }
-  w.append(R"(,"timestamp":)");
-  w.integer(r.timestamp);
-  w.append(R"(,"sequence":)");
-  w.integer(r.sequence);
-  w.append(R"(,"control":)");
+  offset ? write_number(w, R"(,"offset":)", *offset) : w.append(R"(,"offset":null)");
+  write_number(w, R"(,"timestamp":)", r.timestamp);
+  write_number(w, R"(,"sequence":)", r.sequence);
   if (b.control) {
+    w.key("control");
     w.string(control_type_name(r.control_type));
   } else {
-    w.null();
+    w.append(R"(,"control":null)");
   }
-  w.append(R"(,"keySize":)");
-  w.integer(size_of(r.key));
-  w.append(R"(,"valueSize":)");
-  w.integer(size_of(r.value));
+  write_number(w, R"(,"keySize":)", size_of(r.key));
+  write_number(w, R"(,"valueSize":)", size_of(r.value));
   if (bytes_ != BytesAs::nothing) {
     w.append(R"(,"key":)");
     write_bytes(w, r.key, bytes_);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kparse/json.h"
+#include "output/human.h"
 #include "output/output.h"
 #include "records/carriers_out.h"
 #include "records/internal_decoder.h"
@@ -26,6 +27,7 @@ class RecordJson final : public RecordOut {
 
  private:
   void flush();
+  void set_time(std::int64_t ns);
   void write_party(const RecordsPlace&);
   void write_packet(const RecordsPlace&);
   void write_head(const Batch&);
@@ -51,6 +53,8 @@ class RecordJson final : public RecordOut {
   Stamp first_;               ///< with the time and the party: what shared_ begins with,
   std::int64_t time_ns_ = 0;
   std::size_t packet_size_ = 0;  ///< up to here
+  std::size_t capture_size_ = 0;  ///< of its first member
+  char time_[rfc3339_size];       ///< time_ns_ as text
   /// The same of a batch.
   struct Head {
     TimestampType timestamp_type;

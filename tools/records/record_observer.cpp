@@ -60,11 +60,15 @@ RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& opti
     : cluster_(cluster), options_(options), out_(out), hold_(hold_limit) {}
 
 inline RecordObserver::Conversation& RecordObserver::state_of(const ConversationInfo& c) {
+  Conversation* const state = c.slot < by_slot_.size() ? by_slot_[c.slot] : nullptr;
+  return state && state->number == c.number ? *state : look_up(c);
+}
+
+RecordObserver::Conversation& RecordObserver::look_up(const ConversationInfo& c) {
+  Conversation& state =
+      conversations_.try_emplace(c.number, Conversation{c.number, ProduceHold::Queue(c), {}}).first->second;
   if (c.slot >= by_slot_.size()) by_slot_.resize(std::size_t{c.slot} + 1);
-  Conversation*& state = by_slot_[c.slot];
-  if (!state || state->number != c.number) [[unlikely]]
-    state = &conversations_.try_emplace(c.number, Conversation{c.number, ProduceHold::Queue(c), {}}).first->second;
-  return *state;
+  return *(by_slot_[c.slot] = &state);
 }
 
 void RecordObserver::prefetch(const ConversationInfo& c, int step) const noexcept {

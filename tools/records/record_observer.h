@@ -56,6 +56,7 @@ class RecordObserver final : public Observer {
   struct Sink;
 
   Conversation& state_of(const ConversationInfo&);
+  [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);
   void give(const RecordsPlace&, Bytes records, std::optional<std::int64_t> base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);

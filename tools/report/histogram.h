@@ -45,7 +45,7 @@ class Histogram {
   static constexpr std::size_t exact_limit = 64;
   static constexpr unsigned linear_bits = 6;
 
-  static std::size_t bucket_of(std::uint64_t value) noexcept {
+  [[gnu::always_inline]] static std::size_t bucket_of(std::uint64_t value) noexcept {
     if (value < 2u << linear_bits) return value;
     // Exponent and first bits of the mantissa are the bucket: quicker than counting bits on a baseline x86-64.
     if (value < std::uint64_t{1} << 53) [[likely]] {

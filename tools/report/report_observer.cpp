@@ -249,9 +249,11 @@ void ReportObserver::on_partition(const PartitionSeen& p) {
   if (now_.topic) {
     ++std::exchange(now_.topic, nullptr)->mentions;
   } else if (now_.api && moves_records(now_.api->key)) {
-    mention(p.topic, p.partition, now_.api->key == key_produce);
+    mention(p);
   }
 }
+
+void ReportObserver::mention(const PartitionSeen& p) { mention(p.topic, p.partition, now_.api->key == key_produce); }
 
 void ReportObserver::on_group(const GroupSeen& g) {
   const bool told = now_.group_told && last_group_ == g.group;

@@ -105,12 +105,13 @@ class ReportObserver final : public Observer {
   };
 
   ConversationState& state_of(const ConversationInfo&);
-  ConversationState& look_up(const ConversationInfo&);
+  [[gnu::cold]] ConversationState& look_up(const ConversationInfo&);
   void close(ConversationState&, std::string_view proxied);
   void frame_error(const Frame&, const Error&, bool request);
   void add_latency(const ConversationInfo&, const Response&);
   void add_slow(const ConversationInfo&, const Response&);
   TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced);
+  [[gnu::noinline]] void mention(const PartitionSeen&);
   void meet(TopicTable::Slot&, bool produced);
 
   ReportData data_;

@@ -58,9 +58,12 @@ class Interpreter final : public ConnectionHandler {
 
  private:
   struct State;
-  void speaks_kafka();
+  [[gnu::cold]] void speaks_kafka();
   Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
-  bool tell_routine(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
+  template <bool response, class R>
+  void read_body(const Message&, const R&, Error&);
+  template <bool produce, bool response>
+  void tell_routine(std::uint64_t serial);
   void tell_records(RecordsSeen&) noexcept;
   void learn(const RecordsSeen&) noexcept;
   void asked(int api_key, std::uint64_t serial, const BodyFindings&);

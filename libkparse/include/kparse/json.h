@@ -96,6 +96,10 @@ class JsonWriter {
     size_ += json.size();
     std::memcpy(out, json.data(), json.size());
   }
+  /// For who writes many small things: a place for up to `n` bytes, nullptr without memory. They count from commit()
+  /// on.
+  [[nodiscard]] char* reserve(std::size_t n) noexcept { return room(n) ? data_ + size_ : nullptr; }
+  void commit(const char* end) noexcept { size_ = static_cast<std::size_t>(end - data_); }
   void newline() noexcept { put('\n'); }
 
  private:

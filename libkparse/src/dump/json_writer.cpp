@@ -6,7 +6,7 @@
 #include <cstring>
 #include <utility>
 
-#include "dump/decimal.h"
+#include "kparse/decimal.h"
 #include "kparse/json.h"
 
 namespace kparse {
@@ -90,15 +90,11 @@ void JsonWriter::escaped_key(std::string_view name) noexcept {
 }
 
 void JsonWriter::integer(std::int64_t v) noexcept {
-  if (!room(decimal_room + 2)) return;
-  char* const out = after_comma();
-  *out = '-';
-  const auto bits = static_cast<std::uint64_t>(v);
-  size_ = static_cast<std::size_t>(write_decimal(out + (v < 0), v < 0 ? 0 - bits : bits) - data_);
+  if (room(decimal_room + 1)) commit(write_decimal(after_comma(), v));
 }
 
 void JsonWriter::unsigned_integer(std::uint64_t v) noexcept {
-  if (room(decimal_room + 1)) size_ = static_cast<std::size_t>(write_decimal(after_comma(), v) - data_);
+  if (room(decimal_room + 1)) commit(write_decimal(after_comma(), v));
 }
 
 void JsonWriter::float64(double v) noexcept {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "dump/easy_run.h"
 #include "dump/payloads.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
@@ -185,9 +186,35 @@ class RecordsSink : public RecordSink {
 
 }  // namespace
 
+/// What stands between the outer brackets. False: not all of it is printable ASCII, and nothing was written.
+static bool write_easy_headers(JsonWriter& out, const Record& r) noexcept {
+  // At worst a header of two bytes gives eight.
+  char* to = r.headers.size() <= 4096 ? out.reserve(4 * r.headers.size() + easy_slack) : nullptr;
+  if (!to) return false;
+  const auto put = [&to](std::string_view t) __attribute__((always_inline)) { to += t.copy(to, t.size()); };
+  const auto easy = [&to](std::string_view t) __attribute__((always_inline)) {
+    const EasyRun run =
+        copy_short(t.data(), t.size(), to) ? EasyRun{to + t.size(), t.size()} : easy_run(t.data(), t.size(), to);
+    to = run.end;
+    return run.took == t.size();
+  };
+  const char* end = to;
+  HeaderReader reader(r);
+  for (RecordHeader h; reader.next(h); end = to - 1) {
+    put(R"([")");
+    if (!h.value.data() || !easy(h.name)) return false;
+    put(R"(",")");
+    if (!easy(text(h.value))) return false;
+    put(R"("],)");
+  }
+  out.commit(end);
+  return true;
+}
+
 void write_headers(JsonWriter& out, const Batch& b, const Record& r, BytesAs as, const DraftDecoder* draft) noexcept {
   const bool int_keys = b.draft && draft && draft->int_keys();
   out.begin_array();
+  if (as == BytesAs::text && !int_keys && write_easy_headers(out, r)) return out.end_array();
   HeaderReader reader(r);
   for (RecordHeader h; reader.next(h);) {
     out.begin_array();

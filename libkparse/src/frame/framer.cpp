@@ -150,6 +150,19 @@ struct Framer::State {
     if (phase == Phase::skipping) advance(b.size());
   }
 
+  /// More of the frame in the buffer: no more than wanted().
+  void collect(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
+    if (checked && b.size() == wanted() &&
+        host.take_routine({side, exact, max_frame, buffer.offset(), buffer.with(b),
+                           buffer.stamps(buffer.offset()).carried, stamps.carried, stamps.now}) > 0) {
+      checked = false;
+      return buffer.clear();
+    }
+    keep(offset, b, stamps, true);
+    if (phase == Phase::collecting) parse_buffer(stamps.now);
+    if (phase == Phase::seeking) search(stamps.now, false);
+  }
+
   /// The rest of a long frame is lost. A size field that is wrong (TCP's checksum doesn't find every damage) would swallow
   /// all that comes after: true where what is there denies it. If another frame is among that, it takes this one's place.
   bool size_denied(Stamp now) noexcept {
@@ -268,9 +281,7 @@ void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Sta
       s.search(now, false);
     } else if (!s.buffer.empty()) {
       used = std::min(s.wanted(), b.size());
-      s.keep(offset, b.first(used), stamps, true);
-      if (s.phase == State::Phase::collecting) s.parse_buffer(now);
-      if (s.phase == State::Phase::seeking) s.search(now, false);
+      s.collect(offset, b.first(used), stamps);
     } else {
       used = s.parse<true>(b, offset, now, same);
       if (s.phase == State::Phase::collecting && used < b.size()) {

@@ -35,7 +35,7 @@ class Spare {
   }
 
  private:
-  static constexpr std::size_t most = 16, most_bytes = 8u << 20;
+  static constexpr std::size_t most = 1024, most_bytes = 8u << 20;
   Piece pieces_[most];
   std::size_t count_ = 0, bytes_ = 0;
 };

@@ -45,6 +45,12 @@ class StreamBuffer {
     std::memcpy(data_ + std::exchange(end_, end_ + b.size()), b.data(), b.size());
     return true;
   }
+  /// Its bytes and then these, which aren't added. Empty where there is no room for them.
+  [[nodiscard]] Bytes with(Bytes b) noexcept {
+    if (b.size() > capacity_ - end_) return {};
+    std::memcpy(data_ + end_, b.data(), b.size());
+    return {data_ + begin_, size() + b.size()};
+  }
   void drop(std::size_t n) noexcept;
   void clear() noexcept { drop(size()); }
   /// Of the byte at this offset, which must be in the buffer. O(log pieces).

@@ -127,12 +127,10 @@ void Interpreter::prefetch(int step) const noexcept {
   batches->end();
 }
 
-// What walk_body() comes to for a routine body.
-[[gnu::always_inline]] inline bool Interpreter::tell_routine(const Message& message, int version, Bytes bytes,
-                                                             std::uint64_t serial, bool response) {
-  RoutineBody& body = programs_.routine;
-  if (!options_.short_cut || !body.read(message, version, bytes)) return false;
-  const bool produce = message.api_key == key_produce;
+// What walk_body() comes to for the routine body that was just read.
+template <bool produce, bool response>
+[[gnu::always_inline]] inline void Interpreter::tell_routine(std::uint64_t serial) {
+  const RoutineBody& body = programs_.routine;
   if (produce && !response) {
     if (!body.transactional_id.empty()) observer_.on_transactional_id(body.transactional_id);
     observer_.on_acks(body.acks);
@@ -144,7 +142,7 @@ void Interpreter::prefetch(int step) const noexcept {
     if (p.topic.id != id) name = cluster_.topic_name(id = p.topic.id);
     // Member by member, as they were just stored: wider loads would wait.
     if (!id) name = {p.topic.name.data(), p.topic.name.size()};
-    if (p.records.data()) {
+    if (produce != response && p.records.data()) {
       data |= !p.records.empty();
       RecordsSeen seen{
           response ? Via::fetch : Via::produce, {name, id}, p.partition, {p.records.data(), p.records.size()}};
@@ -155,13 +153,12 @@ void Interpreter::prefetch(int step) const noexcept {
       observer_.on_produce_answered({serial, {name, id}, p.partition, 0, p.base_offset, p.append_time});
   }
   if (response) state_->errors = false;
-  if (produce) return true;
+  if (produce) return;
   BodyFindings found;
   found.data = data;
   found.has_wait = !response;
   found.max_wait_ms = body.max_wait_ms;
   response ? answered(key_fetch, state_->requests.find(serial), found) : asked(key_fetch, serial, found);
-  return true;
 }
 
 [[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
@@ -188,6 +185,18 @@ void Interpreter::prefetch(int step) const noexcept {
     asked(message.api_key, serial, sink.findings());
   }
   return error;
+}
+
+template <bool response, class R>
+[[gnu::always_inline]] inline void Interpreter::read_body(const Message& message, const R& r, Error& error) {
+  if (!options_.bodies) return;
+  if (!options_.short_cut || !programs_.routine.read(message, r.version, r.body)) [[unlikely]] {
+    error = both(error, walk_body(message, r.version, r.body, r.serial, response));
+  } else if (r.api_key == key_produce) {
+    tell_routine<true, response>(r.serial);
+  } else {
+    tell_routine<false, response>(r.serial);
+  }
 }
 
 void Interpreter::learn(const RecordsSeen& r) noexcept {
@@ -234,8 +243,7 @@ void Interpreter::on_request(const Request& r) {
   }
   Error error = r.frame.error;
   if (r.known && r.header_whole && r.api && r.api->request) {
-    if (options_.bodies && !tell_routine(*r.api->request, r.version, r.body, r.serial, false))
-      error = both(error, walk_body(*r.api->request, r.version, r.body, r.serial, false));
+    read_body<false>(*r.api->request, r, error);
     if (state_->details) state_->details->request(r);
   } else if (!error) {
     error = unread(r.api, r.api_key, r.version, r.known);
@@ -249,8 +257,7 @@ void Interpreter::on_response(const Response& r) {
   Error error = r.frame.error;
   if (r.matched) {
     if (r.known && r.header_whole && r.api && r.api->response) {
-      if (options_.bodies && !tell_routine(*r.api->response, r.version, r.body, r.serial, true))
-        error = both(error, walk_body(*r.api->response, r.version, r.body, r.serial, true));
+      read_body<true>(*r.api->response, r, error);
       if (state_->details) state_->details->response(r, state_->errors);
     } else if (!error) {
       error = unread(r.api, r.api_key, r.version, r.known);

@@ -2,6 +2,7 @@
 #include "session/routine_body.h"
 
 #include <algorithm>
+#include <new>
 #include <utility>
 
 #include "kparse/varint.h"
@@ -85,7 +86,7 @@ class RoutineReader {
     constexpr bool parts = is_part(node);
     if (parts && (n == 0 || n > RoutineBody::max_parts - out_.count)) return false;
     for (; n > 0; --n) {
-      if constexpr (parts) part_ = &(out_.room[out_.count++] = {.topic = topic_, .records = {}});
+      if constexpr (parts) part_ = new (&out_.room[out_.count++]) RoutineBody::Part{.topic = topic_, .records = {}};
       if (!structure<message, version, node>()) return false;
     }
     return true;

@@ -3,6 +3,7 @@
 // length of each.
 #pragma once
 
+#include <array>
 #include <bit>
 #include <charconv>
 #include <cstdint>
@@ -12,7 +13,19 @@
 
 namespace kparse {
 
-inline constexpr std::size_t decimal_room = 20;  ///< bytes that write_decimal() may write to
+inline constexpr std::size_t decimal_room = 21;  ///< bytes that write_decimal() may write to
+
+namespace detail {
+/// Up to three digits, and how many they are.
+inline constexpr auto small_decimals = [] {
+  std::array<std::array<char, 4>, 1000> all{};
+  for (unsigned v = 0; v < all.size(); ++v) {
+    all[v][3] = v < 10 ? 1 : v < 100 ? 2 : 3;
+    for (unsigned n = v, at = all[v][3]; at > 0; n /= 10) all[v][--at] = static_cast<char>('0' + n % 10);
+  }
+  return all;
+}();
+}  // namespace detail
 
 /// Returns the end of the text.
 [[gnu::always_inline]] inline char* write_decimal(char* to, std::uint64_t v) noexcept {
@@ -29,16 +42,22 @@ inline constexpr std::size_t decimal_room = 20;  ///< bytes that write_decimal()
     std::memcpy(to, &d, 8);
     to += 8 - zeros;
   };
-  if (v < 10) {
-    *to = static_cast<char>('0' + v);
-    return to + 1;
+  if (v < detail::small_decimals.size()) {
+    std::memcpy(to, &detail::small_decimals[v], 4);
+    return to + detail::small_decimals[v][3];
   }
   if (v >= eight * eight) [[unlikely]]
-    return std::to_chars(to, to + decimal_room, v).ptr;
+    return std::to_chars(to, to + decimal_room - 1, v).ptr;
   const std::uint64_t head = digits(v < eight ? v : v / eight);
   put(head, std::countl_zero(head | 1) / 8);
   if (v >= eight) put(digits(v % eight), 0);
   return to;
+}
+
+[[gnu::always_inline]] inline char* write_decimal(char* to, std::int64_t v) noexcept {
+  *to = '-';
+  const auto bits = static_cast<std::uint64_t>(v);
+  return write_decimal(to + (v < 0), v < 0 ? 0 - bits : bits);
 }
 
 }  // namespace kparse
