@@ -19,10 +19,11 @@ struct Read {
   std::vector<Secret> secrets;
 };
 
-Read read(const std::string& name) {
+Read read(const std::string& name, bool ahead = false) {
   Read r;
   Source s(name, 3);
   if (s.open()) {
+    if (ahead) s.read_ahead();
     Packet p;
     while (s.next(p)) {
       EXPECT_EQ(p.stamp.file, 3u);
@@ -259,6 +260,23 @@ TEST(Source, EveryPrefixOfAPcapng) {
       const bool border = n == header || n == header + 20 || (whole != 0 && n == ends[whole - 1]);
       EXPECT_EQ(r.info.error.empty() && !r.info.damage, n >= header && border) << n;
     }
+  }
+}
+
+TEST(Source, ReadingAheadChangesNothing) {
+  std::vector<Record> records;
+  for (std::size_t n = 0; n < 120; ++n)  // some longer than the headroom, or than a piece
+    records.push_back({1000, pattern(n % 40 == 39 ? 700'000 : n * n * 977 % 90'000, n), 0});
+  const Raw whole = pcap(records), packed = gzip(whole);
+  Raw wrong = pcap({records.begin(), records.begin() + 45}) + Raw(4u << 20, 0xee);  // ends while the thread waits
+  for (const Raw& file :
+       {whole, packed, wrong, Raw(whole.begin(), whole.end() - 9), Raw(packed.begin(), packed.end() - 99)}) {
+    Folder f;
+    const std::string name = f.write("long", file);
+    const Read alone = read(name), ahead = read(name, true);
+    ASSERT_GE(alone.packets.size(), 45u);
+    EXPECT_TRUE(std::ranges::equal(alone.packets, ahead.packets, {}, &Record::data, &Record::data));
+    EXPECT_EQ(text_of(alone.info.damage.value_or(Damage{})), text_of(ahead.info.damage.value_or(Damage{})));
   }
 }
 

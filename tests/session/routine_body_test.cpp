@@ -33,14 +33,14 @@ struct RoutineMaker {
       if (f.array) {
         const std::uint32_t elements = f.name == "forgottenTopicsData" ? 0 : count;
         compact ? b.carray(elements) : b.i32(elements);
-        for (std::uint32_t i = 0; i < elements; ++i) members(n);
+        for (std::uint32_t i = 0; i < elements; ++i) f.type == Type::int32 ? void(b.i32(v)) : members(n);
         continue;
       }
-      const std::string name = f.name.ends_with("Message") ? "" : std::to_string(v);
+      const std::string name = std::to_string(v);
       if (f.type == Type::string) compact ? b.cstr(name) : b.str(name);
       if (f.type == Type::records) compact ? b.cblob(Body(v % 3)) : b.blob(Body(v % 3));
       if (f.type == Type::uuid) b.i8(v).raw(Body(15));
-      if (f.type == Type::int8) b.i8(v);
+      if (f.type == Type::int8 || f.type == Type::boolean) b.i8(v);
       if (f.type == Type::int16) b.i16(v);
       if (f.type == Type::int32) b.i32(v);
       if (f.type == Type::int64) b.i64(v);
@@ -64,7 +64,7 @@ std::vector<std::string> events_of(const char* api, int version, const Body (&bo
 // Else a new version in the schema would be read rightly, but slowly.
 TEST(RoutineBody, EveryVersionHasOne) {
   const auto routine = std::make_unique<RoutineBody>();
-  for (const char* name : {"ProduceRequest", "ProduceResponse", "FetchRequest", "FetchResponse"}) {
+  for (const char* name : {"ProduceRequest", "ProduceResponse", "FetchRequest", "FetchResponse", "MetadataResponse"}) {
     const Message& m = *find_message(name);
     for (int v = 0; v <= m.versions.hi; ++v) {
       ASSERT_TRUE(routine->read(m, v, RoutineMaker{m, v}.make())) << name << v;
@@ -78,7 +78,7 @@ TEST(RoutineBody, EveryVersionHasOne) {
 }
 
 TEST(RoutineBody, EventsAreThoseOfTheWalkWhateverIsCutOrChanged) {
-  for (const char* name : {"Produce", "Fetch"}) {
+  for (const char* name : {"Produce", "Fetch", "Metadata"}) {
     const Api& api = *find_api(name);
     for (int v = 0; v <= api.request->versions.hi; ++v) {
       for (const std::uint32_t count : {0, 1, 2}) {

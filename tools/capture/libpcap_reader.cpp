@@ -33,7 +33,7 @@ class LibpcapReader final : public Reader {
     const int r = functions_.next_ex(pcap_, &h, &data);
     if (r == PCAP_ERROR_BREAK) return ended(w_);
     if (r != 1) {
-      if (w_.source().damage()) return ended(w_);
+      if (w_.damage()) return ended(w_);
       return stop(functions_.geterr(pcap_), w_.offset());
     }
     p.data = {data, h->caplen};
@@ -70,7 +70,7 @@ OpenReader open_with_libpcap(Window& w) {
 OpenReader open_reader(Window& w) {
   if (w.need(4) == nullptr) {
     const std::size_t n = w.rest().size();
-    if (w.source().damage()) return {nullptr, {}, text_of(*w.source().damage())};
+    if (w.damage()) return {nullptr, {}, text_of(*w.damage())};
     if (n == 0) return {nullptr, {}, "is empty"};
     return {nullptr, {}, "is no capture: it ends at byte " + std::to_string(n)};
   }
@@ -84,7 +84,7 @@ OpenReader open_reader(Window& w) {
     std::string unavailable;
     if (r.reader == nullptr && libpcap(unavailable) == nullptr) r.error += ", and " + unavailable;
   }
-  if (r.reader == nullptr && w.source().damage()) r.error = text_of(*w.source().damage());
+  if (r.reader == nullptr && w.damage()) r.error = text_of(*w.damage());
   return r;
 }
 

@@ -31,35 +31,47 @@ Glance glance_at(const Packet& p) noexcept {
 
 }  // namespace
 
+[[gnu::always_inline]] inline void Lookahead::choose(Coming& c) noexcept {
+  auto& ways = c.bucket->ways;
+  Guess* g = &ways[(ways[1].tag == c.tag) | (ways[2].tag == c.tag) * 2 | (ways[3].tag == c.tag) * 3];  // no branch
+  if (g->tag != c.tag) [[unlikely]] {
+    const auto free = std::ranges::find(ways, 0u, &Guess::tag);
+    g = free != ways.end() ? &*free : &ways[evicted_++ % ways.size()];
+    *g = {{}, c.tag};
+  }
+  if (g->conn != nullptr) g->conn->prefetch(g->direction);
+  c.guess = g;
+}
+
 void Lookahead::look() {
-  const std::size_t places = std::min<std::size_t>(std::bit_ceil(8 * tcp_.live()), 1u << 18);
-  if (places > guesses_.size()) guesses_.assign(places, {});
+  const std::size_t buckets = std::clamp<std::size_t>(std::bit_ceil(2 * tcp_.live()), 1u << 12, 1u << 16);
+  if (buckets > buckets_.size()) buckets_.assign(buckets, {});
   packets_.resize(most);
+  coming_.resize(most + depth);
   next_ = 0;
   count_ = timeline_.preview(packets_);
+  if (count_ == 0) return;
   for (std::size_t n = 0; n < count_; ++n) {
     const Glance g = glance_at(packets_[n]);
-    coming_[n] = {&guesses_[g.hash & (guesses_.size() - 1)], g.data};
+    coming_[n] = {&buckets_[g.hash & (buckets_.size() - 1)], nullptr, static_cast<std::uint32_t>(g.hash >> 32) | 1,
+                  g.data};
   }
-  std::fill_n(coming_.begin() + static_cast<std::ptrdiff_t>(count_), depth + 1, Coming{&nobody_, false});
+  std::fill_n(&coming_[count_], depth, Coming{&nobody_, nullptr, 0, false});
+  for (std::size_t n = 0; n < depth - 1; ++n) choose(coming_[n]);
 }
 
 Flow* Lookahead::step() {
   if (next_ == count_) look();
   if (count_ == 0) return nullptr;
   // [0] is next. The farther off a packet, the earlier the step that is taken for it.
-  const Coming* const ahead = &coming_[next_++];
+  Coming* const ahead = &coming_[next_++];
 #pragma GCC unroll 8
-  for (std::size_t n = 1; n < depth; ++n) {
-    const Flow& f = *ahead[n].guess;
-    if (f.conn == nullptr || &f == ahead[n - 1].guess) continue;
-    if (n == depth - 1) {
-      f.conn->prefetch(f.direction);
-    } else if (ahead[n].data) {
+  for (std::size_t n = 1; n < depth - 1; ++n) {
+    if (const Flow& f = *ahead[n].guess; ahead[n].data && f.conn != nullptr && &f != ahead[n - 1].guess)
       handler_.prefetch(*f.conn, f.direction, static_cast<int>(depth - 2 - n));
-    }
   }
-  prefetch_object(ahead[depth].guess);
+  choose(ahead[depth - 1]);
+  prefetch_bytes<1>(ahead[depth].bucket);
   return ahead[0].guess;
 }
 

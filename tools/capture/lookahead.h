@@ -27,20 +27,29 @@ class Lookahead {
   static constexpr std::size_t depth = StreamHandler::prefetch_steps + 2;  ///< the guess, the Conn, the handler's
   static constexpr std::size_t most = 512;                                 ///< packets looked at in one go
 
+  struct Guess : Flow {
+    std::uint32_t tag = 0;  ///< more bits of the hash; 0: free
+  };
+  struct alignas(64) Bucket {
+    std::array<Guess, 4> ways;
+  };
   struct Coming {
-    Flow* guess;
+    Bucket* bucket;
+    Flow* guess;  ///< from choose() on
+    std::uint32_t tag;
     bool data;  ///< else the handler has nothing to do
   };
   void look();
+  void choose(Coming&) noexcept;
 
   const Timeline& timeline_;
   const TcpTable& tcp_;
   StreamHandler& handler_;
-  std::vector<Flow> guesses_;  ///< by a hash of addresses and ports: who had them last
+  std::vector<Bucket> buckets_;  ///< by a hash of addresses and ports: who had them last
   std::vector<Packet> packets_;
-  std::array<Coming, most + depth + 1> coming_{};  ///< the packets, then nobody's
-  std::size_t next_ = 0, count_ = 0;
-  Flow nobody_;
+  std::vector<Coming> coming_;  ///< the packets, then some of nobody
+  std::size_t next_ = 0, count_ = 0, evicted_ = 0;
+  Bucket nobody_;
 };
 
 }  // namespace kparse::capture

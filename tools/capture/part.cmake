@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 # Capture files to packets, packets to TCP segments, segments to streams. Knows no Kafka.
 find_package(absl REQUIRED)
+find_package(Threads REQUIRED)
 
 add_library(kparse_tool_capture STATIC
   capture/byte_source.cpp
@@ -18,6 +19,7 @@ add_library(kparse_tool_capture STATIC
   capture/pcapng_interface.cpp
   capture/pcapng_reader.cpp
   capture/pcapng_writer.cpp
+  capture/read_ahead.cpp
   capture/secrets.cpp
   capture/segment_writer.cpp
   capture/source.cpp
@@ -32,7 +34,7 @@ add_library(kparse_tool_capture STATIC
 )
 target_include_directories(kparse_tool_capture PUBLIC ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(kparse_tool_capture
-  PUBLIC kparse_wire absl::flat_hash_map
+  PUBLIC kparse_wire absl::flat_hash_map Threads::Threads
   PRIVATE PkgConfig::ZSTD ZLIB::ZLIB ${CMAKE_DL_LIBS}
 )
 

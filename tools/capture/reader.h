@@ -36,12 +36,12 @@ class Reader {
   }
   /// The source ended inside of something that began at `offset`.
   [[gnu::cold, gnu::noinline]] bool cut(Window& w, const char* what, std::uint64_t offset) {
-    if (!damage_ && w.source().damage()) damage_ = w.source().damage();
+    if (!damage_) damage_ = w.damage();
     return stop(std::string("cut off inside ") + what, offset);
   }
   /// The source ended between two things: fine, unless it failed.
   [[gnu::cold, gnu::noinline]] bool ended(Window& w) {
-    if (!damage_ && w.source().damage()) damage_ = w.source().damage();
+    if (!damage_) damage_ = w.damage();
     return false;
   }
 

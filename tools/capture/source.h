@@ -40,6 +40,10 @@ class Source {
     raw_.close_between_reads();
     holds_ = false;
   }
+  /// After open(): see Window. Not together with close_between_reads().
+  void read_ahead() noexcept {
+    if (regular()) window_->read_ahead();
+  }
   [[nodiscard]] bool holds() const noexcept { return holds_; }
 
  private:

@@ -265,7 +265,12 @@ void TcpTable::finish() {
   std::vector<Conn*> live;
   for (Conn* c = newest_; c != nullptr; c = c->older_) live.push_back(c);
   std::sort(live.begin(), live.end(), [](const Conn* a, const Conn* b) { return a->number() < b->number(); });
-  for (Conn* c : live) close(*c, c->reset_ ? CloseReason::reset : CloseReason::capture_end);
+  for (std::size_t n = 0; n < live.size(); ++n) {
+    constexpr int steps = StreamHandler::prefetch_steps;
+    for (int step = 0; step < steps && n + steps < live.size(); ++step)
+      handler_.prefetch(*live[n + steps - step], 1, step);
+    close(*live[n], live[n]->reset_ ? CloseReason::reset : CloseReason::capture_end);
+  }
 }
 
 }  // namespace kparse::capture

@@ -94,7 +94,10 @@ bool Timeline::start(Input& in) {
   } else {
     ++holding_;
   }
-  if (in.source->open()) return advance(in);
+  if (in.source->open()) {
+    if (options_.read_ahead && !crowded && holding_ <= 2) in.source->read_ahead();  // rotated files may just touch
+    return advance(in);
+  }
   close(in);
   return false;
 }

@@ -2,23 +2,60 @@
 #include "capture/window.h"
 
 #include <cstring>
+#include <system_error>
+#include <utility>
 
 namespace kparse::capture {
 
 const std::uint8_t* Window::fill(std::size_t n) {
-  if (at_ != 0) {
-    std::memmove(buffer_.data(), buffer_.data() + at_, end_ - at_);
-    base_ += at_;
-    end_ -= at_;
-    at_ = 0;
+  constexpr std::uint64_t long_from = 1u << 20;
+  if (offset() >= long_from && std::exchange(ahead_wanted_, false)) {
+    try {
+      ahead_ = std::make_unique<ReadAhead>(*from_);
+    } catch (const std::system_error&) {  // it only saves time
+    }
   }
-  while (end_ < n) {
-    if (end_ == buffer_.size()) buffer_.resize(buffer_.size() * 2);
-    const std::size_t got = from_->read(buffer_.data() + end_, buffer_.size() - end_);
-    if (got == 0) return nullptr;
-    end_ += got;
+  while (end_ - at_ < n)
+    if (!(ahead_ ? take_piece() : read_more())) return nullptr;
+  return buffer_.data() + at_;
+}
+
+void Window::move_to_front() noexcept {
+  if (at_ == 0) return;
+  std::memmove(buffer_.data(), buffer_.data() + at_, end_ - at_);
+  base_ += at_;
+  end_ -= at_;
+  at_ = 0;
+}
+
+bool Window::read_more() {
+  move_to_front();
+  if (end_ == buffer_.size()) buffer_.resize(buffer_.size() * 2);
+  const std::size_t got = from_->read(buffer_.data() + end_, buffer_.size() - end_);
+  end_ += got;
+  return got > 0;
+}
+
+bool Window::take_piece() {
+  ReadAhead::Piece& p = ahead_->next();
+  if (p.size == 0) {
+    ahead_.reset();
+    return false;
   }
-  return buffer_.data();
+  if (const std::size_t left = end_ - at_; left <= ReadAhead::headroom) {
+    const std::size_t to = ReadAhead::headroom - left;
+    std::memcpy(&p.buffer[to], buffer_.data() + at_, left);
+    buffer_.swap(p.buffer);
+    base_ = offset() - to;
+    at_ = to;
+    end_ = ReadAhead::headroom;
+  } else {
+    move_to_front();
+    if (buffer_.size() < end_ + p.size) buffer_.resize(end_ + p.size);
+    std::memcpy(&buffer_[end_], &p.buffer[ReadAhead::headroom], p.size);
+  }
+  end_ += p.size;
+  return true;
 }
 
 bool Window::skip(std::uint64_t n) {

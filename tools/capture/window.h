@@ -4,9 +4,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <vector>
 
 #include "capture/byte_source.h"
+#include "capture/read_ahead.h"
 
 namespace kparse::capture {
 
@@ -25,15 +28,23 @@ class Window {
   [[nodiscard]] std::uint64_t offset() const noexcept { return base_ + at_; }
   /// Bytes at hand without reading.
   [[nodiscard]] Bytes rest() const noexcept { return {buffer_.data() + at_, end_ - at_}; }
-  [[nodiscard]] ByteSource& source() noexcept { return *from_; }
+  /// Of the source, once need() has failed.
+  [[nodiscard]] std::optional<Damage> damage() const { return ahead_ ? std::nullopt : from_->damage(); }
+  /// If the source turns out to be long, another thread is to read it: see ReadAhead.
+  void read_ahead() noexcept { ahead_wanted_ = true; }
 
  private:
   const std::uint8_t* fill(std::size_t n);
+  void move_to_front() noexcept;
+  bool read_more();
+  bool take_piece();
 
   ByteSource* from_;
   std::vector<std::uint8_t> buffer_;
   std::size_t at_ = 0, end_ = 0;
   std::uint64_t base_ = 0;  // offset of buffer_[0]
+  bool ahead_wanted_ = false;
+  std::unique_ptr<ReadAhead> ahead_;
 };
 
 }  // namespace kparse::capture

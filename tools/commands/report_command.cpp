@@ -4,7 +4,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include <CLI/App.hpp>
@@ -27,11 +26,6 @@
 namespace kparse::cli {
 namespace {
 
-unsigned threads_of(const CommonOptions& options) {
-  constexpr unsigned most = 64;  // more than that one reader can't feed
-  return std::min(most, options.threads > 0 ? options.threads : std::max(1u, std::thread::hardware_concurrency()));
-}
-
 /// Linting such captures takes a moment at most.
 bool is_small(const std::vector<std::string>& captures) {
   const std::uint64_t size = size_of(captures);
@@ -52,7 +46,8 @@ struct Run {
     const RecordOptions limits{.max_batch = context.options.max_batch,
                                .max_ratio = context.options.max_ratio,
                                .draft = headers.decoder()};
-    report::ReportObserver observer(limits, headers.names, threads_of(context.options));
+    // Lint needs all records in order: they are opened once, here.
+    report::ReportObserver observer(limits, headers.names, rules ? 1 : threads_of(context.options));
     std::optional<details::Reader> reader;
     if (detailed) reader.emplace(observer);
     Observer& reports = reader ? reader->observer() : observer;
@@ -64,9 +59,7 @@ struct Run {
       linter.emplace(options, cluster);
       // The linter first: it has to know which field the records are of that the report hands on.
       both.emplace(std::vector<Observer*>{&*linter, &reports});
-      if (observer.may_share_records()) {
-        if (RecordListener* const listener = linter->record_listener()) observer.share_records(*listener);
-      }
+      if (RecordListener* const listener = linter->record_listener()) observer.share_records(*listener);
     }
     Observer& hears = both ? static_cast<Observer&>(*both) : reports;
     summary = run_pipeline(context.options, captures, cluster, hears, Names::at_the_end, context.diagnostics);

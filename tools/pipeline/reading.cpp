@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "pipeline/reading.h"
 
+#include <algorithm>
 #include <filesystem>
+#include <thread>
 
 #include "output/diagnostics.h"
 #include "output/interrupt.h"
@@ -21,6 +23,11 @@ void tell(const capture::FileInfo& f, Diagnostics& diagnostics) {
 
 }  // namespace
 
+unsigned threads_of(const CommonOptions& options) {
+  constexpr unsigned most = 64;  // more than that one reader can't feed
+  return std::min(most, options.threads > 0 ? options.threads : std::max(1u, std::thread::hardware_concurrency()));
+}
+
 std::uint64_t size_of(const std::vector<std::string>& captures) {
   std::uint64_t total = 0;
   for (const std::string& name : captures) {
@@ -38,7 +45,7 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
                       capture::StreamHandler& streams, ReadingTls& tls, Diagnostics& diagnostics, bool loud,
                       const Output* out) {
   Summary s;
-  capture::Capture reader(captures, streams, {.stop = &stop_flag()});
+  capture::Capture reader(captures, streams, {.stop = &stop_flag(), .read_ahead = threads_of(options) > 1});
   if (std::string why = reader.filter(options.packet_filter); !why.empty()) {
     diagnostics.error("", "--filter: " + why);
     s.bad_filter = true;

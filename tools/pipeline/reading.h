@@ -38,4 +38,7 @@ class ReadingTls final : public TlsShared {
 Summary read_captures(const CommonOptions&, const std::vector<std::string>& captures, capture::StreamHandler&,
                       ReadingTls&, Diagnostics&, bool loud, const Output* out);
 
+/// What --threads comes to: at least 1.
+[[nodiscard]] unsigned threads_of(const CommonOptions&);
+
 }  // namespace kparse::cli

@@ -27,9 +27,10 @@ struct ApiRow {
   std::pair<const std::int16_t, std::uint64_t>* last_version = nullptr;  ///< short cut into `versions`
 
   void count_version(std::int16_t version) {
-    if (!last_version || last_version->first != version) last_version = &*versions.try_emplace(version).first;
+    if (!last_version || last_version->first != version) find_version(version);
     ++last_version->second;
   }
+  [[gnu::noinline]] void find_version(std::int16_t version) { last_version = &*versions.try_emplace(version).first; }
   /// ns, of all answers.
   [[nodiscard]] Histogram latency() const {
     Histogram all = own_latency;

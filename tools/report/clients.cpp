@@ -37,12 +37,12 @@ void ClientRow::merge(ClientRow&& o) {
   servers.merge(o.servers);
 }
 
-void add_client(ClientTable& table, ClientRow&& from, KeyBuilder& key) {
-  if (from.weight() == 0) return;
-  const ClientIdentity& who = from.identity;
+ClientRow* find_client_row(ClientTable& table, const ClientIdentity& who, std::uint64_t calls, KeyBuilder& key) {
   key.clear().optional(who.name.null, who.name.id).text(who.software).text(who.software_version);
   key.optional(!who.authenticated, who.principal).text(who.mechanism).number(who.refused);
-  if (ClientTable::Slot* slot = table.find_or_add(key.view(), from.weight())) slot->row.merge(std::move(from));
+  ClientTable::Slot* const slot = table.find_or_add(key.view(), calls);
+  if (slot && slot->row.weight() == 0) slot->row.identity = who;
+  return slot ? &slot->row : nullptr;
 }
 
 }  // namespace kparse::report

@@ -60,7 +60,7 @@ struct ClientRow {
 
 using ClientTable = BoundedTable<ClientRow>;
 
-/// Adds `from` to the row of its identity.
-void add_client(ClientTable&, ClientRow&& from, KeyBuilder&);
+/// As BoundedTable::find_or_add.
+[[nodiscard]] ClientRow* find_client_row(ClientTable&, const ClientIdentity&, std::uint64_t calls, KeyBuilder&);
 
 }  // namespace kparse::report

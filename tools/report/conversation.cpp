@@ -53,15 +53,17 @@ void ConversationState::software(Client& client, const ClientSoftwareSeen& seen,
 
 void ConversationState::give(Client& client, std::string_view proxied, ClientTable& table, KeyBuilder& key) {
   client.settle(0xffffffff);
-  ClientRow row;
-  row.identity = {client.name, client.software, client.software_version, authenticated, refused, mechanism, principal};
-  row.connections = 1;
-  row.calls = std::move(client.calls);
-  client.calls = {};
-  row.hosts.add(host);
-  if (!proxied.empty()) row.proxied.add(std::string(host_of(proxied)));
-  row.servers.add(server);
-  add_client(table, std::move(row), key);
+  const Calls calls = std::exchange(client.calls, {});
+  if (calls.total() == 0) return;
+  ClientRow* const row = find_client_row(
+      table, {client.name, client.software, client.software_version, authenticated, refused, mechanism, principal},
+      calls.total(), key);
+  if (!row) return;
+  ++row->connections;
+  row->calls.merge(calls);
+  row->hosts.add(host);
+  if (!proxied.empty()) row->proxied.add(std::string(host_of(proxied)));
+  row->servers.add(server);
 }
 
 void ConversationState::close(std::string_view proxied, ClientTable& table, KeyBuilder& key) {

@@ -45,7 +45,7 @@ class ConversationState {
       if (api != last_api) settle(api);
       ++last_times;
     }
-    void settle(std::uint32_t next) {
+    [[gnu::noinline]] void settle(std::uint32_t next) {
       if (last_times > 0) calls.add(last_api, last_times);
       last_api = next;
       last_times = 0;

@@ -27,14 +27,9 @@ class KeyBuilder {
   }
   /// Ends itself: what follows is never taken for a part of it. Of any length.
   KeyBuilder& text(std::string_view v) {
-    std::size_t at = key_.size();
-    key_.resize(at + 2 * v.size());
-    char* const to = key_.data();
-    for (const char c : v) {
-      to[at++] = c;
-      if (c == '\0') to[at++] = '\1';
-    }
-    key_.resize(at + 2);  // two zeros
+    for (std::size_t zero = 0; (zero = v.find('\0')) != v.npos; v.remove_prefix(zero + 1))
+      key_.append(v.substr(0, zero + 1)).push_back('\1');
+    key_.append(v).append("\0\0", 2);
     return *this;
   }
   KeyBuilder& optional(bool null, std::string_view v) {

@@ -29,6 +29,13 @@ class RecordWorkers {
   RecordWorkers(const RecordWorkers&) = delete;
   RecordWorkers& operator=(const RecordWorkers&) = delete;
 
+  /// False: counting them takes about as long as handing them on. That is so without compression where there is one
+  /// other thread only, which has the capture to read.
+  [[nodiscard]] bool worth(Bytes records) const noexcept {
+    if (counts_.size() > 1) return true;
+    return records.size() > 22 &&
+           (records[records[16] == 2 ? 22 : 17] & 7) != 0;  // the first one's codec, by its magic
+  }
   /// Copies what is to be counted.
   void add(const RecordsSeen&);
   /// After the last add: all that was counted goes into `data`.

@@ -58,7 +58,6 @@ class ReportObserver final : public Observer {
   ~ReportObserver() override;
 
   /// Before the first event: `listener` hears of all records that are opened. With one thread only.
-  [[nodiscard]] bool may_share_records() const noexcept { return !workers_; }
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
 
   /// After the last event. Takes the numbers; the observer is empty then.

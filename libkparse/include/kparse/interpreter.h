@@ -30,7 +30,7 @@ class InterpreterPrograms {
 
 struct InterpreterOptions {
   bool bodies = true;   ///< false: headers only, begin_* and end_* come without anything between (latency needs no more)
-  bool short_cut = true;  ///< for routine bodies of Produce and Fetch; off to test that it changes nothing
+  bool short_cut = true;  ///< for the most frequent bodies; off to test that it changes nothing
 };
 
 /// One per connection; give it to a Connection as its handler. Everything it holds must outlive it. Not thread-safe.
@@ -64,6 +64,7 @@ class Interpreter final : public ConnectionHandler {
   void read_body(const Message&, const R&, Error&);
   template <bool produce, bool response>
   void tell_routine(std::uint64_t serial);
+  [[gnu::noinline]] void tell_routine_metadata();
   void tell_records(RecordsSeen&) noexcept;
   void learn(const RecordsSeen&) noexcept;
   void asked(int api_key, std::uint64_t serial, const BodyFindings&);

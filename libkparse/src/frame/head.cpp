@@ -8,7 +8,7 @@
 namespace kparse::frame {
 
 namespace {
-bool shows(char c) noexcept { return static_cast<unsigned char>(c) >= 0x20 && c != 0x7f; }
+constexpr auto shows = [](char c) noexcept { return static_cast<unsigned char>(c) >= 0x20 && c != 0x7f; };
 }  // namespace
 
 bool printable(std::string_view s) noexcept { return std::all_of(s.begin(), s.end(), shows); }

@@ -2,6 +2,7 @@
 // The requests of a connection that wait for an answer, in order.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -80,6 +81,7 @@ class PendingTable {
   [[gnu::always_inline]] void answer_due() noexcept {
     const Entry* const e = &entries_[head_];
     if (waiting_ == 1 || e[1].state != State::waits || e->ends != same || index_) return answer(0);
+    prefetch_bytes<1>(e + std::min<std::size_t>(waiting_, 6));
     ++answers_;
     --waiting_;
     first_waiting_ = ++head_;
@@ -93,7 +95,8 @@ class PendingTable {
   [[nodiscard]] bool any_given_up() const noexcept { return !given_up_.empty(); }
   [[nodiscard]] bool take_given_up(std::uint64_t& serial) noexcept;
   void prefetch(Side side) const noexcept {
-    prefetch_bytes<4 * sizeof(Entry)>(entries_.data() + (side == Side::client ? entries_.size() : head_));
+    if (entries_.data())
+      prefetch_bytes<4 * sizeof(Entry)>(entries_.data() + (side == Side::client ? entries_.size() : head_));
   }
 
  private:

@@ -3,6 +3,7 @@
 
 #include <new>
 #include <string>
+#include <utility>
 
 #include "kparse/decode.h"
 #include "kparse/payload.h"
@@ -161,6 +162,22 @@ template <bool produce, bool response>
   response ? answered(key_fetch, state_->requests.find(serial), found) : asked(key_fetch, serial, found);
 }
 
+void Interpreter::tell_routine_metadata() {
+  for (const BrokerSeen& b : programs_.routine.brokers()) {
+    if (!b.host.empty()) cluster_.learn_broker(b.id, b.host, b.port);
+    observer_.on_broker(b);
+  }
+  const std::uint8_t* id = nullptr;
+  for (const RoutineBody::Part& p : programs_.routine.parts()) {
+    if (std::exchange(id, p.topic.id) != p.topic.id) {
+      cluster_.learn_topic(id, p.topic.name);
+      observer_.on_topic_id({p.topic.name, id});
+    }
+    observer_.on_partition({p.topic, p.partition});
+  }
+  state_->errors = false;
+}
+
 [[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
                                                bool response) {
   const RequestFacts* facts = response ? state_->requests.find(serial) : nullptr;
@@ -194,8 +211,10 @@ template <bool response, class R>
     error = both(error, walk_body(message, r.version, r.body, r.serial, response));
   } else if (r.api_key == key_produce) {
     tell_routine<true, response>(r.serial);
-  } else {
+  } else if (r.api_key == key_fetch) {
     tell_routine<false, response>(r.serial);
+  } else {
+    tell_routine_metadata();
   }
 }
 

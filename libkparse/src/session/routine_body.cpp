@@ -19,10 +19,9 @@ using tables::message_rows;
 /// The row after this one's subtree.
 constexpr int row_after(int node) noexcept { return node + 1 + field_rows[node].below; }
 
-/// Is each of these structs about one partition?
-constexpr bool is_part(int node) noexcept {
+constexpr bool has_member(int node, Role role) noexcept {
   for (int n = node + 1; n < row_after(node); n = row_after(n))
-    if (role_by_mark(field_rows[n]) == Role::partition) return true;
+    if (role_by_mark(field_rows[n]) == role) return true;
   return false;
 }
 
@@ -35,8 +34,7 @@ class RoutineReader {
   template <int message, int version>
   [[gnu::flatten]] static bool read(Bytes body, RoutineBody& out) noexcept {
     out.transactional_id = {};
-    out.other_text = {};
-    out.count = 0;
+    out.count = out.broker_count = 0;
     RoutineReader r(body, out);
     return r.structure<message, version, message_rows[message].root>() && r.at_ == r.end_;
   }
@@ -70,9 +68,10 @@ class RoutineReader {
       if (static_cast<std::uint64_t>(n) > left()) return nullable && n == -1;
       if constexpr (!f.array) return counted<role>(take(n));
       if constexpr (f.array && f.type == Type::structure) return structs<message, version, node>(n);
+      if constexpr (f.array && f.type == Type::int32 && role == Role::none) return skip(4 * n);
     }
     if constexpr (!f.array) {
-      if constexpr (f.type == Type::int8) return integer<role, std::int8_t>();
+      if constexpr (f.type == Type::int8 || f.type == Type::boolean) return integer<role, std::int8_t>();
       if constexpr (f.type == Type::int16) return integer<role, std::int16_t>();
       if constexpr (f.type == Type::int32) return integer<role, std::int32_t>();
       if constexpr (f.type == Type::int64) return integer<role, std::int64_t>();
@@ -83,10 +82,12 @@ class RoutineReader {
 
   template <int message, int version, int node>
   bool structs(std::size_t n) noexcept {
-    constexpr bool parts = is_part(node);
+    constexpr bool parts = has_member(node, Role::partition), brokers = has_member(node, Role::port);
+    if (brokers && n > RoutineBody::max_brokers - out_.broker_count) return false;
     if (parts && (n == 0 || n > RoutineBody::max_parts - out_.count)) return false;
     for (; n > 0; --n) {
       if constexpr (parts) part_ = new (&out_.room[out_.count++]) RoutineBody::Part{.topic = topic_, .records = {}};
+      if constexpr (brokers) broker_ = &out_.broker_room[out_.broker_count++];
       if (!structure<message, version, node>()) return false;
     }
     return true;
@@ -102,6 +103,10 @@ class RoutineReader {
       part_->base_offset = v;
     } else if constexpr (role == Role::append_time) {
       part_->append_time = v;
+    } else if constexpr (role == Role::broker_id) {
+      return (broker_->id = v) >= 0;
+    } else if constexpr (role == Role::port) {
+      return (broker_->port = v) > 0;
     } else if constexpr (role == Role::acks) {
       out_.acks = v;
     } else if constexpr (role == Role::max_wait) {
@@ -124,10 +129,12 @@ class RoutineReader {
       return !b.empty();
     } else if constexpr (role == Role::transactional_id) {
       out_.transactional_id = text(b);
-      return true;
-    } else {
-      return role == Role::none && (b.empty() || std::exchange(out_.other_text, text(b)).empty());
+    } else if constexpr (role == Role::host) {
+      broker_->host = text(b);
+    } else if constexpr (role != Role::none) {
+      return false;
     }
+    return std::ranges::all_of(b, [](std::uint8_t c) { return c < 0x80; });
   }
 
   bool topic_id() noexcept {
@@ -150,12 +157,18 @@ class RoutineReader {
   }
 
   [[nodiscard]] std::size_t left() const noexcept { return static_cast<std::size_t>(end_ - at_); }
+  bool skip(std::size_t n) noexcept {
+    if (n > left()) return false;
+    at_ += n;
+    return true;
+  }
   Bytes take(std::size_t n) noexcept { return {std::exchange(at_, at_ + n), n}; }
 
   const std::uint8_t* at_;
   const std::uint8_t* const end_;
   RoutineBody& out_;
   RoutineBody::Part* part_ = nullptr;
+  BrokerSeen* broker_ = nullptr;
   TopicRef topic_;
 };
 
@@ -181,6 +194,8 @@ bool RoutineBody::read(const Message& m, int version, Bytes body) noexcept {
     return read_routine<key_fetch, Kind::request>(version, body, *this);
   if (m.api_key == key_fetch && m.kind == Kind::response)
     return read_routine<key_fetch, Kind::response>(version, body, *this);
+  if (m.api_key == key_metadata && m.kind == Kind::response)
+    return read_routine<key_metadata, Kind::response>(version, body, *this);
   return false;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
-// Nearly all frames of a busy cluster are Produce and Fetch with nothing to them but partitions and records. For these
-// the compiler unrolls the walk over the schema's rows, version by version. All others are walk()'s.
+// Nearly all fields on a busy cluster's wire are those of Produce, Fetch and answers to Metadata, with nothing to them
+// but partitions and records. For these the compiler unrolls the walk over the schema's rows, version by version. All
+// others are walk()'s.
 #pragma once
 
 #include <array>
@@ -9,14 +10,14 @@
 #include <string_view>
 
 #include "kparse/bytes.h"
+#include "kparse/events.h"
 #include "kparse/schema.h"
-#include "kparse/topic_ref.h"
 
 namespace kparse {
 
 /// Routine is a body that fits its version to the last byte and has no error code, throttle time, tagged field,
-/// forgotten topic, topic without a name or without partitions, forbidden null, padded varint, or text beyond max_name.
-/// Views point into the body. Large: keep one.
+/// forgotten topic, topic without a name or without partitions, forbidden null, padded varint, or text beyond max_name;
+/// its texts other than names of topics are ASCII. Views point into the body. Large: keep one.
 struct RoutineBody {
   struct Part {
     TopicRef topic;  ///< as on the wire
@@ -24,18 +25,19 @@ struct RoutineBody {
     Bytes records;  ///< data() == nullptr: null, or no such field
     std::int64_t base_offset = -1, append_time = -1;
   };
-  static constexpr std::size_t max_parts = 1024;
+  static constexpr std::size_t max_parts = 1024, max_brokers = 64;
 
   /// False: it isn't routine, and the members say nothing.
   [[nodiscard]] bool read(const Message& m, int version, Bytes body) noexcept;
   [[nodiscard]] std::span<const Part> parts() const noexcept { return {room.data(), count}; }
+  [[nodiscard]] std::span<const BrokerSeen> brokers() const noexcept { return {broker_room.data(), broker_count}; }
 
   std::string_view transactional_id;
-  std::string_view other_text;  ///< one that has no Role, such as the rack
   std::int16_t acks = 0;
   std::int32_t max_wait_ms = 0;
-  std::size_t count = 0;
+  std::size_t count = 0, broker_count = 0;
   std::array<Part, max_parts> room;
+  std::array<BrokerSeen, max_brokers> broker_room{};
 };
 
 }  // namespace kparse

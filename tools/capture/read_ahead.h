@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+// A thread that reads, and unpacks, what comes next: the kernel's copy alone is a third of a report on uncompressed
+// records.
+#pragma once
+
+#include <array>
+#include <condition_variable>
+#include <cstdint>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+#include "capture/byte_source.h"
+
+namespace kparse::capture {
+
+/// The source is this one's as long as it lives, and must never wait for long: no pipes. Memory: 2.5 MiB.
+class ReadAhead {
+ public:
+  static constexpr std::size_t headroom = 68u << 10;  ///< for the part of a packet that the piece before ends in
+
+  struct Piece {
+    std::vector<std::uint8_t> buffer;  ///< may be exchanged for any other
+    std::size_t size = 0;              ///< of what stands behind the headroom; 0: the source has ended
+  };
+
+  /// Throws std::system_error where there is no thread to be had.
+  explicit ReadAhead(ByteSource& from) : thread_([this, &from] { work(from); }) {}
+  ~ReadAhead();
+
+  /// Waits for it. The caller's until the next call; none after the end.
+  Piece& next();
+
+ private:
+  static constexpr std::size_t piece_size = 256u << 10;
+  void work(ByteSource&);
+
+  std::array<Piece, 8> ring_;
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  std::uint64_t filled_ = 0, asked_ = 0;  ///< pieces; guarded by mutex_, as is over_
+  bool over_ = false;
+  std::thread thread_;
+};
+
+}  // namespace kparse::capture
