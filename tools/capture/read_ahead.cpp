@@ -15,6 +15,7 @@ ReadAhead::~ReadAhead() {
 ReadAhead::Piece& ReadAhead::next() {
   std::unique_lock lock(mutex_);
   const std::uint64_t n = asked_++;
+  if (n == 0) changed_.notify_all();
   changed_.wait(lock, [&] { return filled_ > n; });
   const bool low = filled_ - n <= ring_.size() / 2;  // waking a thread costs as much as some packets do
   lock.unlock();
@@ -23,16 +24,21 @@ ReadAhead::Piece& ReadAhead::next() {
 }
 
 void ReadAhead::work(ByteSource& from) {
-  for (std::uint64_t n = 0;; ++n) {
-    Piece& p = ring_[n % ring_.size()];
-    if (p.buffer.size() != headroom + piece_size) p.buffer = std::vector<std::uint8_t>(headroom + piece_size);
-    const std::size_t size = p.size = from.read(p.buffer.data() + headroom, piece_size);
-    std::unique_lock lock(mutex_);
+  constexpr std::size_t room = headroom + piece_size;
+  for (Piece& p : ring_) p.buffer.resize(room);
+  ready_ = true;
+  std::unique_lock lock(mutex_);
+  for (bool more = true; more;) {
+    changed_.wait(lock, [&] { return over_ || (asked_ > 0 && filled_ + 1 < asked_ + ring_.size()); });
+    if (over_) return;
+    Piece& p = ring_[filled_ % ring_.size()];
+    lock.unlock();
+    if (p.buffer.size() != room) p.buffer = std::vector<std::uint8_t>(room);
+    p.size = from.read(p.buffer.data() + headroom, piece_size);
+    more = p.size > 0;
+    lock.lock();
     ++filled_;
     changed_.notify_all();
-    if (size == 0) return;
-    changed_.wait(lock, [&] { return over_ || filled_ + 1 < asked_ + ring_.size(); });
-    if (over_) return;
   }
 }
 

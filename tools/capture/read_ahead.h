@@ -4,6 +4,7 @@
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <condition_variable>
 #include <cstdint>
 #include <mutex>
@@ -14,7 +15,7 @@
 
 namespace kparse::capture {
 
-/// The source is this one's as long as it lives, and must never wait for long: no pipes. Memory: 2.5 MiB.
+/// The source is this one's from the first next() on, and must never wait for long: no pipes. Memory: 2.5 MiB.
 class ReadAhead {
  public:
   static constexpr std::size_t headroom = 68u << 10;  ///< for the part of a packet that the piece before ends in
@@ -28,6 +29,8 @@ class ReadAhead {
   explicit ReadAhead(ByteSource& from) : thread_([this, &from] { work(from); }) {}
   ~ReadAhead();
 
+  /// It has its memory: starting takes as long as reading some megabytes.
+  [[nodiscard]] bool ready() const noexcept { return ready_; }
   /// Waits for it. The caller's until the next call; none after the end.
   Piece& next();
 
@@ -40,6 +43,7 @@ class ReadAhead {
   std::condition_variable changed_;
   std::uint64_t filled_ = 0, asked_ = 0;  ///< pieces; guarded by mutex_, as is over_
   bool over_ = false;
+  std::atomic<bool> ready_ = false;
   std::thread thread_;
 };
 

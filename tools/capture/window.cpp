@@ -15,8 +15,11 @@ const std::uint8_t* Window::fill(std::size_t n) {
     } catch (const std::system_error&) {  // it only saves time
     }
   }
-  while (end_ - at_ < n)
-    if (!(ahead_ ? take_piece() : read_more())) return nullptr;
+  while (end_ - at_ < n) {
+    if (ahead_ && ahead_->ready() ? take_piece() : read_more()) continue;
+    ahead_.reset();
+    return nullptr;
+  }
   return buffer_.data() + at_;
 }
 
@@ -38,10 +41,7 @@ bool Window::read_more() {
 
 bool Window::take_piece() {
   ReadAhead::Piece& p = ahead_->next();
-  if (p.size == 0) {
-    ahead_.reset();
-    return false;
-  }
+  if (p.size == 0) return false;
   if (const std::size_t left = end_ - at_; left <= ReadAhead::headroom) {
     const std::size_t to = ReadAhead::headroom - left;
     std::memcpy(&p.buffer[to], buffer_.data() + at_, left);

@@ -22,6 +22,7 @@ struct RecordWorkers::Pack {
   std::vector<Item> items;
   std::vector<std::uint8_t> bytes;
 
+  Pack() { bytes.reserve(2 * pack_bytes); }
   void add(const RecordsSeen& r) {
     Item i{.via = r.via,
            .has_id = r.topic.id != nullptr,
@@ -39,7 +40,7 @@ struct RecordWorkers::Pack {
   void clear() {
     items.clear();
     bytes.clear();
-    if (bytes.capacity() > 4 * pack_bytes) bytes.shrink_to_fit();
+    if (bytes.capacity() > 2u << 20) bytes.shrink_to_fit();
   }
 };
 
@@ -66,7 +67,7 @@ struct RecordWorkers::Counts {
 };
 
 RecordWorkers::RecordWorkers(unsigned threads, const RecordOptions& options, const HeaderRegister& names)
-    : max_waiting_(threads + 1), own_(std::make_unique<Counts>(options, names)), filling_(std::make_unique<Pack>()) {
+    : max_waiting_(2 * threads + 2), own_(std::make_unique<Counts>(options, names)), filling_(std::make_unique<Pack>()) {
   for (unsigned n = 0; n < threads; ++n) counts_.push_back(std::make_unique<Counts>(options, names));
   for (auto& c : counts_) threads_.emplace_back([this, &c] { work(*c); });
 }
@@ -91,7 +92,8 @@ void RecordWorkers::hand_on() {
   std::unique_ptr<Pack> next;
   {
     const std::lock_guard lock(mutex_);
-    if (waiting_.size() < max_waiting_) {
+    // Small ones are done soon, so more of them wait.
+    if (waiting_.size() < (filling_->bytes.size() > 1u << 20 ? max_waiting_ / 2 : max_waiting_)) {
       waiting_.push_back(std::move(filling_));
       if (!spare_.empty()) {
         next = std::move(spare_.back());

@@ -21,7 +21,7 @@ struct ReportData;
 /// `max_waiting` packs, of `pack_bytes` and one records field each.
 class RecordWorkers {
  public:
-  static constexpr std::size_t pack_bytes = 512 * 1024;
+  static constexpr std::size_t pack_bytes = 96 * 1024;
 
   /// `threads`: besides the caller's, at least 1.
   RecordWorkers(unsigned threads, const RecordOptions&, const HeaderRegister& names);
