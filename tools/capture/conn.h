@@ -140,7 +140,7 @@ class Conn {
   /// What a segment of this direction needs.
   void prefetch(int direction) const noexcept {
     prefetch_bytes<88>(this);
-    prefetch_object(&directions_[direction]);
+    prefetch_bytes<sizeof(Direction) - sizeof(Direction::prints)>(&directions_[direction]);
     prefetch_bytes<64>(&directions_[1 - direction]);
   }
 

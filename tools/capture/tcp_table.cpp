@@ -228,13 +228,14 @@ void TcpTable::forget(Conn& c) {
   free_.push_back(&c);
 }
 
-void TcpTable::touch(Conn& c) {
+[[gnu::always_inline]] inline void TcpTable::touch(Conn& c) {
   if (newest_ == &c) return;
-  unlink(c);
-  c.older_ = newest_;
-  if (newest_ != nullptr) newest_->newer_ = &c;
-  newest_ = &c;
-  if (oldest_ == nullptr) oldest_ = &c;
+  if (c.newer_ != nullptr) {  // else it is new
+    c.newer_->older_ = c.older_;
+    (c.older_ != nullptr ? c.older_->newer_ : oldest_) = std::exchange(c.newer_, nullptr);
+  }
+  (newest_ != nullptr ? newest_->newer_ : oldest_) = &c;
+  c.older_ = std::exchange(newest_, &c);
 }
 
 void TcpTable::unlink(Conn& c) {

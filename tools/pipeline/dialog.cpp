@@ -7,14 +7,16 @@
 namespace kparse::cli {
 
 Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1,
-               const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs, Observer& observer,
-               const InterpreterOptions& interpreter_options)
-    : ends_{std::move(end0), std::move(end1)},
-      info_{.number = number, .client = ends_[0], .server = ends_[1], .proxied = {}, .role_guessed = true,
-            .slot = slot},
+               const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
+               Observer& observer, const InterpreterOptions& interpreter_options)
+    : info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
       interpreter_(info_, cluster, programs, observer, interpreter_options),
       connection_(options, static_cast<ConnectionHandler&>(*this)),
-      gate_(std::make_unique<TlsGate>(tls, static_cast<InnerStreams&>(*this))) {}
+      gate_(std::make_unique<TlsGate>(tls, static_cast<InnerStreams&>(*this))),
+      ends_{std::move(end0), std::move(end1)} {
+  info_.client = ends_[0];
+  info_.server = ends_[1];
+}
 
 void Dialog::through_gate(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
   gate_->data(direction, offset, b, carried, now);

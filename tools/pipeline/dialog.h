@@ -36,7 +36,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   const ConversationInfo& info() const noexcept { return info_; }
   /// See StreamHandler.
   void prefetch(int direction, int step) const noexcept {
-    if (step == 0) return prefetch_object(this);
+    if (step == 0) return prefetch_bytes<192>(this);
     connection_.prefetch(direction, step - 1);
     interpreter_.prefetch(step - 1);
   }
@@ -69,16 +69,17 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void inner_foreign(int direction, Bytes, Stamp carried) override;
   void inner_sealed(Stamp) override;
 
-  std::string ends_[2];
-  std::string proxied_;
   ConversationInfo info_;
   Interpreter interpreter_;
   Connection connection_;
   std::unique_ptr<TlsGate> gate_;   ///< nullptr: what comes is plain
+  bool tls_named_ = false, heard_client_ = false;
+  // From here on: not needed for each packet.
   std::unique_ptr<TlsInfo> outer_;  ///< of TLS that there is no gate for
   Stamp tls_begun_;
   int tls_client_ = 0;
-  bool tls_named_ = false, heard_client_ = false;
+  std::string ends_[2];
+  std::string proxied_;
 };
 
 }  // namespace kparse::cli

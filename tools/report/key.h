@@ -29,7 +29,8 @@ class KeyBuilder {
   KeyBuilder& text(std::string_view v) {
     for (std::size_t zero = 0; (zero = v.find('\0')) != v.npos; v.remove_prefix(zero + 1))
       key_.append(v.substr(0, zero + 1)).push_back('\1');
-    key_.append(v).append("\0\0", 2);
+    key_.append(v).push_back('\0');
+    key_.push_back('\0');
     return *this;
   }
   KeyBuilder& optional(bool null, std::string_view v) {

@@ -41,8 +41,8 @@ void Dialogue::data(Side side, std::uint64_t offset, Bytes b, const Stamp& carri
 
 void Dialogue::prefetch(Side side, int step) const noexcept {
   tracker_.prefetch(side, step);
-  if (side == Side::client) client_.prefetch(step);
-  if (side == Side::server || step == 0) server_.prefetch(step);  // catch_up() asks it
+  (side == Side::client ? client_ : server_).prefetch(step);
+  if (side == Side::client && step == 0) server_.prefetch(step);  // catch_up() asks it
 }
 
 void Dialogue::missing(Side side, const Missing& m, Stamp now) noexcept {

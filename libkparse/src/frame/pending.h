@@ -29,12 +29,13 @@ class PendingTable {
 
   explicit PendingTable(std::uint32_t limit) noexcept : limit_(limit) {}
 
-  [[gnu::always_inline]] void push(const Request& r) noexcept {
+  /// `one_packet`: it is known that its three stamps are the same.
+  [[gnu::always_inline]] void push(const Request& r, bool one_packet = false) noexcept {
     const bool silent = !r.answer_expected;
     if (silent || entries_.size() - head_ >= limit_ || entries_.size() == entries_.capacity()) make_room(silent);
     const Frame& f = r.frame;
     Entry& e = entries_.emplace_back(r);
-    if (f.first != f.completed || f.last != f.completed) keep_ends(f, e);
+    if (!one_packet) keep_ends(f, e);
     if (index_) index_->add(r.correlation_id);
     ++(silent ? silent_ : waiting_);
   }

@@ -56,7 +56,7 @@ class StreamBuffer {
   /// Of the byte at this offset, which must be in the buffer. O(log pieces).
   [[nodiscard]] const Stamps& stamps(std::uint64_t offset) const noexcept;
   void prefetch() const noexcept {
-    if (marks_.data()) prefetch_bytes<2 * sizeof(Mark)>(marks_.data());
+    if (marks_.data()) prefetch_bytes<sizeof(Mark)>(marks_.data());
     if (!empty()) prefetch_bytes<384>(data_ + begin_);
   }
 

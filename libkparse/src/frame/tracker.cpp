@@ -293,6 +293,7 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
   r.known = r.same_client = true;
   r.header_version = static_cast<std::int8_t>(1 + routine.flexible);
   r.client_id_null = last_null;
+  const bool one_packet = run.first == run.completed && run.last == run.completed;
   std::size_t at = 0;
   for (; next_frame(run, at, r.frame) && has_routine_header(r.frame.data); at += 4 + r.frame.data.size()) {
     const Bytes b = r.frame.data;
@@ -303,7 +304,7 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
     r.answer_expected = r.api_key != produce || acks_of(r.version, routine.flexible, r.body) != 0;
     if (r.correlation_id == last_id) repeats = true;
     last_id = r.correlation_id;
-    pending.push(r);
+    pending.push(r, one_packet);
     handler.on_request(r);
     if (pending.any_given_up()) tell_unanswered(handler);
   }
