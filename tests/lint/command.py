@@ -109,7 +109,14 @@ check('rules, no such', run('rules', 'KP-OLDVAR')[0] == 2 and 'KP-OLDVER' in run
 
 status, out, err = run('report', '--lint', '--format', 'json', capture)
 check('report --lint', status == 0 and json.loads(out)['findings'] == findings, (status, err))
-for other in 'otel-traceparent.pcap', 'java-4.3-headers-lz4.pcap':
+# Long runs of headers in one layout, which a report only counts for the linter; odd ones of the same size among them.
+records = [{'value': f'value-no-{n}', 'headers': [['b3' if n % 29 == 28 else 'id', 'x' * (1 + n // 50)],
+                                                  ['traceparent', f"00-{'1' * 32}-{'2X'[n % 23 > 19] * 16}-01"]]}
+           for n in range(200)]
+body = {'acks': 1, 'topicData': [{'name': 't', 'partitionData': [{'index': 0, 'records': [{'records': records}]}]}]}
+run('craft', path('runs.yaml', json.dumps({'steps': [{'request': 'Produce', 'version': 7, 'body': body, 'answer': {}}] * 2})),
+    path('runs.pcapng'))
+for other in 'otel-traceparent.pcap', 'java-4.3-headers-lz4.pcap', path('runs.pcapng'):
     both = os.path.join(samples, other)
     alone = json.loads(run('lint', '--format', 'json', both)[1])['findings']
     for threads in '1', '2':  # one thread opens records once for both

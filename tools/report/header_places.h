@@ -31,6 +31,8 @@ class HeaderPlaces {
     sums = sums_;
     return true;
   }
+  /// After count_usual(): the record had the layout of the one that was counted before it, since settle().
+  [[nodiscard]] bool same_layout() const noexcept { return unsettled_ > 1; }
   /// Puts into the rows what count_usual() has counted: before anybody else uses the table.
   [[gnu::always_inline]] void settle() noexcept {
     const std::uint64_t records = std::exchange(unsettled_, 0);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kparse/record_summary.h"
 #include "kparse/record_walk.h"
 
 namespace kparse::report {
@@ -21,6 +22,7 @@ struct RecordCounter::Sink : RecordSink {
   HeaderTable& table;
   Seen& seen;
   RecordListener* const also;
+  RecordSummary* const summary = shared && also ? also->summary() : nullptr;
   std::uint64_t records = 0;  // of the batch at hand
 
   [[gnu::always_inline]] bool begin_batch(const Batch& batch) noexcept {
@@ -42,7 +44,11 @@ struct RecordCounter::Sink : RecordSink {
       seen.headers += static_cast<std::uint64_t>(r.header_count);
       seen.header_bytes += sums.bytes;
     }
-    if (shared && also) also->record(batch, r);
+    if (shared && summary) {
+      summary->add(r, row && row->places.same_layout());
+    } else if (shared && also) {
+      also->record(batch, Record(r));
+    }
     ++records;
     seen.key_bytes += r.key.size();
     seen.value_bytes += r.value.size();

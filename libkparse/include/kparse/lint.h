@@ -63,6 +63,7 @@ struct LintOptions {
   RecordOptions records;                            ///< how batches are opened
   std::vector<std::string> compacted;               ///< topics that are known to be compacted
   std::size_t max_findings = 10'000;                ///< different ones; what comes later is counted
+  bool short_cuts = true;                           ///< false, for tests: rules are shown routine traffic too. Finds the same
 };
 
 /// "" when all that they name exists; else what doesn't, as a sentence.

@@ -8,6 +8,8 @@
 
 namespace kparse {
 
+class RecordSummary;
+
 /// The events of a RecordSink, as virtual calls: a pass over records that is made anyway hands them on. Views live until
 /// the call returns.
 class RecordListener {
@@ -19,6 +21,12 @@ class RecordListener {
   virtual void partial(std::uint64_t bytes, std::uint64_t need) noexcept = 0;
   /// After the last batch of a records field, also where there was none.
   virtual void end_records() noexcept = 0;
+
+  /// Where there is one, its add() does what record() does, mostly without a call.
+  [[nodiscard]] RecordSummary* summary() const noexcept { return summary_; }
+
+ protected:
+  RecordSummary* summary_ = nullptr;
 };
 
 }  // namespace kparse

@@ -2,7 +2,7 @@
 // One stream of events for several observers. Costs a virtual call for each event and observer.
 #pragma once
 
-#include <utility>
+#include <memory>
 #include <vector>
 
 #include "kparse/events.h"
@@ -12,13 +12,13 @@ namespace kparse {
 /// Tells each of them all that any of them wants: one that asked for less hears more than it asked for.
 class Tee final : public Observer {
  public:
-  explicit Tee(std::vector<Observer*> observers) : all_(std::move(observers)) {}
+  /// At least one. Nearly always they are two, so there is no loop: a third is behind a further tee.
+  explicit Tee(const std::vector<Observer*>& all)
+      : rest_(all.size() > 2 ? std::make_unique<Tee>(std::vector(all.begin() + 1, all.end())) : nullptr),
+        first_(all.at(0)),
+        second_(all.size() == 2 ? all[1] : rest_.get()) {}
 
-  Wants wants() const noexcept override {
-    Wants w = Wants::basics;
-    for (const Observer* o : all_) w = w | o->wants();
-    return w;
-  }
+  Wants wants() const noexcept override { return first_->wants() | (second_ ? second_->wants() : Wants::basics); }
   void on_conversation(const ConversationInfo& c) override { each(&Observer::on_conversation, c); }
   void begin_request(const ConversationInfo& c, const Request& r) override { each(&Observer::begin_request, c, r); }
   void end_request(const ConversationInfo& c, const Request& r, const Error& e) override {
@@ -72,9 +72,11 @@ class Tee final : public Observer {
  private:
   template <class... Parameters, class... Arguments>
   void each(void (Observer::*event)(Parameters...), const Arguments&... arguments) {
-    for (Observer* o : all_) (o->*event)(arguments...);
+    (first_->*event)(arguments...);
+    if (second_) (second_->*event)(arguments...);
   }
-  const std::vector<Observer*> all_;
+  std::unique_ptr<Tee> rest_;
+  Observer *first_, *second_;
 };
 
 }  // namespace kparse

@@ -20,10 +20,14 @@ struct BigRequest {
 class BigRequestRule : public Rule {
  public:
   using Rule::Rule;
+
+  Hooks skips(Routine) const noexcept override { return all_if(option(0) >= routine_frame); }
+
   virtual void judge(const Conn&, const BigRequest&) = 0;
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.frame.size <= option(0)) return;
+    attend(c, Next::response);
     std::vector<Asked>& open = open_[c];
     if (!room_.beside(open.size())) return;
     open.push_back({.serial = r.serial,
@@ -38,7 +42,8 @@ class BigRequestRule : public Rule {
   void begin_response(const Conn& c, const Response& r) override {
     if (!r.matched) return;
     std::vector<Asked>* const open = open_.find(c);
-    if (!open) return;
+    if (!open || open->empty()) return;
+    attend(c, Next::response);
     std::erase_if(*open, [&](const Asked& a) {
       if (a.serial != r.serial) return false;
       judge(c, {a, false});

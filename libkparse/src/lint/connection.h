@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "kparse/events.h"
+#include "lint/routine.h"
 
 namespace kparse::lint {
 
@@ -55,6 +56,13 @@ struct Conn {
   End end[2] = {End::open, End::open};   ///< by direction: how its sender ended it
   Stamp ended[2];
   Stamp opened, last;                ///< first and newest packet
+  std::int64_t quiet_ns = 0;         ///< between the two newest packets that are no duplicates
+  std::uint64_t data_segments[2] = {0, 0};   ///< by direction; without duplicates and keep-alives
+  std::uint64_t last_whole[2] = {0, 0};      ///< by Side: the packet in which the newest whole frame begins; 0 none
+  Stamp last_request;                ///< where the newest begins
+  bool highest_id = false;           ///< it expects an answer, and its correlation id is above those of all that did
+  bool waits = false;                ///< the newest frame asks for an answer, or is one and leaves others to come
+  mutable std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};   ///< Rule::attend()
   std::uint64_t requests = 0, responses = 0;
   std::deque<Asked> outstanding;     ///< awaited answers, oldest first (the request at hand is the newest); at most max_outstanding
   static constexpr std::size_t max_outstanding = 4096;

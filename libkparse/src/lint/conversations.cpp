@@ -2,6 +2,7 @@
 #include "lint/conversations.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "kparse/node.h"
 #include "kparse/walker.h"
@@ -37,6 +38,16 @@ bool between_brokers(std::int16_t key) noexcept {
       return false;
   }
 }
+
+/// Of a Request or Response: API and version in the low 24 bits, or 0 where it can't be routine.
+template <class M>
+std::uint32_t likeness(const M& m) noexcept {
+  if (m.api_key < 0 || m.api_key > key_fetch || !m.known || !m.header_whole || !m.frame.whole() ||
+      m.frame.size > routine_frame)
+    return 0;
+  return static_cast<std::uint32_t>(m.api_key + 1) << 16 | static_cast<std::uint16_t>(m.version);
+}
+Routine routine_of_api(std::int16_t key) noexcept { return key == key_fetch ? Routine::fetch : Routine::produce; }
 
 struct ReplicaSink : Sink {
   std::int64_t replica = -1;
@@ -83,13 +94,22 @@ void Conversations::drop(std::uint64_t number) {
   newest_ = nullptr;
 }
 
-void Conversations::segment(Held& h, const SegmentSeen& s) {
+Routine Conversations::segment(Held& h, const SegmentSeen& s) {
   Conn& c = h.conn;
   const auto d = static_cast<std::size_t>(s.direction);
-  if (!c.segments) c.opened = s.at;
-  c.segments = true;
   c.last = s.at;
+  if (!s.duplicate) {
+    c.quiet_ns = s.at.time_ns - h.heard_ns.value_or(s.at.time_ns);
+    h.heard_ns = s.at.time_ns;
+    if (s.length > 0 && !s.keepalive) ++c.data_segments[d];
+  }
+  if (h.started[d] && h.had_data && c.kafka && (s.flags & ~SegmentSeen::psh) == SegmentSeen::ack && !s.duplicate &&
+      !s.again && !s.keepalive && s.missing == 0 && s.window > 0 && c.quiet_ns < routine_quiet_s * 1'000'000'000)
+    return Routine::segment;
+  h.had_data = h.had_data || s.length > 0;
   if (!h.started[d]) {
+    if (!c.segments) c.opened = s.at;
+    c.segments = true;
     h.started[d] = true;
     h.syn[d] = s.has(SegmentSeen::syn);
     c.from_syn = h.syn[0] && h.syn[1];
@@ -98,15 +118,17 @@ void Conversations::segment(Held& h, const SegmentSeen& s) {
     c.end[d] = s.has(SegmentSeen::rst) ? End::rst : End::fin;
     c.ended[d] = s.at;
   }
+  return Routine::no;
 }
 
 void Conversations::learn_replica(Conn& c, const Request& r) {
+  if (r.version < 15 && !r.body.empty() && r.body[0] >= 0x80) return;  // it stands first, and is negative
   ReplicaSink sink;
   (void)walk(fetch_replica_.get(*r.api->request, r.version), r.body, sink);
   c.inter_broker = sink.replica >= 0;
 }
 
-void Conversations::request(Held& h, const Request& r) {
+Routine Conversations::request(Held& h, const Request& r) {
   Conn& c = h.conn;
   ++c.requests;
   if (!r.client_id_null || c.requests == 1) {
@@ -114,12 +136,26 @@ void Conversations::request(Held& h, const Request& r) {
     if (!same_text(c.client_id, kept_name(r.client_id))) {
       c.client_id = kept_name(r.client_id);
       c.spots = {};
+      h.usual_request = 0;
     }
   }
-  c.inter_broker = c.inter_broker || between_brokers(r.api_key);
+  c.last_request = r.frame.first;
+  c.waits = r.answer_expected;
+  if (r.frame.whole()) c.last_whole[static_cast<std::size_t>(Side::client)] = r.frame.first.packet;
+  c.highest_id = r.answer_expected && r.header_whole && r.correlation_id > h.highest_id;
+  if (c.highest_id) h.highest_id = r.correlation_id;
+
+  std::uint32_t like = r.client_id.size() <= max_name ? likeness(r) : 0;
+  if (like != 0) {
+    like |= std::uint32_t{r.answer_expected} << 24 | std::uint32_t{r.client_id_null} << 25;
+  } else {
+    c.inter_broker = c.inter_broker || between_brokers(r.api_key);
+    c.sasl_seen = c.sasl_seen || r.api_key == key_sasl_handshake || r.api_key == key_sasl_authenticate;
+  }
   if (r.api_key == key_fetch && !c.inter_broker && r.known) learn_replica(c, r);
-  c.sasl_seen = c.sasl_seen || r.api_key == key_sasl_handshake || r.api_key == key_sasl_authenticate;
-  if (!r.answer_expected) return;
+  const bool usual = std::exchange(h.usual_request, like) == like && like != 0;
+  const Routine routine = usual && (c.highest_id || !r.answer_expected) ? routine_of_api(r.api_key) : Routine::no;
+  if (!r.answer_expected) return routine;
   if (c.outstanding.size() >= Conn::max_outstanding) {
     h.said_of.forget(c.outstanding.front().serial);
     c.outstanding.pop_front();
@@ -136,6 +172,20 @@ void Conversations::request(Held& h, const Request& r) {
                            .size = r.frame.size,
                            .first = r.frame.first,
                            .completed = r.frame.completed});
+  return routine;
+}
+
+Routine Conversations::response(Held& h, const Response& r) {
+  Conn& c = h.conn;
+  ++c.responses;
+  if (r.frame.whole()) c.last_whole[static_cast<std::size_t>(Side::server)] = r.frame.first.packet;
+  const std::uint32_t like = r.matched && r.expected && r.version == r.request_version ? likeness(r) : 0;
+  if (like == 0) {
+    h.break_routine();
+    return Routine::no;
+  }
+  const bool in_turn = !c.outstanding.empty() && c.outstanding.front().serial == r.serial;
+  return std::exchange(h.usual_response, like) == like && in_turn ? routine_of_api(r.api_key) : Routine::no;
 }
 
 bool Conversations::take(Held& h, std::uint64_t serial, Asked& out) {

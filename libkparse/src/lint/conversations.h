@@ -5,6 +5,7 @@
 #include <bitset>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -21,6 +22,14 @@ struct Held {
   BySerial<std::bitset<max_rules>> said_of;   ///< requests that wait for an answer
   bool syn[2] = {false, false};
   bool started[2] = {false, false};   ///< a direction's first segment was seen
+  bool had_data = false;
+  std::optional<std::int64_t> heard_ns;   ///< the newest segment that is no duplicate
+  std::int64_t highest_id = INT64_MIN;
+  /// What the next request and response must be like to be routine; 0: they won't be.
+  std::uint32_t usual_request = 0, usual_response = 0;
+  std::uint64_t epoch = 0;   ///< of Desk::look_anew()
+
+  void break_routine() noexcept { usual_request = usual_response = 0; }
 };
 
 class Conversations {
@@ -34,8 +43,10 @@ class Conversations {
   [[nodiscard]] const Held* find(std::uint64_t number) const noexcept;
   void drop(std::uint64_t number);
 
-  void segment(Held&, const SegmentSeen&);
-  void request(Held&, const Request&);
+  // These keep the connection up to date, and tell whether it is routine.
+  Routine segment(Held&, const SegmentSeen&);
+  Routine request(Held&, const Request&);
+  Routine response(Held&, const Response&);   ///< before take()
   /// The request of an answer, taken out of the waiting ones; false: not known.
   bool take(Held&, std::uint64_t serial, Asked& out);
 

@@ -10,6 +10,8 @@ class EmptyValues : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.empty_values == 0 || !produced(r) || !sound(f.batch) || f.batch.control) return;
     if (Tally* const t = pairs_.get(spot(r).pair)) t->add(frame().first, static_cast<std::uint64_t>(f.empty_values));

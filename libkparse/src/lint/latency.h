@@ -23,6 +23,9 @@ struct Latency {
 class LatencyRule : public Rule {
  public:
   using Rule::Rule;
+
+  Hooks skips(Routine) const noexcept override { return these(Hook::begin_request, Hook::on_produce_answered); }
+
   virtual void answered(const Conn&, const Response&, const Latency&) = 0;
 
   void begin_request(const Conn& c, const Request& r) override {

@@ -4,7 +4,6 @@
 #include <bitset>
 #include <optional>
 #include <tuple>
-#include <unordered_map>
 #include <utility>
 
 #include "kparse/text.h"
@@ -22,14 +21,14 @@ using lint::Asked;
 using lint::Conn;
 using lint::Held;
 using lint::Hook;
+using lint::Next;
 using lint::Place;
+using lint::Routine;
 using lint::Rule;
 
 namespace {
 
 constexpr std::int16_t key_produce = 0;
-
-constexpr bool has(std::uint64_t hooks, Hook h) noexcept { return (hooks >> static_cast<unsigned>(h)) & 1; }
 
 }  // namespace
 
@@ -43,7 +42,7 @@ struct Linter::Impl final : lint::Desk {
 
   Impl(const LintOptions& o, const Cluster& c, FindingListener* listener)
       : options_(o), cluster_(c), listener_(listener), findings_(o.max_findings), compaction_(*this), body_pass_(body_rules_),
-        record_pass_(record_rules_, o.records, *this) {
+        record_pass_(rules_, o, *this) {
     for (const std::string& t : o.compacted) compaction_.add(t);
     for (const int n : lint::calling_order()) {
       const lint::RuleEntry& e = *lint::entries()[static_cast<std::size_t>(n)];
@@ -51,37 +50,33 @@ struct Linter::Impl final : lint::Desk {
       Loaded& l = loaded_[static_cast<std::size_t>(n)];
       l.options = lint::values_of(o, e.info);
       l.rule = e.make(*this, e.info, l.options.data());
-      for (unsigned h = 0; h < static_cast<unsigned>(Hook::count_); ++h)
-        if (has(e.hooks, static_cast<Hook>(h))) lists_[h].push_back(l.rule.get());
-      numbers_.emplace(&e.info, n);
+      l.rule->set_number(n);
+      rules_.add(*l.rule, e.hooks, o.short_cuts);
       for (const std::string_view id : e.info.instead)
         if (const int other = lint::rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
       telling_[static_cast<std::size_t>(n)] = e.info.severity > Severity::info;
     }
     for (const std::string_view id : {"KP-APIV-HDR", "KP-TAGBUF"})
       if (const int n = lint::rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
-    of_produce_ = lists_;
-    for (auto& rules : of_produce_) std::erase_if(rules, [](const Rule* r) { return !r->wants_produce(); });
     body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
-    record_rules_ = {list(Hook::begin_batch), list(Hook::on_header),  list(Hook::end_record),
-                     list(Hook::end_batch),   list(Hook::on_partial), list(Hook::end_records),
-                     list(Hook::on_null_header), list(Hook::on_repeated_header), list(Hook::end_bad_batch),
-                     list(Hook::end_packed_batch)};
   }
 
-  const std::vector<Rule*>& list(Hook h) const noexcept { return lists_[static_cast<std::size_t>(h)]; }
+  const std::vector<Rule*>& list(Hook h) const noexcept { return rules_.of(h); }
   [[nodiscard]] bool wanted(Hook h) const noexcept { return !list(h).empty(); }
 
   template <class F, class... A>
   [[gnu::always_inline]] void each(Hook h, F f, const A&... args) {
     for (Rule* r : list(h)) (r->*f)(args...);
   }
-  /// begin_* and end_* of a Request or Response.
-  template <class F, class M, class... A>
-  [[gnu::always_inline]] void each_of(Hook h, F f, const M& m, const A&... args) {
+  template <class F, class... A>
+  [[gnu::always_inline]] void each(Hook h, Routine routine, F f, const A&... args) {
+    for (Rule* r : rules_.of(h, routine)) (r->*f)(args...);
+  }
+  /// Of what rules may attend.
+  template <class F, class M>
+  [[gnu::always_inline]] void each_of(Next next, Hook h, Routine routine, F f, const M& m) {
     const Conn& c = *conn_;
-    for (Rule* r : (m.api_key == key_produce ? of_produce_ : lists_)[static_cast<std::size_t>(h)])
-      (r->*f)(c, m, args...);
+    for (Rule* r : rules_.of(h, routine, std::exchange(c.attending[static_cast<std::size_t>(next)], 0))) (r->*f)(c, m);
   }
   void header_tags(Bytes tags) {
     if (tags.size() > 1) each(Hook::on_header_tags, &Rule::on_header_tags, tags);
@@ -90,6 +85,17 @@ struct Linter::Impl final : lint::Desk {
   Held& enter(const ConversationInfo& info) {
     held_ = &conversations_.of(info);
     conn_ = &held_->conn;
+    return *held_;
+  }
+  Held& enter_frame(const ConversationInfo& info) {
+    Held& h = enter(info);
+    leave();
+    if (std::exchange(h.epoch, epoch_) != epoch_) h.break_routine();
+    return h;
+  }
+  /// For what comes between frames.
+  Held& interrupt(const ConversationInfo& info) {
+    enter(info).break_routine();
     return *held_;
   }
   /// What rules said of the request whose answer is at hand.
@@ -102,13 +108,13 @@ struct Linter::Impl final : lint::Desk {
   }
   void leave() noexcept {
     frames_ = {};
+    not_routine();
     here_.reset();
     asked_said_ = nullptr;
   }
 
   // Desk.
-  bool found(const RuleInfo& rule, const Place& p) override {
-    const int n = numbers_.find(&rule)->second;
+  bool found(const RuleInfo& rule, int n, const Place& p) override {
     if (p.instead) {
       for (const std::string_view id : *p.instead)
         if (said_here(id)) return false;
@@ -176,13 +182,11 @@ struct Linter::Impl final : lint::Desk {
   lint::Compaction compaction_;
   lint::Conversations conversations_;
   lint::BodyRules body_rules_;
-  lint::RecordRules record_rules_;
+  lint::Roster rules_;
   lint::BodyPass body_pass_;
   lint::RecordPass record_pass_;
   bool records_lent_ = false;   ///< somebody else opens them
   std::array<Loaded, lint::max_rules> loaded_;
-  std::array<std::vector<Rule*>, static_cast<std::size_t>(Hook::count_)> lists_, of_produce_;
-  std::unordered_map<const RuleInfo*, int> numbers_;   ///< findings may come with every frame: no search by id
   std::bitset<lint::max_rules> telling_;   ///< rules whose word counts for others: what is known about the whole of traffic isn't
 
   std::bitset<lint::max_rules> misreading_;   ///< where these speak of it an answer says something else than was read
@@ -209,7 +213,7 @@ struct Linter::Impl final : lint::Desk {
   std::optional<std::int32_t> throttle_ms_;
 
   Held* held_ = nullptr;
-  using Desk::frames_, Desk::conn_, Desk::spot_;
+  using Desk::frames_, Desk::conn_, Desk::spot_, Desk::routine_, Desk::responses_;
   Asked asked_;
   std::bitset<lint::max_rules> here_;                    ///< rules that spoke of the frame at hand
   std::bitset<lint::max_rules> asked_bits_;
@@ -222,7 +226,7 @@ Linter::Linter(const LintOptions& options, const Cluster& cluster, FindingListen
 Linter::~Linter() = default;
 
 RecordListener* Linter::record_listener() noexcept {
-  if (!impl_->record_rules_.any()) return nullptr;
+  if (!impl_->rules_.any(lint::record_hooks)) return nullptr;
   impl_->records_lent_ = true;
   return &impl_->record_pass_;
 }
@@ -276,14 +280,13 @@ void Linter::on_conversation(const ConversationInfo& c) {
 
 void Linter::begin_request(const ConversationInfo& c, const Request& r) {
   Impl& i = *impl_;
-  Held& h = i.enter(c);
+  Held& h = i.enter_frame(c);
   h.conn.tls = h.conn.tls || c.tls != nullptr;
-  i.leave();
   i.frames_.request = &r;
-  i.conversations_.request(h, r);
-  i.compaction_.request(r);
+  i.routine_ = i.conversations_.request(h, r);
+  if (i.routine_ == Routine::no) i.compaction_.request(r);
   i.header_tags(lint::header_tags(r));
-  i.each_of(Hook::begin_request, &Rule::begin_request, r);
+  i.each_of(Next::request, Hook::begin_request, i.routine_, &Rule::begin_request, r);
 }
 
 void Linter::end_request(const ConversationInfo& c, const Request& r, const Error& e) {
@@ -291,24 +294,25 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   Held& h = i.enter(c);
   if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
     i.body_pass_.body(*r.api->request, r.version, r.body);
-  i.each_of(Hook::end_request, &Rule::end_request, r, e);
+  i.each(Hook::end_request, e ? Routine::no : i.routine_, &Rule::end_request, *i.conn_, r, e);
   if ((i.here_ & i.telling_).any() && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();
 }
 
 void Linter::begin_response(const ConversationInfo& c, const Response& r) {
   Impl& i = *impl_;
-  Held& h = i.enter(c);
-  i.leave();
-  ++h.conn.responses;
+  Held& h = i.enter_frame(c);
+  ++i.responses_;
+  i.routine_ = i.conversations_.response(h, r);
   i.frames_.response = &r;
   if (r.matched && i.conversations_.take(h, r.serial, i.asked_)) {
     i.frames_.asked = &i.asked_;
     i.recall(h, r.serial);
   }
-  i.compaction_.response(r);
+  h.conn.waits = !h.conn.outstanding.empty();
+  if (i.routine_ == Routine::no) i.compaction_.response(r);
   i.header_tags(lint::header_tags(r));
-  i.each_of(Hook::begin_response, &Rule::begin_response, r);
+  i.each_of(Next::response, Hook::begin_response, i.routine_, &Rule::begin_response, r);
 }
 
 void Linter::end_response(const ConversationInfo& c, const Response& r, const Error& e) {
@@ -316,37 +320,47 @@ void Linter::end_response(const ConversationInfo& c, const Response& r, const Er
   i.enter(c);
   if (i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
     i.body_pass_.body(*r.api->response, r.version, r.body);
-  i.tell_answered(r, e);
-  i.each_of(Hook::end_response, &Rule::end_response, r, e);
+  if (!i.errors_.empty() || i.throttle_ms_) i.tell_answered(r, e);
+  i.each(Hook::end_response, e ? Routine::no : i.routine_, &Rule::end_response, *i.conn_, r, e);
   i.leave();
 }
 
 void Linter::on_error(const ErrorSeen& e) {
+  impl_->not_routine();
   if (impl_->wanted(Hook::on_error)) impl_->errors_.push_back({e, std::string(e.topic.name), std::string(e.group)});
 }
 
 void Linter::on_acks(std::int16_t acks) {
   auto& waiting = impl_->held_->conn.outstanding;
   if (!waiting.empty() && waiting.back().api_key == key_produce) waiting.back().acks = acks;
-  impl_->each(Hook::on_acks, &Rule::on_acks, acks);
+  if (acks != 1 && acks != -1) impl_->not_routine();
+  impl_->each(Hook::on_acks, impl_->routine_, &Rule::on_acks, acks);
 }
 
 void Linter::on_transactional_id(std::string_view t) {
+  impl_->frames_.transactional = !t.empty();
   impl_->each(Hook::on_transactional_id, &Rule::on_transactional_id, t);
 }
 
 void Linter::on_records(const RecordsSeen& r) {
   impl_->spot_.reset();
-  impl_->each(Hook::on_records, &Rule::on_records, r);
-  if (!impl_->record_rules_.any()) return;
+  impl_->frames_.has_records = true;
+  impl_->each(Hook::on_records, lint::routine_of(r.via), &Rule::on_records, r);
+  if (!impl_->rules_.any(lint::record_hooks)) return;
   impl_->record_pass_.begin(r);
   if (!impl_->records_lent_) impl_->record_pass_.read();
 }
 
 void Linter::on_produce_answered(const ProduceAnswered& p) {
-  impl_->each(Hook::on_produce_answered, &Rule::on_produce_answered, p);
+  impl_->each(Hook::on_produce_answered, p.error == 0 ? Routine::produce : Routine::no, &Rule::on_produce_answered, p);
 }
-void Linter::on_partition(const PartitionSeen& p) { impl_->each(Hook::on_partition, &Rule::on_partition, p); }
+void Linter::on_partition(const PartitionSeen& p) {
+  Impl& i = *impl_;
+  ++i.frames_.partitions;
+  if (!i.frames_.has_records && i.frames_.request && i.routine_ == Routine::produce) i.not_routine();
+  i.each(Hook::on_partition, p.topic.name.empty() ? Routine::no : i.routine_, &Rule::on_partition, p);
+  if (p.partition >= 0) i.frames_.has_records = false;
+}
 void Linter::on_topic_id(const TopicIdSeen& t) { impl_->each(Hook::on_topic_id, &Rule::on_topic_id, t); }
 void Linter::on_broker(const BrokerSeen& b) { impl_->each(Hook::on_broker, &Rule::on_broker, b); }
 
@@ -362,7 +376,7 @@ void Linter::on_throttle(std::int32_t ms) { impl_->throttle_ms_ = ms; }
 
 void Linter::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
   Impl& i = *impl_;
-  Held& h = i.enter(c);
+  Held& h = i.interrupt(c);
   Asked asked;
   if (!i.conversations_.take(h, serial, asked)) return;
   i.recall(h, serial);
@@ -371,30 +385,30 @@ void Linter::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
 }
 
 void Linter::on_sasl(const ConversationInfo& c, const SaslToken& t) {
-  Held& h = impl_->enter(c);
+  Held& h = impl_->interrupt(c);
   h.conn.sasl_seen = true;
   impl_->each(Hook::on_sasl, &Rule::on_sasl, h.conn, t);
 }
 
 void Linter::on_gap(const ConversationInfo& c, const Gap& g) {
-  Held& h = impl_->enter(c);
+  Held& h = impl_->interrupt(c);
   h.conn.lost[static_cast<std::size_t>(g.from)] = true;
   impl_->each(Hook::on_gap, &Rule::on_gap, h.conn, g);
 }
 
 void Linter::on_resync(const ConversationInfo& c, Side side, std::uint64_t skipped) {
-  Held& h = impl_->enter(c);
+  Held& h = impl_->interrupt(c);
   impl_->each(Hook::on_resync, &Rule::on_resync, h.conn, side, skipped);
 }
 
 void Linter::on_other(const ConversationInfo& c, Side side, std::string_view what, Stamp at) {
-  Held& h = impl_->enter(c);
+  Held& h = impl_->interrupt(c);
   h.conn.tls = h.conn.tls || what == "TLS";
   impl_->each(Hook::on_other, &Rule::on_other, h.conn, side, what, at);
 }
 
 void Linter::on_not_a_frame(const ConversationInfo& c, const NotAFrame& n) {
-  Held& h = impl_->enter(c);
+  Held& h = impl_->interrupt(c);
   impl_->each(Hook::on_not_a_frame, &Rule::on_not_a_frame, h.conn, n);
 }
 
@@ -423,7 +437,7 @@ void Linter::on_partition_fetched(const PartitionFetched& p) {
 void Linter::on_txn_answer(const TxnCall& t, const TxnAnswer& a) {
   impl_->each(Hook::on_txn_answer, &Rule::on_txn_answer, t, a);
 }
-void Linter::on_batch(const BatchSeen& b) { impl_->each(Hook::on_batch, &Rule::on_batch, b); }
+void Linter::on_batch(const BatchSeen& b) { impl_->each(Hook::on_batch, lint::routine_of(b.via), &Rule::on_batch, b); }
 void Linter::on_leader(const LeaderTold& l) { impl_->each(Hook::on_leader, &Rule::on_leader, l); }
 void Linter::on_coordinator(const CoordinatorTold& c) { impl_->each(Hook::on_coordinator, &Rule::on_coordinator, c); }
 void Linter::on_versions(const VersionsTold& v) { impl_->each(Hook::on_versions, &Rule::on_versions, v); }
@@ -431,8 +445,7 @@ void Linter::on_versions(const VersionsTold& v) { impl_->each(Hook::on_versions,
 void Linter::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
   Impl& i = *impl_;
   Held& h = i.enter(c);
-  i.conversations_.segment(h, s);
-  i.each(Hook::on_segment, &Rule::on_segment, h.conn, s);
+  i.each_of(Next::segment, Hook::on_segment, i.conversations_.segment(h, s), &Rule::on_segment, s);
 }
 
 }  // namespace kparse

@@ -14,11 +14,15 @@ class MarkedTopics : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen&) override { here_ = true; }
   void end_record(const RecordsSeen& r, const Batch&, const Record& record) override {
     if (!std::exchange(here_, false) || records_++ > 0) return;
     if (Topic* const t = topics_.get(spot(r).topic); t && t->records.count == 0) remember(t->first, record);
   }
+  bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
+  void on_alike(const RecordsSeen&, std::uint64_t records) override { records_ += records; }
   void end_batch(const RecordsSeen& r, const BatchFacts&, const Error&) override {
     const std::uint64_t records = std::exchange(records_, 0);
     if (records == 0) return;

@@ -15,8 +15,11 @@ class OldCallRule : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (!r.api || !r.header_whole || c.inter_broker || !is_old(*r.api, r.version)) return;
+    attend(c, Next::request);
     std::vector<Call>& calls = calls_[c];
     for (Call& k : calls) {
       if (k.api != r.api || k.version != r.version) continue;

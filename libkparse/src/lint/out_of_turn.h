@@ -22,6 +22,9 @@ struct PassedOver {
 class OutOfTurnRule : public Rule {
  public:
   using Rule::Rule;
+
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   virtual void late(const Conn&, const PassedOver&, const Response&) {}
   virtual void never(const Conn&, const PassedOver&) {}
 
@@ -43,6 +46,7 @@ class OutOfTurnRule : public Rule {
       if (!room_.beside(st->passed.size(), !c.lost[0] && !c.lost[1] && !st->resynced)) break;
       st->passed.push_back({a, r.correlation_id, r.frame.first});
     }
+    if (st && !st->passed.empty()) attend(c, Next::response);
   }
   void on_resync(const Conn& c, Side, std::uint64_t) override { state_[c].resynced = true; }
 

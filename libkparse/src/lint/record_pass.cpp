@@ -2,186 +2,159 @@
 #include "lint/record_pass.h"
 
 #include <algorithm>
-#include <bit>
 #include <limits>
 
+#include "kparse/carriers.h"
 #include "kparse/record_walk.h"
 
 namespace kparse::lint {
+namespace {
 
 struct RecordPassSink : RecordSink {
-  explicit RecordPassSink(RecordPass& p) : pass(p), rules(p.rules_) {}
-
   RecordPass& pass;
-  const RecordRules& rules;
-  const RecordsSeen* field = nullptr;
-  std::int32_t batches = 0;
-  std::uint64_t looked_at = 0;   ///< batches for how their numbers are written
-  std::int64_t before = 0;
-  // As in BatchFacts, kept here while the loop runs.
-  std::int32_t read = 0, odd_at = -1, unordered_at = -1, negative_at = -1, null_keys = 0, null_values = 0, empty = 0,
-               largest_headers = 0;
-  std::int64_t odd_delta = 0, last = -1, largest = 0, min_time = 0, max_time = 0;
-  SchemaIds key_ids, value_ids;
-
-  // Who writes odd ones always does: of much traffic a share tells.
-  bool look_at_numbers() noexcept {
-    constexpr std::uint64_t all = 4096, then_one_of = 16;
-    return ++looked_at <= all || looked_at % then_one_of == 0;
-  }
 
   bool begin_batch(const Batch& b) noexcept {
-    for (Rule* r : rules.begin_batch) r->begin_batch(*field, b);
-    read = null_keys = null_values = empty = 0;
-    odd_at = unordered_at = negative_at = -1;
-    odd_delta = largest = 0;
-    largest_headers = 0;
-    key_ids.clear();
-    value_ids.clear();
-    last = -1;
-    min_time = std::numeric_limits<std::int64_t>::max();
-    max_time = std::numeric_limits<std::int64_t>::min();
+    pass.begin_batch(b);
     return true;
   }
-
-  void record(const Batch& b, const Record& r) noexcept {
-    const auto delta = static_cast<std::int64_t>(static_cast<std::uint64_t>(r.offset) - static_cast<std::uint64_t>(b.base_offset));
-    if (delta != r.index && odd_at < 0) {
-      odd_at = r.index;
-      odd_delta = delta;
-    }
-    if (read == 0) {
-      last = r.offset;
-    } else {
-      if (r.offset <= before && unordered_at < 0) unordered_at = r.index;
-      last = std::max(last, r.offset);
-    }
-    before = r.offset;
-    min_time = std::min(min_time, r.timestamp);
-    max_time = std::max(max_time, r.timestamp);
-    if (r.timestamp < 0 && negative_at < 0) negative_at = r.index;
-    null_keys += r.key.data() == nullptr;
-    if (!r.value.data()) {
-      ++null_values;
-    } else {
-      empty += r.value.empty() && r.key.data();
-    }
-    const auto size = static_cast<std::int64_t>(r.key.size() + r.value.size() + r.headers.size());
-    largest = std::max(largest, size);
-    largest_headers = std::max(largest_headers, static_cast<std::int32_t>(r.headers.size()));
-    key_ids.add(r.key);
-    value_ids.add(r.value);
-    ++read;
-    if (r.header_count > 0 && rules.headers()) headers(b, r);
-  }
-
-  void headers(const Batch& b, const Record& r) noexcept {
-    HeaderReader reader(r);
-    RecordHeader h;
-    std::uint64_t ends = 0;
-    const std::uint64_t serial = ++pass.records_;
-    for (std::int32_t i = 0; reader.next(h); ++i) {
-      if (!h.value.data()) [[unlikely]]
-        for (Rule* rule : rules.null_header) rule->on_null_header(*field, b, {.header = h, .record = r});
-      RecordPass::Name* const n = pass.name(static_cast<std::size_t>(i), h.name);
-      if (!n) continue;
-      if (n->seen_in == serial) [[unlikely]] {
-        ++n->times;
-        for (Rule* rule : rules.repeated_header)
-          rule->on_repeated_header(*field, b, {.header = h, .record = r}, n->times);
-      } else {
-        n->seen_in = serial;
-        n->times = 1;
-      }
-      if (n->wanted_by.empty()) continue;
-      ends |= n->ends;
-      for (Rule* rule : n->wanted_by) rule->on_header(*field, b, {.header = h, .record = r});
-    }
-    for (; ends != 0; ends &= ends - 1)
-      rules.end_record[static_cast<std::size_t>(std::countr_zero(ends))]->end_record(*field, b, r);
-  }
-
-  void end_batch(const Batch& b, const Error& e) noexcept {
-    const std::uint64_t room = field->records.size() - std::min<std::uint64_t>(b.position, field->records.size());
-    const auto size = b.batch_length < 0 ? 12u : static_cast<std::uint64_t>(b.batch_length) + 12;
-    BatchFacts f{.batch = b,
-                 .bytes = field->records.subspan(field->records.size() - room, std::min(room, size)),
-                 .odd_varints = {}};
-    ++batches;
-    f.opened = b.readable && pass.options_.open;
-    f.complete = f.opened && !e;
-    f.records = read;
-    f.last_offset = last;
-    f.odd_delta_at = odd_at;
-    f.odd_delta = odd_delta;
-    f.unordered_at = unordered_at;
-    f.min_time = read > 0 ? min_time : 0;
-    f.max_time = read > 0 ? max_time : 0;
-    f.negative_time_at = negative_at;
-    f.null_keys = null_keys;
-    f.null_values = null_values;
-    f.empty_values = empty;
-    f.largest_record = largest;
-    f.largest_headers = largest_headers;
-    f.key_ids = key_ids.found() > 0 ? &key_ids : nullptr;
-    f.value_ids = value_ids.found() > 0 ? &value_ids : nullptr;
-    if (f.opened && b.magic == 2 && !b.draft && look_at_numbers()) f.odd_varints = odd_varints(b.opened, b.count);
-    for (Rule* r : rules.end_batch) r->end_batch(*field, f, e);
-    if (b.codec != Codec::none)
-      for (Rule* r : rules.packed_batch) r->end_packed_batch(*field, f, e);
-    if (e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) [[unlikely]]
-      for (Rule* r : rules.bad_batch) r->end_bad_batch(*field, f, e);
-  }
-
-  void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
-    for (Rule* r : rules.partial) r->on_partial(*field, bytes, need);
-  }
+  [[gnu::always_inline]] void record(const Batch&, const Record& r) noexcept { pass.add(r, false); }
+  void end_batch(const Batch& b, const Error& e) noexcept { pass.end_batch(b, e); }
+  void partial(std::uint64_t bytes, std::uint64_t need) noexcept { pass.partial(bytes, need); }
 };
 
-RecordPass::RecordPass(const RecordRules& rules, const RecordOptions& options, Desk& desk)
-    : rules_(rules), options_(options), sink_(std::make_unique<RecordPassSink>(*this)), room_(desk, "header names", 100'000) {}
-RecordPass::~RecordPass() = default;
+/// Is the end of a batch routine that began so, and has no error or wrong CRC? Rules that skip end_batch rely on this.
+bool regular(const BatchFacts& f, const Frames& frames) noexcept {
+  const Batch& b = f.batch;
+  if (b.control || f.records == 0 || f.records != b.count || b.last_offset_delta != f.records - 1) return false;
+  if (f.odd_delta_at >= 0 || f.unordered_at >= 0 || f.largest_headers > routine_headers) return false;
+  if (b.timestamp_type != TimestampType::CreateTime || b.max_timestamp != f.max_time) return false;
+  if (!f.odd_varints.overlong.encoding.empty() || !f.odd_varints.too_big.encoding.empty()) return false;
+  if (!frames.request) return true;
+  // What only a producer is blamed for.
+  if (f.empty_values > 0 || f.negative_time_at >= 0 || (b.producer_id >= 0 && b.base_sequence < 0)) return false;
+  if (b.transactional && (b.producer_id < 0 || !frames.transactional)) return false;
+  return f.max_time <= frames.request->frame.first.time_ns / 1'000'000 + routine_ahead_hours * 3'600'000;
+}
 
-void RecordPass::begin(const RecordsSeen& seen) noexcept {
-  sink_->field = &seen;
-  sink_->batches = 0;
+}  // namespace
+
+RecordPass::RecordPass(Roster& rules, const LintOptions& options, Desk& desk)
+    : rules_(rules), desk_(desk), options_(options.records), short_cuts_(options.short_cuts), headers_(rules, desk) {
+  summary_ = this;
 }
 
 void RecordPass::read() {
-  read_records(sink_->field->records, options_, scratch_, *sink_);
+  RecordPassSink sink{{}, *this};
+  read_records(field_->records, options_, scratch_, sink);
   end_records();
 }
 
-void RecordPass::begin_batch(const Batch& b) noexcept { (void)sink_->begin_batch(b); }
-void RecordPass::record(const Batch& b, const Record& r) noexcept { sink_->record(b, r); }
-void RecordPass::end_batch(const Batch& b, const Error& e) noexcept { sink_->end_batch(b, e); }
-void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept { sink_->partial(bytes, need); }
-void RecordPass::end_records() noexcept {
-  for (Rule* r : rules_.end_records) r->end_records(*sink_->field, sink_->batches);
+void RecordPass::begin_batch(const Batch& b) noexcept {
+  batch_ = &b;
+  begin_sums(b);
+  odd_delta_at_ = unordered_at_ = -1;
+  odd_delta_ = largest_headers_ = 0;
+  highest_ = std::numeric_limits<std::int64_t>::min();
+  key_ids_.clear();
+  value_ids_.clear();
+  if (!b.readable || b.magic != 2 || b.draft || (batches_ > 0 && routine_ == Routine::produce)) routine_ = Routine::no;
+  for (Rule* r : rules_.of(Hook::begin_batch, routine_)) r->begin_batch(*field_, b);
 }
 
-RecordPass::Name* RecordPass::look_up(std::size_t place, std::string_view text) {
-  Name* found = nullptr;
-  if (const auto at = by_text_.find(text); at != by_text_.end()) {
-    found = at->second;
-  } else if (room_.beside(names_.size())) {
-    auto n = std::make_unique<Name>();
-    n->text = text;
-    for (Rule* r : rules_.header) {
-      if (!r->wants_header(text)) continue;
-      n->wanted_by.push_back(r);
-      const auto end = std::ranges::find(rules_.end_record, r);   // at most 64 of them: as many as rules about headers
-      if (end != rules_.end_record.end()) n->ends |= std::uint64_t{1} << (end - rules_.end_record.begin());
+void RecordPass::out_of_step(std::int64_t offset) noexcept {
+  const auto delta =
+      static_cast<std::int64_t>(static_cast<std::uint64_t>(offset) - static_cast<std::uint64_t>(batch_->base_offset));
+  if (delta != records_ && odd_delta_at_ < 0) {
+    odd_delta_at_ = records_;
+    odd_delta_ = delta;
+  }
+  if (records_ == 0) return;
+  if (offset <= offset_ && unordered_at_ < 0) unordered_at_ = records_;
+  highest_ = std::max(highest_, offset_);
+}
+
+inline void RecordPass::watch_traceparent(const Record& r) noexcept {
+  const Bytes value = headers_.traceparent();
+  watch_.test = value.data() ? &valid_traceparent : nullptr;
+  watch_.at = value.data() ? static_cast<std::size_t>(value.data() - r.headers.data()) : 0;
+  watch_.size = value.size();
+}
+
+inline void RecordPass::tell_alike() noexcept {
+  if (alike_ > 0) headers_.on_alike(*field_, std::exchange(alike_, 0));
+  counting_ = false;
+}
+
+void RecordPass::headers(const Record& r) noexcept {
+  largest_headers_ = std::max(largest_headers_, static_cast<std::int32_t>(r.headers.size()));
+  if (!rules_.any(header_hooks)) return;
+  const bool usual = short_cuts_ && headers_.read_usual(r);
+  if (counting_) {
+    if (usual) {
+      watch_traceparent(r);
+      if (count_alike(r)) return;
     }
-    by_text_.emplace(n->text, n.get());
-    found = n.get();
-    names_.push_back(std::move(n));
+    tell_alike();
   }
-  if (place < 64) {
-    if (place >= at_place_.size()) at_place_.resize(place + 1);
-    at_place_[place] = found;
-  }
-  return found;
+  if (!usual) return headers_.show_any(*field_, *batch_, r);
+  headers_.show_usual(*field_, *batch_, r);
+  if (records_ >= batch_->count || !headers_.counts_alike(*field_)) return;
+  counting_ = true;
+  watch_traceparent(r);
+  watch_.outcome = valid_traceparent(headers_.traceparent());
+}
+
+// Who writes odd ones always does: of much traffic a share tells.
+inline bool RecordPass::look_at_numbers() noexcept {
+  constexpr std::uint64_t all = 4096, then_one_of = 16;
+  return ++looked_at_ <= all || looked_at_ % then_one_of == 0;
+}
+
+void RecordPass::end_batch(const Batch& b, const Error& e) noexcept {
+  tell_alike();
+  ++batches_;
+  const RecordsSeen& field = *field_;
+  const std::uint64_t room = field.records.size() - std::min<std::uint64_t>(b.position, field.records.size());
+  const auto size = b.batch_length < 0 ? 12u : static_cast<std::uint64_t>(b.batch_length) + 12;
+  const bool opened = b.readable && options_.open, any = records_ > 0;
+  const bool numbers = opened && b.magic == 2 && !b.draft && look_at_numbers();
+  const BatchFacts f{.batch = b,
+                     .bytes = field.records.last(room).first(std::min(room, size)),
+                     .opened = opened,
+                     .complete = opened && !e,
+                     .records = records_,
+                     .last_offset = any ? std::max(highest_, offset_) : -1,
+                     .odd_delta_at = odd_delta_at_,
+                     .odd_delta = odd_delta_,
+                     .unordered_at = unordered_at_,
+                     .min_time = any ? min_time_ : 0,
+                     .max_time = any ? max_time_ : 0,
+                     .negative_time_at = negative_time_at_,
+                     .null_keys = null_keys_,
+                     .null_values = null_values_,
+                     .empty_values = empty_values_,
+                     .largest_record = static_cast<std::int64_t>(largest_),
+                     .largest_headers = largest_headers_,
+                     .key_ids = key_ids_.found() > 0 ? &key_ids_ : nullptr,
+                     .value_ids = value_ids_.found() > 0 ? &value_ids_ : nullptr,
+                     .odd_varints = numbers ? odd_varints(b.opened, b.count) : OddVarints{}};
+  const bool bad = e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0;
+  const Routine routine = !bad && regular(f, desk_.frames()) ? routine_ : Routine::no;
+  for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
+  if (b.codec != Codec::none)
+    for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
+  if (bad) [[unlikely]]
+    for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
+}
+
+void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+  routine_ = Routine::no;
+  for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
+}
+
+void RecordPass::end_records() noexcept {
+  if (batches_ == 0 && routine_ == Routine::produce) routine_ = Routine::no;
+  for (Rule* r : rules_.of(Hook::end_records, routine_)) r->end_records(*field_, batches_);
 }
 
 }  // namespace kparse::lint

@@ -2,72 +2,66 @@
 // One pass over the records of a field, for all rules that look at batches, records or their headers.
 #pragma once
 
-#include <memory>
-#include <string>
-#include <unordered_map>
-#include <vector>
-
 #include "kparse/compress.h"
 #include "kparse/record_listener.h"
-#include "lint/rule.h"
+#include "kparse/record_summary.h"
+#include "lint/header_pass.h"
 
 namespace kparse::lint {
 
-/// Who wants to hear of it; in calling order.
-struct RecordRules {
-  std::vector<Rule*> begin_batch, header, end_record, end_batch, partial, end_records;
-  std::vector<Rule*> null_header, repeated_header, bad_batch, packed_batch;
-  [[nodiscard]] bool headers() const noexcept {
-    return !(header.empty() && null_header.empty() && repeated_header.empty());
-  }
-  [[nodiscard]] bool any() const noexcept {
-    return !(begin_batch.empty() && header.empty() && end_record.empty() && end_batch.empty() &&
-             partial.empty() && end_records.empty() && null_header.empty() && repeated_header.empty() &&
-             bad_batch.empty() && packed_batch.empty());
-  }
-};
+inline constexpr Hooks header_hooks = these(Hook::on_header, Hook::on_null_header, Hook::on_repeated_header);
+/// Records are opened where a rule has one of these.
+inline constexpr Hooks record_hooks =
+    header_hooks | these(Hook::begin_batch, Hook::end_record, Hook::end_batch, Hook::end_bad_batch,
+                         Hook::end_packed_batch, Hook::on_partial, Hook::end_records);
 
-struct RecordPassSink;
+[[nodiscard]] constexpr Routine routine_of(Via v) noexcept {
+  return v == Via::produce ? Routine::produce : v == Via::fetch ? Routine::fetch : Routine::no;
+}
 
-class RecordPass final : public RecordListener {
+class RecordPass final : public RecordListener, public RecordSummary {
  public:
-  RecordPass(const RecordRules&, const RecordOptions&, Desk&);
-  ~RecordPass() override;
+  RecordPass(Roster&, const LintOptions&, Desk&);
 
   /// What follows is about this field, which must outlive it.
-  void begin(const RecordsSeen&) noexcept;
+  void begin(const RecordsSeen& seen) noexcept {
+    field_ = &seen;
+    batches_ = 0;
+    routine_ = routine_of(seen.via);
+  }
   /// Opens it; or else whoever does calls these.
   void read();
   void begin_batch(const Batch&) noexcept override;
-  void record(const Batch&, const Record&) noexcept override;
+  void record(const Batch&, const Record& r) noexcept override { add(r, false); }
   void end_batch(const Batch&, const Error&) noexcept override;
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept override;
   void end_records() noexcept override;
 
  private:
-  friend struct RecordPassSink;
-  struct Name {
-    std::string text;
-    std::vector<Rule*> wanted_by;
-    std::uint64_t ends = 0;      ///< ... those of them that want the record's end, too: bits, by place in RecordRules
-    std::uint64_t seen_in = 0;   ///< the newest record that has it
-    std::int32_t times = 0;      ///< ... so often
-  };
-  Name* name(std::size_t place, std::string_view text) {
-    Name* const last = place < at_place_.size() ? at_place_[place] : nullptr;
-    return last && same_text(last->text, text) ? last : look_up(place, text);
-  }
-  Name* look_up(std::size_t place, std::string_view);
+  void out_of_step(std::int64_t offset) noexcept override;
+  void key_begins_with_zero(Bytes b) noexcept override { key_ids_.add(b); }
+  void value_begins_with_zero(Bytes b) noexcept override { value_ids_.add(b); }
+  void headers(const Record&) noexcept override;
+  void watch_traceparent(const Record&) noexcept;
+  void tell_alike() noexcept;
+  bool look_at_numbers() noexcept;
 
-  const RecordRules& rules_;
-  RecordOptions options_;
+  Roster& rules_;
+  const Desk& desk_;
+  const RecordOptions options_;
+  const bool short_cuts_;
+  const RecordsSeen* field_ = nullptr;
+  const Batch* batch_ = nullptr;
+  Routine routine_ = Routine::no;  ///< of the field, so far
+  std::int32_t batches_ = 0;
+  std::uint64_t looked_at_ = 0;  ///< batches for how their numbers are written
+  // As in BatchFacts.
+  std::int32_t odd_delta_at_ = -1, unordered_at_ = -1, largest_headers_ = 0;
+  std::int64_t odd_delta_ = 0;
+  std::int64_t highest_ = 0;  ///< of the offsets that came before one out of step
+  SchemaIds key_ids_, value_ids_;
+  HeaderPass headers_;
   Scratch scratch_;
-  std::unique_ptr<RecordPassSink> sink_;
-  std::unordered_map<std::string_view, Name*> by_text_;
-  std::vector<std::unique_ptr<Name>> names_;
-  std::vector<Name*> at_place_;   ///< what stood there last: records of a topic mostly have the same names in order
-  Room room_;   ///< for names: rules aren't asked about others
-  std::uint64_t records_ = 0;   ///< with headers, so far
 };
 
 }  // namespace kparse::lint

@@ -29,6 +29,8 @@ class TooLargeRule : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
   void end_batch(const RecordsSeen& s, const BatchFacts& b, const Error&) override {
     if (s.via != Via::produce || !frames().request) return;
     if (!field_open_) field_ = {.key = partition_key(s.topic, s.partition)};

@@ -19,6 +19,7 @@
 #include "lint/connection.h"
 #include "lint/facts.h"
 #include "lint/room.h"
+#include "lint/routine.h"
 #include "lint/text.h"
 #include "lint/witness.h"
 
@@ -29,6 +30,9 @@ struct Frames {
   const Request* request = nullptr;     ///< one of these two
   const Response* response = nullptr;
   const Asked* asked = nullptr;         ///< of a response: its request, if it was seen
+  std::uint32_t partitions = 0;         ///< on_partition so far
+  bool has_records = false;             ///< on_records came for the partition at hand
+  bool transactional = false;           ///< it has named a transactional id
 };
 
 /// Where something was found. What isn't given is taken from the connection and frame at hand.
@@ -59,7 +63,7 @@ class Desk {
   /// Counts it, unless a rule of `instead` has spoken of the frame at hand (or, of a response, of its request). True
   /// when it is the first of its kind, or renewed: it wants a message, say(). In the end findings also go that have one
   /// of `instead` for the same conversation, or the same client, and the same topic and group where both have one.
-  virtual bool found(const RuleInfo&, const Place&) = 0;
+  virtual bool found(const RuleInfo&, int number, const Place&) = 0;
   virtual void say(Text&&) = 0;
   /// Did this rule (by id) find something in the frame at hand, or (for a response) in its request?
   [[nodiscard]] virtual bool said_here(std::string_view id) const = 0;
@@ -73,6 +77,13 @@ class Desk {
   [[nodiscard]] virtual std::string name_of(const TopicRef&) const = 0;
   /// By --compacted, or a cleanup.policy that was seen.
   [[nodiscard]] virtual bool compacted(std::string_view topic) const = 0;
+
+  /// Of all connections, with the one at hand: tells whether what a rule has kept is of this one.
+  [[nodiscard]] std::uint64_t responses() const noexcept { return responses_; }
+  /// The rest of the frame at hand isn't routine.
+  void not_routine() noexcept { routine_ = Routine::no; }
+  /// What was routine may have become wrong: no connection's next request or response is.
+  void look_anew() noexcept { ++epoch_; }
 
   /// Shared by all rules that count by client and topic. Events that have a connection only.
   [[nodiscard]] ClientTopics& client_topics() noexcept { return client_topics_; }
@@ -90,6 +101,8 @@ class Desk {
   Frames frames_;
   const Conn* conn_ = nullptr;
   std::optional<Spot> spot_;
+  Routine routine_ = Routine::no;  ///< of the frame at hand
+  std::uint64_t responses_ = 0, epoch_ = 0;
 
  private:
   friend class Room;
@@ -106,8 +119,11 @@ class Rule {
   Rule(const Rule&) = delete;
   Rule& operator=(const Rule&) = delete;
 
-  /// False: begin_* and end_* needn't come for Produce, of which there may be millions.
-  [[nodiscard]] virtual bool wants_produce() const noexcept { return true; }
+  /// The hooks that needn't come for what is routine (routine.h). They may all the same. Asked once for each kind.
+  [[nodiscard]] virtual Hooks skips(Routine) const noexcept { return no_hooks; }
+  /// Its place in the catalogue; before any event.
+  void set_number(int n) noexcept { number_ = n; }
+  [[nodiscard]] RuleBits bit() const noexcept { return RuleBits{1} << (number_ & 63); }
 
   // As in Observer (kparse/events.h).
   virtual void on_conversation(const Conn&) {}
@@ -159,6 +175,10 @@ class Rule {
   virtual bool wants_header(std::string_view /*name*/) { return false; }    ///< asked once for each distinct name
   virtual void on_header(const RecordsSeen&, const Batch&, const HeaderSeen&) {}   ///< only where wanted
   virtual void end_record(const RecordsSeen&, const Batch&, const Record&) {}      ///< after a record with a header that it wanted
+  /// Asked after such a record. True: of those next in the batch that are alike, their number will do. Alike: the same
+  /// header names, none null or repeated, a traceparent as valid or invalid; a value of RecordSummary::short_value or more.
+  [[nodiscard]] virtual bool counts_alike(const RecordsSeen&) const noexcept { return false; }
+  virtual void on_alike(const RecordsSeen&, std::uint64_t /*records*/) {}   ///< in place of on_header and end_record
   virtual void on_null_header(const RecordsSeen&, const Batch&, const HeaderSeen&) {}   ///< its value is null
   virtual void on_repeated_header(const RecordsSeen&, const Batch&, const HeaderSeen&, std::int32_t /*so far in this record*/) {}
   virtual void end_batch(const RecordsSeen&, const BatchFacts&, const Error&) {}
@@ -174,11 +194,17 @@ class Rule {
   /// `message` (a function of Text&) is called for the first of its kind only, unless Place::renewed. True: it was.
   template <class F>
   [[gnu::cold, gnu::noinline]] bool hit(const Place& place, F&& message) {
-    if (!desk_.found(info_, place)) return false;
+    if (!desk_.found(info_, number_, place)) return false;
     Text text;
     message(text);
     desk_.say(std::move(text));
     return true;
+  }
+  /// The connection's next begin_request, begin_response or on_segment comes even if it is routine.
+  void attend(const Conn& c, Next n) const noexcept { c.attending[static_cast<std::size_t>(n)] |= bit(); }
+  void attend_frames(const Conn& c) const noexcept {
+    attend(c, Next::request);
+    attend(c, Next::response);
   }
   [[nodiscard]] double option(std::size_t n) const noexcept { return options_[n]; }   ///< in the order of RuleInfo
   [[nodiscard]] std::string topic(const TopicRef& t) const { return desk_.name_of(t); }
@@ -191,6 +217,7 @@ class Rule {
  private:
   friend class Room;
   const double* options_;
+  int number_ = 0;
 };
 
 /// "Fetch", or "API 93" for one that isn't in the tables.
@@ -252,13 +279,6 @@ class PerConn {
 };
 
 // How a rule gets into the catalogue: KPARSE_RULE at the end of its file, in a namespace of the file's name.
-
-enum class Hook : std::uint8_t {
-#define KPARSE_HOOK(name) name,
-#include "lint/hooks.inc"
-#undef KPARSE_HOOK
-  count_
-};
 
 template <class F>
 struct ClassOf;

@@ -38,6 +38,8 @@ class SendRule : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return these(Hook::begin_request, Hook::begin_response); }
+
   /// `s` follows directly what was sent before. Its pause, or ms 0: none that matters. `s` isn't in `me` yet.
   virtual double pause_of(const Sending& me, const SegmentSeen& s) const = 0;
   virtual void paused(const Conn&, const Frame&, const Api*, const Pause&) = 0;
@@ -59,8 +61,10 @@ class SendRule : public Rule {
     if (s.has(SegmentSeen::syn)) peer.mss = s.mss;
     if (!s.placed || s.length == 0 || s.keepalive || s.again) return;
     if (me.sent && s.offset == me.end) {
-      if (const double ms = pause_of(me, s); ms > 0 && room_.beside(st.pauses[d].size(), c.kafka))
+      if (const double ms = pause_of(me, s); ms > 0 && room_.beside(st.pauses[d].size(), c.kafka)) {
         st.pauses[d].push_back({s.offset, s.length, me.last, s.at, ms});
+        attend_frames(c);
+      }
     }
     const std::uint64_t end = s.offset + s.length;
     if (!me.sent || end > me.end) {
@@ -84,6 +88,7 @@ class SendRule : public Rule {
     if (!st || c.tls) return;
     std::vector<Pause>& pauses = st->pauses[static_cast<std::size_t>(c.direction_of(f.from))];
     if (pauses.empty()) return;
+    attend_frames(c);
     const std::uint64_t end = f.offset + 4 + f.size;
     if (f.offset_exact) {
       for (const Pause& p : pauses)

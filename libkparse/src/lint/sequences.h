@@ -33,6 +33,8 @@ class SequenceRule : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch) | these(Hook::end_request); }
+
   void on_batch(const BatchSeen& b) override {
     const Request* const r = frames().request;
     const Batch& batch = b.batch;

@@ -9,6 +9,8 @@ class Acks0 final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_acks(std::int16_t acks) override {
     silent_ = acks == 0 && frames().request;
     ++request_;

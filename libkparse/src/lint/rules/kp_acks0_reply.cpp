@@ -11,8 +11,11 @@ class Acks0Reply final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.answer_expected) return;
+    attend(c, Next::request);
     Silent& s = silent_[c];
     s.ids[s.count++ % s.ids.size()] = r.correlation_id;
   }

@@ -8,6 +8,8 @@ class AcksInvalid final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_acks(std::int16_t acks) override {
     const Request* const r = frames().request;
     if (!r || r->version < 2 || (acks >= -1 && acks <= 1)) return;

@@ -27,6 +27,8 @@ class Advertised final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_broker(const BrokerSeen& b) override {
     const Response* const r = frames().response;
     if (!r || (r->api_key != 3 && r->api_key != 10 && r->api_key != 60)) return;

@@ -10,7 +10,7 @@ class ApiUnknown final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api || !r.header_whole || r.api_key < 0 || r.version < 0) return;

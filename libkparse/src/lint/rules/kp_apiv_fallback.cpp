@@ -10,7 +10,7 @@ class Fallback final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   // The body is of version 0 then, whatever was asked; its error code stands first.
   void end_response(const Conn& c, const Response& r, const Error&) override {

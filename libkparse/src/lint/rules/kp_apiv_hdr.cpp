@@ -8,7 +8,7 @@ class ApiVersionsHeader final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_response(const Conn& c, const Response& r) override {
     if (r.api_key != 18 || !r.matched || r.request_version < 3 || !r.frame.whole() || r.frame.data.size() < 6) return;

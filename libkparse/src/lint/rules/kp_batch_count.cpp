@@ -9,6 +9,8 @@ class BatchCount final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_bad_batch(const RecordsSeen& r, const BatchFacts& f, const Error& e) override {
     if (f.batch.magic != 2 || f.batch.count == 0) return;
     const Broken broken = find_broken(f, e);

@@ -8,6 +8,8 @@ class BatchMagic final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_bad_batch(const RecordsSeen& r, const BatchFacts& f, const Error& e) override {
     lost_ = lost_ || (e.code == Code::badLength && !f.batch.readable);
     if (lost_ || e.code != Code::unknownMagic || f.batch.readable || f.batch.draft || !frame().whole()) return;
@@ -15,8 +17,11 @@ class BatchMagic final : public BatchRule {
       t << "Batch at " << at << " has magic " << f.batch.magic << ": there are 0, 1 and 2.";
     });
   }
+  void end_records(const RecordsSeen&, std::int32_t) override {
+    first_ = 2;
+    lost_ = false;
+  }
   void begin_batch(const RecordsSeen& r, const Batch& b) override {
-    if (b.position == 0) lost_ = false;
     if (!produced(r)) return;
     if (b.position == 0) {
       first_ = b.magic;

@@ -10,6 +10,8 @@ class BatchMaxts final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     if (b.max_timestamp == f.max_time || !f.complete || f.records == 0 || b.magic != 2 || b.control ||

@@ -11,6 +11,8 @@ class BatchTs final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     if (f.negative_time_at < 0 || b.magic < 1 || b.timestamp_type != TimestampType::CreateTime || !produced(r) ||

@@ -15,6 +15,8 @@ class BatchTsrange final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_if(option(0) >= routine_ahead_hours); }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!produced(r) || f.records == 0) return;
     const std::int64_t now = frame().first.time_ns / 1'000'000;

@@ -32,6 +32,8 @@ class ClientIdDefault final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.client_id.empty()) return;
     if (r.client_id != last_) {   // requests come in runs
@@ -39,6 +41,7 @@ class ClientIdDefault final : public Rule {
       last_is_default_ = is_default(last_);
     }
     if (!last_is_default_ || c.inter_broker) return;
+    attend(c, Next::request);
     hit({}, [&](Text& t) { t << c.client() << " uses the default client id \"" << Quoted{r.client_id} << "\"."; });
   }
 

@@ -8,8 +8,11 @@ class ClientIdNull final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.header_version < 1 || !r.header_whole || !r.client_id.empty() || c.inter_broker) return;
+    attend(c, Next::request);
     hit({}, [&](Text& t) { t << c.client() << " sends no client id."; });
   }
 };

@@ -9,6 +9,8 @@ class Compacted final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     const std::int64_t range = std::int64_t{b.last_offset_delta} + 1;

@@ -20,6 +20,8 @@ class ComprOff final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
   void begin_batch(const RecordsSeen& seen, const Batch& b) override {
     if (seen.via != Via::produce || !b.readable || b.control) return;
     if (b.codec == Codec::none && static_cast<double>(b.payload.size()) <= option(1)) return;

@@ -25,6 +25,8 @@ class ControllerListener final : public AdvertisedRule {
  public:
   using AdvertisedRule::AdvertisedRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void advertised(const Conn& c, const Ranges& r) override {
     if (of_controller(r)) listed_[c] = {r, c.requests, frames().response->frame.first};
   }
@@ -32,6 +34,7 @@ class ControllerListener final : public AdvertisedRule {
   void begin_request(const Conn& c, const Request& r) override {
     const Listed* const l = r.api_key == key_api_versions ? nullptr : listed_.find(c);
     if (!l) return;
+    attend(c, Next::request);
     if (!find_range(l->ranges, r.api_key)) {
       hit({.cause = c.server()}, [&](Text& t) { say(t, who(c), c.server()); });
     } else if (Pair* const p = pairs_.get(key_of(c), room_)) {

@@ -10,6 +10,8 @@ class Orphan final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_response(const Conn& c, const Response& r) override {
     if (r.matched || desk_.said_here("KP-CORR")) return;
     Count& n = count_[c];

@@ -22,6 +22,8 @@ class Reauth final : public Rule {
  public:
   Reauth(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), lifetime_(lifetime_interest()) {}
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key == key_versions || !c.sasl_seen) return;
     State& s = state_[c];

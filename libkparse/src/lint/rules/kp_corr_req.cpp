@@ -13,13 +13,12 @@ class SameId final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   // The engine has put this one behind the others already.
   void begin_request(const Conn& c, const Request& r) override {
     if (!r.answer_expected || !r.header_whole) return;
-    const auto [highest, first] = seen(c);
-    const bool above = first || r.correlation_id > *highest;   // of all so far: so it is with nearly all clients
-    if (above) *highest = r.correlation_id;
-    if (above || c.outstanding.size() < 2) return;
+    if (c.highest_id || c.outstanding.size() < 2) return;
     const std::size_t all = c.outstanding.size() - 1;
     for (std::size_t n = all - std::min(all, looked_at); n < all; ++n) {
       const Asked& a = c.outstanding[n];
@@ -31,14 +30,6 @@ class SameId final : public Rule {
       return;
     }
   }
-  void on_close(const Conn& c, const Stamp&) override { highest_.drop(c); }
-
- private:
-  std::pair<std::int32_t*, bool> seen(const Conn& c) {
-    if (std::int32_t* const there = highest_.find(c)) return {there, false};
-    return {&highest_[c], true};
-  }
-  PerConn<std::int32_t> highest_;
 };
 
 }  // namespace

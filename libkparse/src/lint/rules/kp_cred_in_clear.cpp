@@ -93,7 +93,7 @@ class CredInClear final : public Rule {
   CredInClear(Desk& d, const RuleInfo& i, const double* o)
       : Rule(d, i, o), carriers_(carriers(interest())), programs_(interest()) {}
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.known && r.header_whole && c.in_clear()) look(*r.api->request, r.version, r.body, *r.api);

@@ -8,6 +8,8 @@ class CtrlClient final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!f.batch.control || f.batch.magic != 2 || !produced(r) || !sound(f.batch)) return;
     found(r,

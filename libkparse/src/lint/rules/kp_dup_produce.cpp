@@ -25,6 +25,10 @@ class DupProduce final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override {
+    return all_if(r == Routine::fetch) | these(Hook::on_produce_answered);
+  }
+
   void on_batch(const BatchSeen& b) override {
     const Request* const r = frames().request;
     if (b.via != Via::produce || !r || b.batch.producer_id >= 0 || !r->answer_expected) return;

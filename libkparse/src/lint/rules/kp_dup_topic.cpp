@@ -48,21 +48,20 @@ class DupTopic final : public Rule {
   DupTopic(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), programs_(interest()) {}
 
   // Topics come with their partitions: one partition can't be of two topics, and that is nearly every frame.
-  void on_partition(const PartitionSeen&) override { ++partitions_; }
 
   void end_request(const Conn&, const Request& r, const Error&) override {
-    if (std::exchange(partitions_, 0) < 2) return;
+    if (frames().partitions < 2) return;
     if (r.api_key > 1 || r.api_key < 0 || !r.known || !r.header_whole) return;
     look(*r.api->request, r.version, r.body, *r.api, "request");
   }
   void end_response(const Conn&, const Response& r, const Error&) override {
-    if (std::exchange(partitions_, 0) < 2) return;
+    if (frames().partitions < 2) return;
     if (r.api_key > 1 || r.api_key < 0 || !r.matched || !r.known || !r.header_whole) return;
     look(*r.api->response, r.version, r.body, *r.api, "response");
   }
 
  private:
-  void look(const Message& m, int version, Bytes body, const Api& api, std::string_view kind) {
+  [[gnu::noinline]] void look(const Message& m, int version, Bytes body, const Api& api, std::string_view kind) {
     topics_.clear();
     TopicsSink sink(topics_);
     (void)walk(programs_.get(m, version), body, sink);
@@ -87,7 +86,6 @@ class DupTopic final : public Rule {
 
   ProgramSet programs_;
   std::vector<Bytes> topics_;
-  std::uint64_t partitions_ = 0;  ///< told of the frame at hand
 };
 
 }  // namespace

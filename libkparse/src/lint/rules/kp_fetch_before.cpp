@@ -9,6 +9,8 @@ class FetchBefore final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
+
   void begin_response(const Conn&, const Response&) override { batches_.clear(); }
   void on_batch(const BatchSeen& b) override { batches_.add(b); }
 

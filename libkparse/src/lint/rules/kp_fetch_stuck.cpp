@@ -15,6 +15,8 @@ class FetchStuck final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
+
   // Who looks for an offset anew on a new connection begins anew.
   void end_request(const Conn& c, const Request& r, const Error&) override {
     if (r.api_key == key_list_offsets && !partitions_.find(c)) partitions_[c] = {};

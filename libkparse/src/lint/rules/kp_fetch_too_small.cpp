@@ -16,7 +16,7 @@ class FetchTooSmall final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::end_records); }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != key_fetch || !reader_.read(r, limits_)) return;

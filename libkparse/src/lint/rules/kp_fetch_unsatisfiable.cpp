@@ -15,7 +15,7 @@ class FetchUnsatisfiable final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != key_fetch) return;

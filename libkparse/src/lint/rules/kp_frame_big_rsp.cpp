@@ -14,6 +14,8 @@ class BigResponse final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_if(option(0) >= routine_frame); }
+
   void begin_response(const Conn& c, const Response& r) override {
     if (r.frame.size > option(0)) big_[c] = {r.frame.size, r.matched ? r.api : nullptr, r.frame.first, r.frame.last};
   }

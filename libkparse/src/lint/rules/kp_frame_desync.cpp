@@ -14,17 +14,20 @@ class Desync final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.frame.whole()) good_[c][0] = {r.api, r.api_key, r.version, r.frame.first.packet};
+    if (r.frame.whole()) good_[c][0] = {r.api, r.api_key, r.version};
   }
   void begin_response(const Conn& c, const Response& r) override {
-    if (r.frame.whole()) good_[c][1] = {r.api, r.api_key, r.request_version, r.frame.first.packet};
+    if (r.frame.whole()) good_[c][1] = {r.api, r.api_key, r.request_version};
   }
   void on_resync(const Conn& c, Side s, std::uint64_t) override { good_[c][static_cast<std::size_t>(s)].lost = true; }
 
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     const Good& last = good_[c][static_cast<std::size_t>(n.from)];
-    if (!n.kafka || last.packet == 0 || last.lost || c.lost[static_cast<std::size_t>(n.from)] || n.bytes.size() < 4) return;
+    const std::uint64_t packet = c.last_whole[static_cast<std::size_t>(n.from)];
+    if (!n.kafka || packet == 0 || last.lost || c.lost[static_cast<std::size_t>(n.from)] || n.bytes.size() < 4) return;
     const auto size = load_be<std::int32_t>(n.bytes.data());
     const bool letters =
         std::all_of(n.bytes.begin(), n.bytes.begin() + 4, [](std::uint8_t b) { return b >= 0x20 && b < 0x7f; });
@@ -39,7 +42,7 @@ class Desync final : public Rule {
       } else {
         t << "an answer to an unknown request";
       }
-      t << " in packet " << last.packet << ".";
+      t << " in packet " << packet << ".";
     });
   }
   void on_close(const Conn& c, const Stamp&) override { good_.drop(c); }
@@ -48,7 +51,6 @@ class Desync final : public Rule {
   struct Good {
     const Api* api = nullptr;
     std::int16_t key = -1, version = -1;
-    std::uint64_t packet = 0;
     bool lost = false;
   };
   PerConn<std::array<Good, 2>> good_;

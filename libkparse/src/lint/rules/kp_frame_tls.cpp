@@ -17,6 +17,8 @@ class Tls final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_conversation(const Conn& c) override { servers_.learn(c); }
 
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {

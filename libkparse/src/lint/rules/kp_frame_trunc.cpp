@@ -9,6 +9,8 @@ class Trunc final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_request(const Conn& c, const Request& r, const Error&) override {
     if (!r.frame.whole()) look(c, r.frame, r.api_key < 0 ? "Request" : api_text(r.api, r.api_key));
   }

@@ -12,6 +12,8 @@ class Under final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_request(const Conn&, const Request& r, const Error& e) override {
     if (r.frame.whole() && r.known && r.header_whole) look(e);
   }

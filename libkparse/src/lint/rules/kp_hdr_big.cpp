@@ -15,6 +15,10 @@ class HdrBig final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override {
+    return all_if(option(0) >= routine_headers && option(2) > routine_headers);
+  }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.largest_headers < option(2) && f.largest_headers <= option(0)) return;
     if (f.batch.magic != 2 || !sound(f.batch)) return;

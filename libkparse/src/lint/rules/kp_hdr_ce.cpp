@@ -11,6 +11,8 @@ class HdrCe final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   bool wants_header(std::string_view name) override { return name.starts_with("ce_"); }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {
     const std::string_view name = h.header.name;
@@ -21,10 +23,13 @@ class HdrCe final : public BatchRule {
     const std::uint32_t here = std::exchange(here_, 0);
     const std::uint32_t missing = ~here & required;
     const bool misnamed = (here & datacontenttype) && !has_content_type(record);
-    if ((missing == 0 && !misnamed) || records_++ > 0) return;
+    incomplete_ = missing != 0 || misnamed;
+    if (!incomplete_ || records_++ > 0) return;
     missing_ = missing;
     misnamed_ = misnamed;
   }
+  bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
+  void on_alike(const RecordsSeen&, std::uint64_t records) override { records_ += incomplete_ ? records : 0; }
   void end_batch(const RecordsSeen& r, const BatchFacts&, const Error&) override {
     const std::uint64_t records = std::exchange(records_, 0);
     if (records == 0) return;
@@ -59,6 +64,7 @@ class HdrCe final : public BatchRule {
     return false;
   }
   std::uint32_t here_ = 0;
+  bool incomplete_ = false;    ///< the newest record
   std::uint64_t records_ = 0;  ///< of the batch, that are incomplete; the first one:
   std::uint32_t missing_ = 0;
   bool misnamed_ = false;

@@ -12,12 +12,16 @@ class HdrSpring final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   bool wants_header(std::string_view name) override { return std::ranges::find(names, name) != names.end(); }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {
     here_ |= 1u << (std::ranges::find(names, h.header.name) - names.begin());
     any_ = true;
   }
   void end_record(const RecordsSeen&, const Batch&, const Record&) override { records_ += std::exchange(any_, false); }
+  bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
+  void on_alike(const RecordsSeen&, std::uint64_t records) override { records_ += records; }
   void end_batch(const RecordsSeen& r, const BatchFacts&, const Error&) override {
     const std::uint64_t records = std::exchange(records_, 0);
     const std::uint32_t here = std::exchange(here_, 0);

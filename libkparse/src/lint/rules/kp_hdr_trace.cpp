@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <array>
 
+#include <bit>
+#include <utility>
+
 #include "lint/batch_rule.h"
 #include "lint/trace_headers.h"
 
@@ -16,14 +19,19 @@ class HdrTrace final : public BatchRule {
     if (const int n = trace_header(h.header.name); n >= 0) here_ |= 1u << n;
   }
   void end_record(const RecordsSeen&, const Batch&, const Record&) override {
-    for (std::size_t n = 0; here_ != 0; ++n, here_ >>= 1) batch_[n] += here_ & 1;
+    newest_ = std::exchange(here_, 0);
+    in_batch_ |= newest_;
+    count(1);
   }
+  bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
+  void on_alike(const RecordsSeen&, std::uint64_t records) override { count(records); }
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.records == 0 || f.batch.control) return;
     Topic* const t = topics_.get(spot(r).topic);
     if (t) t->records += static_cast<std::uint64_t>(f.records);
-    for (std::size_t n = 0; n < batch_.size(); ++n) {
-      if (t && batch_[n] > 0) t->with[n].add(frame().first, batch_[n]);
+    for (; in_batch_ != 0; in_batch_ &= in_batch_ - 1) {
+      const int n = std::countr_zero(in_batch_);
+      if (t) t->with[n].add(frame().first, batch_[n]);
       batch_[n] = 0;
     }
   }
@@ -48,8 +56,12 @@ class HdrTrace final : public BatchRule {
     std::uint64_t records = 0;
     std::array<Tally, trace_headers.size()> with;
   };
-  std::uint32_t here_ = 0;
-  std::array<std::uint32_t, trace_headers.size()> batch_{};
+  void count(std::uint64_t records) noexcept {
+    for (std::uint32_t left = newest_; left != 0; left &= left - 1) batch_[std::countr_zero(left)] += records;
+  }
+
+  std::uint32_t here_ = 0, newest_ = 0, in_batch_ = 0;  ///< bits: of the record at hand, the one before, any
+  std::array<std::uint64_t, trace_headers.size()> batch_{};
   BySpot<Topic> topics_;
 };
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/carriers.h"
 #include "lint/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_trace_bad {
@@ -11,21 +12,26 @@ class HdrTraceBad final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   bool wants_header(std::string_view name) override { return name == "traceparent"; }
   void on_header(const RecordsSeen& r, const Batch&, const HeaderSeen& h) override {
     const std::string_view value = text(h.header.value);
     const bool differs = seen_ && value != first_;
     if (!seen_) first_ = value;
     seen_ = true;
-    const std::string_view fault = differs ? "the second one in a record is different" : fault_of(value);
-    if (fault.empty() || headers_++ > 0) return;
+    malformed_ = differs || !valid_traceparent(h.header.value);
+    if (!malformed_ || headers_++ > 0) return;
     found_in_records(r, [&](Text& t, const Partition& at) {
+      const std::string_view fault = differs ? "the second one in a record is different" : fault_of(value);
       t << who(conn())
         << (produced(r) ? " writes a malformed traceparent to " : " reads a malformed traceparent from ")
         << Quoted{at.topic} << ": \"" << Quoted{value} << "\" (" << fault << ").";
     });
   }
   void end_record(const RecordsSeen&, const Batch&, const Record&) override { seen_ = false; }
+  bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
+  void on_alike(const RecordsSeen&, std::uint64_t records) override { headers_ += malformed_ ? records : 0; }
   void end_batch(const RecordsSeen& r, const BatchFacts&, const Error&) override {
     const std::uint64_t headers = std::exchange(headers_, 0);
     if (headers > 1)
@@ -55,6 +61,7 @@ class HdrTraceBad final : public BatchRule {
   }
 
   bool seen_ = false;
+  bool malformed_ = false;     ///< the newest
   std::uint64_t headers_ = 0;  ///< of the batch, that are malformed
   std::string_view first_;
 };

@@ -13,14 +13,21 @@ class HdrTraceLost final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
   bool wants_header(std::string_view name) override { return trace_header(name) >= 0; }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen&) override { here_ = true; }
   void end_record(const RecordsSeen& r, const Batch&, const Record& record) override {
     if (!here_) return;
     here_ = false;
     ++with_;
-    if (!fetched(r) || conn().inter_broker || !telling(record)) return;
+    if (!consumed(r) || !telling(record)) return;
     if (room_.beside(consumed_.size())) consumed_.insert(hash(record));
+  }
+  bool counts_alike(const RecordsSeen& r) const noexcept override { return !consumed(r) || consumed_.size() >= room_.most(); }
+  void on_alike(const RecordsSeen& r, std::uint64_t records) override {
+    with_ += records;
+    if (consumed(r)) room_.leave_out(records);  // their values are long enough to be telling
   }
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const std::uint64_t with = std::exchange(with_, 0);
@@ -55,6 +62,7 @@ class HdrTraceLost final : public BatchRule {
   }
 
  private:
+  [[nodiscard]] bool consumed(const RecordsSeen& r) const noexcept { return fetched(r) && !conn().inter_broker; }
   /// No other record is likely to have the same bytes.
   static bool telling(const Record& r) noexcept { return r.value.size() >= 4 && r.key.size() + r.value.size() >= 6; }
   struct Client {

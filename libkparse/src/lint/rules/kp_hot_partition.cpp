@@ -16,6 +16,8 @@ class HotPartition final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
   void on_records(const RecordsSeen& r) override {
     if (!produced(r) || r.records.empty() || r.partition < 0) return;
     auto* const t = topics_.get(spot(r).topic);

@@ -12,13 +12,14 @@ class IdleDrop final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_if(option(0) >= routine_quiet_s); }
+
   void on_segment(const Conn& c, const SegmentSeen& s) override {
-    if (s.duplicate) return;
-    State& st = state_[c];
-    const double idle = st.any ? seconds_between(st.last, s.at) : 0;
-    st.any = true;
-    st.last = s.at;
     if (!c.kafka) return;
+    State& st = state_[c];
+    if (st.waiting) attend(c, Next::segment);
+    if (s.duplicate) return;
+    const double idle = static_cast<double>(c.quiet_ns) / 1e9;
     if (s.direction == c.direction_of(Side::server)) {
       if (st.waiting && s.has(SegmentSeen::rst)) say(c, st, "a reset");
       st.waiting = false;
@@ -27,6 +28,7 @@ class IdleDrop final : public Rule {
     if (s.has(SegmentSeen::rst)) return;
     if (idle >= option(0) && s.length > 0 && !s.keepalive) {
       st.waiting = true;
+      attend(c, Next::segment);
       st.idle = idle;
       st.at = s.at;
       st.again = 0;
@@ -43,8 +45,8 @@ class IdleDrop final : public Rule {
 
  private:
   struct State {
-    bool any = false, waiting = false;   ///< the first request after the silence has heard nothing
-    Stamp last, at;
+    bool waiting = false;   ///< the first request after the silence has heard nothing
+    Stamp at;
     double idle = 0;
     std::uint32_t again = 0;
   };

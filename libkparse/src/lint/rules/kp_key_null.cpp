@@ -8,6 +8,8 @@ class KeyNull final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!produced(r) || f.records == 0 || !sound(f.batch) || f.batch.control) return;
     Keys* const k = pairs_.get(spot(r).pair);

@@ -18,7 +18,7 @@ class MetaStorm final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn&, const Request& r) override {
     if (r.api_key == key_metadata) topics_.clear(), more_ = 0;

@@ -18,7 +18,7 @@ class NoResponse final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void begin_request(const Conn& c, const Request& r) override {
     const std::int64_t wait = waits_.of(r);

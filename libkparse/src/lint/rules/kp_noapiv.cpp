@@ -10,6 +10,8 @@ class NoApiVersions final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn& c, const Request& r) override {
     if (!r.header_whole) return;
     bool& asked = asked_[c];

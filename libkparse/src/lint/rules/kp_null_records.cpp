@@ -55,7 +55,7 @@ class NullRecords final : public Rule {
  public:
   NullRecords(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), programs_(interest()) {}
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void end_response(const Conn&, const Response& r, const Error& e) override {
     if ((r.api_key != 1 && r.api_key != 78) || !r.matched || !r.known || e) return;

@@ -8,6 +8,8 @@ class ProduceMagic final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.batch.magic >= 2 || !produced(r) || !f.batch.readable || version() < 3) return;
     found(r, [&](Text& t, const Partition& at) {

@@ -10,35 +10,33 @@ class ProduceMulti final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
-  void begin_request(const Conn&, const Request& r) override {
-    waiting_ = has_records_ = false;
-    looked_at_ = r.api_key == 0 && r.version >= 3 && r.frame.whole();
-  }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_partition(const PartitionSeen& p) override {  // after its records
-    if (!looked_at_ || !frames().request || p.partition < 0) return;
+    if (!looked_at() || p.partition < 0) return;
     without_records();
-    if (std::exchange(has_records_, false)) return;
+    if (frames().has_records) return;
     waiting_ = true;
     topic_ = p.topic;
     partition_ = p.partition;
-  }
-  void on_records(const RecordsSeen& r) override {
-    has_records_ = true;
-    good_ = produced(r);
   }
   void begin_batch(const RecordsSeen&, const Batch& b) override {
     good_ = good_ && b.readable && b.magic == 2 && !b.draft;
   }
   void on_partial(const RecordsSeen&, std::uint64_t, std::uint64_t) override { good_ = false; }
   void end_records(const RecordsSeen& r, std::int32_t batches) override {
-    if (looked_at_ && good_ && batches != 1) told(r, batches);
+    if (std::exchange(good_, true) && looked_at() && produced(r) && batches != 1) told(r, batches);
   }
   void end_request(const Conn&, const Request&, const Error& e) override {
     if (!e) without_records();  // else the last one may only be cut
-    looked_at_ = false;
+    waiting_ = false;
   }
 
  private:
+  [[nodiscard]] bool looked_at() const noexcept {
+    const Request* const r = frames().request;
+    return r && r->api_key == 0 && r->version >= 3 && r->frame.whole();
+  }
   void told(const RecordsSeen& r, std::int32_t batches) {
     found(r, [&](Text& t, const Partition& at) {
       t << "Produce v" << version() << " has " << batches << " batches for " << at << ": exactly one is allowed.";
@@ -50,7 +48,7 @@ class ProduceMulti final : public BatchRule {
     told({.via = Via::produce, .topic = topic_, .partition = partition_, .records = {}}, 0);
   }
 
-  bool looked_at_ = false, good_ = false, has_records_ = false, waiting_ = false;
+  bool good_ = true, waiting_ = false;
   TopicRef topic_;
   std::int32_t partition_ = -1;
 };

@@ -9,6 +9,8 @@ class RecOdeltaFetch final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.unordered_at < 0 || f.batch.magic != 2 || !fetched(r) || !sound(f.batch)) return;
     found(r, [&](Text& t, const Partition& at) {

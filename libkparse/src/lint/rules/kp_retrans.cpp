@@ -12,21 +12,23 @@ class Retrans final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_segment(const Conn& c, const SegmentSeen& s) override {
-    if (s.length == 0 || s.duplicate || s.keepalive) return;
+    if (!s.again || s.length == 0 || s.duplicate || s.keepalive) return;
     Count& n = count_[c][static_cast<std::size_t>(s.direction)];
-    ++n.segments;
-    if (s.again && n.again++ == 0) n.first = s.at;
+    if (n.again++ == 0) n.first = s.at;
   }
 
   void on_close(const Conn& c, const Stamp&) override {
     if (const auto* const both = count_.find(c); both && c.kafka) {
       for (const Side side : {Side::client, Side::server}) {
         const Count& n = (*both)[static_cast<std::size_t>(c.direction_of(side))];
+        const std::uint64_t segments = c.data_segments[c.direction_of(side)];
         const auto again = static_cast<double>(n.again);
-        if (n.again == 0 || again < option(1) || again * 100 <= option(0) * static_cast<double>(n.segments)) continue;
+        if (n.again == 0 || again < option(1) || again * 100 <= option(0) * static_cast<double>(segments)) continue;
         hit({.cause = name_of_side(side), .at = &n.first, .count = n.again}, [&](Text& t) {
-          t << n.again << " of " << n.segments << " segments from " << name_of_side(side) << " " << address_of(c, side)
+          t << n.again << " of " << segments << " segments from " << name_of_side(side) << " " << address_of(c, side)
             << " were sent again.";
         });
       }
@@ -36,7 +38,7 @@ class Retrans final : public Rule {
 
  private:
   struct Count {
-    std::uint64_t segments = 0, again = 0;
+    std::uint64_t again = 0;
     Stamp first;
   };
   PerConn<std::array<Count, 2>> count_;

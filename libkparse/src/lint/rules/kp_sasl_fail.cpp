@@ -12,7 +12,7 @@ class SaslFail final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (r.api_key != key_sasl_authenticate || !r.matched || !r.known || r.body.size() < 2) return;

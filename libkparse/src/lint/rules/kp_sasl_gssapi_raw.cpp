@@ -16,6 +16,8 @@ class GssapiRaw final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_sasl(const Conn& c, const SaslToken& t) override {
     if (t.frame.from == Side::client) look(c, t.frame);
   }

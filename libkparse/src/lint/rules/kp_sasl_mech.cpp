@@ -12,7 +12,7 @@ class SaslMechanism final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key == key_sasl_handshake && r.known && r.header_whole)

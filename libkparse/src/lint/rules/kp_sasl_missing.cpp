@@ -18,12 +18,15 @@ class SaslMissing final : public AdvertisedRule {
  public:
   using AdvertisedRule::AdvertisedRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void advertised(const Conn& c, const Ranges& r) override { refusals_.advertised(c.server(), r); }
 
   void end_response(const Conn& c, const Response& r, const Error& e) override {
     AdvertisedRule::end_response(c, r, e);
     if (!r.matched) return;
     refusals_.answered(c.server(), r.api_key, r.version);
+    if (!refusals_.complete()) desk_.look_anew();  // all that finds no place is counted
     if (before_login(r.api_key) || c.sasl_seen) return;
     State& s = state_[c];
     if (s.answered) return;

@@ -8,7 +8,7 @@ class SaslV0 final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (r.api_key != 17 || !r.matched || r.version != 0 || r.body.size() < 2) return;

@@ -8,6 +8,8 @@ class SeqNeg final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     if (b.producer_id < 0 || b.base_sequence >= 0 || b.magic != 2 || !produced(r) || !sound(b)) return;

@@ -21,27 +21,24 @@ class Silent final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
+
   void begin_request(const Conn& c, const Request& r) override {
-    State& s = state_[c];
-    s.last = r.frame.first;
-    s.open = r.answer_expected;
     if (!steady(r.api_key)) return;
+    State& s = state_[c];
     if (r.api_key != s.key) s.count = 0;
     s.key = r.api_key;
     s.at[s.count++ % pace] = r.frame.completed.time_ns;
   }
-  void end_response(const Conn& c, const Response&, const Error&) override {
-    if (State* const s = state_.find(c)) s->open = !c.outstanding.empty();
-  }
-
   void on_close(const Conn& c, const Stamp& at) override {
-    if (const State* const s = state_.find(c); s && s->last.packet != 0) {
-      if (Stamp* const newest = newest_.get(client_key(c), room_for_clients_); newest && newest->time_ns < s->last.time_ns) *newest = s->last;
-      const double interval = interval_of(*s), silence = seconds_between(s->last, at);
+    if (c.last_request.packet != 0) {
+      const State* const s = state_.find(c);
+      if (Stamp* const newest = newest_.get(client_key(c), room_for_clients_); newest && newest->time_ns < c.last_request.time_ns) *newest = c.last_request;
+      const double interval = s ? interval_of(*s) : -1, silence = seconds_between(c.last_request, at);
       const bool open = c.end[0] == End::open && c.end[1] == End::open;
-      if (open && !s->open && interval >= 0 && silence >= std::max(option(1), option(0) * interval) &&
+      if (open && !c.waits && interval >= 0 && silence >= std::max(option(1), option(0) * interval) &&
           room_for_found_.beside(found_.size()))
-        found_.push_back({silence, client_key(c), witness_of(c, s->last)});
+        found_.push_back({silence, client_key(c), witness_of(c, c.last_request)});
     }
     state_.drop(c);
   }
@@ -59,8 +56,6 @@ class Silent final : public Rule {
 
  private:
   struct State {
-    Stamp last;
-    bool open = false;                   ///< a request waits for its answer
     std::int16_t key = -1;
     std::array<std::int64_t, pace> at{};
     std::uint64_t count = 0;

@@ -10,6 +10,8 @@ class Snaplen final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_segment(const Conn& c, const SegmentSeen& s) override {
     if (s.missing == 0) return;
     Cut& cut = cut_[c];

@@ -10,30 +10,30 @@ class StaticFenced final : public Rule {
  public:
   using Rule::Rule;
 
-  void begin_response(const Conn&, const Response&) override {
-    fenced_ = false;
-    group_.clear();
-    instance_.clear();
-  }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void on_error(const ErrorSeen& e) override {
     if (e.code != fenced_instance_id) return;
+    forget_older();
     fenced_ = true;
     if (group_.empty()) group_ = e.group;
   }
 
   void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
+    forget_older();
     if (!asked.instance.empty()) instance_ = asked.instance;
     for (const GroupMember& m : a.members)
       if (m.error == fenced_instance_id && !m.instance.empty()) instance_ = m.instance;
     group_ = asked.group;
   }
   void on_offset_commit(const OffsetCommit& o) override {
+    forget_older();
     if (!o.instance.empty()) instance_ = o.instance;
     group_ = o.group;
   }
 
   void end_response(const Conn&, const Response&, const Error&) override {
+    forget_older();
     if (!fenced_) return;
     fenced_ = false;
     hit({.group = group_, .cause = instance_}, [&](Text& t) {
@@ -43,6 +43,15 @@ class StaticFenced final : public Rule {
   }
 
  private:
+  void forget_older() noexcept {
+    if (response_ == desk_.responses()) return;
+    response_ = desk_.responses();
+    fenced_ = false;
+    group_.clear();
+    instance_.clear();
+  }
+
+  std::uint64_t response_ = 0;  ///< that the following is of
   bool fenced_ = false;
   std::string group_, instance_;
 };

@@ -11,7 +11,7 @@ class SoftwareMissing final : public Rule {
  public:
   using Rule::Rule;
 
-  bool wants_produce() const noexcept override { return false; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != 18 || !r.header_whole || c.inter_broker) return;

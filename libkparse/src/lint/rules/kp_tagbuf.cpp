@@ -20,10 +20,13 @@ class TagBuffer final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   // Before what the answer says is told to others.
   void on_note(const Note& n, Bytes) override {
     if (n.rule != Note::Rule::surplusBytes) return;
     judged_ = true;
+    desk_.not_routine();
     if (const Request* const r = frames().request) judge(*r);
     if (const Response* const r = frames().response) judge(*r);
   }

@@ -28,10 +28,13 @@ class ThrottleIgnored final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_throttle(std::int32_t ms) override {
     const Response* const r = frames().response;
     if (!r || !r->matched || !client_waits(r->api_key, r->request_version)) return;
     State& s = states_[conn()];
+    attend(conn(), Next::request);
     const Stamp& now = r->frame.last;
     const std::int64_t until = now.time_ns + std::int64_t{ms} * 1'000'000;
     if (until <= s.until) return;
@@ -44,6 +47,7 @@ class ThrottleIgnored final : public Rule {
     if (!s || r.api_key == key_heartbeat || r.api_key == key_api_versions) return;
     const Stamp& now = r.frame.first;
     if (now.time_ns >= s->until) return states_.drop(c);
+    attend(c, Next::request);
     if (now.time_ns < s->from.time_ns) return;
     if (s->pipelined && seconds_between(s->from, now) * 1000 < in_flight_ms) return;
     const double early = static_cast<double>(s->until - now.time_ns) / 1e6;

@@ -14,6 +14,8 @@ class TinyBatch final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!produced(r) || f.batch.magic != 2 || f.batch.control || !sound(f.batch)) return;
     Window* const w = pairs_.get(spot(r).pair);

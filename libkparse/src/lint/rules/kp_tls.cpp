@@ -14,6 +14,8 @@ class Sealed final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_segment(const Conn& c, const SegmentSeen& s) override {
     if (!c.kafka && s.length > 0) state_[c].data[static_cast<std::size_t>(s.direction)] = true;
   }

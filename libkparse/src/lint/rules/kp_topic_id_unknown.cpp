@@ -12,6 +12,8 @@ class TopicIdUnknown final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_partition(const PartitionSeen& p) override {
     if (!p.topic.id || !p.topic.name.empty()) return;
     Id id;

@@ -25,10 +25,13 @@ class TopicRecreated final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_response(const Conn& c, const Response& r) override {
     const bool tells = r.matched && (r.api_key == key_metadata || r.api_key == key_create_topics ||
                                      r.api_key == key_describe_topic_partitions);
     cluster_.clear();
+    response_ = desk_.responses();
     if (!tells) return;
     // Topics of the same name in two clusters aren't one. Whose this is the server's Metadata answers tell.
     cluster_ = c.server();
@@ -40,7 +43,7 @@ class TopicRecreated final : public Rule {
   }
 
   void on_topic_id(const TopicIdSeen& t) override {
-    if (cluster_.empty()) return;
+    if (cluster_.empty() || response_ != desk_.responses()) return;
     Id id;
     std::memcpy(id.data(), t.id, id.size());
     key_ = cluster_;
@@ -70,6 +73,7 @@ class TopicRecreated final : public Rule {
   Bounded<std::string, std::string> clusters_;        ///< of servers
   Bounded<std::string, std::vector<Id>> topics_;
   std::string cluster_, key_;
+  std::uint64_t response_ = 0;  ///< that `cluster_` is of
 };
 
 }  // namespace

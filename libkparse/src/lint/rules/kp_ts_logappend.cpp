@@ -8,6 +8,8 @@ class TsLogappend final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.batch.timestamp_type != TimestampType::LogAppendTime || !f.batch.readable || f.batch.draft || produced(r))
       return;

@@ -9,6 +9,8 @@ class TxnMarker final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     if (!b.control || b.magic != 2 || !fetched(r) || !sound(b) || f.records == 0) return;

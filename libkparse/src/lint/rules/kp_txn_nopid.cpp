@@ -8,12 +8,12 @@ class TxnNopid final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
-  void begin_request(const Conn&, const Request&) override { has_id_ = false; }
-  void on_transactional_id(std::string_view id) override { has_id_ = !id.empty(); }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     if (!b.transactional || b.magic != 2 || !produced(r) || !sound(b)) return;
-    const bool no_producer = b.producer_id < 0, no_id = version() >= 3 && !has_id_;
+    const bool no_producer = b.producer_id < 0, no_id = version() >= 3 && !frames().transactional;
     if (!no_producer && !no_id) return;
     found(r, [&](Text& t, const Partition& at) {
       t << "Transactional batch for " << at << " without "
@@ -23,9 +23,6 @@ class TxnNopid final : public BatchRule {
         << ".";
     });
   }
-
- private:
-  bool has_id_ = false;
 };
 
 }  // namespace

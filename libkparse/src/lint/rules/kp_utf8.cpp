@@ -13,8 +13,11 @@ class Utf8 final : public Rule {
  public:
   using Rule::Rule;
 
-  void begin_request(const Conn&, const Request& r) override {
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
+  void begin_request(const Conn& c, const Request& r) override {
     if (r.client_id.empty() || r.client_id.find('\0') != r.client_id.npos || plain_utf8(r.client_id)) return;
+    attend(c, Next::request);
     say("clientId", {reinterpret_cast<const std::uint8_t*>(r.client_id.data()), r.client_id.size()});
   }
 

@@ -9,6 +9,8 @@ class VarintOverlong final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_header_tags(Bytes tags) override { header(tags); }
 
   void on_overlong(NodeId node, Bytes encoding, Bytes) override {

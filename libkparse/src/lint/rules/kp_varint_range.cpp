@@ -10,8 +10,8 @@ class VarintRange final : public Rule {
  public:
   using Rule::Rule;
 
-  void begin_request(const Conn&, const Request&) override { told_ = nullptr; }
-  void begin_response(const Conn&, const Response&) override { told_ = nullptr; }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void end_request(const Conn&, const Request& r, const Error& e) override { error(e, r.frame.whole(), r.body); }
   void end_response(const Conn&, const Response& r, const Error& e) override { error(e, r.frame.whole(), r.body); }
 
@@ -25,6 +25,7 @@ class VarintRange final : public Rule {
     const Bytes there = from(body, n.offset);
     if (!too_big(there)) return;
     told_ = there.data();  // it comes as what it is read as, too
+    desk_.not_routine();
     say(path(n.node), there.first(5));
   }
 
@@ -51,6 +52,7 @@ class VarintRange final : public Rule {
   }
 
   void error(const Error& e, bool whole, Bytes body) {
+    told_ = nullptr;
     if (whole && e.code == Code::badVarint) say(path(e.node), from(body, e.offset).first(std::min<std::size_t>(6, from(body, e.offset).size())));
   }
 

@@ -21,18 +21,20 @@ class Mixed final : public AdvertisedRule {
  public:
   using AdvertisedRule::AdvertisedRule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_response(const Conn&, const Response& r) override {
-    metadata_ = r.matched && r.api_key == key_metadata;
+    if (r.matched && r.api_key == key_metadata) metadata_ = desk_.responses();
     brokers_.clear();
   }
   void on_broker(const BrokerSeen& b) override {
-    if (!metadata_) return;
+    if (metadata_ != desk_.responses()) return;
     Endpoint e(b.host, b.port);
     if (!brokers_.contains(e) && room_for_brokers_.beside(brokers_.size())) brokers_.insert(std::move(e));
   }
   void end_response(const Conn& c, const Response& r, const Error& e) override {
     AdvertisedRule::end_response(c, r, e);
-    if (metadata_ && brokers_.size() > 1 && !clusters_.contains(brokers_) && room_for_clusters_.beside(clusters_.size()))
+    if (metadata_ == desk_.responses() && brokers_.size() > 1 && !clusters_.contains(brokers_) && room_for_clusters_.beside(clusters_.size()))
       clusters_.emplace(brokers_, r.frame.first);
   }
   void advertised(const Conn& c, const Ranges& r) override {
@@ -101,7 +103,7 @@ class Mixed final : public AdvertisedRule {
     });
   }
 
-  bool metadata_ = false;
+  std::uint64_t metadata_ = UINT64_MAX;  ///< the newest Metadata answer, by Desk::responses()
   std::set<Endpoint> brokers_;
   std::map<std::set<Endpoint>, Stamp> clusters_;
   Room room_for_brokers_{*this, "a cluster's brokers", 1000};

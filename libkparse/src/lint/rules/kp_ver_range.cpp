@@ -9,12 +9,22 @@ class VersionRange final : public AdvertisedRule {
  public:
   using AdvertisedRule::AdvertisedRule;
 
-  void advertised(const Conn& c, const Ranges& r) override { servers_.put(c.server(), r); }
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
+  void advertised(const Conn& c, const Ranges& r) override {
+    const auto same = [](const VersionsTold& a, const VersionsTold& b) {
+      return a.api_key == b.api_key && a.lowest == b.lowest && a.highest == b.highest;
+    };
+    // It holds for the server's other connections too.
+    if (const Ranges* const was = servers_.find(c.server()); !was || !std::ranges::equal(*was, r, same)) desk_.look_anew();
+    servers_.put(c.server(), r);
+  }
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key == 18 || !r.api || !r.header_whole) return;
     const VersionsTold* const told = servers_.find(c.server(), r.api_key);
     if (!told || (r.version >= told->lowest && r.version <= told->highest)) return;
+    attend(c, Next::request);
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
       t << what << " sent to " << c.server() << ", which advertised " << told->lowest << " to " << told->highest << ".";

@@ -8,6 +8,8 @@ class VersionUnknown final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void begin_request(const Conn&, const Request& r) override {
     if (!r.api || r.known || !r.api->request || r.version <= r.api->request->versions.hi) return;
     const std::string what = subject(frames()).text();

@@ -15,15 +15,20 @@ class ZeroWindow final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
   void on_segment(const Conn& c, const SegmentSeen& s) override {
+    auto* const both = readers_.find(c);
+    if (both && ((*both)[0].closed || (*both)[1].closed)) attend(c, Next::segment);
     if (s.duplicate || !s.has(SegmentSeen::ack)) return;
     const bool zero = s.window == 0 && (s.flags & (SegmentSeen::syn | SegmentSeen::rst)) == 0;
-    Reader* r = nullptr;
-    if (auto* const both = readers_.find(c)) r = &(*both)[static_cast<std::size_t>(s.direction)];
+    Reader* r = both ? &(*both)[static_cast<std::size_t>(s.direction)] : nullptr;
     if (zero) {
       if (!r) r = &readers_[c][static_cast<std::size_t>(s.direction)];
       if (!r->closed && room_.beside(r->times.size(), c.kafka)) r->times.push_back({s.at, {}});
       r->closed = true;
+      attend(c, Next::segment);
+      attend_frames(c);
     } else if (r && r->closed) {
       r->closed = false;
       if (!r->times.empty()) r->times.back().to = s.at;
@@ -73,6 +78,7 @@ class ZeroWindow final : public Rule {
       r.longest_ms = std::max(r.longest_ms, ms);
     }
     std::erase_if(r.times, [&f](const Closed& x) { return x.from.time_ns <= f.completed.time_ns; });
+    if (!r.times.empty()) attend_frames(c);
   }
 
   Room room_{*this, "a connection's closed windows before the end of a frame", 1024};
