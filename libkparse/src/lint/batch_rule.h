@@ -38,7 +38,7 @@ class BatchRule : public Rule {
   [[nodiscard]] std::int16_t version() const noexcept {
     return frames().request ? frames().request->version : frames().response->request_version;
   }
-  [[nodiscard]] Spot spot(const RecordsSeen& r) { return desk_.spot(r); }
+  [[nodiscard]] Spot spot(const RecordsSeen& r) { return desk_.spot(r.topic); }
   [[nodiscard]] const ClientTopics::Topic& topic_at(std::uint32_t n) { return desk_.client_topics().topic(n); }
   [[nodiscard]] const ClientTopics::Pair& pair_at(std::uint32_t n) { return desk_.client_topics().pair(n); }
 

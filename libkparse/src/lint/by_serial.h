@@ -18,7 +18,7 @@ class BySerial {
 
   /// Serials come in rising order.
   void add(std::uint64_t serial, const T& item) {
-    if (count_ == ring_.size()) {
+    if (count_ == size_) {
       if (count_ < max_items) {
         grow();
       } else {
@@ -43,8 +43,9 @@ class BySerial {
   }
 
   void forget(std::uint64_t serial) noexcept {
+    while (count_ > 0 && (at(0).serial == serial || !at(0).live)) drop_front();
+    if (count_ == 0 || at(0).serial > serial) return;
     for (std::size_t n = first(serial); n < count_ && at(n).serial == serial; ++n) at(n).live = false;
-    while (count_ > 0 && !at(0).live) drop_front();
   }
 
   [[nodiscard]] bool empty() const noexcept { return count_ == 0; }
@@ -56,16 +57,17 @@ class BySerial {
     T item{};
   };
 
-  Item& at(std::size_t n) noexcept { return ring_[(head_ + n) & (ring_.size() - 1)]; }
-  const Item& at(std::size_t n) const noexcept { return ring_[(head_ + n) & (ring_.size() - 1)]; }
+  Item& at(std::size_t n) noexcept { return ring_[(head_ + n) & (size_ - 1)]; }
+  const Item& at(std::size_t n) const noexcept { return ring_[(head_ + n) & (size_ - 1)]; }
   void drop_front() noexcept {
-    head_ = (head_ + 1) & (ring_.size() - 1);
+    head_ = (head_ + 1) & (size_ - 1);
     --count_;
   }
   [[gnu::noinline]] void grow() {
     std::vector<Item> more(ring_.empty() ? 8 : 2 * ring_.size());
     for (std::size_t n = 0; n < count_; ++n) more[n] = at(n);
     ring_ = std::move(more);
+    size_ = ring_.size();
     head_ = 0;
   }
   /// Where the request's items begin, or would. Answers mostly come in the order of their requests.
@@ -84,6 +86,7 @@ class BySerial {
   }
 
   std::vector<Item> ring_;  ///< its size is a power of two
+  std::size_t size_ = 0;    ///< of the ring: no division to know it
   std::size_t head_ = 0, count_ = 0;
 };
 

@@ -35,9 +35,8 @@ class ClientTopics {
   };
 
   Spot at(const Conn& c, const TopicRef& t, const Stamp& now) {
-    const TopicRef named = t.name.empty() ? t : TopicRef{.name = t.name};
-    Recent& topic = recent_[cache_place(named, recent_bits)];
-    if (topic.number != Spot::none && same_topic(topic.ref, named)) {
+    Recent& topic = recent_[t.name.empty() ? cache_place(t, recent_bits) : cache_place(t.name, recent_bits)];
+    if (topic.number != Spot::none && (t.name.empty() ? same_topic(topic.ref, t) : same_text(topic.ref.name, t.name))) {
       const Spot s = c.spots[topic.number % c.spots.size()];
       if (s.topic == topic.number) return s;
     }

@@ -44,6 +44,7 @@ struct Conn {
   std::uint32_t slot = 0;            ///< small: no other open connection has it
   std::string client_id;             ///< of the newest request that had one
   bool client_id_null = true;
+  mutable std::uint32_t client_number = 0;  ///< FindingTable's for its host and this client id; 0 none yet
   mutable std::array<Spot, 8> spots;  ///< ClientTopics' short cut for this client id, by topic
   std::string mechanism, user;       ///< SASL
   bool kafka = false;                ///< it speaks Kafka

@@ -66,6 +66,8 @@ Interest replica_interest() {
 Conversations::Conversations() : fetch_replica_(replica_interest()) {}
 
 Held& Conversations::look_up(const ConversationInfo& info) {
+  Held*& recent = recent_[info.number % recent_.size()];
+  if (recent && recent->conn.number == info.number) return *(newest_ = recent);
   std::unique_ptr<Held>& h = table_[info.number];
   if (!h) {
     h = std::make_unique<Held>();
@@ -78,7 +80,7 @@ Held& Conversations::look_up(const ConversationInfo& info) {
       free_slots_.pop_back();
     }
   }
-  return *(newest_ = h.get());
+  return *(newest_ = recent = h.get());
 }
 
 const Held* Conversations::find(std::uint64_t number) const noexcept {
@@ -91,7 +93,7 @@ void Conversations::drop(std::uint64_t number) {
   if (at == table_.end()) return;
   free_slots_.push_back(at->second->conn.slot);
   table_.erase(at);
-  newest_ = nullptr;
+  newest_ = recent_[number % recent_.size()] = nullptr;
 }
 
 Routine Conversations::segment(Held& h, const SegmentSeen& s) {
@@ -136,6 +138,7 @@ Routine Conversations::request(Held& h, const Request& r) {
     if (!same_text(c.client_id, kept_name(r.client_id))) {
       c.client_id = kept_name(r.client_id);
       c.spots = {};
+      c.client_number = 0;
       h.usual_request = 0;
     }
   }

@@ -2,6 +2,7 @@
 // The connections that are open, as rules know them.
 #pragma once
 
+#include <array>
 #include <bitset>
 #include <cstdint>
 #include <memory>
@@ -56,6 +57,7 @@ class Conversations {
 
   std::unordered_map<std::uint64_t, std::unique_ptr<Held>> table_;
   Held* newest_ = nullptr;   ///< events come in runs
+  std::array<Held*, 4096> recent_{};   ///< by number: where many take turns, the table costs two misses of the cache more
   std::vector<std::uint32_t> free_slots_;
   std::uint32_t slots_ = 0;
   ProgramSet fetch_replica_;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "kparse/decode.h"
@@ -30,7 +31,7 @@ class FetchLimitsSink : public Sink {
  public:
   explicit FetchLimitsSink(FetchLimits& l) : l_(l) {}
 
-  void integer(NodeId n, std::int64_t v, Bytes) noexcept {
+  [[gnu::always_inline]] void integer(NodeId n, std::int64_t v, Bytes) noexcept {
     namespace ask = node::fetch_request;
     const auto i = static_cast<std::int32_t>(v);
     switch (n) {
@@ -86,10 +87,20 @@ class FetchLimitsSink : public Sink {
   return i;
 }
 
-/// Reads them. False: the request can't be read to its end.
+/// Reads them, once for all rules that share it.
 class FetchLimitsReader {
  public:
   FetchLimitsReader() : programs_(fetch_limits_interest()) {}
+  /// Of the connection's request at hand. nullptr: it can't be read to its end.
+  [[nodiscard]] const FetchLimits* of(const Conn& c, const Request& r) {
+    if (const std::pair now(c.number, c.requests); now != read_) {
+      whole_ = read(r, limits_);
+      read_ = now;
+    }
+    return whole_ ? &limits_ : nullptr;
+  }
+
+ private:
   bool read(const Request& r, FetchLimits& out) {
     out.partitions.clear();
     out.forgotten.clear();
@@ -100,8 +111,10 @@ class FetchLimitsReader {
     return !walk(programs_.get(*r.api->request, r.version), r.body, sink);
   }
 
- private:
   ProgramSet programs_;
+  FetchLimits limits_;
+  std::pair<std::uint64_t, std::uint64_t> read_;  ///< Conn::number and Conn::requests
+  bool whole_ = false;
 };
 
 }  // namespace kparse::lint

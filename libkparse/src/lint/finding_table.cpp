@@ -5,6 +5,8 @@
 #include <memory>
 #include <tuple>
 
+#include "lint/keys.h"
+
 namespace kparse::lint {
 namespace {
 
@@ -23,8 +25,39 @@ bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() |
 
 }  // namespace
 
+[[gnu::noinline]] std::uint32_t FindingTable::number_of_client(const Conn& c) {
+  if (c.requests == 0) return unnumbered;  // which side is the client may not be settled
+  if (clients_.size() >= limit_) return c.client_number = unnumbered;
+  const auto next = static_cast<std::uint32_t>(first_client + clients_.size());
+  return c.client_number = clients_.try_emplace(client_key(c), next).first->second;
+}
+
+inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at) {
+  Finding& f = rows_[row].finding;
+  f.count += p.count;
+  if (f.places.size() < Finding::max_places && f.places.back() != at) f.places.push_back(at);
+  last_ = row;
+  return p.renewed;
+}
+
 bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const Conn* conn, std::string_view api,
                        const Stamp& at) {
+  std::uint32_t client = p.any_client ? anybody : conn && !p.witness ? conn->client_number : unnumbered;
+  if (client == 0) client = number_of_client(*conn);
+  if (client == unnumbered) return look_up(rule, number, p, conn, api, at);
+  Recent& recent = recent_[(cache_place(p.topic, recent_bits) + 61 * client + 7 * p.cause.size() + number) % recent_.size()];
+  if (recent.client == client) {
+    const Row& r = rows_[recent.row];
+    if (r.number == number && same_text(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause)
+      return again(recent.row, p, at);
+  }
+  const bool first = look_up(rule, number, p, conn, api, at);
+  if (last()) recent = {client, static_cast<std::uint32_t>(last_)};
+  return first;
+}
+
+bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, const Conn* conn, std::string_view api,
+                           const Stamp& at) {
   key_.assign(1, static_cast<char>(number));
   const auto part = [this](std::string_view s) {
     key_ += s;
@@ -41,13 +74,7 @@ bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const C
   part(p.topic);
   part(p.group);
   part(p.cause);
-  if (const auto known = places_.find(key_); known != places_.end()) {
-    Finding& f = rows_[known->second].finding;
-    f.count += p.count;
-    if (f.places.size() < Finding::max_places && f.places.back() != at) f.places.push_back(at);
-    last_ = known->second;
-    return p.renewed;
-  }
+  if (const auto known = places_.find(key_); known != places_.end()) return again(known->second, p, at);
   if (rows_.size() >= limit_) {
     left_out_ += p.count;
     last_ = rows_.size();
@@ -57,6 +84,7 @@ bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const C
   places_.emplace(key_, last_);
   Row& r = rows_.emplace_back();
   r.number = number;
+  r.cause = p.cause;
   r.instead = p.instead ? p.instead : &rule.instead;
   Finding& f = r.finding;
   f.rule = &rule;
@@ -150,6 +178,7 @@ std::vector<Finding> FindingTable::take() {
     if (!gone[i]) all.push_back(std::move(rows_[i].finding));
   rows_.clear();
   places_.clear();
+  recent_ = {};
   std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
     if (a.rule->severity != b.rule->severity) return a.rule->severity > b.rule->severity;
     if (a.places.front() != b.places.front()) return before(a.places.front(), b.places.front());

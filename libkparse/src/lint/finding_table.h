@@ -2,7 +2,7 @@
 // Findings, folded: the same thing again is a count.
 #pragma once
 
-#include <bitset>
+#include <array>
 #include <cstdint>
 #include <string>
 #include <unordered_map>
@@ -33,8 +33,12 @@ class FindingTable {
     Finding finding;
     int number = 0;
     std::string host;                            ///< of the client
+    std::string cause;
     const std::span<const std::string_view>* instead = nullptr;
   };
+  bool look_up(const RuleInfo&, int number, const Place&, const Conn*, std::string_view api, const Stamp& at);
+  bool again(std::size_t row, const Place&, const Stamp& at);
+  std::uint32_t number_of_client(const Conn&);
   /// By row: a finding of a rule that is to be told instead holds for it.
   [[nodiscard]] std::vector<char> explained() const;
 
@@ -44,6 +48,16 @@ class FindingTable {
   std::vector<Row> rows_;
   std::unordered_map<std::string, std::size_t> places_;
   std::string key_;
+
+  /// What a client does wrong it does with every batch: its row is found again without making a key.
+  struct Recent {
+    std::uint32_t client = 0;  ///< Conn::client_number; 0: empty
+    std::uint32_t row = 0;
+  };
+  static constexpr unsigned recent_bits = 10;
+  static constexpr std::uint32_t anybody = 1, unnumbered = 2, first_client = 3;
+  std::array<Recent, 1 << recent_bits> recent_;
+  std::unordered_map<std::string, std::uint32_t> clients_;  ///< at most `limit_`
 };
 
 }  // namespace kparse::lint

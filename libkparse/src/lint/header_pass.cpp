@@ -29,8 +29,11 @@ bool HeaderPass::read_usual(const Record& r) noexcept {
 void HeaderPass::show_usual(const RecordsSeen& field, const Batch& b, const Record& r) {
   if (wanted_.by == 0) return;
   shown_ |= wanted_.rules;
-  for (const Slot& s : std::span(slots_).first(usual_))
-    each(Hook::on_header, s.name->wanted.by, [&](Rule& rule) { rule.on_header(field, b, {s.header, r}); });
+  for (std::uint64_t left = wanted_slots_; left != 0; left &= left - 1) {
+    const Slot& s = slots_[std::countr_zero(left)];
+    const HeaderSeen seen{.header = s.header, .record = r};
+    each(Hook::on_header, s.name->wanted.by, [&](Rule& rule) { rule.on_header(field, b, seen); });
+  }
   each(Hook::end_record, wanted_.ends, [&](Rule& rule) { rule.end_record(field, b, r); });
 }
 
@@ -38,6 +41,7 @@ void HeaderPass::show_any(const RecordsSeen& field, const Batch& b, const Record
   const std::uint64_t serial = ++records_;
   bool usual = true;
   wanted_ = {};
+  wanted_slots_ = 0;
   traceparent_ = nullptr;
   HeaderReader reader(r);
   RecordHeader h;
@@ -57,6 +61,7 @@ void HeaderPass::show_any(const RecordsSeen& field, const Batch& b, const Record
       n->times = 1;
     }
     if (n->wanted.by == 0) continue;
+    if (usual) wanted_slots_ |= std::uint64_t{1} << place;
     if (usual && n->traceparent) traceparent_ = &slots_[place];
     wanted_ = {wanted_.by | n->wanted.by, wanted_.ends | n->wanted.ends, wanted_.rules | n->wanted.rules};
     each(Hook::on_header, n->wanted.by, [&](Rule& rule) { rule.on_header(field, b, seen); });

@@ -58,6 +58,7 @@ class HeaderPass {
   std::array<Slot, max_places> slots_;  ///< what stood there last
   std::int32_t usual_ = -1;             ///< so many of them; -1: no record is usual
   const Slot* traceparent_ = nullptr;
+  std::uint64_t wanted_slots_ = 0;  ///< bits
   Wanted wanted_;  ///< any of them
   RuleBits shown_ = 0;
   std::unordered_map<std::string_view, std::unique_ptr<Name>> names_;

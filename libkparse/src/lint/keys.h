@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <cstring>
 #include <functional>
 #include <initializer_list>
 #include <string>
@@ -20,10 +21,29 @@ struct PartitionKey {
   friend bool operator==(const PartitionKey&, const PartitionKey&) = default;
 };
 
+/// MurmurHash64A, in line: topics' names are short, and asked for several times a partition.
+[[nodiscard, gnu::always_inline]] inline std::uint64_t text_hash(std::string_view t) noexcept {
+  constexpr std::uint64_t odd = 0xc6a4a7935bd1e995;
+  const auto fold = [](std::uint64_t v) { return v ^ v >> 47; };
+  const auto load = [&t](auto word, std::size_t at) -> std::uint64_t {
+    std::memcpy(&word, t.data() + at, sizeof word);
+    return word;
+  };
+  std::uint64_t h = 0xc70f6907 ^ t.size() * odd;
+  for (; t.size() >= 8; t.remove_prefix(8)) h = (h ^ fold(load(std::uint64_t{}, 0) * odd) * odd) * odd;
+  if (!t.empty()) {
+    std::uint64_t rest = t.size() & 1 ? load(std::uint8_t{}, t.size() - 1) : 0;
+    if (t.size() & 2) rest = rest << 16 | load(std::uint16_t{}, t.size() & 4);
+    if (t.size() & 4) rest = rest << 32 | load(std::uint32_t{}, 0);
+    h = (h ^ rest) * odd;
+  }
+  return fold(fold(h) * odd);
+}
+
 /// By its id where there is one.
 [[nodiscard]] inline std::uint64_t topic_key(const TopicRef& t) noexcept {
   const std::string_view bytes = t.id ? std::string_view(reinterpret_cast<const char*>(t.id), 16) : t.name;
-  return std::hash<std::string_view>{}(bytes);
+  return text_hash(bytes);
 }
 [[nodiscard]] inline PartitionKey partition_key(const TopicRef& t, std::int32_t partition) noexcept {
   return {topic_key(t), partition};

@@ -6,6 +6,7 @@
 #include <optional>
 #include <unordered_map>
 
+#include "lint/family.h"
 #include "lint/waits.h"
 
 namespace kparse::lint {
@@ -18,8 +19,8 @@ struct Latency {
   [[nodiscard]] double net() const noexcept { return std::max(0.0, ms - behind_ms - wait_ms); }
 };
 
-/// Calls answered() at the end of each response whose request was seen whole. What else a rule overrides of these events
-/// it passes on.
+/// Calls answered() at the end of each response whose request was seen whole. Of other hooks a rule may have
+/// on_finish only.
 class LatencyRule : public Rule {
  public:
   using Rule::Rule;
@@ -56,7 +57,7 @@ class LatencyRule : public Rule {
         l.wait_ms += static_cast<double>(s.rebalance_ms != 0 ? s.rebalance_ms : Waits::default_rebalance_ms);
       // The request is gone; brokers time out at the producer's request.timeout.ms, by default 30 s.
       if (r.api_key == 0 && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
-      answered(c, r, l);
+      for (LatencyRule* rule : family_) rule->answered(c, r, l);
     }
     wait_ms_ = throttle_ms_ = 0;
     timed_out_ = false;
@@ -69,6 +70,7 @@ class LatencyRule : public Rule {
     std::int64_t completed_ns = 0;   ///< the newest answer
     std::int64_t rebalance_ms = 0;
   };
+  Family<LatencyRule> family_{*this, desk_, ~these(Hook::on_finish)};
   Waits waits_;
   PerConn<State> state_;
   std::int32_t wait_ms_ = 0, throttle_ms_ = 0;

@@ -54,7 +54,6 @@ struct Linter::Impl final : lint::Desk {
       rules_.add(*l.rule, e.hooks, o.short_cuts);
       for (const std::string_view id : e.info.instead)
         if (const int other = lint::rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
-      telling_[static_cast<std::size_t>(n)] = e.info.severity > Severity::info;
     }
     for (const std::string_view id : {"KP-APIV-HDR", "KP-TAGBUF"})
       if (const int n = lint::rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
@@ -100,6 +99,7 @@ struct Linter::Impl final : lint::Desk {
   }
   /// What rules said of the request whose answer is at hand.
   void recall(Held& h, std::uint64_t serial) {
+    if (h.said_of.empty()) return;
     h.said_of.each(serial, [this](const auto& said) {
       asked_bits_ = said;
       asked_said_ = &asked_bits_;
@@ -110,6 +110,7 @@ struct Linter::Impl final : lint::Desk {
     frames_ = {};
     not_routine();
     here_.reset();
+    here_tells_ = false;
     asked_said_ = nullptr;
   }
 
@@ -119,22 +120,22 @@ struct Linter::Impl final : lint::Desk {
       for (const std::string_view id : *p.instead)
         if (said_here(id)) return false;
     } else if (const auto& others = loaded_[static_cast<std::size_t>(n)].instead;
-               (here_ & others).any() || (asked_said_ && (*asked_said_ & others).any())) {
+               !rule.instead.empty() && ((here_ & others).any() || (asked_said_ && (*asked_said_ & others).any()))) {
       return false;
     }
     const Conn* const c = p.conn ? p.conn : conn_;
     here_.set(static_cast<std::size_t>(n));
+    here_tells_ = here_tells_ || rule.severity > Severity::info;
     Stamp at = end_;
     std::string_view api;
-    std::string unknown;
     if (frames_.request) {
       at = frames_.request->frame.first;
-      api = frames_.request->api ? frames_.request->api->name : unknown = lint::api_text(nullptr, frames_.request->api_key);
+      api = frames_.request->api ? frames_.request->api->name : unknown_api_ = lint::api_text(nullptr, frames_.request->api_key);
     } else if (frames_.response) {
       at = frames_.response->frame.first;
       if (frames_.response->matched)
         api = frames_.response->api ? frames_.response->api->name
-                                    : unknown = lint::api_text(nullptr, frames_.response->api_key);
+                                    : unknown_api_ = lint::api_text(nullptr, frames_.response->api_key);
     } else if (c) {
       at = c->last;
     }
@@ -178,6 +179,7 @@ struct Linter::Impl final : lint::Desk {
   const Cluster& cluster_;
   FindingListener* const listener_;
   Stamp found_at_;
+  std::string unknown_api_;
   lint::FindingTable findings_;
   lint::Compaction compaction_;
   lint::Conversations conversations_;
@@ -187,7 +189,6 @@ struct Linter::Impl final : lint::Desk {
   lint::RecordPass record_pass_;
   bool records_lent_ = false;   ///< somebody else opens them
   std::array<Loaded, lint::max_rules> loaded_;
-  std::bitset<lint::max_rules> telling_;   ///< rules whose word counts for others: what is known about the whole of traffic isn't
 
   std::bitset<lint::max_rules> misreading_;   ///< where these speak of it an answer says something else than was read
 
@@ -216,6 +217,7 @@ struct Linter::Impl final : lint::Desk {
   using Desk::frames_, Desk::conn_, Desk::spot_, Desk::routine_, Desk::responses_;
   Asked asked_;
   std::bitset<lint::max_rules> here_;                    ///< rules that spoke of the frame at hand
+  bool here_tells_ = false;   ///< ... more than an info: only then it counts for the answer
   std::bitset<lint::max_rules> asked_bits_;
   const std::bitset<lint::max_rules>* asked_said_ = nullptr;   ///< ... of its request
   Stamp end_;
@@ -295,7 +297,7 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
     i.body_pass_.body(*r.api->request, r.version, r.body);
   i.each(Hook::end_request, e ? Routine::no : i.routine_, &Rule::end_request, *i.conn_, r, e);
-  if ((i.here_ & i.telling_).any() && r.answer_expected) h.said_of.add(r.serial, i.here_);
+  if (i.here_tells_ && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "lint/by_serial.h"
+#include "lint/family.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -27,7 +28,7 @@ struct RefusedBatches : SentBatches {
 
 class TooLargeRule : public Rule {
  public:
-  using Rule::Rule;
+  TooLargeRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) { room_.same_as(family_.head().room_); }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
 
@@ -51,7 +52,7 @@ class TooLargeRule : public Rule {
         refused->next_bytes = field_.bytes;
         refused->next_serial = r.serial;
       } else if (refused->records > 1) {
-        if (field_.records < refused->records) splits(conn(), *refused);
+        if (field_.records < refused->records) tell(&TooLargeRule::splits, conn(), *refused);
         state.refused.erase(field_.key);
       } else if (refused->smaller_serial == 0) {
         refused->smaller_serial = r.serial;
@@ -67,20 +68,20 @@ class TooLargeRule : public Rule {
     const PartitionKey key = partition_key(a.topic, a.partition);
     RefusedBatches* refused = state.refused.find(key);
     if (refused && refused->smaller_serial != 0 && refused->smaller_serial == a.request_serial) {
-      if (a.error == 10 || a.error == 18) too_large(conn(), *refused);
+      if (a.error == 10 || a.error == 18) tell(&TooLargeRule::too_large, conn(), *refused);
       state.refused.erase(key);
       refused = nullptr;
     }
     const bool again = refused && refused->next_bytes >= 0 && refused->next_serial == a.request_serial;
     if (a.error != 10 && a.error != 18) {
       if (!again) return;
-      too_large(conn(), *refused);
+      tell(&TooLargeRule::too_large, conn(), *refused);
       state.refused.erase(key);
       return;
     }
     if (again) {
       if (++refused->times < 3) return;
-      too_large(conn(), *refused);
+      tell(&TooLargeRule::too_large, conn(), *refused);
       state.refused.erase(key);
       return;
     }
@@ -101,7 +102,7 @@ class TooLargeRule : public Rule {
 
   void on_close(const Conn& c, const Stamp&) override {
     if (State* const state = states_.find(c))
-      for (const auto& [key, refused] : state->refused) too_large(c, refused);
+      for (const auto& [key, refused] : state->refused) tell(&TooLargeRule::too_large, c, refused);
     states_.drop(c);
   }
 
@@ -115,6 +116,9 @@ class TooLargeRule : public Rule {
     Bounded<PartitionKey, RefusedBatches, KeyHash> refused;
   };
 
+  void tell(void (TooLargeRule::*what)(const Conn&, const RefusedBatches&), const Conn& c, const RefusedBatches& b) {
+    for (TooLargeRule* rule : family_) (rule->*what)(c, b);
+  }
   void keep(State& state, const Request& r) {
     if (r.answer_expected) state.sent.add(r.serial, field_);
   }
@@ -122,6 +126,7 @@ class TooLargeRule : public Rule {
     if (State* const state = states_.find(c)) state->sent.forget(serial);
   }
 
+  Family<TooLargeRule> family_{*this, desk_, all_hooks};
   Room room_{*this, "a connection's refused batches"};
   PerConn<State> states_;
   SentBatches field_;

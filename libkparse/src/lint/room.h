@@ -29,17 +29,20 @@ class Room {
     left_out_ += matters;
     return false;
   }
+  /// The table is kept by another rule, for this one too.
+  void same_as(const Room& other) noexcept { counted_ = &other; }
   void leave_out(std::uint64_t n) noexcept { left_out_ += n; }
 
   [[nodiscard]] std::string_view rule() const noexcept { return rule_; }   ///< "" shared
   [[nodiscard]] std::string_view what() const noexcept { return what_; }
   [[nodiscard]] std::size_t most() const noexcept { return most_; }
-  [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
+  [[nodiscard]] std::uint64_t left_out() const noexcept { return counted_->left_out_; }
 
  private:
   std::string_view rule_, what_;
   std::size_t most_;
   std::uint64_t left_out_ = 0;
+  const Room* counted_ = this;
 };
 
 }  // namespace kparse::lint

@@ -4,6 +4,7 @@
 namespace kparse::lint {
 
 void Roster::add(Rule& rule, Hooks hooks, bool short_cuts) {
+  hooks &= ~rule.left_to_head();
   hooks_ |= hooks;
   for (std::size_t r = 0; r < lists_[0].size(); ++r) {
     const auto routine = static_cast<Routine>(r);

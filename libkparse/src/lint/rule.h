@@ -85,17 +85,20 @@ class Desk {
   /// What was routine may have become wrong: no connection's next request or response is.
   void look_anew() noexcept { ++epoch_; }
 
+  /// The one T of all rules that ask for it, when they are made. Without LintOptions::short_cuts each has its own.
+  template <class T>
+  [[nodiscard]] T& shared() {
+    static char kind;
+    for (const auto& [of, thing] : shared_)
+      if (of == &kind && options().short_cuts) return *static_cast<T*>(thing.get());
+    return *static_cast<T*>(shared_.emplace_back(&kind, std::make_shared<T>()).second.get());
+  }
   /// Shared by all rules that count by client and topic. Events that have a connection only.
   [[nodiscard]] ClientTopics& client_topics() noexcept { return client_topics_; }
   /// Of all tables, the rules' own too.
   [[nodiscard]] const std::vector<const Room*>& rooms() const noexcept { return rooms_; }
   /// Of the records field at hand: looked up once for all rules.
-  [[nodiscard]] Spot spot(const RecordsSeen& r) {
-    if (!spot_)
-      spot_ = client_topics_.at(*conn_, r.topic,
-                                (frames_.request ? frames_.request->frame : frames_.response->frame).first);
-    return *spot_;
-  }
+  [[nodiscard]] Spot spot(const TopicRef& t) { return spot_ ? *spot_ : find_spot(t); }
 
  protected:
   Frames frames_;
@@ -106,7 +109,13 @@ class Desk {
 
  private:
   friend class Room;
+  [[gnu::noinline]] Spot find_spot(const TopicRef& t) {
+    const Frame& frame = frames_.request ? frames_.request->frame : frames_.response->frame;
+    return spot_.emplace(client_topics_.at(*conn_, t, frame.first));
+  }
+
   std::vector<const Room*> rooms_;
+  std::vector<std::pair<const char*, std::shared_ptr<void>>> shared_;
   ClientTopics client_topics_{*this};
 };
 
@@ -121,6 +130,9 @@ class Rule {
 
   /// The hooks that needn't come for what is routine (routine.h). They may all the same. Asked once for each kind.
   [[nodiscard]] virtual Hooks skips(Routine) const noexcept { return no_hooks; }
+  /// Of a Family: these hooks never come.
+  void leave_to_head(Hooks h) noexcept { left_to_head_ = h; }
+  [[nodiscard]] Hooks left_to_head() const noexcept { return left_to_head_; }
   /// Its place in the catalogue; before any event.
   void set_number(int n) noexcept { number_ = n; }
   [[nodiscard]] RuleBits bit() const noexcept { return RuleBits{1} << (number_ & 63); }
@@ -218,6 +230,7 @@ class Rule {
   friend class Room;
   const double* options_;
   int number_ = 0;
+  Hooks left_to_head_ = no_hooks;
 };
 
 /// "Fetch", or "API 93" for one that isn't in the tables.

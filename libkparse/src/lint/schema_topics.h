@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "lint/batch_rule.h"
+#include "lint/family.h"
 #include "lint/schema_prefix.h"
 
 namespace kparse::lint {
@@ -39,7 +40,7 @@ class SchemaTopics : public BatchRule {
   /// f(topic, "keys" or "values", part) for those where a prefix was seen.
   template <class F>
   void each(F f) {
-    topics_.each([&](std::uint32_t n, const Topic& t) {
+    family_.head().topics_.each([&](std::uint32_t n, const Topic& t) {
       if (t.keys.ids.found() == 0 && t.values.ids.found() == 0) return;
       if (topic(topic_at(n).ref()).starts_with("__")) return;  // Kafka's own: a name may have come after the records
       if (t.keys.ids.found() > 0) f(n, std::string_view("keys"), t.keys);
@@ -51,6 +52,7 @@ class SchemaTopics : public BatchRule {
   struct Topic {
     Part keys, values;
   };
+  Family<SchemaTopics> family_{*this, desk_, these(Hook::end_batch)};
   BySpot<Topic> topics_;
 };
 

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <vector>
 
+#include "lint/family.h"
 #include "lint/rule.h"
 
 namespace kparse::lint {
@@ -36,19 +38,23 @@ struct Pause {
 /// Nothing of connections inside TLS: offsets of frames aren't those of segments there.
 class SendRule : public Rule {
  public:
-  using Rule::Rule;
+  SendRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
+    double& least = family_.head().least_ns_;
+    least = std::min(least, option(0) * 0.99e6);  // a little less, for rounding
+  }
 
   Hooks skips(Routine) const noexcept override { return these(Hook::begin_request, Hook::begin_response); }
 
   /// `s` follows directly what was sent before. Its pause, or ms 0: none that matters. `s` isn't in `me` yet.
+  /// Asked only where `s` or the peer's ACK came option(0) ms or more after `me.last`.
   virtual double pause_of(const Sending& me, const SegmentSeen& s) const = 0;
   virtual void paused(const Conn&, const Frame&, const Api*, const Pause&) = 0;
 
   void on_segment(const Conn& c, const SegmentSeen& s) override {
     if (s.duplicate || c.tls || s.has(SegmentSeen::rst)) return;
-    State& st = state_[c];
+    std::array<Sending, 2>& both = sending_[c];
     const auto d = static_cast<std::size_t>(s.direction);
-    Sending &me = st.sending[d], &peer = st.sending[1 - d];
+    Sending &me = both[d], &peer = both[1 - d];
     if (s.acknowledges && (!peer.acked_known || s.acknowledged > peer.acked)) {
       peer.acked_known = true;
       peer.acked = s.acknowledged;
@@ -60,12 +66,9 @@ class SendRule : public Rule {
     peer.window = s.window;
     if (s.has(SegmentSeen::syn)) peer.mss = s.mss;
     if (!s.placed || s.length == 0 || s.keepalive || s.again) return;
-    if (me.sent && s.offset == me.end) {
-      if (const double ms = pause_of(me, s); ms > 0 && room_.beside(st.pauses[d].size(), c.kafka)) {
-        st.pauses[d].push_back({s.offset, s.length, me.last, s.at, ms});
-        attend_frames(c);
-      }
-    }
+    if (me.sent && s.offset == me.end &&
+        static_cast<double>(std::max(s.at.time_ns, me.acked_at.time_ns) - me.last.time_ns) >= least_ns_) [[unlikely]]
+      for (SendRule* rule : family_) rule->keep_pause(c, me, s);
     const std::uint64_t end = s.offset + s.length;
     if (!me.sent || end > me.end) {
       me.sent = true;
@@ -75,18 +78,24 @@ class SendRule : public Rule {
   }
   void begin_request(const Conn& c, const Request& r) override { frame(c, r.frame, r.api); }
   void begin_response(const Conn& c, const Response& r) override { frame(c, r.frame, r.matched ? r.api : nullptr); }
-  void on_close(const Conn& c, const Stamp&) override { state_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override {
+    sending_.drop(c);
+    pauses_.drop(c);
+  }
 
  private:
-  struct State {
-    std::array<Sending, 2> sending;
-    std::array<std::vector<Pause>, 2> pauses;
-  };
+  [[gnu::noinline]] void keep_pause(const Conn& c, const Sending& me, const SegmentSeen& s) {
+    const double ms = pause_of(me, s);
+    if (ms <= 0) return;
+    std::vector<Pause>& pauses = pauses_[c][static_cast<std::size_t>(s.direction)];
+    if (room_.beside(pauses.size(), c.kafka)) pauses.push_back({s.offset, s.length, me.last, s.at, ms});
+    attend_frames(c);
+  }
 
   void frame(const Conn& c, const Frame& f, const Api* api) {
-    State* const st = state_.find(c);
-    if (!st || c.tls) return;
-    std::vector<Pause>& pauses = st->pauses[static_cast<std::size_t>(c.direction_of(f.from))];
+    auto* const both = pauses_.find(c);
+    if (!both || c.tls) return;
+    std::vector<Pause>& pauses = (*both)[static_cast<std::size_t>(c.direction_of(f.from))];
     if (pauses.empty()) return;
     attend_frames(c);
     const std::uint64_t end = f.offset + 4 + f.size;
@@ -98,7 +107,10 @@ class SendRule : public Rule {
   }
 
   Room room_{*this, "a connection's pauses before the end of a frame", 64};
-  PerConn<State> state_;
+  Family<SendRule> family_{*this, desk_, these(Hook::on_segment)};
+  double least_ns_ = std::numeric_limits<double>::infinity();  ///< the shortest pause that any of them keeps
+  PerConn<std::array<Sending, 2>> sending_;
+  PerConn<std::array<std::vector<Pause>, 2>> pauses_;
 };
 
 }  // namespace kparse::lint

@@ -10,6 +10,7 @@
 
 #include "kparse/crc.h"
 #include "kparse/schema.h"
+#include "lint/family.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -31,7 +32,11 @@ struct SequenceVerdict {
 /// client does after a refusal) is fine.
 class SequenceRule : public Rule {
  public:
-  using Rule::Rule;
+  SequenceRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
+    room_for_producers_.same_as(family_.head().room_for_producers_);
+    room_for_ids_.same_as(family_.head().room_for_ids_);
+    room_for_batches_.same_as(family_.head().room_for_batches_);
+  }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch) | these(Hook::end_request); }
 
@@ -62,7 +67,8 @@ class SequenceRule : public Rule {
     auto& waiting = waiting_[conn()];
     if (waiting.size() >= Conn::max_outstanding) waiting.erase(waiting.begin());
     if (auto& of = waiting[r->serial]; room_for_batches_.beside(of.size())) of.push_back({key, p->batches});
-    if (v.what != SequenceVerdict::What::fine) judged(b, v);
+    if (v.what != SequenceVerdict::What::fine)
+      for (SequenceRule* rule : family_) rule->judged(b, v);
   }
 
   void on_produce_answered(const ProduceAnswered& a) override {
@@ -215,6 +221,7 @@ class SequenceRule : public Rule {
     return {What::wrong, due};
   }
 
+  Family<SequenceRule> family_{*this, desk_, all_hooks};
   Room room_for_producers_{*this, "producers of a partition", 100'000};
   Room room_for_ids_{*this, "producer ids"};
   Room room_for_batches_{*this, "a request's batches", 2000};

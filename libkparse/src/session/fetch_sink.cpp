@@ -68,7 +68,7 @@ void FetchRequestSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
   if (node == ask::topics::partitions::self) f_.named.push(target_);
 }
 
-void FetchRequestSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+[[gnu::always_inline]] inline void FetchRequestSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
   const auto i = static_cast<std::int32_t>(v);
   switch (node) {
     case ask::replica_state::replica_id:
@@ -158,7 +158,7 @@ void FetchResponseSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
                          .error = partition_.error});
 }
 
-void FetchResponseSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+[[gnu::always_inline]] inline void FetchResponseSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
   const auto i = static_cast<std::int32_t>(v);
   switch (node) {
     case got::error_code:

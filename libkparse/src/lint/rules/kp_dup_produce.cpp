@@ -43,7 +43,7 @@ class DupProduce final : public Rule {
         say({.topic = topic(b.topic), .partition = b.partition}, who(conn()), key.count, d->code);
       if (later) doubts_.erase(key);
     }
-    const Spot spot = desk_.client_topics().at(conn(), b.topic, r->frame.first);
+    const Spot spot = desk_.spot(b.topic);
     sent_[conn()].add(r->serial, {.key = key, .at = r->frame.first, .topic = spot.topic, .partition = b.partition});
     Newest& n = newest_of(key);
     const std::uint64_t hash = Hash{}(key);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "lint/fetched_batches.h"
+#include "lint/flat_table.h"
 #include "lint/per_client.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
@@ -87,7 +88,7 @@ class FetchStuck final : public Rule {
     bool first = false;  ///< the finding's message is about this
     std::string who;     ///< who fetched it when it was told first
   };
-  using Partitions = Bounded<PartitionKey, State, KeyHash>;
+  using Partitions = FlatTable<PartitionKey, State, KeyHash>;
   Room room_{*this, "a connection's partitions"};
   PerClient<Partitions> partitions_{*this, "clients between connections"};
   FetchedBatches batches_;

@@ -19,18 +19,18 @@ class FetchTooSmall final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::end_records); }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key != key_fetch || !reader_.read(r, limits_)) return;
+    const FetchLimits* const limits = r.api_key == key_fetch ? reader_.of(c, r) : nullptr;
+    if (!limits) return;
     State& s = states_[c];
-    for (const FetchLimit& l : limits_.partitions) {
+    for (const FetchLimit& l : limits->partitions) {
       const Small* const small = s.small.find(l.key);
       if (!small || r.frame.first.time_ns < small->at.time_ns) continue;
       if (l.offset == small->limit.offset && l.max_bytes <= small->limit.max_bytes) say(c, *small);
       s.small.erase(l.key);
     }
-    if (limits_.partitions.empty()) return;
+    if (limits->partitions.empty()) return;
     if (s.asked.size() >= Conn::max_outstanding) s.asked.erase(s.asked.begin());
-    std::ranges::sort(limits_.partitions, before);
-    s.asked[r.serial] = limits_.partitions;
+    s.asked[r.serial] = {limits->partitions};
   }
 
   void on_partial(const RecordsSeen& seen, std::uint64_t, std::uint64_t need) override {
@@ -46,9 +46,11 @@ class FetchTooSmall final : public Rule {
     State* const s = states_.find(conn());
     const auto asked = s ? s->asked.find(r->serial) : decltype(s->asked.end()){};
     if (!s || asked == s->asked.end()) return;
+    std::vector<FetchLimit>& partitions = asked->second.partitions;
+    if (!std::exchange(asked->second.sorted, true)) std::ranges::sort(partitions, before);
     const FetchLimit wanted{.key = partition_key(seen.topic, seen.partition)};
-    const auto limit = std::ranges::lower_bound(asked->second, wanted, before);
-    if (limit == asked->second.end() || limit->key != wanted.key) return;
+    const auto limit = std::ranges::lower_bound(partitions, wanted, before);
+    if (limit == partitions.end() || limit->key != wanted.key) return;
     if (limit->max_bytes < 0 || need <= static_cast<std::uint64_t>(limit->max_bytes)) return;
     if (Small* const small = s->small.get(wanted.key, room_))
       *small = {
@@ -73,8 +75,12 @@ class FetchTooSmall final : public Rule {
     std::string topic;
     Stamp at;
   };
+  struct Named {
+    std::vector<FetchLimit> partitions;
+    bool sorted = false;  ///< hardly any answer needs that
+  };
   struct State {
-    std::map<std::uint64_t, std::vector<FetchLimit>> asked;  ///< by serial; partitions in order
+    std::map<std::uint64_t, Named> asked;  ///< by serial
     Bounded<PartitionKey, Small, KeyHash> small;
   };
 
@@ -89,8 +95,7 @@ class FetchTooSmall final : public Rule {
     });
   }
 
-  FetchLimitsReader reader_;
-  FetchLimits limits_;
+  FetchLimitsReader& reader_ = desk_.shared<FetchLimitsReader>();
   Room room_{*this, "a connection's partitions"};
   PerConn<State> states_;
   std::uint64_t need_ = 0;

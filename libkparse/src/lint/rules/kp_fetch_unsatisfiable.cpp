@@ -19,27 +19,29 @@ class FetchUnsatisfiable final : public Rule {
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != key_fetch) return;
-    if (!reader_.read(r, limits_)) return sessions_.drop(c);
+    const FetchLimits* const limits = reader_.of(c, r);
+    if (!limits) return sessions_.drop(c);
+    if (limits->session_epoch < 0 && each_is_enough(*limits)) return;
     std::int64_t allowed = -1;  // -1: not known
-    std::size_t fetched = limits_.partitions.size();
-    if (limits_.session_epoch <= 0) {
-      if (limits_.session_epoch == 0) sessions_.drop(c);
+    std::size_t fetched = limits->partitions.size();
+    if (limits->session_epoch <= 0) {
+      if (limits->session_epoch == 0) sessions_.drop(c);
       Session full;
-      for (const FetchLimit& l : limits_.partitions) put(full, l);
+      for (const FetchLimit& l : limits->partitions) put(full, l);
       if (full.whole) allowed = full.sum;
-      if (limits_.session_epoch == 0) sessions_[c] = std::move(full);
+      if (limits->session_epoch == 0) sessions_[c] = std::move(full);
     } else if (Session* const s = sessions_.find(c); s && s->whole) {
-      for (const FetchLimit& l : limits_.partitions) put(*s, l);
-      for (const PartitionKey& k : limits_.forgotten) take(*s, k);
+      for (const FetchLimit& l : limits->partitions) put(*s, l);
+      for (const PartitionKey& k : limits->forgotten) take(*s, k);
       fetched = s->limits.size();
       if (s->whole) allowed = s->sum;
     }
-    if (fetched == 0 || limits_.min_bytes <= 0) return;
-    if (limits_.max_bytes >= 0)
-      allowed = allowed < 0 ? limits_.max_bytes : std::min<std::int64_t>(allowed, limits_.max_bytes);
-    if (allowed < 0 || limits_.min_bytes <= allowed) return;
+    if (fetched == 0 || limits->min_bytes <= 0) return;
+    if (limits->max_bytes >= 0)
+      allowed = allowed < 0 ? limits->max_bytes : std::min<std::int64_t>(allowed, limits->max_bytes);
+    if (allowed < 0 || limits->min_bytes <= allowed) return;
     hit({}, [&](Text& t) {
-      t << "Fetch of " << who(c) << " wants at least " << limits_.min_bytes << " bytes but allows only " << allowed
+      t << "Fetch of " << who(c) << " wants at least " << limits->min_bytes << " bytes but allows only " << allowed
         << ".";
     });
   }
@@ -53,6 +55,11 @@ class FetchUnsatisfiable final : public Rule {
     bool whole = true;
   };
 
+  /// Any one partition may bring all that is asked for: then no sum is needed.
+  [[nodiscard]] bool each_is_enough(const FetchLimits& f) const noexcept {
+    return f.partitions.size() <= room_.most() && (f.max_bytes < 0 || f.max_bytes >= f.min_bytes) &&
+           std::ranges::all_of(f.partitions, [&](const FetchLimit& l) { return l.max_bytes >= f.min_bytes; });
+  }
   void put(Session& s, const FetchLimit& l) {
     std::int32_t* const there = s.limits.get(l.key, room_);
     s.whole = s.whole && there;
@@ -67,8 +74,7 @@ class FetchUnsatisfiable final : public Rule {
     s.limits.erase(k);
   }
 
-  FetchLimitsReader reader_;
-  FetchLimits limits_;
+  FetchLimitsReader& reader_ = desk_.shared<FetchLimitsReader>();
   Room room_{*this, "a fetch session's partitions", 100'000};
   PerConn<Session> sessions_;
 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include <unordered_set>
 #include <utility>
 
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
+#include "lint/flat_table.h"
 #include "lint/trace_headers.h"
 
 namespace kparse::lint::kp_hdr_trace_lost {
@@ -22,7 +22,7 @@ class HdrTraceLost final : public BatchRule {
     here_ = false;
     ++with_;
     if (!consumed(r) || !telling(record)) return;
-    if (room_.beside(consumed_.size())) consumed_.insert(hash(record));
+    if (room_.beside(consumed_.size())) consumed_.get(hash(record), room_);
   }
   bool counts_alike(const RecordsSeen& r) const noexcept override { return !consumed(r) || consumed_.size() >= room_.most(); }
   void on_alike(const RecordsSeen& r, std::uint64_t records) override {
@@ -101,7 +101,7 @@ class HdrTraceLost final : public BatchRule {
   bool here_ = false;
   std::uint64_t with_ = 0;
   Room room_{*this, "records that were consumed"};
-  std::unordered_set<std::size_t> consumed_;
+  FlatTable<std::size_t, bool> consumed_;
   BySpot<Client> pairs_;
 };
 

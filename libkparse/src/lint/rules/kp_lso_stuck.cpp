@@ -15,11 +15,12 @@ class LsoStuck final : public Rule {
   using Rule::Rule;
 
   void on_partition_fetched(const PartitionFetched& p) override {
-    if (p.error != 0) return;
+    const bool stable = p.last_stable_offset < 0 || p.last_stable_offset >= p.high_watermark;
+    if (p.error != 0 || (stable && stuck_.empty())) return;
     const std::uint64_t server = std::hash<std::string_view>{}(conn().server());
     PartitionKey key = partition_key(p.topic, p.partition);
     key.topic = mixed(key.topic, server);
-    if (p.last_stable_offset < 0 || p.last_stable_offset >= p.high_watermark) {
+    if (stable) {
       stuck_.erase(key);
       return;
     }

@@ -51,7 +51,9 @@ class Outlier final : public LatencyRule {
   using LatencyRule::LatencyRule;
 
   void answered(const Conn& c, const Response& r, const Latency& l) override {
-    Kind* const k = kinds_.get(r.api_key, room_);
+    if (!newest_ || newest_key_ != r.api_key) newest_ = kinds_.get(r.api_key, room_);
+    newest_key_ = r.api_key;
+    Kind* const k = newest_;
     if (!k) return;
     k->api = r.api;
     const double ms = l.net();
@@ -98,6 +100,8 @@ class Outlier final : public LatencyRule {
   };
   Room room_{*this, "APIs", 256};
   Bounded<std::int16_t, Kind> kinds_;
+  Kind* newest_ = nullptr;  ///< answers come in runs
+  std::int16_t newest_key_ = -1;
 };
 
 }  // namespace

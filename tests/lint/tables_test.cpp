@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+// The linter's own tables, against plain maps.
+#include <gtest/gtest.h>
+
+#include <map>
+#include <random>
+
+#include "lint/conversations.h"
+#include "lint/finding_table.h"
+#include "lint/flat_table.h"
+
+namespace kparse::lint {
+namespace {
+
+struct EmptyDesk final : Desk {
+  bool found(const RuleInfo&, int, const Place&) override { return false; }
+  void say(Text&&) override {}
+  bool said_here(std::string_view) const override { return false; }
+  const Conn* conn(std::uint64_t) const noexcept override { return nullptr; }
+  const Cluster& cluster() const noexcept override { return known; }
+  const LintOptions& options() const noexcept override { return chosen; }
+  std::string name_of(const TopicRef&) const override { return {}; }
+  bool compacted(std::string_view) const override { return false; }
+  Cluster known;
+  LintOptions chosen;
+};
+
+TEST(LintTables, AFlatTableLosesNothingWhereKeysFallTogether) {
+  struct Poor {
+    std::size_t operator()(std::size_t k) const noexcept { return k % 13; }
+  };
+  EmptyDesk desk;
+  Room room(desk, "things", 60);
+  FlatTable<std::size_t, int, Poor> table;
+  std::map<std::size_t, int> plain;
+  std::mt19937 random(1);
+  for (int n = 0; n < 20'000; ++n) {
+    const std::size_t key = random() % 120;
+    ASSERT_EQ(table.find(key) != nullptr, plain.contains(key));
+    if (random() % 2) {
+      table.erase(key);
+      plain.erase(key);
+    } else if (int* const value = table.get(key, room)) {
+      ASSERT_EQ(++*value, ++plain[key]);
+    }
+    ASSERT_EQ(table.size(), plain.size());
+  }
+  EXPECT_GT(room.left_out(), 0u);
+}
+
+TEST(LintTables, FindingsThatDifferInOneThingStayApart) {
+  const ConversationInfo infos[] = {{.number = 0, .client = "a:1"}, {.number = 4096, .client = "b:1"}, {.number = 1, .client = "a:2"}};
+  Conversations conversations;
+  FindingTable table(10'000);
+  std::map<std::string, std::uint64_t> plain;
+  std::mt19937 random(1);
+  const auto digit = [&](unsigned of) { return std::to_string(random() % of); };
+  for (int n = 0; n < 20'000; ++n) {
+    const ConversationInfo& info = infos[random() % 3];
+    const std::string id = digit(2), topic = "the-same-" + digit(2) + "-at-both-ends", group = digit(2), cause = digit(2);
+    const int rule = static_cast<int>(random() % 3);
+    const bool any = random() % 4 == 0;
+    Held& h = conversations.of(info);
+    conversations.request(h, {.client_id = id, .client_id_null = false});
+    table.add(*rule_catalogue()[rule], rule, {.topic = topic, .group = group, .cause = cause, .any_client = any}, &h.conn, {}, {});
+    ASSERT_EQ(table.last()->count, ++plain[topic + group + cause + std::to_string(rule) + (any ? "" : id + info.client[0])]);
+    if (random() % 50 == 0) conversations.drop(info.number);
+  }
+}
+
+}  // namespace
+}  // namespace kparse::lint
