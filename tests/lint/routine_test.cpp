@@ -68,11 +68,13 @@ class Routine : public testing::Test {
 
   static std::string produce(const std::string& records, const std::string& more = "answer: {}") {
     return "  - {request: Produce, version: 7, body: {acks: 1, topicData: [{name: t, partitionData: [{index: 0, "
-           "records: [{records: [" + records + "]}]}]}]}, " + more + "}\n";
+           "records: [{records: [" +
+           records + "]}]}]}]}, " + more + "}\n";
   }
   static std::string fetch(const std::string& records) {
     return "  - {request: Fetch, version: 11, answer: {responses: [{topic: t, partitions: [{partitionIndex: 0, "
-           "records: [{records: [" + records + "]}]}]}]}}\n";
+           "records: [{records: [" +
+           records + "]}]}]}]}}\n";
   }
 
   /// Some packets come late, twice, or with a closed window. (craft writes IPv4 without a link layer.)
@@ -152,8 +154,10 @@ TEST_F(Routine, StepsOfAllFixturesMixed) {
 TEST_F(Routine, RunsOfRecordsWithTheSameHeaders) {
   const std::string trace = "[traceparent, 00-11111111111111111111111111111111-222222222222222";
   const std::vector<std::string> first = {"[a, b]", "[a, bb]", "[a, null]", "[c, b]", trace + "3-01]"},
-                                 second = {trace + "2-01]", trace + "X-01]", "[traceparent, x]", "[b3, d]", "[a, b]",
-                                           "[ce_id, x]", "[__TypeId__, x]", "[kafka_dlt-original-topic, x]"};
+                                 second = {trace + "2-01]",    trace + "X-01]",
+                                           "[traceparent, x]", "[b3, d]",
+                                           "[a, b]",           "[ce_id, x]",
+                                           "[__TypeId__, x]",  "[kafka_dlt-original-topic, x]"};
   for (int round = 0; round < 60; ++round) {
     std::string script = "steps:\n", a = first[0], b = second[0];
     for (int batch = 0; batch < 4; ++batch) {
@@ -196,7 +200,8 @@ TEST_F(Routine, PausesInsideFramesAndAnswersOutOfTurn) {
     const std::string peer = from == "client" ? "server" : "client";
     std::string steps = "  - {bytes: " + first + ", from: " + from + "}\n";
     while (one_in(2))
-      steps += "  - {window: " + any_of({"0", "65535"}) + ", from: " + peer + ", pause: " + any_of({"1ms", "40ms"}) + "}\n";
+      steps +=
+          "  - {window: " + any_of({"0", "65535"}) + ", from: " + peer + ", pause: " + any_of({"1ms", "40ms"}) + "}\n";
     return steps + "  - {bytes: " + rest + ", from: " + from + ", pause: " + any_of({"50us", "50us", "300ms"}) + "}\n";
   };
   for (int round = 0; round < 60; ++round) {
@@ -208,8 +213,9 @@ TEST_F(Routine, PausesInsideFramesAndAnswersOutOfTurn) {
       if (one_in(10)) std::swap(ids[0], ids[1]);
       for (const std::string& id : ids) script += in_two("server", "0000000c " + id, "00000000 00000000");
     }
-    script += one_in(2) ? "  - {bytes: ffffff00 00000000 00000000 00000000}\n"
-                        : produce("{value: v}", "pause: 240s") + (one_in(2) ? "  - {window: 9000, from: server}\n" : "");
+    script += one_in(2)
+                  ? "  - {bytes: ffffff00 00000000 00000000 00000000}\n"
+                  : produce("{value: v}", "pause: 240s") + (one_in(2) ? "  - {window: 9000, from: server}\n" : "");
     script += "close: reset\nclosedBy: server\n";
     SCOPED_TRACE(round);
     same_either_way(round % 2 ? troubled(crafted(script)) : crafted(script), {});
@@ -220,8 +226,9 @@ TEST_F(Routine, PausesInsideFramesAndAnswersOutOfTurn) {
 TEST_F(Routine, VersionsToldOnAnotherConnection) {
   std::string script = "connections:\n  - steps:\n";
   for (int n = 0; n < 6; ++n) script += "    " + produce("{value: v}", "answer: {}, pause: 1s");
-  script += "  - steps:\n      - {request: ApiVersions, version: 0, pause: 3500ms, "
-            "answer: {apiKeys: [{apiKey: 0, minVersion: 0, maxVersion: 3}]}}\n";
+  script +=
+      "  - steps:\n      - {request: ApiVersions, version: 0, pause: 3500ms, "
+      "answer: {apiKeys: [{apiKey: 0, minVersion: 0, maxVersion: 3}]}}\n";
   same_either_way(crafted(script), {});
   expect_spoke({"KP-VER-RANGE"});
 }

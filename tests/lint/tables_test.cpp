@@ -49,7 +49,8 @@ TEST(LintTables, AFlatTableLosesNothingWhereKeysFallTogether) {
 }
 
 TEST(LintTables, FindingsThatDifferInOneThingStayApart) {
-  const ConversationInfo infos[] = {{.number = 0, .client = "a:1"}, {.number = 4096, .client = "b:1"}, {.number = 1, .client = "a:2"}};
+  const ConversationInfo infos[] = {
+      {.number = 0, .client = "a:1"}, {.number = 4096, .client = "b:1"}, {.number = 1, .client = "a:2"}};
   Conversations conversations;
   FindingTable table(10'000);
   std::map<std::string, std::uint64_t> plain;
@@ -57,13 +58,16 @@ TEST(LintTables, FindingsThatDifferInOneThingStayApart) {
   const auto digit = [&](unsigned of) { return std::to_string(random() % of); };
   for (int n = 0; n < 20'000; ++n) {
     const ConversationInfo& info = infos[random() % 3];
-    const std::string id = digit(2), topic = "the-same-" + digit(2) + "-at-both-ends", group = digit(2), cause = digit(2);
+    const std::string id = digit(2), topic = "the-same-" + digit(2) + "-at-both-ends", group = digit(2),
+                      cause = digit(2);
     const int rule = static_cast<int>(random() % 3);
     const bool any = random() % 4 == 0;
     Held& h = conversations.of(info);
     conversations.request(h, {.client_id = id, .client_id_null = false});
-    table.add(*rule_catalogue()[rule], rule, {.topic = topic, .group = group, .cause = cause, .any_client = any}, &h.conn, {}, {});
-    ASSERT_EQ(table.last()->count, ++plain[topic + group + cause + std::to_string(rule) + (any ? "" : id + info.client[0])]);
+    table.add(*rule_catalogue()[rule], rule, {.topic = topic, .group = group, .cause = cause, .any_client = any},
+              &h.conn, {}, {});
+    ASSERT_EQ(table.last()->count,
+              ++plain[topic + group + cause + std::to_string(rule) + (any ? "" : id + info.client[0])]);
     if (random() % 50 == 0) conversations.drop(info.number);
   }
 }

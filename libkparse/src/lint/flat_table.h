@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <optional>
 #include <utility>
 #include <vector>
 
@@ -13,25 +12,26 @@
 
 namespace kparse::lint {
 
-/// Open addressing, at most half full. Pointers live until the next get() or erase().
+/// Open addressing, at most two thirds full. Pointers live until the next get() or erase().
 template <class Key, class T, class Hash = std::hash<Key>>
 class FlatTable {
  public:
   [[nodiscard]] T* find(const Key& k) noexcept {
     if (slots_.empty()) return nullptr;
     Slot& s = slots_[place_of(k)];
-    return s ? &s->second : nullptr;
+    return s ? &s.value : nullptr;
   }
   [[nodiscard]] bool contains(const Key& k) const noexcept { return !slots_.empty() && slots_[place_of(k)]; }
   T* get(const Key& k, Room& room) {
-    if (2 * size_ >= mask_) grow();
+    if (3 * size_ >= 2 * mask_) grow();
     Slot& s = slots_[place_of(k)];
     if (!s) {
       if (!room.beside(size_)) return nullptr;
-      s.emplace(k, T{});
+      s.key = k;
+      s.used = true;
       ++size_;
     }
-    return &s->second;
+    return &s.value;
   }
   void erase(const Key& k) noexcept {
     if (slots_.empty()) return;
@@ -39,18 +39,23 @@ class FlatTable {
     if (!slots_[hole]) return;
     // Those behind it move up where the hole would end the search for them.
     for (std::size_t at = (hole + 1) & mask_; slots_[at]; at = (at + 1) & mask_) {
-      if (((at - home_of(slots_[at]->first)) & mask_) < ((at - hole) & mask_)) continue;
+      if (((at - home_of(slots_[at].key)) & mask_) < ((at - hole) & mask_)) continue;
       slots_[hole] = std::move(slots_[at]);
       hole = at;
     }
-    slots_[hole].reset();
+    slots_[hole] = Slot{};
     --size_;
   }
   [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
   [[nodiscard]] std::size_t size() const noexcept { return size_; }
 
  private:
-  using Slot = std::optional<std::pair<Key, T>>;
+  struct Slot {
+    Key key{};
+    bool used = false;
+    T value{};
+    explicit operator bool() const noexcept { return used; }
+  };
 
   [[nodiscard]] std::size_t home_of(const Key& k) const noexcept {
     return static_cast<std::size_t>(std::uint64_t{Hash{}(k)} * 0x9e3779b97f4a7c15u >> 40) & mask_;
@@ -58,7 +63,7 @@ class FlatTable {
   /// Where it is, or would be put.
   [[nodiscard, gnu::always_inline]] std::size_t place_of(const Key& k) const noexcept {
     std::size_t at = home_of(k);
-    while (slots_[at] && slots_[at]->first != k) at = (at + 1) & mask_;
+    while (slots_[at] && slots_[at].key != k) at = (at + 1) & mask_;
     return at;
   }
   [[gnu::noinline]] void grow() {
@@ -66,7 +71,7 @@ class FlatTable {
     mask_ = slots_.size() - 1;
     for (Slot& s : old) {
       if (!s) continue;
-      Slot& to = slots_[place_of(s->first)];
+      Slot& to = slots_[place_of(s.key)];
       to = std::move(s);
     }
   }

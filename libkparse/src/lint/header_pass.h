@@ -59,7 +59,7 @@ class HeaderPass {
   std::int32_t usual_ = -1;             ///< so many of them; -1: no record is usual
   const Slot* traceparent_ = nullptr;
   std::uint64_t wanted_slots_ = 0;  ///< bits
-  Wanted wanted_;  ///< any of them
+  Wanted wanted_;                   ///< any of them
   RuleBits shown_ = 0;
   std::unordered_map<std::string_view, std::unique_ptr<Name>> names_;
   Room room_;                  ///< for names: rules aren't asked about others

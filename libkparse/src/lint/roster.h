@@ -38,7 +38,8 @@ class Roster {
   }
   void widen(List&, Hook, RuleBits attending);
 
-  std::array<std::array<List, static_cast<std::size_t>(Routine::count_)>, static_cast<std::size_t>(Hook::count_)> lists_;
+  std::array<std::array<List, static_cast<std::size_t>(Routine::count_)>, static_cast<std::size_t>(Hook::count_)>
+      lists_;
   Hooks hooks_ = no_hooks;
 };
 
