@@ -14,10 +14,15 @@ namespace {
 
 struct Heard : Observer {
   std::vector<std::string> lines;
+  const Request* at_hand = nullptr;
   void begin_request(const ConversationInfo&, const Request& r) override {
+    at_hand = &r;
     lines.push_back("> " + std::to_string(r.serial));
   }
-  void end_request(const ConversationInfo&, const Request&, const Error&) override { lines.push_back(">."); }
+  void end_request(const ConversationInfo&, const Request& r, const Error&) override {
+    EXPECT_EQ(&r, at_hand) << "it has to live until its end";
+    lines.push_back(">.");
+  }
   void begin_response(const ConversationInfo&, const Response& r) override {
     lines.push_back("< " + std::to_string(r.serial));
   }

@@ -122,13 +122,13 @@ void Filter::begin_request(const ConversationInfo& c, const Request& r) {
   if (by_frame_ && r.answer_expected && asked) awaited_[c.number].insert(r.serial * 2 + (passes_ ? 1 : 0));
   passes_ = passes_ && time_passes(r.frame.completed);
   if (!passes_) return;
-  Request passing = r;
-  passing.same_client = false;  // the request before may not have passed
-  next_.begin_request(c, passing);
+  passing_ = r;
+  passing_.same_client = false;  // the request before may not have passed
+  next_.begin_request(c, passing_);
 }
 
-void Filter::end_request(const ConversationInfo& c, const Request& r, const Error& e) {
-  if (passes_) next_.end_request(c, r, e);
+void Filter::end_request(const ConversationInfo& c, const Request&, const Error& e) {
+  if (passes_) next_.end_request(c, passing_, e);
   passes_ = false;
 }
 

@@ -66,6 +66,7 @@ class Filter final : public Observer {
   void on_coordinator(const CoordinatorTold&) override;
   void on_versions(const VersionsTold&) override;
   void on_segment(const ConversationInfo&, const SegmentSeen&) override;
+  void prefetch(const ConversationInfo& c, int step) const noexcept override { next_.prefetch(c, step); }
 
  private:
   [[nodiscard]] bool time_passes(const Stamp&) const noexcept;
@@ -85,6 +86,7 @@ class Filter final : public Observer {
   bool by_frame_;    ///< something is asked of each frame, not just of the conversation
   bool by_content_;  ///< topics or groups
   bool passes_ = false;
+  Request passing_;  ///< observers may point to it until its end
   absl::flat_hash_map<std::uint64_t, absl::flat_hash_set<std::uint64_t>>
       awaited_;  ///< serials that passed, by conversation
 };

@@ -105,7 +105,8 @@ struct LimitReached {
   std::uint64_t left_out;
 };
 
-/// Everything between begin_* and end_* belongs to that frame. All views live until the call returns.
+/// Everything between begin_* and end_* belongs to that frame. All views live until the call returns; a Request or
+/// Response until its end_* does.
 class Observer {
  public:
   virtual ~Observer() = default;
