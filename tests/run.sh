@@ -113,6 +113,7 @@ if tests/static.sh libkparse/src/{wire,compress,records}/*.cpp; then passed=$((p
 # With clang, so that one build serves the sanitizers, the fuzzers and a second compiler's warnings.
 build fuzz -DKPARSE_WERROR=ON \
   -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;session;tls"
+export ASAN_OPTIONS=detect_stack_use_after_return=1
 run_tests fuzz
 seconds=${KPARSE_FUZZ_SECONDS:-5}
 say "fuzzing, $seconds s a target"

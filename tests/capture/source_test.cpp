@@ -5,6 +5,9 @@
 #include <zlib.h>
 #include <zstd.h>
 
+#include <atomic>
+#include <thread>
+
 #include "packet_builder.h"
 
 namespace kparse::capture {
@@ -268,9 +271,11 @@ TEST(Source, ReadingAheadChangesNothing) {
   for (std::size_t n = 0; n < 120; ++n)  // some longer than the headroom, or than a piece
     records.push_back({1000, pattern(n % 40 == 39 ? 700'000 : n * n * 977 % 90'000, n), 0});
   const Raw whole = pcap(records), packed = gzip(whole);
+  Raw damaged = zstd(whole);
+  std::fill(damaged.end() - 200, damaged.end(), 0xff);
   Raw wrong = pcap({records.begin(), records.begin() + 45}) + Raw(4u << 20, 0xee);  // ends while the thread waits
   for (const Raw& file :
-       {whole, packed, wrong, Raw(whole.begin(), whole.end() - 9), Raw(packed.begin(), packed.end() - 99)}) {
+       {whole, packed, wrong, damaged, Raw(whole.begin(), whole.end() - 9), Raw(packed.begin(), packed.end() - 99)}) {
     Folder f;
     const std::string name = f.write("long", file);
     const Read alone = read(name), ahead = read(name, true);
@@ -278,6 +283,38 @@ TEST(Source, ReadingAheadChangesNothing) {
     EXPECT_TRUE(std::ranges::equal(alone.packets, ahead.packets, {}, &Record::data, &Record::data));
     EXPECT_EQ(text_of(alone.info.damage.value_or(Damage{})), text_of(ahead.info.damage.value_or(Damage{})));
   }
+}
+
+TEST(Window, GoesOnWhereAnotherThreadTakesOver) {
+  struct Endless : ByteSource {
+    std::thread::id first = std::this_thread::get_id();
+    std::atomic<int> by_another = 0;
+    std::uint64_t at = 0;
+    std::size_t read(std::uint8_t* to, std::size_t room) override {
+      EXPECT_EQ(room, 50'000u);
+      by_another += std::this_thread::get_id() != first;
+      for (std::size_t n = 0; n < room; ++n) to[n] = static_cast<std::uint8_t>(at++ % 251);
+      return room;
+    }
+  } source;
+  Window w(source, 50'000);
+  w.read_ahead();
+  for (std::uint64_t n = 0, at = 0; source.by_another < 100; ++n) {
+    ASSERT_LT(at, 1ull << 32);
+    ASSERT_EQ(w.offset(), at);
+    const std::size_t size = 1 + n * 7919 % (3 * ReadAhead::headroom);
+    const Bytes got(w.need(size), size);
+    ASSERT_TRUE(std::ranges::all_of(got, [&at](std::uint8_t b) { return b == at++ % 251; })) << at;
+    w.consume(size);
+  }
+}
+
+TEST(Source, ZstdThatEndsWithARead) {
+  const Raw file = pcap({{1000, pattern(3 * Window::large_read - 24 - 16), 0}});
+  Folder f;
+  const Read r = read(f.write("exact", zstd(file)));
+  EXPECT_EQ(r.packets.size(), 1u);
+  EXPECT_FALSE(r.info.damage);
 }
 
 }  // namespace

@@ -28,6 +28,10 @@ TEST(Lz4, WrongHeaderChecksum) {
   EXPECT_FALSE(lenient.error);
   EXPECT_TRUE(lenient.lz4_wrong_header_checksum);
   EXPECT_EQ(str(lenient), forty);
+  EXPECT_EQ(str(decompress(Codec::lz4, in, scratch, {}, Lz4Header::either)), forty);
+  Blob neither = in;
+  neither[6] ^= 1;
+  EXPECT_EQ(decompress(Codec::lz4, neither, scratch, {}, Lz4Header::either).error.code, Code::corrupt);
   EXPECT_FALSE(decompress(Codec::lz4, from_hex(good), scratch, {}, Lz4Header::lenient).lz4_wrong_header_checksum);
 }
 

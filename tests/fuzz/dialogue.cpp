@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <optional>
 
+#include "../session/recorder.h"
 #include "audit/audit_observer.h"
 #include "details/details_out.h"
 #include "details/reader.h"
@@ -87,12 +88,20 @@ void judge(const Talk& talk) {
   (void)profile.finish();
 }
 
+std::vector<std::string> events(const Talk& talk, bool short_cuts) {
+  Cluster cluster(1000);
+  test::Recorder recorder;
+  observe(talk, cluster, recorder, short_cuts);
+  return std::move(recorder.lines);
+}
+
 }  // namespace
 
 void dialogue(Bytes input) {
   const Talk talk = read_talk(input);
   constexpr void (*all[])(const Talk&) = {report, follow, list_records, judge};
   all[talk.choice](talk);
+  KPARSE_HOLDS(events(talk, true) == events(talk, false));
 }
 
 }  // namespace kparse::fuzz

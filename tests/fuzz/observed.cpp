@@ -14,10 +14,12 @@ struct NoSecrets final : cli::TlsShared {
 
 }  // namespace
 
-void observe(const Talk& talk, Cluster& cluster, Observer& observer) {
+void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_cuts) {
   static InterpreterPrograms programs;
   static NoSecrets tls;
-  cli::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092", {.trust_port = talk.trust_port}, tls, cluster, programs, observer, {});
+  cli::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
+                     {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, cluster, programs, observer,
+                     {.short_cut = short_cuts});
   Stamp now{.time_ns = 1'700'000'000'000'000'000, .packet = 0};
   std::uint64_t offset[2] = {};
   dialog.set_higher_port(0);

@@ -9,6 +9,6 @@
 namespace kparse::fuzz {
 
 /// Through all that stands between packets and observers: TLS, frames, pairing, bodies.
-void observe(const Talk&, Cluster&, Observer&);
+void observe(const Talk&, Cluster&, Observer&, bool short_cuts = true);
 
 }  // namespace kparse::fuzz

@@ -91,6 +91,10 @@ TEST(RecordWriterTest, Magic0HasTheWrongLz4HeaderChecksum) {
   EXPECT_EQ(ours.batches[0].batch.base_offset, 11);
   EXPECT_EQ(ours.batches[0].records[0].record.offset, 10);
   EXPECT_EQ(Blob(write({.magic = 1, .codec = Codec::lz4}, two)).at(40), 0x82) << "magic 1 has the right one";
+  Blob kept = write({.magic = 1, .codec = Codec::lz4}, two);
+  kept.at(40) = 0x1a;
+  EXPECT_EQ(read_all(kept).batches[0].records.size(), 2u);
+  EXPECT_EQ(read_all(kept, {.lz4_header = Lz4Header::checked}).batches[0].error.code, Code::corrupt);
 }
 
 TEST(RecordWriterTest, EveryMagicAndCodecIsReadBack) {

@@ -302,5 +302,16 @@ TEST(ReportObserver, BrokersMeetTheirAddresses) {
   EXPECT_EQ(brokers[2].host, "kafka-3");
 }
 
+TEST(ReportTopics, APartitionAfterRecordsWithoutATopicIsItsOwn) {
+  ReportObserver observer({});
+  Script script(observer);
+  auto t = script.talk(1);
+  script.request(t, {.key = 0, .version = 8, .client_id = "x"}, at(0, 1), [](Observer& o) {
+    o.on_records({.via = Via::produce, .topic = {}, .partition = 0, .records = {}});
+    o.on_partition({.topic = {.name = "a"}, .partition = 0});
+  });
+  EXPECT_EQ(observer.finish().topics.size(), 2u);
+}
+
 }  // namespace
 }  // namespace kparse::report

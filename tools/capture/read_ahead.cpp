@@ -23,8 +23,8 @@ ReadAhead::Piece& ReadAhead::next() {
   return ring_[n % ring_.size()];
 }
 
-void ReadAhead::work(ByteSource& from) {
-  constexpr std::size_t room = headroom + piece_size;
+void ReadAhead::work(ByteSource& from, std::size_t piece_size) {
+  const std::size_t room = headroom + piece_size;
   for (Piece& p : ring_) p.buffer.resize(room);
   ready_ = true;
   std::unique_lock lock(mutex_);

@@ -15,7 +15,7 @@
 
 namespace kparse::capture {
 
-/// The source is this one's from the first next() on, and must never wait for long: no pipes. Memory: 2.5 MiB.
+/// The source is this one's from the first next() on, and must never wait for long: no pipes. Memory: eight pieces.
 class ReadAhead {
  public:
   static constexpr std::size_t headroom = 68u << 10;  ///< for the part of a packet that the piece before ends in
@@ -26,7 +26,8 @@ class ReadAhead {
   };
 
   /// Throws std::system_error where there is no thread to be had.
-  explicit ReadAhead(ByteSource& from) : thread_([this, &from] { work(from); }) {}
+  ReadAhead(ByteSource& from, std::size_t piece_size)
+      : thread_([this, &from, piece_size] { work(from, piece_size); }) {}
   ~ReadAhead();
 
   /// It has its memory: starting takes as long as reading some megabytes.
@@ -35,8 +36,7 @@ class ReadAhead {
   Piece& next();
 
  private:
-  static constexpr std::size_t piece_size = 256u << 10;
-  void work(ByteSource&);
+  void work(ByteSource&, std::size_t piece_size);
 
   std::array<Piece, 8> ring_;
   std::mutex mutex_;

@@ -19,7 +19,8 @@ bool Source::open() {
   raw_.unread({head, n});
   const Packing packing = packing_of({head, n});
   unpacked_ = unpacker(packing, raw_);
-  window_ = std::make_unique<Window>(unpacked_ ? *unpacked_ : raw_, read_size_);
+  // What can't be opened again is read to its end by this one, also where it was meant for a first look.
+  window_ = std::make_unique<Window>(unpacked_ ? *unpacked_ : raw_, raw_.regular() ? read_size_ : Window::large_read);
   OpenReader r = open_reader(*window_);
   reader_ = std::move(r.reader);
   info_.error = std::move(r.error);

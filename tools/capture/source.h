@@ -20,7 +20,7 @@ class Source {
  public:
   /// `number` goes into Stamp::file. `stop` (may be null): when it becomes true, reading ends as if the file did.
   Source(std::string name, std::uint32_t number, const std::atomic<bool>* stop = nullptr,
-         std::size_t read_size = 256u << 10);
+         std::size_t read_size = Window::large_read);
   Source(const Source&) = delete;
   Source& operator=(const Source&) = delete;
 

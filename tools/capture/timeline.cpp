@@ -87,8 +87,8 @@ bool Timeline::start(Input& in) {
   if (in.source) return true;  // a pipe: open since the start, its first packet waits
   // With very many files open at once each gets less memory as well.
   const bool crowded = holding_ >= options_.max_open;
-  in.source =
-      std::make_unique<Source>(files_[in.number].name, in.number, options_.stop, crowded ? 64u << 10 : 256u << 10);
+  in.source = std::make_unique<Source>(files_[in.number].name, in.number, options_.stop,
+                                       crowded ? 64u << 10 : Window::large_read);
   if (crowded) {
     in.source->close_between_reads();
   } else {

@@ -120,7 +120,7 @@ class Unzstd final : public Unpacker {
         break;
       }
       inside_ = r != 0;
-      pending_ = out.pos == out.size;
+      pending_ = inside_ && out.pos == out.size;
     }
     return out.pos;
   }

@@ -8,16 +8,16 @@
 namespace kparse::capture {
 
 const std::uint8_t* Window::fill(std::size_t n) {
-  constexpr std::uint64_t long_from = 1u << 20;
-  if (offset() >= long_from && std::exchange(ahead_wanted_, false)) {
+  if (offset() >= long_from && !ended_ && std::exchange(ahead_wanted_, false)) {
     try {
-      ahead_ = std::make_unique<ReadAhead>(*from_);
+      ahead_ = std::make_unique<ReadAhead>(*from_, read_size_);
     } catch (const std::system_error&) {  // it only saves time
     }
   }
   while (end_ - at_ < n) {
     if (ahead_ && ahead_->ready() ? take_piece() : read_more()) continue;
     ahead_.reset();
+    ended_ = true;
     return nullptr;
   }
   return buffer_.data() + at_;
@@ -33,8 +33,8 @@ void Window::move_to_front() noexcept {
 
 bool Window::read_more() {
   move_to_front();
-  if (end_ == buffer_.size()) buffer_.resize(buffer_.size() * 2);
-  const std::size_t got = from_->read(buffer_.data() + end_, buffer_.size() - end_);
+  if (buffer_.size() < end_ + read_size_) buffer_.resize(end_ + read_size_);
+  const std::size_t got = from_->read(buffer_.data() + end_, read_size_);
   end_ += got;
   return got > 0;
 }

@@ -15,7 +15,13 @@ namespace kparse::capture {
 
 class Window {
  public:
-  explicit Window(ByteSource& from, std::size_t read_size = 256u << 10) : from_(&from), buffer_(read_size) {}
+  /// No multiple of a page: AMD's processors copy at a quarter of their speed where source and destination are just
+  /// over whole pages apart, and that mustn't last.
+  static constexpr std::size_t large_read = (256u << 10) - 200;
+
+  /// The source is always asked for `read_size`: how much an unpacker gives before a damage depends on that.
+  explicit Window(ByteSource& from, std::size_t read_size = large_read)
+      : from_(&from), read_size_(read_size), buffer_(read_size + read_size / 64) {}
 
   /// The next `n` bytes in one piece, not consumed; null if the source ends before. Views given before end here.
   /// Memory grows with the bytes that really came, not with `n`.
@@ -28,22 +34,27 @@ class Window {
   [[nodiscard]] std::uint64_t offset() const noexcept { return base_ + at_; }
   /// Bytes at hand without reading.
   [[nodiscard]] Bytes rest() const noexcept { return {buffer_.data() + at_, end_ - at_}; }
-  /// Of the source, once need() has failed.
-  [[nodiscard]] std::optional<Damage> damage() const { return ahead_ ? std::nullopt : from_->damage(); }
+  /// Of the source. Where another thread may have it: only once need() has failed.
+  [[nodiscard]] std::optional<Damage> damage() const {
+    return offset() < long_from || ended_ ? from_->damage() : std::nullopt;
+  }
   /// If the source turns out to be long, another thread is to read it: see ReadAhead.
   void read_ahead() noexcept { ahead_wanted_ = true; }
 
  private:
+  static constexpr std::uint64_t long_from = 1u << 20;
+
   const std::uint8_t* fill(std::size_t n);
   void move_to_front() noexcept;
   bool read_more();
   bool take_piece();
 
   ByteSource* from_;
+  std::size_t read_size_;
   std::vector<std::uint8_t> buffer_;
   std::size_t at_ = 0, end_ = 0;
   std::uint64_t base_ = 0;  // offset of buffer_[0]
-  bool ahead_wanted_ = false;
+  bool ahead_wanted_ = false, ended_ = false;
   std::unique_ptr<ReadAhead> ahead_;
 };
 

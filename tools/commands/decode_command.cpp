@@ -61,6 +61,7 @@ class Decode final : public Command {
     json.record_limits.max_batch = o.max_batch;
     json.max_listed = std::max(json.max_listed, o.max_batch);
     json.record_limits.max_ratio = o.max_ratio;
+    json.record_limits.lz4_header = Lz4Header::checked;  // what would Kafka make of these bytes?
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
     json.record_limits.draft = headers.decoder();

@@ -175,6 +175,7 @@ class Reader final : public Observer {
     if (other_wants_ & Wants::segments) other_.on_segment(c, s);
     network_.on_segment(c, s);
   }
+  void prefetch(const ConversationInfo& c, int step) const noexcept override { other_.prefetch(c, step); }
 
  private:
   Observer& other_;

@@ -168,7 +168,7 @@ void RecordRedactor::closed(Bytes entry, Writer& out) {
 
 template <class F>
 bool RecordRedactor::reopened(Bytes payload, const Batch& b, F inside, Writer& out) {
-  const Lz4Header header = b.magic == 0 ? Lz4Header::lenient : Lz4Header::checked;
+  const Lz4Header header = b.magic == 0 ? Lz4Header::lenient : Lz4Header::either;
   const Decompressed d = decompress(b.codec, payload, scratch_, {.max_out = limits_.max_batch, .max_ratio = limits_.max_ratio}, header);
   if (d.error) return false;
   opened_.clear();

@@ -21,7 +21,7 @@ std::size_t ProduceHold::Queue::block_of(std::uint64_t serial) const noexcept {
 }
 
 void ProduceHold::add_block(Queue& q, std::size_t least) {
-  const bool shared = least <= shared_size / 4 && q.held_ >= shared_size / 4;  // small, and others wait already
+  const bool shared = least <= shared_size / 4 && q.held_ >= shared_size;  // at most twice what waits
   const std::size_t capacity = shared ? shared_size : least;
   if (shared && !spare_.empty()) {
     q.blocks_.push_back({std::move(spare_.back()), capacity});

@@ -96,7 +96,7 @@ class ProduceHold {
         // The next answer is in the same packet, mostly.
         if (n + f.room() < b.end) {
           prefetch_bytes<512>(&b.data[n + f.room()]);
-        } else if (to + 1 < q.blocks_.size()) {
+        } else if (to + 1 < q.blocks_.size() && q.blocks_[to + 1].data) {
           prefetch_bytes<512>(q.blocks_[to + 1].data.get());
         }
         use(f, first->client_id());

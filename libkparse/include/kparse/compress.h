@@ -46,12 +46,13 @@ struct Decompressed {
   bool xerial = false;                     ///< snappy in xerial framing (else one raw block)
   std::int32_t xerial_version = 0;         ///< of its first header, as read big-endian; 1 is usual,
   std::int32_t xerial_compatible = 0;      ///< 0x01000000 a known bug of other writers (Redpanda)
-  bool lz4_wrong_header_checksum = false;  ///< taken all the same (Lz4Header::lenient)
+  bool lz4_wrong_header_checksum = false;  ///< taken all the same (see Lz4Header)
 };
 
 enum class Lz4Header : std::uint8_t {
   checked,  ///< a wrong header checksum is an error: magic 1 and 2
   lenient,  ///< it isn't: magic 0, where Kafka writes a wrong one
+  either,   ///< the right one and that of magic 0 are taken, no other
 };
 
 /// Opens the whole of `in`. Memory grows with the output, never by a claim that the input's size doesn't back.

@@ -120,7 +120,7 @@ class Observer {
   virtual void on_transactional_id(std::string_view) {}
   virtual void on_records(const RecordsSeen&) {}
   virtual void on_produce_answered(const ProduceAnswered&) {}
-  virtual void on_partition(const PartitionSeen&) {}  ///< after on_records: the partition of these records
+  virtual void on_partition(const PartitionSeen&) {}  ///< after on_records that has a topic: its partition
   virtual void on_topic_id(const TopicIdSeen&) {}
   virtual void on_group(const GroupSeen&) {}
   virtual void on_broker(const BrokerSeen&) {}

@@ -157,6 +157,7 @@ class Linter final : public Observer {
   void on_coordinator(const CoordinatorTold&) override;
   void on_versions(const VersionsTold&) override;
   void on_segment(const ConversationInfo&, const SegmentSeen&) override;
+  void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
   struct Impl;

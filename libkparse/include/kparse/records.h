@@ -55,7 +55,7 @@ struct Batch {
   bool xerial = false;              ///< snappy in xerial framing
   std::int32_t xerial_version = 0;  ///< see Decompressed
   std::int32_t xerial_compatible = 0;
-  bool lz4_wrong_header_checksum = false;  ///< magic 0: as Kafka up to 0.9, and down-conversion since, write it
+  bool lz4_wrong_header_checksum = false;  ///< as Kafka up to 0.9, and down-conversion since, write it
   /// Magic 0, 1 with a codec: messages inside whose own CRC is wrong, so far. crc_valid is about the outer one.
   std::int32_t inner_crc_bad = 0;
 };
@@ -159,6 +159,8 @@ struct RecordOptions {
   bool verify_crc = true;
   bool open = true;  ///< false: batch headers only, nothing is decompressed
   DraftDecoder* draft = nullptr;  ///< not shared between threads
+  /// Of magic 1 and 2. Some clients keep the checksum of magic 0 there (KIP-57); `checked` refuses them as Kafka does.
+  Lz4Header lz4_header = Lz4Header::either;
 };
 
 /// Base of record sinks: derive and hide (no virtual calls). read_records (record_walk.h) is the loop.

@@ -68,6 +68,10 @@ class Tee final : public Observer {
   void on_coordinator(const CoordinatorTold& c) override { each(&Observer::on_coordinator, c); }
   void on_versions(const VersionsTold& v) override { each(&Observer::on_versions, v); }
   void on_segment(const ConversationInfo& c, const SegmentSeen& s) override { each(&Observer::on_segment, c, s); }
+  void prefetch(const ConversationInfo& c, int step) const noexcept override {
+    first_->prefetch(c, step);
+    if (second_) second_->prefetch(c, step);
+  }
 
  private:
   template <class... Parameters, class... Arguments>

@@ -366,7 +366,8 @@ bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) noexcept {
   s.head_of = head.data();
   if (h.state == RequestHead::State::bad) return false;
   if (!h.fixed_part) return true;
-  if (h.known) return same_text(h.client_id, s.client_id) || frame::textual(h.client_id);
+  const bool as_before = h.client_id_whole ? same_text(h.client_id, s.client_id) : s.client_id.starts_with(h.client_id);
+  if (h.known) return as_before || frame::textual(h.client_id);
   // Keys and versions newer than the tables are welcome where a client id stands behind them.
   const bool named = !h.client_id_null && !h.client_id.empty() && frame::printable(h.client_id);
   if (h.api && h.version > h.api->request->versions.hi) return named || h.client_id_null || head.size() < 10;

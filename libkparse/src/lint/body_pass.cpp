@@ -79,14 +79,16 @@ Interest of_any_length() {
 
 }  // namespace
 
-BodyPass::BodyPass(const BodyRules& rules) : rules_(rules), programs_(of_any_length()) {}
+BodyPass::BodyPass(const BodyRules& rules, bool short_cut)
+    : rules_(rules), short_cut_(short_cut), programs_(of_any_length()) {}
 
-void BodyPass::body(const Message& m, int version, Bytes bytes) {
-  if (routine_.read(m, version, bytes) && all_ascii(routine_)) return;
+const RoutineBody* BodyPass::body(const Message& m, int version, Bytes bytes) {
+  if (short_cut_ && routine_.read(m, version, bytes) && all_ascii(routine_)) return &routine_;
   const Layout layout = layout_for(m, version, bytes);
   CheckSink sink(rules_, bytes);
   if (layout.differs) sink.note(layout.note);
   (void)walk(programs_.get(layout), bytes, sink);
+  return nullptr;
 }
 
 }  // namespace kparse::lint

@@ -18,11 +18,13 @@ struct BodyRules {
 
 class BodyPass {
  public:
-  explicit BodyPass(const BodyRules&);
-  void body(const Message&, int version, Bytes);
+  BodyPass(const BodyRules&, bool short_cut);
+  /// What it holds if it is routine, until the next call; else nullptr.
+  const RoutineBody* body(const Message&, int version, Bytes);
 
  private:
   const BodyRules& rules_;
+  const bool short_cut_;
   ProgramSet programs_;
   RoutineBody routine_;
 };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "kparse/node.h"
+#include "kparse/prefetch.h"
 #include "kparse/walker.h"
 
 namespace kparse::lint {
@@ -86,6 +87,16 @@ Held& Conversations::look_up(const ConversationInfo& info) {
 const Held* Conversations::find(std::uint64_t number) const noexcept {
   const auto at = table_.find(number);
   return at == table_.end() ? nullptr : at->second.get();
+}
+
+void Conversations::prefetch(const ConversationInfo& info, int step) const noexcept {
+  Held* const& h = recent_[info.number % recent_.size()];
+  if (step == 0) return prefetch_object(&h);
+  if (!h) return;
+  if (step == 1) return prefetch_object(h);
+  if (h->conn.outstanding.empty()) return;
+  prefetch_bytes<2 * sizeof(Asked)>(&h->conn.outstanding.front());
+  prefetch_bytes<2 * sizeof(Asked)>(&h->conn.outstanding.back());
 }
 
 void Conversations::drop(std::uint64_t number) {

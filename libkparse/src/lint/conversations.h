@@ -43,6 +43,7 @@ class Conversations {
   }
   [[nodiscard]] const Held* find(std::uint64_t number) const noexcept;
   void drop(std::uint64_t number);
+  void prefetch(const ConversationInfo&, int step) const noexcept;
 
   // These keep the connection up to date, and tell whether it is routine.
   Routine segment(Held&, const SegmentSeen&);

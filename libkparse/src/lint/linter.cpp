@@ -41,7 +41,12 @@ struct Linter::Impl final : lint::Desk {
   };
 
   Impl(const LintOptions& o, const Cluster& c, FindingListener* listener)
-      : options_(o), cluster_(c), listener_(listener), findings_(o.max_findings), compaction_(*this), body_pass_(body_rules_),
+      : options_(o),
+        cluster_(c),
+        listener_(listener),
+        findings_(o.max_findings),
+        compaction_(*this),
+        body_pass_(body_rules_, o.short_cuts),
         record_pass_(rules_, o, *this) {
     for (const std::string& t : o.compacted) compaction_.add(t);
     for (const int n : lint::calling_order()) {
@@ -295,7 +300,7 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   Impl& i = *impl_;
   Held& h = i.enter(c);
   if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
-    i.body_pass_.body(*r.api->request, r.version, r.body);
+    i.frames_.body = i.body_pass_.body(*r.api->request, r.version, r.body);
   i.each(Hook::end_request, e ? Routine::no : i.routine_, &Rule::end_request, *i.conn_, r, e);
   if (i.here_tells_ && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();
@@ -321,7 +326,7 @@ void Linter::end_response(const ConversationInfo& c, const Response& r, const Er
   Impl& i = *impl_;
   i.enter(c);
   if (i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
-    i.body_pass_.body(*r.api->response, r.version, r.body);
+    i.frames_.body = i.body_pass_.body(*r.api->response, r.version, r.body);
   if (!i.errors_.empty() || i.throttle_ms_) i.tell_answered(r, e);
   i.each(Hook::end_response, e ? Routine::no : i.routine_, &Rule::end_response, *i.conn_, r, e);
   i.leave();
@@ -443,6 +448,8 @@ void Linter::on_batch(const BatchSeen& b) { impl_->each(Hook::on_batch, lint::ro
 void Linter::on_leader(const LeaderTold& l) { impl_->each(Hook::on_leader, &Rule::on_leader, l); }
 void Linter::on_coordinator(const CoordinatorTold& c) { impl_->each(Hook::on_coordinator, &Rule::on_coordinator, c); }
 void Linter::on_versions(const VersionsTold& v) { impl_->each(Hook::on_versions, &Rule::on_versions, v); }
+
+void Linter::prefetch(const ConversationInfo& c, int step) const noexcept { impl_->conversations_.prefetch(c, step); }
 
 void Linter::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
   Impl& i = *impl_;

@@ -18,8 +18,7 @@
 // - end_batch: see regular() in record_pass.cpp. Never for a rule that was shown a header of the batch.
 // - end_records: all its batches began as routine, none is partial, and of Produce there is one.
 // - on_segment: of a connection that is Kafka and has had data, within routine_quiet_s of the one before; ACK and
-// perhaps
-//   PSH, an open window, all bytes captured, no duplicate, retransmission or keep-alive.
+//   perhaps PSH, an open window, all bytes captured, no duplicate, retransmission or keep-alive.
 #pragma once
 
 #include <cstdint>

@@ -40,7 +40,7 @@ Bytes open_payload(Batch& batch, std::uint64_t payload_at, const RecordOptions& 
   }
   const Decompressed out =
       decompress(batch.codec, batch.payload, scratch, {.max_out = options.max_batch, .max_ratio = options.max_ratio},
-                 batch.magic == 0 ? Lz4Header::lenient : Lz4Header::checked);
+                 batch.magic == 0 ? Lz4Header::lenient : options.lz4_header);
   error = out.error;
   if (error) error.offset += payload_at;
   batch.opened = out.data;

@@ -64,7 +64,16 @@ class DupTopic final : public Rule {
   [[gnu::noinline]] void look(const Message& m, int version, Bytes body, const Api& api, std::string_view kind) {
     topics_.clear();
     TopicsSink sink(topics_);
-    (void)walk(programs_.get(m, version), body, sink);
+    if (frames().body) {
+      for (const RoutineBody::Part& p : frames().body->parts()) {
+        const std::string_view name = p.topic.name;
+        const Bytes which =
+            p.topic.id ? Bytes(p.topic.id, 16) : Bytes(reinterpret_cast<const std::uint8_t*>(name.data()), name.size());
+        if (topics_.empty() || topics_.back().data() != which.data()) sink.add(which);
+      }
+    } else {
+      (void)walk(programs_.get(m, version), body, sink);
+    }
     if (topics_.size() < 2) return;
     std::ranges::sort(topics_, [](Bytes a, Bytes b) { return compare(a, b) < 0; });
     for (std::size_t i = 0; i < topics_.size();) {

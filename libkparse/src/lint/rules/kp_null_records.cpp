@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include <algorithm>
+
 #include "kparse/node.h"
 #include "lint/rule.h"
 
@@ -59,6 +61,9 @@ class NullRecords final : public Rule {
 
   void end_response(const Conn&, const Response& r, const Error& e) override {
     if ((r.api_key != 1 && r.api_key != 78) || !r.matched || !r.known || e) return;
+    if (frames().body &&
+        std::ranges::all_of(frames().body->parts(), [](const auto& p) { return p.records.data() != nullptr; }))
+      return;
     NullSink sink;
     (void)walk(programs_, layout_for(*r.api->response, r.version, r.body), r.body, sink);
     if (sink.found == 0) return;
