@@ -53,7 +53,7 @@ class Window {
   std::size_t read_size_;
   std::vector<std::uint8_t> buffer_;
   std::size_t at_ = 0, end_ = 0;
-  std::uint64_t base_ = 0;  // offset of buffer_[0]
+  std::uint64_t base_ = 0;  // offset that buffer_[0] has, or as headroom would have
   bool ahead_wanted_ = false, ended_ = false;
   std::unique_ptr<ReadAhead> ahead_;
 };

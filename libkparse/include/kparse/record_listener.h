@@ -11,7 +11,7 @@ namespace kparse {
 class RecordSummary;
 
 /// The events of a RecordSink, as virtual calls: a pass over records that is made anyway hands them on. Views live until
-/// the call returns.
+/// the call returns, a Batch until its end_batch() does.
 class RecordListener {
  public:
   virtual ~RecordListener() = default;

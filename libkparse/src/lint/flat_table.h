@@ -16,6 +16,15 @@ namespace kparse::lint {
 template <class Key, class T, class Hash = std::hash<Key>>
 class FlatTable {
  public:
+  FlatTable() = default;
+  FlatTable(FlatTable&& o) noexcept { *this = std::move(o); }
+  FlatTable& operator=(FlatTable&& o) noexcept {
+    slots_ = std::exchange(o.slots_, {});
+    mask_ = std::exchange(o.mask_, 0);
+    size_ = std::exchange(o.size_, 0);
+    return *this;
+  }
+
   [[nodiscard]] T* find(const Key& k) noexcept {
     if (slots_.empty()) return nullptr;
     Slot& s = slots_[place_of(k)];
@@ -44,7 +53,7 @@ class FlatTable {
       hole = at;
     }
     slots_[hole] = Slot{};
-    --size_;
+    if (--size_ == 0 && slots_.size() > 1024) *this = {};
   }
   [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
   [[nodiscard]] std::size_t size() const noexcept { return size_; }

@@ -14,7 +14,7 @@
 //   on_partition only where the topic has a name.
 // - on_produce_answered: without an error.
 // - on_records, on_batch: all of Produce and Fetch.
-// - begin_batch: readable, of magic 2 and no draft; of Produce the first of its field.
+// - begin_batch: readable, of magic 2 and no draft; of Produce the first of its field, of Fetch after routine ones only.
 // - end_batch: see regular() in record_pass.cpp. Never for a rule that was shown a header of the batch.
 // - end_records: all its batches began as routine, none is partial, and of Produce there is one.
 // - on_segment: of a connection that is Kafka and has had data, within routine_quiet_s of the one before; ACK and

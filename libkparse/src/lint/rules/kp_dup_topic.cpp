@@ -48,7 +48,6 @@ class DupTopic final : public Rule {
   DupTopic(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), programs_(interest()) {}
 
   // Topics come with their partitions: one partition can't be of two topics, and that is nearly every frame.
-
   void end_request(const Conn&, const Request& r, const Error&) override {
     if (frames().partitions < 2) return;
     if (r.api_key > 1 || r.api_key < 0 || !r.known || !r.header_whole) return;
