@@ -155,7 +155,7 @@ void run(const std::vector<std::string>& lines) {
     row.Parse<rapidjson::kParseFullPrecisionFlag>(line.c_str());
     ASSERT_FALSE(row.HasParseError());
     const Blob set = from_hex(row["hex"].GetString());
-    const Keeper ours = read_all(set);
+    const Keeper ours = read_all(set, {.lz4_header = Lz4Header::checked});  // as strict as Kafka
     EXPECT_EQ(compare(row, ours), "") << row["id"].GetInt() << ": " << row["note"].GetString();
     for (const KeptBatch& b : ours.batches) records += b.records.size();
   }
