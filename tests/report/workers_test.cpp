@@ -23,9 +23,13 @@ std::string report_of(unsigned threads, int topics, int names) {
                          .value = std::string(static_cast<std::size_t>(n % 90 + 10), 'v'),
                          .headers = {{"name-" + std::to_string((n * 20 + i) % names), "value"}, {"same", std::nullopt}}});
     const auto set = batch(records, n % 50 != 7);
+    // With two threads only what begins with a codec goes to the worker: both count for each topic.
+    auto packed = batch({records[0]}, true, static_cast<std::int16_t>(Codec::gzip));
+    packed.insert(packed.end(), set.begin(), set.end());
     const std::string topic = "topic-" + std::to_string(n);
     script.request(t, {.key = 0, .version = 8, .client_id = "x"}, at(n, static_cast<std::uint64_t>(n) + 1), [&](Observer& o) {
       o.on_records({.via = Via::produce, .topic = {.name = topic}, .partition = n % 4, .records = bytes(set)});
+      o.on_records({.via = Via::produce, .topic = {.name = topic}, .partition = 0, .records = bytes(packed)});
       o.on_records({.via = Via::snapshot, .topic = {}, .partition = 0, .records = bytes(set), .unread = 3});
     });
   }

@@ -13,9 +13,6 @@
 
 namespace kparse::cli {
 
-/// Its id, if it has one, else its name: a request and its answer use the same form.
-[[nodiscard]] inline std::string_view wire_form(const TopicRef& t) noexcept { return t.id ? text({t.id, 16}) : t.name; }
-
 /// A records field of a Produce request. Its topic, client id and records stand behind it in memory.
 struct HeldField {
   std::uint64_t serial;

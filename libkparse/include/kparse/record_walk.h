@@ -73,7 +73,7 @@ inline constexpr std::uint64_t batch_header = 61;  ///< bytes
   return b;
 }
 
-/// The batch's records or inner messages, uncompressed; with an error as far as they go.
+/// A compressed batch's records or inner messages, uncompressed; with an error as far as they go.
 [[nodiscard]] Bytes open_payload(Batch&, std::uint64_t payload_at, const RecordOptions&, Scratch&, Error&) noexcept;
 
 /// The messages inside a compressed message.

@@ -21,6 +21,9 @@ struct TopicRef {
   const std::uint8_t* id = nullptr;   ///< 16 bytes, or nullptr
 };
 
+/// Its id, if it has one, else its name: a request and its answer use the same form.
+[[nodiscard]] inline std::string_view wire_form(const TopicRef& t) noexcept { return t.id ? text({t.id, 16}) : t.name; }
+
 /// Named alike: both by the same id, or both by the same name and no id.
 [[nodiscard]] inline bool same_topic(const TopicRef& a, const TopicRef& b) noexcept {
   if (a.id && b.id) return same_id(a.id, b.id);
@@ -29,7 +32,7 @@ struct TopicRef {
 
 /// See cache_place() of a text. By its id where it has one.
 [[nodiscard]] inline std::size_t cache_place(const TopicRef& t, unsigned bits) noexcept {
-  return cache_place(t.id ? text({t.id, 16}) : t.name, bits);
+  return cache_place(wire_form(t), bits);
 }
 
 struct PartitionRef {

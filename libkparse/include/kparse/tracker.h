@@ -36,7 +36,7 @@ class Tracker {
 
   /// Most frames are routine: a request with the header of the one before but for the correlation id, or the answer
   /// that is due to such a one. Tells the handler of those that the run begins with, as client() or server() and
-  /// take_unanswered() would have them, for a third of the cost. Returns their bytes.
+  /// take_unanswered() would have them. Returns their bytes.
   std::size_t take_routine(const FrameRun&, ConnectionHandler&) noexcept;
   /// For frames of this side. See prefetch.h; two steps.
   void prefetch(Side, int step) const noexcept;

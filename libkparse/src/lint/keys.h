@@ -42,8 +42,7 @@ struct PartitionKey {
 
 /// By its id where there is one.
 [[nodiscard]] inline std::uint64_t topic_key(const TopicRef& t) noexcept {
-  const std::string_view bytes = t.id ? std::string_view(reinterpret_cast<const char*>(t.id), 16) : t.name;
-  return text_hash(bytes);
+  return text_hash(wire_form(t));
 }
 [[nodiscard]] inline PartitionKey partition_key(const TopicRef& t, std::int32_t partition) noexcept {
   return {topic_key(t), partition};

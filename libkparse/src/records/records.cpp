@@ -33,11 +33,6 @@ std::int16_t control_type(Bytes key) noexcept {
 
 Bytes open_payload(Batch& batch, std::uint64_t payload_at, const RecordOptions& options, Scratch& scratch,
                    Error& error) noexcept {
-  if (batch.codec == Codec::none) {
-    batch.uncompressed = batch.payload.size();
-    batch.opened = batch.payload;
-    return batch.payload;
-  }
   const Decompressed out =
       decompress(batch.codec, batch.payload, scratch, {.max_out = options.max_batch, .max_ratio = options.max_ratio},
                  batch.magic == 0 ? Lz4Header::lenient : options.lz4_header);

@@ -65,10 +65,8 @@ class DupTopic final : public Rule {
     TopicsSink sink(topics_);
     if (frames().body) {
       for (const RoutineBody::Part& p : frames().body->parts()) {
-        const std::string_view name = p.topic.name;
-        const Bytes which =
-            p.topic.id ? Bytes(p.topic.id, 16) : Bytes(reinterpret_cast<const std::uint8_t*>(name.data()), name.size());
-        if (topics_.empty() || topics_.back().data() != which.data()) sink.add(which);
+        const std::string_view which = wire_form(p.topic);
+        if (topics_.empty() || text(topics_.back()).data() != which.data()) sink.string(no_node, which, {});
       }
     } else {
       (void)walk(programs_.get(m, version), body, sink);
