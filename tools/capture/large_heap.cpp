@@ -6,27 +6,29 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include <cstdint>
+#include <cstdlib>
 #endif
 
 namespace kparse::capture {
 
-void LargeHeap::check([[maybe_unused]] std::size_t things) noexcept {
+void use_large_heap() noexcept {
 #ifdef __GLIBC__
-  constexpr std::size_t few = 64;                         // for these the heap stays as it is
   constexpr int step = 64 << 20;  // the heap grows by so much at once: address space, not memory
   constexpr std::uintptr_t page = std::uintptr_t{2} << 20;
-  if (things < few) return;
-  if (!advised_) {
+  const auto end = [] { return reinterpret_cast<std::uintptr_t>(sbrk(0)); };
+  static std::uintptr_t advised = 0;
+  if (advised == 0) {
     mallopt(M_TOP_PAD, step);
     mallopt(M_TRIM_THRESHOLD, 2 * step);
+    mallopt(M_MMAP_THRESHOLD, 2 * page);
+    advised = end();
+    // The heap's last 2 MiB have small pages already: what is left of them is stepped over, and never touched.
+    [[maybe_unused]] static void* volatile const filler = std::malloc(page - advised % page + page / 8);
   }
-  char* const end = static_cast<char*>(sbrk(0));
-  if (end == advised_ || end == reinterpret_cast<char*>(-1)) return;
-  const auto whole = [](const char* at) { return reinterpret_cast<std::uintptr_t>(at) & ~(page - 1); };
-  if (advised_ && whole(advised_) < whole(end))
-    madvise(reinterpret_cast<void*>(whole(advised_)), whole(end) - whole(advised_), MADV_HUGEPAGE);
-  advised_ = end;
+  const std::uintptr_t now = end(), from = advised / page * page, to = now / page * page;
+  if (now == static_cast<std::uintptr_t>(-1)) return;
+  if (from < to) madvise(reinterpret_cast<void*>(from), to - from, MADV_HUGEPAGE);
+  advised = now;
 #endif
 }
 

@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: MIT
-// What is kept of thousands of interleaved connections lies all over the heap: with pages of 4 KiB, finding them costs
-// more than using what stands in them.
+// With pages of 4 KiB, the first touch of a buffer costs more than filling it many times; and what is kept of thousands
+// of interleaved connections lies all over the heap, where finding it costs more than using it.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 
 namespace kparse::capture {
 
-/// Asks for large pages (MADV_HUGEPAGE) for what the heap grows by from now on. Where the system has none, or the C library
-/// isn't glibc, nothing happens.
-class LargeHeap {
- public:
-  /// Now and then, with how many there are. Costs nothing unless the heap has grown.
-  void check(std::size_t things) noexcept;
+// It is worth it from either on.
+inline constexpr std::uint64_t large_heap_from_bytes = 16u << 20;
+inline constexpr std::size_t large_heap_from_connections = 64;
 
- private:
-  char* advised_ = nullptr;  ///< end of what was asked for
-};
+/// Asks for large pages (MADV_HUGEPAGE) for the next 64 MiB of the heap. Call it again now and then, for what it has
+/// grown by: that costs nothing unless it has. Where the system has none, or the C library isn't glibc, nothing
+/// happens. For one thread only.
+void use_large_heap() noexcept;
 
 }  // namespace kparse::capture

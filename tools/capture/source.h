@@ -35,6 +35,7 @@ class Source {
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return reader_->secrets(); }
   /// Can be read again from its start.
   [[nodiscard]] bool regular() const noexcept { return raw_.regular(); }
+  [[nodiscard]] bool packed() const noexcept { return unpacked_ != nullptr; }
   /// Holds no descriptor between reads; for when very many files are open.
   void close_between_reads() noexcept {
     raw_.close_between_reads();

@@ -95,7 +95,8 @@ bool Timeline::start(Input& in) {
     ++holding_;
   }
   if (in.source->open()) {
-    if (options_.read_ahead && !crowded && holding_ <= 2) in.source->read_ahead();  // rotated files may just touch
+    const bool ahead = in.source->packed() ? options_.unpack_ahead : options_.read_ahead;
+    if (ahead && !crowded && holding_ <= 2) in.source->read_ahead();  // rotated files may just touch
     return advance(in);
   }
   close(in);

@@ -16,7 +16,8 @@ namespace kparse::capture {
 struct TimelineOptions {
   const std::atomic<bool>* stop = nullptr;  ///< see Source
   std::size_t max_open = 64;                ///< files held open at once; more that overlap are opened for each read
-  bool read_ahead = false;                  ///< by a thread for a file, at most two at a time
+  /// Plain and packed files: by a thread for a file, at most two at a time.
+  bool read_ahead = false, unpack_ahead = false;
 };
 
 /// Order: files that don't overlap follow one another by the time of their first packets; overlapping ones are merged

@@ -47,7 +47,9 @@ struct Run {
                                .max_ratio = context.options.max_ratio,
                                .draft = headers.decoder()};
     // Lint needs all records in order: they are opened once, here.
-    report::ReportObserver observer(limits, headers.names, rules ? 1 : threads_of(context.options));
+    CommonOptions common = context.options;
+    common.workers = !rules;
+    report::ReportObserver observer(limits, headers.names, common.workers ? threads_of(common) : 1);
     std::optional<details::Reader> reader;
     if (detailed) reader.emplace(observer);
     Observer& reports = reader ? reader->observer() : observer;
@@ -62,7 +64,7 @@ struct Run {
       if (RecordListener* const listener = linter->record_listener()) observer.share_records(*listener);
     }
     Observer& hears = both ? static_cast<Observer&>(*both) : reports;
-    summary = run_pipeline(context.options, captures, cluster, hears, Names::at_the_end, context.diagnostics);
+    summary = run_pipeline(common, captures, cluster, hears, Names::at_the_end, context.diagnostics);
     if (linter)
       found.emplace(findings::Found{.findings = linter->finish(end_of(summary)), .known = 0,
                                     .left_out = linter->findings_left_out(),

@@ -60,6 +60,7 @@ struct CommonOptions {
   Format format = Format::text;
   std::string output;    ///< "" = standard output
   unsigned threads = 0;  ///< 0 = as many as there are
+  bool workers = false;  ///< the command has work of its own for them
   BytesAs bytes = BytesAs::text;
   NamesMode names = NamesMode::first;
   RecordsMode records = RecordsMode::full;

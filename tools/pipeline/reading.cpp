@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "capture/large_heap.h"
 #include "output/diagnostics.h"
 #include "output/interrupt.h"
 #include "output/output.h"
@@ -45,7 +46,12 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
                       capture::StreamHandler& streams, ReadingTls& tls, Diagnostics& diagnostics, bool loud,
                       const Output* out) {
   Summary s;
-  capture::Capture reader(captures, streams, {.stop = &stop_flag(), .read_ahead = threads_of(options) > 1});
+  const std::uint64_t size = size_of(captures);
+  if (size >= capture::large_heap_from_bytes) capture::use_large_heap();
+  // Three busy threads on two processors are slower than two.
+  const unsigned threads = threads_of(options), busy = options.workers ? 2 : 1;
+  capture::Capture reader(captures, streams,
+                          {.stop = &stop_flag(), .read_ahead = threads > busy, .unpack_ahead = threads > 1});
   if (std::string why = reader.filter(options.packet_filter); !why.empty()) {
     diagnostics.error("", "--filter: " + why);
     s.bad_filter = true;
@@ -55,7 +61,7 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   reader.open();
 
   constexpr std::uint64_t packet_header = 16;  // of pcap; near enough for a bar
-  Progress progress(loud ? options.progress : When::never, options.quiet, size_of(captures), diagnostics);
+  Progress progress(loud ? options.progress : When::never, options.quiet, size, diagnostics);
   std::uint64_t bytes = 0;
   for (std::uint64_t n = 1; const capture::Packet* p = reader.step(); ++n) {
     bytes += p->data.size() + packet_header;

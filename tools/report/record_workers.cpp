@@ -1,15 +1,48 @@
 // SPDX-License-Identifier: MIT
 #include "report/record_workers.h"
 
+#include <pthread.h>
+#include <sched.h>
+
 #include <array>
+#include <chrono>
 #include <cstring>
 #include <utility>
 
+#include "kparse/frame_memory.h"
 #include "report/report_observer.h"
 
 namespace kparse::report {
+namespace {
 
-/// Records fields with what belongs to them, in one piece of memory that is used again.
+constexpr std::size_t pack_bytes = 48u << 10;
+constexpr std::size_t least_plain = 2048;  // uncompressed records: fewer bytes are counted faster than handed on
+constexpr std::size_t most_kept =
+    1u << 20;  // of a larger frame the fields are copied: one of them would hold on to all
+constexpr std::size_t most_memory = 24u << 20;  // of the packs that are handed on; one may be of any size
+constexpr std::chrono::microseconds vigil{500};
+
+/// Linux may start a thread on the processor of the one that made it, and take ten milliseconds to see that another is
+/// idle. It is moved once, not pinned.
+void send_away([[maybe_unused]] std::thread& t) noexcept {
+#ifdef __linux__
+  cpu_set_t allowed;
+  const int here = sched_getcpu();
+  if (here < 0 || sched_getaffinity(0, sizeof allowed, &allowed) != 0) return;
+  cpu_set_t others = allowed;
+  CPU_CLR(here, &others);
+  if (pthread_setaffinity_np(t.native_handle(), sizeof others, &others) == 0)
+    pthread_setaffinity_np(t.native_handle(), sizeof allowed, &allowed);
+#endif
+}
+
+bool begins_compressed(Bytes records) noexcept {
+  return records.size() > 22 && (records[records[16] == 2 ? 22 : 17] & 7) != 0;  // the attributes, by the magic
+}
+
+}  // namespace
+
+/// Records fields with what belongs to them: in the buffers of their frames, or copied into memory that is used again.
 struct RecordWorkers::Pack {
   struct Item {
     Via via;
@@ -17,30 +50,52 @@ struct RecordWorkers::Pack {
     std::int32_t partition;
     std::array<std::uint8_t, 16> id;
     std::uint64_t unread;
-    std::size_t name, records, end;  ///< in `bytes`; the records end where the item does
+    std::size_t name, name_size;  ///< in `bytes`
+    const std::uint8_t* records;  ///< nullptr: behind the name
+    std::size_t size;
   };
   std::vector<Item> items;
   std::vector<std::uint8_t> bytes;
+  std::vector<std::shared_ptr<const void>> frames;
+  std::size_t work = 0, memory = 0;  ///< bytes
 
-  Pack() { bytes.reserve(2 * pack_bytes); }
   void add(const RecordsSeen& r) {
-    Item i{.via = r.via,
-           .has_id = r.topic.id != nullptr,
-           .partition = r.partition,
-           .id = {},
-           .unread = r.unread,
-           .name = bytes.size(),
-           .records = bytes.size() + r.topic.name.size(),
-           .end = bytes.size() + r.topic.name.size() + r.records.size()};
+    FrameMemory frame = keep_frame(r.records);
+    if (frame.capacity > most_kept) frame = {};
+    Item& i = items.emplace_back(Item{.via = r.via,
+                                      .has_id = r.topic.id != nullptr,
+                                      .partition = r.partition,
+                                      .id = {},
+                                      .unread = r.unread,
+                                      .name = bytes.size(),
+                                      .name_size = r.topic.name.size(),
+                                      .records = frame.owner ? r.records.data() : nullptr,
+                                      .size = r.records.size()});
     if (i.has_id) std::memcpy(i.id.data(), r.topic.id, i.id.size());
     bytes.insert(bytes.end(), r.topic.name.begin(), r.topic.name.end());
-    bytes.insert(bytes.end(), r.records.begin(), r.records.end());
-    items.push_back(i);
+    work += sizeof(Item) + i.name_size + i.size;
+    if (!frame.owner) {
+      bytes.insert(bytes.end(), r.records.begin(), r.records.end());
+      memory += i.size;
+    } else if (frames.empty() || frames.back() != frame.owner) {
+      frames.push_back(std::move(frame.owner));
+      memory += frame.capacity;
+    }
+  }
+  [[nodiscard]] RecordsSeen seen(const Item& i) const noexcept {
+    const std::uint8_t* const name = bytes.data() + i.name;
+    return {.via = i.via,
+            .topic = {.name = text({name, i.name_size}), .id = i.has_id ? i.id.data() : nullptr},
+            .partition = i.partition,
+            .records = {i.records ? i.records : name + i.name_size, i.size},
+            .unread = i.unread};
   }
   void clear() {
     items.clear();
+    frames.clear();
+    work = memory = 0;
     bytes.clear();
-    if (bytes.capacity() > 2u << 20) bytes.shrink_to_fit();
+    if (bytes.capacity() > most_kept / 4) bytes.shrink_to_fit();
   }
 };
 
@@ -50,12 +105,7 @@ struct RecordWorkers::Counts {
 
   void count(const Pack& p) {
     for (const Pack::Item& i : p.items) {
-      const char* const text = reinterpret_cast<const char*>(p.bytes.data());
-      const RecordsSeen seen{.via = i.via,
-                             .topic = {.name = {text + i.name, i.records - i.name}, .id = i.has_id ? i.id.data() : nullptr},
-                             .partition = i.partition,
-                             .records = Bytes(p.bytes).subspan(i.records, i.end - i.records),
-                             .unread = i.unread};
+      const RecordsSeen seen = p.seen(i);
       TopicTable::Slot* const slot = i.via == Via::snapshot ? nullptr : topics.find(data.topics, seen.topic, 0);
       counter.count(seen, slot ? &slot->row : nullptr, data.headers, data.seen);
     }
@@ -69,49 +119,62 @@ struct RecordWorkers::Counts {
 RecordWorkers::RecordWorkers(unsigned threads, const RecordOptions& options, const HeaderRegister& names)
     : max_waiting_(2 * threads + 2), own_(std::make_unique<Counts>(options, names)), filling_(std::make_unique<Pack>()) {
   for (unsigned n = 0; n < threads; ++n) counts_.push_back(std::make_unique<Counts>(options, names));
-  for (auto& c : counts_) threads_.emplace_back([this, &c] { work(*c); });
+  for (auto& c : counts_) send_away(threads_.emplace_back([this, &c] { work(*c); }));
 }
 
-RecordWorkers::~RecordWorkers() {
+RecordWorkers::~RecordWorkers() { stop(); }
+
+void RecordWorkers::stop() {
   {
     const std::lock_guard lock(mutex_);
     over_ = true;
+    awaited_ = false;
   }
   more_.notify_all();
-  for (std::thread& t : threads_)
-    if (t.joinable()) t.join();
+  for (std::thread& t : threads_) t.join();
+  threads_.clear();
 }
 
-void RecordWorkers::add(const RecordsSeen& r) {
-  if (r.records.empty() && r.unread == 0) return;
+bool RecordWorkers::add(const RecordsSeen& r) {
+  if (r.records.size() < least_plain && !begins_compressed(r.records)) return false;
   filling_->add(r);
-  if (filling_->bytes.size() + filling_->items.size() * sizeof(Pack::Item) >= pack_bytes) hand_on();
+  if (filling_->work >= pack_bytes || filling_->memory > most_kept) hand_on();
+  return true;
 }
 
 void RecordWorkers::hand_on() {
-  std::unique_ptr<Pack> next;
+  const std::size_t were_spare = spare_.size();
   {
     const std::lock_guard lock(mutex_);
-    // Small ones are done soon, so more of them wait.
-    if (waiting_.size() < (filling_->bytes.size() > 1u << 20 ? max_waiting_ / 2 : max_waiting_)) {
-      waiting_.push_back(std::move(filling_));
-      if (!spare_.empty()) {
-        next = std::move(spare_.back());
-        spare_.pop_back();
-      }
+    for (std::unique_ptr<Pack>& p : done_) handed_ -= spare_.emplace_back(std::move(p))->memory;
+    done_.clear();
+    if (waiting_.size() < max_waiting_ && (handed_ == 0 || handed_ + filling_->memory <= most_memory)) {
+      handed_ += waiting_.emplace_back(std::move(filling_))->memory;
+      awaited_ = false;
     }
   }
+  for (std::size_t n = were_spare; n < spare_.size(); ++n) spare_[n]->clear();  // here: this thread needs the buffers
   if (filling_) {  // all are busy: so is this thread, then
     own_->count(*filling_);
     filling_->clear();
     return;
   }
   more_.notify_one();
-  filling_ = next ? std::move(next) : std::make_unique<Pack>();
+  if (spare_.empty()) spare_.push_back(std::make_unique<Pack>());
+  filling_ = std::move(spare_.back());
+  spare_.pop_back();
 }
 
 std::unique_ptr<RecordWorkers::Pack> RecordWorkers::take(bool wait) {
   std::unique_lock lock(mutex_);
+  // Waking a thread for each pack would cost the reader, whom all wait for, a tenth of its time: one stays awake a
+  // while.
+  if (wait && !over_ && waiting_.empty() && !awaited_.exchange(true)) {
+    lock.unlock();
+    const auto until = std::chrono::steady_clock::now() + vigil;
+    while (awaited_ && std::chrono::steady_clock::now() < until) std::this_thread::yield();
+    lock.lock();
+  }
   if (wait) more_.wait(lock, [this] { return over_ || !waiting_.empty(); });
   if (waiting_.empty()) return nullptr;
   std::unique_ptr<Pack> p = std::move(waiting_.front());
@@ -122,9 +185,8 @@ std::unique_ptr<RecordWorkers::Pack> RecordWorkers::take(bool wait) {
 void RecordWorkers::work(Counts& counts) {
   while (std::unique_ptr<Pack> p = take(true)) {
     counts.count(*p);
-    p->clear();
     const std::lock_guard lock(mutex_);
-    spare_.push_back(std::move(p));
+    done_.push_back(std::move(p));
   }
 }
 
@@ -132,13 +194,7 @@ void RecordWorkers::finish(ReportData& data) {
   own_->count(*filling_);
   filling_->clear();
   while (std::unique_ptr<Pack> p = take(false)) own_->count(*p);
-  {
-    const std::lock_guard lock(mutex_);
-    over_ = true;
-  }
-  more_.notify_all();
-  for (std::thread& t : threads_) t.join();
-  threads_.clear();
+  stop();
   data.merge(std::move(own_->data));
   for (auto& c : counts_) data.merge(std::move(c->data));
 }

@@ -3,6 +3,7 @@
 // is counted depends on their order.
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <memory>
@@ -17,27 +18,18 @@ namespace kparse::report {
 
 struct ReportData;
 
-/// The caller's thread hands records on, and counts some itself where the others don't keep up. Memory: at most
-/// `max_waiting` packs, of `pack_bytes` and one records field each.
+/// The caller's thread hands records on, and counts some itself where the others don't keep up. Memory: what is handed
+/// on, up to 24 MiB or one records field.
 class RecordWorkers {
  public:
-  static constexpr std::size_t pack_bytes = 96 * 1024;
-
   /// `threads`: besides the caller's, at least 1.
   RecordWorkers(unsigned threads, const RecordOptions&, const HeaderRegister& names);
   ~RecordWorkers();
   RecordWorkers(const RecordWorkers&) = delete;
   RecordWorkers& operator=(const RecordWorkers&) = delete;
 
-  /// False: counting them takes about as long as handing them on. That is so without compression where there is one
-  /// other thread only, which has the capture to read.
-  [[nodiscard]] bool worth(Bytes records) const noexcept {
-    if (counts_.size() > 1) return true;
-    return records.size() > 22 &&
-           (records[records[16] == 2 ? 22 : 17] & 7) != 0;  // the first one's codec, by its magic
-  }
-  /// Copies what is to be counted.
-  void add(const RecordsSeen&);
+  /// False: the caller is to count them, which takes no longer than handing them on.
+  [[nodiscard]] bool add(const RecordsSeen&);
   /// After the last add: all that was counted goes into `data`.
   void finish(ReportData& data);
 
@@ -46,6 +38,7 @@ class RecordWorkers {
   struct Counts;
 
   void hand_on();
+  void stop();
   void work(Counts&);
   std::unique_ptr<Pack> take(bool wait);
 
@@ -53,12 +46,15 @@ class RecordWorkers {
   std::unique_ptr<Counts> own_;
   std::vector<std::unique_ptr<Counts>> counts_;
   std::unique_ptr<Pack> filling_;
+  std::vector<std::unique_ptr<Pack>> spare_;
+  std::size_t handed_ = 0;  ///< memory of the packs that haven't come back
 
   std::mutex mutex_;
   std::condition_variable more_;
   std::deque<std::unique_ptr<Pack>> waiting_;  ///< guarded by mutex_, as are the next two
-  std::vector<std::unique_ptr<Pack>> spare_;
+  std::vector<std::unique_ptr<Pack>> done_;
   bool over_ = false;
+  std::atomic<bool> awaited_ = false;  ///< a thread has begun to wait awake, and nothing came since
   std::vector<std::thread> threads_;
 };
 

@@ -239,7 +239,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
 void ReportObserver::on_records(const RecordsSeen& r) {
   TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce);
   now_.topic = r.topic.id || !r.topic.name.empty() ? row : nullptr;
-  if (workers_ && workers_->worth(r.records)) return workers_->add(r);
+  if (workers_ && workers_->add(r)) return;
   if (!r.records.empty() || r.unread > 0) counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
   if (r.also) r.also->end_records();

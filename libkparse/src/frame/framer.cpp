@@ -143,18 +143,31 @@ struct Framer::State {
     parse_buffer(now);
   }
 
-  void keep(std::uint64_t offset, Bytes b, const Stamps& stamps, bool edges) noexcept {
-    if (buffer.append(offset, b, stamps, edges)) return;
+  void keep(std::uint64_t offset, Bytes b, const Stamps& stamps, bool one_frame) noexcept {
+    if (buffer.append(offset, b, stamps, one_frame)) return;
     // No memory: what was there can't be finished. The rest of the frame is skipped like lost bytes.
     give_up(Code::noMemory, stamps.now);
     if (phase == Phase::skipping) advance(b.size());
   }
 
+  /// The frame in the buffer, with its last bytes.
+  bool take_routine(Bytes last, const Stamps& stamps) noexcept {
+    const FrameRun run{side,
+                       exact,
+                       max_frame,
+                       buffer.offset(),
+                       buffer.with(last),
+                       buffer.stamps(buffer.offset()).carried,
+                       stamps.carried,
+                       stamps.now};
+    if (run.bytes.size() < StreamBuffer::Offer::worth_from) return host.take_routine(run) > 0;
+    StreamBuffer::Offer offer(buffer);
+    return host.take_routine(run) > 0;
+  }
+
   /// More of the frame in the buffer: no more than wanted().
   void collect(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
-    if (checked && b.size() == wanted() &&
-        host.take_routine({side, exact, max_frame, buffer.offset(), buffer.with(b),
-                           buffer.stamps(buffer.offset()).carried, stamps.carried, stamps.now}) > 0) {
+    if (checked && b.size() == wanted() && take_routine(b, stamps)) {
       checked = false;
       return buffer.clear();
     }

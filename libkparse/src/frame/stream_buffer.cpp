@@ -5,82 +5,82 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "frame/spare_buffers.h"
+
 namespace kparse::frame {
 
 namespace {
 constexpr std::size_t max_marks =
     256u << 10;  // beyond, pieces share a mark: only one-byte packets by the 100,000 get there
-constexpr std::size_t least_capacity = 512;
-/// The memory of a thread's empty buffers, for the next that needs some. Of thousands of connections few are inside a
-/// frame at a time: what was used last is still in the processor's cache.
-class Spare {
- public:
-  constexpr Spare() noexcept = default;
-  ~Spare() {
-    while (count_ > 0) std::free(pieces_[--count_].data);
-  }
-  struct Piece {
-    std::uint8_t* data = nullptr;
-    std::size_t capacity = 0;
-  };
-  Piece take() noexcept {
-    if (count_ == 0) return {};
-    bytes_ -= pieces_[--count_].capacity;
-    return pieces_[count_];
-  }
-  void give(const Piece& p) noexcept {
-    if (count_ == most || bytes_ + p.capacity > most_bytes) return std::free(p.data);
-    bytes_ += p.capacity;
-    pieces_[count_++] = p;
-  }
-
- private:
-  static constexpr std::size_t most = 1024, most_bytes = 8u << 20;
-  Piece pieces_[most];
-  std::size_t count_ = 0, bytes_ = 0;
-};
-thread_local Spare spare;
+thread_local SpareBuffers spare;
+thread_local StreamBuffer::Offer* offered = nullptr;
 
 }  // namespace
 
 StreamBuffer::~StreamBuffer() { std::free(data_); }
 
-bool StreamBuffer::make_room(std::size_t more) noexcept {
-  if (!data_) {
-    const Spare::Piece p = spare.take();
-    data_ = p.data;
-    capacity_ = p.capacity;
-  }
-  if (capacity_ - end_ >= more) return true;
+bool StreamBuffer::make_room(std::size_t more, std::size_t expected) noexcept {
   if (begin_ > 0 && begin_ >= size()) {  // moving costs no more than what was dropped
     std::memmove(data_, data_ + begin_, size());
     end_ -= begin_;
     begin_ = 0;
     if (capacity_ - end_ >= more) return true;
   }
-  const std::size_t wanted = std::max({capacity_ * 2, end_ + more, least_capacity});
-  auto* p = static_cast<std::uint8_t*>(std::realloc(data_, wanted));
-  if (!p) return false;
-  data_ = p;
-  capacity_ = wanted;
+  SpareBuffers::Piece p = spare.take(std::max(end_ + more, expected));
+  if (!p.data) {  // what is expected may be a lie: new memory is for what came
+    p.capacity = SpareBuffers::capacity_for(std::max(end_ + more, std::min<std::size_t>(expected, 4096)));
+    p.data = static_cast<std::uint8_t*>(std::realloc(data_, p.capacity));
+    if (!p.data) return false;
+  } else if (data_) {
+    std::memcpy(p.data, data_, end_);
+    spare.give({data_, capacity_});
+  }
+  data_ = p.data;
+  capacity_ = p.capacity;
   return true;
 }
 
-void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool edges) noexcept {
+struct StreamBuffer::Offer::Kept {
+  SpareBuffers::Piece piece;
+  ~Kept() { spare.give(piece); }
+};
+
+StreamBuffer::Offer::Offer(StreamBuffer& b) noexcept : buffer_(b), outer_(std::exchange(offered, this)) {}
+
+StreamBuffer::Offer::~Offer() {
+  offered = outer_;
+  if (!kept_) return;
+  buffer_.data_ = nullptr;
+  buffer_.clear();
+}
+
+FrameMemory StreamBuffer::Offer::keep(Bytes part) noexcept {
+  const auto at = reinterpret_cast<std::uintptr_t>(part.data()) - reinterpret_cast<std::uintptr_t>(buffer_.data_);
+  if (at >= buffer_.capacity_) return {};
+  if (!kept_) (kept_ = std::make_shared<Kept>())->piece = {buffer_.data_, buffer_.capacity_};
+  return {kept_, buffer_.capacity_};
+}
+
+void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool one_frame) noexcept {
   const std::size_t n = marks_.size() - first_mark_;
   if (n > 0 && marks_.back().stamps.carried == stamps.carried && marks_.back().stamps.now == stamps.now) return;
   if (marks_.capacity() == 0) marks_.reserve(2);
-  Mark& m = n > 1 && (edges || n >= max_marks) ? marks_.back() : marks_.emplace_back();
+  Mark& m = n > 1 && (one_frame || n >= max_marks) ? marks_.back() : marks_.emplace_back();
   m.offset = offset;
   m.stamps.carried = stamps.carried;
   m.stamps.now = stamps.now;
 }
 
-bool StreamBuffer::append(std::uint64_t offset, Bytes b, const Stamps& stamps, bool edges) noexcept {
+bool StreamBuffer::append(std::uint64_t offset, Bytes b, const Stamps& stamps, bool one_frame) noexcept {
   if (b.empty()) return true;
-  if (!make_room(b.size())) return false;
+  if (b.size() > capacity_ - end_) {
+    const Bytes begin = empty() ? b : view();
+    const std::size_t expected =
+        one_frame && begin.size() >= 4 ? 4 + std::size_t{load_be<std::uint32_t>(begin.data())} : 0;
+    if (!make_room(b.size(), expected)) return false;
+  }
   if (empty()) offset_ = offset;
-  mark(offset, stamps, edges);
+  mark(offset, stamps, one_frame);
   std::memcpy(data_ + end_, b.data(), b.size());
   end_ += b.size();
   return true;
@@ -116,3 +116,7 @@ const Stamps& StreamBuffer::stamps(std::uint64_t offset) const noexcept {
 }
 
 }  // namespace kparse::frame
+
+kparse::FrameMemory kparse::keep_frame(Bytes part) noexcept {
+  return frame::offered ? frame::offered->keep(part) : FrameMemory{};
+}

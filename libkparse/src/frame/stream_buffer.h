@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kparse/bytes.h"
+#include "kparse/frame_memory.h"
 #include "kparse/prefetch.h"
 #include "kparse/stamp.h"
 
@@ -23,6 +24,23 @@ struct Stamps {
 /// to 8 MiB for the next.
 class StreamBuffer {
  public:
+  /// While it lives the buffer mustn't change, and keep_frame() may take its memory: it is empty afterwards, then.
+  class Offer {
+   public:
+    static constexpr std::size_t worth_from = 4096;  ///< bytes; fewer are copied faster
+
+    explicit Offer(StreamBuffer&) noexcept;
+    Offer(const Offer&) = delete;
+    ~Offer();
+    [[nodiscard]] FrameMemory keep(Bytes part) noexcept;
+
+   private:
+    struct Kept;
+    StreamBuffer& buffer_;
+    Offer* const outer_;
+    std::shared_ptr<Kept> kept_;
+  };
+
   StreamBuffer() = default;
   ~StreamBuffer();
   StreamBuffer(const StreamBuffer&) = delete;
@@ -33,9 +51,10 @@ class StreamBuffer {
   [[nodiscard]] Bytes view() const noexcept { return {data_ + begin_, end_ - begin_}; }
   [[nodiscard]] std::uint64_t offset() const noexcept { return offset_; }  ///< of the first byte in the stream
 
-  /// False: no memory, nothing was added. `edges`: only the stamps of the first and the last piece matter.
-  [[nodiscard]] bool append(std::uint64_t offset, Bytes, const Stamps&, bool edges) noexcept;
-  /// append() with `edges` of a third or later piece for which there is room. False: nothing was added.
+  /// False: no memory, nothing was added. `one_frame`: all bytes are of one, from its size field on; only the stamps of
+  /// the first and the last piece matter.
+  [[nodiscard]] bool append(std::uint64_t offset, Bytes, const Stamps&, bool one_frame) noexcept;
+  /// append() with `one_frame` of a third or later piece for which there is room. False: nothing was added.
   [[nodiscard]] bool extend(Bytes b, const Stamp& carried, const Stamp& now) noexcept {
     if (b.empty() || b.size() > capacity_ - end_ || marks_.size() < first_mark_ + 2) return false;
     Mark& last = marks_.back();
@@ -65,8 +84,8 @@ class StreamBuffer {
     std::uint64_t offset;
     Stamps stamps;
   };
-  void mark(std::uint64_t offset, const Stamps&, bool edges) noexcept;
-  [[nodiscard]] bool make_room(std::size_t more) noexcept;
+  void mark(std::uint64_t offset, const Stamps&, bool one_frame) noexcept;
+  [[nodiscard]] bool make_room(std::size_t more, std::size_t expected) noexcept;
 
   std::uint8_t* data_ = nullptr;
   std::size_t capacity_ = 0, begin_ = 0, end_ = 0;

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+// The memory of a thread's empty buffers, for the next that needs some. Of thousands of connections few are inside a
+// frame at a time: what was used last is still in the processor's cache.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <cstdlib>
+#include <new>
+#include <utility>
+
+namespace kparse::frame {
+
+/// Up to 8 MiB, by size: so a short frame doesn't sit in the memory that a long one needs.
+class SpareBuffers {
+ public:
+  struct Piece {
+    std::uint8_t* data = nullptr;  ///< of malloc()
+    std::size_t capacity = 0;      ///< of capacity_for()
+  };
+  static constexpr std::size_t capacity_for(std::size_t bytes) noexcept {
+    return std::bit_ceil(std::max<std::size_t>(bytes, 128));
+  }
+
+  constexpr SpareBuffers() noexcept = default;
+  SpareBuffers(const SpareBuffers&) = delete;
+  ~SpareBuffers() { clear(); }
+
+  /// One of at least `bytes` and not much more, or none.
+  Piece take(std::size_t bytes) noexcept {
+    if (bytes > most_bytes) return {};
+    const std::size_t least = capacity_for(bytes);
+    for (std::size_t capacity = least; capacity <= std::min(2 * least, most_bytes); capacity *= 2) {
+      Link*& first = lists_[std::countr_zero(capacity)];
+      if (!first) continue;
+      bytes_ -= capacity;
+      return {reinterpret_cast<std::uint8_t*>(std::exchange(first, first->next)), capacity};
+    }
+    return {};
+  }
+  void give(const Piece& p) noexcept {
+    if (p.capacity > most_bytes) return std::free(p.data);
+    if (bytes_ + p.capacity > most_bytes) clear();  // else sizes that nobody wants any more would fill it for ever
+    bytes_ += p.capacity;
+    Link*& first = lists_[std::countr_zero(p.capacity)];
+    first = new (p.data) Link{first};
+  }
+
+ private:
+  struct Link {
+    Link* next;
+  };
+  static constexpr std::size_t most_bytes = 8u << 20;
+
+  [[gnu::cold]] void clear() noexcept {
+    for (Link*& first : lists_)
+      while (first) std::free(std::exchange(first, first->next));
+    bytes_ = 0;
+  }
+
+  std::array<Link*, std::bit_width(most_bytes)> lists_{};
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace kparse::frame
