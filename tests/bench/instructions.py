@@ -5,7 +5,7 @@
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
 sample; more than 10 % above or below is a fault: a regression, or an improvement that nobody wrote down (--write does).
-Library code that chooses by the CPU is kept to its plain form where its own switches allow (GLIBC_TUNABLES).
+Our code and the C library's are kept to their baseline; ISA-L has no switch, and chooses by the processor that valgrind shows.
 Status 77: valgrind isn't there, or the build isn't the optimised one that the budget is for.
 """
 import json, os, re, shutil, struct, subprocess, sys, tempfile
@@ -16,7 +16,7 @@ BUDGET = os.path.join(HERE, 'instructions.json')
 CAPTURES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
 TIMES = 21
 TOLERANCE = 0.10
-ENV = dict(os.environ, GLIBC_TUNABLES='glibc.cpu.hwcaps=-AVX512F,-AVX2,-AVX,-ERMS')
+ENV = dict(os.environ, KPARSE_CPU='baseline', GLIBC_TUNABLES='glibc.cpu.hwcaps=-AVX512F,-AVX2,-AVX,-ERMS')
 
 
 def instructions(kparse, capture):

@@ -25,11 +25,21 @@ std::unique_ptr<RecordOut> make_out(const CommonOptions& o, Output& out, RecordE
 }
 
 void tell(const RecordObserver::Unread& unread, const CommonOptions& options, Diagnostics& diagnostics) {
+  const auto file_of = [&](const Stamp& at) {
+    return at.file < options.captures.size() ? options.captures[at.file] : "";
+  };
+  if (unread.wrong_crcs > 0) {
+    diagnostics.warning(
+        file_of(unread.wrong_crc_at),
+        fmt::format("{} batch{} with a wrong CRC, the first in the frame of packet {}: records may be damaged",
+                    human_count(unread.wrong_crcs), unread.wrong_crcs == 1 ? "" : "es", unread.wrong_crc_at.packet));
+  }
   if (unread.batches > 0) {
     const Stamp at = unread.at;
-    diagnostics.warning(at.file < options.captures.size() ? options.captures[at.file] : std::string{},
+    diagnostics.warning(file_of(at),
                         fmt::format("{} batch{} could not be read to the end, the first in the frame of packet {}: {}",
-                                    human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet, name_of(unread.error.code)));
+                                    human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet,
+                                    name_of(unread.error.code)));
   }
   if (unread.snapshot_bytes > 0) {
     diagnostics.warning("", fmt::format("{} of snapshots could not be read: what goes before it is not in the captures",

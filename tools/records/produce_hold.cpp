@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <new>
+#include <utility>
 
 #include "kparse/prefetch.h"
 
@@ -36,6 +37,7 @@ void ProduceHold::add_block(Queue& q, std::size_t least) {
 
 void ProduceHold::add(Queue& q, const Request& r, const RecordsSeen& seen) {
   const bool first = q.blocks_.empty() || q.blocks_.back().last_serial != r.serial;
+  if (!first && q.blocks_.back().data) q.blocks_.back().at(q.blocks_.back().last).sole = false;
   const std::string_view topic = wire_form(seen.topic);
   const std::string_view client_id = first ? r.client_id : std::string_view{};
   const std::size_t room = HeldField::room_for(topic.size() + client_id.size() + seen.records.size());
@@ -52,10 +54,13 @@ void ProduceHold::add(Queue& q, const Request& r, const RecordsSeen& seen) {
                                                  .client_id_size = static_cast<std::uint16_t>(client_id.size()),
                                                  .by_id = seen.topic.id != nullptr,
                                                  .client_id_null = r.client_id_null,
-                                                 .taken = false};
+                                                 .taken = false,
+                                                 .sole = first};
   char* to = reinterpret_cast<char*>(f + 1);
-  for (const std::string_view part : {topic, client_id, text(seen.records)}) to += part.copy(to, part.size());
-  b.end += room;
+  to += topic.copy(to, topic.size());
+  to += client_id.copy(to, client_id.size());
+  text(seen.records).copy(to, seen.records.size());
+  b.last = std::exchange(b.end, b.end + room);
   if (b.end < b.capacity) prefetch_bytes<448>(&b.data[b.end]);
   b.last_serial = r.serial;
   if (!q.front_) q.front_ = f;
@@ -85,8 +90,11 @@ ProduceHold::Queue* ProduceHold::longest_waiting() {
   while (!by_age_.empty()) {
     Queue& q = *by_age_.begin()->second;
     if (q.front_ && q.front_->order == q.listed_) return &q;
-    forget(q);
-    if (q.front_) by_age_.emplace(q.listed_.emplace(q.front_->order), &q);
+    auto node = by_age_.extract(by_age_.begin());
+    q.listed_.reset();
+    if (!q.front_) continue;
+    node.key() = q.listed_.emplace(q.front_->order);
+    by_age_.insert(by_age_.end(), std::move(node));
   }
   return nullptr;
 }

@@ -22,6 +22,7 @@ struct HeldField {
   std::uint32_t records_size;
   std::uint16_t topic_size, client_id_size;
   bool by_id, client_id_null, taken;
+  bool sole;  ///< its request has no other
 
   [[nodiscard]] TopicRef topic() const noexcept {
     return by_id ? TopicRef{{}, behind()} : TopicRef{text({behind(), topic_size}), nullptr};
@@ -49,6 +50,10 @@ class ProduceHold {
     explicit Queue(const ConversationInfo& c) noexcept : conversation(c) {}
     /// nullptr: none waits.
     [[nodiscard]] const HeldField* oldest() const noexcept { return front_; }
+    /// The oldest, if it is all that this request has; else nullptr.
+    [[nodiscard]] const HeldField* sole(std::uint64_t serial) const noexcept {
+      return front_ && front_->serial == serial && front_->sole ? front_ : nullptr;
+    }
     void prefetch() const noexcept;
 
     const ConversationInfo& conversation;
@@ -59,6 +64,7 @@ class ProduceHold {
       std::unique_ptr<std::uint8_t[]> data;  ///< nullptr: all is taken
       std::size_t capacity;
       std::size_t begin = 0, end = 0;  ///< from the first that isn't taken
+      std::size_t last = 0;            ///< where the newest is
       std::uint64_t last_serial = 0;
 
       [[nodiscard]] HeldField& at(std::size_t n) const noexcept { return *reinterpret_cast<HeldField*>(&data[n]); }
@@ -81,6 +87,21 @@ class ProduceHold {
   /// Calls `use(field, client id)` for each field of this request, and lets go of them.
   template <class F>
   void take(Queue& q, std::uint64_t serial, const F& use) {
+    if (const HeldField* const f = q.sole(serial)) {
+      Queue::Block& b = q.blocks_[q.head_];
+      const std::size_t next = b.begin + f->room();
+      // The next answer is in the same packet, mostly.
+      if (next < b.end) {
+        prefetch_bytes<512>(&b.data[next]);
+      } else if (q.head_ + 1 < q.blocks_.size() && q.blocks_[q.head_ + 1].data) {
+        prefetch_bytes<512>(q.blocks_[q.head_ + 1].data.get());
+      }
+      use(*f, f->client_id());
+      b.begin = next;
+      if (next == b.end || b.at(next).taken) return release(q, q.head_, q.head_ + 1);
+      q.front_ = &b.at(next);
+      return;
+    }
     const HeldField* first = nullptr;
     const std::size_t from = q.block_of(serial);
     std::size_t to = from;
@@ -90,12 +111,6 @@ class ProduceHold {
         HeldField& f = b.at(n);
         if (f.serial != serial || f.taken) continue;
         if (!first) first = &f;
-        // The next answer is in the same packet, mostly.
-        if (n + f.room() < b.end) {
-          prefetch_bytes<512>(&b.data[n + f.room()]);
-        } else if (to + 1 < q.blocks_.size() && q.blocks_[to + 1].data) {
-          prefetch_bytes<512>(q.blocks_[to + 1].data.get());
-        }
         use(f, first->client_id());
         f.taken = true;
       }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "records/record_json.h"
 
+#include <cstring>
+#include <new>
+
 #include "kparse/decimal.h"
 #include "kparse/same.h"
 
@@ -17,10 +20,26 @@ void write_text_or_null(JsonWriter& w, std::string_view text, bool null) {
   }
 }
 
-[[gnu::always_inline]] inline void write_number(JsonWriter& w, std::string_view before, std::int64_t v) {
-  if (char* const to = w.reserve(before.size() + decimal_room))
-    w.commit(write_decimal(to + before.copy(to, before.size()), v));
-}
+/// Writes without asking for room each time: that is reserved once, for `text` bytes, ten numbers and their keys.
+class Pen {
+ public:
+  [[gnu::always_inline]] Pen(JsonWriter& w, std::size_t text) : w_(w), at_(w.reserve(text + 10 * (decimal_room + 24))) {
+    if (!at_) throw std::bad_alloc();
+  }
+  [[gnu::always_inline]] ~Pen() { w_.commit(at_); }
+  [[gnu::always_inline]] Pen& operator<<(std::string_view t) noexcept {
+    at_ = static_cast<char*>(std::memcpy(at_, t.data(), t.size())) + t.size();
+    return *this;
+  }
+  [[gnu::always_inline]] Pen& operator<<(std::int64_t v) noexcept {
+    at_ = write_decimal(at_, v);
+    return *this;
+  }
+
+ private:
+  JsonWriter& w_;
+  char* at_;
+};
 
 std::int64_t size_of(Bytes b) { return b.data() ? static_cast<std::int64_t>(b.size()) : -1; }
 
@@ -28,7 +47,12 @@ std::int64_t size_of(Bytes b) { return b.data() ? static_cast<std::int64_t>(b.si
 
 RecordJson::RecordJson(Output& out, const std::vector<std::string>& captures, BytesAs bytes, bool show_secrets,
                        RecordExtras extras)
-    : out_(out), captures_(captures), bytes_(bytes), extras_(extras), internal_(show_secrets) {}
+    : out_(out),
+      captures_(captures),
+      bytes_(bytes),
+      extras_(extras),
+      internal_(show_secrets),
+      headers_(bytes, extras.draft) {}
 
 RecordJson::~RecordJson() { flush(); }
 
@@ -41,33 +65,23 @@ void RecordJson::flush() {
 void RecordJson::set_time(std::int64_t ns) {
   constexpr std::int64_t second = 1'000'000'000;
   if (time_ns_ > 0 && ns > 0 && ns / second == time_ns_ / second) {
-    char digits[decimal_room];
-    write_decimal(digits, second + ns % second);  // a 1, then nine with their zeros
-    std::memcpy(time_ + rfc3339_size - 10, digits + 1, 9);
+    // A 1 where the point is, then nine digits with their zeros.
+    char* const point = time_ + rfc3339_size - 11;
+    *write_decimal(point, static_cast<std::uint64_t>(second + ns % second)) = 'Z';
+    *point = '.';
   } else {
-    (void)rfc3339(ns, time_);
+    (void)rfc3339(ns, std::span(time_).first<rfc3339_size>());
   }
   time_ns_ = ns;
 }
 
-void RecordJson::write_packet(const RecordsPlace& p) {
-  JsonWriter& w = shared_;
-  if (capture_size_ == 0 || p.first.file != first_.file) {
-    w.clear();
-    w.begin_object();
-    w.key("capture");
-    w.string(p.first.file < captures_.size() ? std::string_view(captures_[p.first.file]) : std::string_view{});
-    capture_size_ = w.size();
-  }
-  w.truncate(capture_size_);
-  first_ = p.first;
-  set_time(p.completed.time_ns);
-  write_number(w, R"(,"packet":)", static_cast<std::int64_t>(p.first.packet));
-  w.append(R"(,"time":")");
-  w.append({time_, rfc3339_size});
-  w.append(R"(",)");
-  w.append(party_members_.view());
-  packet_size_ = w.size();
+void RecordJson::write_capture(std::uint32_t file) {
+  file_ = file;
+  capture_.clear();
+  capture_.begin_object();
+  capture_.key("capture");
+  capture_.string(file < captures_.size() ? std::string_view(captures_[file]) : std::string_view{});
+  capture_.key("packet");
 }
 
 void RecordJson::write_party(const RecordsPlace& p) {
@@ -95,19 +109,9 @@ void RecordJson::begin_field(const RecordsPlace& p) {
                           party_.via == p.via && party_.client_id_null == p.client_id_null &&
                           same_text(party_.client_id, p.client_id);
   if (!same_party) write_party(p);
-  if (!same_party || p.first != first_ || p.completed.time_ns != time_ns_) write_packet(p);
-  JsonWriter& w = shared_;
-  w.truncate(packet_size_);
-  w.append(R"(,"topic":)");
-  write_text_or_null(w, p.topic, p.topic.empty());
-  if (p.topic_id) {
-    w.key("topicId");
-    w.uuid(p.topic_id);
-  } else {
-    w.append(R"(,"topicId":null)");
-  }
-  write_number(w, R"(,"partition":)", p.partition);
-  field_size_ = w.size();
+  if (capture_.size() == 0 || p.first.file != file_) write_capture(p.first.file);
+  if (!place_ || p.completed.time_ns != time_ns_) set_time(p.completed.time_ns);
+  place_ = &p;
   internal_.set_topic(p.topic);
 }
 
@@ -133,30 +137,45 @@ void RecordJson::write_head(const Batch& b) {
 }
 
 void RecordJson::begin_batch(const Batch& b) {
-  JsonWriter& w = shared_;
-  w.truncate(field_size_);
-  write_number(w, R"(,"baseOffset":)", b.base_offset);
   const Head head{b.timestamp_type, b.magic, b.codec, b.producer_id, b.producer_epoch, b.transactional, b.draft};
-  if (head_members_.size() == 0 || head != head_) write_head(b);
-  head_ = head;
-  w.raw(head_members_.view());
+  if (head_members_.size() == 0 || head != head_) {
+    write_head(b);
+    head_ = head;
+  }
+  shared_.clear();
+}
+
+[[gnu::always_inline]] inline void RecordJson::write_shared(const Batch& b) {
+  JsonWriter& w = lines_;
+  const RecordsPlace& p = *place_;
+  const std::size_t from = w.size();
+  Pen(w, capture_.size() + rfc3339_size + party_members_.size())
+      << capture_.view() << static_cast<std::int64_t>(p.first.packet) << R"(,"time":")"
+      << std::string_view(time_, rfc3339_size) << R"(",)" << party_members_.view() << R"(,"topic":)";
+  write_text_or_null(w, p.topic, p.topic.empty());
+  if (p.topic_id) {
+    w.key("topicId");
+    w.uuid(p.topic_id);
+  } else {
+    w.append(R"(,"topicId":null)");
+  }
+  Pen(w, head_members_.size()) << R"(,"partition":)" << p.partition << R"(,"baseOffset":)" << b.base_offset << ","
+                               << head_members_.view();
+  if (b.count != 1) shared_.append(w.view().substr(from));
 }
 
 void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
   const bool secret = internal_.decode(b, r);
   JsonWriter& w = lines_;
-  w.append(shared_.view());
-  offset ? write_number(w, R"(,"offset":)", *offset) : w.append(R"(,"offset":null)");
-  write_number(w, R"(,"timestamp":)", r.timestamp);
-  write_number(w, R"(,"sequence":)", r.sequence);
-  if (b.control) {
-    w.key("control");
-    w.string(control_type_name(r.control_type));
-  } else {
-    w.append(R"(,"control":null)");
+  shared_.size() == 0 ? write_shared(b) : w.append(shared_.view());
+  {
+    const std::string_view control = b.control ? control_type_name(r.control_type) : std::string_view{};
+    Pen pen(w, control.size());
+    offset ? pen << R"(,"offset":)" << *offset : pen << R"(,"offset":null)";
+    pen << R"(,"timestamp":)" << r.timestamp << R"(,"sequence":)" << r.sequence;
+    b.control ? pen << R"(,"control":")" << control << "\"" : pen << R"(,"control":null)";
+    pen << R"(,"keySize":)" << size_of(r.key) << R"(,"valueSize":)" << size_of(r.value);
   }
-  write_number(w, R"(,"keySize":)", size_of(r.key));
-  write_number(w, R"(,"valueSize":)", size_of(r.value));
   if (bytes_ != BytesAs::nothing) {
     w.append(R"(,"key":)");
     write_bytes(w, r.key, bytes_);
@@ -168,7 +187,7 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     }
   }
   w.append(R"(,"headers":)");
-  write_headers(w, b, r, bytes_, extras_.draft);
+  headers_.write(w, b, r);
   if (extras_.recognise) {
     w.key("carrier");
     if (b.control || internal_.internal()) {

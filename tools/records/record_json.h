@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "kparse/decimal.h"
+#include "kparse/header_writer.h"
 #include "kparse/json.h"
 #include "output/human.h"
 #include "output/output.h"
@@ -29,7 +31,8 @@ class RecordJson final : public RecordOut {
   void flush();
   void set_time(std::int64_t ns);
   void write_party(const RecordsPlace&);
-  void write_packet(const RecordsPlace&);
+  void write_capture(std::uint32_t file);
+  void write_shared(const Batch&);
   void write_head(const Batch&);
 
   Output& out_;
@@ -37,8 +40,9 @@ class RecordJson final : public RecordOut {
   const BytesAs bytes_;
   const RecordExtras extras_;
   InternalDecoder internal_;
-  JsonWriter shared_;              ///< an open object: the field's members, then the batch's
-  std::size_t field_size_ = 0;     ///< of the field's members in it
+  HeaderWriter headers_;
+  const RecordsPlace* place_ = nullptr;
+  JsonWriter shared_;  ///< what all lines of the batch begin with, once one is written
   JsonWriter lines_;
 
   /// What a field has in common with the one before, nearly always.
@@ -50,11 +54,10 @@ class RecordJson final : public RecordOut {
   };
   Party party_;
   JsonWriter party_members_;  ///< empty: none yet
-  Stamp first_;               ///< with the time and the party: what shared_ begins with,
+  std::uint32_t file_ = 0;
+  JsonWriter capture_;  ///< a line of that file, up to its packet's number
   std::int64_t time_ns_ = 0;
-  std::size_t packet_size_ = 0;  ///< up to here
-  std::size_t capture_size_ = 0;  ///< of its first member
-  char time_[rfc3339_size];       ///< time_ns_ as text
+  char time_[rfc3339_size + decimal_room];  ///< time_ns_ as text
   /// The same of a batch.
   struct Head {
     TimestampType timestamp_type;

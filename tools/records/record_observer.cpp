@@ -19,10 +19,10 @@ constexpr auto answer_order = [](const auto& a) { return std::pair(a.partition, 
 struct RecordObserver::Sink : RecordSink {
   RecordObserver& self;
   const RecordsPlace& place;
-  const std::optional<std::int64_t> base;
+  const std::int64_t base;               ///< negative: not known
   std::int64_t index = 0;                ///< in the field: the answer counts from its first record
 
-  Sink(RecordObserver& s, const RecordsPlace& p, std::optional<std::int64_t> b) : self(s), place(p), base(b) {}
+  Sink(RecordObserver& s, const RecordsPlace& p, std::int64_t b) : self(s), place(p), base(b) {}
 
   bool begin_batch(const Batch& b) noexcept {
     self.out_.begin_batch(b);
@@ -32,15 +32,17 @@ struct RecordObserver::Sink : RecordSink {
     std::optional<std::int64_t> offset;
     if (place.via != Via::produce) {
       offset = r.offset;
-    } else if (base) {
-      offset = saturated_sum(*base, index);
+    } else if (base >= 0) {
+      offset = saturated_sum(base, index);
     }
     ++index;
     ++self.records_;
     self.out_.record(b, r, offset);
   }
-  void end_batch(const Batch&, const Error& e) noexcept {
+  [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) noexcept {
     if (e) unreadable(e);
+    if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
+      self.unread_.wrong_crc_at = place.first;
   }
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
     // Only a Fetch may be cut at its size limit.
@@ -93,6 +95,7 @@ void RecordObserver::end_request(const ConversationInfo&, const Request&, const 
 void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
   conversation_ = &state_of(c);
   response_ = &r;
+  sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
   answer_count_ = 0;
 }
 
@@ -102,6 +105,8 @@ void RecordObserver::end_response(const ConversationInfo&, const Response& r, co
   if (answer_count_ > 1)  // it allocates
     std::ranges::stable_sort(std::span(answers_).first(answer_count_), {}, answer_order);
   give_held(conversation_->waiting, r.serial);
+  sole_ = nullptr;
+  sole_offset_.reset();
 }
 
 void RecordObserver::on_records(const RecordsSeen& r) {
@@ -113,15 +118,21 @@ void RecordObserver::on_records(const RecordsSeen& r) {
                                            : conversation_->clients.of(response_->serial);
   give({conversation_->waiting.conversation, f.first, f.completed, client.client_id, client.null, r.via, r.topic.name,
         r.topic.id, r.partition},
-       r.records, std::nullopt);
+       r.records, -1);
 }
 
 void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
+  const std::int64_t base_offset = p.error == 0 ? p.base_offset : -1;
+  if (sole_) {
+    if (!sole_offset_ && p.partition == sole_->partition && same_name(wire_form(p.topic), wire_form(sole_->topic())))
+      sole_offset_ = base_offset;
+    return;
+  }
   if (answer_count_ == answers_.size()) answers_.emplace_back();
   Answer& a = answers_[answer_count_++];
   if (!same_text(a.topic, wire_form(p.topic))) a.topic = wire_form(p.topic);
   a.partition = p.partition;
-  a.base_offset = p.error == 0 ? p.base_offset : -1;
+  a.base_offset = base_offset;
 }
 
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
@@ -138,13 +149,11 @@ void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
   conversations_.erase(c.number);
 }
 
-inline std::optional<std::int64_t> RecordObserver::answer_for(const HeldField& f) const {
+std::int64_t RecordObserver::answer_for(const HeldField& f) const {
   const std::span all = std::span(answers_).first(answer_count_);
   const std::string_view topic = wire_form(f.topic());
-  const auto it =
-      all.size() == 1 ? all.begin() : std::ranges::lower_bound(all, std::pair(f.partition, topic), {}, answer_order);
-  if (it == all.end() || it->partition != f.partition || !same_text(it->topic, topic) || it->base_offset < 0)
-    return std::nullopt;
+  const auto it = std::ranges::lower_bound(all, std::pair(f.partition, topic), {}, answer_order);
+  if (it == all.end() || it->partition != f.partition || !same_text(it->topic, topic)) return -1;
   return it->base_offset;
 }
 
@@ -153,11 +162,11 @@ void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
     const TopicRef t = f.topic();  // the name of an id may have become known meanwhile
     give({q.conversation, f.first, f.completed, client_id, f.client_id_null, Via::produce,
           t.id ? cluster_.topic_name(t.id) : t.name, t.id, f.partition},
-         f.records(), answer_for(f));
+         f.records(), answer_count_ == 0 ? sole_offset_.value_or(-1) : answer_for(f));
   });
 }
 
-void RecordObserver::give(const RecordsPlace& place, Bytes records, std::optional<std::int64_t> base_offset) {
+void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
   out_.begin_field(place);
   Sink sink(*this, place, base_offset);
   read_records(records, options_, scratch_, sink);

@@ -22,12 +22,14 @@ class RecordObserver final : public Observer {
  public:
   RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, std::uint64_t hold_limit = ProduceHold::default_limit);
 
-  /// What could not be read, and where it was first.
+  /// What could not be read or trusted, and where it was first.
   struct Unread {
     std::uint64_t batches = 0;
     std::uint64_t snapshot_bytes = 0;
     Error error;
     Stamp at;
+    std::uint64_t wrong_crcs = 0;  ///< batches; their records were given all the same
+    Stamp wrong_crc_at;
   };
   [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
@@ -57,10 +59,10 @@ class RecordObserver final : public Observer {
 
   Conversation& state_of(const ConversationInfo&);
   [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);
-  void give(const RecordsPlace&, Bytes records, std::optional<std::int64_t> base_offset);
+  void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);
-  [[nodiscard]] std::optional<std::int64_t> answer_for(const HeldField&) const;
+  [[nodiscard]] std::int64_t answer_for(const HeldField&) const;
 
   const Cluster& cluster_;
   const RecordOptions options_;
@@ -71,6 +73,8 @@ class RecordObserver final : public Observer {
   std::vector<Conversation*> by_slot_;   ///< short cut
   std::vector<Answer> answers_;          ///< of the response at hand
   std::size_t answer_count_ = 0;
+  const HeldField* sole_ = nullptr;          ///< all that waits for that response: then no answers are kept,
+  std::optional<std::int64_t> sole_offset_;  ///< but for this of the first that fits
 
   Conversation* conversation_ = nullptr;
   const Request* request_ = nullptr;     ///< at hand

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kparse/carriers.h"
+#include "kparse/header_layout.h"
 #include "kparse/records.h"
-#include "report/header_layout.h"
 #include "report/headers.h"
 
 namespace kparse::report {

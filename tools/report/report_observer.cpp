@@ -82,7 +82,6 @@ void ReportObserver::prefetch(const ConversationInfo& info, int step) const noex
 
 void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) {
   ConversationState& c = state_of(info);
-  now_.reset();
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.requests;
   ++c.requests;
@@ -123,7 +122,6 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
 
 void ReportObserver::begin_response(const ConversationInfo& info, const Response& r) {
   ConversationState& c = state_of(info);
-  now_.reset();
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.responses;
   ++c.responses;

@@ -85,7 +85,7 @@ class ReportObserver final : public Observer {
   void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
-  /// The frame that events belong to.
+  /// The frame that events belong to. Reset at its end.
   struct Current {
     ConversationState* conversation = nullptr;
     ConversationState::Client* client = nullptr;

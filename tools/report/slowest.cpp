@@ -19,6 +19,7 @@ bool slower(const SlowExchange& a, const SlowExchange& b) noexcept {
 void Slowest::add(SlowExchange e) {
   rows_.insert(std::upper_bound(rows_.begin(), rows_.end(), e, slower), std::move(e));
   if (rows_.size() > limit) rows_.pop_back();
+  if (rows_.size() == limit) least_ns_ = rows_.back().latency_ns;
 }
 
 void Slowest::merge(Slowest&& other) {

@@ -30,9 +30,7 @@ class Slowest {
  public:
   static constexpr std::size_t limit = 20;
   /// Cheap question before a SlowExchange is made. Equal latencies may have to be looked at.
-  [[nodiscard]] bool may_enter(std::int64_t latency_ns) const noexcept {
-    return rows_.size() < limit || latency_ns >= rows_.back().latency_ns;
-  }
+  [[nodiscard]] bool may_enter(std::int64_t latency_ns) const noexcept { return latency_ns >= least_ns_; }
   void add(SlowExchange);
   void merge(Slowest&& other);
   /// Slowest first.
@@ -40,6 +38,7 @@ class Slowest {
 
  private:
   std::deque<SlowExchange> rows_;  ///< while a queue builds up each new one goes to the front
+  std::int64_t least_ns_ = INT64_MIN;  ///< of the last, once there are enough
 };
 
 }  // namespace kparse::report

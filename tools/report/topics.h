@@ -97,15 +97,11 @@ class TopicFinder {
   [[gnu::always_inline]] static Print print_of(const TopicRef& t) noexcept {
     if (t.id) return {load_be<std::uint64_t>(t.id), load_be<std::uint64_t>(t.id + 8), -1};
     const auto* const at = reinterpret_cast<const std::uint8_t*>(t.name.data());
-    const std::int64_t n = std::ssize(t.name), inner = n >= 8 ? 4 : 0;
+    const std::int64_t n = std::ssize(t.name);
     if (n < 4) [[unlikely]]
       return n == 0 ? Print{0, 0, 0} : Print{at[0], at[n / 2] * 256u + at[n - 1], n};
-    const auto four = [at](std::int64_t from) {
-      std::uint32_t v = 0;
-      std::memcpy(&v, at + from, 4);
-      return std::uint64_t{v};
-    };
-    return {four(0) << 32 | four(inner), four(n - 4 - inner) << 32 | four(n - 4), n};
+    const auto w = detail::ends_of(t.name);
+    return {std::uint64_t{w[0]} << 32 | w[1], std::uint64_t{w[2]} << 32 | w[3], n};
   }
   [[gnu::noinline]] TopicTable::Slot* look_up(TopicTable&, const TopicRef&, std::uint64_t weight);
 

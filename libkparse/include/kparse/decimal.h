@@ -31,12 +31,12 @@ inline constexpr auto small_decimals = [] {
 [[gnu::always_inline]] inline char* write_decimal(char* to, std::uint64_t v) noexcept {
   constexpr std::uint64_t eight = 100'000'000;
   // A byte for each digit, the first on top: halves, quarters and eighths are divided side by side.
-  const auto digits = [](std::uint64_t n) {
+  const auto digits = [](std::uint64_t n) __attribute__((always_inline)) {
     n += n / 10'000 * (0x1'0000'0000 - 10'000);
     n += (n * 10'486 >> 20 & 0x7f'0000'007f) * (0x1'0000 - 100);
     return n + (n * 103 >> 10 & 0xf'000f'000f'000f) * (0x100 - 10);
   };
-  const auto put = [&to](std::uint64_t d, int zeros) {
+  const auto put = [&to](std::uint64_t d, int zeros) __attribute__((always_inline)) {
     d = d << 8 * zeros | 0x3030'3030'3030'3030;
     d = load_be<std::uint64_t>(reinterpret_cast<const std::uint8_t*>(&d));
     std::memcpy(to, &d, 8);

@@ -108,7 +108,8 @@ template <class S>
 concept IsInlined = S::inlined;
 
 /// Header by header up to `stop`, where the last one has to end.
-[[nodiscard]] inline bool headers_whole(const std::uint8_t* at, const std::uint8_t* stop, std::int32_t count) noexcept {
+[[nodiscard, gnu::always_inline]] inline bool headers_whole(const std::uint8_t* at, const std::uint8_t* stop,
+                                                            std::int32_t count) noexcept {
   for (; count > 0; --count) {
     Bytes name, value;
     if (!(at = read_nullable(at, stop, name)) || !name.data()) [[unlikely]]

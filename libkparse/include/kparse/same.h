@@ -2,6 +2,7 @@
 // Equality of names and ids. They are short, and mostly equal: a call of memcmp costs more than comparing them in line.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <cstring>
 #include <string_view>
@@ -31,14 +32,35 @@ namespace kparse {
   return true;
 }
 
+namespace detail {
+/// Four words of a text of at least four bytes, two of each end: all of it, up to 16. No branch on the length.
+[[nodiscard, gnu::always_inline]] inline std::array<std::uint32_t, 4> ends_of(std::string_view t) noexcept {
+  const auto word = [t](std::size_t at) __attribute__((always_inline)) {
+    std::uint32_t w = 0;
+    std::memcpy(&w, t.data() + at, 4);
+    return w;
+  };
+  const std::size_t last = t.size() - 4, inner = last < 4 ? last : 4;
+  return {word(0), word(inner), word(last - inner), word(last)};
+}
+}  // namespace detail
+
+/// same_text() where lengths can't be foreseen, as with topics that take turns.
+[[nodiscard, gnu::always_inline]] inline bool same_name(std::string_view a, std::string_view b) noexcept {
+  if (a.size() != b.size()) return false;
+  if (a.size() < 4 || a.size() > 16) return a == b;
+  const auto x = detail::ends_of(a), y = detail::ends_of(b);
+  return ((x[0] ^ y[0]) | (x[1] ^ y[1]) | (x[2] ^ y[2]) | (x[3] ^ y[3])) == 0;
+}
+
 /// For a cache in front of a table: a place among 2^bits (1 to 32), by a text's length and its ends alone. Anybody can
 /// make texts fall together, so that must cost no more than a miss.
 [[nodiscard]] inline std::size_t cache_place(std::string_view t, unsigned bits) noexcept {
   constexpr std::uint64_t odd = 0x9e3779b97f4a7c15;
   std::uint64_t h = 0;
-  if (t.size() >= 8) {
-    h = load_be<std::uint64_t>(reinterpret_cast<const std::uint8_t*>(t.data())) * odd +
-        load_be<std::uint64_t>(reinterpret_cast<const std::uint8_t*>(t.data()) + t.size() - 8);
+  if (t.size() >= 4) {
+    const auto w = detail::ends_of(t);
+    h = (std::uint64_t{w[0]} << 32 | w[1]) * odd + (std::uint64_t{w[2]} << 32 | w[3]);
   } else {
     for (const char c : t) h = h << 8 | static_cast<std::uint8_t>(c);
   }

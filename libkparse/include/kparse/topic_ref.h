@@ -27,7 +27,7 @@ struct TopicRef {
 /// Named alike: both by the same id, or both by the same name and no id.
 [[nodiscard]] inline bool same_topic(const TopicRef& a, const TopicRef& b) noexcept {
   if (a.id && b.id) return same_id(a.id, b.id);
-  return !a.id && !b.id && same_text(a.name, b.name);
+  return !a.id && !b.id && same_name(a.name, b.name);
 }
 
 /// See cache_place() of a text. By its id where it has one.

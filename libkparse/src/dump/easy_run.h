@@ -11,6 +11,8 @@
 #include <immintrin.h>
 #endif
 
+#include "wire/cpu.h"
+
 namespace kparse {
 
 struct EasyRun {
@@ -57,9 +59,6 @@ inline EasyRun narrow(const char* text, std::size_t size, char* to) noexcept {
 }
 
 #if defined(__x86_64__)
-inline const bool has_wide =
-    (__builtin_cpu_init(), __builtin_cpu_supports("ssse3") && __builtin_cpu_supports("popcnt"));
-
 /// Shuffles of eight bytes and a backslash behind them, by which of the eight need it.
 inline constexpr auto spread = [] {
   std::array<std::array<char, 16>, 256> all{};
@@ -79,7 +78,7 @@ inline constexpr auto slide = [] {
 }();
 
 /// The last `left` (below 16) of `size` (from 4 on) bytes, then zeros. Reads nothing outside the text.
-[[gnu::target("ssse3")]] inline __m128i tail(const char* text, std::size_t size, std::size_t left) noexcept {
+[[gnu::target("avx2")]] inline __m128i tail(const char* text, std::size_t size, std::size_t left) noexcept {
   if (size >= 16) return _mm_shuffle_epi8(load<__m128i>(text + size - 16), load<__m128i>(&slide[32 - left]));
   if (size >= 8) {
     return _mm_cvtsi64_si128(load<std::int64_t>(text)) |
@@ -89,32 +88,51 @@ inline constexpr auto slide = [] {
                                                            << 8 * (size - 4));
 }
 
-/// Sixteen at a time, at the same cost however many quotes there are. `size`: at least 4.
-[[gnu::target("ssse3,popcnt")]] inline EasyRun wide(const char* text, std::size_t size, char* to) noexcept {
+[[gnu::target("avx2,popcnt"), gnu::always_inline]] inline char* put_eight(__m128i with_backslash, std::uint64_t marked,
+                                                                          char* to) noexcept {
+  const __m128i v = _mm_shuffle_epi8(with_backslash, load<__m128i>(spread[marked].data()));
+  std::memcpy(to, &v, 16);
+  return to + 8 + _mm_popcnt_u64(marked);
+}
+
+/// 32 at a time, then 16, at the same cost however many quotes there are. `size`: at least 4.
+[[gnu::target("avx2,popcnt")]] inline EasyRun wide(const char* text, std::size_t size, char* to) noexcept {
   const __m128i backslash = _mm_set1_epi8('\\');
-  for (std::size_t at = 0;; at += 16) {
-    const __m128i v = __builtin_expect(size - at >= 16, 1) ? load<__m128i>(text + at) : tail(text, size, size - at);
+  const __m256i backslashes = _mm256_set1_epi8('\\');
+  std::size_t at = 0;
+  for (; size - at >= 32; at += 32) {
+    const __m256i v = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(text + at));
     // Signed, and one up: DEL and all above it are below a blank too.
+    if (_mm256_movemask_epi8(_mm256_cmpgt_epi8(_mm256_set1_epi8(0x21), _mm256_add_epi8(v, _mm256_set1_epi8(1)))) != 0)
+      break;
+    const auto marked = static_cast<unsigned>(
+        _mm256_movemask_epi8(_mm256_cmpeq_epi8(v, _mm256_set1_epi8('"')) | _mm256_cmpeq_epi8(v, backslashes)));
+    const __m256i even = _mm256_unpacklo_epi64(v, backslashes), odd = _mm256_unpackhi_epi64(v, backslashes);
+    to = put_eight(_mm256_castsi256_si128(even), marked & 0xff, to);
+    to = put_eight(_mm256_castsi256_si128(odd), marked >> 8 & 0xff, to);
+    to = put_eight(_mm256_extracti128_si256(even, 1), marked >> 16 & 0xff, to);
+    to = put_eight(_mm256_extracti128_si256(odd, 1), marked >> 24, to);
+  }
+  for (;; at += 16) {
+    const __m128i v = size - at >= 16 ? load<__m128i>(text + at) : tail(text, size, size - at);
     const auto hard = static_cast<unsigned>(
         _mm_movemask_epi8(_mm_cmplt_epi8(_mm_add_epi8(v, _mm_set1_epi8(1)), _mm_set1_epi8(0x21))));
     const auto marked =
         static_cast<unsigned>(_mm_movemask_epi8(_mm_cmpeq_epi8(v, _mm_set1_epi8('"')) | _mm_cmpeq_epi8(v, backslash)));
-    const __m128i low = _mm_shuffle_epi8(_mm_unpacklo_epi64(v, backslash), load<__m128i>(spread[marked & 0xff].data()));
-    const __m128i high = _mm_shuffle_epi8(_mm_unpackhi_epi64(v, backslash), load<__m128i>(spread[marked >> 8].data()));
-    std::memcpy(to, &low, 16);
-    std::memcpy(to + 8 + __builtin_popcount(marked & 0xff), &high, 16);
+    char* const half = put_eight(_mm_unpacklo_epi64(v, backslash), marked & 0xff, to);
+    char* const end = put_eight(_mm_unpackhi_epi64(v, backslash), marked >> 8, half);
     if (hard != 0) {  // at the latest the zeros behind the text
       const auto n = static_cast<unsigned>(std::countr_zero(hard));
       return {to + n + __builtin_popcount(marked & ((1u << n) - 1)), at + n};
     }
-    to += 16 + __builtin_popcount(marked);
+    to = end;
   }
 }
 #endif
 
 }  // namespace easy
 
-/// Names, keys and ids. True: it has 4 to 32 bytes, none needs an escape, and it was copied. May write to 32 bytes.
+/// Names, keys and ids. True: it has 4 to 32 bytes, none needs an escape, and it was copied. Writes to no more bytes.
 [[gnu::always_inline]] inline bool copy_short(const char* text, std::size_t size, char* to) noexcept {
   using Chars = std::int8_t __attribute__((vector_size(16)));
   using Quarters = std::uint32_t __attribute__((vector_size(16)));
@@ -126,17 +144,27 @@ inline constexpr auto slide = [] {
     return piece;
   };
   if (size < 4 || size > 32) return false;
-  const std::size_t inner = size >= 8 ? 4 : 0;
+  const std::size_t inner = size / 8 * 4;
   const Halves found = size > 16 ? odd(copy(Chars{}, 0)) | odd(copy(Chars{}, size - 16))
                                  : odd(std::bit_cast<Chars>(Quarters{copy(0u, 0), copy(0u, inner),
                                                                      copy(0u, size - 4 - inner), copy(0u, size - 4)}));
   return (found[0] | found[1]) == 0;
 }
 
+/// copy_short() of any size.
+[[gnu::always_inline]] inline bool copy_plain(const char* text, std::size_t size, char* to) noexcept {
+  for (; size > 32; text += 28, to += 28, size -= 28)
+    if (!copy_short(text, 28, to)) return false;
+  if (size >= 4) return copy_short(text, size, to);
+  for (std::size_t n = 0; n < size; ++n)
+    if (!easy::plain(static_cast<std::uint8_t>(to[n] = text[n]) * std::uint64_t{0x0101010101010101})) return false;
+  return true;
+}
+
 /// Writes at most twice as many bytes as it takes.
 inline EasyRun easy_run(const char* text, std::size_t size, char* to) noexcept {
 #if defined(__x86_64__)
-  if (easy::has_wide && size >= 4) return easy::wide(text, size, to);
+  if (cpu::has_avx2 && size >= 4) return easy::wide(text, size, to);
 #endif
   return easy::narrow(text, size, to);
 }

@@ -9,13 +9,12 @@
 #endif
 
 #include "kparse/bytes.h"
+#include "wire/cpu.h"
 
 namespace kparse {
 
 #if defined(__x86_64__)
 namespace detail {
-
-inline const bool has_avx2 = (__builtin_cpu_init(), __builtin_cpu_supports("avx2") != 0);
 
 /// has_pair() of at least 32 + 3 bytes, 32 places at a time.
 [[gnu::target("avx2")]] [[nodiscard]] inline bool has_pair_wide(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
@@ -82,7 +81,7 @@ inline const bool has_avx2 = (__builtin_cpu_init(), __builtin_cpu_supports("avx2
 /// CloudEvents by this alone, at a third of what memmem needs for short ones.
 [[nodiscard]] inline bool has_pair(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
 #if defined(__x86_64__)
-  if (detail::has_avx2 && in.size() >= 32 + 3) return detail::has_pair_wide(in, a, b);
+  if (cpu::has_avx2 && in.size() >= 32 + 3) return detail::has_pair_wide(in, a, b);
 #endif
   return has_pair_narrow(in, a, b);
 }

@@ -95,7 +95,7 @@ class RoutineReader {
 
   template <Role role, class T>
   bool integer() noexcept {
-    if (left() < sizeof(T)) return false;
+    if (!has(sizeof(T))) return false;
     const T v = load_be<T>(take(sizeof(T)).data());
     if constexpr (role == Role::partition) {
       part_->partition = v;
@@ -138,7 +138,7 @@ class RoutineReader {
   }
 
   bool topic_id() noexcept {
-    if (left() < 16) return false;
+    if (!has(16)) return false;
     topic_.id = take(16).data();
     return (load_be<std::uint64_t>(topic_.id) | load_be<std::uint64_t>(topic_.id + 8)) != 0;
   }
@@ -146,7 +146,7 @@ class RoutineReader {
   static constexpr std::int64_t no_length = -2;
   template <class T>
   std::int64_t length() noexcept {
-    return left() < sizeof(T) ? no_length : load_be<T>(take(sizeof(T)).data());
+    return !has(sizeof(T)) ? no_length : load_be<T>(take(sizeof(T)).data());
   }
   std::int64_t compact_length() noexcept {
     std::uint32_t n = 0;
@@ -157,6 +157,10 @@ class RoutineReader {
   }
 
   [[nodiscard]] std::size_t left() const noexcept { return static_cast<std::size_t>(end_ - at_); }
+  /// For a few bytes: the sum is where the next field begins, so it costs nothing.
+  [[nodiscard]] bool has(std::size_t n) const noexcept {
+    return __builtin_expect(reinterpret_cast<std::uintptr_t>(at_) + n <= reinterpret_cast<std::uintptr_t>(end_), 1);
+  }
   bool skip(std::size_t n) noexcept {
     if (n > left()) return false;
     at_ += n;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "wire/cpu.h"
 #include "wire/short_crc.h"
 
 namespace kparse {
@@ -25,8 +26,7 @@ namespace {
 
 std::uint32_t crc32c(Bytes data) noexcept {
 #if defined(__x86_64__)
-  if (data.size() >= short_crc::least && data.size() <= short_crc::most && short_crc::possible)
-    return short_crc::of(data);
+  if (data.size() >= short_crc::least && data.size() <= short_crc::most && cpu::has_crc) return short_crc::of(data);
 #endif
   return any_crc32c(data);
 }

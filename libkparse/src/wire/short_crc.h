@@ -16,8 +16,6 @@ namespace kparse::short_crc {
 
 inline constexpr std::size_t least = 32, most = 1024;  ///< bytes
 inline constexpr std::uint32_t polynomial = 0x82f63b78;
-inline const bool possible =
-    (__builtin_cpu_init(), __builtin_cpu_supports("sse4.2") && __builtin_cpu_supports("pclmul"));
 
 /// [n]: the state that n zero bytes turn into the initial one. With it the data may be padded in front.
 inline constexpr auto before_zeros = [] {

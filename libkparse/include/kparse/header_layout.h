@@ -11,11 +11,14 @@
 
 #include "kparse/records.h"
 
-namespace kparse::report {
+namespace kparse {
 
 class HeaderLayout {
  public:
+  static constexpr std::size_t max_size = 512;  ///< bytes
+
   /// `reader`: of `headers`, which are whole. Nothing is learnt of very short or long ones.
+  /// Allocates while layouts grow.
   void learn(Bytes headers, HeaderReader reader) {
     forget();
     if (headers.size() < sizeof(Block) || headers.size() > max_size) return;
@@ -41,9 +44,8 @@ class HeaderLayout {
   }
 
  private:
-  static constexpr std::size_t max_size = 512;
   using Block = std::uint64_t __attribute__((vector_size(16)));
-  [[gnu::always_inline]] static Block load(const std::uint8_t *at) noexcept {
+  [[gnu::always_inline]] static Block load(const std::uint8_t* at) noexcept {
     Block b;
     std::memcpy(&b, at, sizeof b);
     return b;
@@ -58,4 +60,4 @@ class HeaderLayout {
   std::vector<Piece> pieces_;  ///< together they have all names and lengths
 };
 
-}  // namespace kparse::report
+}  // namespace kparse
