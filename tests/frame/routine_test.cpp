@@ -6,6 +6,7 @@
 #include <random>
 #include <sstream>
 
+#include "kparse/frame_memory.h"
 #include "kparse/tracker.h"
 #include "support.h"
 
@@ -109,6 +110,32 @@ TEST(Routine, IsWhatFollowsItsLike) {
   heard.on_request(r);
   EXPECT_EQ(taken(Side::client, heartbeat(2) + heartbeat(3) + metadata(4)), 2 * first.size());
   EXPECT_EQ(taken(Side::server, heartbeat_answer(1) + heartbeat_answer(3)), heartbeat_answer(1).size());
+}
+
+TEST(FrameMemory, OutlivesLaterFramesAndTheConnection) {
+  struct Keeper final : ConnectionHandler {
+    std::vector<std::tuple<FrameMemory, Bytes, std::string>> kept;
+    void on_request(const Request& r) override {
+      const std::uint8_t elsewhere[8] = {};
+      EXPECT_FALSE(keep_frame(elsewhere).owner);
+      if (r.serial % 2 != 0) kept.emplace_back(keep_frame(r.body), r.frame.data, text(r.frame.data));
+    }
+  } keeper;
+  {
+    Connection connection({.trust_port = true}, keeper);
+    connection.syn_from(0);
+    std::string all;
+    for (int id = 0; id < 40; ++id) all += produce(id, 1, 5000 + 20 * id);
+    const Bytes stream(reinterpret_cast<const std::uint8_t*>(all.data()), all.size());
+    for (std::size_t at = 0; at < all.size(); at += 500)
+      connection.data(0, at, stream.subspan(at, std::min<std::size_t>(500, all.size() - at)), {}, {});
+  }
+  ASSERT_EQ(keeper.kept.size(), 20u);
+  for (const auto& [memory, view, copy] : keeper.kept) {
+    ASSERT_TRUE(memory.owner);
+    EXPECT_EQ(text(view), copy);
+    EXPECT_FALSE(keep_frame(view).owner);
+  }
 }
 
 }  // namespace

@@ -27,6 +27,10 @@ class Tiles final : public capture::StreamHandler {
     (cut ? cut_bytes : lost_bytes) += bytes;
     advance(c, direction, offset, bytes);
   }
+  void on_segment(capture::Conn&, const SegmentSeen& s) override {
+    hear({s.at.packet, s.direction == 0, s.flags, s.duplicate, s.again, s.keepalive, s.length, s.captured, s.stored,
+          s.missing, s.window, s.window_scaled, s.placed, s.offset, s.acknowledges, s.acknowledged});
+  }
   void on_end(capture::Conn& c, int direction, const Stamp&) override {
     Ends& e = of(c);
     KPARSE_HOLDS(!e.ended[direction]);
@@ -36,7 +40,7 @@ class Tiles final : public capture::StreamHandler {
   void finish() const { KPARSE_HOLDS(open_.empty()); }
 
   std::uint64_t lost_bytes = 0, cut_bytes = 0;
-  std::uint64_t heard = 0;  ///< a hash of the data and gaps, in their order
+  std::uint64_t heard = 0;  ///< a hash of the segments, data and gaps, in their order
 
  private:
   struct Ends {

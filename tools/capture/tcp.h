@@ -155,6 +155,7 @@ class TcpTable {
 
   // tcp_segments.cpp: each segment by itself
   void tell(Conn&, int d, const Segment&, bool duplicate);
+  void tell_in_turn(Conn&, int d, const Segment&);
   static bool sent_before(const Direction&, std::uint64_t from, std::uint64_t to);
 
   // tcp_stream.cpp: bytes in order

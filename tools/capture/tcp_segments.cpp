@@ -97,4 +97,27 @@ void TcpTable::tell(Conn& c, int d, const Segment& s, bool duplicate) {
   handler_.on_segment(c, e);
 }
 
+/// What tell() comes to for a segment that is in_turn().
+void TcpTable::tell_in_turn(Conn& c, int d, const Segment& s) {
+  Direction& me = c.directions_[d];
+  const Direction& peer = c.directions_[1 - d];
+  const std::uint64_t acknowledged = peer.position(s.acknowledged);
+  if (!me.known || me.holding() || acknowledged < peer.origin) return tell(c, d, s, false);
+  SegmentSeen e;
+  e.at = now_;
+  e.direction = d;
+  e.flags = s.flags;
+  e.length = e.captured = s.wire_payload;
+  e.stored = s.stored;
+  e.missing = s.missing;
+  e.window_scaled = me.own_syn && peer.own_syn;
+  e.window =
+      std::uint32_t{s.window} << (e.window_scaled && (me.window_shift | peer.window_shift) >= 0 ? me.window_shift : 0);
+  e.placed = e.acknowledges = true;
+  e.offset = me.next - me.origin;
+  e.acknowledged = std::min(acknowledged, peer.fin) - peer.origin;
+  if (e.length != 0) me.told_from = me.next;
+  handler_.on_segment(c, e);
+}
+
 }  // namespace kparse::capture

@@ -47,7 +47,7 @@ inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
   Direction& peer = c.directions_[1 - d];
   ++me.packets;
   me.last_arrival = c.arrivals_;
-  if (tells_segments_) tell(c, d, s, false);
+  if (tells_segments_) tell_in_turn(c, d, s);
   if (const std::uint64_t acked = peer.position(s.acknowledged); acked > peer.acked)
     peer.acked_before = std::exchange(peer.acked, acked);
   const std::uint64_t at = me.next;

@@ -110,8 +110,8 @@ void RecordJson::begin_field(const RecordsPlace& p) {
                           same_text(party_.client_id, p.client_id);
   if (!same_party) write_party(p);
   if (capture_.size() == 0 || p.first.file != file_) write_capture(p.first.file);
-  if (!place_ || p.completed.time_ns != time_ns_) set_time(p.completed.time_ns);
-  place_ = &p;
+  if (time_ns_ == 0 || p.completed.time_ns != time_ns_) set_time(p.completed.time_ns);
+  place_ = {p.first.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition};
   internal_.set_topic(p.topic);
 }
 
@@ -147,10 +147,10 @@ void RecordJson::begin_batch(const Batch& b) {
 
 [[gnu::always_inline]] inline void RecordJson::write_shared(const Batch& b) {
   JsonWriter& w = lines_;
-  const RecordsPlace& p = *place_;
+  const Place& p = place_;
   const std::size_t from = w.size();
   Pen(w, capture_.size() + rfc3339_size + party_members_.size())
-      << capture_.view() << static_cast<std::int64_t>(p.first.packet) << R"(,"time":")"
+      << capture_.view() << static_cast<std::int64_t>(p.packet) << R"(,"time":")"
       << std::string_view(time_, rfc3339_size) << R"(",)" << party_members_.view() << R"(,"topic":)";
   write_text_or_null(w, p.topic, p.topic.empty());
   if (p.topic_id) {

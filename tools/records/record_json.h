@@ -41,7 +41,12 @@ class RecordJson final : public RecordOut {
   const RecordExtras extras_;
   InternalDecoder internal_;
   HeaderWriter headers_;
-  const RecordsPlace* place_ = nullptr;
+  struct Place {
+    std::uint64_t packet = 0;
+    std::string_view topic;
+    const std::uint8_t* topic_id = nullptr;
+    std::int32_t partition = -1;
+  } place_;
   JsonWriter shared_;  ///< what all lines of the batch begin with, once one is written
   JsonWriter lines_;
 

@@ -40,7 +40,7 @@ struct RecordObserver::Sink : RecordSink {
     self.out_.record(b, r, offset);
   }
   [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) noexcept {
-    if (e) unreadable(e);
+    if (e) return unreadable(e);
     if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
       self.unread_.wrong_crc_at = place.first;
   }

@@ -26,7 +26,7 @@ struct RecordsPlace {
 class RecordOut {
  public:
   virtual ~RecordOut() = default;
-  /// The place lives until the field's last record.
+  /// Its topic lives until the field's last record.
   virtual void begin_field(const RecordsPlace&) = 0;
   virtual void begin_batch(const Batch&) = 0;
   /// `offset`: nothing where it isn't known.

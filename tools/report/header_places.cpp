@@ -38,6 +38,7 @@ void HeaderPlaces::forget_evicted(const HeaderTable& table) noexcept {
 HeaderSums HeaderPlaces::count(HeaderReader headers, const HeaderMeaning& meaning, const TopicRef& topic,
                                HeaderTable& table, KeyBuilder& key) {
   settle();
+  like_before_ = false;
   layout_.forget();
   forget_evicted(table);
   const std::uint64_t evictions = evictions_;

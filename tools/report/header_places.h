@@ -23,16 +23,21 @@ class HeaderPlaces {
   [[nodiscard, gnu::always_inline]] bool count_usual(const Record& r, const HeaderTable& table, HeaderSums& sums) {
     if (__builtin_expect(r.header_count != usual_ || table.evictions() != evictions_, 0)) return false;
     if (!layout_.fits(r.headers) && !measure(r.headers)) return false;
-    ++unsettled_;
+    like_before_ = unsettled_++ > 0;
     if (trace_) {
-      trace_->row->invalid += trace_->value_size < traceparent_size ||
-                              !valid_traceparent(r.headers.subspan(trace_->value_at, trace_->value_size));
+      const bool invalid = trace_->value_size < traceparent_size ||
+                           !valid_traceparent(r.headers.subspan(trace_->value_at, trace_->value_size));
+      trace_->row->invalid += invalid;
+      if (invalid != trace_invalid_) [[unlikely]] {
+        trace_invalid_ = invalid;
+        like_before_ = false;
+      }
     }
     sums = sums_;
     return true;
   }
-  /// After count_usual(): the record had the layout of the one that was counted before it, since settle().
-  [[nodiscard]] bool same_layout() const noexcept { return unsettled_ > 1; }
+  /// After count_usual(): see RecordSummary::add(). Never the first record since settle().
+  [[nodiscard]] bool like_before() const noexcept { return like_before_; }
   /// Puts into the rows what count_usual() has counted: before anybody else uses the table.
   [[gnu::always_inline]] void settle() noexcept {
     const std::uint64_t records = std::exchange(unsettled_, 0);
@@ -66,6 +71,7 @@ class HeaderPlaces {
   HeaderSums sums_;               ///< of the record before
   std::uint64_t unsettled_ = 0;   ///< records as the places have them
   unsigned same_size_ = 0;        ///< records in a row
+  bool like_before_ = false, trace_invalid_ = false;
   HeaderLayout layout_;
 };
 

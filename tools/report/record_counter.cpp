@@ -45,7 +45,7 @@ struct RecordCounter::Sink : RecordSink {
       seen.header_bytes += sums.bytes;
     }
     if (shared && summary) {
-      summary->add(r, row && row->places.same_layout());
+      summary->add(r, row && row->places.like_before());
     } else if (shared && also) {
       also->record(batch, Record(r));
     }

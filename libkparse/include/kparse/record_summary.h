@@ -18,9 +18,9 @@ class RecordSummary {
   /// A record with a shorter value is never just counted as alike.
   static constexpr std::size_t short_value = 8;
 
-  /// `same_layout`: its headers are known to differ in nothing but the bytes of their values from those of the batch's
-  /// last record that had any.
-  [[gnu::always_inline]] void add(const Record& r, bool same_layout) noexcept {
+  /// `like_before`: its headers are known to differ in nothing but the bytes of their values from those of the batch's
+  /// last record that had any, and a traceparent among them is as valid or invalid.
+  [[gnu::always_inline]] void add(const Record& r, bool like_before) noexcept {
     if (std::int64_t due = 0; __builtin_add_overflow(offset_, 1, &due) || r.offset != due) [[unlikely]]
       out_of_step(r.offset);
     offset_ = r.offset;
@@ -43,7 +43,7 @@ class RecordSummary {
     }
     ++records_;
     if (r.header_count <= 0) return;
-    if (!same_layout || !count_alike(r)) [[unlikely]]
+    if (!like_before || !count_alike(r)) [[unlikely]]
       headers(Record(r));  // a copy: the loop's own stays in registers
   }
 
@@ -57,10 +57,9 @@ class RecordSummary {
     negative_time_at_ = -1;
     counting_ = false;
   }
-  /// Of a record with the header names of the one before, and the watched value in its place. False: not counted.
+  /// Of a record with the header names of the one before, and a traceparent as valid. False: not counted.
   [[gnu::always_inline]] bool count_alike(const Record& r) noexcept {
     if (!counting_ || r.value.size() < short_value) return false;
-    if (watch_.test && watch_.test({r.headers.data() + watch_.at, watch_.size}) != watch_.outcome) return false;
     ++alike_;
     return true;
   }
@@ -81,12 +80,6 @@ class RecordSummary {
 
   bool counting_ = false;  ///< records that are alike go into `alike_`
   std::uint64_t alike_ = 0;
-  /// A header's value that has to pass a test, or to fail it, for its record to be alike.
-  struct Watch {
-    bool (*test)(Bytes) noexcept = nullptr;  ///< nullptr: there is none
-    std::size_t at = 0, size = 0;            ///< in Record::headers
-    bool outcome = false;
-  } watch_;
 };
 
 }  // namespace kparse

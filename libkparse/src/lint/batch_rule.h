@@ -15,7 +15,10 @@ namespace kparse::lint {
 struct Percent {
   double part, of;
 };
-inline Text& operator<<(Text& t, const Percent& p) { return t << Decimal{p.of > 0 ? 100 * p.part / p.of : 0} << " %"; }
+inline Text& operator<<(Text& t, const Percent& p) {
+  const double share = p.of > 0 ? 100 * p.part / p.of : 0;
+  return t << Decimal{share > 99.9 && share < 100 ? 99.9 : share} << " %";  // nearly all isn't all
+}
 
 /// Its fields and records are what somebody wrote: a batch with a wrong CRC is KP-CRC's, whatever else is wrong in it.
 [[nodiscard]] inline bool sound(const Batch& b) noexcept {

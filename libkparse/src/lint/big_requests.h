@@ -2,6 +2,7 @@
 // Requests above the broker's limit, and what became of them.
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "lint/rule.h"
@@ -34,10 +35,30 @@ class BigRequestRule : public Rule {
                     .api = r.api,
                     .api_key = r.api_key,
                     .version = r.version,
-                    .answer_expected = r.answer_expected,
+                    .answer_expected = r.answer_expected || !r.frame.whole(),  // broken off: refused with any acks
                     .size = r.frame.size,
                     .first = r.frame.first,
                     .completed = r.frame.completed});
+  }
+  // One that is too large even for the framer: its header tells it from noise.
+  void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
+    const bool in_place = n.first || (n.kafka && !c.lost[static_cast<std::size_t>(Side::client)]);
+    if (n.from != Side::client || n.bytes.size() < 14 || !in_place) return;
+    const auto size = load_be<std::int32_t>(&n.bytes[0]);
+    const Api* const api = find_api(load_be<std::int16_t>(&n.bytes[4]));
+    const auto version = load_be<std::int16_t>(&n.bytes[6]), id_size = load_be<std::int16_t>(&n.bytes[12]);
+    if (size <= option(0) || !api || !api->request->versions.has(version) || id_size <= 0 || id_size > 255) return;
+    const std::string_view id = text(n.bytes).substr(14, id_size);
+    if (id.empty() || !std::ranges::all_of(id, [](char x) { return x >= ' ' && x <= '~'; })) return;
+    if (std::vector<Asked>& open = open_[c]; room_.beside(open.size())) {
+      open.push_back({.serial = UINT64_MAX,
+                      .api = api,
+                      .api_key = api->key,
+                      .version = version,
+                      .size = static_cast<std::uint32_t>(size),
+                      .first = n.at,
+                      .completed = n.at});
+    }
   }
   void begin_response(const Conn& c, const Response& r) override {
     if (!r.matched) return;

@@ -8,6 +8,10 @@ namespace kparse::lint {
 namespace {
 
 bool ascii(std::string_view s) noexcept {
+  if (s.size() >= 4 && s.size() <= 16) {
+    const auto w = detail::ends_of(s);
+    return ((w[0] | w[1] | w[2] | w[3]) & 0x80808080) == 0;
+  }
   unsigned all = 0;
   for (const char c : s) all |= static_cast<unsigned char>(c);
   return all < 0x80;

@@ -36,7 +36,7 @@ class ClientTopics {
 
   Spot at(const Conn& c, const TopicRef& t, const Stamp& now) {
     Recent& topic = recent_[t.name.empty() ? cache_place(t, recent_bits) : cache_place(t.name, recent_bits)];
-    if (topic.number != Spot::none && (t.name.empty() ? same_topic(topic.ref, t) : same_text(topic.ref.name, t.name))) {
+    if (topic.number != Spot::none && (t.name.empty() ? same_topic(topic.ref, t) : same_name(topic.ref.name, t.name))) {
       const Spot s = c.spots[topic.number % c.spots.size()];
       if (s.topic == topic.number) return s;
     }
@@ -53,6 +53,13 @@ class ClientTopics {
     Spot s;
     key_.assign(1, t.name.empty() ? 'i' : 'n');
     key_ += t.name.empty() && t.id ? text({t.id, 16}) : t.name;
+    if (t.id && !t.name.empty() && !by_topic_.contains(key_)) {  // it may be known by its id
+      const auto old = by_topic_.find(std::string(1, 'i').append(text({t.id, 16})));
+      if (old != by_topic_.end() && topics_[old->second].name.empty()) {
+        topics_[old->second].name = t.name;
+        by_topic_.emplace(key_, old->second);
+      }
+    }
     if (const auto there = by_topic_.find(key_); there != by_topic_.end()) {
       s.topic = there->second;
     } else if (room_for_topics_.beside(topics_.size(), key_ != refused_)) {

@@ -73,6 +73,8 @@ struct Conn {
     return s == Side::client ? client : 1 - client;
   }
   [[nodiscard]] End how_ended(Side s) const noexcept { return end[direction_of(s)]; }
+  /// By either side.
+  [[nodiscard]] bool is_ended() const noexcept { return end[0] != End::open || end[1] != End::open; }
   /// Not TLS in the clear sense: what is on it can be read by anybody on the path.
   [[nodiscard]] bool in_clear() const noexcept { return !tls; }
   [[nodiscard]] std::string_view client() const noexcept { return info ? info->client : std::string_view{}; }

@@ -37,7 +37,9 @@ inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at
   f.count += p.count;
   if (f.places.size() < Finding::max_places && f.places.back() != at) f.places.push_back(at);
   last_ = row;
-  return p.renewed;
+  if (p.peak <= rows_[row].peak) return p.renewed;
+  rows_[row].peak = p.peak;
+  return true;
 }
 
 bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const Conn* conn, std::string_view api,
@@ -48,7 +50,7 @@ bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const C
   Recent& recent = recent_[(cache_place(p.topic, recent_bits) + 61 * client + 7 * p.cause.size() + number) % recent_.size()];
   if (recent.client == client) {
     const Row& r = rows_[recent.row];
-    if (r.number == number && same_text(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause)
+    if (r.number == number && same_name(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause)
       return again(recent.row, p, at);
   }
   const bool first = look_up(rule, number, p, conn, api, at);
@@ -84,6 +86,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   places_.emplace(key_, last_);
   Row& r = rows_.emplace_back();
   r.number = number;
+  r.peak = p.peak;
   r.cause = p.cause;
   r.instead = p.instead ? p.instead : &rule.instead;
   Finding& f = r.finding;

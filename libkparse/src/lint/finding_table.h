@@ -32,6 +32,7 @@ class FindingTable {
   struct Row {
     Finding finding;
     int number = 0;
+    double peak = 0;
     std::string host;                            ///< of the client
     std::string cause;
     const std::span<const std::string_view>* instead = nullptr;
@@ -54,7 +55,7 @@ class FindingTable {
     std::uint32_t client = 0;  ///< Conn::client_number; 0: empty
     std::uint32_t row = 0;
   };
-  static constexpr unsigned recent_bits = 10;
+  static constexpr unsigned recent_bits = 13;
   static constexpr std::uint32_t anybody = 1, unnumbered = 2, first_client = 3;
   std::array<Recent, 1 << recent_bits> recent_;
   std::unordered_map<std::string, std::uint32_t> clients_;  ///< at most `limit_`

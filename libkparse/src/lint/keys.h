@@ -21,7 +21,7 @@ struct PartitionKey {
   friend bool operator==(const PartitionKey&, const PartitionKey&) = default;
 };
 
-/// MurmurHash64A, in line: topics' names are short, and asked for several times a partition.
+/// After MurmurHash64A, in line: topics' names are short, and asked for several times a partition.
 [[nodiscard, gnu::always_inline]] inline std::uint64_t text_hash(std::string_view t) noexcept {
   constexpr std::uint64_t odd = 0xc6a4a7935bd1e995;
   const auto fold = [](std::uint64_t v) { return v ^ v >> 47; };
@@ -30,6 +30,11 @@ struct PartitionKey {
     return word;
   };
   std::uint64_t h = 0xc70f6907 ^ t.size() * odd;
+  if (t.size() >= 4 && t.size() <= 16) {
+    const auto w = detail::ends_of(t);
+    h = (h ^ fold((std::uint64_t{w[0]} << 32 | w[1]) * odd)) * odd;
+    return fold((fold(h) ^ (std::uint64_t{w[2]} << 32 | w[3])) * odd);
+  }
   for (; t.size() >= 8; t.remove_prefix(8)) h = (h ^ fold(load(std::uint64_t{}, 0) * odd) * odd) * odd;
   if (!t.empty()) {
     std::uint64_t rest = t.size() & 1 ? load(std::uint8_t{}, t.size() - 1) : 0;
@@ -68,6 +73,10 @@ struct KeyHash {
   std::string key(c.client_host());
   key += '\0';
   return key += c.client_id;
+}
+
+[[nodiscard]] inline std::uint64_t client_hash(const Conn& c) noexcept {
+  return mixed(text_hash(c.client_host()), text_hash(c.client_id));
 }
 
 /// Keys of several texts.

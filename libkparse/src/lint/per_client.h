@@ -3,10 +3,9 @@
 #pragma once
 
 #include <cstddef>
-#include <iterator>
+#include <map>
+#include <memory>
 #include <string>
-#include <unordered_map>
-#include <utility>
 #include <vector>
 
 #include "lint/keys.h"
@@ -14,77 +13,60 @@
 
 namespace kparse::lint {
 
-/// Many clients may share an address and a client id, so what is counted together is one connection, and those that
-/// come after one of its two sides has ended it: a client that connects anew for every try stays one. Override on_close
-/// and close() it there.
+enum class Brokers : std::uint8_t { apart, together };
+
+/// Many clients may share an address and a client id. One has, for one purpose, one connection to a broker at a time:
+/// so two that are open together are two clients', and one that comes after another has ended is the same client's.
+/// Override on_close and close() it there.
 template <class T>
 class PerClient {
  public:
-  /// `what`: as Room says, of those whose connection is closed.
-  PerClient(Rule& r, std::string_view what) : room_(r, what) {}
+  /// `what`: as Room says. Where there is no room, each connection is a client.
+  PerClient(Rule& r, std::string_view what, Brokers brokers = Brokers::apart) : room_(r, what), brokers_(brokers) {}
 
   T& operator[](const Conn& c) {
-    if (Entry* const e = open_.find(c)) [[likely]]
-      return e->value;
-    Entry& e = open_[c];
-    e.where = place_of(c);
-    Place& p = places_[e.where];
-    if (!take_ended(p, e.value) && !p.left.empty()) {
-      e.value = std::move(p.left.back());
-      p.left.pop_back();
+    std::shared_ptr<Client>& client = open_[c];
+    if (!client) [[unlikely]] {
+      client = choose(c);
+      client->connections[std::string(c.server())] = &c;
     }
-    if (p.open.size() >= max_kept) p.open.erase(p.open.begin());
-    p.open.push_back(&c);
-    return e.value;
+    return client->value;
   }
   [[nodiscard]] T* find(const Conn& c) {
-    Entry* const e = open_.find(c);
-    return e ? &e->value : nullptr;
+    const auto* const client = open_.find(c);
+    return client ? &(*client)->value : nullptr;
   }
   void close(const Conn& c) {
-    Entry* const e = open_.find(c);
-    if (!e) return;
-    if (const auto at = places_.find(e->where); at != places_.end()) {
-      std::erase(at->second.open, &c);
-      if (at->second.open.empty() && at->second.left.empty()) places_.erase(at);
-    }
-    std::string where = place_of(c);  // its client id may have become known since
-    if (room_.beside(places_.size())) {
-      std::vector<T>& kept = places_[std::move(where)].left;
-      if (kept.size() >= max_kept) kept.erase(kept.begin());
-      kept.push_back(std::move(e->value));
+    if (const auto* const client = open_.find(c)) {
+      auto& all = (*client)->connections;
+      if (const auto at = all.find(c.server()); at != all.end() && at->second == &c) all.erase(at);
     }
     open_.drop(c);
   }
 
  private:
-  static constexpr std::size_t max_kept = 16;
-  struct Entry {
+  static constexpr std::size_t max_namesakes = 16;
+  struct Client {
     T value{};
-    std::string where;
+    std::map<std::string, const Conn*, std::less<>> connections;  ///< by server: the newest, until it is closed
   };
-  struct Place {
-    std::vector<const Conn*> open;  ///< the newest of those that aren't closed
-    std::vector<T> left;            ///< of those that are
-  };
-  static std::string place_of(const Conn& c) { return client_key(c) + '\0' + std::string(c.server()); }
 
-  /// One that a side has ended may stay for long: the other side's end needn't come, or nothing that tells it was kept.
-  bool take_ended(Place& p, T& into) {
-    for (auto at = p.open.rbegin(); at != p.open.rend(); ++at) {
-      const Conn& c = **at;
-      if (c.end[0] == End::open && c.end[1] == End::open) continue;
-      into = std::move(open_.find(c)->value);
-      open_.drop(c);
-      p.open.erase(std::next(at).base());
-      return true;
+  std::shared_ptr<Client> choose(const Conn& c) {
+    auto* const namesakes = clients_.get(joined({client_key(c), brokers_ == Brokers::apart ? c.server() : ""}), room_);
+    if (!namesakes) return std::make_shared<Client>();
+    for (const auto& client : *namesakes) {
+      // One side's end is enough: the other's needn't come, or nothing that tells of it was captured.
+      const auto at = client->connections.find(c.server());
+      if (at == client->connections.end() || at->second->is_ended()) return client;
     }
-    return false;
+    if (namesakes->size() == max_namesakes) namesakes->erase(namesakes->begin());
+    return namesakes->emplace_back(std::make_shared<Client>());
   }
 
-  Room room_;   ///< for those that are left
-  PerConn<Entry> open_;
-  std::unordered_map<std::string, Place> places_;
+  Room room_;
+  Brokers brokers_;
+  PerConn<std::shared_ptr<Client>> open_;
+  Bounded<std::string, std::vector<std::shared_ptr<Client>>> clients_;
 };
 
 }  // namespace kparse::lint

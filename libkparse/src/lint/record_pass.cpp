@@ -73,13 +73,6 @@ void RecordPass::out_of_step(std::int64_t offset) noexcept {
   highest_ = std::max(highest_, offset_);
 }
 
-inline void RecordPass::watch_traceparent(const Record& r) noexcept {
-  const Bytes value = headers_.traceparent();
-  watch_.test = value.data() ? &valid_traceparent : nullptr;
-  watch_.at = value.data() ? static_cast<std::size_t>(value.data() - r.headers.data()) : 0;
-  watch_.size = value.size();
-}
-
 inline void RecordPass::tell_alike() noexcept {
   if (alike_ > 0) headers_.on_alike(*field_, std::exchange(alike_, 0));
   counting_ = false;
@@ -90,18 +83,14 @@ void RecordPass::headers(const Record& r) noexcept {
   if (!rules_.any(header_hooks)) return;
   const bool usual = short_cuts_ && headers_.read_usual(r);
   if (counting_) {
-    if (usual) {
-      watch_traceparent(r);
-      if (count_alike(r)) return;
-    }
+    if (usual && valid_traceparent(headers_.traceparent()) == traceparent_valid_ && count_alike(r)) return;
     tell_alike();
   }
   if (!usual) return headers_.show_any(*field_, *batch_, r);
   headers_.show_usual(*field_, *batch_, r);
   if (records_ >= batch_->count || !headers_.counts_alike(*field_)) return;
   counting_ = true;
-  watch_traceparent(r);
-  watch_.outcome = valid_traceparent(headers_.traceparent());
+  traceparent_valid_ = valid_traceparent(headers_.traceparent());
 }
 
 // Who writes odd ones always does: of much traffic a share tells.

@@ -42,7 +42,6 @@ class RecordPass final : public RecordListener, public RecordSummary {
   void key_begins_with_zero(Bytes b) noexcept override { key_ids_.add(b); }
   void value_begins_with_zero(Bytes b) noexcept override { value_ids_.add(b); }
   void headers(const Record&) noexcept override;
-  void watch_traceparent(const Record&) noexcept;
   void tell_alike() noexcept;
   bool look_at_numbers() noexcept;
 
@@ -59,6 +58,7 @@ class RecordPass final : public RecordListener, public RecordSummary {
   std::int32_t odd_delta_at_ = -1, unordered_at_ = -1, largest_headers_ = 0;
   std::int64_t odd_delta_ = 0;
   std::int64_t highest_ = 0;  ///< of the offsets that came before one out of step
+  bool traceparent_valid_ = false;  ///< of the records that are alike
   SchemaIds key_ids_, value_ids_;
   HeaderPass headers_;
   Scratch scratch_;

@@ -2,7 +2,7 @@
 // Is it the version of a request that a broker doesn't take?
 #pragma once
 
-#include <set>
+#include <map>
 #include <string>
 
 #include "kparse/upgrade.h"
@@ -21,14 +21,16 @@ class Refusals {
     if (key == last_.key && version == last_.version && same_text(server, last_.server))
       return;  // answers come in runs
     last_ = Entry(server, key, version);
-    if (!served_.contains(last_) && room_.beside(served_.size())) served_.insert(last_);
+    if (!served_.contains(last_) && room_.beside(served_.size())) served_[last_] = out_of_range(server, key, version);
   }
   [[nodiscard]] const Servers& servers() const noexcept { return servers_; }
   /// All that was answered is known.
   [[nodiscard]] bool complete() const noexcept { return room_.left_out() == 0; }
 
   [[nodiscard]] bool likely(std::string_view server, const Asked& a) const {
-    if (served_.contains(Entry(server, a.api_key, a.version))) return false;
+    // What it served it serves, unless it has taken it off its list since: it was upgraded.
+    if (const auto served = served_.find(Entry(server, a.api_key, a.version)); served != served_.end())
+      return !served->second && out_of_range(server, a.api_key, a.version);
     if (!a.api || !a.known) return true;
     const Ranges* const told = servers_.find(server);
     if (!told) return below_kafka4(*a.api, a.version);
@@ -41,6 +43,11 @@ class Refusals {
   }
 
  private:
+  [[nodiscard]] bool out_of_range(std::string_view server, std::int16_t key, std::int16_t version) const {
+    const VersionsTold* const range = servers_.find(server, key);
+    return range && (version < range->lowest || version > range->highest);
+  }
+
   struct Entry {
     std::string server;
     std::int16_t key = -1, version = -1;
@@ -50,7 +57,7 @@ class Refusals {
     auto operator<=>(const Entry&) const = default;
   };
   Servers servers_;
-  std::set<Entry> served_;
+  std::map<Entry, bool> served_;  ///< though it wasn't advertised
   Room room_;
   Entry last_;
 };

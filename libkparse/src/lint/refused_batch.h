@@ -19,11 +19,12 @@ struct RefusedBatches : SentBatches {
   std::string topic;
   std::int32_t partition = -1;
   std::int16_t code = 0;
-  Stamp at;                      ///< of the first refusal
-  std::uint64_t times = 0;       ///< refused, without getting smaller
+  Witness first;                 ///< refusal
+  std::uint64_t times = 0;       ///< refused, with those that were under way
+  std::uint64_t retries = 0;     ///< refused, without getting smaller
   std::int64_t next_bytes = -1;  ///< what came next; -1: nothing
-  std::uint64_t next_serial = 0;
-  std::uint64_t smaller_serial = 0;   ///< one record can't be split, so what came next is another; 0: nothing did
+  /// Requests, by connection and serial. `smaller`: one record can't be split, so what came next is another.
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> next, smaller;
 };
 
 class TooLargeRule : public Rule {
@@ -45,90 +46,84 @@ class TooLargeRule : public Rule {
     if (s.via != Via::produce || !field_open_) return;
     field_open_ = false;
     const Request& r = *frames().request;
-    State& state = states_[conn()];
-    RefusedBatches* const refused = state.refused.find(field_.key);
-    if (refused && r.frame.first.time_ns >= refused->at.time_ns) {  // not sent before the refusal came
-      if (field_.bytes >= refused->bytes) {
-        refused->next_bytes = field_.bytes;
-        refused->next_serial = r.serial;
-      } else if (refused->records > 1) {
-        if (field_.records < refused->records) tell(&TooLargeRule::splits, conn(), *refused);
-        state.refused.erase(field_.key);
-      } else if (refused->smaller_serial == 0) {
-        refused->smaller_serial = r.serial;
+    if (r.answer_expected) sent_[conn()].add(r.serial, field_);
+    if (refused_.empty()) return;
+    const PartitionKey key = of_client(field_.key);
+    RefusedBatches* const refused = refused_.find(key);
+    if (!refused || r.frame.first.time_ns < refused->first.at.time_ns) return;  // sent before the refusal came
+    if (field_.bytes >= refused->bytes) {
+      refused->next_bytes = field_.bytes;
+      refused->next = {conn().number, r.serial};
+    } else if (refused->records > 1) {
+      if (field_.records < refused->records) {
+        tell(&TooLargeRule::splits, *refused);
+        split_.get(key, room_);
       }
+      refused_.erase(key);
+    } else if (!refused->smaller) {
+      refused->smaller = {conn().number, r.serial};
     }
-    keep(state, r);
   }
 
   // Java sends a batch of more than one record once more as it is before it splits it.
   void on_produce_answered(const ProduceAnswered& a) override {
-    State& state = states_[conn()];
-    if (a.error == 0 && state.refused.empty()) return;
-    const PartitionKey key = partition_key(a.topic, a.partition);
-    RefusedBatches* refused = state.refused.find(key);
-    if (refused && refused->smaller_serial != 0 && refused->smaller_serial == a.request_serial) {
-      if (a.error == 10 || a.error == 18) tell(&TooLargeRule::too_large, conn(), *refused);
-      state.refused.erase(key);
+    const bool large = a.error == 10 || a.error == 18;
+    if (!large && refused_.empty()) return;
+    const PartitionKey partition = partition_key(a.topic, a.partition), key = of_client(partition);
+    const std::pair request(conn().number, a.request_serial);
+    RefusedBatches* refused = refused_.find(key);
+    if (refused && refused->smaller == request) {
+      // That it splits mustn't be all that is said where a record is lost in the end.
+      if (large || split_.find(key)) tell(&TooLargeRule::too_large, *refused);
+      refused_.erase(key);
       refused = nullptr;
     }
-    const bool again = refused && refused->next_bytes >= 0 && refused->next_serial == a.request_serial;
-    if (a.error != 10 && a.error != 18) {
-      if (!again) return;
-      tell(&TooLargeRule::too_large, conn(), *refused);
-      state.refused.erase(key);
-      return;
+    if (refused) {
+      refused->times += large;
+      if (refused->next != request || (large && ++refused->retries < 2)) return;
+      tell(&TooLargeRule::too_large, *refused);
+      return refused_.erase(key);
     }
-    if (again) {
-      if (++refused->times < 3) return;
-      tell(&TooLargeRule::too_large, conn(), *refused);
-      state.refused.erase(key);
-      return;
-    }
-    if (refused) return;
-    state.sent.each(a.request_serial, [&](const SentBatches& b) {
-      if (refused || b.key != key || !(refused = state.refused.get(key, room_))) return;
+    if (!large) return;
+    sent_[conn()].each(a.request_serial, [&](const SentBatches& b) {
+      if (refused || b.key != partition || !(refused = refused_.get(key, room_))) return;
       static_cast<SentBatches&>(*refused) = b;
       refused->topic = topic(a.topic);
       refused->partition = a.partition;
       refused->code = a.error;
       refused->times = 1;
-      refused->at = frames().response->frame.first;
+      refused->first = witness_of(conn(), frames().response->frame.first);
     });
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override { forget(c, r.serial); }
   void on_unanswered(const Conn& c, const Asked& a) override { forget(c, a.serial); }
-
-  void on_close(const Conn& c, const Stamp&) override {
-    if (State* const state = states_.find(c))
-      for (const auto& [key, refused] : state->refused) tell(&TooLargeRule::too_large, c, refused);
-    states_.drop(c);
+  void on_close(const Conn& c, const Stamp&) override { sent_.drop(c); }
+  void on_finish(const Stamp&) override {
+    for (const auto& [key, refused] : refused_) tell(&TooLargeRule::too_large, refused);
   }
 
  protected:
-  virtual void too_large(const Conn&, const RefusedBatches&) {}
-  virtual void splits(const Conn&, const RefusedBatches&) {}
+  virtual void too_large(const RefusedBatches&) {}
+  virtual void splits(const RefusedBatches&) {}
 
  private:
-  struct State {
-    BySerial<SentBatches> sent;
-    Bounded<PartitionKey, RefusedBatches, KeyHash> refused;
-  };
-
-  void tell(void (TooLargeRule::*what)(const Conn&, const RefusedBatches&), const Conn& c, const RefusedBatches& b) {
-    for (TooLargeRule* rule : family_) (rule->*what)(c, b);
+  /// What comes next may come on another connection.
+  [[nodiscard]] PartitionKey of_client(const PartitionKey& k) const noexcept {
+    return {mixed(k.topic, client_hash(conn())), k.partition};
   }
-  void keep(State& state, const Request& r) {
-    if (r.answer_expected) state.sent.add(r.serial, field_);
+  void tell(void (TooLargeRule::*what)(const RefusedBatches&), const RefusedBatches& b) {
+    for (TooLargeRule* rule : family_) (rule->*what)(b);
   }
   void forget(const Conn& c, std::uint64_t serial) {
-    if (State* const state = states_.find(c)) state->sent.forget(serial);
+    if (auto* const sent = sent_.find(c)) sent->forget(serial);
   }
 
   Family<TooLargeRule> family_{*this, desk_, all_hooks};
-  Room room_{*this, "a connection's refused batches"};
-  PerConn<State> states_;
+  Room room_{*this, "refused batches"};
+  PerConn<BySerial<SentBatches>> sent_;
+  Bounded<PartitionKey, RefusedBatches, KeyHash> refused_;
+  Bounded<PartitionKey, bool, KeyHash> split_;
   SentBatches field_;
   bool field_open_ = false;
 };

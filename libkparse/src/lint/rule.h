@@ -54,6 +54,8 @@ struct Place {
   bool any_client = false;
   /// Its message has a number that has grown: it takes the place of what was said of the same before.
   bool renewed = false;
+  /// That number, where the worst is to be told: as `renewed` if it is the greatest so far.
+  double peak = 0;
   /// In place of RuleInfo::instead, where it depends on the case.
   const std::span<const std::string_view>* instead = nullptr;
 };
@@ -205,7 +207,7 @@ class Rule {
   virtual void on_finish(const Stamp& /*end*/) {}
 
  protected:
-  /// `message` (a function of Text&) is called for the first of its kind only, unless Place::renewed. True: it was.
+  /// `message` (a function of Text&) is called for the first of its kind only, unless renewed (Place). True: it was.
   template <class F>
   [[gnu::cold, gnu::noinline]] bool hit(const Place& place, F&& message) {
     if (!desk_.found(info_, number_, place)) return false;

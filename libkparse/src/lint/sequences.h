@@ -5,11 +5,11 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <vector>
+#include <string>
 
 #include "kparse/crc.h"
 #include "kparse/schema.h"
+#include "lint/by_serial.h"
 #include "lint/family.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -28,6 +28,15 @@ struct SequenceVerdict {
   std::int32_t due = 0;
 };
 
+struct WrongSequence {
+  std::string topic;
+  std::int32_t partition = -1;
+  std::int64_t producer = -1;
+  std::int16_t epoch = -1;
+  std::int32_t sequence = 0, due = 0;
+  Stamp at;
+};
+
 /// A rule that follows producers. What can't be known (a gap in the capture, another broker's connections, what a
 /// client does after a refusal) is fine.
 class SequenceRule : public Rule {
@@ -35,7 +44,6 @@ class SequenceRule : public Rule {
   SequenceRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
     room_for_producers_.same_as(family_.head().room_for_producers_);
     room_for_ids_.same_as(family_.head().room_for_ids_);
-    room_for_batches_.same_as(family_.head().room_for_batches_);
   }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch) | these(Hook::end_request); }
@@ -48,14 +56,20 @@ class SequenceRule : public Rule {
       return;
     const bool named = !b.topic.name.empty();
     // A producer counts on when its topic is made anew: the name counts.
-    const Key key{named_key(b.topic, b.partition), batch.producer_id, client_hash()};
+    const Key key{named_key(b.topic, b.partition), batch.producer_id, client_hash(conn())};
     // What was sent before the id had its name.
     const bool seen_unnamed =
-        named && b.topic.id && producers_.find({partition_key(b.topic, b.partition), batch.producer_id, client_hash()});
+        named && b.topic.id &&
+        producers_.find({partition_key(b.topic, b.partition), batch.producer_id, client_hash(conn())});
     Producer* const p = producers_.get(key, room_for_producers_);
     if (!p) return;
+    const bool elsewhere = p->batches > 0 && p->conn != conn().number, after_refusal = p->loose;
+    // Frames of a connection that was joined in the middle may be told long after they came.
+    if (elsewhere && r->frame.first.time_ns < p->at_ns && !find(*p, batch)) return;
     const std::uint32_t contents = crc32c(batch.payload);
     const SequenceVerdict v = judge(*p, batch, contents, named && !seen_unnamed);
+    // What went between may have gone to another leader, or been lost with a connection's end: the broker knows.
+    const bool doubtful = elsewhere || after_refusal || r->frame.first.time_ns - p->at_ns > long_pause_ns;
     ++p->batches;
     Sent* s = find(*p, batch);
     if (!s) s = &p->sent[p->next_place++ % p->sent.size()];
@@ -64,20 +78,30 @@ class SequenceRule : public Rule {
           .contents = contents,
           .size = batch.payload.size(),
           .order = p->batches};
-    auto& waiting = waiting_[conn()];
-    if (waiting.size() >= Conn::max_outstanding) waiting.erase(waiting.begin());
-    if (auto& of = waiting[r->serial]; room_for_batches_.beside(of.size())) of.push_back({key, p->batches});
-    if (v.what != SequenceVerdict::What::fine)
+    waiting_[conn()].add(r->serial, {key, p->batches});
+    p->conn = conn().number;
+    p->at_ns = std::max(p->at_ns, r->frame.first.time_ns);
+    if (v.what == SequenceVerdict::What::wrong) {
+      const WrongSequence w{topic(b.topic),      b.partition, batch.producer_id, batch.producer_epoch,
+                            batch.base_sequence, v.due,       r->frame.first};
+      doubtful ? doubts_[conn()].add(r->serial, {w, partition_key(b.topic, b.partition), losses()}) : tell(w);
+    } else if (v.what != SequenceVerdict::What::fine) {
       for (SequenceRule* rule : family_) rule->judged(b, v);
+    }
   }
 
   void on_produce_answered(const ProduceAnswered& a) override {
-    auto* const waiting = waiting_.find(conn());
-    const auto of = waiting ? waiting->find(a.request_serial) : decltype(waiting->end()){};
-    if (!waiting || of == waiting->end()) return;
+    const auto* const waiting = waiting_.find(conn());
+    if (!waiting) return;
+    if (const auto* const doubts = doubts_.find(conn()); doubts && refused_for_good(a.error)) {
+      doubts->each(a.request_serial, [&](const Doubt& d) {
+        if (d.partition == partition_key(a.topic, a.partition)) tell(d.wrong);
+      });
+    }
     const PartitionKey partition = named_key(a.topic, a.partition);
-    for (const auto& [key, order] : of->second) {
-      if (key.partition != partition) continue;
+    waiting->each(a.request_serial, [&](const auto& sent) {
+      const auto& [key, order] = sent;
+      if (key.partition != partition) return;
       Producer* const p = producers_.find(key);
       if (!p) return;
       if (a.error != 0) {
@@ -93,29 +117,42 @@ class SequenceRule : public Rule {
         }
         if (order > p->loose_from) p->loose = false;
       }
-      return;
-    }
+    });
   }
 
   void on_txn_answer(const TxnCall& asked, const TxnAnswer& a) override {
     const bool gives = asked.kind == TxnCall::Kind::init || asked.kind == TxnCall::Kind::end;
     if (!gives || a.error != 0 || a.producer_id < 0) return;
-    if (Init* const i = inits_.get(mixed(client_hash(), static_cast<std::uint64_t>(a.producer_id)), room_for_ids_))
-      *i = {.epoch = a.producer_epoch, .losses = losses_};
+    if (Init* const i =
+            inits_.get(mixed(client_hash(conn()), static_cast<std::uint64_t>(a.producer_id)), room_for_ids_))
+      *i = {.epoch = a.producer_epoch, .losses = losses(), .at_ns = frames().response->frame.first.time_ns};
   }
 
   void end_request(const Conn&, const Request& r, const Error& e) override {
-    if (r.api_key == 0 && (e || !r.frame.whole())) ++losses_;
+    if (r.api_key == 0 && (e || !r.frame.whole())) ++losses();
   }
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (auto* const waiting = waiting_.find(c)) waiting->erase(r.serial);
+    if (auto* const waiting = waiting_.find(c)) waiting->forget(r.serial);
+    if (auto* const doubts = doubts_.find(c)) doubts->forget(r.serial);
   }
-  void on_gap(const Conn&, const Gap&) override { ++losses_; }
-  void on_resync(const Conn&, Side, std::uint64_t) override { ++losses_; }
-  void on_close(const Conn& c, const Stamp&) override { waiting_.drop(c); }
+  void on_unanswered(const Conn& c, const Asked& a) override {
+    if (auto* const waiting = waiting_.find(c)) waiting->forget(a.serial);
+  }
+  void on_gap(const Conn& c, const Gap&) override { lost(c); }
+  void on_resync(const Conn& c, Side, std::uint64_t) override { lost(c); }
+  void on_close(const Conn& c, const Stamp&) override {
+    if (const auto* const doubts = doubts_.find(c)) {
+      doubts->each([&](std::uint64_t, const Doubt& d) {
+        if (d.losses == losses()) tell(d.wrong);
+      });
+    }
+    doubts_.drop(c);
+    waiting_.drop(c);
+  }
 
  protected:
-  virtual void judged(const BatchSeen&, const SequenceVerdict&) = 0;
+  virtual void judged(const BatchSeen&, const SequenceVerdict&) {}  ///< repeated or changed
+  virtual void wrong(const WrongSequence&) {}
 
  private:
   struct Key {
@@ -142,16 +179,32 @@ class SequenceRule : public Rule {
     bool loose = false;            ///< a batch was refused: what the client makes of the rest isn't known
     std::uint64_t loose_from = 0;  ///< batches sent until then
     std::uint64_t batches = 0, next_place = 0, losses = 0, server = 0;
+    std::uint64_t conn = 0;      ///< of the newest batch
+    std::int64_t at_ns = 0;      ///< likewise; before the first: of the producer id
     std::int32_t acked = -1;     ///< follows what was answered last
     std::array<Sent, 8> sent{};  ///< clients have at most 5 under way
   };
   struct Init {
     std::int16_t epoch = -1;
     std::uint64_t losses = 0;
+    std::int64_t at_ns = 0;
   };
+  struct Doubt {
+    WrongSequence wrong;
+    PartitionKey partition;
+    std::uint64_t losses = 0;
+  };
+  static constexpr std::int64_t long_pause_ns = 10'000'000'000;
 
-  [[nodiscard]] std::uint64_t client_hash() const {
-    return mixed(std::hash<std::string_view>{}(conn().client_host()), std::hash<std::string_view>{}(conn().client_id));
+  /// How often bytes of a host, or of one that shares its place, have been missing.
+  std::uint64_t& losses_of(std::string_view host) noexcept { return losses_[text_hash(host) % losses_.size()]; }
+  std::uint64_t& losses() noexcept { return losses_of(conn().client_host()); }
+  void lost(const Conn& c) noexcept {
+    ++losses();
+    if (!c.kafka) ++losses_of(c.server().substr(0, c.server().rfind(':')));  // either may be the client
+  }
+  void tell(const WrongSequence& w) {
+    for (SequenceRule* rule : family_) rule->wrong(w);
   }
 
   static std::int32_t after(std::int32_t base, std::int32_t count) noexcept {
@@ -165,7 +218,7 @@ class SequenceRule : public Rule {
   static bool refused_for_good(std::int16_t code) noexcept {
     constexpr std::int16_t duplicate_sequence_number = 46;
     const auto known = std::ranges::find(errors(), code, &ErrorName::code);
-    return known != errors().end() && !known->retriable && code != duplicate_sequence_number;
+    return code != 0 && known != errors().end() && !known->retriable && code != duplicate_sequence_number;
   }
 
   static Sent* find(Producer& p, const Batch& b) noexcept {
@@ -180,17 +233,18 @@ class SequenceRule : public Rule {
     const bool first = p.epoch < 0;
     if (!first && b.producer_epoch < p.epoch) return {};  // fenced
     // Other connections of the producer, to other brokers, may be missing here; and so may what was lost.
-    const bool unsure = !first && (p.losses != losses_ || p.server != server);
+    const bool unsure = !first && (p.losses != losses() || p.server != server);
     const bool other_server = !first && p.server != server;
     const std::int32_t due = p.next;
     const std::int32_t next = after(b.base_sequence, b.count);
-    p.losses = losses_;
+    p.losses = losses();
     p.server = server;
     if (first || b.producer_epoch > p.epoch) {
       bool begins = !first && !unsure;
       if (first) {
-        const Init* const i = inits_.find(mixed(client_hash(), static_cast<std::uint64_t>(b.producer_id)));
-        begins = all_seen && i && i->epoch == b.producer_epoch && i->losses == losses_;
+        const Init* const i = inits_.find(mixed(client_hash(conn()), static_cast<std::uint64_t>(b.producer_id)));
+        begins = all_seen && i && i->epoch == b.producer_epoch && i->losses == losses();
+        if (i) p.at_ns = i->at_ns;
       }
       p.epoch = b.producer_epoch;
       p.next = next;
@@ -215,7 +269,7 @@ class SequenceRule : public Rule {
     if (p.batches >= p.sent.size() && distance(b.base_sequence, due) < 0x40000000) {
       bool older = true;
       for (const Sent& s : p.sent) older = older && distance(b.base_sequence, s.base) < 0x40000000;
-      if (older) return {};
+      if (older && (b.base_sequence != 0 || p.acked < 0)) return {};  // else it counts from the beginning again
     }
     p.next = next;
     return {What::wrong, due};
@@ -224,11 +278,11 @@ class SequenceRule : public Rule {
   Family<SequenceRule> family_{*this, desk_, all_hooks};
   Room room_for_producers_{*this, "producers of a partition", 100'000};
   Room room_for_ids_{*this, "producer ids"};
-  Room room_for_batches_{*this, "a request's batches", 2000};
   Bounded<Key, Producer, Hash> producers_;
   Bounded<std::uint64_t, Init> inits_;
-  PerConn<std::map<std::uint64_t, std::vector<std::pair<Key, std::uint64_t>>>> waiting_;
-  std::uint64_t losses_ = 0;  ///< in the capture, so far
+  PerConn<BySerial<std::pair<Key, std::uint64_t>>> waiting_;  ///< with Sent::order
+  PerConn<BySerial<Doubt>> doubts_;
+  std::array<std::uint64_t, 256> losses_{};
 };
 
 }  // namespace kparse::lint

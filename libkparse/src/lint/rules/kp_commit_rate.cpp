@@ -40,7 +40,7 @@ class CommitRate final : public Rule {
       const double share = 100 * static_cast<double>(m.same) / static_cast<double>(m.commits);
       if (m.commits < least || share <= option(1)) continue;
       const double seconds = seconds_between(m.first, m.last);
-      say(c, m, static_cast<double>(m.commits) / std::max(seconds, 1.0), m.first);
+      say(c, m, static_cast<double>(m.commits - 1) / std::max(seconds, 1.0), m.first);
     }
     members_.drop(c);
   }
@@ -74,7 +74,7 @@ class CommitRate final : public Rule {
   }
 
   void say(const Conn& c, const Member& m, double rate, const Stamp& at) {
-    hit({.group = m.group, .api = "OffsetCommit", .conn = &c, .at = &at}, [&](Text& t) {
+    hit({.group = m.group, .api = "OffsetCommit", .conn = &c, .at = &at, .peak = rate}, [&](Text& t) {
       t << Quoted{m.group} << ": " << c.client() << " commits " << Decimal{rate} << " times a second (" << m.same
         << " of " << m.commits << " unchanged).";
     });
@@ -92,7 +92,7 @@ KPARSE_RULE(CommitRate, .id = "KP-COMMIT-RATE", .severity = Severity::notice, .s
                 "A member sends more than commit-rate OffsetCommit a second over 10 s, or more than commit-same-share "
                 "of its at least 20 commits on a connection repeat offsets that are committed already.",
             .why = "Each commit is a replicated write.", .fix = "Commit per batch or by time.",
-            .example = "g: 10.0.0.1:50000 commits 2.1 times a second (19 of 20 unchanged).",
+            .example = "g: 10.0.0.1:50000 commits 2 times a second (19 of 20 unchanged).",
             .sources = "OffsetCommit's cost", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_commit_rate

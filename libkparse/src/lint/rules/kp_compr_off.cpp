@@ -37,6 +37,7 @@ class ComprOff final : public Rule {
       return;
     }
     Row* const r = option(0) != 0 ? rows_.get(key_, room_) : rows_.find(key_);
+    if (r && r->done && r->batches > 0) hit({.topic = topic(seen.topic)}, [](Text&) {});  // the row goes on
     if (!r || r->done || (!r->compressed && option(0) == 0)) return;
     const double ratio = ratio_of(b.payload);
     if (ratio <= option(2)) {

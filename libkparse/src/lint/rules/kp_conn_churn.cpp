@@ -20,6 +20,7 @@ class Churn final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     // Without the client's bytes nobody knows who it is, nor how much it asked.
     if (!c.kafka || !c.segments || c.requests == 0 || static_cast<double>(c.responses) >= option(1)) return;
+    if (!c.from_syn && !c.is_ended()) return;  // it may be as old as its client
     Opened* const o = opened_.get(client_key(c) + '\0' + std::string(c.server()), room_for_clients_);
     if (!o || !room_for_connections_.beside(o->at.size())) return;
     o->at.push_back({c.opened.time_ns, c.requests});
@@ -65,14 +66,18 @@ class Churn final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Churn, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
-            .condition = "One client address with one client id (or none) opens more than churn-per-minute connections to one "
-                         "server within a minute, each with fewer than churn-requests answered requests. Connections "
-                         "refused before any byte don't count, nor those of which the capture has no request.",
-            .why = "Each connection costs handshakes, threads and TIME_WAIT entries. Often it is a producer made for each "
-                   "message, or a client that is refused for ever.",
+            .condition =
+                "One client address with one client id (or none) opens more than churn-per-minute connections to one "
+                "server within a minute, each with fewer than churn-requests answered requests. Connections "
+                "refused before any byte don't count, nor those of which the capture has no request, or neither "
+                "beginning nor end.",
+            .why =
+                "Each connection costs handshakes, threads and TIME_WAIT entries. Often it is a producer made for each "
+                "message, or a client that is refused for ever.",
             .fix = "Share one client in a process. If they are refused, see the other findings of these connections.",
-            .example = "10.0.0.1:40000 (\"t1\") opened 21 connections in a minute, with 1 requests each on "
-                       "average.",
+            .example =
+                "10.0.0.1:40000 (\"t1\") opened 21 connections in a minute, with 1 requests each on "
+                "average.",
             .sources = "segmentio/kafka-go#1286; kafka#18291", .options = options);
 
 }  // namespace kparse::lint::kp_conn_churn

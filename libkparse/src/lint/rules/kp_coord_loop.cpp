@@ -48,9 +48,8 @@ class CoordLoop final : public Rule {
 
  private:
   struct State {
-    std::uint64_t tries = 0, told = 0;
+    std::uint64_t tries = 0;
     bool spoke = false;
-    bool first = false;  ///< the finding's message is about this
   };
   struct Named : State {
     std::int32_t node = -1;
@@ -64,17 +63,14 @@ class CoordLoop final : public Rule {
 
   void speak(State& s, std::uint64_t tries, std::string_view key, std::string_view detail) {
     if (static_cast<double>(tries) < option(0)) return;
-    const bool told = hit(
-        {.group = key, .count = s.spoke ? 1 : tries, .renewed = s.first && tries > s.told},
+    hit({.group = key, .count = s.spoke ? 1 : tries, .peak = static_cast<double>(tries)},
         [&](Text& t) { t << Quoted{key} << ": no coordinator after " << tries << " tries (" << detail << ")."; });
-    s.first = s.first || told;
-    if (told) s.told = tries;
     s.spoke = true;
   }
 
   Room room_for_asked_{*this, "a client's groups and transactional ids"};
   Room room_for_named_{*this, "clients with a coordinator"};
-  PerClient<Bounded<std::string, State>> states_{*this, "clients between connections"};
+  PerClient<Bounded<std::string, State>> states_{*this, "clients between connections", Brokers::together};
   Bounded<std::string, Named> named_;
 };
 

@@ -25,10 +25,10 @@ class Reauth final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key == key_versions || !c.sasl_seen) return;
+    if (r.api_key == key_versions || (!c.sasl_seen && c.from_syn)) return;
     State& s = state_[c];
     if (r.api_key != key_handshake && r.api_key != key_authenticate) {
-      s.busy = s.busy || s.authenticated;
+      s.busy = s.busy || s.authenticated || !c.sasl_seen;  // or before the capture began
       s.again = false;
       return;
     }

@@ -122,6 +122,7 @@ class DupProduce final : public Rule {
     sent->each(serial, [&](const Sent& s) {
       if (!which(s.key)) return;
       if (Doubt* const d = doubts_.get(s.key, room_)) *d = {.code = code, .at = at, .sent_ns = s.at.time_ns};
+      look_for_copy(c, serial, s, code);
     });
   }
 
@@ -131,16 +132,15 @@ class DupProduce final : public Rule {
     if (!sent) return;
     if (!c.lost[static_cast<int>(Side::server)] && (c.responses > 0 || c.from_syn)) {
       settle(c, serial, 0, at, [](const Key&) { return true; });
-      sent->each(serial, [&](const Sent& s) { look_for_copy(c, serial, s); });
     }
     sent->forget(serial);
   }
 
-  void look_for_copy(const Conn& c, std::uint64_t serial, const Sent& s) {
+  void look_for_copy(const Conn& c, std::uint64_t serial, const Sent& s, std::int16_t code) {
     Newest& n = newest_of(s.key);
     if (n.hash != Hash{}(s.key)) return;
     if (n.conn == c.number && n.serial == serial) {
-      n.unanswered = true;
+      n.unanswered = code == 0;
       return;
     }
     if (n.at.time_ns < s.at.time_ns || seconds_between(s.at, n.at) > option(0) * 60) return;
@@ -158,7 +158,7 @@ class DupProduce final : public Rule {
     const bool given_up = seconds_between(s.at, n.at) >= least_patience && answered(n, open);
     if (!(given_up || ended_before(c, n.at)) || s.topic == Spot::none) return;
     const std::string name = topic(desk_.client_topics().topic(s.topic).ref());
-    say({.topic = name, .partition = s.partition, .witness = &w}, who(w), s.key.count, 0);
+    say({.topic = name, .partition = s.partition, .witness = &w}, who(w), s.key.count, code);
   }
 
   [[nodiscard]] bool answered(const Newest& n, const Conn* open) {

@@ -112,7 +112,7 @@ class ErrLoop final : public Rule {
 
   Room room_for_errors_{*this, "a client's errors"};
   Room room_for_members_{*this, "a client's group members"};
-  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients between connections"};
+  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients between connections", Brokers::together};
   PerClient<Bounded<std::string, std::int32_t>> generations_{*this, "clients with group members between connections"};
 };
 
@@ -122,7 +122,8 @@ KPARSE_RULE(
     ErrLoop, .id = "KP-ERR-LOOP", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A client gets the same error code of severity notice or info from the same API for the same topic or group "
-        "err-loop-min or more times within err-loop-seconds. Clients that share an address and an id aren't added up; "
+        "err-loop-min or more times within err-loop-seconds. Clients that share an address, an id and a broker aren't "
+        "added up; "
         "Heartbeats of one rebalance, admin tools, brokers' own elections and new members' MEMBER_ID_REQUIRED don't "
         "count.",
     .why = "It doesn't heal by itself.",

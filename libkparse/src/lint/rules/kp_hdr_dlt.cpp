@@ -27,7 +27,8 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
     while (reader.next(h)) {
       const std::string_view value = text(h.value).substr(0, most_kept);
       if (h.name.ends_with("original-topic") || h.name == "dead-letter-topic") it.original = value;
-      if (h.name.ends_with("exception-fqcn") || h.name == "dead-letter-exception-class-name") {
+      if (h.name.ends_with("exception-fqcn") || h.name.ends_with("exception-cause-fqcn") ||
+          h.name == "dead-letter-exception-class-name") {
         // A listener's exception wraps that of the application.
         if (it.exception.empty() || h.name.find("cause") != h.name.npos) it.exception = value;
       }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include <charconv>
 #include <utility>
 
 #include "lint/batch_rule.h"
@@ -37,8 +38,13 @@ class HdrSpringQuoted final : public BatchRule {
   static bool is_quoted(std::string_view v) noexcept { return v.size() >= 2 && v.front() == '"' && v.back() == '"'; }
   /// "65,66,67"
   static bool is_list(std::string_view v) noexcept {
-    return v.size() >= 3 && v.find(',') != v.npos && v.front() != ',' && v.back() != ',' &&
-           v.find_first_not_of("0123456789,") == v.npos && v.find(",,") == v.npos;
+    for (const char *at = v.data(), *const end = at + v.size();; ++at) {
+      std::uint8_t byte = 0;
+      const auto read = std::from_chars(at, end, byte);
+      if (read.ec != std::errc{}) return false;
+      if (read.ptr == end) return at != v.data();
+      if (*(at = read.ptr) != ',') return false;
+    }
   }
   /// Does the JSON object say so? Blanks count for nothing.
   static bool is_string(std::string_view types, std::string_view name) noexcept {

@@ -34,9 +34,9 @@ class HotPartition final : public BatchRule {
         if (bytes > most || (bytes == most && partition < hottest)) most = bytes, hottest = partition;
       }
       if (sizes.size() < 3 || static_cast<double>(most) <= option(1)) return;
-      const auto middle = sizes.begin() + static_cast<std::ptrdiff_t>((sizes.size() - 1) / 2);
-      std::ranges::nth_element(sizes, middle);
-      const double factor = static_cast<double>(most) / static_cast<double>(*middle);
+      std::ranges::sort(sizes);
+      const double median = static_cast<double>(sizes[(sizes.size() - 1) / 2] + sizes[sizes.size() / 2]) / 2;
+      const double factor = static_cast<double>(most) / median;
       if (factor <= option(0)) return;
       found_in_topic(
           n,

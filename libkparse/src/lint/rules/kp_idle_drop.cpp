@@ -22,7 +22,9 @@ class IdleDrop final : public Rule {
     const double idle = static_cast<double>(c.quiet_ns) / 1e9;
     if (s.direction == c.direction_of(Side::server)) {
       if (st.waiting && s.has(SegmentSeen::rst)) say(c, st, "a reset");
-      st.waiting = false;
+      // A proxy takes the request before it finds its other connection gone.
+      st.waiting = st.waiting && c.waits && s.length == 0 && s.flags == SegmentSeen::ack;
+      st.again = 0;
       return;
     }
     if (s.has(SegmentSeen::rst)) return;

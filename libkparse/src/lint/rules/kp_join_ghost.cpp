@@ -45,7 +45,7 @@ class JoinGhost final : public Rule {
     for (Handed& h : handed_)
       if (h.who.conversation == c.number) {
         h.lost = c.lost[0] || c.lost[1];
-        h.closed = c.end[0] != End::open || c.end[1] != End::open;
+        h.closed = c.is_ended();
       }
   }
 
@@ -64,9 +64,9 @@ class JoinGhost final : public Rule {
       if (!other) continue;
       const Handed& ghost = handed_[i];
       hit({.group = ghost.group, .api = "JoinGroup", .cause = ghost.member, .witness = &ghost.who}, [&](Text& t) {
-        t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member}
-          << " was handed out and never used; the group waited " << Decimal{std::max(0.0, other->waited)}
-          << " s for it.";
+        t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member} << " was handed out and never used";
+        if (other->waited >= 0) t << "; the group waited " << Decimal{other->waited} << " s for it";
+        t << ".";
       });
     }
   }

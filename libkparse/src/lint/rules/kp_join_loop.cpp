@@ -24,7 +24,7 @@ class JoinLoop final : public Rule {
     if (!s->given) return;
     s->given = false;
     if (static_cast<double>(++s->again) < option(0)) return;
-    hit({.group = g.group, .count = s->spoke ? 1 : s->again}, [&](Text& t) {
+    hit({.group = g.group, .count = s->spoke ? 1 : s->again, .peak = static_cast<double>(s->again)}, [&](Text& t) {
       t << Quoted{g.group} << ": " << conn().client() << " ignores the member id that it was given (" << s->again
         << " times).";
     });

@@ -14,37 +14,76 @@ class LsoStuck final : public Rule {
  public:
   using Rule::Rule;
 
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
+
+  void on_fetch_asked(const FetchAsked& f) override {
+    Session* const s = sessions_.find(conn());
+    if (!s) return;
+    for (const PartitionRef& p : f.forgotten) s->open.erase(key_of(p.topic, p.partition));
+    if (f.kind != FetchAsked::Kind::incremental) sessions_.drop(conn());
+  }
+  void on_fetch_answered(const FetchAnswered& a) override {
+    const bool in_session = a.session == FetchAnswered::Session::opened || a.session == FetchAnswered::Session::goes_on;
+    if (in_session) of_session_ = desk_.responses();
+  }
   void on_partition_fetched(const PartitionFetched& p) override {
     const bool stable = p.last_stable_offset < 0 || p.last_stable_offset >= p.high_watermark;
-    if (p.error != 0 || (stable && stuck_.empty())) return;
-    const std::uint64_t server = std::hash<std::string_view>{}(conn().server());
-    PartitionKey key = partition_key(p.topic, p.partition);
-    key.topic = mixed(key.topic, server);
-    if (stable) {
-      stuck_.erase(key);
+    if (stable && stuck_.empty()) return;
+    const PartitionKey key = key_of(p.topic, p.partition);
+    if (stable || p.error != 0) {
+      if (Session* const s = sessions_.find(conn())) s->open.erase(key);
+      if (p.error == 0) stuck_.erase(key);
       return;
     }
     State* const s = stuck_.get(key, room_);
     if (!s) return;
-    const Stamp& now = frames().response->frame.first;
-    if (s->answers == 0 || s->offset != p.last_stable_offset) *s = {.offset = p.last_stable_offset, .since = now};
-    ++s->answers;
-    const double seconds = seconds_between(s->since, now);
-    if (s->answers < least_answers || seconds < option(0)) return;
-    const std::string name = topic(p.topic);
-    const std::string cause = std::to_string(p.partition);
-    hit({.topic = name, .partition = p.partition, .cause = cause, .any_client = true}, [&](Text& t) {
-      t << Partition{name, p.partition} << ": last stable offset stays at " << p.last_stable_offset
-        << " while the high watermark is " << p.high_watermark << " (" << Decimal{seconds, 0} << " s).";
-    });
+    if (s->answers == 0 || s->offset != p.last_stable_offset)
+      *s = {.topic = {}, .offset = p.last_stable_offset, .since = frames().response->frame.first};
+    if (s->topic.empty() || s->topic != p.topic.name) s->topic = topic(p.topic);
+    s->high_watermark = p.high_watermark;
+    if (of_session_ == desk_.responses()) sessions_[conn()].open.get(key, room_);
+    still_there(*s, p.partition);
   }
+  // An incremental answer leaves out what hasn't changed (KIP-227).
+  void end_response(const Conn& c, const Response& r, const Error& e) override {
+    Session* const session = r.api_key == 1 ? sessions_.find(c) : nullptr;
+    if (!session) return;
+    if (e || of_session_ != desk_.responses() || c.lost[0] || c.lost[1]) return sessions_.drop(c);
+    if (seconds_between(session->looked, r.frame.first) < 1) return;
+    session->looked = r.frame.first;
+    for (const auto& [key, unused] : session->open)
+      if (State* const s = stuck_.find(key); s && s->response != desk_.responses()) still_there(*s, key.partition);
+  }
+  void on_close(const Conn& c, const Stamp&) override { sessions_.drop(c); }
 
  private:
   struct State {
-    std::int64_t offset = -1;
-    std::uint64_t answers = 0;
+    std::string topic;
+    std::int64_t offset = -1, high_watermark = -1;
+    std::uint64_t answers = 0, response = 0;  ///< how many, and the newest
     Stamp since;
   };
+  struct Session {
+    Bounded<PartitionKey, bool, KeyHash> open;  ///< its partitions with an open transaction
+    Stamp looked;
+  };
+
+  [[nodiscard]] PartitionKey key_of(const TopicRef& t, std::int32_t partition) const noexcept {
+    return {mixed(topic_key(t), text_hash(conn().server())), partition};
+  }
+  void still_there(State& s, std::int32_t partition) {
+    s.response = desk_.responses();
+    const double seconds = seconds_between(s.since, frames().response->frame.first);
+    if (++s.answers < least_answers || seconds < option(0)) return;
+    const std::string cause = std::to_string(partition);
+    hit({.topic = s.topic, .partition = partition, .cause = cause, .any_client = true, .peak = seconds}, [&](Text& t) {
+      t << Partition{s.topic, partition} << ": last stable offset stays at " << s.offset
+        << " while the high watermark is " << s.high_watermark << " (" << Decimal{seconds, 0} << " s).";
+    });
+  }
+
+  PerConn<Session> sessions_;
+  std::uint64_t of_session_ = 0;  ///< the newest answer that was, by Desk::responses()
   Room room_{*this, "partitions with open transactions", 100'000};
   Bounded<PartitionKey, State, KeyHash> stuck_;
 };

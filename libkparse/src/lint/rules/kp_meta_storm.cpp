@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <cmath>
+#include <algorithm>
 
 #include "lint/per_client.h"
 #include "lint/rule.h"
@@ -12,7 +12,7 @@ namespace {
 constexpr RuleOption options[] = {{"meta-rate", 5, "requests a second", "more are a storm"},
                                   {"meta-seconds", 5, "s", "if it goes on for longer than this"}};
 constexpr std::int16_t key_metadata = 3;
-constexpr std::int64_t second = 1'000'000'000;
+constexpr std::int64_t second = 1'000'000'000, longest_lull = 2 * second;
 
 class MetaStorm final : public Rule {
  public:
@@ -37,24 +37,9 @@ class MetaStorm final : public Rule {
   void end_request(const Conn& c, const Request& r, const Error&) override {
     if (r.api_key != key_metadata) return;
     Run& s = runs_[c];
-    const std::int64_t now = r.frame.first.time_ns;
-    if (s.in_second == 0 || now < s.second || now >= s.second + 2 * second) {
-      s = {.began = now, .second = now, .spoke = s.spoke};
-    } else if (now >= s.second + second) {  // that second is over
-      if (static_cast<double>(s.in_second) > option(0)) {
-        ++s.seconds;
-        s.second += second;
-      } else {
-        s = {.began = now, .second = now, .spoke = s.spoke};
-      }
-      s.in_second = 0;
-    }
-    ++s.in_second;
-    ++s.requests;
-    if (s.seconds < std::ceil(option(1))) return;
-    const double rate = static_cast<double>(s.requests) / (static_cast<double>(now - s.began) / 1e9);
-    if (rate <= option(0)) return;
-    hit({.count = s.spoke ? 1 : s.requests}, [&](Text& t) {
+    const double rate = storm(s, r.frame.first.time_ns);
+    if (rate == 0) return;
+    hit({.count = s.requests - std::max(s.told, s.before)}, [&](Text& t) {
       t << who(c) << " sends " << Decimal{rate} << " Metadata requests a second (";
       if (topics_.empty()) {
         t << "no topic named";
@@ -64,20 +49,40 @@ class MetaStorm final : public Rule {
       }
       t << ").";
     });
-    s.spoke = true;
+    s.told = s.requests;
   }
 
   void on_close(const Conn& c, const Stamp&) override { runs_.close(c); }
 
  private:
   struct Run {
-    std::int64_t began = 0, second = 0;  ///< of the run, of the second at hand
-    std::uint64_t in_second = 0, requests = 0;
-    double seconds = 0;  ///< whole ones with more than the rate
-    bool spoke = false;
+    std::vector<std::int64_t> newest;                  ///< times: one more than a second may have
+    std::optional<std::int64_t> began;                 ///< the storm
+    std::int64_t dense = 0;                            ///< when the newest were last too close together
+    std::uint64_t requests = 0, before = 0, told = 0;  ///< all; before it began; up to the last finding
   };
 
-  PerClient<Run> runs_{*this, "clients between connections"};
+  /// Counts a request. Requests a second, if it is part of a storm that has lasted long enough; else 0.
+  double storm(Run& s, std::int64_t now) const {
+    const auto too_many = [&](std::uint64_t requests, std::int64_t since) {
+      return static_cast<double>(requests) * 1e9 > option(0) * static_cast<double>(now - since);
+    };
+    if (!s.newest.empty() && now < s.newest.back() - second) s = {};  // another clock
+    ++s.requests;
+    s.newest.push_back(now);
+    const auto allowed = static_cast<std::size_t>(std::clamp(option(0), 1.0, 1000.0));
+    if (s.newest.size() > allowed + 1) s.newest.erase(s.newest.begin());
+    if (s.newest.size() <= allowed || !too_many(allowed, s.newest.front())) return 0;
+    if (!s.began || s.newest.front() - s.dense > longest_lull || !too_many(s.requests - s.before - 1, *s.began)) {
+      s.began = s.newest.front();
+      s.before = s.requests - s.newest.size();
+    }
+    s.dense = now;
+    const double seconds = static_cast<double>(now - *s.began) / 1e9;
+    return seconds > option(1) ? static_cast<double>(s.requests - s.before - 1) / seconds : 0;
+  }
+
+  PerClient<Run> runs_{*this, "clients between connections", Brokers::together};
   std::string topics_;
   std::uint64_t more_ = 0;
 };
@@ -86,11 +91,12 @@ class MetaStorm final : public Rule {
 
 KPARSE_RULE(MetaStorm, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
-                "A client sends more than meta-rate Metadata requests in each second for longer than meta-seconds. "
-                "Clients that share an address and an id aren't added up.",
+                "A client sends more than meta-rate Metadata requests a second for longer than meta-seconds, with no "
+                "lull of more than 2 s. "
+                "Clients that share an address, an id and a broker aren't added up.",
             .why = "Load on brokers that grows with the number of clients.",
             .fix = "Set retry.backoff.ms and topic.metadata.refresh.interval.ms; create the missing topic.",
-            .example = "10.0.0.1:50000 (\"t1\") sends 10.4 Metadata requests a second (missing).",
+            .example = "10.0.0.1:50000 (\"t1\") sends 9.9 Metadata requests a second (missing).",
             .sources = "librdkafka#4577; KAFKA-7655", .options = options);
 
 }  // namespace kparse::lint::kp_meta_storm

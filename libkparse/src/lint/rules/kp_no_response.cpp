@@ -14,6 +14,8 @@ constexpr std::string_view instead[] = {"KP-VER-DROPPED",   "KP-SASL-MISSING", "
                                         "KP-FRAME-HTTP",    "KP-FRAME-TLS"};
 constexpr std::int16_t key_controlled_shutdown = 7;
 
+bool of_group(std::int16_t key) noexcept { return key == 11 || key == 14; }  // JoinGroup, SyncGroup
+
 class NoResponse final : public Rule {
  public:
   using Rule::Rule;
@@ -24,7 +26,8 @@ class NoResponse final : public Rule {
     const std::int64_t wait = waits_.of(r);
     if (wait == 0) return;
     State& s = state_[c];
-    s.longest_wait_ms = std::max(s.longest_wait_ms, wait);
+    std::int64_t& longest = of_group(r.api_key) ? s.group_ms : s.fetch_ms;
+    longest = std::max(longest, wait);
   }
 
   void on_unanswered(const Conn& c, const Asked& a) override {
@@ -39,7 +42,12 @@ class NoResponse final : public Rule {
 
   void on_close(const Conn& c, const Stamp& at) override {
     if (const State* const s = state_.find(c); s && silence_counts(c)) {
-      for (const Asked& a : s->open) judge(c, *s, a, at);
+      std::int64_t wait_ms = 0;  // answers come in order: who stands behind one that may wait waits too
+      for (const Asked& a : s->open) {
+        if (of_group(a.api_key)) wait_ms = std::max(wait_ms, s->group_ms);
+        if (a.api_key == 1 || a.api_key == 78) wait_ms = std::max(wait_ms, s->fetch_ms);
+        judge(c, wait_ms, a, at);
+      }
       room_.leave_out(s->more);
     }
     state_.drop(c);
@@ -47,12 +55,12 @@ class NoResponse final : public Rule {
 
  private:
   struct State {
-    std::int64_t longest_wait_ms = 0;
+    std::int64_t group_ms = 0, fetch_ms = 0;  ///< the longest waits that were asked for
     std::vector<Asked> open;
     std::uint64_t more = 0;
   };
 
-  void judge(const Conn& c, const State& s, const Asked& a, const Stamp& at) {
+  void judge(const Conn& c, std::int64_t wait_ms, const Asked& a, const Stamp& at) {
     if (ended_first(c, Side::server)) {
       const bool reset = c.how_ended(Side::server) == End::rst;
       return say(c, a, reset ? "the server reset the connection" : "the server closed the connection");
@@ -60,8 +68,7 @@ class NoResponse final : public Rule {
     const bool gave_up = c.how_ended(Side::client) != End::open;
     const Stamp& until = gave_up ? c.ended[static_cast<std::size_t>(c.direction_of(Side::client))] : at;
     const double waited = seconds_between(a.completed, until);
-    const bool may_wait = a.api_key == 1 || a.api_key == 11 || a.api_key == 14 || a.api_key == 78;
-    const double limit = option(0) + (may_wait ? static_cast<double>(s.longest_wait_ms) / 1e3 : 0);
+    const double limit = option(0) + static_cast<double>(wait_ms) / 1e3;
     if (waited < limit) return;
     Text t;
     t << (gave_up ? "the client gave up after " : "none within ") << Decimal{waited} << " s";
@@ -82,15 +89,19 @@ class NoResponse final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
-            .condition = "A request (not Produce with acks=0, not ControlledShutdown) has no answer although "
-                         "no-response-seconds and its own wait have passed on the open connection, or the server closed or "
-                         "reset the connection first. Not where the client closed before that or the capture ends, nor "
-                         "where bytes are missing.",
-            .why = "The client waits for request.timeout.ms and then drops the connection with all that is in flight.",
-            .fix = "Look at the broker's log at that time. A close without an answer is usually a request that it couldn't "
-                   "parse.",
-            .example = "Metadata v4 (id 1) got no answer: the server closed the connection.",
-            .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
+KPARSE_RULE(
+    NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
+    .condition =
+        "A request (not Produce with acks=0, not ControlledShutdown) has no answer although "
+        "no-response-seconds and its own wait (or that of one before it) have passed on the open connection, or the "
+        "server closed or "
+        "reset the connection first. Not where the client closed before that or the capture ends, nor "
+        "where bytes are missing.",
+    .why = "The client waits for request.timeout.ms and then drops the connection with all that is in flight.",
+    .fix =
+        "Look at the broker's log at that time. A close without an answer is usually a request that it couldn't "
+        "parse.",
+    .example = "Metadata v4 (id 1) got no answer: the server closed the connection.",
+    .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_no_response

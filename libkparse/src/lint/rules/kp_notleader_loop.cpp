@@ -25,8 +25,8 @@ class NotLeaderLoop final : public Rule {
     Partitions* const partitions = told_.get(client_key(conn()), room_for_clients_);
     Told* const told = partitions ? partitions->get(key, room_for_partitions_) : nullptr;
     if (!told) return;
-    if (!told->seen) {
-      told->seen = true;
+    if (told->server != conn().server()) {
+      *told = {};
       told->server = conn().server();
       if (const Cluster::Leader* const before = desk_.cluster().leader(e.topic, e.partition)) {
         told->leader = told->was = before->node;
@@ -75,10 +75,10 @@ class NotLeaderLoop final : public Rule {
 
  private:
   struct Told {
-    bool seen = false, other = false, only_epoch = false;
+    bool other = false, only_epoch = false;
     std::int32_t leader = -1, epoch = -1;
-    std::int32_t was = -1;  ///< the leader before the first refusal
-    std::string server;     ///< that refused first
+    std::int32_t was = -1;  ///< the leader before its first refusal
+    std::string server;     ///< that refuses
     Stamp at;
   };
   struct Count {

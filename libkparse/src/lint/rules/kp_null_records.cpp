@@ -20,11 +20,13 @@ Interest interest() {
   return i;
 }
 
-/// The first partition of the answer with null records and no error, and how many there are.
+/// Calls `found(topic, partition)` where records are null without an error.
+template <class F>
 struct NullSink : Sink {
-  TopicRef topic, found_topic;
-  std::int32_t partition = -1, found_partition = -1;
-  std::uint64_t found = 0;
+  explicit NullSink(F f) : found(f) {}
+  F found;
+  TopicRef topic;
+  std::int32_t partition = -1;
   bool null_records = false, error = false, acquired = false;
 
   void begin_struct(NodeId n, const std::uint8_t*) noexcept {
@@ -47,9 +49,7 @@ struct NullSink : Sink {
   void end_struct(NodeId n, const std::uint8_t*) noexcept {
     // A ShareFetch may only acknowledge: then no records are acquired, and none are due.
     const bool due = n == fetched::partitions::self || (n == shared::partitions::self && acquired);
-    if (!due || !null_records || error || found++ > 0) return;
-    found_topic = topic;
-    found_partition = partition;
+    if (due && null_records && !error) found(topic, partition);
   }
 };
 
@@ -64,14 +64,14 @@ class NullRecords final : public Rule {
     if (frames().body &&
         std::ranges::all_of(frames().body->parts(), [](const auto& p) { return p.records.data() != nullptr; }))
       return;
-    NullSink sink;
-    (void)walk(programs_, layout_for(*r.api->response, r.version, r.body), r.body, sink);
-    if (sink.found == 0) return;
-    const std::string name = topic(sink.found_topic);
-    hit({.topic = name, .partition = sink.found_partition, .count = sink.found}, [&](Text& t) {
-      t << r.api->name << " answer for " << Quoted{name} << "-" << sink.found_partition
-        << ": records are null without an error.";
+    NullSink sink([&](const TopicRef& of, std::int32_t partition) {
+      const std::string name = topic(of);
+      hit({.topic = name, .partition = partition}, [&](Text& t) {
+        t << r.api->name << " answer for " << Quoted{name} << "-" << partition
+          << ": records are null without an error.";
+      });
     });
+    (void)walk(programs_, layout_for(*r.api->response, r.version, r.body), r.body, sink);
   }
 
  private:

@@ -54,7 +54,7 @@ class RebalStorm final : public Rule {
     const bool twice = classic && a.protocol.find("cooperative") != std::string_view::npos;
     const std::size_t rebalances = twice ? (s->times.size() + 1) / 2 : s->times.size();
     if (static_cast<double>(rebalances) <= option(0)) return;
-    hit({.group = asked.group, .any_client = true}, [&](Text& t) {
+    hit({.group = asked.group, .any_client = true, .peak = static_cast<double>(rebalances)}, [&](Text& t) {
       t << Quoted{asked.group} << ": " << rebalances << " rebalances in a minute (" << s->joins << " joins and "
         << s->leaves << " leaves since it was first seen";
       if (!s->reason.empty()) t << "; last reason: " << Quoted{s->reason, 200};

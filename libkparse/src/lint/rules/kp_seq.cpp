@@ -9,12 +9,10 @@ class Seq final : public SequenceRule {
   using SequenceRule::SequenceRule;
 
  private:
-  void judged(const BatchSeen& b, const SequenceVerdict& v) override {
-    if (v.what != SequenceVerdict::What::wrong) return;
-    const std::string name = topic(b.topic);
-    hit({.topic = name, .partition = b.partition}, [&](Text& t) {
-      t << "Producer " << b.batch.producer_id << " epoch " << b.batch.producer_epoch << " on "
-        << Partition{name, b.partition} << ": sequence " << b.batch.base_sequence << " where " << v.due << " is due.";
+  void wrong(const WrongSequence& w) override {
+    hit({.topic = w.topic, .partition = w.partition, .api = "Produce", .at = &w.at}, [&](Text& t) {
+      t << "Producer " << w.producer << " epoch " << w.epoch << " on " << Partition{w.topic, w.partition}
+        << ": sequence " << w.sequence << " where " << w.due << " is due.";
     });
   }
 };
@@ -27,7 +25,8 @@ KPARSE_RULE(
         "A batch of an idempotent producer doesn't have the sequence that follows the one before (same producer id, "
         "epoch and partition, all connections to the broker), isn't a retry, no batch before it was refused and "
         "nothing is missing in the capture; or the first batch of an epoch, that was seen from its InitProducerId or "
-        "follows an older one, doesn't begin at 0.",
+        "follows an older one, doesn't begin at 0. Not where the broker takes it on another connection, after a "
+        "refusal or after a pause of 10 s: the capture lacks what went between.",
     .why =
         "The broker answers OUT_OF_ORDER_SEQUENCE_NUMBER (45): a batch was lost, numbered wrongly or sent in the wrong "
         "order.",

@@ -19,7 +19,7 @@ class SessionChurn final : public Rule {
     s.row = opens ? s.row + 1 : 0;
     s.session = a.session_id;
     if (static_cast<double>(s.row) < option(0)) return;
-    hit({.count = s.row == static_cast<std::uint64_t>(option(0)) ? s.row : 1},
+    hit({.count = s.row == static_cast<std::uint64_t>(option(0)) ? s.row : 1, .peak = static_cast<double>(s.row)},
         [&](Text& t) { t << who(conn()) << " opens a new fetch session with every Fetch (" << s.row << ")."; });
   }
 

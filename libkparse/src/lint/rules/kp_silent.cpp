@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 #include <array>
+#include <set>
 #include <vector>
 
 #include "lint/keys.h"
@@ -24,34 +25,35 @@ class Silent final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void begin_request(const Conn& c, const Request& r) override {
+    if (c.requests == 1)
+      if (Client* const k = clients_.get(client_key(c), room_for_clients_)) k->open.insert(c.number);
+    State* const s = steady(r.api_key) ? &state_[c] : state_.find(c);
+    if (!s) return;
+    if (s->requests + 1 == c.requests && s->idle) judge(c, *s, s->asked, r.frame.first);
+    s->requests = r.api_key == 0 ? 0 : c.requests;  // not every Produce is shown
+    s->asked = r.frame.first;
+    s->idle = false;
     if (!steady(r.api_key)) return;
-    State& s = state_[c];
-    if (r.api_key != s.key) s.count = 0;
-    s.key = r.api_key;
-    s.at[s.count++ % pace] = r.frame.completed.time_ns;
+    if (r.api_key != s->key) s->count = 0;
+    s->key = r.api_key;
+    s->at[s->count++ % pace] = r.frame.completed.time_ns;
+  }
+  void begin_response(const Conn& c, const Response& r) override {
+    State* const s = r.api_key == 0 ? nullptr : state_.find(c);
+    if (!s) return;
+    s->idle = !c.waits;
+    s->answered = r.frame.completed;
   }
   void on_close(const Conn& c, const Stamp& at) override {
-    if (c.last_request.packet != 0) {
-      const State* const s = state_.find(c);
-      if (Stamp* const newest = newest_.get(client_key(c), room_for_clients_); newest && newest->time_ns < c.last_request.time_ns) *newest = c.last_request;
-      const double interval = s ? interval_of(*s) : -1, silence = seconds_between(c.last_request, at);
-      const bool open = c.end[0] == End::open && c.end[1] == End::open;
-      if (open && !c.waits && interval >= 0 && silence >= std::max(option(1), option(0) * interval) &&
-          room_for_found_.beside(found_.size()))
-        found_.push_back({silence, client_key(c), witness_of(c, c.last_request)});
+    Stamp until = at;
+    for (const int d : {0, 1})
+      if (c.end[d] != End::open && c.ended[d].time_ns < until.time_ns) until = c.ended[d];
+    if (const State* const s = state_.find(c); s && !c.waits) judge(c, *s, c.last_request, until);
+    if (Client* const k = c.requests > 0 ? clients_.find(client_key(c)) : nullptr) {
+      k->open.erase(c.number);
+      if (k->newest.time_ns < c.last_request.time_ns) k->newest = c.last_request;
     }
     state_.drop(c);
-  }
-
-  // It may have gone on over another connection.
-  void on_finish(const Stamp&) override {
-    for (const Found& f : found_) {
-      const Stamp* const newest = newest_.find(f.client);
-      if (!newest || seconds_between(f.witness.at, *newest) > 1) continue;
-      hit({.witness = &f.witness}, [&](Text& t) {
-        t << who(f.witness) << " has sent nothing for " << Decimal{f.silence, 0} << " s; the connection is open.";
-      });
-    }
   }
 
  private:
@@ -59,12 +61,31 @@ class Silent final : public Rule {
     std::int16_t key = -1;
     std::array<std::int64_t, pace> at{};
     std::uint64_t count = 0;
+    std::uint64_t requests = 0;  ///< of the connection, with the one at `asked`
+    Stamp asked, answered;
+    bool idle = false;  ///< all is answered
   };
-  struct Found {
-    double silence;
-    std::string client;
-    Witness witness;
+  struct Client {
+    std::set<std::uint64_t> open;  ///< connections
+    Stamp newest;                  ///< request on those that are closed
   };
+
+  void judge(const Conn& c, const State& s, const Stamp& from, const Stamp& until) {
+    const double silence = seconds_between(from, until);
+    const double own = std::min(silence, seconds_between(s.answered, until));  // a late answer is the broker's silence
+    if (own < option(1) || c.lost[static_cast<std::size_t>(Side::client)]) return;
+    const double interval = interval_of(s);
+    if (interval < 0 || silence < option(0) * interval) return;
+    // It may have gone on over another connection.
+    const Client* const k = clients_.find(client_key(c));
+    if (!k || seconds_between(from, k->newest) > 1 || !room_for_connections_.beside(k->open.size())) return;
+    for (const std::uint64_t number : k->open)
+      if (const Conn* const o = desk_.conn(number); o && o != &c && seconds_between(from, o->last_request) > 1) return;
+    const Witness w = witness_of(c, from);
+    hit({.witness = &w}, [&](Text& t) {
+      t << who(c) << " has sent nothing for " << Decimal{silence, 0} << " s; the connection is open.";
+    });
+  }
 
   /// Seconds from one to the next, the longest of the last ones; -1: there was no steady pace.
   static double interval_of(const State& s) {
@@ -78,10 +99,9 @@ class Silent final : public Rule {
   }
 
   Room room_for_clients_{*this, "clients"};
-  Room room_for_found_{*this, "silent connections"};
+  Room room_for_connections_{*this, "a silent client's connections", 1000};
   PerConn<State> state_;
-  Bounded<std::string, Stamp> newest_;
-  std::vector<Found> found_;
+  Bounded<std::string, Client> clients_;
 };
 
 }  // namespace

@@ -23,13 +23,14 @@ class Throttle final : public Rule {
       s->api = r->api->name;
     }
     s->ms += ms;
+    s->others = s->others || s->who.server != conn().server();
   }
 
   void on_finish(const Stamp&) override {
     for (const auto& [key, s] : sums_) {
       hit({.api = s.api, .cause = s.api, .witness = &s.who, .count = s.answers}, [&, &s = s](Text& t) {
-        t << who(s.who) << " is throttled by " << s.who.server << ": " << s.ms << " ms in "
-          << s.answers << (s.answers == 1 ? " answer (" : " answers (") << s.api << ").";
+        t << who(s.who) << " is throttled by " << s.who.server << (s.others ? " and other brokers: " : ": ") << s.ms
+          << " ms in " << s.answers << (s.answers == 1 ? " answer (" : " answers (") << s.api << ").";
       });
     }
   }
@@ -40,6 +41,7 @@ class Throttle final : public Rule {
     std::int64_t ms = 0;
     std::string_view api;
     Witness who;
+    bool others = false;
   };
   Room room_{*this, "clients of an API"};
   Bounded<std::string, Sum> sums_;

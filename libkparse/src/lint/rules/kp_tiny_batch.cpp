@@ -29,21 +29,13 @@ class TinyBatch final : public BatchRule {
       }
       w->batches = 0;
     }
+    // What was too slow so far mustn't thin out what begins now.
+    if (now.time_ns - w->last.time_ns > 1'000'000'000 && w->batches > 0 && tiny(*w, now) == 0) w->batches = 0;
     if (w->batches == 0) *w = {.begin = now, .last = now};
     ++w->batches;
     w->records += static_cast<std::uint64_t>(f.batch.count > 0 ? f.batch.count : 0);
     w->small += f.batch.count <= option(0);
     w->last = now;
-  }
-  void on_finish(const Stamp&) override {
-    pairs_.each([&](std::uint32_t n, const Window& w) {
-      if (w.batches == 0 || static_cast<double>(w.last.time_ns - w.begin.time_ns) < option(2) * 1e9) return;
-      const double rate = tiny(w, w.last);
-      if (rate == 0) return;
-      found_of_pair(
-          n, w.begin, [&](Text& t, const Who& client, const Quoted& topic) { tell(t, client, rate, topic, w); },
-          w.batches);
-    });
   }
 
  private:
@@ -68,7 +60,7 @@ class TinyBatch final : public BatchRule {
 
 KPARSE_RULE(TinyBatch, .id = "KP-TINY-BATCH", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
-                "Over tiny-seconds or longer a client sends more than tiny-rate batches a second to a "
+                "Over tiny-seconds or longer a client sends more than tiny-rate batches (of magic 2) a second to a "
                 "topic, at least half of which have at most tiny-records records.",
             .why =
                 "Each batch costs 61 bytes and its share of a request; compression can do nothing for "

@@ -10,10 +10,10 @@ class TooLarge final : public TooLargeRule {
   using TooLargeRule::TooLargeRule;
 
  private:
-  void too_large(const Conn& c, const RefusedBatches& b) override {
-    hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .conn = &c, .at = &b.at, .count = b.times},
+  void too_large(const RefusedBatches& b) override {
+    hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .witness = &b.first, .count = b.times},
         [&](Text& t) {
-          t << who(c) << ": batch of " << b.bytes << " bytes (" << Records{b.records} << ", largest " << b.largest
+          t << who(b.first) << ": batch of " << b.bytes << " bytes (" << Records{b.records} << ", largest " << b.largest
             << ") for " << Quoted{b.topic, 249}
             << " is too large: " << (b.code == 10 ? "MESSAGE_TOO_LARGE (10)" : "RECORD_LIST_TOO_LARGE (18)");
           if (b.next_bytes >= 0) {
@@ -30,8 +30,9 @@ class TooLarge final : public TooLargeRule {
 KPARSE_RULE(TooLarge, .id = "KP-TOO-LARGE", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A partition of a Produce is answered MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18), and what "
-                "the client sends to it next isn't smaller, or nothing follows on the connection; where it was one "
-                "record, which can't be split, also if what comes next is refused as well. A client that sends it once more "
+                "the client sends to it next isn't smaller, or nothing follows; where it was one "
+                "record, which can't be split, also if what comes next is refused as well, or it was left of a split. "
+                "A client that sends it once more "
                 "before it splits it is fine.",
             .why = "A retry of the same size can't succeed; one large record takes its whole batch down.",
             .fix =

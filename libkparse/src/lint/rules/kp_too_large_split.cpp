@@ -10,9 +10,9 @@ class TooLargeSplit final : public TooLargeRule {
   using TooLargeRule::TooLargeRule;
 
  private:
-  void splits(const Conn& c, const RefusedBatches& b) override {
-    hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .conn = &c, .at = &b.at}, [&](Text& t) {
-      t << who(c) << " splits a batch of " << b.bytes << " bytes for " << Quoted{b.topic, 249}
+  void splits(const RefusedBatches& b) override {
+    hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .witness = &b.first}, [&](Text& t) {
+      t << who(b.first) << " splits a batch of " << b.bytes << " bytes for " << Quoted{b.topic, 249}
         << " that was too large.";
     });
   }

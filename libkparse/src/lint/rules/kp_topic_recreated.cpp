@@ -27,12 +27,17 @@ class TopicRecreated final : public Rule {
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
+  // What a dry run is told never came to be. validateOnly is the last field, before the count of tags.
+  void begin_request(const Conn& c, const Request& r) override {
+    if (r.api_key == key_create_topics && text(r.body).ends_with(std::string_view("\1\0", 2))) dry_run_[c] = r.serial;
+  }
+  void on_close(const Conn& c, const Stamp&) override { dry_run_.drop(c); }
   void begin_response(const Conn& c, const Response& r) override {
     const bool tells = r.matched && (r.api_key == key_metadata || r.api_key == key_create_topics ||
                                      r.api_key == key_describe_topic_partitions);
     cluster_.clear();
     response_ = desk_.responses();
-    if (!tells) return;
+    if (const std::uint64_t* const dry = dry_run_.find(c); !tells || (dry && *dry == r.serial)) return;
     // Topics of the same name in two clusters aren't one. Whose this is the server's Metadata answers tell.
     cluster_ = c.server();
     if (std::string* const of = clusters_.get(cluster_, room_for_servers_)) {
@@ -72,6 +77,7 @@ class TopicRecreated final : public Rule {
   TextFields cluster_id_{node::metadata_response::cluster_id};
   Bounded<std::string, std::string> clusters_;        ///< of servers
   Bounded<std::string, std::vector<Id>> topics_;
+  PerConn<std::uint64_t> dry_run_;  ///< its serial
   std::string cluster_, key_;
   std::uint64_t response_ = 0;  ///< that `cluster_` is of
 };

@@ -34,19 +34,27 @@ class Mixed final : public AdvertisedRule {
   }
   void end_response(const Conn& c, const Response& r, const Error& e) override {
     AdvertisedRule::end_response(c, r, e);
-    if (metadata_ == desk_.responses() && brokers_.size() > 1 && !clusters_.contains(brokers_) && room_for_clusters_.beside(clusters_.size()))
-      clusters_.emplace(brokers_, r.frame.first);
+    if (metadata_ == desk_.responses() && brokers_.size() > 1 &&
+        (clusters_.contains(brokers_) || room_for_clusters_.beside(clusters_.size()))) {
+      auto& by = clusters_.try_emplace(brokers_, Named{r.frame.first, {}}).first->second.by;
+      if (!by.contains(c.server()) && room_for_brokers_.beside(by.size())) by.emplace(c.server());
+    }
   }
   void advertised(const Conn& c, const Ranges& r) override {
     if (for_clients(r)) servers_.put(c.server(), r);
   }
 
   void on_finish(const Stamp&) override {
-    for (const auto& [brokers, at] : clusters_)
-      if (compare(brokers, at)) return;
+    for (const auto& [brokers, named] : clusters_)
+      if (compare(brokers, named)) return;
   }
 
  private:
+  struct Named {
+    Stamp at;
+    std::set<std::string, std::less<>> by;  ///< servers: each is one of them, whatever it is called
+  };
+
   /// The servers of the capture that are these brokers: by address, or, where names hide it, by a port that only one
   /// broker and one server have.
   std::map<std::string, const Ranges*> members(const std::set<Endpoint>& brokers) const {
@@ -77,15 +85,17 @@ class Mixed final : public AdvertisedRule {
     return found;
   }
 
-  bool compare(const std::set<Endpoint>& brokers, const Stamp& at) {
-    const auto found = members(brokers);
+  bool compare(const std::set<Endpoint>& brokers, const Named& named) {
+    auto found = members(brokers);
+    for (const std::string& server : named.by)
+      if (const Ranges* const r = servers_.find(server)) found[server] = r;
     if (found.size() < 2) return false;
     const auto& [first, expected] = *found.begin();
     for (const auto& [server, ranges] : found) {
       for (const VersionsTold& v : *ranges) {
         const VersionsTold* const w = v.api_key == key_api_versions ? nullptr : find_range(*expected, v.api_key);
         if (!w || (w->lowest == v.lowest && w->highest == v.highest)) continue;
-        say(first, *w, server, v, at);
+        say(first, *w, server, v, named.at);
         return true;
       }
     }
@@ -105,7 +115,7 @@ class Mixed final : public AdvertisedRule {
 
   std::uint64_t metadata_ = UINT64_MAX;  ///< the newest Metadata answer, by Desk::responses()
   std::set<Endpoint> brokers_;
-  std::map<std::set<Endpoint>, Stamp> clusters_;
+  std::map<std::set<Endpoint>, Named> clusters_;
   Room room_for_brokers_{*this, "a cluster's brokers", 1000};
   Room room_for_clusters_{*this, "clusters", 1000};
   Servers servers_{*this};

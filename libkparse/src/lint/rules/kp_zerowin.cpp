@@ -70,14 +70,15 @@ class ZeroWindow final : public Rule {
     auto* const both = readers_.find(c);
     if (!both) return;
     Reader& r = (*both)[1 - static_cast<std::size_t>(c.direction_of(f.from))];
+    const Stamp& end = f.error.code == Code::cut ? c.last : f.completed;  // the window may never have opened
     for (const Closed& x : r.times) {
-      if (x.from.time_ns < f.first.time_ns || x.from.time_ns > f.completed.time_ns) continue;
+      if (x.from.time_ns < f.first.time_ns || x.from.time_ns > end.time_ns) continue;
       if (r.count++ == 0) r.first = x.from;
-      const double ms = seconds_between(x.from, x.to.packet != 0 ? x.to : f.completed) * 1e3;
+      const double ms = seconds_between(x.from, x.to.packet != 0 ? x.to : end) * 1e3;
       r.ms += ms;
       r.longest_ms = std::max(r.longest_ms, ms);
     }
-    std::erase_if(r.times, [&f](const Closed& x) { return x.from.time_ns <= f.completed.time_ns; });
+    std::erase_if(r.times, [&end](const Closed& x) { return x.from.time_ns <= end.time_ns; });
     if (!r.times.empty()) attend_frames(c);
   }
 

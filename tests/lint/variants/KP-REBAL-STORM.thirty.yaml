@@ -1,0 +1,40 @@
+hit:
+  server: 10.0.0.2:9092
+  clientId: t1
+  connections:
+    - steps:
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, answer: {errorCode: 0, generationId: 1, protocolName: "range", memberId: "m"}}
+        - {pause: 31s}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 2, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 3, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 4, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 5, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 6, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 7, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 8, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 9, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 10, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 11, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 12, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 13, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 14, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 15, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 16, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 17, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 18, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 19, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 20, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 21, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 22, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 23, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 24, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 25, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 26, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 27, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 28, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 29, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 30, protocolName: "range", memberId: "m"}}
+        - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 31, protocolName: "range", memberId: "m"}}
+message: "g: 30 rebalances in a minute (31 joins and 0 leaves since it was first seen)."
+count: 25
+also: [KP-HB-LATE]

@@ -1,0 +1,55 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""same_output.py KPARSE: frames of many packets, which threads share, and runs of like records, which have short cuts.
+The numbers are those that went in, and no output depends on threads or on the processor."""
+import json, os, random, subprocess, sys, tempfile
+
+random.seed(1)
+GOOD = '00-' + '1' * 32 + '-' + '2' * 16 + '-01'
+written = []
+
+
+def batch():
+    records = []
+    for _ in range(random.choice([1, 3, 40])):
+        trace = GOOD if random.random() < .9 else random.choice([GOOD[:-1] + 'X', GOOD[:-1] + '"', 'short'])
+        value = {'text': '{"n":%d}' % random.randrange(1000), 'times': random.choice([1, 30, 300])}
+        records.append({'value': value, 'headers': [['traceparent', trace], ['n', str(random.randrange(10))]]})
+    written.extend(records)
+    return {'codec': random.choice(['none', 'none', 'lz4', 'gzip']), 'records': records}
+
+
+def produce(batches):
+    partitions = [{'index': n, 'records': [b]} for n, b in enumerate(batches)]
+    return {'request': 'Produce', 'version': 9, 'body': {'acks': 0, 'topicData': [{'name': 't', 'partitionData': partitions}]}}
+
+
+def run(*arguments, **environment):
+    return subprocess.run([sys.argv[1], *arguments], capture_output=True, text=True, check=True, env=os.environ | environment)
+
+
+steps = [produce([batch() for _ in range(random.randint(1, 4))]) for _ in range(120)]
+steps.append(produce([batch() | {'crcValid': False}]))
+with tempfile.TemporaryDirectory() as folder:
+    script, capture = folder + '/script.json', folder + '/capture.pcapng'
+    with open(script, 'w') as f:
+        json.dump({'mss': 1448, 'steps': steps}, f)
+    run('craft', script, '--output', capture)
+
+    report = ['report', '--format', 'json', capture]
+    one = run(*report, '--threads', '1').stdout
+    seen = json.loads(one)['seen']
+    assert (seen['records'], seen['crcBad']) == (len(written), 1), seen
+    for threads in '2', '3', '8':
+        assert run(*report, '--threads', threads).stdout == one, threads
+    assert run(*report, KPARSE_CPU='baseline').stdout == one
+
+    lines = run('records', '--format', 'ndjson', capture)
+    assert [(r['value'], r['headers']) for r in map(json.loads, lines.stdout.splitlines())] == [
+        (r['value']['text'] * r['value']['times'], r['headers']) for r in written]
+    assert '1 batch with a wrong CRC' in lines.stderr, lines.stderr
+    assert run('records', '--format', 'ndjson', capture, KPARSE_CPU='baseline').stdout == lines.stdout
+
+    findings = json.loads(run(*report, '--lint').stdout)['findings']
+    assert findings == json.loads(run('lint', '--format', 'json', capture).stdout)['findings']
+    assert [f['count'] for f in findings if f['rule'] == 'KP-HDR-TRACE-BAD'] == [sum(r['headers'][0][1] != GOOD for r in written)]
