@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """same_output.py KPARSE: frames of many packets, which threads share, and runs of like records, which have short cuts.
 The numbers are those that went in, and no output depends on threads or on the processor."""
-import json, os, random, subprocess, sys, tempfile
+import json, os, random, resource, subprocess, sys, tempfile
 
 random.seed(1)
 GOOD = '00-' + '1' * 32 + '-' + '2' * 16 + '-01'
@@ -43,6 +43,13 @@ with tempfile.TemporaryDirectory() as folder:
     for threads in '2', '3', '8':
         assert run(*report, '--threads', threads).stdout == one, threads
     assert run(*report, KPARSE_CPU='baseline').stdout == one
+
+    # A thread's stack is as large as the limit says: none can start.
+    def no_threads():
+        resource.setrlimit(resource.RLIMIT_STACK, (1 << 30, 1 << 30))
+        resource.setrlimit(resource.RLIMIT_AS, (1 << 29, 1 << 29))
+    if b'__asan_init' not in open(sys.argv[1], 'rb').read() and resource.getrlimit(resource.RLIMIT_STACK)[1] < 0:
+        assert subprocess.check_output([sys.argv[1], *report, '--threads', '8'], text=True, preexec_fn=no_threads) == one
 
     lines = run('records', '--format', 'ndjson', capture)
     assert [(r['value'], r['headers']) for r in map(json.loads, lines.stdout.splitlines())] == [

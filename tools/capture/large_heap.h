@@ -12,9 +12,11 @@ namespace kparse::capture {
 inline constexpr std::uint64_t large_heap_from_bytes = 16u << 20;
 inline constexpr std::size_t large_heap_from_connections = 64;
 
-/// Asks for large pages (MADV_HUGEPAGE) for the next 64 MiB of the heap. Call it again now and then, for what it has
-/// grown by: that costs nothing unless it has. Where the system has none, or the C library isn't glibc, nothing
-/// happens. For one thread only.
-void use_large_heap() noexcept;
+enum class HeapFor : std::uint8_t { buffers, connections };
+
+/// Asks for large pages (MADV_HUGEPAGE) for the next megabytes of the heap. Call it again now and then, for what it has
+/// grown by: that costs nothing unless it has. Nothing happens where the system has none, address space is limited, or
+/// the C library isn't glibc. For one thread only.
+void use_large_heap(HeapFor) noexcept;
 
 }  // namespace kparse::capture

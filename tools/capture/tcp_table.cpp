@@ -69,7 +69,7 @@ inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
 
 void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   now_ = stamp;
-  if (++stats_.packets % 64 == 0 && live_ >= large_heap_from_connections) use_large_heap();
+  if (++stats_.packets % 64 == 0 && live_ >= large_heap_from_connections) use_large_heap(HeapFor::connections);
   if (!lingering_.empty()) close_lingering();
   Flow& f = guess != nullptr ? *guess : recent_[(s.source.port * 0x9e3779b1u + s.destination.port * 0x85ebca6bu) >> 24];
   if (f.conn == nullptr || f.conn->number_ == Direction::none || !same_end(f.conn->ends_[f.direction], s.source) ||

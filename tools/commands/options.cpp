@@ -183,7 +183,7 @@ void add_capture_options(CLI::App& app, CommonOptions& o) {
         o.threads = static_cast<unsigned>(*n);
         return true;
       },
-      "Threads to work with (from 2 on, files are also read ahead); 0 = as many as there are processors", reading);
+      "Threads to work with (from 2 on, files may be read ahead); 0 = as many as there are processors", reading);
   add_choice(app, "--progress", o.progress, {std::begin(whens), std::end(whens)},
              "A bar on standard error; auto: on a terminal, when it takes over a second", reading);
 

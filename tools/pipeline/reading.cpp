@@ -47,7 +47,7 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
                       const Output* out) {
   Summary s;
   const std::uint64_t size = size_of(captures);
-  if (size >= capture::large_heap_from_bytes) capture::use_large_heap();
+  if (size >= capture::large_heap_from_bytes) capture::use_large_heap(capture::HeapFor::buffers);
   // Three busy threads on two processors are slower than two.
   const unsigned threads = threads_of(options), busy = options.workers ? 2 : 1;
   capture::Capture reader(captures, streams,

@@ -21,6 +21,8 @@ class RecordCounter {
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
   void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
+  /// Uncompressed bytes of the largest compressed batch so far.
+  [[nodiscard]] std::uint64_t largest() const noexcept { return largest_; }
 
  private:
   template <bool shared>
@@ -30,6 +32,7 @@ class RecordCounter {
   const HeaderRegister& names_;
   Scratch scratch_;
   KeyBuilder key_;
+  std::uint64_t largest_ = 0;
   std::uint64_t record_ = 0;  ///< of the newest with headers
 };
 

@@ -7,6 +7,7 @@
 #include <array>
 #include <chrono>
 #include <cstring>
+#include <system_error>
 #include <utility>
 
 #include "kparse/frame_memory.h"
@@ -19,7 +20,8 @@ constexpr std::size_t pack_bytes = 48u << 10;
 constexpr std::size_t least_plain = 2048;  // uncompressed records: fewer bytes are counted faster than handed on
 constexpr std::size_t most_kept =
     1u << 20;  // of a larger frame the fields are copied: one of them would hold on to all
-constexpr std::size_t most_memory = 24u << 20;  // of the packs that are handed on; one may be of any size
+constexpr std::size_t most_field = 4u << 20;    // a larger one isn't copied: the reader counts it
+constexpr std::size_t most_memory = 12u << 20;  // of the packs that are handed on, and of the threads' open batches
 constexpr std::chrono::microseconds vigil{500};
 
 /// Linux may start a thread on the processor of the one that made it, and take ten milliseconds to see that another is
@@ -117,9 +119,21 @@ struct RecordWorkers::Counts {
 };
 
 RecordWorkers::RecordWorkers(unsigned threads, const RecordOptions& options, const HeaderRegister& names)
-    : max_waiting_(2 * threads + 2), own_(std::make_unique<Counts>(options, names)), filling_(std::make_unique<Pack>()) {
-  for (unsigned n = 0; n < threads; ++n) counts_.push_back(std::make_unique<Counts>(options, names));
-  for (auto& c : counts_) send_away(threads_.emplace_back([this, &c] { work(*c); }));
+    : most_threads_(threads),
+      options_(options),
+      names_(names),
+      own_(std::make_unique<Counts>(options, names)),
+      filling_(std::make_unique<Pack>()) {
+  start_one();
+}
+
+void RecordWorkers::start_one() {
+  Counts& counts = *counts_.emplace_back(std::make_unique<Counts>(options_, names_));
+  try {
+    send_away(threads_.emplace_back([this, &counts] { work(counts); }));
+  } catch (const std::system_error&) {  // it only saves time
+    most_threads_ = 0;
+  }
 }
 
 RecordWorkers::~RecordWorkers() { stop(); }
@@ -137,6 +151,7 @@ void RecordWorkers::stop() {
 
 bool RecordWorkers::add(const RecordsSeen& r) {
   if (r.records.size() < least_plain && !begins_compressed(r.records)) return false;
+  if (r.records.size() > most_field) return false;
   filling_->add(r);
   if (filling_->work >= pack_bytes || filling_->memory > most_kept) hand_on();
   return true;
@@ -148,7 +163,7 @@ void RecordWorkers::hand_on() {
     const std::lock_guard lock(mutex_);
     for (std::unique_ptr<Pack>& p : done_) handed_ -= spare_.emplace_back(std::move(p))->memory;
     done_.clear();
-    if (waiting_.size() < max_waiting_ && (handed_ == 0 || handed_ + filling_->memory <= most_memory)) {
+    if (waiting_.size() < 2 * threads_.size() + 2 && handed_ + filling_->memory <= most_memory) {
       handed_ += waiting_.emplace_back(std::move(filling_))->memory;
       awaited_ = false;
     }
@@ -157,6 +172,8 @@ void RecordWorkers::hand_on() {
   if (filling_) {  // all are busy: so is this thread, then
     own_->count(*filling_);
     filling_->clear();
+    const std::uint64_t each = own_->counter.largest() + (256u << 10);  // with the codecs' own
+    if (threads_.size() < most_threads_ && (threads_.size() + 2) * each <= most_memory) start_one();
     return;
   }
   more_.notify_one();

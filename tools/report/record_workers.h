@@ -18,17 +18,17 @@ namespace kparse::report {
 
 struct ReportData;
 
-/// The caller's thread hands records on, and counts some itself where the others don't keep up. Memory: what is handed
-/// on, up to 24 MiB or one records field.
+/// The caller's thread hands records on, and counts some itself where the others don't keep up. Then it
+/// starts one more, unless the batches that it has seen are too large for each thread to hold one.
 class RecordWorkers {
  public:
-  /// `threads`: besides the caller's, at least 1.
+  /// `threads`: at most so many besides the caller's, at least 1.
   RecordWorkers(unsigned threads, const RecordOptions&, const HeaderRegister& names);
   ~RecordWorkers();
   RecordWorkers(const RecordWorkers&) = delete;
   RecordWorkers& operator=(const RecordWorkers&) = delete;
 
-  /// False: the caller is to count them, which takes no longer than handing them on.
+  /// False: the caller is to count them: they are too few to be worth handing on, or too many.
   [[nodiscard]] bool add(const RecordsSeen&);
   /// After the last add: all that was counted goes into `data`.
   void finish(ReportData& data);
@@ -38,11 +38,14 @@ class RecordWorkers {
   struct Counts;
 
   void hand_on();
+  void start_one();
   void stop();
   void work(Counts&);
   std::unique_ptr<Pack> take(bool wait);
 
-  const std::size_t max_waiting_;
+  std::size_t most_threads_;
+  const RecordOptions options_;
+  const HeaderRegister& names_;
   std::unique_ptr<Counts> own_;
   std::vector<std::unique_ptr<Counts>> counts_;
   std::unique_ptr<Pack> filling_;

@@ -28,20 +28,36 @@ class SpareBuffers {
   SpareBuffers(const SpareBuffers&) = delete;
   ~SpareBuffers() { clear(); }
 
-  /// One of at least `bytes` and not much more, or none.
-  Piece take(std::size_t bytes) noexcept {
+  /// One of at least `bytes` and not much more, or none. What is `expected` may be a lie: it counts only while little
+  /// is in use.
+  Piece take(std::size_t bytes, std::size_t expected) noexcept {
+    if (in_use_ < most_bytes) bytes = std::max(bytes, expected);
     if (bytes > most_bytes) return {};
     const std::size_t least = capacity_for(bytes);
     for (std::size_t capacity = least; capacity <= std::min(2 * least, most_bytes); capacity *= 2) {
       Link*& first = lists_[std::countr_zero(capacity)];
       if (!first) continue;
       bytes_ -= capacity;
+      in_use_ += capacity;
       return {reinterpret_cast<std::uint8_t*>(std::exchange(first, first->next)), capacity};
     }
     return {};
   }
+  /// As realloc(), of any piece or none.
+  Piece grow(const Piece& p, std::size_t bytes) noexcept {
+    const std::size_t capacity = capacity_for(bytes);
+    auto* const data = static_cast<std::uint8_t*>(std::realloc(p.data, capacity));
+    if (data) in_use_ += capacity - p.capacity;
+    return {data, capacity};
+  }
+  /// In place of give(), also once the thread's SpareBuffers is gone.
+  static void drop(const Piece& p) noexcept {
+    in_use_ -= std::min(in_use_, p.capacity);  // it may be another thread's
+    std::free(p.data);
+  }
   void give(const Piece& p) noexcept {
-    if (p.capacity > most_bytes) return std::free(p.data);
+    if (p.capacity > most_bytes) return drop(p);
+    in_use_ -= std::min(in_use_, p.capacity);
     if (bytes_ + p.capacity > most_bytes) clear();  // else sizes that nobody wants any more would fill it for ever
     bytes_ += p.capacity;
     Link*& first = lists_[std::countr_zero(p.capacity)];
@@ -62,6 +78,7 @@ class SpareBuffers {
 
   std::array<Link*, std::bit_width(most_bytes)> lists_{};
   std::size_t bytes_ = 0;
+  static inline thread_local std::size_t in_use_ = 0;
 };
 
 }  // namespace kparse::frame

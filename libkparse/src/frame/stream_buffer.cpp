@@ -2,7 +2,6 @@
 #include "frame/stream_buffer.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <cstring>
 
 #include "frame/spare_buffers.h"
@@ -17,7 +16,7 @@ thread_local StreamBuffer::Offer* offered = nullptr;
 
 }  // namespace
 
-StreamBuffer::~StreamBuffer() { std::free(data_); }
+StreamBuffer::~StreamBuffer() { SpareBuffers::drop({data_, capacity_}); }
 
 bool StreamBuffer::make_room(std::size_t more, std::size_t expected) noexcept {
   if (begin_ > 0 && begin_ >= size()) {  // moving costs no more than what was dropped
@@ -26,10 +25,10 @@ bool StreamBuffer::make_room(std::size_t more, std::size_t expected) noexcept {
     begin_ = 0;
     if (capacity_ - end_ >= more) return true;
   }
-  SpareBuffers::Piece p = spare.take(std::max(end_ + more, expected));
-  if (!p.data) {  // what is expected may be a lie: new memory is for what came
-    p.capacity = SpareBuffers::capacity_for(std::max(end_ + more, std::min<std::size_t>(expected, 4096)));
-    p.data = static_cast<std::uint8_t*>(std::realloc(data_, p.capacity));
+  const std::size_t least = std::max(end_ + more, std::min<std::size_t>(expected, 512));
+  SpareBuffers::Piece p = spare.take(least, expected);
+  if (!p.data) {
+    p = spare.grow({data_, capacity_}, least);
     if (!p.data) return false;
   } else if (data_) {
     std::memcpy(p.data, data_, end_);
