@@ -42,7 +42,8 @@ class ConversationState {
       return n < 64 ? (met_early >> n & 1) != 0 : n == met_last;
     }
     void called(std::uint32_t api) {
-      if (api != last_api) settle(api);
+      if (api != last_api) [[unlikely]]
+        settle(api);
       ++last_times;
     }
     [[gnu::noinline]] void settle(std::uint32_t next) {

@@ -92,7 +92,7 @@ void ReportObserver::begin_request(const ConversationInfo& info, const Request& 
   ApiRow& api = data_.apis.row(r.api_key, r.api);
   ++api.requests;
   api.request_bytes += bytes;
-  if (!r.answer_expected) {
+  if (!r.answer_expected) [[unlikely]] {
     ++data_.seen.no_answer_due;
     ++api.no_answer_due;
   }
@@ -105,7 +105,8 @@ void ReportObserver::begin_request(const ConversationInfo& info, const Request& 
 }
 
 void ReportObserver::frame_error(const Frame& frame, const Error& error, bool request) {
-  if (!error) return;
+  if (!error) [[likely]]
+    return;
   ++data_.seen.undecoded;
   if (!frame.whole()) {
     ++data_.seen.incomplete;
@@ -136,7 +137,7 @@ void ReportObserver::begin_response(const ConversationInfo& info, const Response
   ApiRow& api = data_.apis.row(r.api_key, r.api);
   ++api.responses;
   api.response_bytes += bytes;
-  if (!r.expected) {  // answered all the same
+  if (!r.expected) [[unlikely]] {  // answered all the same
     --data_.seen.no_answer_due;
     --api.no_answer_due;
   }
@@ -147,7 +148,8 @@ void ReportObserver::begin_response(const ConversationInfo& info, const Response
 void ReportObserver::end_response(const ConversationInfo& info, const Response& r, const Error& error) {
   frame_error(r.frame, error, false);
   if (r.matched) {
-    if (now_.failed) ++now_.api->failed;
+    if (now_.failed) [[unlikely]]
+      ++now_.api->failed;
     add_latency(info, r);
   }
   now_.reset();
@@ -155,7 +157,8 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
 
 [[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r) {
   ApiRow& api = *now_.api;
-  if (!r.timed()) return api.other_latency.add(r.latency_ns);
+  if (!r.timed()) [[unlikely]]
+    return api.other_latency.add(r.latency_ns);
   const std::int64_t wait = now_.max_wait_ms > 0 ? now_.max_wait_ms * ms : 0;
   // Empty after nearly all the time that the client allowed: the broker had nothing, it was not slow.
   if (now_.may_wait && !now_.data_came && wait > 0 && r.latency_ns >= wait - wait / 10) {
@@ -166,7 +169,8 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
   api.first_byte.add(r.first_byte_ns);
   // A fetch may wait for data as long as the client allows. Only past that, with a margin, it was slow.
   if (now_.may_wait && r.latency_ns < wait + std::max(wait / 2, 50 * ms)) return;
-  if (data_.slowest.may_enter(r.latency_ns)) add_slow(info, r);
+  if (data_.slowest.may_enter(r.latency_ns)) [[unlikely]]
+    add_slow(info, r);
 }
 
 [[gnu::noinline]] void ReportObserver::add_slow(const ConversationInfo& info, const Response& r) {
@@ -222,7 +226,8 @@ void ReportObserver::on_error(const ErrorSeen& e) {
   TopicTable::Slot* const slot = topics_.find(data_.topics, topic);
   if (!slot) return nullptr;
   // The hosts of clients are as many as conversations, so once for each of these is enough.
-  if (now_.client && !now_.client->has_met(slot->uid, produced)) meet(*slot, produced);
+  if (now_.client && !now_.client->has_met(slot->uid, produced)) [[unlikely]]
+    meet(*slot, produced);
   ++slot->row.mentions;
   slot->row.partitions.add(partition);
   return &slot->row;

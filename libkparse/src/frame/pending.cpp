@@ -137,11 +137,11 @@ void PendingTable::answer(std::size_t place) noexcept {
 }
 
 void PendingTable::give_up_all() noexcept {
-  for (std::size_t i = head_; i < entries_.size(); ++i) {
-    if (entries_[i].state == State::waits || entries_[i].state == State::passed)
-      given_up_.push_back(entries_[i].serial);
-    if (entries_[i].state != State::done) close(i - head_, State::done);
-  }
+  given_up_.reserve(given_up_.size() + entries_.size() - head_);
+  for (; head_ < entries_.size(); ++head_)
+    if (const Entry& e = entries_[head_]; e.state == State::waits || e.state == State::passed)
+      given_up_.push_back(e.serial);
+  waiting_ = silent_ = 0;
   drop_front();
 }
 

@@ -32,11 +32,13 @@ class PendingTable {
   /// `one_packet`: it is known that its three stamps are the same.
   [[gnu::always_inline]] void push(const Request& r, bool one_packet = false) noexcept {
     const bool silent = !r.answer_expected;
-    if (silent || entries_.size() - head_ >= limit_ || entries_.size() == entries_.capacity()) make_room(silent);
+    if (silent || entries_.size() - head_ >= limit_ || entries_.size() == entries_.capacity()) [[unlikely]]
+      make_room(silent);
     const Frame& f = r.frame;
     Entry& e = entries_.emplace_back(r);
     if (!one_packet) keep_ends(f, e);
-    if (index_) index_->add(r.correlation_id);
+    if (index_) [[unlikely]]
+      index_->add(r.correlation_id);
     ++(silent ? silent_ : waiting_);
   }
   /// Is it the id of the very first, which waits?

@@ -62,6 +62,7 @@ class StreamBuffer {
     last.stamps.carried = carried;
     last.stamps.now = now;
     std::memcpy(data_ + std::exchange(end_, end_ + b.size()), b.data(), b.size());
+    if (capacity_ - end_ >= 2 * claimed) claim(data_ + end_ + claimed);
     return true;
   }
   /// Its bytes and then these, which aren't added. Empty where there is no room for them.
@@ -84,6 +85,18 @@ class StreamBuffer {
     std::uint64_t offset;
     Stamps stamps;
   };
+  /// A buffer that another thread has read is in that one's cache, which may be far off: each store would wait for it.
+  static constexpr std::size_t claimed = 1536;
+  static void claim(const std::uint8_t* from) noexcept {
+#pragma GCC unroll 24
+    for (std::size_t n = 0; n < claimed; n += 64) {
+#if defined(__x86_64__)
+      asm volatile("prefetchw %0" : : "m"(from[n]));
+#else
+      __builtin_prefetch(from + n, 1);
+#endif
+    }
+  }
   void mark(std::uint64_t offset, const Stamps&, bool one_frame) noexcept;
   [[nodiscard]] bool make_room(std::size_t more, std::size_t expected) noexcept;
 

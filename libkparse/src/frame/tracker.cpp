@@ -302,11 +302,13 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
     r.client_id = text({b.data() + 10, last_null ? 0 : client_id.size()});
     r.body = b.subspan(routine.length);
     r.answer_expected = r.api_key != produce || acks_of(r.version, routine.flexible, r.body) != 0;
-    if (r.correlation_id == last_id) repeats = true;
+    if (r.correlation_id == last_id) [[unlikely]]
+      repeats = true;
     last_id = r.correlation_id;
     pending.push(r, one_packet);
     handler.on_request(r);
-    if (pending.any_given_up()) tell_unanswered(handler);
+    if (pending.any_given_up()) [[unlikely]]
+      tell_unanswered(handler);
   }
   return at;
 }
@@ -330,7 +332,8 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
     r.body = b.subspan(length);
     pending.answer_due();
     handler.on_response(r);
-    if (pending.any_given_up()) tell_unanswered(handler);
+    if (pending.any_given_up()) [[unlikely]]
+      tell_unanswered(handler);
   }
   return at;
 }

@@ -140,7 +140,8 @@ template <bool produce, bool response>
   std::string_view name;
   bool data = false;
   for (const RoutineBody::Part& p : body.parts()) {
-    if (p.topic.id != id) name = cluster_.topic_name(id = p.topic.id);
+    if (p.topic.id != id) [[unlikely]]
+      name = cluster_.topic_name(id = p.topic.id);
     // Member by member, as they were just stored: wider loads would wait.
     if (!id) name = {p.topic.name.data(), p.topic.name.size()};
     if (produce != response && p.records.data()) {
@@ -253,15 +254,16 @@ void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFin
 }
 
 void Interpreter::on_request(const Request& r) {
-  if (!announced_) speaks_kafka();
+  if (!announced_) [[unlikely]]
+    speaks_kafka();
   (void)cluster_.cut_name(r.client_id);
   observer_.begin_request(info_, r);
-  if (state_->user_known) {
+  if (state_->user_known) [[unlikely]] {
     state_->user_known = false;
     observer_.on_principal({.mechanism = state_->mechanism, .user = state_->user});
   }
   Error error = r.frame.error;
-  if (r.known && r.header_whole && r.api && r.api->request) {
+  if (r.known && r.header_whole && r.api && r.api->request) [[likely]] {
     read_body<false>(*r.api->request, r, error);
     if (state_->details) state_->details->request(r);
   } else if (!error) {
@@ -271,11 +273,12 @@ void Interpreter::on_request(const Request& r) {
 }
 
 void Interpreter::on_response(const Response& r) {
-  if (!announced_) speaks_kafka();
+  if (!announced_) [[unlikely]]
+    speaks_kafka();
   observer_.begin_response(info_, r);
   Error error = r.frame.error;
   if (r.matched) {
-    if (r.known && r.header_whole && r.api && r.api->response) {
+    if (r.known && r.header_whole && r.api && r.api->response) [[likely]] {
       read_body<true>(*r.api->response, r, error);
       if (state_->details) state_->details->response(r, state_->errors);
     } else if (!error) {
@@ -287,7 +290,8 @@ void Interpreter::on_response(const Response& r) {
 }
 
 void Interpreter::on_sasl(const SaslToken& t) {
-  if (!announced_) speaks_kafka();
+  if (!announced_) [[unlikely]]
+    speaks_kafka();
   State& s = *state_;
   if (t.frame.from == Side::client && (s.token_awaited || s.mechanism.empty()) && t.frame.whole()) {
     s.token_awaited = false;

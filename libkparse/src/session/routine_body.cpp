@@ -44,7 +44,8 @@ class RoutineReader {
   bool structure() noexcept {
     if constexpr (member < row_after(node)) {
       if constexpr (field_rows[member].versions.has(version) && !field_rows[member].tagged.has(version)) {
-        if (!value<message, version, member>()) return false;
+        if (!value<message, version, member>()) [[unlikely]]
+          return false;
       }
       return structure<message, version, node, row_after(member)>();
     } else if constexpr (message_rows[message].flexible.has(version)) {
@@ -88,7 +89,8 @@ class RoutineReader {
     for (; n > 0; --n) {
       if constexpr (parts) part_ = new (&out_.room[out_.count++]) RoutineBody::Part{.topic = topic_, .records = {}};
       if constexpr (brokers) broker_ = &out_.broker_room[out_.broker_count++];
-      if (!structure<message, version, node>()) return false;
+      if (!structure<message, version, node>()) [[unlikely]]
+        return false;
     }
     return true;
   }
@@ -123,7 +125,8 @@ class RoutineReader {
       part_->records = b;
       return true;
     }
-    if (b.size() > max_name) return false;
+    if (b.size() > max_name) [[unlikely]]
+      return false;
     if constexpr (role == Role::topic) {
       topic_.name = text(b);
       return !b.empty();
