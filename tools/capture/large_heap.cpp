@@ -1,45 +1,57 @@
 // SPDX-License-Identifier: MIT
 #include "capture/large_heap.h"
 
-#ifdef __GLIBC__
+#if defined(__GLIBC__) && __GLIBC_MINOR__ >= 33
 #include <malloc.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include <cstdlib>
-#endif
 
 namespace kparse::capture {
+namespace {
 
-void use_large_heap([[maybe_unused]] HeapFor purpose) noexcept {
-#ifdef __GLIBC__
-  constexpr std::uintptr_t page = std::uintptr_t{2} << 20;
-  const auto limited = [](auto what) {
-    rlimit limit{};
-    return getrlimit(what, &limit) != 0 || limit.rlim_cur != RLIM_INFINITY;
-  };
-  static const bool scarce = limited(RLIMIT_AS) || limited(RLIMIT_DATA);
+constexpr std::uintptr_t large_page = std::uintptr_t{2} << 20;
+
+bool is_limited(int resource) noexcept {
+  rlimit limit{};
+  return getrlimit(resource, &limit) != 0 || limit.rlim_cur != RLIM_INFINITY;
+}
+
+/// Of what the heap has grown by since the last call.
+void advise_heap() noexcept {
+  const auto end = reinterpret_cast<std::uintptr_t>(sbrk(0)) / large_page * large_page;
+  static std::uintptr_t advised = end;
+  if (advised < end) madvise(reinterpret_cast<void*>(advised), end - advised, MADV_HUGEPAGE);
+  advised = end;
+}
+
+}  // namespace
+
+void use_large_heap(HeapFor purpose) noexcept {
+  static const bool scarce = is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA);
   if (scarce) return;
+  advise_heap();
   static int step = 0;  // the heap grows by so much at once: address space, not memory
-  if (const int wanted = (purpose == HeapFor::buffers ? 6 : 64) << 20; wanted > step) {
-    step = wanted;
-    mallopt(M_TOP_PAD, step);
-    mallopt(M_TRIM_THRESHOLD, 2 * step);
-    mallopt(M_MMAP_THRESHOLD, 2 * page);
-  }
-  const auto end = [] { return reinterpret_cast<std::uintptr_t>(sbrk(0)); };
-  static std::uintptr_t advised = 0;
-  if (advised == 0) {
-    advised = end();
-    // The heap's last 2 MiB have small pages already: what is left of them is stepped over, and never touched.
-    [[maybe_unused]] static void* volatile const filler = std::malloc(page - advised % page + page / 8);
-  }
-  const std::uintptr_t now = end(), from = advised / page * page, to = now / page * page;
-  if (now == static_cast<std::uintptr_t>(-1)) return;
-  if (from < to) madvise(reinterpret_cast<void*>(from), to - from, MADV_HUGEPAGE);
-  advised = now;
-#endif
+  const int wanted = (purpose == HeapFor::buffers ? 8 : 64) << 20;
+  if (wanted <= step) return;
+  step = wanted;
+  mallopt(M_TOP_PAD, step);
+  mallopt(M_TRIM_THRESHOLD, 2 * step);
+  // Where the heap grows, malloc touches a small page before any advice can be given, and then all 2 MiB around it have
+  // small ones. So it is made to grow now, and that place is stepped over, by two blocks that nobody touches.
+  static void* volatile fillers[2][2];
+  auto& filler = fillers[purpose == HeapFor::connections];
+  const std::size_t left = mallinfo2().keepcost;
+  mallopt(M_MMAP_THRESHOLD, 16 * large_page);
+  filler[0] = std::malloc(left);
+  advise_heap();
+  filler[1] = std::malloc(large_page - (reinterpret_cast<std::uintptr_t>(filler[0]) + left) % large_page);
+  mallopt(M_MMAP_THRESHOLD, 2 * large_page);
 }
 
 }  // namespace kparse::capture
+#else
+void kparse::capture::use_large_heap(HeapFor) noexcept {}
+#endif
