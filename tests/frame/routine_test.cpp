@@ -6,7 +6,6 @@
 #include <random>
 #include <sstream>
 
-#include "frame/spare_buffers.h"
 #include "kparse/frame_memory.h"
 #include "kparse/tracker.h"
 #include "support.h"
@@ -137,18 +136,6 @@ TEST(FrameMemory, OutlivesLaterFramesAndTheConnection) {
     EXPECT_EQ(text(view), copy);
     EXPECT_FALSE(keep_frame(view).owner);
   }
-}
-
-TEST(SpareBuffers, SizeFieldsThatLieHoldLittle) {
-  constexpr std::size_t mib = 1u << 20;
-  frame::SpareBuffers spare;
-  std::vector<frame::SpareBuffers::Piece> held;
-  for (int n = 0; n < 100; ++n) {
-    spare.give(spare.grow({}, mib));
-    if (const auto p = spare.take(100, mib); p.data) held.push_back(p);
-  }
-  EXPECT_EQ(held.size(), 8u);
-  for (const auto& p : held) spare.give(p);
 }
 
 }  // namespace

@@ -6,3 +6,4 @@ kparse_test(frame_test
 kparse_test(frame_resync_rate_test SOURCES resync_rate_test.cpp ../decode/support.cpp USES kparse_frame kparse_encode kparse_compress)
 find_package(RapidJSON REQUIRED)
 target_include_directories(frame_resync_rate_test SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})
+kparse_test(spare_buffers_test SOURCES spare_buffers_test.cpp USES kparse_frame)

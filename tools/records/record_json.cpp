@@ -26,6 +26,7 @@ class Pen {
   [[gnu::always_inline]] Pen(JsonWriter& w, std::size_t text) : w_(w), at_(w.reserve(text + 10 * (decimal_room + 24))) {
     if (!at_) throw std::bad_alloc();
   }
+  Pen(const Pen&) = delete;
   [[gnu::always_inline]] ~Pen() { w_.commit(at_); }
   [[gnu::always_inline]] Pen& operator<<(std::string_view t) noexcept {
     at_ = static_cast<char*>(std::memcpy(at_, t.data(), t.size())) + t.size();

@@ -18,8 +18,7 @@ namespace {
 
 constexpr std::size_t pack_bytes = 48u << 10;
 constexpr std::size_t least_plain = 2048;  // uncompressed records: fewer bytes are counted faster than handed on
-constexpr std::size_t most_kept =
-    1u << 20;  // of a larger frame the fields are copied: one of them would hold on to all
+constexpr std::size_t most_kept = 1u << 20;     // a larger frame's fields are copied: one would hold on to all
 constexpr std::size_t most_field = 4u << 20;    // a larger one isn't copied: the reader counts it
 constexpr std::size_t most_memory = 12u << 20;  // of the packs that are handed on, and of the threads' open batches
 constexpr std::chrono::microseconds vigil{500};
@@ -184,8 +183,7 @@ void RecordWorkers::hand_on() {
 
 std::unique_ptr<RecordWorkers::Pack> RecordWorkers::take(bool wait) {
   std::unique_lock lock(mutex_);
-  // Waking a thread for each pack would cost the reader, whom all wait for, a tenth of its time: one stays awake a
-  // while.
+  // Waking a thread for each pack would hold up the reader, whom all wait for: one stays awake a while.
   if (wait && !over_ && waiting_.empty() && !awaited_.exchange(true)) {
     lock.unlock();
     const auto until = std::chrono::steady_clock::now() + vigil;

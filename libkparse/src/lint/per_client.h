@@ -13,6 +13,7 @@
 
 namespace kparse::lint {
 
+/// `together`: connections to different brokers are one client's, until it shows that several share address and id.
 enum class Brokers : std::uint8_t { apart, together };
 
 /// Many clients may share an address and a client id. One has, for one purpose, one connection to a broker at a time:
@@ -28,7 +29,7 @@ class PerClient {
     std::shared_ptr<Client>& client = open_[c];
     if (!client) [[unlikely]] {
       client = choose(c);
-      client->connections[std::string(c.server())] = &c;
+      client->connections[client->server = c.server()] = &c;
     }
     return client->value;
   }
@@ -37,10 +38,8 @@ class PerClient {
     return client ? &(*client)->value : nullptr;
   }
   void close(const Conn& c) {
-    if (const auto* const client = open_.find(c)) {
-      auto& all = (*client)->connections;
-      if (const auto at = all.find(c.server()); at != all.end() && at->second == &c) all.erase(at);
-    }
+    if (const auto* const client = open_.find(c))
+      std::erase_if((*client)->connections, [&c](const auto& to) { return to.second == &c; });
     open_.drop(c);
   }
 
@@ -48,6 +47,7 @@ class PerClient {
   static constexpr std::size_t max_namesakes = 16;
   struct Client {
     T value{};
+    std::string server;                                           ///< of its newest connection
     std::map<std::string, const Conn*, std::less<>> connections;  ///< by server: the newest, until it is closed
   };
 
@@ -55,6 +55,7 @@ class PerClient {
     auto* const namesakes = clients_.get(joined({client_key(c), brokers_ == Brokers::apart ? c.server() : ""}), room_);
     if (!namesakes) return std::make_shared<Client>();
     for (const auto& client : *namesakes) {
+      if (namesakes->size() > 1 && client->server != c.server()) continue;
       // One side's end is enough: the other's needn't come, or nothing that tells of it was captured.
       const auto at = client->connections.find(c.server());
       if (at == client->connections.end() || at->second->is_ended()) return client;

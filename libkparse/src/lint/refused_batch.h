@@ -51,13 +51,17 @@ class TooLargeRule : public Rule {
     const PartitionKey key = of_client(field_.key);
     RefusedBatches* const refused = refused_.find(key);
     if (!refused || r.frame.first.time_ns < refused->first.at.time_ns) return;  // sent before the refusal came
+    // Two connections that were open side by side, and still are, may be those of two clients with one id.
+    if (const Conn* const c = desk_.conn(refused->first.conversation);
+        c && c != &conn() && !c->is_ended() && conn().opened.time_ns < refused->first.at.time_ns)
+      return;
     if (field_.bytes >= refused->bytes) {
       refused->next_bytes = field_.bytes;
       refused->next = {conn().number, r.serial};
     } else if (refused->records > 1) {
       if (field_.records < refused->records) {
         tell(&TooLargeRule::splits, *refused);
-        split_.get(key, room_);
+        if (Stamp* const at = split_.get(key, room_)) *at = r.frame.first;
       }
       refused_.erase(key);
     } else if (!refused->smaller) {
@@ -74,7 +78,8 @@ class TooLargeRule : public Rule {
     RefusedBatches* refused = refused_.find(key);
     if (refused && refused->smaller == request) {
       // That it splits mustn't be all that is said where a record is lost in the end.
-      if (large || split_.find(key)) tell(&TooLargeRule::too_large, *refused);
+      const Stamp* const split = split_.find(key);
+      if (large || (split && seconds_between(*split, refused->first.at) < 60)) tell(&TooLargeRule::too_large, *refused);
       refused_.erase(key);
       refused = nullptr;
     }
@@ -123,7 +128,7 @@ class TooLargeRule : public Rule {
   Room room_{*this, "refused batches"};
   PerConn<BySerial<SentBatches>> sent_;
   Bounded<PartitionKey, RefusedBatches, KeyHash> refused_;
-  Bounded<PartitionKey, bool, KeyHash> split_;
+  Bounded<PartitionKey, Stamp, KeyHash> split_;
   SentBatches field_;
   bool field_open_ = false;
 };

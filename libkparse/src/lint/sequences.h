@@ -44,6 +44,7 @@ class SequenceRule : public Rule {
   SequenceRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
     room_for_producers_.same_as(family_.head().room_for_producers_);
     room_for_ids_.same_as(family_.head().room_for_ids_);
+    room_for_batches_.same_as(family_.head().room_for_batches_);
   }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch) | these(Hook::end_request); }
@@ -78,13 +79,17 @@ class SequenceRule : public Rule {
           .contents = contents,
           .size = batch.payload.size(),
           .order = p->batches};
-    waiting_[conn()].add(r->serial, {key, p->batches});
+    const std::pair request(conn().number, r->serial);
+    if (std::exchange(request_, request) != request) batches_ = 0;
+    const bool kept = room_for_batches_.beside(batches_++);  // each partition of the answer looks at all of them
+    if (kept) waiting_[conn()].add(r->serial, {key, p->batches});
     p->conn = conn().number;
     p->at_ns = std::max(p->at_ns, r->frame.first.time_ns);
     if (v.what == SequenceVerdict::What::wrong) {
       const WrongSequence w{topic(b.topic),      b.partition, batch.producer_id, batch.producer_epoch,
                             batch.base_sequence, v.due,       r->frame.first};
-      doubtful ? doubts_[conn()].add(r->serial, {w, partition_key(b.topic, b.partition), losses()}) : tell(w);
+      if (!doubtful) tell(w);
+      if (doubtful && kept) doubts_[conn()].add(r->serial, {w, partition_key(b.topic, b.partition), losses()});
     } else if (v.what != SequenceVerdict::What::fine) {
       for (SequenceRule* rule : family_) rule->judged(b, v);
     }
@@ -141,7 +146,7 @@ class SequenceRule : public Rule {
   void on_gap(const Conn& c, const Gap&) override { lost(c); }
   void on_resync(const Conn& c, Side, std::uint64_t) override { lost(c); }
   void on_close(const Conn& c, const Stamp&) override {
-    if (const auto* const doubts = doubts_.find(c)) {
+    if (const auto* const doubts = doubts_.find(c); doubts && c.is_ended()) {
       doubts->each([&](std::uint64_t, const Doubt& d) {
         if (d.losses == losses()) tell(d.wrong);
       });
@@ -278,6 +283,9 @@ class SequenceRule : public Rule {
   Family<SequenceRule> family_{*this, desk_, all_hooks};
   Room room_for_producers_{*this, "producers of a partition", 100'000};
   Room room_for_ids_{*this, "producer ids"};
+  Room room_for_batches_{*this, "a request's batches", 2000};
+  std::pair<std::uint64_t, std::uint64_t> request_;  ///< connection and serial of the newest
+  std::size_t batches_ = 0;                          ///< of it
   Bounded<Key, Producer, Hash> producers_;
   Bounded<std::uint64_t, Init> inits_;
   PerConn<BySerial<std::pair<Key, std::uint64_t>>> waiting_;  ///< with Sent::order

@@ -70,7 +70,7 @@ class CoordLoop final : public Rule {
 
   Room room_for_asked_{*this, "a client's groups and transactional ids"};
   Room room_for_named_{*this, "clients with a coordinator"};
-  PerClient<Bounded<std::string, State>> states_{*this, "clients between connections", Brokers::together};
+  PerClient<Bounded<std::string, State>> states_{*this, "clients", Brokers::together};
   Bounded<std::string, Named> named_;
 };
 

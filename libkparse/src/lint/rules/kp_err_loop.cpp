@@ -112,8 +112,8 @@ class ErrLoop final : public Rule {
 
   Room room_for_errors_{*this, "a client's errors"};
   Room room_for_members_{*this, "a client's group members"};
-  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients between connections", Brokers::together};
-  PerClient<Bounded<std::string, std::int32_t>> generations_{*this, "clients with group members between connections"};
+  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients", Brokers::together};
+  PerClient<Bounded<std::string, std::int32_t>> generations_{*this, "clients with group members"};
 };
 
 }  // namespace

@@ -90,7 +90,7 @@ class FetchStuck final : public Rule {
   };
   using Partitions = FlatTable<PartitionKey, State, KeyHash>;
   Room room_{*this, "a connection's partitions"};
-  PerClient<Partitions> partitions_{*this, "clients between connections"};
+  PerClient<Partitions> partitions_{*this, "clients"};
   FetchedBatches batches_;
 };
 

@@ -41,7 +41,7 @@ class LsoStuck final : public Rule {
       *s = {.topic = {}, .offset = p.last_stable_offset, .since = frames().response->frame.first};
     if (s->topic.empty() || s->topic != p.topic.name) s->topic = topic(p.topic);
     s->high_watermark = p.high_watermark;
-    if (of_session_ == desk_.responses()) sessions_[conn()].open.get(key, room_);
+    if (of_session_ == desk_.responses()) sessions_[conn()].open.get(key, room_for_open_);
     still_there(*s, p.partition);
   }
   // An incremental answer leaves out what hasn't changed (KIP-227).
@@ -49,7 +49,9 @@ class LsoStuck final : public Rule {
     Session* const session = r.api_key == 1 ? sessions_.find(c) : nullptr;
     if (!session) return;
     if (e || of_session_ != desk_.responses() || c.lost[0] || c.lost[1]) return sessions_.drop(c);
-    if (seconds_between(session->looked, r.frame.first) < 1) return;
+    // At most once a second, and 16 partitions for each answer.
+    if (16 * ++session->answers < session->open.size() || seconds_between(session->looked, r.frame.first) < 1) return;
+    session->answers = 0;
     session->looked = r.frame.first;
     for (const auto& [key, unused] : session->open)
       if (State* const s = stuck_.find(key); s && s->response != desk_.responses()) still_there(*s, key.partition);
@@ -66,6 +68,7 @@ class LsoStuck final : public Rule {
   struct Session {
     Bounded<PartitionKey, bool, KeyHash> open;  ///< its partitions with an open transaction
     Stamp looked;
+    std::size_t answers = 0;  ///< since
   };
 
   [[nodiscard]] PartitionKey key_of(const TopicRef& t, std::int32_t partition) const noexcept {
@@ -82,6 +85,7 @@ class LsoStuck final : public Rule {
     });
   }
 
+  Room room_for_open_{*this, "a session's partitions with open transactions", 1000};
   PerConn<Session> sessions_;
   std::uint64_t of_session_ = 0;  ///< the newest answer that was, by Desk::responses()
   Room room_{*this, "partitions with open transactions", 100'000};

@@ -82,7 +82,7 @@ class MetaStorm final : public Rule {
     return seconds > option(1) ? static_cast<double>(s.requests - s.before - 1) / seconds : 0;
   }
 
-  PerClient<Run> runs_{*this, "clients between connections", Brokers::together};
+  PerClient<Run> runs_{*this, "clients", Brokers::together};
   std::string topics_;
   std::uint64_t more_ = 0;
 };

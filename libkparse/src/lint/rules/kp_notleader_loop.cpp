@@ -23,11 +23,10 @@ class NotLeaderLoop final : public Rule {
     if (!about_leader(e.code) || e.partition < 0 || !r || !r->matched) return;
     const PartitionKey key = named_key(e.topic, e.partition);
     Partitions* const partitions = told_.get(client_key(conn()), room_for_clients_);
-    Told* const told = partitions ? partitions->get(key, room_for_partitions_) : nullptr;
+    Refusers* const refusers = partitions ? partitions->get(key, room_for_partitions_) : nullptr;
+    Told* const told = refusers ? refusers->get(std::string(conn().server()), room_for_refusers_) : nullptr;
     if (!told) return;
-    if (told->server != conn().server()) {
-      *told = {};
-      told->server = conn().server();
+    if (!std::exchange(told->seen, true)) {
       if (const Cluster::Leader* const before = desk_.cluster().leader(e.topic, e.partition)) {
         told->leader = told->was = before->node;
         told->epoch = before->epoch;
@@ -61,24 +60,25 @@ class NotLeaderLoop final : public Rule {
   void on_leader(const LeaderTold& l) override {
     if (l.leader < 0 || told_.empty()) return;
     Partitions* const partitions = told_.find(client_key(conn()));
-    Told* const told = partitions ? partitions->find(named_key(l.topic, l.partition)) : nullptr;
-    if (!told) return;
-    if (l.leader == told->leader && l.leader_epoch <= told->epoch) return;  // no news
-    told->only_epoch = l.leader == told->was;
-    told->other = told->leader >= 0 || serves(l.leader, told->server) == Serves::no;
-    told->leader = l.leader;
-    told->epoch = l.leader_epoch;
-    told->at = frames().response->frame.first;
+    Refusers* const refusers = partitions ? partitions->find(named_key(l.topic, l.partition)) : nullptr;
+    if (!refusers) return;
+    for (auto& [server, told] : *refusers) {
+      if (l.leader == told.leader && l.leader_epoch <= told.epoch) continue;  // no news
+      told.only_epoch = l.leader == told.was;
+      told.other = told.leader >= 0 || serves(l.leader, server) == Serves::no;
+      told.leader = l.leader;
+      told.epoch = l.leader_epoch;
+      told.at = frames().response->frame.first;
+    }
   }
 
   void on_close(const Conn& c, const Stamp&) override { counts_.close(c); }
 
  private:
   struct Told {
-    bool other = false, only_epoch = false;
+    bool seen = false, other = false, only_epoch = false;
     std::int32_t leader = -1, epoch = -1;
     std::int32_t was = -1;  ///< the leader before its first refusal
-    std::string server;     ///< that refuses
     Stamp at;
   };
   struct Count {
@@ -86,7 +86,8 @@ class NotLeaderLoop final : public Rule {
     std::uint64_t times = 0, serial = 0;
     bool spoke = false;
   };
-  using Partitions = Bounded<PartitionKey, Told, KeyHash>;
+  using Refusers = Bounded<std::string, Told>;  ///< by server
+  using Partitions = Bounded<PartitionKey, Refusers, KeyHash>;
   enum class Serves { yes, no, unknown };
 
   /// Is broker `node` at `server` ("ip:port")? Names of hosts can't be compared with addresses.
@@ -105,8 +106,9 @@ class NotLeaderLoop final : public Rule {
 
   Room room_for_clients_{*this, "clients"};
   Room room_for_partitions_{*this, "a client's partitions"};
+  Room room_for_refusers_{*this, "brokers that refuse a partition", 32};
   Bounded<std::string, Partitions> told_;
-  PerClient<Bounded<PartitionKey, Count, KeyHash>> counts_{*this, "clients between connections"};
+  PerClient<Bounded<PartitionKey, Count, KeyHash>> counts_{*this, "clients of a server"};
 };
 
 }  // namespace
