@@ -33,8 +33,8 @@ class SpareBuffers {
   Piece take(std::size_t bytes, std::size_t expected) noexcept {
     if (in_use_ < most_bytes) bytes = std::max(bytes, expected);
     if (bytes > most_bytes) return {};
-    const std::size_t least = capacity_for(bytes);
-    for (std::size_t capacity = least; capacity <= std::min(2 * least, most_bytes); capacity *= 2) {
+    const std::size_t smallest = capacity_for(bytes);
+    for (std::size_t capacity = smallest; capacity <= std::min(2 * smallest, most_bytes); capacity *= 2) {
       Link*& first = lists_[std::countr_zero(capacity)];
       if (!first) continue;
       bytes_ -= capacity;

@@ -25,10 +25,10 @@ bool StreamBuffer::make_room(std::size_t more, std::size_t expected) noexcept {
     begin_ = 0;
     if (capacity_ - end_ >= more) return true;
   }
-  const std::size_t least = std::max(end_ + more, std::min<std::size_t>(expected, 512));
-  SpareBuffers::Piece p = spare.take(least, expected);
+  const std::size_t smallest = std::max(end_ + more, std::min<std::size_t>(expected, 512));
+  SpareBuffers::Piece p = spare.take(smallest, expected);
   if (!p.data) {
-    p = spare.grow({data_, capacity_}, least);
+    p = spare.grow({data_, capacity_}, smallest);
     if (!p.data) return false;
   } else if (data_) {
     std::memcpy(p.data, data_, end_);
