@@ -9,5 +9,5 @@ kit=$root/../shared/bench
 work=$root/build/bench
 mkdir -p "$work"
 [ -x "$work/bin/refwalk" ] || "$kit/setup.sh" "$work/bin"
-[ -e "$work/captures/none.pcap" ] || "$kit/captures.sh" "$work/bin" "$work/captures"
+[ -e "$work/captures/none.pcap" ] || "$kit/captures.sh" "$work/bin" "$work/captures" 4
 exec "$kit/compare.py" --kparse "$root/build/release/bin/kparse" --bin "$work/bin" --captures "$work/captures" --tshark "$@"
