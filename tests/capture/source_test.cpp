@@ -303,7 +303,7 @@ TEST(Window, GoesOnWhereAnotherThreadTakesOver) {
   for (std::uint64_t n = 0, at = 0; source.by_another < 100; ++n) {
     ASSERT_LT(at, 1ull << 32);
     ASSERT_EQ(w.offset(), at);
-    const std::size_t size = 1 + n * 7919 % (3 * ReadAhead::headroom);
+    const std::size_t size = 1 + n * 7919 % (3 * Piece::headroom);
     const Bytes got(w.need(size), size);
     ASSERT_TRUE(std::ranges::all_of(got, [&at](std::uint8_t b) { return b == at++ % 251; })) << at;
     w.consume(size);

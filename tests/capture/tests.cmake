@@ -5,7 +5,7 @@ if(KPARSE_TOOLS)
   pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 
   kparse_test(capture_source_test
-    SOURCES source_test.cpp pcapng_test.cpp timeline_test.cpp filter_test.cpp
+    SOURCES source_test.cpp pcapng_test.cpp timeline_test.cpp turns_test.cpp filter_test.cpp
     USES kparse_tool_capture ZLIB::ZLIB PkgConfig::ZSTD)
   kparse_test(capture_decoder_test SOURCES decoder_test.cpp fragments_test.cpp USES kparse_tool_capture)
   kparse_test(capture_tcp_test

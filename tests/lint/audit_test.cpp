@@ -105,8 +105,9 @@ TEST(Libraries, ByTheirDefaultClientId) {
   ASSERT_NE(k.library, nullptr);
   EXPECT_EQ(k.version, "1.4.7");
   EXPECT_TRUE(k.guessed);
+  EXPECT_EQ(library_of("", "", "kafka-python-producer-1").library, k.library);
   EXPECT_EQ(library_of("", "", "consumer-billing-12").library->name, "Apache Kafka Java client");
-  for (const char* id : {"producer-", "consumer-billing", "producer-1a", "kafka-python-producer-1", "sarama2", ""})
+  for (const char* id : {"producer-", "consumer-billing", "producer-1a", "sarama2", ""})
     EXPECT_EQ(library_of("", "", id).library, nullptr) << id;
 }
 
@@ -132,6 +133,7 @@ struct Talk {
   explicit Talk(AuditObserver& o, std::uint64_t number, std::string_view from = "10.0.0.1:5000") : observer(o) {
     info.number = number;
     info.client = from;
+    info.syn_seen = true;
     info.server = "10.0.0.9:9092";
   }
   void ask(std::int16_t key, std::int16_t version, std::string_view client_id, std::int64_t at = 0) {
@@ -141,7 +143,6 @@ struct Talk {
     r.version = version;
     r.client_id = client_id;
     r.client_id_null = false;
-    r.frame.offset = offset++;
     r.frame.first.time_ns = r.frame.completed.time_ns = at;
     observer.begin_request(info, r);
   }
@@ -151,7 +152,6 @@ struct Talk {
   }
   AuditObserver& observer;
   ConversationInfo info;
-  std::uint64_t offset = 0;
 };
 
 TEST(Observer, SoftwareIsOfAllConnectionsOfTheClient) {
@@ -161,6 +161,7 @@ TEST(Observer, SoftwareIsOfAllConnectionsOfTheClient) {
   first.ask(18, 3, "billing", 1);
   observer.on_client_software({.name = "librdkafka", .version = "2.0.2"});
   first.close();
+  second.info.syn_seen = false;
   second.ask(1, 11, "billing", 9);
   second.ask(1, 11, "billing", 5);
   second.close();
@@ -225,7 +226,7 @@ TEST(Observer, PrincipalAndWhatIsUnseen) {
   const Cluster cluster;
   AuditObserver observer(cluster);
   Talk t(observer, 0);
-  t.offset = 17;   // begun in mid-stream
+  t.info.syn_seen = false;
   t.ask(36, 1, "a");
   observer.on_principal({.mechanism = "PLAIN", .user = "alice"});
   observer.on_close(t.info, {});
@@ -256,6 +257,20 @@ TEST(Observer, IsBounded) {
   const Seen seen = observer.finish();
   EXPECT_EQ(seen.clients.size(), AuditObserver::max_ids_of_a_connection);
   EXPECT_EQ(seen.unseen.calls_left_out, 6000 - AuditObserver::max_calls + 200 - (AuditObserver::max_ids_of_a_connection - 1));
+}
+
+TEST(Observer, SomeLibrariesAskOnOneConnectionOnly) {
+  const Cluster cluster;
+  AuditObserver observer(cluster);
+  Talk first(observer, 0), second(observer, 1, "10.0.0.1:5001");
+  first.ask(18, 3, "edge");
+  observer.on_client_software({.name = "platformatic-kafka", .version = "1.35.0"});
+  first.close();
+  second.ask(24, 5, "edge");
+  second.close();
+  const Seen seen = observer.finish();
+  ASSERT_EQ(seen.clients.size(), 1u);
+  EXPECT_FALSE(seen.clients[0].who.inter_broker);
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """same_output.py KPARSE: frames of many packets, which threads share, and runs of like records, which have short cuts.
 The numbers are those that went in, and no output depends on threads or on the processor."""
-import json, os, random, resource, subprocess, sys, tempfile
+import gzip, json, os, random, resource, select, subprocess, sys, tempfile, time
 
 random.seed(1)
 GOOD = '00-' + '1' * 32 + '-' + '2' * 16 + '-01'
@@ -28,7 +28,7 @@ def run(*arguments, **environment):
     return subprocess.run([sys.argv[1], *arguments], capture_output=True, text=True, check=True, env=os.environ | environment)
 
 
-steps = [produce([batch() for _ in range(random.randint(1, 4))]) for _ in range(120)]
+steps = [produce([batch() for _ in range(random.randint(1, 4))]) for _ in range(400)]
 steps.append(produce([batch() | {'crcValid': False}]))
 with tempfile.TemporaryDirectory() as folder:
     script, capture = folder + '/script.json', folder + '/capture.pcapng'
@@ -42,6 +42,20 @@ with tempfile.TemporaryDirectory() as folder:
     assert (seen['records'], seen['crcBad']) == (len(written), 1), seen
     for threads in '2', '3', '8':
         assert run(*report, '--threads', threads).stdout == one, threads
+    assert os.path.getsize(capture) > 4 << 20  # threads read on their own from the second MiB on
+    data = open(capture, 'rb').read()
+    with gzip.open(capture + '.gz', 'wb', 1) as f:
+        f.write(data)
+    assert json.loads(run(*report[:-1], capture + '.gz', '--threads', '3').stdout)['seen'] == seen
+
+    # Whichever thread waits for the pipe, an interrupt ends the reading.
+    for size in range(2 << 20, 4 << 20, 270_000):
+        with subprocess.Popen([sys.argv[1], *report[:-1], '--threads', '3', '-'], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as p:
+            p.stdin.write(data[:size])
+            time.sleep(.1)
+            p.terminate()
+            assert select.select([p.stdout], [], [], 60)[0] and json.load(p.stdout)['seen']['records'] > 0
+
     assert run(*report, KPARSE_CPU='baseline').stdout == one
 
     # A thread's stack is as large as the limit says: none can start.

@@ -18,14 +18,10 @@ JudgedClient judge_one(const Client& client, std::size_t target) {
   j.client = &client;
   j.library = library_of(client.who.software, client.who.software_version, client.who.client_id);
   for (const auto& [key, call] : client.calls) {
-    j.calls.emplace_back(&call, judge(call, client.negotiates, target));
+    j.calls.emplace_back(&call, judge(call, client, target));
     j.verdict = std::max(j.verdict, j.calls.back().second.verdict);
   }
-  for (const std::size_t release : judged_releases()) {
-    Verdict v = Verdict::ok;
-    for (const auto& [key, call] : client.calls) v = std::max(v, judge(call, client.negotiates, release).verdict);
-    j.releases.push_back(v);
-  }
+  j.releases = verdicts_by_release(client);
   const bool old = std::any_of(j.calls.begin(), j.calls.end(), [](const auto& c) { return c.second.reason == Reason::too_old; });
   if (old && !client.who.inter_broker) j.fix = fix_for(j.library);
   return j;
@@ -70,7 +66,8 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     for (const auto& [call, judged] : j.calls) {
       limit = limit || judged.reason == Reason::brokers_limit;
       const Api* api = find_api(call->api_key);
-      later = later || (api && judged.verdict == Verdict::ok && call->version > support(*api, audit.target).stable.hi);
+      later = later || (api && api->key != key_api_versions && judged.verdict == Verdict::ok &&
+                        call->version > support(*api, audit.target).stable.hi);
     }
     limited += limit;
     too_new += later;
@@ -121,6 +118,9 @@ Verdict worst(const Audit& audit) noexcept {
   Verdict v = Verdict::ok;
   for (const JudgedClient& j : audit.clients)
     if (!j.client->who.inter_broker) v = std::max(v, j.verdict);
+  for (const Blind& b : audit.blind)
+    if (b.what == "tls" || b.what == "answersOnly" || b.what == "clients" || b.what == "calls")
+      v = std::max(v, Verdict::unknown);
   return v;
 }
 

@@ -41,7 +41,7 @@ struct Audit {
 /// `span_ns`: of the capture, -1 unknown. What it returns refers to `seen`.
 [[nodiscard]] Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns);
 
-/// The worst verdict of clients; brokers among themselves don't count.
+/// The worst verdict of clients; brokers among themselves don't count. At least unknown where some can't be seen.
 [[nodiscard]] Verdict worst(const Audit&) noexcept;
 
 /// "target", "clients", "blind", of an open object.

@@ -9,8 +9,8 @@ namespace kparse::audit {
 namespace {
 
 std::string name_or_key(std::int16_t key) {
-  const Api* api = find_api(key);
-  return api ? std::string(api->name) : std::to_string(key);
+  const std::string_view name = name_of_api(key);
+  return !name.empty() ? std::string(name) : std::to_string(key);
 }
 
 void since(JsonWriter& json, const Judged& j) {

@@ -2,8 +2,11 @@
 #include "audit/audit_observer.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
+#include "audit/verdict.h"
+#include "kparse/between_brokers.h"
 #include "story/people.h"
 
 namespace kparse::audit {
@@ -25,17 +28,21 @@ void add(Calls& to, const Call& from, std::size_t most, std::uint64_t& left_out)
   if (story::earlier(from.first, c.first)) c.first = from.first;
   if (story::earlier(c.last, from.last)) c.last = from.last;
   c.brokers_limit = c.brokers_limit && from.brokers_limit;
+  c.start_seen = c.start_seen || from.start_seen;
+}
+
+/// Can connections without ApiVersions be those of a client that sent one?
+bool may_be_of(const Client& unintroduced, const Identity& who) {
+  const std::string& user = unintroduced.who.principal;
+  if (!user.empty() && user != who.principal) return false;
+  const bool asks_every_time =
+      !who.inter_broker && (who.software == "apache-kafka-java" || who.software == "librdkafka" ||
+                            who.software.starts_with("confluent-kafka"));
+  return !asks_every_time ||
+         std::ranges::none_of(unintroduced.calls, [](const auto& c) { return c.second.start_seen; });
 }
 
 }  // namespace
-
-bool between_brokers(std::int16_t key) noexcept {
-  // LeaderAndIsr, StopReplica, UpdateMetadata, ControlledShutdown; WriteTxnMarkers; the quorum's own; AlterPartition;
-  // Envelope, FetchSnapshot; BrokerRegistration, BrokerHeartbeat; AllocateProducerIds; ControllerRegistration;
-  // AssignReplicasToDirs; the state of share groups; UpdateRaftVoter.
-  constexpr std::int16_t keys[] = {4, 5, 6, 7, 27, 52, 53, 54, 56, 58, 59, 62, 63, 67, 70, 73, 82, 83, 84, 85, 86, 87};
-  return std::find(std::begin(keys), std::end(keys), key) != std::end(keys);
-}
 
 AuditObserver::Speaker* AuditObserver::speaker(Open& open, const Request& r) {
   const auto key = std::pair(!r.client_id_null, story::clipped(r.client_id));
@@ -49,7 +56,7 @@ void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
   Open& open = open_[c.number];
   at_ = &open;
   says_ = nullptr;
-  if (!open.requests && r.frame.offset == 0 && r.frame.offset_exact) open.from_start = true;
+  open.past_versions = open.past_versions || r.api_key != key_api_versions;
   open.requests = true;
   if (!r.header_whole) {
     ++unseen_.other_requests;
@@ -60,12 +67,17 @@ void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
     ++unseen_.calls_left_out;
     return;
   }
-  if (between_brokers(r.api_key)) open.inter_broker = true;
+  if (between_brokers(r)) open.inter_broker = true;
   if (r.api_key == key_api_versions) says_->asked_versions = true;
   const Stamp at = story::time_of(r.frame);
   Stamp first = r.frame.first;
   first.time_ns = at.time_ns;
-  Call call{.api_key = r.api_key, .version = r.version, .count = 1, .first = first, .last = first, .brokers_limit = true};
+  Call call{.api_key = r.api_key,
+            .version = r.version,
+            .count = 1,
+            .first = first,
+            .last = first,
+            .start_seen = c.syn_seen && !open.lost};
   // What the broker told by the time of the call: answers come before what they lead to.
   const Cluster::Advertised* range = cluster_.advertised(c.server, r.api_key);
   call.brokers_limit = range && r.version >= range->highest;
@@ -93,15 +105,28 @@ void AuditObserver::on_fetch_asked(const FetchAsked& f) {
   if (at_ && f.replica_id >= 0) at_->inter_broker = true;
 }
 
-void AuditObserver::on_sasl(const ConversationInfo& c, const SaslToken&) {
+void AuditObserver::on_sasl(const ConversationInfo& c, const SaslToken& t) {
   at_ = &open_[c.number];
   says_ = nullptr;
+  const bool client = t.frame.from == Side::client;
+  (client ? at_->requests : at_->responses) = true;
+  if (client && !std::exchange(at_->past_versions, true) && c.syn_seen && !at_->lost && !t.frame.data.empty() &&
+      t.frame.data[0] == 0x60)
+    at_->raw_gssapi = t.frame.first;
 }
 
-void AuditObserver::on_gap(const ConversationInfo&, const Gap& g) { unseen_.lost_bytes += g.bytes; }
+void AuditObserver::on_gap(const ConversationInfo& c, const Gap& g) {
+  unseen_.lost_bytes += g.bytes;
+  if (g.from == Side::client) open_[c.number].lost = true;
+}
 
 void AuditObserver::merge(const ConversationInfo& c, Open& open) {
   const std::string host(story::host_of(c.proxied.empty() ? c.client : c.proxied));
+  if (const std::optional<Stamp>& at = open.raw_gssapi) {
+    Speaker& s = open.speakers.empty() ? open.speakers[{}] : open.speakers.begin()->second;
+    add(s.calls, {.api_key = key_raw_gssapi, .version = 0, .count = 1, .first = *at, .last = *at}, max_calls,
+        unseen_.calls_left_out);
+  }
   for (auto& [id, s] : open.speakers) {
     const Identity who{.inter_broker = open.inter_broker, .client_id = id.second, .client_id_null = !id.first,
                        .software = s.software, .software_version = s.software_version, .principal = open.principal};
@@ -125,33 +150,38 @@ void AuditObserver::on_close(const ConversationInfo& c, Stamp) {
   const auto at = open_.find(c.number);
   if (at == open_.end()) return;
   Open& open = at->second;
-  if (!open.requests) ++unseen_.answers_only;
-  if (!open.responses) ++unseen_.requests_only;
-  if (open.requests && !open.from_start) ++unseen_.begun_before;
+  if (open.responses && !open.requests) ++unseen_.answers_only;
+  if (open.requests && !open.responses) ++unseen_.requests_only;
+  if (open.requests && !c.syn_seen) ++unseen_.begun_before;
   merge(c, open);
   open_.erase(at);
 }
 
+void AuditObserver::join(Client& row, const Client& more) {
+  for (const std::string& host : more.hosts)
+    if (row.hosts.size() < max_hosts) row.hosts.insert(host);
+  row.negotiates = row.negotiates || more.negotiates;
+  for (const auto& [key, call] : more.calls) add(row.calls, call, max_calls, unseen_.calls_left_out);
+}
+
 Seen AuditObserver::finish() {
-  // A software that one connection told is that of the same client id at the same host, if it told just one.
-  std::map<std::pair<std::string, std::string>, std::set<std::pair<std::string, std::string>>> software;
-  for (const auto& [key, client] : clients_)
-    if (!client.who.software.empty())
-      software[{key.second, client.who.client_id}].emplace(client.who.software, client.who.software_version);
-  std::map<Identity, Client> rows;
-  for (auto& [key, client] : clients_) {
-    Identity who = client.who;
-    if (who.software.empty()) {
-      const auto told = software.find({key.second, who.client_id});
-      if (told != software.end() && told->second.size() == 1)
-        std::tie(who.software, who.software_version) = *told->second.begin();
-    }
-    Client& row = rows[who];
-    row.who = who;
-    for (const std::string& host : client.hosts)
-      if (row.hosts.size() < max_hosts) row.hosts.insert(host);
-    row.negotiates = row.negotiates || client.negotiates;
-    for (const auto& [name, call] : client.calls) add(row.calls, call, max_calls, unseen_.calls_left_out);
+  // Connections without ApiVersions are of the client that sent one with that id from that host, if there is just one.
+  const auto name = [](const auto& key) { return std::tuple(key.second, key.first.client_id, key.first.inter_broker); };
+  std::multimap<std::tuple<std::string, std::string, bool>, Client*> introduced;
+  for (auto& [key, client] : clients_)
+    if (client.negotiates) introduced.emplace(name(key), &client);
+  std::erase_if(clients_, [&](const auto& c) {
+    const auto [first, last] = introduced.equal_range(name(c.first));
+    if (c.second.negotiates || first == last || std::next(first) != last) return false;
+    if (!may_be_of(c.second, first->second->who)) return false;
+    join(*first->second, c.second);
+    return true;
+  });
+  // Hosts may have a library's default id in common and nothing else.
+  std::map<std::pair<Identity, std::vector<Verdict>>, Client> rows;
+  for (const auto& [key, client] : clients_) {
+    const auto [row, first] = rows.try_emplace({client.who, verdicts_by_release(client)}, client);
+    if (!first) join(row->second, client);
   }
   Seen seen;
   seen.unseen = unseen_;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 
 #include "audit/seen.h"
@@ -42,11 +43,14 @@ class AuditObserver final : public Observer {
     std::map<std::pair<bool, std::string>, Speaker> speakers;   ///< by client id (null first)
     std::string principal;
     bool inter_broker = false, requests = false, responses = false;
-    bool from_start = false;   ///< its first frame begins the stream
+    bool lost = false;           ///< bytes of the client
+    bool past_versions = false;  ///< the client has sent anything but ApiVersions
+    std::optional<Stamp> raw_gssapi;
   };
 
   Speaker* speaker(Open&, const Request&);
   void merge(const ConversationInfo&, Open&);
+  void join(Client& row, const Client& more);
 
   const Cluster& cluster_;
   std::map<std::uint64_t, Open> open_;
@@ -55,8 +59,5 @@ class AuditObserver final : public Observer {
   Open* at_ = nullptr;
   Speaker* says_ = nullptr;
 };
-
-/// Only brokers send it to each other.
-[[nodiscard]] bool between_brokers(std::int16_t api_key) noexcept;
 
 }  // namespace kparse::audit

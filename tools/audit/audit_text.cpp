@@ -19,8 +19,8 @@ using cli::Style;
 using cli::Table;
 
 std::string api_name(std::int16_t key) {
-  const Api* api = find_api(key);
-  return api ? std::string(api->name) : fmt::format("API {}", key);
+  const std::string_view name = name_of_api(key);
+  return !name.empty() ? std::string(name) : fmt::format("API {}", key);
 }
 
 std::string client_name(const Identity& who) {
@@ -58,7 +58,8 @@ void print_heading(cli::Output& out, const cli::Painter& paint, const JudgedClie
   if (j.client->hosts.size() > 4) from += fmt::format(" and {} more", j.client->hosts.size() - 4);
   std::string software = who.software.empty() ? std::string() : fmt::format("  ·  {} {}", printable(who.software), printable(who.software_version));
   if (who.software.empty() && j.library.library)
-    software = fmt::format("  ·  {} {}, by its client id", j.library.library->name, printable(j.library.version));
+    software = fmt::format("  ·  {}{}{}, by its client id", j.library.library->name,
+                           j.library.version.empty() ? "" : " ", printable(j.library.version));
   const std::string user = who.principal.empty() ? std::string() : fmt::format("  ·  user {}", printable(who.principal));
   out.print("\n{}  {}  from {}{}{}\n", paint_verdict(paint, j.verdict), paint(Style::bold, client_name(who)), from, software, user);
 }

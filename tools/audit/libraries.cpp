@@ -77,6 +77,7 @@ Known library_of(std::string_view software, std::string_view version, std::strin
       return {n.library, {}, true};
     }
   }
+  if (client_id.starts_with("kafka-python-producer-")) return {&kafka_python, {}, true};
   if (javas_default(client_id)) return {&java, {}, true};
   return {};
 }

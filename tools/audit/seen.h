@@ -15,6 +15,8 @@
 namespace kparse::audit {
 
 inline constexpr std::int16_t key_api_versions = 18;
+/// Kerberos tokens without a SaslHandshake, as clients of 0.9 sent them: what their first bytes are when read as a key.
+inline constexpr std::int16_t key_raw_gssapi = 0x6082;
 
 /// Calls of one API in one version.
 struct Call {
@@ -23,6 +25,7 @@ struct Call {
   Stamp first, last;
   /// In all of them the broker had told that it takes no later version: the client may well speak one.
   bool brokers_limit = true;
+  bool start_seen = true;  ///< of any of their connections, and all requests since
 };
 using Calls = std::map<std::pair<std::int16_t, std::int16_t>, Call>;   ///< by API key and version
 
@@ -55,7 +58,7 @@ struct Unseen {
 };
 
 struct Seen {
-  std::vector<Client> clients;   ///< by identity; hosts as far as they fit
+  std::vector<Client> clients;  ///< by identity, and by what releases make of them; hosts as far as they fit
   Unseen unseen;
 };
 

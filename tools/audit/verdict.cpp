@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "audit/libraries.h"
 #include "kparse/releases.h"
 
 namespace kparse::audit {
@@ -54,6 +55,10 @@ std::span<const std::size_t> judged_releases() {
 }
 
 Judged judge(const Call& call, bool negotiates, std::size_t release) noexcept {
+  if (call.api_key == key_raw_gssapi) {
+    const auto gone = find_release("4.0");
+    return release < gone ? Judged{} : Judged{.verdict = Verdict::refused, .reason = Reason::api_gone, .since = gone};
+  }
   const Api* api = find_api(call.api_key);
   if (!api) return {.verdict = Verdict::unknown, .reason = Reason::not_known, .since = std::nullopt};
   // An ApiVersions that is too new is answered in version 0 (KIP-511); version 0 is never dropped.
@@ -65,7 +70,7 @@ Judged judge(const Call& call, bool negotiates, std::size_t release) noexcept {
     if (!had) return {.verdict = Verdict::unknown, .reason = Reason::not_known, .since = std::nullopt};
     if (*had < release)
       return {.verdict = Verdict::refused, .reason = Reason::api_gone, .since = first_refusing(*api, version)};
-    if (negotiates && dispensable(api->key)) return {};
+    if ((negotiates || !call.start_seen) && dispensable(api->key)) return {};
     return {.verdict = Verdict::refused, .reason = Reason::api_missing, .since = had};
   }
   if (version < takes.lo) {
@@ -77,9 +82,33 @@ Judged judge(const Call& call, bool negotiates, std::size_t release) noexcept {
   if (version > takes.hi && !negotiates) {
     const auto since = first_from(*api, release, [&](Versions v) { return v.has(version); });
     if (!since) return {.verdict = Verdict::unknown, .reason = Reason::not_known, .since = std::nullopt};
+    if (!call.start_seen) return {.verdict = Verdict::unknown, .reason = Reason::start_unseen, .since = since};
     return {.verdict = Verdict::refused, .reason = Reason::too_new, .since = since};
   }
   return {};
+}
+
+Judged judge(const Call& call, const Client& client, std::size_t release) noexcept {
+  const Judged j = judge(call, client.negotiates, release);
+  static const std::optional<std::size_t> javas_floor = find_release("2.1");
+  if (j.verdict == Verdict::ok && release < javas_floor && client.who.software == "apache-kafka-java" &&
+      compare_versions(client.who.software_version, "4") >= 0)
+    return {.verdict = Verdict::refused, .reason = Reason::clients_floor, .since = javas_floor};
+  return j;
+}
+
+std::vector<Verdict> verdicts_by_release(const Client& client) {
+  std::vector<Verdict> all;
+  for (const std::size_t release : judged_releases()) {
+    Verdict& v = all.emplace_back(Verdict::ok);
+    for (const auto& [key, call] : client.calls) v = std::max(v, judge(call, client, release).verdict);
+  }
+  return all;
+}
+
+std::string_view name_of_api(std::int16_t key) noexcept {
+  const Api* const api = find_api(key);
+  return api ? api->name : key == key_raw_gssapi ? "GSSAPI without SaslHandshake" : "";
 }
 
 std::string reason_text(const Call& call, const Judged& judged, std::size_t release) {
@@ -94,6 +123,11 @@ std::string reason_text(const Call& call, const Judged& judged, std::size_t rele
     case Reason::api_missing: return fmt::format("{} doesn't have it; {} does", line_of(release), since);
     case Reason::too_new: return fmt::format("{} takes at most v{}, and the client doesn't ask", line_of(release), support(*api, release).stable.hi);
     case Reason::brokers_limit: return "the broker here takes no later version: the client may speak one";
+    case Reason::start_unseen:
+      return fmt::format("{} takes at most v{}; the client may have asked where the capture has nothing",
+                         line_of(release), support(*api, release).stable.hi);
+    case Reason::clients_floor:
+      return fmt::format("this client needs brokers of {} or later", since);
     case Reason::not_known: return "newer than this program's tables";
   }
   return {};

@@ -28,6 +28,8 @@ enum class Reason : std::uint8_t {
   api_missing,    ///< not yet: the broker is too old
   too_new,        ///< the client doesn't ask what the broker takes, and this one is later
   brokers_limit,  ///< the version is what the broker in the capture took at most
+  start_unseen,   ///< as too_new, but it may have asked before the capture
+  clients_floor,  ///< the client no longer speaks what so old a broker does
   not_known,      ///< not in the tables
 };
 
@@ -40,6 +42,14 @@ struct Judged {
 
 /// `release`: an index into releases(). `negotiates`: of the client.
 [[nodiscard]] Judged judge(const Call&, bool negotiates, std::size_t release) noexcept;
+
+/// The same, with what is known of the client's software.
+[[nodiscard]] Judged judge(const Call&, const Client&, std::size_t release) noexcept;
+/// The worst of its calls, for each of judged_releases().
+[[nodiscard]] std::vector<Verdict> verdicts_by_release(const Client&);
+
+/// "" for one that isn't in the tables.
+[[nodiscard]] std::string_view name_of_api(std::int16_t key) noexcept;
 
 /// For people: "4.0 and later take version 3 and later only".
 [[nodiscard]] std::string reason_text(const Call&, const Judged&, std::size_t release);

@@ -40,6 +40,7 @@ class Capture {
   /// `incomplete()` are datagrams of which fragments are missing, `given_up()` those that the full table dropped.
   [[nodiscard]] const Fragments& fragments() const noexcept { return decoder_.fragments(); }
   [[nodiscard]] const Timeline& timeline() const noexcept { return timeline_; }
+  [[nodiscard]] Timeline& timeline() noexcept { return timeline_; }
 
  private:
   Timeline timeline_;

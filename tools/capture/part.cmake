@@ -20,6 +20,8 @@ add_library(kparse_tool_capture STATIC
   capture/pcapng_reader.cpp
   capture/pcapng_writer.cpp
   capture/read_ahead.cpp
+  capture/shared_source.cpp
+  capture/turns.cpp
   capture/secrets.cpp
   capture/segment_writer.cpp
   capture/source.cpp

@@ -12,7 +12,7 @@ ReadAhead::~ReadAhead() {
   thread_.join();
 }
 
-ReadAhead::Piece& ReadAhead::next() {
+Piece& ReadAhead::next() {
   std::unique_lock lock(mutex_);
   const std::uint64_t n = asked_++;
   if (n == 0) changed_.notify_all();
@@ -24,8 +24,7 @@ ReadAhead::Piece& ReadAhead::next() {
 }
 
 void ReadAhead::work(ByteSource& from, std::size_t piece_size) {
-  const std::size_t room = headroom + piece_size;
-  for (Piece& p : ring_) p.buffer.resize(room);
+  for (Piece& p : ring_) Piece::fit(p.buffer, piece_size);
   ready_ = true;
   std::unique_lock lock(mutex_);
   for (bool more = true; more;) {
@@ -33,8 +32,8 @@ void ReadAhead::work(ByteSource& from, std::size_t piece_size) {
     if (over_) return;
     Piece& p = ring_[filled_ % ring_.size()];
     lock.unlock();
-    if (p.buffer.size() != room) p.buffer = std::vector<std::uint8_t>(room);
-    p.size = from.read(p.buffer.data() + headroom, piece_size);
+    Piece::fit(p.buffer, piece_size);
+    p.size = from.read(p.buffer.data() + Piece::headroom, piece_size);
     more = p.size > 0;
     lock.lock();
     ++filled_;

@@ -9,22 +9,15 @@
 #include <cstdint>
 #include <mutex>
 #include <thread>
-#include <vector>
 
 #include "capture/byte_source.h"
+#include "capture/piece.h"
 
 namespace kparse::capture {
 
 /// The source is this one's from the first next() on, and must never wait for long: no pipes. Memory: eight pieces.
 class ReadAhead {
  public:
-  static constexpr std::size_t headroom = 68u << 10;  ///< for the part of a packet that the piece before ends in
-
-  struct Piece {
-    std::vector<std::uint8_t> buffer;  ///< may be exchanged for any other
-    std::size_t size = 0;              ///< of what stands behind the headroom; 0: the source has ended
-  };
-
   /// Throws std::system_error where there is no thread to be had.
   ReadAhead(ByteSource& from, std::size_t piece_size)
       : thread_([this, &from, piece_size] { work(from, piece_size); }) {}

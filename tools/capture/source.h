@@ -45,6 +45,7 @@ class Source {
   void read_ahead() noexcept {
     if (regular()) window_->read_ahead();
   }
+  [[nodiscard]] Window& window() noexcept { return *window_; }
   [[nodiscard]] bool holds() const noexcept { return holds_; }
 
  private:

@@ -61,6 +61,7 @@ void Timeline::peek(Input& in) {
       s->close_between_reads();
     } else {
       ++holding_;
+      has_pipe_ = true;
     }
     info.format = s->info().format;
     in.source = std::move(s);
@@ -95,8 +96,7 @@ bool Timeline::start(Input& in) {
     ++holding_;
   }
   if (in.source->open()) {
-    const bool ahead = in.source->packed() ? options_.unpack_ahead : options_.read_ahead;
-    if (ahead && !crowded && holding_ <= 2) in.source->read_ahead();  // rotated files may just touch
+    if (options_.read_ahead && !crowded && holding_ <= 2) in.source->read_ahead();  // rotated files may just touch
     return advance(in);
   }
   close(in);
@@ -128,6 +128,7 @@ void Timeline::close(Input& in) {
 }
 
 const Packet* Timeline::earliest() {
+  sole_ = nullptr;
   if (current_ != nullptr) {
     open_.push_back(std::exchange(current_, nullptr));
     std::push_heap(open_.begin(), open_.end(), Later());
@@ -143,6 +144,7 @@ const Packet* Timeline::earliest() {
   std::pop_heap(open_.begin(), open_.end(), Later());
   current_ = open_.back();
   open_.pop_back();
+  if (open_.empty() && current_->source->regular()) sole_ = current_->source.get();
   return &current_->head;
 }
 

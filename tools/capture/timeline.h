@@ -16,8 +16,7 @@ namespace kparse::capture {
 struct TimelineOptions {
   const std::atomic<bool>* stop = nullptr;  ///< see Source
   std::size_t max_open = 64;                ///< files held open at once; more that overlap are opened for each read
-  /// Plain and packed files: by a thread for a file, at most two at a time.
-  bool read_ahead = false, unpack_ahead = false;
+  bool read_ahead = false;                  ///< by a thread for a file, at most two at a time
 };
 
 /// Order: files that don't overlap follow one another by the time of their first packets; overlapping ones are merged
@@ -41,6 +40,10 @@ class Timeline {
   [[nodiscard]] const Packet* next();
   /// What next() will probably give: see Reader. Nothing where files overlap or a filter chooses.
   std::size_t preview(std::span<Packet>) const noexcept;
+  /// The file of the last packet, if it is a regular one that overlaps no other. Valid until the next next().
+  [[nodiscard]] Source* sole_file() noexcept { return sole_; }
+  /// After open(): some input can be read only once, and may keep a reader waiting.
+  [[nodiscard]] bool has_pipe() const noexcept { return has_pipe_; }
   /// In the order given; complete when next() gave null.
   [[nodiscard]] const std::vector<FileInfo>& files() const noexcept { return files_; }
   /// Secrets blocks of all pcapng files read so far, in the order of reading. For a TLS stage: those of a file stand in
@@ -66,6 +69,8 @@ class Timeline {
   std::size_t unopened_ = 0;                    // the first of inputs_ that is not open yet
   std::vector<Input*> open_;                    // heap: its front has the earliest packet
   Input* current_ = nullptr;                    // gave the last packet
+  Source* sole_ = nullptr;
+  bool has_pipe_ = false;
   std::vector<Secret> secrets_;
   std::size_t holding_ = 0;  // sources that hold a descriptor
 };

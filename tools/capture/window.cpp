@@ -7,6 +7,10 @@
 
 namespace kparse::capture {
 
+Window::~Window() {
+  if (shared_) shared_->close();
+}
+
 const std::uint8_t* Window::fill(std::size_t n) {
   if (offset() >= long_from && !ended_ && std::exchange(ahead_wanted_, false)) {
     try {
@@ -15,7 +19,7 @@ const std::uint8_t* Window::fill(std::size_t n) {
     }
   }
   while (end_ - at_ < n) {
-    if (ahead_ && ahead_->ready() ? take_piece() : read_more()) continue;
+    if (ahead_ && ahead_->ready() ? take_piece(ahead_->next()) : read_more()) continue;
     ahead_.reset();
     ended_ = true;
     return nullptr;
@@ -34,28 +38,51 @@ void Window::move_to_front() noexcept {
 bool Window::read_more() {
   move_to_front();
   if (buffer_.size() < end_ + read_size_) buffer_.resize(end_ + read_size_);
-  const std::size_t got = from_->read(buffer_.data() + end_, read_size_);
+  const std::size_t got = shared_ ? shared_->read(&buffer_[end_]) : from_->read(&buffer_[end_], read_size_);
   end_ += got;
   return got > 0;
 }
 
-bool Window::take_piece() {
-  ReadAhead::Piece& p = ahead_->next();
+bool Window::take_piece(Piece& p) {
   if (p.size == 0) return false;
-  if (const std::size_t left = end_ - at_; left <= ReadAhead::headroom) {
-    const std::size_t to = ReadAhead::headroom - left;
+  if (const std::size_t left = end_ - at_; left <= Piece::headroom) {
+    const std::size_t to = Piece::headroom - left;
     std::memcpy(&p.buffer[to], buffer_.data() + at_, left);
     buffer_.swap(p.buffer);
     base_ = offset() - to;
     at_ = to;
-    end_ = ReadAhead::headroom;
+    end_ = Piece::headroom;
   } else {
     move_to_front();
     if (buffer_.size() < end_ + p.size) buffer_.resize(end_ + p.size);
-    std::memcpy(&buffer_[end_], &p.buffer[ReadAhead::headroom], p.size);
+    std::memcpy(&buffer_[end_], &p.buffer[Piece::headroom], p.size);
   }
   end_ += p.size;
   return true;
+}
+
+std::shared_ptr<SharedSource> Window::share() {
+  if (!shared_ && offset() >= long_from && !ended_) shared_ = std::make_shared<SharedSource>(*from_, read_size_);
+  return shared_;
+}
+
+bool Window::borrow(std::uint64_t turn, std::vector<std::uint8_t>& pledge) {
+  bool any = false;
+  while (std::optional<Piece> p = shared_ ? shared_->take(turn) : std::nullopt) {
+    any = take_piece(*p);
+    pledge = std::move(p->buffer);
+  }
+  return any;
+}
+
+void Window::give_back(std::vector<std::uint8_t>& pledge) noexcept {
+  const std::size_t left = end_ - at_;
+  if (left >= pledge.size()) return;
+  std::memcpy(pledge.data(), buffer_.data() + at_, left);
+  buffer_.swap(pledge);
+  base_ += at_;
+  at_ = 0;
+  end_ = left;
 }
 
 bool Window::skip(std::uint64_t n) {

@@ -10,6 +10,7 @@
 
 #include "capture/byte_source.h"
 #include "capture/read_ahead.h"
+#include "capture/shared_source.h"
 
 namespace kparse::capture {
 
@@ -22,6 +23,7 @@ class Window {
   /// The source is always asked for `read_size`: how much an unpacker gives before a damage depends on that.
   explicit Window(ByteSource& from, std::size_t read_size = large_read)
       : from_(&from), read_size_(read_size), buffer_(read_size + read_size / 64) {}
+  ~Window();
 
   /// The next `n` bytes in one piece, not consumed; null if the source ends before. Views given before end here.
   /// Memory grows with the bytes that really came, not with `n`.
@@ -41,13 +43,20 @@ class Window {
   /// If the source turns out to be long, another thread is to read it: see ReadAhead.
   void read_ahead() noexcept { ahead_wanted_ = true; }
 
+  /// For threads that take turns, in place of read_ahead(). Null until the source has turned out to be long.
+  [[nodiscard]] std::shared_ptr<SharedSource> share();
+  /// Goes on in the buffer that was fetched for this turn, if there is one; `pledge` gets the present one. Views end.
+  bool borrow(std::uint64_t turn, std::vector<std::uint8_t>& pledge);
+  /// Exchanges them again, which costs a copy of rest(). Views end.
+  void give_back(std::vector<std::uint8_t>& pledge) noexcept;
+
  private:
   static constexpr std::uint64_t long_from = 1u << 20;
 
   const std::uint8_t* fill(std::size_t n);
   void move_to_front() noexcept;
   bool read_more();
-  bool take_piece();
+  bool take_piece(Piece&);
 
   ByteSource* from_;
   std::size_t read_size_;
@@ -56,6 +65,7 @@ class Window {
   std::uint64_t base_ = 0;  // offset that buffer_[0] has, or as headroom would have
   bool ahead_wanted_ = false, ended_ = false;
   std::unique_ptr<ReadAhead> ahead_;
+  std::shared_ptr<SharedSource> shared_;
 };
 
 }  // namespace kparse::capture

@@ -84,6 +84,7 @@ class LintCommand final : public Command {
     const Summary summary = run_pipeline(context.options, context.options.captures, cluster, linter, Names::while_reading,
                                          context.diagnostics);
     if (summary.bad_filter) return status_of(summary);
+    warn_of_late_names(linter, context.diagnostics);
     Found found{.findings = linter.finish(end_of(summary)), .known = 0, .left_out = linter.findings_left_out(),
                 .limits = linter.limits(), .captures = context.options.captures};
     const auto old = std::stable_partition(found.findings.begin(), found.findings.end(),

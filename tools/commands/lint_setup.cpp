@@ -53,6 +53,14 @@ int RuleOptions::load(Context& context, std::string_view command, const findings
   return status_done;
 }
 
+void warn_of_late_names(const Linter& linter, Diagnostics& diagnostics) {
+  if (const std::uint64_t n = linter.topics_in_two_parts())
+    diagnostics.warning(
+        "", fmt::format(
+                "{} named late: shares and rates in findings may be of a part of a topic; --names all has the whole",
+                n == 1 ? "1 topic id is" : fmt::format("{} topic ids are", n)));
+}
+
 Stamp end_of(const Summary& summary) noexcept {
   Stamp end;
   for (std::size_t i = 0; i < summary.inputs.size(); ++i) {

@@ -39,6 +39,9 @@ class RuleOptions {
   std::vector<std::string> select_, ignore_, set_, compacted_;
 };
 
+/// Says so where numbers would be better with --names all.
+void warn_of_late_names(const Linter&, Diagnostics&);
+
 /// The last packet of what was read.
 [[nodiscard]] Stamp end_of(const Summary&) noexcept;
 

@@ -46,10 +46,10 @@ struct Run {
     const RecordOptions limits{.max_batch = context.options.max_batch,
                                .max_ratio = context.options.max_ratio,
                                .draft = headers.decoder()};
-    // Lint needs all records in order: they are opened once, here.
+    report::ReportObserver observer(limits, headers.names);
     CommonOptions common = context.options;
-    common.workers = !rules;
-    report::ReportObserver observer(limits, headers.names, common.workers ? threads_of(common) : 1);
+    // Lint needs all records in order, and a draft's decoder is of one thread.
+    if (!rules && !limits.draft && threads_of(common) > 1) common.side_work = &observer.put_records_aside();
     std::optional<details::Reader> reader;
     if (detailed) reader.emplace(observer);
     Observer& reports = reader ? reader->observer() : observer;
@@ -64,7 +64,9 @@ struct Run {
       if (RecordListener* const listener = linter->record_listener()) observer.share_records(*listener);
     }
     Observer& hears = both ? static_cast<Observer&>(*both) : reports;
-    summary = run_pipeline(common, captures, cluster, hears, Names::at_the_end, context.diagnostics);
+    summary = run_pipeline(common, captures, cluster, hears, rules ? Names::while_reading : Names::at_the_end,
+                           context.diagnostics);
+    if (linter) warn_of_late_names(*linter, context.diagnostics);
     if (linter)
       found.emplace(findings::Found{.findings = linter->finish(end_of(summary)), .known = 0,
                                     .left_out = linter->findings_left_out(),

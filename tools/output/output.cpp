@@ -29,8 +29,8 @@ Output::Output(Diagnostics& diagnostics) : diagnostics_(diagnostics) { buffer_.r
 Output::~Output() { discard(); }
 
 bool Output::open(const std::string& path) {
-  path_ = path;
-  if (path.empty()) {
+  path_ = path == "-" ? "" : path;
+  if (path_.empty()) {
     fd_ = STDOUT_FILENO;
     state_ = State::open;
     return true;

@@ -24,7 +24,10 @@ class Dialog final : ConnectionHandler, InnerStreams {
   Dialog& operator=(const Dialog&) = delete;
 
   void set_higher_port(int direction) noexcept { connection_.set_higher_port(direction); }
-  void syn_from(int direction) noexcept { connection_.syn_from(direction); }
+  void syn_from(int direction) noexcept {
+    info_.syn_seen = true;
+    connection_.syn_from(direction);
+  }
   void begin_missed(int direction) noexcept { connection_.begin_missed(direction); }
   void data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
     if (!gate_) [[likely]]

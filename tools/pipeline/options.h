@@ -13,6 +13,10 @@
 #include "kparse/json.h"
 #include "output/when.h"
 
+namespace kparse::capture {
+class SideWork;
+}
+
 namespace kparse::cli {
 
 enum class Format : std::uint8_t { text, json, ndjson, csv, sarif, markdown };
@@ -60,7 +64,7 @@ struct CommonOptions {
   Format format = Format::text;
   std::string output;    ///< "" = standard output
   unsigned threads = 0;  ///< 0 = as many as there are
-  bool workers = false;  ///< the command has work of its own for them
+  capture::SideWork* side_work = nullptr;  ///< what the command has for them; none: one reads ahead
   BytesAs bytes = BytesAs::text;
   NamesMode names = NamesMode::first;
   RecordsMode records = RecordsMode::full;

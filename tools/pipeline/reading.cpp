@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "capture/large_heap.h"
+#include "capture/turns.h"
 #include "output/diagnostics.h"
 #include "output/interrupt.h"
 #include "output/output.h"
@@ -25,8 +26,7 @@ void tell(const capture::FileInfo& f, Diagnostics& diagnostics) {
 }  // namespace
 
 unsigned threads_of(const CommonOptions& options) {
-  constexpr unsigned most = 64;  // more than that one reader can't feed
-  return std::min(most, options.threads > 0 ? options.threads : std::max(1u, std::thread::hardware_concurrency()));
+  return options.threads > 0 ? options.threads : std::max(1u, std::thread::hardware_concurrency());
 }
 
 std::uint64_t size_of(const std::vector<std::string>& captures) {
@@ -48,10 +48,8 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   Summary s;
   const std::uint64_t size = size_of(captures);
   if (size >= capture::large_heap_from_bytes) capture::use_large_heap(capture::HeapFor::buffers);
-  // Three busy threads on two processors are slower than two.
-  const unsigned threads = threads_of(options), busy = options.workers ? 2 : 1;
-  capture::Capture reader(captures, streams,
-                          {.stop = &stop_flag(), .read_ahead = threads > busy, .unpack_ahead = threads > 1});
+  const unsigned threads = threads_of(options);
+  capture::Capture reader(captures, streams, {.stop = &stop_flag(), .read_ahead = threads > 1 && !options.side_work});
   if (std::string why = reader.filter(options.packet_filter); !why.empty()) {
     diagnostics.error("", "--filter: " + why);
     s.bad_filter = true;
@@ -60,14 +58,15 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   tls.timeline_ = &reader.timeline();
   reader.open();
 
-  constexpr std::uint64_t packet_header = 16;  // of pcap; near enough for a bar
   Progress progress(loud ? options.progress : When::never, options.quiet, size, diagnostics);
-  std::uint64_t bytes = 0;
-  for (std::uint64_t n = 1; const capture::Packet* p = reader.step(); ++n) {
-    bytes += p->data.size() + packet_header;
-    if (n % 1024) continue;
-    progress.update(bytes, n);
-    if (out && !out->wanted()) break;  // a signal needs no break: it ends the reading itself
+  const auto go_on = [&](std::uint64_t bytes) {
+    progress.update(bytes, reader.stats().packets);
+    return !out || out->wanted();  // a signal ends the reading itself
+  };
+  if (options.side_work) {
+    read_in_turns(reader, *options.side_work, threads, go_on);
+  } else {
+    read_alone(reader, go_on);
   }
   reader.finish();
   progress.finish();

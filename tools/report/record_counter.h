@@ -23,6 +23,8 @@ class RecordCounter {
   void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
   /// Uncompressed bytes of the largest compressed batch so far.
   [[nodiscard]] std::uint64_t largest() const noexcept { return largest_; }
+  [[nodiscard]] const RecordOptions& options() const noexcept { return options_; }
+  [[nodiscard]] const HeaderRegister& names() const noexcept { return names_; }
 
  private:
   template <bool shared>

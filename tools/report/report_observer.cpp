@@ -42,12 +42,12 @@ const HeaderRegister& no_register() {
   return none;
 }
 
-ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names, unsigned threads)
-    : counter_(options, names) {
-  if (threads > 1 && !options.draft)  // a draft's decoder is of one thread
-    workers_ = std::make_unique<RecordWorkers>(threads - 1, options, names);
-}
+ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names) : counter_(options, names) {}
 ReportObserver::~ReportObserver() = default;
+
+capture::SideWork& ReportObserver::put_records_aside() {
+  return *(aside_ = std::make_unique<RecordsAside>(counter_.options(), counter_.names()));
+}
 
 ReportData ReportObserver::finish() {
   for (auto& [number, conversation] : conversations_) close(*conversation, {});
@@ -55,8 +55,8 @@ ReportData ReportObserver::finish() {
   by_slot_.clear();
   topics_ = {};
   now_.reset();
-  if (workers_) workers_->finish(data_);
-  workers_.reset();
+  if (aside_) aside_->finish(data_);
+  aside_.reset();
   ReportData out;
   std::swap(out, data_);
   return out;
@@ -242,7 +242,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
 void ReportObserver::on_records(const RecordsSeen& r) {
   TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce);
   now_.topic = r.topic.id || !r.topic.name.empty() ? row : nullptr;
-  if (workers_ && workers_->add(r)) return;
+  if (aside_ && aside_->add(r)) return;
   if (!r.records.empty() || r.unread > 0) counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
   if (r.also) r.also->end_records();

@@ -19,7 +19,7 @@
 #include "report/groups.h"
 #include "report/headers.h"
 #include "report/record_counter.h"
-#include "report/record_workers.h"
+#include "report/records_aside.h"
 #include "report/seen.h"
 #include "report/slowest.h"
 #include "report/tls.h"
@@ -49,16 +49,17 @@ struct ReportData {
 /// The conventions that everybody knows, nothing of a user's.
 [[nodiscard]] const HeaderRegister& no_register();
 
-/// Counts the events of any number of conversations, on one thread.
+/// Counts the events of any number of conversations, on one thread at a time.
 class ReportObserver final : public Observer {
  public:
   /// `names` must outlive the observer and what finish() gives.
-  /// `threads`: so many may open batches, the caller's being one of them. The numbers don't depend on it.
-  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), unsigned threads = 1);
+  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register());
   ~ReportObserver() override;
 
-  /// Before the first event: `listener` hears of all records that are opened. With one thread only.
+  /// Before the first event: `listener` hears of all records that are opened. Not with put_records_aside().
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
+  /// Before the first event: batches may be opened by several threads. The numbers don't depend on it.
+  [[nodiscard]] capture::SideWork& put_records_aside();
 
   /// After the last event. Takes the numbers; the observer is empty then.
   [[nodiscard]] ReportData finish();
@@ -115,7 +116,7 @@ class ReportObserver final : public Observer {
 
   ReportData data_;
   RecordCounter counter_;
-  std::unique_ptr<RecordWorkers> workers_;         ///< nullptr: one thread
+  std::unique_ptr<RecordsAside> aside_;  ///< nullptr: one thread
   RecordListener* listener_ = nullptr;
   KeyBuilder key_;
   absl::flat_hash_map<std::uint64_t, std::unique_ptr<ConversationState>> conversations_;

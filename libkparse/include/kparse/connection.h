@@ -102,7 +102,7 @@ struct Missing {
 
 /// Bytes where a frame should begin, and none does: another protocol's, or the place of frames was lost.
 struct NotAFrame {
-  static constexpr std::size_t most = 64;
+  static constexpr std::size_t most = 512;
   Side from = Side::client;
   std::uint64_t offset = 0;   ///< in that direction's stream
   Bytes bytes;                ///< at most `most`; what would be the size field comes first

@@ -29,6 +29,7 @@ struct ConversationInfo {
   int client_direction = -1;          ///< which direction comes from the client; -1: not settled yet
   const TlsInfo* tls = nullptr;       ///< what is known of the TLS around it; nullptr: plain. Grows while it lasts
   std::uint32_t slot = 0;             ///< a small number that no other open connection has: a place in a table
+  bool syn_seen = false;              ///< it is known to have been opened during the capture
 };
 
 /// A non-zero error code field of a response.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// For handing records on to another thread without a copy.
+// For opening records later, or on another thread, without a copy.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +19,6 @@ struct FrameMemory {
 
 /// While a handler is told of a frame, on that thread. No owner where `part` isn't of that frame, or the frame has no
 /// buffer to give away (it is short, came in one piece, or isn't routine: tracker.h): copy it then.
-/// Costs one small allocation a frame.
 [[nodiscard]] FrameMemory keep_frame(Bytes part) noexcept;
 
 }  // namespace kparse

@@ -117,6 +117,9 @@ class Linter final : public Observer {
   /// After the last event, `end` being the last packet of the capture: findings, worst first, then by place. Once.
   [[nodiscard]] std::vector<Finding> finish(Stamp end);
   [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
+  /// Topics that were met by name, and also by their id before the Cluster knew its name: shares and rates are those of
+  /// either part. None where the Cluster has the names from the start.
+  [[nodiscard]] std::uint64_t topics_in_two_parts() const;
   /// The tables that were full, by rule; after finish(). Where a request waits for an answer so long that thousands came
   /// after it on its connection, it is forgotten, and that isn't counted.
   [[nodiscard]] std::vector<LintLimit> limits() const;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <bit>
 #include <cstdint>
 #include <cstdlib>
@@ -26,38 +27,43 @@ class SpareBuffers {
 
   constexpr SpareBuffers() noexcept = default;
   SpareBuffers(const SpareBuffers&) = delete;
-  ~SpareBuffers() { clear(); }
+  ~SpareBuffers() {
+    clear();
+    in_use_ += std::exchange(untold_, 0);
+  }
 
   /// One of at least `bytes` and not much more, or none. What is `expected` may be a lie: it counts only while little
   /// is in use.
   Piece take(std::size_t bytes, std::size_t expected) noexcept {
-    if (in_use_ < most_bytes) bytes = std::max(bytes, expected);
+    if (in_use_.load(std::memory_order_relaxed) + untold_ < std::ptrdiff_t{most_bytes})
+      bytes = std::max(bytes, expected);
     if (bytes > most_bytes) return {};
     const std::size_t smallest = capacity_for(bytes);
-    for (std::size_t capacity = smallest; capacity <= std::min(2 * smallest, most_bytes); capacity *= 2) {
-      Link*& first = lists_[std::countr_zero(capacity)];
-      if (!first) continue;
-      bytes_ -= capacity;
-      in_use_ += capacity;
-      return {reinterpret_cast<std::uint8_t*>(std::exchange(first, first->next)), capacity};
-    }
-    return {};
+    const Piece p = take_exactly(smallest);
+    return p.data || smallest == most_bytes ? p : take_exactly(2 * smallest);
+  }
+  Piece take_exactly(std::size_t capacity) noexcept {
+    Link*& first = lists_[std::countr_zero(capacity)];
+    if (!first) return {};
+    bytes_ -= capacity;
+    count(0, capacity);
+    return {reinterpret_cast<std::uint8_t*>(std::exchange(first, first->next)), capacity};
   }
   /// As realloc(), of any piece or none.
   Piece grow(const Piece& p, std::size_t bytes) noexcept {
     const std::size_t capacity = capacity_for(bytes);
     auto* const data = static_cast<std::uint8_t*>(std::realloc(p.data, capacity));
-    if (data) in_use_ += capacity - p.capacity;
+    if (data) count(p.capacity, capacity);
     return {data, capacity};
   }
   /// In place of give(), also once the thread's SpareBuffers is gone.
   static void drop(const Piece& p) noexcept {
-    in_use_ -= std::min(in_use_, p.capacity);  // it may be another thread's
+    count(p.capacity, 0);
     std::free(p.data);
   }
   void give(const Piece& p) noexcept {
     if (p.capacity > most_bytes) return drop(p);
-    in_use_ -= std::min(in_use_, p.capacity);
+    count(p.capacity, 0);
     if (bytes_ + p.capacity > most_bytes) clear();  // else sizes that nobody wants any more would fill it for ever
     bytes_ += p.capacity;
     Link*& first = lists_[std::countr_zero(p.capacity)];
@@ -70,6 +76,10 @@ class SpareBuffers {
   };
   static constexpr std::size_t most_bytes = 8u << 20;
 
+  static void count(std::size_t before, std::size_t after) noexcept {
+    untold_ += static_cast<std::ptrdiff_t>(after - before);
+    if (std::abs(untold_) >= 1 << 20) in_use_ += std::exchange(untold_, 0);
+  }
   [[gnu::cold]] void clear() noexcept {
     for (Link*& first : lists_)
       while (first) std::free(std::exchange(first, first->next));
@@ -78,7 +88,9 @@ class SpareBuffers {
 
   std::array<Link*, std::bit_width(most_bytes)> lists_{};
   std::size_t bytes_ = 0;
-  static inline thread_local std::size_t in_use_ = 0;
+  // Of all threads, since one may give back what another took. Each adds its share when that is worth it.
+  static inline std::atomic<std::ptrdiff_t> in_use_ = 0;
+  static inline thread_local std::ptrdiff_t untold_ = 0;
 };
 
 }  // namespace kparse::frame

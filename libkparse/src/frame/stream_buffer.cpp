@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <exception>
 
 #include "frame/spare_buffers.h"
 
@@ -13,6 +14,26 @@ constexpr std::size_t max_marks =
     256u << 10;  // beyond, pieces share a mark: only one-byte packets by the 100,000 get there
 thread_local SpareBuffers spare;
 thread_local StreamBuffer::Offer* offered = nullptr;
+
+template <class T>
+struct FromSpare {
+  using value_type = T;
+
+  FromSpare() = default;
+  template <class U>
+  FromSpare(FromSpare<U>) noexcept {}
+  bool operator==(const FromSpare&) const = default;
+
+  T* allocate(std::size_t n) {
+    SpareBuffers::Piece p = spare.take_exactly(SpareBuffers::capacity_for(n * sizeof(T)));
+    if (!p.data) p = spare.grow({}, n * sizeof(T));
+    if (!p.data) std::terminate();  // as where new fails in code that doesn't throw
+    return reinterpret_cast<T*>(p.data);
+  }
+  void deallocate(T* p, std::size_t n) noexcept {
+    spare.give({reinterpret_cast<std::uint8_t*>(p), SpareBuffers::capacity_for(n * sizeof(T))});
+  }
+};
 
 }  // namespace
 
@@ -56,7 +77,7 @@ StreamBuffer::Offer::~Offer() {
 FrameMemory StreamBuffer::Offer::keep(Bytes part) noexcept {
   const auto at = reinterpret_cast<std::uintptr_t>(part.data()) - reinterpret_cast<std::uintptr_t>(buffer_.data_);
   if (at >= buffer_.capacity_) return {};
-  if (!kept_) (kept_ = std::make_shared<Kept>())->piece = {buffer_.data_, buffer_.capacity_};
+  if (!kept_) (kept_ = std::allocate_shared<Kept>(FromSpare<Kept>()))->piece = {buffer_.data_, buffer_.capacity_};
   return {kept_, buffer_.capacity_};
 }
 

@@ -31,11 +31,12 @@ class BigRequestRule : public Rule {
     attend(c, Next::response);
     std::vector<Asked>& open = open_[c];
     if (!room_.beside(open.size())) return;
+    const bool broken_off = r.frame.error.code == Code::cut && !c.lost[static_cast<std::size_t>(Side::client)];
     open.push_back({.serial = r.serial,
                     .api = r.api,
                     .api_key = r.api_key,
                     .version = r.version,
-                    .answer_expected = r.answer_expected || !r.frame.whole(),  // broken off: refused with any acks
+                    .answer_expected = r.answer_expected || broken_off,  // refused with any acks
                     .size = r.frame.size,
                     .first = r.frame.first,
                     .completed = r.frame.completed});

@@ -128,13 +128,31 @@ namespace broken {
   return {.fault = Broken::Fault::count, .record = n, .value = b.count, .have = static_cast<std::uint64_t>(end - at)};
 }
 
+/// Number and length of the message that `e` is inside of: reading may have gone on behind it.
+inline void locate_message(const Batch& batch, const Error& e, Broken& b) noexcept {
+  if (batch.codec == Codec::none) {
+    b.record = 0;
+    b.value = batch.batch_length;
+    return;
+  }
+  constexpr std::uint64_t offset_and_length = 12;
+  std::int32_t n = 0;
+  for (std::uint64_t at = 0; at + offset_and_length <= std::min<std::uint64_t>(e.offset, batch.opened.size()); ++n) {
+    const auto length = load_be<std::uint32_t>(&batch.opened[at + 8]);
+    b.record = n;
+    b.value = length;
+    at += offset_and_length + length;
+  }
+}
+
 [[nodiscard]] inline Broken in_messages(const BatchFacts& f, const Error& e) noexcept {
   Broken b{.record = f.records, .value = static_cast<std::int64_t>(e.need), .have = e.have};
+  if (e.limit == Limit::record) locate_message(f.batch, e, b);
   if (e.code == Code::truncated && e.limit == Limit::batch) {
     b.fault = Broken::Fault::cut;
   } else if (e.code == Code::badLength || (e.code == Code::truncated && e.limit == Limit::record)) {
     b.fault = Broken::Fault::length;
-    b.what = Broken::What::too_long;
+    b.what = e.limit == Limit::record ? Broken::What::fields_long : Broken::What::too_long;
   } else if (e.code == Code::surplus && e.limit == Limit::record) {
     b.fault = Broken::Fault::length;
     b.what = Broken::What::fields_short;

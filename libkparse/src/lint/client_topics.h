@@ -10,6 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "kparse/cluster.h"
 #include "kparse/topic_ref.h"
 #include "lint/connection.h"
 #include "lint/room.h"
@@ -47,6 +48,12 @@ class ClientTopics {
   }
   [[nodiscard]] const Topic& topic(std::uint32_t n) const noexcept { return topics_[n]; }
   [[nodiscard]] const Pair& pair(std::uint32_t n) const noexcept { return pairs_[n]; }
+  /// Topics that were met both by name and by an id that had no name then.
+  [[nodiscard]] std::uint64_t with_two_numbers(const Cluster& cluster) const {
+    return static_cast<std::uint64_t>(std::ranges::count_if(topics_, [&](const Topic& t) {
+      return t.name.empty() && by_topic_.contains(std::string(1, 'n').append(cluster.topic_name(t.id)));
+    }));
+  }
 
  private:
   [[gnu::noinline]] Spot look_up(const Conn& c, const TopicRef& t, const Stamp& now) {

@@ -50,6 +50,7 @@ struct Conn {
   bool kafka = false;                ///< it speaks Kafka
   bool tls = false;                  ///< it began with TLS (opened or not)
   bool from_syn = false;             ///< both streams were captured from their first byte
+  bool any_syn = false;              ///< it was opened during the capture
   bool sasl_seen = false;            ///< a SaslHandshake, SaslAuthenticate or raw token
   bool inter_broker = false;         ///< known to be between brokers: a replica id, an API only brokers use
   bool lost[2] = {false, false};     ///< by Side: bytes are missing in the capture
@@ -61,6 +62,9 @@ struct Conn {
   std::uint64_t data_segments[2] = {0, 0};   ///< by direction; without duplicates and keep-alives
   std::uint64_t last_whole[2] = {0, 0};      ///< by Side: the packet in which the newest whole frame begins; 0 none
   Stamp last_request;                ///< where the newest begins
+  /// The newest time of least_pause_ns or more without a request; before the first: since ever.
+  std::int64_t paused_ns = 0, resumed_ns = 0;
+  static constexpr std::int64_t least_pause_ns = 5'000'000'000;
   bool highest_id = false;           ///< it expects an answer, and its correlation id is above those of all that did
   bool waits = false;                ///< the newest frame asks for an answer, or is one and leaves others to come
   mutable std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};   ///< Rule::attend()
@@ -77,7 +81,10 @@ struct Conn {
   [[nodiscard]] bool is_ended() const noexcept { return end[0] != End::open || end[1] != End::open; }
   /// Not TLS in the clear sense: what is on it can be read by anybody on the path.
   [[nodiscard]] bool in_clear() const noexcept { return !tls; }
-  [[nodiscard]] std::string_view client() const noexcept { return info ? info->client : std::string_view{}; }
+  /// The one that a PROXY header names, if there is one.
+  [[nodiscard]] std::string_view client() const noexcept {
+    return !info ? std::string_view{} : info->proxied.empty() ? info->client : info->proxied;
+  }
   [[nodiscard]] std::string_view server() const noexcept { return info ? info->server : std::string_view{}; }
   /// Without its port.
   [[nodiscard]] std::string_view client_host() const noexcept {

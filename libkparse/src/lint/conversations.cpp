@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/between_brokers.h"
 #include "kparse/node.h"
 #include "kparse/prefetch.h"
 #include "kparse/walker.h"
@@ -14,31 +15,6 @@ namespace {
 namespace fetch = node::fetch_request;
 
 constexpr std::int16_t key_fetch = 1, key_sasl_handshake = 17, key_sasl_authenticate = 36;
-
-/// Requests that nobody but brokers and controllers send.
-bool between_brokers(std::int16_t key) noexcept {
-  switch (key) {
-    case 4:   // LeaderAndIsr
-    case 5:   // StopReplica
-    case 6:   // UpdateMetadata
-    case 7:   // ControlledShutdown
-    case 27:  // WriteTxnMarkers
-    case 52:  // Vote
-    case 53:  // BeginQuorumEpoch
-    case 54:  // EndQuorumEpoch
-    case 56:  // AlterPartition
-    case 58:  // Envelope
-    case 59:  // FetchSnapshot
-    case 62:  // BrokerRegistration
-    case 63:  // BrokerHeartbeat
-    case 67:  // AllocateProducerIds
-    case 70:  // ControllerRegistration
-    case 73:  // AssignReplicasToDirs
-      return true;
-    default:
-      return false;
-  }
-}
 
 /// Of a Request or Response: API and version in the low 24 bits, or 0 where it can't be routine.
 template <class M>
@@ -126,6 +102,7 @@ Routine Conversations::segment(Held& h, const SegmentSeen& s) {
     h.started[d] = true;
     h.syn[d] = s.has(SegmentSeen::syn);
     c.from_syn = h.syn[0] && h.syn[1];
+    c.any_syn = h.syn[0] || h.syn[1];
   }
   if (c.end[d] == End::open && (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst))) {
     c.end[d] = s.has(SegmentSeen::rst) ? End::rst : End::fin;
@@ -153,6 +130,10 @@ Routine Conversations::request(Held& h, const Request& r) {
       h.usual_request = 0;
     }
   }
+  if (r.frame.first.time_ns - c.last_request.time_ns >= Conn::least_pause_ns) {
+    c.paused_ns = c.last_request.time_ns;
+    c.resumed_ns = r.frame.first.time_ns;
+  }
   c.last_request = r.frame.first;
   c.waits = r.answer_expected;
   if (r.frame.whole()) c.last_whole[static_cast<std::size_t>(Side::client)] = r.frame.first.packet;
@@ -163,7 +144,7 @@ Routine Conversations::request(Held& h, const Request& r) {
   if (like != 0) {
     like |= std::uint32_t{r.answer_expected} << 24 | std::uint32_t{r.client_id_null} << 25;
   } else {
-    c.inter_broker = c.inter_broker || between_brokers(r.api_key);
+    c.inter_broker = c.inter_broker || between_brokers(r);
     c.sasl_seen = c.sasl_seen || r.api_key == key_sasl_handshake || r.api_key == key_sasl_authenticate;
   }
   if (r.api_key == key_fetch && !c.inter_broker && r.known) learn_replica(c, r);
@@ -209,8 +190,9 @@ bool Conversations::take(Held& h, std::uint64_t serial, Asked& out) {
     waiting.pop_front();
     return true;
   }
-  const auto at = std::ranges::find(waiting, serial, &Asked::serial);
-  if (at == waiting.end()) return false;
+  if (waiting.empty() || serial < waiting.front().serial) return false;
+  const auto at = std::ranges::lower_bound(waiting, serial, {}, &Asked::serial);
+  if (at == waiting.end() || at->serial != serial) return false;
   out = *at;
   waiting.erase(at);
   return true;

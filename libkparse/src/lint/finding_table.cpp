@@ -87,6 +87,8 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   Row& r = rows_.emplace_back();
   r.number = number;
   r.peak = p.peak;
+  r.any_client = p.any_client;
+  r.renewed = p.renewed;
   r.cause = p.cause;
   r.instead = p.instead ? p.instead : &rule.instead;
   Finding& f = r.finding;
@@ -172,6 +174,33 @@ std::vector<char> FindingTable::explained() const {
     }
   }
   return gone;
+}
+
+void FindingTable::name_topics(const TopicNames& names) {
+  const auto late = [&](const Row& r) { return !names.learnt_since(r.finding.topic).empty(); };
+  if (std::ranges::none_of(rows_, late)) return;
+  places_.clear();
+  for (Row& r : std::exchange(rows_, {})) {
+    Finding& f = r.finding;
+    if (const std::string_view name = names.learnt_since(f.topic); !name.empty()) {
+      Text shown;
+      shown << Quoted{name, 249};
+      if (const std::size_t at = f.message.find(f.topic); at != f.message.npos)
+        f.message.replace(at, f.topic.size(), std::move(shown).take());
+      f.topic = name;
+    }
+    const std::string key = joined({f.rule->id, r.any_client ? "" : client_of(r.host, f), f.topic, f.group, r.cause});
+    const auto [place, first] = places_.try_emplace(key, rows_.size());
+    if (first) {
+      rows_.push_back(std::move(r));
+      continue;
+    }
+    Row& kept = rows_[place->second];
+    kept.finding.count += f.count;
+    for (const Stamp& at : f.places)
+      if (kept.finding.places.size() < Finding::max_places) kept.finding.places.push_back(at);
+    if (r.peak > kept.peak || r.renewed) kept.finding.message = std::move(f.message);
+  }
 }
 
 std::vector<Finding> FindingTable::take() {

@@ -10,6 +10,7 @@
 
 #include "lint/registry.h"
 #include "lint/rule.h"
+#include "lint/topic_names.h"
 
 namespace kparse::lint {
 
@@ -24,6 +25,8 @@ class FindingTable {
   /// What the last add() was about, nullptr if there was no place for it. Until the next one.
   [[nodiscard]] const Finding* last() const noexcept { return last_ < rows_.size() ? &rows_[last_].finding : nullptr; }
 
+  /// Just before take(): topic ids give way to the names that came later, and what is the same then is folded.
+  void name_topics(const TopicNames&);
   /// Without those that a more exact finding stands for. Ordered. Once.
   [[nodiscard]] std::vector<Finding> take();
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
@@ -33,6 +36,7 @@ class FindingTable {
     Finding finding;
     int number = 0;
     double peak = 0;
+    bool any_client = false, renewed = false;
     std::string host;                            ///< of the client
     std::string cause;
     const std::span<const std::string_view>* instead = nullptr;

@@ -6,7 +6,6 @@
 #include <tuple>
 #include <utility>
 
-#include "kparse/text.h"
 #include "lint/body_pass.h"
 #include "lint/compaction.h"
 #include "lint/conversations.h"
@@ -170,14 +169,7 @@ struct Linter::Impl final : lint::Desk {
   }
   const Cluster& cluster() const noexcept override { return cluster_; }
   const LintOptions& options() const noexcept override { return options_; }
-  std::string name_of(const TopicRef& t) const override {
-    if (!t.name.empty()) return std::string(kept_name(t.name));
-    if (!t.id) return "?";
-    if (const std::string_view name = cluster_.topic_name(t.id); !name.empty()) return std::string(name);
-    char text[uuid_text_size];
-    uuid_text(t.id, text);
-    return {text, uuid_text_size};
-  }
+  std::string name_of(const TopicRef& t) const override { return names_.of(t); }
   bool compacted(std::string_view topic) const override { return compaction_.has(topic); }
 
   LintOptions options_;
@@ -185,9 +177,11 @@ struct Linter::Impl final : lint::Desk {
   FindingListener* const listener_;
   Stamp found_at_;
   std::string unknown_api_;
+  mutable lint::TopicNames names_{cluster_};
   lint::FindingTable findings_;
   lint::Compaction compaction_;
   lint::Conversations conversations_;
+  lint::Room room_for_waiting_{*this, "a connection's requests that wait", Conn::max_outstanding};
   lint::BodyRules body_rules_;
   lint::Roster rules_;
   lint::BodyPass body_pass_;
@@ -240,6 +234,8 @@ RecordListener* Linter::record_listener() noexcept {
 
 std::uint64_t Linter::findings_left_out() const noexcept { return impl_->findings_.left_out(); }
 
+std::uint64_t Linter::topics_in_two_parts() const { return impl_->client_topics().with_two_numbers(impl_->cluster_); }
+
 std::vector<LintLimit> Linter::limits() const {
   std::vector<LintLimit> all;
   for (const lint::Room* r : impl_->rooms())
@@ -255,6 +251,7 @@ std::vector<Finding> Linter::finish(Stamp end) {
   i.conn_ = nullptr;
   i.leave();
   i.each(Hook::on_finish, &Rule::on_finish, end);
+  if (!i.listener_) i.findings_.name_topics(i.names_);  // who has heard of each must find it again
   return i.findings_.take();
 }
 
@@ -290,6 +287,8 @@ void Linter::begin_request(const ConversationInfo& c, const Request& r) {
   Held& h = i.enter_frame(c);
   h.conn.tls = h.conn.tls || c.tls != nullptr;
   i.frames_.request = &r;
+  // Where no answer is captured, none is missed.
+  (void)i.room_for_waiting_.beside(h.conn.outstanding.size(), r.answer_expected && h.conn.responses > 0);
   i.routine_ = i.conversations_.request(h, r);
   if (i.routine_ == Routine::no) i.compaction_.request(r);
   i.header_tags(lint::header_tags(r));

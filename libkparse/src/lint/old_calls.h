@@ -22,22 +22,22 @@ class OldCallRule : public Rule {
     attend(c, Next::request);
     std::vector<Call>& calls = calls_[c];
     for (Call& k : calls) {
-      if (k.api != r.api || k.version != r.version) continue;
+      if (k.api != r.api || k.version != r.version || k.by.client_id != c.client_id) continue;
       ++k.count;
       return;
     }
-    calls.push_back({r.api, r.version, 1, r.frame.first});
+    if (room_for_calls_.beside(calls.size())) calls.push_back({r.api, r.version, 1, witness_of(c, r.frame.first)});
   }
 
   void on_close(const Conn& c, const Stamp&) override {
     if (const std::vector<Call>* const calls = calls_.find(c); calls && !c.inter_broker) {
       for (const Call& k : *calls) {
         const std::string what = api_text(k.api, k.api->key) + " v" + std::to_string(k.version);
-        Total* const all = totals_.get(joined({client_key(c), what}), room_);
+        Total* const all = totals_.get(joined({c.client_host(), k.by.client_id, what}), room_);
         if (!all) continue;
-        if (all->count == 0) all->who = witness_of(c, k.first);
+        if (all->count == 0) all->who = k.by;
         all->count += k.count;
-        hit({.api = k.api->name, .cause = what, .conn = &c, .at = &k.first, .count = k.count, .renewed = true},
+        hit({.api = k.api->name, .cause = what, .witness = &k.by, .count = k.count, .renewed = true},
             [&](Text& t) { tell(t << who(all->who) << " sends " << what, *k.api, all->count); });
       }
     }
@@ -54,13 +54,14 @@ class OldCallRule : public Rule {
     const Api* api = nullptr;
     std::int16_t version = -1;
     std::uint64_t count = 0;
-    Stamp first;
+    Witness by;
   };
   struct Total {
     std::uint64_t count = 0;
     Witness who;
   };
   Room room_{*this, "clients' old versions"};
+  Room room_for_calls_{*this, "a connection's old versions", 256};
   PerConn<std::vector<Call>> calls_;
   Bounded<std::string, Total> totals_;
 };

@@ -59,20 +59,25 @@ class SequenceRule : public Rule {
     // A producer counts on when its topic is made anew: the name counts.
     const Key key{named_key(b.topic, b.partition), batch.producer_id, client_hash(conn())};
     // What was sent before the id had its name.
-    const bool seen_unnamed =
-        named && b.topic.id &&
-        producers_.find({partition_key(b.topic, b.partition), batch.producer_id, client_hash(conn())});
+    const Producer* const unnamed =
+        named && b.topic.id ? producers_.find({partition_key(b.topic, b.partition), key.producer, key.client})
+                            : nullptr;
     Producer* const p = producers_.get(key, room_for_producers_);
     if (!p) return;
+    if (unnamed && p->batches == 0) {
+      *p = *unnamed;
+      p->loose = true;  // answers that are still due won't find it
+    }
     const bool elsewhere = p->batches > 0 && p->conn != conn().number, after_refusal = p->loose;
     // Frames of a connection that was joined in the middle may be told long after they came.
     if (elsewhere && r->frame.first.time_ns < p->at_ns && !find(*p, batch)) return;
     const std::uint32_t contents = crc32c(batch.payload);
-    const SequenceVerdict v = judge(*p, batch, contents, named && !seen_unnamed);
+    const SequenceVerdict v = judge(*p, batch, contents, named && !unnamed);
     // What went between may have gone to another leader, or been lost with a connection's end: the broker knows.
     const bool doubtful = elsewhere || after_refusal || r->frame.first.time_ns - p->at_ns > long_pause_ns;
     ++p->batches;
     Sent* s = find(*p, batch);
+    const std::int32_t doubted = s && !s->done && !s->refused ? s->doubted : -1;
     if (!s) s = &p->sent[p->next_place++ % p->sent.size()];
     *s = {.base = batch.base_sequence,
           .count = batch.count,
@@ -85,12 +90,18 @@ class SequenceRule : public Rule {
     if (kept) waiting_[conn()].add(r->serial, {key, p->batches});
     p->conn = conn().number;
     p->at_ns = std::max(p->at_ns, r->frame.first.time_ns);
+    const auto in_place_of = [&](std::int32_t due) {
+      return WrongSequence{topic(b.topic),      b.partition, batch.producer_id, batch.producer_epoch,
+                           batch.base_sequence, due,         r->frame.first};
+    };
+    const auto doubt = [&](std::int32_t due, std::optional<std::uint64_t> lost_so_far) {
+      s->doubted = due;
+      if (kept) doubts_[conn()].add(r->serial, {in_place_of(due), partition_key(b.topic, b.partition), lost_so_far});
+    };
     if (v.what == SequenceVerdict::What::wrong) {
-      const WrongSequence w{topic(b.topic),      b.partition, batch.producer_id, batch.producer_epoch,
-                            batch.base_sequence, v.due,       r->frame.first};
-      if (!doubtful) tell(w);
-      if (doubtful && kept) doubts_[conn()].add(r->serial, {w, partition_key(b.topic, b.partition), losses()});
+      doubtful ? doubt(v.due, losses()) : tell(in_place_of(v.due));
     } else if (v.what != SequenceVerdict::What::fine) {
+      if (doubted >= 0) doubt(doubted, std::nullopt);
       for (SequenceRule* rule : family_) rule->judged(b, v);
     }
   }
@@ -175,6 +186,7 @@ class SequenceRule : public Rule {
     std::int32_t base = -1, count = 0;
     std::uint32_t contents = 0;
     std::uint64_t size = 0, order = 0;
+    std::int32_t doubted = -1;  ///< what seemed due in its place
     bool done = false;     ///< answered without an error
     bool refused = false;  ///< and was not written: its sequences are free
   };
@@ -197,7 +209,7 @@ class SequenceRule : public Rule {
   struct Doubt {
     WrongSequence wrong;
     PartitionKey partition;
-    std::uint64_t losses = 0;
+    std::optional<std::uint64_t> losses;  ///< none: only a refusal settles it
   };
   static constexpr std::int64_t long_pause_ns = 10'000'000'000;
 

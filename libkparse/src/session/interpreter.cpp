@@ -237,6 +237,13 @@ void Interpreter::asked(int api_key, std::uint64_t serial, const BodyFindings& f
   if (!found.software_name.empty()) {
     observer_.on_client_software({.name = found.software_name, .version = found.software_version});
   }
+  if (api_key == key_sasl_authenticate && found.has_auth && s.mechanism.empty()) {  // the handshake wasn't captured
+    // It may be a later token: those of GSSAPI are binary.
+    const std::string_view guess = mechanism_of(found.auth_bytes);
+    if (guess != "PLAIN" || std::ranges::count_if(found.auth_bytes, [](std::uint8_t b) { return b < ' '; }) == 2)
+      s.mechanism = guess;
+    s.token_awaited = !s.mechanism.empty();
+  }
   if (api_key == key_sasl_handshake) {
     s.mechanism = found.mechanism;
     s.token_awaited = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/releases.h"
 #include "lint/advertised.h"
+#include "lint/keys.h"
 
 namespace kparse::lint::kp_broker_floor {
 namespace {
@@ -41,7 +42,7 @@ class BrokerFloor final : public AdvertisedRule {
   void advertised(const Conn& c, const Ranges& told) override {
     const VersionsTold* const fetch = find_range(told, key_fetch);
     if (!fetch || !find_range(told, key_produce) || !find_range(told, key_metadata)) return;
-    const std::string cause(c.server());
+    const std::string cause = joined({c.server(), std::to_string(fetch->lowest), std::to_string(fetch->highest)});
     hit({.cause = cause, .any_client = true},
         [&](Text& t) { t << c.server() << " looks like Kafka " << generation(told, *fetch) << "."; });
   }
@@ -68,12 +69,12 @@ class BrokerFloor final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = Severity::info,
-            .scope = RuleScope::capture,
-            .condition = "An ApiVersions answer without error lists ranges that tell the broker's generation (Fetch from 4 on "
-                         "is 4.x; Produce from 0 on says nothing: 4.x lists it on purpose). Once for each server.",
+KPARSE_RULE(BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = Severity::info, .scope = RuleScope::capture,
+            .condition =
+                "An ApiVersions answer without error lists ranges that tell the broker's generation (Fetch "
+                "from 4 on is 4.x; Produce from 0 on says nothing: 4.x lists it on purpose). Once for each "
+                "server, and again when its versions of Fetch change.",
             .why = "It tells which clients it can still serve.", .fix = "Nothing.",
-            .example = "10.0.0.9:9092 looks like Kafka 4.1.",
-            .sources = "KIP-896; kafka#18727", .healthy = true);
+            .example = "10.0.0.9:9092 looks like Kafka 4.1.", .sources = "KIP-896; kafka#18727", .healthy = true);
 
 }  // namespace kparse::lint::kp_broker_floor

@@ -14,7 +14,7 @@ constexpr RuleOption options[] = {
     {"compr-min-batches", 10, "", "so many batches in a row"},
 };
 /// More of a batch isn't tried: its beginning is like the rest.
-constexpr std::size_t most_tried = 256u << 10;
+constexpr std::size_t most_tried = 256u << 10, tried_later = 4096;
 
 class ComprOff final : public Rule {
  public:
@@ -37,7 +37,10 @@ class ComprOff final : public Rule {
       return;
     }
     Row* const r = option(0) != 0 ? rows_.get(key_, room_) : rows_.find(key_);
-    if (r && r->done && r->batches > 0) hit({.topic = topic(seen.topic)}, [](Text&) {});  // the row goes on
+    // The row goes on. Compressing all of it would cost more than the rest of lint.
+    if (r && r->done && r->batches > 0 &&
+        ratio_of(b.payload.first(std::min(b.payload.size(), tried_later))) > option(2))
+      hit({.topic = topic(seen.topic)}, [](Text&) {});
     if (!r || r->done || (!r->compressed && option(0) == 0)) return;
     const double ratio = ratio_of(b.payload);
     if (ratio <= option(2)) {

@@ -20,7 +20,8 @@ class Churn final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     // Without the client's bytes nobody knows who it is, nor how much it asked.
     if (!c.kafka || !c.segments || c.requests == 0 || static_cast<double>(c.responses) >= option(1)) return;
-    if (!c.from_syn && !c.is_ended()) return;  // it may be as old as its client
+    if (!c.any_syn) return;  // it may be as old as its client
+    if (!silence_counts(c) && static_cast<double>(c.requests) >= option(1)) return;
     Opened* const o = opened_.get(client_key(c) + '\0' + std::string(c.server()), room_for_clients_);
     if (!o || !room_for_connections_.beside(o->at.size())) return;
     o->at.push_back({c.opened.time_ns, c.requests});
@@ -67,10 +68,10 @@ class Churn final : public Rule {
 
 KPARSE_RULE(Churn, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
-                "One client address with one client id (or none) opens more than churn-per-minute connections to one "
-                "server within a minute, each with fewer than churn-requests answered requests. Connections "
-                "refused before any byte don't count, nor those of which the capture has no request, or neither "
-                "beginning nor end.",
+                "One client address with one client id (or none) opens more than churn-per-minute "
+                "connections to one server within a minute, each with fewer than churn-requests answered "
+                "requests. Connections refused before any byte don't count, nor those of which the capture "
+                "has no request, or no SYN. Where answers may be missing in the capture, requests count.",
             .why =
                 "Each connection costs handshakes, threads and TIME_WAIT entries. Often it is a producer made for each "
                 "message, or a client that is refused for ever.",

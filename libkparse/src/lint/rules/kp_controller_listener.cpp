@@ -2,13 +2,14 @@
 #include <algorithm>
 
 #include "lint/advertised.h"
+#include "lint/keys.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_controller_listener {
 namespace {
 
-constexpr std::int16_t key_produce = 0, key_metadata = 3, key_api_versions = 18, key_vote = 52,
-                       key_broker_registration = 62;
+constexpr std::int16_t key_produce = 0, key_metadata = 3, key_sasl_handshake = 17, key_sasl_authenticate = 36,
+                       key_api_versions = 18, key_vote = 52, key_broker_registration = 62;
 
 bool of_controller(const Ranges& r) {
   return (find_range(r, key_vote) || find_range(r, key_broker_registration)) && !find_range(r, key_produce) &&
@@ -32,17 +33,19 @@ class ControllerListener final : public AdvertisedRule {
   }
 
   void begin_request(const Conn& c, const Request& r) override {
-    const Listed* const l = r.api_key == key_api_versions ? nullptr : listed_.find(c);
+    Listed* const l = r.api_key == key_api_versions ? nullptr : listed_.find(c);
     if (!l) return;
     attend(c, Next::request);
     if (!find_range(l->ranges, r.api_key)) {
       hit({.cause = c.server()}, [&](Text& t) { say(t, who(c), c.server()); });
-    } else if (Pair* const p = pairs_.get(key_of(c), room_)) {
-      p->uses_it = true;
+    } else if (r.api_key == key_sasl_handshake || r.api_key == key_sasl_authenticate) {
+      ++l->requests;
+    } else {
+      users_.get(client_key(c), room_);
     }
   }
 
-  // A client that finds nothing it could use closes. One that does use the listener, at another time, is at home there.
+  // A client that finds nothing it could use closes. One that does use a controller, at another time, is at home there.
   void on_close(const Conn& c, const Stamp&) override {
     const Listed* const l = listed_.find(c);
     if (l && l->requests == c.requests && !c.inter_broker && !of_a_node(c.client_id) && !c.lost[0] && !c.lost[1] &&
@@ -54,7 +57,7 @@ class ControllerListener final : public AdvertisedRule {
 
   void on_finish(const Stamp&) override {
     for (auto& [key, p] : pairs_) {
-      if (p.uses_it || p.silent == 0) continue;
+      if (users_.find(key.substr(0, key.rfind('\n')))) continue;
       hit({.api = "ApiVersions", .cause = p.first.server, .witness = &p.first, .count = p.silent},
           [&, &p = p](Text& t) { say(t, who(p.first), p.first.server); });
     }
@@ -63,18 +66,15 @@ class ControllerListener final : public AdvertisedRule {
  private:
   struct Listed {
     Ranges ranges;
-    std::uint64_t requests = 0;   ///< at the answer
+    std::uint64_t requests = 0;  ///< at the answer, and those of SASL since
     Stamp at;
   };
   struct Pair {
-    bool uses_it = false;
     std::uint64_t silent = 0;   ///< connections without any other request
     Witness first;
   };
 
-  static std::string key_of(const Conn& c) {
-    return std::string(c.client_host()) + '\n' + c.client_id + '\n' + std::string(c.server());
-  }
+  static std::string key_of(const Conn& c) { return client_key(c) + '\n' + std::string(c.server()); }
   static void say(Text& t, const Who& client, std::string_view server) {
     t << client << " talks to the controller listener " << server << ", which serves no clients.";
   }
@@ -82,19 +82,22 @@ class ControllerListener final : public AdvertisedRule {
   PerConn<Listed> listed_;
   Room room_{*this, "clients of a server"};
   Bounded<std::string, Pair> pairs_;
+  Bounded<std::string, bool> users_;  ///< clients that use any controller
 };
 
 }  // namespace
 
 KPARSE_RULE(ControllerListener, .id = "KP-CONTROLLER-LISTENER", .severity = Severity::error,
             .scope = RuleScope::connection,
-            .condition = "An ApiVersions answer without error lists BrokerRegistration or Vote but neither Produce nor "
-                         "Metadata, and the client then sends an API that isn't listed, or closes without any other "
-                         "request. Brokers use listed APIs.",
+            .condition =
+                "An ApiVersions answer without error lists BrokerRegistration or Vote but neither Produce "
+                "nor Metadata, and the client then sends an API that isn't listed, or closes without any "
+                "request but SASL's and uses no controller elsewhere. Brokers use listed APIs.",
             .why = "Produce and Metadata don't exist there: the client finds no usable version.",
             .fix = "Use the brokers' listener in bootstrap.servers (bootstrap.controllers is for admin tools only).",
-            .example = "10.0.0.1:50000 (\"billing\") talks to the controller listener 10.0.0.9:9092, which serves no "
-                       "clients.",
+            .example =
+                "10.0.0.1:50000 (\"billing\") talks to the controller listener 10.0.0.9:9092, which serves no "
+                "clients.",
             .sources = "librdkafka#4203");
 
 }  // namespace kparse::lint::kp_controller_listener

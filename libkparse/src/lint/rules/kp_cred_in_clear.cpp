@@ -16,12 +16,13 @@ bool secret_name(std::string_view given) {
   std::ranges::transform(name, name.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
   if (name.starts_with("password.encoder.") && !name.ends_with("secret")) return false;
   if (name.ends_with(".url") || name.ends_with(".class") || name.ends_with(".ms")) return false;
-  if (has(name, "password") || has(name, "secret") || has(name, "jaas")) return true;
+  if (has(name, "password") || has(name, "secret") || has(name, "jaas") || name.ends_with("keystore.key")) return true;
   const std::size_t sasl = name.find("sasl");
   return sasl != name.npos && name.find("token", sasl + 4) != name.npos;
 }
 
 bool hidden(std::string_view value) {
+  if (value.starts_with("${") && value.ends_with('}')) return true;  // a config provider has it: KIP-297
   return value.empty() || value == "[hidden]" || value == "hidden" || value.find_first_not_of('*') == value.npos;
 }
 
@@ -119,11 +120,12 @@ class CredInClear final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning,
-            .scope = RuleScope::frame,
-            .condition = "On a connection without TLS: a salted password of AlterUserScramCredentials, a delegation token's "
-                         "HMAC, or the value, neither null nor hidden, of a config whose name has password, secret, jaas, or "
-                         "sasl and then token. Values are never printed.",
+KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning, .scope = RuleScope::frame,
+            .condition =
+                "On a connection without TLS: a salted password of AlterUserScramCredentials, a delegation "
+                "token's HMAC, or the value, neither null, hidden nor a ${reference}, of a config whose "
+                "name has password, secret, jaas, keystore.key, or sasl and then token. Values are never "
+                "printed.",
             .why = "Whoever can capture can use it.", .fix = "Use a TLS listener for administration.",
             .example = "IncrementalAlterConfigs carries a secret in clear (listener.name.sasl.ssl.keystore.password).",
             .sources = "KIP-554; KIP-48; Kafka's message schemas", .healthy = true);

@@ -32,7 +32,8 @@ class DupProduce final : public Rule {
   void on_batch(const BatchSeen& b) override {
     const Request* const r = frames().request;
     if (b.via != Via::produce || !r || b.batch.producer_id >= 0 || !r->answer_expected) return;
-    const Key key{.partition = partition_key(b.topic, b.partition),
+    const Spot spot = desk_.spot(b.topic);
+    const Key key{.partition = key_of(spot, b.topic, b.partition),
                   .contents = b.batch.crc_valid ? b.batch.crc : mixed(crc32c(beginning(b.batch.payload)), b.batch.crc),
                   .size = b.batch.payload.size(),
                   .count = b.batch.count,
@@ -43,7 +44,6 @@ class DupProduce final : public Rule {
         say({.topic = topic(b.topic), .partition = b.partition}, who(conn()), key.count, d->code);
       if (later) doubts_.erase(key);
     }
-    const Spot spot = desk_.spot(b.topic);
     sent_[conn()].add(r->serial, {.key = key, .at = r->frame.first, .topic = spot.topic, .partition = b.partition});
     Newest& n = newest_of(key);
     const std::uint64_t hash = Hash{}(key);
@@ -53,8 +53,10 @@ class DupProduce final : public Rule {
 
   void on_produce_answered(const ProduceAnswered& a) override {
     if (!in_doubt(a.error)) return;
+    const Spot spot = desk_.client_topics().at(conn(), a.topic, frames().response->frame.first);
+    const PartitionKey partition = key_of(spot, a.topic, a.partition);
     settle(conn(), a.request_serial, a.error, frames().response->request_first,
-           [&](const Key& k) { return k.partition == partition_key(a.topic, a.partition); });
+           [&](const Key& k) { return k.partition == partition; });
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
@@ -110,6 +112,10 @@ class DupProduce final : public Rule {
   static constexpr double least_patience = 0.1;   ///< seconds: nobody sends again so soon what may yet be answered
   static constexpr std::size_t max_newest = 1u << 13, max_gone = 1024;
 
+  /// A retry may name its topic otherwise, or come after the id got its name: the number stays.
+  static PartitionKey key_of(Spot s, const TopicRef& t, std::int32_t partition) noexcept {
+    return s.topic != Spot::none ? PartitionKey{s.topic, partition} : partition_key(t, partition);
+  }
   Newest& newest_of(const Key& k) {
     if (newest_.empty()) newest_.resize(max_newest);
     return newest_[Hash{}(k) & (max_newest - 1)];

@@ -33,6 +33,10 @@ class FetchTooSmall final : public Rule {
     s.asked[r.serial] = {limits->partitions};
   }
 
+  void on_records(const RecordsSeen& seen) override {
+    if (seen.via == Via::fetch && !seen.records.empty())
+      data_before_ = std::exchange(with_data_, desk_.responses()) == desk_.responses();
+  }
   void on_partial(const RecordsSeen& seen, std::uint64_t, std::uint64_t need) override {
     need_ = need;
     // The filler of a down-converted answer has the offset -1.
@@ -43,6 +47,7 @@ class FetchTooSmall final : public Rule {
     const std::uint64_t need = std::exchange(need_, 0);
     const Response* const r = frames().response;
     if (seen.via != Via::fetch || batches != 0 || need == 0 || filler_ || !r || !r->matched) return;
+    if (r->version >= 3 && data_before_) return;  // only the first is sure to come whole: KIP-74
     State* const s = states_.find(conn());
     const auto asked = s ? s->asked.find(r->serial) : decltype(s->asked.end()){};
     if (!s || asked == s->asked.end()) return;
@@ -99,17 +104,18 @@ class FetchTooSmall final : public Rule {
   Room room_{*this, "a connection's partitions"};
   PerConn<State> states_;
   std::uint64_t need_ = 0;
-  bool filler_ = false;
+  std::uint64_t with_data_ = 0;  ///< the newest response that had records
+  bool filler_ = false, data_before_ = false;
 };
 
 }  // namespace
 
-KPARSE_RULE(FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error,
-            .scope = RuleScope::frame,
+KPARSE_RULE(FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
-                "All that a Fetch answer has for a partition is the beginning of a batch or message that is larger "
-                "than the request allows for the partition, and the consumer asks for the same offset with the same "
-                "limit again, or not again. The filler of down-converted answers doesn't count.",
+                "All that a Fetch answer has for a partition is the beginning of a batch or message that is "
+                "larger than the request allows for the partition, and the consumer asks for the same "
+                "offset with the same limit again, or not again. The filler of down-converted answers "
+                "doesn't count, nor from version 3 on what follows another partition's records.",
             .why = "The consumer can never get past it (old Fetch versions).",
             .fix = "Raise max.partition.fetch.bytes (fetch.message.max.bytes) to at least the bytes that are needed.",
             .example = "orders-0: the record at offset 5 needs 83 bytes, the fetch allows 60.",

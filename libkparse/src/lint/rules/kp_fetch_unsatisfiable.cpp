@@ -46,6 +46,9 @@ class FetchUnsatisfiable final : public Rule {
     });
   }
 
+  void on_gap(const Conn& c, const Gap& g) override {
+    if (g.from == Side::client) sessions_.drop(c);
+  }
   void on_close(const Conn& c, const Stamp&) override { sessions_.drop(c); }
 
  private:

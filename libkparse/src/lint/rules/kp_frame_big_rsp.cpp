@@ -21,7 +21,7 @@ class BigResponse final : public Rule {
   }
   // The client's end may come before the last byte does.
   void on_close(const Conn& c, const Stamp&) override {
-    if (const Big* const b = big_.find(c); b && c.how_ended(Side::client) != End::open) {
+    if (const Big* const b = big_.find(c); b && !read_on(c, *b) && ended_first(c, Side::client)) {
       const Stamp& ended = c.ended[static_cast<std::size_t>(c.direction_of(Side::client))];
       if (seconds_between(b->last, ended) * 1e3 <= option(1)) {
         hit({.api = b->api ? b->api->name : std::string_view{}, .conn = &c, .at = &b->first}, [&](Text& t) {
@@ -39,21 +39,30 @@ class BigResponse final : public Rule {
     const Api* api = nullptr;
     Stamp first, last;
   };
+  static bool read_on(const Conn& c, const Big& b) noexcept {
+    return !c.waits && c.last_request.time_ns > b.last.time_ns;
+  }
+
   PerConn<Big> big_;
 };
 
 }  // namespace
 
-KPARSE_RULE(BigResponse, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning,
-            .scope = RuleScope::frame,
-            .condition = "A response's size is above receive-max, and the client closes or resets the connection before, or "
-                         "within receive-grace-ms after, its last byte.",
-            .why = "What may be fetched at once is more than the client accepts: it connects again for ever and never gets "
-                   "the data.",
-            .fix = "Raise the client's receive.message.max.bytes above fetch.max.bytes plus 512 bytes, or lower "
-                   "fetch.max.bytes.",
-            .example = "Response of 22 bytes exceeds the client's receive limit (20); the client hung up and "
-                       "will probably ask for the same again.",
-            .sources = "librdkafka#1616; confluent-kafka-dotnet#90", .options = options);
+KPARSE_RULE(
+    BigResponse, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning, .scope = RuleScope::frame,
+    .condition =
+        "A response's size is above receive-max, and the client closes or resets the connection "
+        "before, or within receive-grace-ms after, its last byte. Not where the server ends it "
+        "first, or a later request is answered.",
+    .why =
+        "What may be fetched at once is more than the client accepts: it connects again for ever and never gets "
+        "the data.",
+    .fix =
+        "Raise the client's receive.message.max.bytes above fetch.max.bytes plus 512 bytes, or lower "
+        "fetch.max.bytes.",
+    .example =
+        "Response of 22 bytes exceeds the client's receive limit (20); the client hung up and "
+        "will probably ask for the same again.",
+    .sources = "librdkafka#1616; confluent-kafka-dotnet#90", .options = options);
 
 }  // namespace kparse::lint::kp_frame_big_rsp

@@ -34,8 +34,13 @@ class Http final : public Rule {
 
   // On any other port HTTP is at home: that a port is Kafka's may show later.
   void on_finish(const Stamp&) override {
-    for (const Found& f : waiting_)
-      if (servers_.likely(f.witness.server)) say(f);
+    std::unordered_map<std::uint64_t, int> sides;
+    for (const Found& f : waiting_) ++sides[f.witness.conversation];
+    for (const Found& f : waiting_) {
+      // Others have these ports too: Alertmanager 9093.
+      const bool at_home = sides[f.witness.conversation] > 1 && !f.witness.server.ends_with(":9092");
+      if (!at_home && servers_.likely(f.witness.server)) say(f);
+    }
   }
 
  private:
@@ -62,15 +67,20 @@ class Http final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
-            .condition = "Where a frame should begin, never inside one, stands the first word of another protocol: GET, "
-                         "POST, HEAD, PUT, HTTP, OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only on ports that "
-                         "are Kafka's: somebody speaks it there, or 9092 to 9096 and 9098 (also 19092 and so on).",
-            .why = "Another protocol reached a Kafka port, or a Kafka client reached an HTTP or SSH endpoint. Read as a "
-                   "size these letters are 1.1 to 1.4 GB.",
-            .fix = "Check port, route and proxy. Point the client at the broker's listener, the probe at the metrics port.",
-            .example = "client 10.0.0.1:50000 speaks HTTP on a Kafka port: the first bytes are \"GET /metrics "
-                       "HTTP/1.1\" (read as a frame size: 1195725856).",
-            .sources = "redpanda#2727; kroxylicious#3012; librdkafka#1616");
+KPARSE_RULE(
+    Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
+    .condition =
+        "Where a frame should begin, never inside one, stands the first word of another protocol: "
+        "GET, POST, HEAD, PUT, HTTP, OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only on "
+        "ports that are Kafka's: somebody speaks it there, or 9092 to 9096 and 9098 (also 19092 and "
+        "so on). Where both sides speak that protocol, only on 9092.",
+    .why =
+        "Another protocol reached a Kafka port, or a Kafka client reached an HTTP or SSH endpoint. Read as a "
+        "size these letters are 1.1 to 1.4 GB.",
+    .fix = "Check port, route and proxy. Point the client at the broker's listener, the probe at the metrics port.",
+    .example =
+        "client 10.0.0.1:50000 speaks HTTP on a Kafka port: the first bytes are \"GET /metrics "
+        "HTTP/1.1\" (read as a frame size: 1195725856).",
+    .sources = "redpanda#2727; kroxylicious#3012; librdkafka#1616");
 
 }  // namespace kparse::lint::kp_frame_http

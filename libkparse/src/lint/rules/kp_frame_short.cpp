@@ -14,12 +14,15 @@ class Short final : public Rule {
   using Rule::Rule;
 
   void on_conversation(const Conn& c) override { servers_.learn(c); }
-  void on_resync(const Conn& c, Side s, std::uint64_t) override { lost_[c][static_cast<std::size_t>(s)] = true; }
+  void on_resync(const Conn& c, Side s, std::uint64_t) override {
+    const auto side = static_cast<std::size_t>(s);
+    lost_[c][side] = c.last_whole[side];
+  }
 
   // Where a raw SASL token may stand, these bytes are one.
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     const auto side = static_cast<std::size_t>(n.from);
-    if (n.bytes.size() < 4 || c.lost[side] || lost_[c][side]) return;
+    if (n.bytes.size() < 4 || c.lost[side] || lost_[c][side] == c.last_whole[side]) return;
     const auto size = load_be<std::uint32_t>(n.bytes.data());
     if (size >= (n.from == Side::client ? 8u : 4u)) return;
     Found f{n.from, std::string(address_of(c, n.from)), size, witness_of(c, n.at)};
@@ -51,7 +54,7 @@ class Short final : public Rule {
 
   KafkaServers servers_{*this};
   Room room_{*this, "connections that may be Kafka's"};
-  PerConn<std::array<bool, 2>> lost_;
+  PerConn<std::array<std::optional<std::uint64_t>, 2>> lost_;  ///< Conn::last_whole when the place was found again
   std::vector<Found> waiting_;
 };
 

@@ -40,13 +40,16 @@ class Trunc final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
-            .condition = "FIN, RST or the capture's end comes inside a frame, and none of that direction's bytes before it "
-                         "are missing in the capture.",
-            .why = "The last frame of a client that closes, or of a capture, is often cut. Its fields behind the cut aren't "
-                   "shown.",
-            .fix = "Nothing, if the capture just ended; otherwise see who closed.",
-            .example = "Metadata frame ends early: 92 of 100 bytes never came (its sender ended the stream).",
-            .sources = "librdkafka ends with a partial frame", .healthy = true);
+KPARSE_RULE(
+    Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
+    .condition =
+        "FIN, RST or the capture's end comes inside a frame (after its size), and none of that "
+        "direction's bytes before it are missing in the capture.",
+    .why =
+        "The last frame of a client that closes, or of a capture, is often cut. Its fields behind the cut aren't "
+        "shown.",
+    .fix = "Nothing, if the capture just ended; otherwise see who closed.",
+    .example = "Metadata frame ends early: 92 of 100 bytes never came (its sender ended the stream).",
+    .sources = "librdkafka ends with a partial frame", .healthy = true);
 
 }  // namespace kparse::lint::kp_frame_trunc

@@ -20,6 +20,20 @@ class Under final : public Rule {
   void end_response(const Conn&, const Response& r, const Error& e) override {
     if (r.frame.whole() && r.matched && r.known && r.header_whole) look(e);
   }
+  // With a client id that doesn't fit it is no frame at all.
+  void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
+    if (n.from != Side::client || !n.kafka || c.lost[static_cast<std::size_t>(Side::client)] || n.bytes.size() < 14)
+      return;
+    const auto size = load_be<std::int32_t>(&n.bytes[0]);
+    const Api* const api = find_api(load_be<std::int16_t>(&n.bytes[4]));
+    const auto version = load_be<std::int16_t>(&n.bytes[6]), id_size = load_be<std::int16_t>(&n.bytes[12]);
+    if (size < 10 || id_size <= size - 10 || !api || !api->request->versions.has(version)) return;
+    if (load_be<std::int32_t>(&n.bytes[4]) == 0) return;  // zeros are everywhere
+    hit({.api = api->name, .cause = "clientId", .conn = &c, .at = &n.at}, [&](Text& t) {
+      t << api->name << " v" << version << ": the header's client id wants to be " << id_size << " bytes long, "
+        << size - 10 << " bytes are left.";
+    });
+  }
 
  private:
   void look(const Error& e) {

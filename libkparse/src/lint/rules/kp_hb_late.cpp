@@ -20,15 +20,7 @@ class HbLate final : public Rule {
     }
     Member* const m = members_.find(joined({g.group, g.member}));
     if (!m) return;
-    // Before a new connection it may have had another coordinator, which the capture lacks.
-    const bool watched = std::exchange(m->heard_on, conn().number) == conn().number || m->joined_on == conn().number;
-    const double ms = seconds_between(m->last, g.first) * 1000;
-    if (watched && !m->waits && ms > m->timeout_ms && !conn().lost[static_cast<int>(Side::client)]) {
-      hit({.group = g.group, .cause = g.member}, [&](Text& t) {
-        t << Quoted{g.group} << ": " << Quoted{g.member} << " sent no heartbeat for " << Decimal{ms, 0}
-          << " ms; the session timeout is " << m->timeout_ms << " ms.";
-      });
-    }
+    judge(*m, g.group, g.member, g.first);
     m->last = g.at;
     // The coordinator keeps a member whose answer is due.
     m->waits = g.kind != GroupCall::Kind::heartbeat;
@@ -46,6 +38,10 @@ class HbLate final : public Rule {
     const std::string key = joined({asked.group, asked.member});
     Member* const m = members_.find(key);
     if (!m) return;
+    if (a.error >= coordinator_load_in_progress && a.error <= not_coordinator) {
+      m->waits = true;  // the next coordinator starts its clock anew
+      return;
+    }
     if (a.error != 0 && a.error != rebalance_in_progress) return members_.erase(key);
     if (asked.kind != GroupCall::Kind::sync) return;
     m->last = now;
@@ -55,11 +51,13 @@ class HbLate final : public Rule {
   void on_offset_commit(const OffsetCommit& o) override {
     if (o.member.empty()) return;
     Member* const m = members_.find(joined({o.group, o.member}));
-    if (m && o.at.time_ns > m->last.time_ns) m->last = o.at;
+    if (!m || o.at.time_ns <= m->last.time_ns) return;
+    judge(*m, o.group, o.member, o.first);
+    m->last = o.at;
   }
 
  private:
-  static constexpr std::int16_t rebalance_in_progress = 27;
+  static constexpr std::int16_t coordinator_load_in_progress = 14, not_coordinator = 16, rebalance_in_progress = 27;
 
   struct Member {
     Stamp last;  ///< when the coordinator heard of it, or told it something it had to wait for
@@ -67,6 +65,18 @@ class HbLate final : public Rule {
     bool waits = false;
     std::uint64_t joined_on = 0, heard_on = joined_on;  ///< connections
   };
+
+  void judge(Member& m, std::string_view group, std::string_view member, const Stamp& heard) {
+    // Before a new connection it may have had another coordinator, which the capture lacks.
+    const bool watched = std::exchange(m.heard_on, conn().number) == conn().number || m.joined_on == conn().number;
+    const double ms = seconds_between(m.last, heard) * 1000;
+    if (watched && !m.waits && ms > m.timeout_ms && !conn().lost[static_cast<int>(Side::client)]) {
+      hit({.group = group, .cause = member, .at = &heard}, [&](Text& t) {
+        t << Quoted{group} << ": " << Quoted{member} << " sent no heartbeat for " << Decimal{ms, 0}
+          << " ms; the session timeout is " << m.timeout_ms << " ms.";
+      });
+    }
+  }
 
   Room room_{*this, "group members", 100'000};
   Bounded<std::string, Member> members_;

@@ -39,7 +39,7 @@ class MetaStorm final : public Rule {
     Run& s = runs_[c];
     const double rate = storm(s, r.frame.first.time_ns);
     if (rate == 0) return;
-    hit({.count = s.requests - std::max(s.told, s.before)}, [&](Text& t) {
+    hit({.count = s.requests - std::max(s.told, s.before), .peak = rate}, [&](Text& t) {
       t << who(c) << " sends " << Decimal{rate} << " Metadata requests a second (";
       if (topics_.empty()) {
         t << "no topic named";
@@ -91,9 +91,9 @@ class MetaStorm final : public Rule {
 
 KPARSE_RULE(MetaStorm, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
-                "A client sends more than meta-rate Metadata requests a second for longer than meta-seconds, with no "
-                "lull of more than 2 s. "
-                "Clients that share an address, an id and a broker aren't added up.",
+                "A client sends more than meta-rate Metadata requests a second for longer than "
+                "meta-seconds, with no lull of more than 2 s. Clients that share an address, an id and a "
+                "broker aren't added up.",
             .why = "Load on brokers that grows with the number of clients.",
             .fix = "Set retry.backoff.ms and topic.metadata.refresh.interval.ms; create the missing topic.",
             .example = "10.0.0.1:50000 (\"t1\") sends 9.9 Metadata requests a second (missing).",

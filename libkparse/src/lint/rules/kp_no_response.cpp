@@ -20,7 +20,7 @@ class NoResponse final : public Rule {
  public:
   using Rule::Rule;
 
-  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::begin_response); }
 
   void begin_request(const Conn& c, const Request& r) override {
     const std::int64_t wait = waits_.of(r);
@@ -30,6 +30,9 @@ class NoResponse final : public Rule {
     longest = std::max(longest, wait);
   }
 
+  void begin_response(const Conn& c, const Response& r) override {
+    if (r.matched && of_group(r.api_key)) state_[c].joined = r.frame.completed;
+  }
   void on_unanswered(const Conn& c, const Asked& a) override {
     if (a.api_key < 0 || a.api_key == key_controlled_shutdown || !a.whole) return;
     State& s = state_[c];
@@ -56,6 +59,7 @@ class NoResponse final : public Rule {
  private:
   struct State {
     std::int64_t group_ms = 0, fetch_ms = 0;  ///< the longest waits that were asked for
+    Stamp joined;                             ///< the broker reads on only once it has answered that
     std::vector<Asked> open;
     std::uint64_t more = 0;
   };
@@ -69,7 +73,7 @@ class NoResponse final : public Rule {
     const Stamp& until = gave_up ? c.ended[static_cast<std::size_t>(c.direction_of(Side::client))] : at;
     const double waited = seconds_between(a.completed, until);
     const double limit = option(0) + static_cast<double>(wait_ms) / 1e3;
-    if (waited < limit) return;
+    if (waited < limit || seconds_between(state_[c].joined, until) < limit) return;
     Text t;
     t << (gave_up ? "the client gave up after " : "none within ") << Decimal{waited} << " s";
     say(c, a, std::move(t).take());
@@ -93,10 +97,9 @@ KPARSE_RULE(
     NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
     .condition =
         "A request (not Produce with acks=0, not ControlledShutdown) has no answer although "
-        "no-response-seconds and its own wait (or that of one before it) have passed on the open connection, or the "
-        "server closed or "
-        "reset the connection first. Not where the client closed before that or the capture ends, nor "
-        "where bytes are missing.",
+        "no-response-seconds and its own wait (or that of one before it) have passed on the open "
+        "connection, or the server closed or reset the connection first. Not where the client "
+        "closed before that or the capture ends, nor where bytes are missing.",
     .why = "The client waits for request.timeout.ms and then drops the connection with all that is in flight.",
     .fix =
         "Look at the broker's log at that time. A close without an answer is usually a request that it couldn't "

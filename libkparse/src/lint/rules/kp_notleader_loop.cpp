@@ -27,7 +27,9 @@ class NotLeaderLoop final : public Rule {
     Told* const told = refusers ? refusers->get(std::string(conn().server()), room_for_refusers_) : nullptr;
     if (!told) return;
     if (!std::exchange(told->seen, true)) {
-      if (const Cluster::Leader* const before = desk_.cluster().leader(e.topic, e.partition)) {
+      // Another client may have been told of the new leader already.
+      const Cluster::Leader* const before = desk_.cluster().leader(e.topic, e.partition);
+      if (before && !(serves(before->node, conn().server()) == Serves::no && is_advertised(conn().server()))) {
         told->leader = told->was = before->node;
         told->epoch = before->epoch;
       }
@@ -72,6 +74,7 @@ class NotLeaderLoop final : public Rule {
     }
   }
 
+  void on_broker(const BrokerSeen& b) override { brokers_.get(b.id, room_for_brokers_); }
   void on_close(const Conn& c, const Stamp&) override { counts_.close(c); }
 
  private:
@@ -104,6 +107,13 @@ class NotLeaderLoop final : public Rule {
     return address ? Serves::no : Serves::unknown;
   }
 
+  /// Not so behind NAT, where no broker seems to be at any server.
+  bool is_advertised(std::string_view server) {
+    return std::ranges::any_of(brokers_, [&](const auto& b) { return serves(b.first, server) == Serves::yes; });
+  }
+
+  Room room_for_brokers_{*this, "brokers", 1000};
+  Bounded<std::int32_t, bool> brokers_;
   Room room_for_clients_{*this, "clients"};
   Room room_for_partitions_{*this, "a client's partitions"};
   Room room_for_refusers_{*this, "brokers that refuse a partition", 32};

@@ -40,7 +40,8 @@ class RebalStorm final : public Rule {
     if (!s) return;
     const Stamp& now = frames().response->frame.first;
     if (a.generation < s->newest) {
-      if (!classic || a.generation > 1) return;  // a member that is behind; else the group was made anew
+      const bool made_anew = classic ? a.generation == 1 : asked.generation == 0 && a.generation <= 2;
+      if (!made_anew) return;  // a member that is behind
       s->times.clear();
     } else if (a.generation == s->newest) {
       return;

@@ -31,6 +31,7 @@ class SaslMissing final : public AdvertisedRule {
     State& s = state_[c];
     if (s.answered) return;
     s.answered = true;
+    if (!c.from_syn) return;  // it may have logged in before the capture
     if (!open_.contains(c.server()) && room_for_open_.beside(open_.size())) open_.emplace(c.server());
   }
 
@@ -91,16 +92,18 @@ class SaslMissing final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(SaslMissing, .id = "KP-SASL-MISSING", .severity = Severity::error,
-            .scope = RuleScope::connection,
-            .condition = "A connection seen from its SYN sends a request other than ApiVersions without any SASL exchange, "
-                         "the server closes it without answering such a request, its advertised list has SaslHandshake, "
-                         "the version isn't at fault, and no connection to the same server got such an answer without "
-                         "SASL.",
-            .why = "The broker closes without an error code, so that the client only says \"disconnected\".",
-            .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener.",
-            .example = "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): this "
-                       "listener wants SASL and the client didn't start it.",
-            .sources = "aiokafka#753; franz-go#16; brod#516", .instead = instead);
+KPARSE_RULE(
+    SaslMissing, .id = "KP-SASL-MISSING", .severity = Severity::error, .scope = RuleScope::connection,
+    .condition =
+        "A connection seen from its SYN sends a request other than ApiVersions without any SASL "
+        "exchange, the server closes it without answering such a request, its advertised list has "
+        "SaslHandshake, the version isn't at fault, and no connection to the same server, seen from "
+        "its SYN, got such an answer without SASL.",
+    .why = "The broker closes without an error code, so that the client only says \"disconnected\".",
+    .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener.",
+    .example =
+        "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): this "
+        "listener wants SASL and the client didn't start it.",
+    .sources = "aiokafka#753; franz-go#16; brod#516", .instead = instead);
 
 }  // namespace kparse::lint::kp_sasl_missing

@@ -18,6 +18,17 @@ constexpr std::size_t pace = 10;
 /// What a client sends over and over while it lives: Fetch, ShareFetch, and the heartbeats of all kinds of groups.
 bool steady(std::int16_t key) noexcept { return key == 1 || key == 12 || key == 68 || key == 76 || key == 78 || key == 88; }
 
+/// Of requests, ns: the newest, and the newest pause before it.
+struct Activity {
+  std::int64_t last = 0, paused = 0, resumed = 0;
+};
+Activity activity_of(const Conn& c) noexcept { return {c.last_request.time_ns, c.paused_ns, c.resumed_ns}; }
+Activity together(Activity a, Activity b) noexcept {
+  if (a.last > b.last) std::swap(a, b);
+  if (b.resumed - a.last >= Conn::least_pause_ns) return {b.last, std::max(a.last, b.paused), b.resumed};
+  return {b.last, std::max(a.paused, b.paused), std::min(a.resumed, b.resumed)};
+}
+
 class Silent final : public Rule {
  public:
   using Rule::Rule;
@@ -25,8 +36,7 @@ class Silent final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (c.requests == 1)
-      if (Client* const k = clients_.get(client_key(c), room_for_clients_)) k->open.insert(c.number);
+    if (const Listed& l = listed_[c]; c.requests == 1 || l.client_id != c.client_id) list(c);
     State* const s = steady(r.api_key) ? &state_[c] : state_.find(c);
     if (!s) return;
     if (s->requests + 1 == c.requests && s->idle) judge(c, *s, s->asked, r.frame.first);
@@ -49,11 +59,12 @@ class Silent final : public Rule {
     for (const int d : {0, 1})
       if (c.end[d] != End::open && c.ended[d].time_ns < until.time_ns) until = c.ended[d];
     if (const State* const s = state_.find(c); s && !c.waits) judge(c, *s, c.last_request, until);
-    if (Client* const k = c.requests > 0 ? clients_.find(client_key(c)) : nullptr) {
+    if (Client* const k = listed_[c].client) {
       k->open.erase(c.number);
-      if (k->newest.time_ns < c.last_request.time_ns) k->newest = c.last_request;
+      k->closed = together(k->closed, activity_of(c));
     }
     state_.drop(c);
+    listed_.drop(c);
   }
 
  private:
@@ -67,20 +78,40 @@ class Silent final : public Rule {
   };
   struct Client {
     std::set<std::uint64_t> open;  ///< connections
-    Stamp newest;                  ///< request on those that are closed
+    std::int64_t told_until_ns = 0;
+    Activity closed;
   };
 
-  void judge(const Conn& c, const State& s, const Stamp& from, const Stamp& until) {
-    const double silence = seconds_between(from, until);
-    const double own = std::min(silence, seconds_between(s.answered, until));  // a late answer is the broker's silence
-    if (own < option(1) || c.lost[static_cast<std::size_t>(Side::client)]) return;
-    const double interval = interval_of(s);
-    if (interval < 0 || silence < option(0) * interval) return;
-    // It may have gone on over another connection.
-    const Client* const k = clients_.find(client_key(c));
-    if (!k || seconds_between(from, k->newest) > 1 || !room_for_connections_.beside(k->open.size())) return;
+  struct Listed {
+    std::string client_id;
+    Client* client = nullptr;
+  };
+
+  void list(const Conn& c) {
+    Listed& l = listed_[c];
+    if (l.client) l.client->open.erase(c.number);
+    l = {c.client_id, clients_.get(client_key(c), room_for_clients_)};
+    if (l.client) l.client->open.insert(c.number);
+  }
+
+  void judge(const Conn& c, const State& s, const Stamp& from, Stamp until) {
+    // A late answer is the broker's silence.
+    const auto long_enough = [&] {
+      return std::min(seconds_between(from, until), seconds_between(s.answered, until)) >= option(1);
+    };
+    if (!long_enough() || c.lost[static_cast<std::size_t>(Side::client)]) return;
+    // It may have gone on over another connection: all the time, or a little sooner than here.
+    Client* const k = listed_[c].client;
+    if (!k || !room_for_connections_.beside(k->open.size())) return;
+    const auto shorten = [&, soon = from.time_ns + 1'000'000'000](const Activity& a) {
+      if (a.last > soon) until.time_ns = std::min(until.time_ns, a.paused > soon ? from.time_ns : a.resumed);
+    };
+    shorten(k->closed);
     for (const std::uint64_t number : k->open)
-      if (const Conn* const o = desk_.conn(number); o && o != &c && seconds_between(from, o->last_request) > 1) return;
+      if (const Conn* const o = desk_.conn(number); o && o != &c) shorten(activity_of(*o));
+    const double silence = seconds_between(from, until), interval = interval_of(s);
+    if (!long_enough() || interval < 0 || silence < option(0) * interval || from.time_ns < k->told_until_ns) return;
+    k->told_until_ns = until.time_ns;
     const Witness w = witness_of(c, from);
     hit({.witness = &w}, [&](Text& t) {
       t << who(c) << " has sent nothing for " << Decimal{silence, 0} << " s; the connection is open.";
@@ -101,6 +132,7 @@ class Silent final : public Rule {
   Room room_for_clients_{*this, "clients"};
   Room room_for_connections_{*this, "a silent client's connections", 1000};
   PerConn<State> state_;
+  PerConn<Listed> listed_;
   Bounded<std::string, Client> clients_;
 };
 

@@ -19,9 +19,12 @@ class Snaplen final : public Rule {
     cut.stored = std::max(cut.stored, s.stored);
   }
 
+  void on_gap(const Conn& c, const Gap& g) override {
+    if (g.cut) cut_[c].gap = true;
+  }
   // Before its end it may not be clear whether a connection is Kafka.
   void on_close(const Conn& c, const Stamp&) override {
-    if (const Cut* const cut = cut_.find(c); cut && (c.kafka || c.tls)) {
+    if (const Cut* const cut = cut_.find(c); cut && (c.kafka || c.tls || cut->gap)) {
       if (packets_ == 0) first_ = witness_of(c, cut->first);
       packets_ += cut->packets;
       stored_ = std::max(stored_, cut->stored);
@@ -43,6 +46,7 @@ class Snaplen final : public Rule {
     std::uint64_t packets = 0;
     std::uint32_t stored = 0;
     Stamp first;
+    bool gap = false;  ///< it may be Kafka of which no frame is whole
   };
   PerConn<Cut> cut_;
   std::uint64_t packets_ = 0;

@@ -27,8 +27,9 @@ class SrPrefix final : public SchemaTopics {
 
 KPARSE_RULE(SrPrefix, .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
-                "At least 3 and 90 % of a topic's keys or values that aren't null begin with 0 and an "
-                "int32 between 1 and 10^7, of which there are a few only.",
+                "At least 3 and 90 % of a topic's keys or values that aren't null begin with 0 and an int32 "
+                "between 1 and 10^7, of which there are a few only. Numbers of 8 bytes from 2^24 on look "
+                "the same; only those that may be times are left out.",
             .why = "What follows these 5 bytes is Avro, Protobuf or JSON with a schema.", .fix = "Nothing.",
             .example = "orders: values carry schema ids 17 (registry prefix).", .sources = "schema-registry#150",
             .healthy = true);

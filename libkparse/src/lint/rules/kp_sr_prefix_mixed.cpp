@@ -27,11 +27,10 @@ class SrPrefixMixed final : public SchemaTopics {
 
 }  // namespace
 
-KPARSE_RULE(SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice,
-            .scope = RuleScope::topic,
+KPARSE_RULE(SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
-                "Of at least 10 keys or values of a topic that aren't null, 10 to 90 % have the prefix "
-                "of KP-SR-PREFIX, and one id was seen 3 times.",
+                "Of at least 10 keys or values of a topic that aren't null, 10 to 90 % have the prefix of "
+                "KP-SR-PREFIX, and one id was seen 3 times.",
             .why = "Deserializers throw on the others: \"Unknown magic byte\".",
             .fix = "Find the producer that writes without the serializer.",
             .example = "orders mixes values with and without a schema prefix (6 of 10 have one).",

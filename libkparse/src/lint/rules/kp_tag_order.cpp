@@ -5,6 +5,8 @@
 namespace kparse::lint::kp_tag_order {
 namespace {
 
+constexpr std::string_view instead[] = {"KP-TAGBUF"};
+
 class TagOrder final : public Rule {
  public:
   using Rule::Rule;
@@ -49,7 +51,7 @@ KPARSE_RULE(TagOrder, .id = "KP-TAG-ORDER", .severity = Severity::error, .scope 
             .condition = "The numbers of the tagged fields of one struct aren't strictly ascending.",
             .why = "KIP-482 demands ascending, unique tags; strict readers refuse others.",
             .fix = "Sort tagged fields by number when writing.",
-            .example = "Metadata v12: tags 5, 1 in MetadataRequest aren't in ascending order.",
-            .sources = "KIP-482");
+            .example = "Metadata v12: tags 5, 1 in MetadataRequest aren't in ascending order.", .sources = "KIP-482",
+            .instead = instead);
 
 }  // namespace kparse::lint::kp_tag_order

@@ -55,7 +55,9 @@ class TxnMarker final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
-            .condition = "Fetched control batches that commit or abort a transaction. Counted by topic.",
+            .condition =
+                "Fetched control batches that commit or abort a transaction. Counted by topic, once for "
+                "each time that they are fetched.",
             .why =
                 "A marker takes an offset but holds no data; since KIP-890 (TV2) it has the epoch after "
                 "that of the data.",

@@ -22,9 +22,10 @@ class VersionUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(VersionUnknown, .id = "KP-VER-UNKNOWN", .severity = Severity::notice,
-            .scope = RuleScope::frame,
-            .condition = "A request's API is known, but its version is above the newest in the tables.",
+KPARSE_RULE(VersionUnknown, .id = "KP-VER-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
+            .condition =
+                "A request's API is known, but its version is above the newest in the tables. A connection "
+                "that began before the capture is read from its first request of a known version on.",
             .why = "The layout isn't known, so nothing is guessed.", .fix = "Update kparse.",
             .example = "Metadata v99 is newer than this program's tables (up to v13): only its header is shown.",
             .sources = "KIP-1313");

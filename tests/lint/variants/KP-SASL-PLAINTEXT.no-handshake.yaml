@@ -1,0 +1,11 @@
+hit:
+  clientId: app
+  connections:
+    - steps:
+        - {request: SaslAuthenticate, version: 1, body: {authBytes: {hex: 00616c696365007077}}, answer: {}}
+        - {request: Metadata, version: 9, body: {}, answer: {}}
+        - {request: Metadata, version: 9, body: {}, answer: {}}
+      handshake: false
+      begin: 0s
+message: 'alice authenticates with PLAIN without TLS: the secret is readable for anyone on the path.'
+count: 1
