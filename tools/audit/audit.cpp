@@ -21,7 +21,7 @@ JudgedClient judge_one(const Client& client, std::size_t target) {
     j.calls.emplace_back(&call, judge(call, client, target));
     j.verdict = std::max(j.verdict, j.calls.back().second.verdict);
   }
-  j.releases = verdicts_by_release(client);
+  for (const std::size_t release : judged_releases()) j.releases.push_back(verdict_of(client, release));
   const bool old = std::any_of(j.calls.begin(), j.calls.end(), [](const auto& c) { return c.second.reason == Reason::too_old; });
   if (old && !client.who.inter_broker) j.fix = fix_for(j.library);
   return j;

@@ -2,11 +2,11 @@
 #include "audit/audit_observer.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "audit/verdict.h"
 #include "kparse/between_brokers.h"
+#include "kparse/releases.h"
 #include "story/people.h"
 
 namespace kparse::audit {
@@ -31,15 +31,16 @@ void add(Calls& to, const Call& from, std::size_t most, std::uint64_t& left_out)
   c.start_seen = c.start_seen || from.start_seen;
 }
 
-/// Can connections without ApiVersions be those of a client that sent one?
-bool may_be_of(const Client& unintroduced, const Identity& who) {
-  const std::string& user = unintroduced.who.principal;
-  if (!user.empty() && user != who.principal) return false;
-  const bool asks_every_time =
-      !who.inter_broker && (who.software == "apache-kafka-java" || who.software == "librdkafka" ||
-                            who.software.starts_with("confluent-kafka"));
-  return !asks_every_time ||
-         std::ranges::none_of(unintroduced.calls, [](const auto& c) { return c.second.start_seen; });
+bool start_seen(const Client& c) {
+  return std::ranges::any_of(c.calls, [](const auto& call) { return call.second.start_seen; });
+}
+
+/// Can connections on which no software was named be this client's?
+bool may_be_of(const Client& nameless, const Client& named) {
+  const std::string& software = named.who.software;
+  const bool tells_every_time =
+      software == "apache-kafka-java" || software == "librdkafka" || software.starts_with("confluent-kafka");
+  return !tells_every_time || nameless.who.inter_broker || named.fell_back || !start_seen(nameless);
 }
 
 }  // namespace
@@ -97,6 +98,10 @@ void AuditObserver::on_client_software(const ClientSoftwareSeen& s) {
   says_->software_version = story::clipped(s.version);
 }
 
+void AuditObserver::on_error(const ErrorSeen&) {
+  if (at_) at_->failed = true;
+}
+
 void AuditObserver::on_principal(const PrincipalSeen& p) {
   if (at_ && at_->principal.empty()) at_->principal = story::clipped(p.user);
 }
@@ -139,6 +144,7 @@ void AuditObserver::merge(const ConversationInfo& c, Open& open) {
       at = clients_.emplace(std::pair(who, host), Client{.who = who, .hosts = {host}, .negotiates = false, .calls = {}}).first;
     }
     at->second.negotiates = at->second.negotiates || s.asked_versions;
+    at->second.fell_back |= s.asked_versions && !open.past_versions && (open.failed || !open.responses);
     for (const auto& [key, call] : s.calls) add(at->second.calls, call, max_calls, unseen_.calls_left_out);
   }
 }
@@ -164,24 +170,47 @@ void AuditObserver::join(Client& row, const Client& more) {
   for (const auto& [key, call] : more.calls) add(row.calls, call, max_calls, unseen_.calls_left_out);
 }
 
+// What a client didn't tell on some connections is what it told on its others, if these agree.
+void AuditObserver::complete_identities() {
+  struct Told {
+    Client by;  ///< without calls
+    bool one_software = true, one_user = true;
+  };
+  std::map<std::pair<std::string, std::string>, Told> told;  // by host and client id
+  for (const auto& [key, c] : clients_) {
+    if (!c.negotiates) continue;
+    Told& t = told[{key.second, c.who.client_id}];
+    const auto agree = [](std::string& so_far, const std::string& more) {
+      if (so_far.empty()) so_far = more;
+      return more.empty() || so_far == more;
+    };
+    t.one_software &=
+        agree(t.by.who.software, c.who.software) && agree(t.by.who.software_version, c.who.software_version);
+    t.one_user &= agree(t.by.who.principal, c.who.principal);
+    t.by.fell_back |= c.fell_back;
+  }
+  for (auto& [key, c] : std::exchange(clients_, {})) {
+    const auto at = c.who.software.empty() ? told.find({key.second, c.who.client_id}) : told.end();
+    if (at != told.end() && at->second.one_software && may_be_of(c, at->second.by)) {
+      const Identity& who = at->second.by.who;
+      c.negotiates = true;
+      c.who.software = who.software;
+      c.who.software_version = who.software_version;
+      if (c.who.principal.empty() && at->second.one_user && !start_seen(c)) c.who.principal = who.principal;
+    }
+    if (const auto [row, first] = clients_.try_emplace({c.who, key.second}, c); !first) join(row->second, c);
+  }
+}
+
 Seen AuditObserver::finish() {
-  // Connections without ApiVersions are of the client that sent one with that id from that host, if there is just one.
-  const auto name = [](const auto& key) { return std::tuple(key.second, key.first.client_id, key.first.inter_broker); };
-  std::multimap<std::tuple<std::string, std::string, bool>, Client*> introduced;
-  for (auto& [key, client] : clients_)
-    if (client.negotiates) introduced.emplace(name(key), &client);
-  std::erase_if(clients_, [&](const auto& c) {
-    const auto [first, last] = introduced.equal_range(name(c.first));
-    if (c.second.negotiates || first == last || std::next(first) != last) return false;
-    if (!may_be_of(c.second, first->second->who)) return false;
-    join(*first->second, c.second);
-    return true;
-  });
+  complete_identities();
   // Hosts may have a library's default id in common and nothing else.
   std::map<std::pair<Identity, std::vector<Verdict>>, Client> rows;
   for (const auto& [key, client] : clients_) {
-    const auto [row, first] = rows.try_emplace({client.who, verdicts_by_release(client)}, client);
-    if (!first) join(row->second, client);
+    std::vector<Verdict> verdicts;
+    for (std::size_t release = 0; release < releases().size(); ++release)
+      verdicts.push_back(verdict_of(client, release));
+    if (const auto [row, first] = rows.try_emplace({client.who, verdicts}, client); !first) join(row->second, client);
   }
   Seen seen;
   seen.unseen = unseen_;

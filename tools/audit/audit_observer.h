@@ -26,6 +26,7 @@ class AuditObserver final : public Observer {
   void begin_request(const ConversationInfo&, const Request&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
   void on_client_software(const ClientSoftwareSeen&) override;
+  void on_error(const ErrorSeen&) override;
   void on_principal(const PrincipalSeen&) override;
   void on_fetch_asked(const FetchAsked&) override;
   void on_gap(const ConversationInfo&, const Gap&) override;
@@ -42,7 +43,7 @@ class AuditObserver final : public Observer {
   struct Open {
     std::map<std::pair<bool, std::string>, Speaker> speakers;   ///< by client id (null first)
     std::string principal;
-    bool inter_broker = false, requests = false, responses = false;
+    bool inter_broker = false, requests = false, responses = false, failed = false;
     bool lost = false;           ///< bytes of the client
     bool past_versions = false;  ///< the client has sent anything but ApiVersions
     std::optional<Stamp> raw_gssapi;
@@ -50,6 +51,7 @@ class AuditObserver final : public Observer {
 
   Speaker* speaker(Open&, const Request&);
   void merge(const ConversationInfo&, Open&);
+  void complete_identities();
   void join(Client& row, const Client& more);
 
   const Cluster& cluster_;

@@ -43,6 +43,7 @@ struct Client {
   Identity who;
   std::set<std::string> hosts;
   bool negotiates = false;   ///< it asks for the broker's versions
+  bool fell_back = false;    ///< its ApiVersions failed: the next connection may do with an older one, or none
   Calls calls;
 };
 

@@ -27,6 +27,13 @@ std::optional<std::size_t> first_refusing(const Api& api, int version) noexcept 
   return first_from(api, taken.value_or(0), [&](Versions v) { return v.empty() ? taken.has_value() : v.lo > version; });
 }
 
+/// Or later. Confluent's builds count four ahead.
+bool is_java_4(const Identity& who) noexcept {
+  const std::string& v = who.software_version;
+  return who.software == "apache-kafka-java" &&
+         compare_versions(v, v.ends_with("-ccs") || v.ends_with("-ce") ? "8" : "4") >= 0;
+}
+
 }  // namespace
 
 std::string_view name_of(Verdict v) noexcept {
@@ -91,19 +98,15 @@ Judged judge(const Call& call, bool negotiates, std::size_t release) noexcept {
 Judged judge(const Call& call, const Client& client, std::size_t release) noexcept {
   const Judged j = judge(call, client.negotiates, release);
   static const std::optional<std::size_t> javas_floor = find_release("2.1");
-  if (j.verdict == Verdict::ok && release < javas_floor && client.who.software == "apache-kafka-java" &&
-      compare_versions(client.who.software_version, "4") >= 0)
+  if (j.verdict == Verdict::ok && release < javas_floor && is_java_4(client.who))
     return {.verdict = Verdict::refused, .reason = Reason::clients_floor, .since = javas_floor};
   return j;
 }
 
-std::vector<Verdict> verdicts_by_release(const Client& client) {
-  std::vector<Verdict> all;
-  for (const std::size_t release : judged_releases()) {
-    Verdict& v = all.emplace_back(Verdict::ok);
-    for (const auto& [key, call] : client.calls) v = std::max(v, judge(call, client, release).verdict);
-  }
-  return all;
+Verdict verdict_of(const Client& client, std::size_t release) noexcept {
+  Verdict v = Verdict::ok;
+  for (const auto& [key, call] : client.calls) v = std::max(v, judge(call, client, release).verdict);
+  return v;
 }
 
 std::string_view name_of_api(std::int16_t key) noexcept {

@@ -45,8 +45,8 @@ struct Judged {
 
 /// The same, with what is known of the client's software.
 [[nodiscard]] Judged judge(const Call&, const Client&, std::size_t release) noexcept;
-/// The worst of its calls, for each of judged_releases().
-[[nodiscard]] std::vector<Verdict> verdicts_by_release(const Client&);
+/// The worst of its calls.
+[[nodiscard]] Verdict verdict_of(const Client&, std::size_t release) noexcept;
 
 /// "" for one that isn't in the tables.
 [[nodiscard]] std::string_view name_of_api(std::int16_t key) noexcept;

@@ -74,6 +74,10 @@ class LintCommand final : public Command {
         return status_input;
       }
     }
+    if (write_baseline_ == "-") {
+      context.diagnostics.error("", "--write-baseline needs a file: standard output has the findings");
+      return status_usage;
+    }
     if (is_own_input(write_baseline_, context.options.captures, context.diagnostics)) return status_usage;
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;

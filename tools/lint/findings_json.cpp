@@ -33,6 +33,7 @@ void write_finding(JsonWriter& json, const Finding& f, const Found& found) {
   json.key("conversation");
   f.in_conversation ? json.unsigned_integer(f.conversation) : json.null();
   story::text_or_null(json, "client", f.client);
+  if (!f.proxied.empty()) story::text(json, "proxied", f.proxied);
   story::text_or_null(json, "server", f.server);
   story::text_or_null(json, "clientId", f.client_id);
   story::text_or_null(json, "api", f.api);

@@ -128,6 +128,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
     if (!value.empty()) text(json, name, value);
   };
   given("client", f.client);
+  given("proxied", f.proxied);
   given("clientId", f.client_id);
   given("server", f.server);
   given("api", f.api);

@@ -76,9 +76,10 @@ struct Finding {
   std::string message;                    ///< one sentence, of the first time
   std::uint64_t count = 0;
   std::vector<Stamp> places;              ///< the first packets, at most max_places; at least one
-  bool in_conversation = false;           ///< else the next four are empty: it is about the capture as a whole
+  bool in_conversation = false;           ///< else the next five are empty: it is about the capture as a whole
   std::uint64_t conversation = 0;         ///< of the first time, as are all that follow
   std::string client, server, client_id;
+  std::string proxied;                    ///< the client that a PROXY header names, "" none
   std::string api, topic, group;          ///< "" none
   std::int32_t partition = -1;            ///< -1 none
   std::size_t order = 0;                  ///< how many were found before it
@@ -120,8 +121,8 @@ class Linter final : public Observer {
   /// Topics that were met by name, and also by their id before the Cluster knew its name: shares and rates are those of
   /// either part. None where the Cluster has the names from the start.
   [[nodiscard]] std::uint64_t topics_in_two_parts() const;
-  /// The tables that were full, by rule; after finish(). Where a request waits for an answer so long that thousands came
-  /// after it on its connection, it is forgotten, and that isn't counted.
+  /// The tables that were full, by rule; after finish(). Where a request waits for an answer so long that thousands
+  /// came after it on its connection, it is forgotten; that counts where answers are captured.
   [[nodiscard]] std::vector<LintLimit> limits() const;
 
   Wants wants() const noexcept override;

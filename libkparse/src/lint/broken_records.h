@@ -129,8 +129,11 @@ namespace broken {
 }
 
 /// Number and length of the message that `e` is inside of: reading may have gone on behind it.
-inline void locate_message(const Batch& batch, const Error& e, Broken& b) noexcept {
-  if (batch.codec == Codec::none) {
+inline void locate_message(const BatchFacts& f, const Error& e, Broken& b) noexcept {
+  const Batch& batch = f.batch;
+  const bool wrapper_broken =
+      batch.opened.empty() || batch.payload.data() + batch.payload.size() != f.bytes.data() + f.bytes.size();
+  if (batch.codec == Codec::none || wrapper_broken) {
     b.record = 0;
     b.value = batch.batch_length;
     return;
@@ -147,7 +150,11 @@ inline void locate_message(const Batch& batch, const Error& e, Broken& b) noexce
 
 [[nodiscard]] inline Broken in_messages(const BatchFacts& f, const Error& e) noexcept {
   Broken b{.record = f.records, .value = static_cast<std::int64_t>(e.need), .have = e.have};
-  if (e.limit == Limit::record) locate_message(f.batch, e, b);
+  if (e.limit == Limit::record) {
+    locate_message(f, e, b);
+  } else if (e.code == Code::badLength && !f.batch.opened.empty()) {
+    b.record = f.batch.count;  // those before it
+  }
   if (e.code == Code::truncated && e.limit == Limit::batch) {
     b.fault = Broken::Fault::cut;
   } else if (e.code == Code::badLength || (e.code == Code::truncated && e.limit == Limit::record)) {

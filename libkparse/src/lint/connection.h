@@ -62,7 +62,7 @@ struct Conn {
   std::uint64_t data_segments[2] = {0, 0};   ///< by direction; without duplicates and keep-alives
   std::uint64_t last_whole[2] = {0, 0};      ///< by Side: the packet in which the newest whole frame begins; 0 none
   Stamp last_request;                ///< where the newest begins
-  /// The newest time of least_pause_ns or more without a request; before the first: since ever.
+  /// The newest time of least_pause_ns or more between a frame and a request; before the first: since ever.
   std::int64_t paused_ns = 0, resumed_ns = 0;
   static constexpr std::int64_t least_pause_ns = 5'000'000'000;
   bool highest_id = false;           ///< it expects an answer, and its correlation id is above those of all that did
@@ -84,6 +84,10 @@ struct Conn {
   /// The one that a PROXY header names, if there is one.
   [[nodiscard]] std::string_view client() const noexcept {
     return !info ? std::string_view{} : info->proxied.empty() ? info->client : info->proxied;
+  }
+  /// Who sent that header; "" none.
+  [[nodiscard]] std::string_view proxy() const noexcept {
+    return info && !info->proxied.empty() ? info->client : std::string_view{};
   }
   [[nodiscard]] std::string_view server() const noexcept { return info ? info->server : std::string_view{}; }
   /// Without its port.

@@ -130,8 +130,9 @@ Routine Conversations::request(Held& h, const Request& r) {
       h.usual_request = 0;
     }
   }
-  if (r.frame.first.time_ns - c.last_request.time_ns >= Conn::least_pause_ns) {
-    c.paused_ns = c.last_request.time_ns;
+  if (const std::int64_t since = std::max(c.last_request.time_ns, h.answered_ns);
+      r.frame.first.time_ns - since >= Conn::least_pause_ns) {
+    c.paused_ns = since;
     c.resumed_ns = r.frame.first.time_ns;
   }
   c.last_request = r.frame.first;
@@ -173,6 +174,7 @@ Routine Conversations::request(Held& h, const Request& r) {
 Routine Conversations::response(Held& h, const Response& r) {
   Conn& c = h.conn;
   ++c.responses;
+  h.answered_ns = r.frame.first.time_ns;
   if (r.frame.whole()) c.last_whole[static_cast<std::size_t>(Side::server)] = r.frame.first.packet;
   const std::uint32_t like = r.matched && r.expected && r.version == r.request_version ? likeness(r) : 0;
   if (like == 0) {

@@ -25,6 +25,7 @@ struct Held {
   bool started[2] = {false, false};   ///< a direction's first segment was seen
   bool had_data = false;
   std::optional<std::int64_t> heard_ns;   ///< the newest segment that is no duplicate
+  std::int64_t answered_ns = 0;
   std::int64_t highest_id = INT64_MIN;
   /// What the next request and response must be like to be routine; 0: they won't be.
   std::uint32_t usual_request = 0, usual_response = 0;

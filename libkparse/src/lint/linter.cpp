@@ -468,6 +468,7 @@ Room::Room(Desk& d, std::string_view what, std::size_t most) : what_(what), most
 Witness witness_of(const Conn& c, const Stamp& at) {
   return {.conversation = c.number,
           .client = std::string(c.client()),
+          .proxy = std::string(c.proxy()),
           .server = std::string(c.server()),
           .client_id = c.client_id,
           .at = at};

@@ -14,7 +14,9 @@ constexpr RuleOption options[] = {
     {"compr-min-batches", 10, "", "so many batches in a row"},
 };
 /// More of a batch isn't tried: its beginning is like the rest.
-constexpr std::size_t most_tried = 256u << 10, tried_later = 4096;
+constexpr std::size_t most_tried = 256u << 10;
+/// Once it has been said: compressing each batch would cost several times the rest of lint.
+constexpr std::uint64_t try_every = 64;
 
 class ComprOff final : public Rule {
  public:
@@ -37,10 +39,10 @@ class ComprOff final : public Rule {
       return;
     }
     Row* const r = option(0) != 0 ? rows_.get(key_, room_) : rows_.find(key_);
-    // The row goes on. Compressing all of it would cost more than the rest of lint.
-    if (r && r->done && r->batches > 0 &&
-        ratio_of(b.payload.first(std::min(b.payload.size(), tried_later))) > option(2))
-      hit({.topic = topic(seen.topic)}, [](Text&) {});
+    if (r && r->done && r->batches > 0) {  // the row goes on
+      if (r->later++ % try_every == 0) r->ratio = ratio_of(b.payload);
+      if (r->ratio > option(2)) hit({.topic = topic(seen.topic)}, [](Text&) {});
+    }
     if (!r || r->done || (!r->compressed && option(0) == 0)) return;
     const double ratio = ratio_of(b.payload);
     if (ratio <= option(2)) {
@@ -65,6 +67,7 @@ class ComprOff final : public Rule {
     double ratio = 0;
     Stamp at;
     bool done = false;
+    std::uint64_t later = 0;  ///< batches since
   };
 
   double ratio_of(Bytes payload) {
@@ -83,14 +86,19 @@ class ComprOff final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
-            .condition = "A client that sent compressed batches to a topic earlier in the capture (or any, with "
-                         "expect-compression) sends it many uncompressed ones in a row, each large and such that zstd shrinks it much. "
-                         "Single uncompressed batches among compressed ones are normal (kafka-python, franz-go).",
-            .why = "Compression was dropped silently, for example by librdkafka where a broker advertises Produce from 3.",
-            .fix = "Update the client (librdkafka#4956); check compression.type.",
-            .example = "10.0.0.1:50000 (\"billing\") sends uncompressed batches to orders that would shrink 15.2 "
-                       "times.",
-            .sources = "librdkafka#4956; KAFKA-18659; kafka#18727", .options = options);
+KPARSE_RULE(
+    ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
+    .condition =
+        "A client that sent compressed batches to a topic earlier in the capture (or any, with "
+        "expect-compression) sends it many uncompressed ones in a row, each large and such that "
+        "zstd shrinks it much. Single uncompressed batches among compressed ones are normal "
+        "(kafka-python, franz-go). Of those after the finding one in 64 is tried, and counts for "
+        "the next.",
+    .why = "Compression was dropped silently, for example by librdkafka where a broker advertises Produce from 3.",
+    .fix = "Update the client (librdkafka#4956); check compression.type.",
+    .example =
+        "10.0.0.1:50000 (\"billing\") sends uncompressed batches to orders that would shrink 15.2 "
+        "times.",
+    .sources = "librdkafka#4956; KAFKA-18659; kafka#18727", .options = options);
 
 }  // namespace kparse::lint::kp_compr_off

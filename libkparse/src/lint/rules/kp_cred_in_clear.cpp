@@ -22,7 +22,8 @@ bool secret_name(std::string_view given) {
 }
 
 bool hidden(std::string_view value) {
-  if (value.starts_with("${") && value.ends_with('}')) return true;  // a config provider has it: KIP-297
+  if (value.starts_with("${") && value.ends_with('}') && has(value, ":"))
+    return true;  // a config provider has it: KIP-297
   return value.empty() || value == "[hidden]" || value == "hidden" || value.find_first_not_of('*') == value.npos;
 }
 
@@ -123,9 +124,9 @@ class CredInClear final : public Rule {
 KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition =
                 "On a connection without TLS: a salted password of AlterUserScramCredentials, a delegation "
-                "token's HMAC, or the value, neither null, hidden nor a ${reference}, of a config whose "
-                "name has password, secret, jaas, keystore.key, or sasl and then token. Values are never "
-                "printed.",
+                "token's HMAC, or the value, neither null, hidden nor a ${provider:reference}, of a config "
+                "whose name has password, secret, jaas, keystore.key, or sasl and then token. Values are "
+                "never printed.",
             .why = "Whoever can capture can use it.", .fix = "Use a TLS listener for administration.",
             .example = "IncrementalAlterConfigs carries a secret in clear (listener.name.sasl.ssl.keystore.password).",
             .sources = "KIP-554; KIP-48; Kafka's message schemas", .healthy = true);

@@ -112,9 +112,12 @@ class DupProduce final : public Rule {
   static constexpr double least_patience = 0.1;   ///< seconds: nobody sends again so soon what may yet be answered
   static constexpr std::size_t max_newest = 1u << 13, max_gone = 1024;
 
-  /// A retry may name its topic otherwise, or come after the id got its name: the number stays.
-  static PartitionKey key_of(Spot s, const TopicRef& t, std::int32_t partition) noexcept {
-    return s.topic != Spot::none ? PartitionKey{s.topic, partition} : partition_key(t, partition);
+  /// A retry may name its topic otherwise, or come after the id got its name: an id keeps its first number.
+  PartitionKey key_of(Spot s, const TopicRef& t, std::int32_t partition) {
+    if (s.topic == Spot::none) return partition_key(t, partition);
+    if (t.id && t.name.empty()) unnamed_.try_emplace(topic_key(t), s.topic);
+    const auto first = t.id && !unnamed_.empty() ? unnamed_.find(topic_key(t)) : unnamed_.end();
+    return {first != unnamed_.end() ? first->second : s.topic, partition};
   }
   Newest& newest_of(const Key& k) {
     if (newest_.empty()) newest_.resize(max_newest);
@@ -193,6 +196,7 @@ class DupProduce final : public Rule {
     });
   }
 
+  std::unordered_map<std::uint64_t, std::uint32_t> unnamed_;  ///< ids; no more than ClientTopics has
   PerConn<BySerial<Sent>> sent_;
   Room room_{*this, "batches in doubt", 100'000};
   Bounded<Key, Doubt, Hash> doubts_;

@@ -14,7 +14,10 @@ class Http final : public Rule {
  public:
   using Rule::Rule;
 
-  void on_conversation(const Conn& c) override { servers_.learn(c); }
+  void on_conversation(const Conn& c) override {
+    servers_.learn(c);
+    brokers_.get(std::string(c.server()), room_for_brokers_);
+  }
 
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     const std::string_view first = text(n.bytes).substr(0, 4);
@@ -38,7 +41,8 @@ class Http final : public Rule {
     for (const Found& f : waiting_) ++sides[f.witness.conversation];
     for (const Found& f : waiting_) {
       // Others have these ports too: Alertmanager 9093.
-      const bool at_home = sides[f.witness.conversation] > 1 && !f.witness.server.ends_with(":9092");
+      const bool at_home =
+          sides[f.witness.conversation] > 1 && !f.witness.server.ends_with(":9092") && !brokers_.find(f.witness.server);
       if (!at_home && servers_.likely(f.witness.server)) say(f);
     }
   }
@@ -63,6 +67,8 @@ class Http final : public Rule {
   KafkaServers servers_{*this};
   Room room_{*this, "connections that may be Kafka's"};
   std::vector<Found> waiting_;
+  Room room_for_brokers_{*this, "servers"};
+  Bounded<std::string, bool> brokers_;
 };
 
 }  // namespace
@@ -73,7 +79,8 @@ KPARSE_RULE(
         "Where a frame should begin, never inside one, stands the first word of another protocol: "
         "GET, POST, HEAD, PUT, HTTP, OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only on "
         "ports that are Kafka's: somebody speaks it there, or 9092 to 9096 and 9098 (also 19092 and "
-        "so on). Where both sides speak that protocol, only on 9092.",
+        "so on). Where both sides speak that protocol, only on 9092 or at a server that speaks "
+        "Kafka too.",
     .why =
         "Another protocol reached a Kafka port, or a Kafka client reached an HTTP or SSH endpoint. Read as a "
         "size these letters are 1.1 to 1.4 GB.",

@@ -52,7 +52,7 @@ class HbLate final : public Rule {
     if (o.member.empty()) return;
     Member* const m = members_.find(joined({o.group, o.member}));
     if (!m || o.at.time_ns <= m->last.time_ns) return;
-    judge(*m, o.group, o.member, o.first);
+    m->waits |= judge(*m, o.group, o.member, o.first);  // it is out: further commits are no news
     m->last = o.at;
   }
 
@@ -66,7 +66,7 @@ class HbLate final : public Rule {
     std::uint64_t joined_on = 0, heard_on = joined_on;  ///< connections
   };
 
-  void judge(Member& m, std::string_view group, std::string_view member, const Stamp& heard) {
+  bool judge(Member& m, std::string_view group, std::string_view member, const Stamp& heard) {
     // Before a new connection it may have had another coordinator, which the capture lacks.
     const bool watched = std::exchange(m.heard_on, conn().number) == conn().number || m.joined_on == conn().number;
     const double ms = seconds_between(m.last, heard) * 1000;
@@ -75,7 +75,9 @@ class HbLate final : public Rule {
         t << Quoted{group} << ": " << Quoted{member} << " sent no heartbeat for " << Decimal{ms, 0}
           << " ms; the session timeout is " << m.timeout_ms << " ms.";
       });
+      return true;
     }
+    return false;
   }
 
   Room room_{*this, "group members", 100'000};

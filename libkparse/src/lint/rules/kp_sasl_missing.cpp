@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include <set>
 
 #include "lint/refusal.h"
 #include "lint/telling.h"
@@ -31,8 +30,7 @@ class SaslMissing final : public AdvertisedRule {
     State& s = state_[c];
     if (s.answered) return;
     s.answered = true;
-    if (!c.from_syn) return;  // it may have logged in before the capture
-    if (!open_.contains(c.server()) && room_for_open_.beside(open_.size())) open_.emplace(c.server());
+    if (bool* const sure = open_.get(std::string(c.server()), room_for_open_)) *sure = *sure || c.from_syn;
   }
 
   // A broker closes as well on a body that it can't read.
@@ -64,7 +62,9 @@ class SaslMissing final : public AdvertisedRule {
   void on_finish(const Stamp&) override {
     if (room_for_open_.left_out() > 0) return;   // any of them may be open
     for (auto& [key, k] : suspects_) {
-      if (open_.contains(k.witness.server) || !refusals_.servers().find(k.witness.server, key_sasl_handshake)) continue;
+      // Who lacks SASL tries again and again; one close may have any cause.
+      if (const bool* const sure = open_.find(k.witness.server); sure && (*sure || k.connections < 2)) continue;
+      if (!refusals_.servers().find(k.witness.server, key_sasl_handshake)) continue;
       hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections}, [&, &k = k](Text& t) {
         t << k.witness.server << " closed the connection on " << k.api << " from " << who(k.witness)
           << ": this listener wants SASL and the client didn't start it.";
@@ -85,7 +85,7 @@ class SaslMissing final : public AdvertisedRule {
   Refusals refusals_{*this};
   Room room_for_open_{*this, "servers without SASL"};
   Room room_for_suspects_{*this, "clients that were refused"};
-  std::set<std::string, std::less<>> open_;   ///< servers that answer without SASL
+  Bounded<std::string, bool> open_;  ///< servers that answer without SASL; false: it may have been before the capture
   PerConn<State> state_;
   Bounded<std::string, Suspect> suspects_;
 };
@@ -97,8 +97,9 @@ KPARSE_RULE(
     .condition =
         "A connection seen from its SYN sends a request other than ApiVersions without any SASL "
         "exchange, the server closes it without answering such a request, its advertised list has "
-        "SaslHandshake, the version isn't at fault, and no connection to the same server, seen from "
-        "its SYN, got such an answer without SASL.",
+        "SaslHandshake, the version isn't at fault, and no connection to the same server got such "
+        "an answer without SASL. Connections older than the capture don't count for that once the "
+        "client was closed on twice.",
     .why = "The broker closes without an error code, so that the client only says \"disconnected\".",
     .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener.",
     .example =
