@@ -318,5 +318,14 @@ TEST(Source, ZstdThatEndsWithARead) {
   EXPECT_FALSE(r.info.damage);
 }
 
+TEST(Source, LibpcapsDamageIsWhereItsPacketBegins) {
+  const Raw head = u32(0xa1b2cd34) + u32(0x00020004) + zeros(8) + u32(65535) + u32(1);  // Kuznetzov's pcap
+  const Raw good = zeros(8) + u32(20) + u32(20) + zeros(8 + 20);
+  Folder f;
+  const Read r = read(f.write("modified", head + good + good + Raw(20'000, 0x7f)));
+  EXPECT_EQ(r.packets.size(), 2u);
+  EXPECT_EQ(r.info.damage.value_or(Damage{}).offset, 24u + 2 * 44);
+}
+
 }  // namespace
 }  // namespace kparse::capture

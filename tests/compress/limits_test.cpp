@@ -2,6 +2,11 @@
 // Bombs stop at the limits, in memory that goes with the limit and not with the claim; damage never hurts.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <atomic>
+#include <random>
+#include <thread>
+
 #include <random>
 
 #include "compress/scratch.h"
@@ -142,6 +147,54 @@ TEST(Limits, DamageNeverHurts) {
     }
   }
   EXPECT_GT(errors, 5000u);
+}
+
+TEST(LargeOutputs, ThreadsTakeTurnsInOne) {
+  LargeOutputs large(1);
+  std::atomic<int> holding = 0;
+  std::vector<std::jthread> threads;
+  for (const Codec codec : {Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd}) {
+    threads.emplace_back([&, codec] {
+      Scratch scratch, for_writing;
+      scratch.share(large);
+      for (const std::size_t size : {3'000'000, 1000, 5'000'000, 4'000'000}) {
+        std::vector<std::uint8_t> plain(size);
+        for (std::size_t n = 0; n < size; ++n) plain[n] = static_cast<std::uint8_t>(n * n % 65521);
+        Writer packed;
+        ASSERT_FALSE(compress(codec, plain, for_writing, packed));
+        const Decompressed out = decompress(codec, packed.view(), scratch, {});
+        EXPECT_LE(holding += size > 1000, 1);
+        EXPECT_TRUE(std::ranges::equal(out.data, plain));
+        holding -= size > 1000;
+        scratch.release();
+      }
+    });
+  }
+}
+
+// Else a report would depend on which thread had which batches.
+TEST(Scratch, WhatIsLeftOfADamagedBatchDoesNotDependOnThoseBefore) {
+  std::mt19937 random(1);
+  std::vector<std::uint8_t> plain(600'000);
+  for (std::size_t n = 0; n < plain.size(); ++n)
+    plain[n] = n % 400 < 8 ? static_cast<std::uint8_t>(random()) : plain[n - 8];
+  for (const Codec codec : {Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd}) {
+    Scratch used;
+    Writer packed;
+    ASSERT_FALSE(compress(codec, plain, used, packed));
+    ASSERT_FALSE(decompress(codec, packed.view(), used).error);
+    for (int n = 0; n < 300; ++n) {
+      std::vector<std::uint8_t> in(packed.view().begin(), packed.view().end());
+      const std::size_t at = random() % in.size();
+      in[at] = static_cast<std::uint8_t>(random());
+      if (n % 5 == 0) in.resize(at + 1);
+      Scratch fresh;
+      const Decompressed a = decompress(codec, in, fresh), b = decompress(codec, in, used);
+      ASSERT_EQ(std::tuple(a.data.size(), a.error.code, a.error.offset),
+                std::tuple(b.data.size(), b.error.code, b.error.offset))
+          << name_of(codec) << ' ' << at;
+    }
+  }
 }
 
 }  // namespace

@@ -29,6 +29,10 @@ void advise_heap() noexcept {
 
 }  // namespace
 
+void prepare_heap_for_threads() noexcept {
+  if (is_limited(RLIMIT_AS)) mallopt(M_ARENA_MAX, 1);
+}
+
 void use_large_heap(HeapFor purpose) noexcept {
   static const bool scarce = is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA);
   if (scarce) return;
@@ -53,5 +57,6 @@ void use_large_heap(HeapFor purpose) noexcept {
 
 }  // namespace kparse::capture
 #else
+void kparse::capture::prepare_heap_for_threads() noexcept {}
 void kparse::capture::use_large_heap(HeapFor) noexcept {}
 #endif

@@ -16,7 +16,10 @@ enum class HeapFor : std::uint8_t { buffers, connections };
 
 /// Asks for large pages (MADV_HUGEPAGE) for the next megabytes of the heap. Call it again now and then, for what it has
 /// grown by: that costs nothing unless it has. Nothing happens where the system has none, address space is limited, or
-/// the C library isn't glibc. For one thread only.
+/// the C library isn't glibc. For one thread at a time.
 void use_large_heap(HeapFor) noexcept;
+
+/// glibc sets 64 MiB of address space aside for each thread, and where it can't, takes a page for each allocation.
+void prepare_heap_for_threads() noexcept;
 
 }  // namespace kparse::capture

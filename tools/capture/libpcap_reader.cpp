@@ -18,10 +18,21 @@ ssize_t read_window(void* cookie, char* to, std::size_t room) {
   return static_cast<ssize_t>(n);
 }
 
+/// Only for ftello(), which knows how much of what was given the FILE still has.
+int tell_window(void* cookie, off64_t* offset, int whence) {
+  if (whence != SEEK_CUR || *offset != 0) return -1;
+  *offset = static_cast<off64_t>(static_cast<Window*>(cookie)->offset());
+  return 0;
+}
+
 class LibpcapReader final : public Reader {
  public:
-  LibpcapReader(Window& w, const Libpcap& functions, pcap_t* p)
-      : w_(w), functions_(functions), pcap_(p), link_type_(static_cast<std::uint16_t>(functions.datalink(p))) {}
+  LibpcapReader(Window& w, FILE* file, const Libpcap& functions, pcap_t* p)
+      : w_(w),
+        file_(file),
+        functions_(functions),
+        pcap_(p),
+        link_type_(static_cast<std::uint16_t>(functions.datalink(p))) {}
   ~LibpcapReader() override { functions_.close(pcap_); }
   LibpcapReader(const LibpcapReader&) = delete;
   LibpcapReader& operator=(const LibpcapReader&) = delete;
@@ -30,11 +41,12 @@ class LibpcapReader final : public Reader {
     if (damage_) return false;
     pcap_pkthdr* h = nullptr;
     const u_char* data = nullptr;
+    const auto begin = static_cast<std::uint64_t>(ftello(file_));
     const int r = functions_.next_ex(pcap_, &h, &data);
     if (r == PCAP_ERROR_BREAK) return ended(w_);
     if (r != 1) {
       if (w_.damage()) return ended(w_);
-      return stop(functions_.geterr(pcap_), w_.offset());
+      return stop(functions_.geterr(pcap_), begin);
     }
     p.data = {data, h->caplen};
     p.wire_length = std::max(h->len, h->caplen);
@@ -45,6 +57,7 @@ class LibpcapReader final : public Reader {
 
  private:
   Window& w_;
+  FILE* file_;
   const Libpcap& functions_;
   pcap_t* pcap_;
   std::uint16_t link_type_;
@@ -56,7 +69,7 @@ OpenReader open_with_libpcap(Window& w) {
   std::string unavailable;
   const Libpcap* const pcap = libpcap(unavailable);
   if (pcap == nullptr) return {nullptr, {}, unavailable};
-  FILE* file = fopencookie(&w, "rb", cookie_io_functions_t{read_window, nullptr, nullptr, nullptr});
+  FILE* file = fopencookie(&w, "rb", cookie_io_functions_t{read_window, nullptr, tell_window, nullptr});
   if (file == nullptr) return {nullptr, {}, std::strerror(errno)};
   char why[PCAP_ERRBUF_SIZE] = {};
   pcap_t* p = pcap->fopen_offline_with_tstamp_precision(file, PCAP_TSTAMP_PRECISION_NANO, why);
@@ -64,7 +77,7 @@ OpenReader open_with_libpcap(Window& w) {
     std::fclose(file);
     return {nullptr, {}, why};
   }
-  return {std::make_unique<LibpcapReader>(w, *pcap, p), "pcap", {}};
+  return {std::make_unique<LibpcapReader>(w, file, *pcap, p), "pcap", {}};
 }
 
 OpenReader open_reader(Window& w) {

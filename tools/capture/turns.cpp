@@ -10,6 +10,7 @@
 #include <exception>
 #include <system_error>
 
+#include "capture/large_heap.h"
 #include "capture/staffing.h"
 #include "capture/turnstile.h"
 
@@ -50,6 +51,7 @@ class Turns {
   }
 
   void run() {
+    prepare_heap_for_threads();
     pthread_sigmask(SIG_BLOCK, nullptr, &usual_mask_);
     take_part(0);
     for (std::thread& t : threads_) t.join();
@@ -118,7 +120,7 @@ class Turns {
     const std::uint64_t before = bytes_;
     side_.begin_turn(seat.thread);
     hear_interrupts(true);
-    const bool more = step();
+    const bool more = step(borrowed);
     hear_interrupts(false);
     const std::size_t aside = side_.end_turn();
     if (!more || !go_on_(bytes_)) return want(0);
@@ -133,15 +135,15 @@ class Turns {
     seat.source = file && wanted_ > 1 ? file->window().share() : nullptr;
   }
 
-  /// Until the next packet may reach into the next piece. False: the end.
-  bool step() {
+  /// Of a piece: until the next packet may reach into the next piece. False: the end.
+  bool step(bool of_piece) {
     const std::uint64_t from = bytes_;
     while (const Packet* const p = capture_.step()) {
       bytes_ += pcap_bytes(*p);
       longest_ = std::max(longest_, p->data.size());
       Source* const file = capture_.timeline().sole_file();
-      if (file && file->window().rest().size() < std::min(longest_ + 128, Piece::headroom)) return true;
-      if (bytes_ - from >= (file ? 4 * stretch : stretch)) return true;
+      if (of_piece && file && file->window().rest().size() < std::min(longest_ + 128, Piece::headroom)) return true;
+      if (bytes_ - from >= (of_piece ? 4 * stretch : stretch)) return true;
     }
     return false;
   }

@@ -21,6 +21,8 @@ class RecordCounter {
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
   void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
+  /// Before the first count().
+  void share(LargeOutputs& large) noexcept { scratch_.share(large); }
   /// Uncompressed bytes of the largest compressed batch so far.
   [[nodiscard]] std::uint64_t largest() const noexcept { return largest_; }
   [[nodiscard]] const RecordOptions& options() const noexcept { return options_; }

@@ -15,7 +15,8 @@ namespace {
 constexpr std::size_t least_plain = 2048;        // uncompressed records: fewer bytes are counted faster than put aside
 constexpr std::size_t most_pack = 4u << 20;      // bytes copied; bytes kept, but for the last frame
 constexpr std::size_t most_memory = 32u << 20;   // of all threads, if they are more than two
-constexpr std::size_t thread_memory = 1u << 20;  // its piece of the file, its codecs
+constexpr std::size_t thread_memory = 3u << 19;  // its piece of the file, its codecs, its spare buffers
+constexpr std::size_t row_memory = 1024;         // roughly
 
 bool begins_compressed(Bytes records) noexcept {
   return records.size() > 22 && (records[records[16] == 2 ? 22 : 17] & 7) != 0;  // the attributes, by the magic
@@ -79,13 +80,13 @@ struct RecordsAside::Pack {
     frames.clear();
     work = copied = kept = 0;
     bytes.clear();
-    if (bytes.capacity() > thread_memory / 2) bytes.shrink_to_fit();
+    if (bytes.capacity() > thread_memory / 3) bytes.shrink_to_fit();
   }
 };
 
 /// What one thread is to count, and has counted.
 struct alignas(64) RecordsAside::Desk {
-  Desk(const RecordOptions& options, const HeaderRegister& names) : counter(options, names) {}
+  Desk(const RecordCounter& like, LargeOutputs& large) : counter(like.options(), like.names()) { counter.share(large); }
 
   Pack pack;
   RecordCounter counter;
@@ -93,12 +94,11 @@ struct alignas(64) RecordsAside::Desk {
   ReportData data;
 };
 
-RecordsAside::RecordsAside(const RecordOptions& options, const HeaderRegister& names)
-    : options_(options), names_(names) {}
+RecordsAside::RecordsAside(RecordCounter& callers) : callers_(callers) { callers.share(large_); }
 RecordsAside::~RecordsAside() = default;
 
 void RecordsAside::begin_turn(unsigned thread) {
-  if (!desks_[thread]) desks_[thread] = std::make_unique<Desk>(options_, names_);
+  if (!desks_[thread]) desks_[thread] = std::make_unique<Desk>(callers_, large_);
   desk_ = desks_[thread].get();
 }
 
@@ -108,7 +108,8 @@ bool RecordsAside::add(const RecordsSeen& r) {
 
 std::size_t RecordsAside::end_turn() {
   const Desk& d = *std::exchange(desk_, nullptr);
-  dearest_ = std::max<std::uint64_t>(dearest_, d.pack.copied + d.pack.kept + d.counter.largest());
+  const std::size_t tables = (d.data.topics.size() + d.data.headers.size()) * row_memory;
+  dearest_ = std::max<std::uint64_t>(dearest_, tables + d.pack.copied + d.pack.kept + d.counter.largest());
   opened_any_ = opened_any_ || d.data.seen.batches > 0;
   return d.pack.work;
 }
@@ -129,8 +130,8 @@ unsigned RecordsAside::affordable_threads() const noexcept {
 }
 
 void RecordsAside::finish(ReportData& data) {
-  for (const auto& d : desks_)
-    if (d) data.merge(std::move(d->data));
+  for (auto& d : desks_)
+    if (d) data.merge(std::move(std::exchange(d, nullptr)->data));
 }
 
 }  // namespace kparse::report

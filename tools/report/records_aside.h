@@ -16,7 +16,8 @@ struct ReportData;
 /// Each thread counts into tables of its own.
 class RecordsAside final : public capture::SideWork {
  public:
-  RecordsAside(const RecordOptions&, const HeaderRegister& names);
+  /// `callers`: counts what add() doesn't take, and only while this lives.
+  explicit RecordsAside(RecordCounter& callers);
   ~RecordsAside();
 
   /// False: the caller is to count them: they are too few to be worth it, or too many, or it is nobody's turn.
@@ -33,8 +34,8 @@ class RecordsAside final : public capture::SideWork {
   struct Pack;
   struct Desk;
 
-  const RecordOptions options_;
-  const HeaderRegister& names_;
+  const RecordCounter& callers_;
+  LargeOutputs large_{2};
   std::array<std::unique_ptr<Desk>, most_threads> desks_;
   Desk* desk_ = nullptr;  ///< of the thread whose turn it is
   bool opened_any_ = false;

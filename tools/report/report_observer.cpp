@@ -45,9 +45,7 @@ const HeaderRegister& no_register() {
 ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names) : counter_(options, names) {}
 ReportObserver::~ReportObserver() = default;
 
-capture::SideWork& ReportObserver::put_records_aside() {
-  return *(aside_ = std::make_unique<RecordsAside>(counter_.options(), counter_.names()));
-}
+capture::SideWork& ReportObserver::put_records_aside() { return *(aside_ = std::make_unique<RecordsAside>(counter_)); }
 
 ReportData ReportObserver::finish() {
   for (auto& [number, conversation] : conversations_) close(*conversation, {});
@@ -56,7 +54,7 @@ ReportData ReportObserver::finish() {
   topics_ = {};
   now_.reset();
   if (aside_) aside_->finish(data_);
-  aside_.reset();
+  if (data_.seen.out_of_memory) throw std::bad_alloc();
   ReportData out;
   std::swap(out, data_);
   return out;

@@ -61,7 +61,8 @@ class ReportObserver final : public Observer {
   /// Before the first event: batches may be opened by several threads. The numbers don't depend on it.
   [[nodiscard]] capture::SideWork& put_records_aside();
 
-  /// After the last event. Takes the numbers; the observer is empty then.
+  /// After the last event. Takes the numbers; the observer is empty then. Throws std::bad_alloc, also where a batch
+  /// found no memory.
   [[nodiscard]] ReportData finish();
 
   void begin_request(const ConversationInfo&, const Request&) override;

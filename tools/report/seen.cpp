@@ -4,6 +4,7 @@
 namespace kparse::report {
 
 void Seen::merge(const Seen& o) {
+  out_of_memory |= o.out_of_memory;
   for (const auto& [what, n] : o.others) others[what] += n;
   static constexpr std::uint64_t Seen::*sums[] = {
       &Seen::conversations, &Seen::kafka_conversations, &Seen::one_way, &Seen::roles_guessed, &Seen::proxied, &Seen::tls_opened, &Seen::requests,

@@ -17,6 +17,19 @@ namespace kparse {
 enum class Codec : std::uint8_t { none, gzip, snappy, lz4, zstd };
 [[nodiscard]] std::string_view name_of(Codec) noexcept;  ///< as in Kafka's configs
 
+/// Memory for outputs of more than 2 MiB, for the scratches of many threads: of these `count` hold such a one at a
+/// time, and the others wait. Thread-safe.
+class LargeOutputs {
+ public:
+  explicit LargeOutputs(unsigned count);  ///< at least 1
+  ~LargeOutputs();
+  struct Impl;
+
+ private:
+  friend class Scratch;
+  std::unique_ptr<Impl> impl_;
+};
+
 /// Output buffer and codec contexts, reused from call to call. One per thread; about 100 KB once in use, besides the
 /// largest output of late.
 class Scratch {
@@ -25,6 +38,10 @@ class Scratch {
   ~Scratch();
   Scratch(Scratch&&) noexcept;
   Scratch& operator=(Scratch&&) noexcept;
+  /// Before its first use; they must outlive it. Then release() is due after each output.
+  void share(LargeOutputs&) noexcept;
+  /// The last output is done with.
+  void release() noexcept;
   struct Impl;
   Impl& impl() noexcept { return *impl_; }
 

@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <memory>
 
-#include "kparse/bytes.h"
+#include "kparse/compress.h"
 
 namespace kparse {
 
@@ -36,6 +36,7 @@ class Buffer {
   [[nodiscard]] bool reserve(std::size_t n) noexcept {
     if (room() >= n && data_) return true;
     const std::size_t wanted = size_ + n < smallest ? smallest : size_ + n;
+    if (wanted > most_own && lender_ && !borrowed_) return borrow(n);
     auto* grown = static_cast<std::uint8_t*>(std::realloc(data_.get(), wanted));
     if (!grown) return false;
     (void)data_.release();
@@ -44,11 +45,18 @@ class Buffer {
     return true;
   }
 
+  void share(LargeOutputs::Impl& lender) noexcept { lender_ = &lender; }
+  /// Empty and without memory, if that was borrowed.
+  void give_back() noexcept;
+
  private:
+  [[nodiscard]] bool borrow(std::size_t n) noexcept;
+
   struct Free {
     void operator()(std::uint8_t* p) const noexcept { std::free(p); }
   };
   static constexpr std::size_t smallest = 64u << 10;
+  static constexpr std::size_t most_own = 2u << 20;
   static constexpr std::size_t keep = 16u << 20;
   static constexpr int patience = 64;
 
@@ -56,6 +64,8 @@ class Buffer {
   std::size_t size_ = 0;
   std::size_t capacity_ = 0;
   int small_ = 0;
+  LargeOutputs::Impl* lender_ = nullptr;
+  bool borrowed_ = false;
 };
 
 }  // namespace kparse
