@@ -120,7 +120,7 @@ class Turns {
     const std::uint64_t before = bytes_;
     side_.begin_turn(seat.thread);
     hear_interrupts(true);
-    const bool more = step(borrowed);
+    const bool more = step(wanted_ > 1);
     hear_interrupts(false);
     const std::size_t aside = side_.end_turn();
     if (!more || !go_on_(bytes_)) return want(0);
@@ -135,15 +135,16 @@ class Turns {
     seat.source = file && wanted_ > 1 ? file->window().share() : nullptr;
   }
 
-  /// Of a piece: until the next packet may reach into the next piece. False: the end.
-  bool step(bool of_piece) {
+  /// Until the next packet may reach into another thread's piece. False: the end.
+  bool step(bool in_company) {
     const std::uint64_t from = bytes_;
     while (const Packet* const p = capture_.step()) {
       bytes_ += pcap_bytes(*p);
       longest_ = std::max(longest_, p->data.size());
       Source* const file = capture_.timeline().sole_file();
-      if (of_piece && file && file->window().rest().size() < std::min(longest_ + 128, Piece::headroom)) return true;
-      if (bytes_ - from >= (of_piece ? 4 * stretch : stretch)) return true;
+      const bool by_pieces = in_company && file;
+      if (by_pieces && file->window().rest().size() < std::min(longest_ + 128, Piece::headroom)) return true;
+      if (bytes_ - from >= (by_pieces ? 4 * stretch : stretch)) return true;
     }
     return false;
   }

@@ -103,8 +103,9 @@ class Silent final : public Rule {
     // It may have gone on over another connection: all the time, or a little sooner than here.
     Client* const k = listed_[c].client;
     if (!k || !room_for_connections_.beside(k->open.size())) return;
-    const auto shorten = [&, soon = from.time_ns + 1'000'000'000](const Activity& a) {
-      if (a.last > soon) until.time_ns = std::min(until.time_ns, a.paused > soon ? from.time_ns : a.resumed);
+    const auto later = [&](std::int64_t ns) { return ns - from.time_ns > 1'000'000'000; };
+    const auto shorten = [&](const Activity& a) {
+      if (later(a.last)) until.time_ns = std::min(until.time_ns, later(a.paused) ? from.time_ns : a.resumed);
     };
     shorten(k->closed);
     for (const std::uint64_t number : k->open)
