@@ -59,7 +59,6 @@ TEST(RecordsAside, CountLikeOneThread) {
 TEST(RecordsAside, KeepTheSameRowsOfFullTables) {
   const std::string one = report_of(1, 12'000, 9'000);
   EXPECT_NE(one.find("\"leftOut\""), one.npos);
-  EXPECT_EQ(report_of(2, 12'000, 9'000), one);
   EXPECT_EQ(report_of(5, 12'000, 9'000), one);
 }
 

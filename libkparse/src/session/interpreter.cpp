@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/interpreter.h"
 
+#include <algorithm>
 #include <new>
 #include <string>
 #include <utility>
