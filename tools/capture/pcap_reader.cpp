@@ -19,25 +19,13 @@ class PcapReader final : public Reader {
   }
 
   bool next(Packet& p) override {
-    if (damage_) return false;
-    const std::uint8_t* h = w_.need(16);
-    const std::uint64_t at = w_.offset();
-    if (h == nullptr) return w_.rest().empty() ? ended(w_) : cut(w_, "a packet header", at);
-    auto caplen = word<std::uint32_t>(h + 8);
-    auto length = word<std::uint32_t>(h + 12);
-    // Up to format 2.3 some writers had the two lengths the other way round.
-    if (minor_ < 3 || (minor_ == 3 && caplen > length)) std::swap(caplen, length);
-    if (caplen > limit_) return bad_length(caplen, at);
-    const std::int64_t time =
-        std::int64_t{word<std::uint32_t>(h)} * 1'000'000'000 + std::int64_t{word<std::uint32_t>(h + 4)} * scale_;
-    const std::uint8_t* all = w_.need(std::size_t{16} + caplen);
-    if (all == nullptr) return cut(w_, "a packet", at);
-    p.data = {all + 16, caplen};
-    p.wire_length = std::max(length, caplen);
-    p.link_type = link_type_;
-    p.stamp.time_ns = time;
-    w_.consume(std::size_t{16} + caplen);
-    return true;
+    const Bytes rest = w_.rest();
+    if (rest.size() < 16 || minor_ <= 3 || !swapped_ || damage_) [[unlikely]]
+      return next_any(p);
+    const auto caplen = word<std::uint32_t>(&rest[8]);
+    if (caplen > rest.size() - 16 || caplen > limit_) [[unlikely]]
+      return next_any(p);
+    return give(rest.data(), caplen, word<std::uint32_t>(&rest[12]), p);
   }
 
   std::size_t preview(std::span<Packet> out) const noexcept override {
@@ -53,6 +41,32 @@ class PcapReader final : public Reader {
   }
 
  private:
+  [[gnu::noinline]] bool next_any(Packet& p) {
+    if (damage_) return false;
+    const std::uint8_t* h = w_.need(16);
+    const std::uint64_t at = w_.offset();
+    if (h == nullptr) return w_.rest().empty() ? ended(w_) : cut(w_, "a packet header", at);
+    auto caplen = word<std::uint32_t>(h + 8);
+    auto length = word<std::uint32_t>(h + 12);
+    // Up to format 2.3 some writers had the two lengths the other way round.
+    if (minor_ < 3 || (minor_ == 3 && caplen > length)) std::swap(caplen, length);
+    if (caplen > limit_) return bad_length(caplen, at);
+    const std::uint8_t* all = w_.need(std::size_t{16} + caplen);
+    if (all == nullptr) return cut(w_, "a packet", at);
+    return give(all, caplen, length, p);
+  }
+
+  [[gnu::always_inline]] bool give(const std::uint8_t* h, std::uint32_t caplen, std::uint32_t length,
+                                   Packet& p) noexcept {
+    p.stamp.time_ns =
+        std::int64_t{word<std::uint32_t>(h)} * 1'000'000'000 + std::int64_t{word<std::uint32_t>(h + 4)} * scale_;
+    p.data = {h + 16, caplen};
+    p.wire_length = std::max(length, caplen);
+    p.link_type = link_type_;
+    w_.consume(std::size_t{16} + caplen);
+    return true;
+  }
+
   [[gnu::cold, gnu::noinline]] bool bad_length(std::uint32_t length, std::uint64_t at) {
     return stop("a packet length that can't be (" + std::to_string(length) + ")", at);
   }

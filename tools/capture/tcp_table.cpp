@@ -3,6 +3,7 @@
 #include <cstring>
 #include <tuple>
 
+#include "capture/fingerprint.h"
 #include "capture/large_heap.h"
 #include "capture/tcp.h"
 
@@ -30,10 +31,36 @@ bool make_key(const Segment& s, ConnKey& key) {
 
 TcpTable::~TcpTable() = default;
 
+[[gnu::always_inline]] inline bool TcpTable::duplicate(Direction& me, const Segment& s) {
+  Direction::Print p;
+  p.time_ns = now_.time_ns;
+  p.seq = s.seq;
+  p.length = s.wire_payload;
+  p.content = content_print(s.payload);
+  const std::uint64_t all = packet_print(s, p.content);
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < Direction::recent; ++i) {
+    if (me.whole_prints[i] != all) [[likely]]
+      continue;
+    // With the same IP identification it is the same packet. Without one two can look the same without being it:
+    // repeated ACKs do.
+    const bool plain = s.wire_payload == 0 && (s.flags & (Segment::syn | Segment::fin)) == 0;
+    const std::int64_t window = s.ip_id != 0 ? 10'000'000'000 : plain ? 5'000'000 : 100'000'000;
+    const std::int64_t then = me.prints[i].time_ns;
+    if (std::max(p.time_ns - then, then - p.time_ns) <= window) {
+      ++stats_.duplicate_packets;
+      stats_.retransmitted_bytes += s.wire_payload;
+      return true;
+    }
+  }
+  const std::size_t at = me.print_at++ % Direction::recent;
+  me.whole_prints[at] = all;
+  me.prints[at] = p;
+  return false;
+}
+
 /// The next segment of a connection on which nothing is out of place: whole, and its ACK of what has come out.
-inline bool TcpTable::in_turn(const Conn& c, int d, const Segment& s) const {
-  const Direction& me = c.directions_[d];
-  const Direction& peer = c.directions_[1 - d];
+inline bool TcpTable::in_turn(const Conn& c, const Direction& me, const Direction& peer, const Segment& s) const {
   constexpr std::uint8_t telling = Segment::syn | Segment::fin | Segment::rst | Segment::ack;
   return (s.flags & telling) == Segment::ack && !c.closed_ && !c.troubled_ && !c.silent_ && me.based && peer.based &&
          peer.acked_known && me.fin == Direction::none && s.payload.size() == s.wire_payload &&
@@ -42,12 +69,11 @@ inline bool TcpTable::in_turn(const Conn& c, int d, const Segment& s) const {
 }
 
 /// What out_of_turn() comes to for such a segment.
-inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
-  Direction& me = c.directions_[d];
-  Direction& peer = c.directions_[1 - d];
+inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, const Segment& s) {
   ++me.packets;
   me.last_arrival = c.arrivals_;
-  if (tells_segments_) tell_in_turn(c, d, s);
+  if (tells_segments_) [[unlikely]]
+    tell_in_turn(c, d, s);
   if (const std::uint64_t acked = peer.position(s.acknowledged); acked > peer.acked)
     peer.acked_before = std::exchange(peer.acked, acked);
   const std::uint64_t at = me.next;
@@ -70,11 +96,12 @@ inline void TcpTable::pass_on(Conn& c, int d, const Segment& s) {
 void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   now_ = stamp;
   if (++stats_.packets % 64 == 0 && live_ >= large_heap_from_connections) use_large_heap(HeapFor::connections);
-  if (!lingering_.empty()) close_lingering();
+  if (!lingering_.empty()) [[unlikely]]
+    close_lingering();
   Flow& f = guess != nullptr ? *guess : recent_[(s.source.port * 0x9e3779b1u + s.destination.port * 0x85ebca6bu) >> 24];
   if (f.conn == nullptr || f.conn->number_ == Direction::none || !same_end(f.conn->ends_[f.direction], s.source) ||
-      !same_end(f.conn->ends_[1 - f.direction], s.destination) ||
-      s.source.port == s.destination.port)  // it may talk to itself: then both directions fit
+      !same_end(f.conn->ends_[1 - f.direction], s.destination) || s.source.port == s.destination.port)
+      [[unlikely]]  // it may talk to itself: then both directions fit
     f = look_up(s);
   Conn& c = *f.conn;
   const int d = f.direction;
@@ -82,11 +109,15 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
     ++c.arrivals_;
     touch(c);
   }
-  if (duplicate(c, d, s)) {
+  Direction *me = &c.directions_[d], *peer = &c.directions_[1 - d];
+  asm("" : "+r"(me), "+r"(peer));  // else gcc works out their places anew for each member
+  if (duplicate(*me, s)) [[unlikely]] {
     if (tells_segments_ && !c.closed_) tell(c, d, s, true);
     return;
   }
-  in_turn(c, d, s) ? pass_on(c, d, s) : out_of_turn(&c, d, s);
+  if (!in_turn(c, *me, *peer, s)) [[unlikely]]
+    return out_of_turn(&c, d, s);
+  pass_on(c, d, *me, *peer, s);
 }
 
 [[gnu::noinline]] void TcpTable::out_of_turn(Conn* c, int d, const Segment& s) {
@@ -265,8 +296,9 @@ void TcpTable::close_lingering() {
 
 void TcpTable::finish() {
   std::vector<Conn*> live;
-  for (Conn* c = newest_; c != nullptr; c = c->older_) live.push_back(c);
-  std::sort(live.begin(), live.end(), [](const Conn* a, const Conn* b) { return a->number() < b->number(); });
+  for (const auto& c : all_)
+    if (!c->closed_) live.push_back(c.get());
+  if (!std::ranges::is_sorted(live, {}, &Conn::number)) std::ranges::sort(live, {}, &Conn::number);
   for (std::size_t n = 0; n < live.size(); ++n) {
     constexpr int steps = StreamHandler::prefetch_steps;
     for (int step = 0; step < steps && n + steps < live.size(); ++step)

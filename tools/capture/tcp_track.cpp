@@ -2,7 +2,6 @@
 // What the headers of segments say: beginnings, ends, acknowledgements, and what doesn't belong.
 #include <algorithm>
 
-#include "capture/fingerprint.h"
 #include "capture/tcp.h"
 
 namespace kparse::capture {
@@ -24,35 +23,6 @@ std::uint64_t Direction::distance(std::uint32_t seq) const noexcept {
   const std::uint64_t at = position(seq);
   const std::uint64_t low = based ? std::min(next, high) : high;
   return at < low ? low - at : at > high ? at - high : 0;
-}
-
-bool TcpTable::duplicate(Conn& c, int d, const Segment& s) {
-  Direction& me = c.directions_[d];
-  Direction::Print p;
-  p.time_ns = now_.time_ns;
-  p.seq = s.seq;
-  p.length = s.wire_payload;
-  p.content = content_print(s.payload);
-  const std::uint64_t all = packet_print(s, p.content);
-  // With the same IP identification it is the same packet. Without one two can look the same without being it: repeated
-  // ACKs do.
-  const bool plain = s.wire_payload == 0 && (s.flags & (Segment::syn | Segment::fin)) == 0;
-  const std::int64_t window = s.ip_id != 0 ? 10'000'000'000 : plain ? 5'000'000 : 100'000'000;
-#pragma GCC unroll 8
-  for (std::size_t i = 0; i < Direction::recent; ++i) {
-    if (me.whole_prints[i] != all) [[likely]]
-      continue;
-    const std::int64_t then = me.prints[i].time_ns;
-    if (std::max(p.time_ns - then, then - p.time_ns) <= window) {
-      ++stats_.duplicate_packets;
-      stats_.retransmitted_bytes += s.wire_payload;
-      return true;
-    }
-  }
-  const std::size_t at = me.print_at++ % Direction::recent;
-  me.whole_prints[at] = all;
-  me.prints[at] = p;
-  return false;
 }
 
 void TcpTable::say_syn(Conn& c, int d) {

@@ -27,7 +27,8 @@ struct ApiRow {
   std::pair<const std::int16_t, std::uint64_t>* last_version = nullptr;  ///< short cut into `versions`
 
   void count_version(std::int16_t version) {
-    if (!last_version || last_version->first != version) find_version(version);
+    if (!last_version || last_version->first != version) [[unlikely]]
+      find_version(version);
     ++last_version->second;
   }
   [[gnu::noinline]] void find_version(std::int16_t version) { last_version = &*versions.try_emplace(version).first; }
@@ -55,7 +56,7 @@ class Apis {
   [[nodiscard]] std::vector<const ApiRow*> sorted() const;
 
  private:
-  ApiRow& look_up(std::int16_t key, const Api*);
+  [[gnu::cold]] ApiRow& look_up(std::int16_t key, const Api*);
 
   std::array<ApiRow*, 128> known_{};     ///< short cut
   absl::flat_hash_map<std::int16_t, std::unique_ptr<ApiRow>> rows_;

@@ -20,7 +20,8 @@ class CarrierTally {
   /// A record's headers, by their marks (HeaderConvention).
   [[gnu::always_inline]] void headers(std::uint64_t marks) noexcept {
     if (marks == 0) return;
-    if (marks != run_marks_) begin_run(marks);
+    if (marks != run_marks_) [[unlikely]]
+      begin_run(marks);
     ++run_;
   }
   /// A record whose value isn't null.

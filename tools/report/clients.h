@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/container/btree_map.h"
-#include "absl/container/flat_hash_map.h"
+#include "absl/container/inlined_vector.h"
 #include "report/bounded_table.h"
 #include "report/names.h"
 
@@ -23,16 +23,17 @@ namespace kparse::report {
 /// Calls by api_version(). Bounded: a client that sends more different ones than there can be is no client.
 class Calls {
  public:
+  using Counts = absl::InlinedVector<std::pair<std::uint32_t, std::uint64_t>, 4>;  ///< sorted
   static constexpr std::size_t limit = 4096;
   void add(std::uint32_t api, std::uint64_t times = 1);
   void merge(const Calls&);
-  [[nodiscard]] const absl::flat_hash_map<std::uint32_t, std::uint64_t>& counts() const noexcept { return counts_; }
+  [[nodiscard]] const Counts& counts() const noexcept { return counts_; }
   /// API key to versions with their counts.
   [[nodiscard]] absl::btree_map<std::int16_t, absl::btree_map<std::int16_t, std::uint64_t>> by_api() const;
   [[nodiscard]] std::uint64_t total() const noexcept { return total_; }
 
  private:
-  absl::flat_hash_map<std::uint32_t, std::uint64_t> counts_;
+  Counts counts_;
   std::uint64_t total_ = 0;
 };
 

@@ -22,7 +22,7 @@ class HeaderPlaces {
   /// was counted, count() is next.
   [[nodiscard, gnu::always_inline]] bool count_usual(const Record& r, const HeaderTable& table, HeaderSums& sums) {
     if (__builtin_expect(r.header_count != usual_ || table.evictions() != evictions_, 0)) return false;
-    if (!layout_.fits(r.headers) && !measure(r.headers)) return false;
+    if (__builtin_expect(!layout_.fits(r.headers), 0) && !measure(r.headers)) return false;
     like_before_ = unsettled_++ > 0;
     if (trace_) {
       const bool invalid = trace_->value_size < traceparent_size ||

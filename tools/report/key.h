@@ -2,7 +2,9 @@
 // Keys of tables: several values in one string, so that equal keys are equal bytes and all of them sort alike.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,32 +17,44 @@ namespace kparse::report {
 class KeyBuilder {
  public:
   KeyBuilder& clear() noexcept {
-    key_.clear();
+    size_ = 0;
     return *this;
   }
   /// Integers so that keys sort as the numbers do.
   KeyBuilder& number(std::int64_t v) {
     const std::uint64_t u = static_cast<std::uint64_t>(v) ^ (std::uint64_t{1} << 63);
     const auto big_endian = load_be<std::uint64_t>(reinterpret_cast<const std::uint8_t*>(&u));
-    key_.append(reinterpret_cast<const char*>(&big_endian), sizeof big_endian);
+    std::memcpy(extend(8), &big_endian, 8);
     return *this;
   }
   /// Ends itself: what follows is never taken for a part of it. Of any length.
   KeyBuilder& text(std::string_view v) {
     for (std::size_t zero = 0; (zero = v.find('\0')) != v.npos; v.remove_prefix(zero + 1))
-      key_.append(v.substr(0, zero + 1)).push_back('\1');
-    key_.append(v).push_back('\0');
-    key_.push_back('\0');
+      append(v.substr(0, zero), '\1');
+    append(v, '\0');
     return *this;
   }
   KeyBuilder& optional(bool null, std::string_view v) {
-    key_.push_back(null ? '0' : '1');
+    *extend(1) = null ? '0' : '1';
     return text(v);
   }
-  [[nodiscard]] std::string_view view() const noexcept { return key_; }
+  [[nodiscard]] std::string_view view() const noexcept { return {room_.data(), size_}; }
 
  private:
-  std::string key_;
+  void append(std::string_view v, char after_zero) {
+    char* const end = std::copy(v.begin(), v.end(), extend(v.size() + 2));
+    end[0] = '\0';
+    end[1] = after_zero;
+  }
+  char* extend(std::size_t n) {
+    size_ += n;
+    if (size_ > room_.size()) [[unlikely]]
+      room_.resize(size_);
+    return room_.data() + (size_ - n);
+  }
+
+  std::string room_;
+  std::size_t size_ = 0;
 };
 
 /// A topic as the wire named it. The id wins: whether its name is known already must not change which row it is.

@@ -17,17 +17,19 @@ constexpr std::uint64_t offset_and_length = 12;  // of a batch or message, befor
 template <bool shared>
 struct RecordCounter::Sink : RecordSink {
   RecordCounter& counter;
-  const RecordsSeen& field;
+  const Via via;
+  const TopicRef& topic;
   TopicRow* const row;
   HeaderTable& table;
   Seen& seen;
-  RecordListener* const also;
+  RecordListener* const also = nullptr;
+  RecordListener* const batches = nullptr;  // RecordsSeen::also
   RecordSummary* const summary = shared && also ? also->summary() : nullptr;
   std::uint64_t records = 0;  // of the batch at hand
 
   [[gnu::always_inline]] bool begin_batch(const Batch& batch) noexcept {
     if (shared && also) also->begin_batch(batch);
-    if (shared && field.also) field.also->begin_batch(batch);
+    if (shared && batches) batches->begin_batch(batch);
     records = 0;
     return true;
   }
@@ -39,7 +41,7 @@ struct RecordCounter::Sink : RecordSink {
     if (r.header_count > 0) {
       if (!row || batch.draft || !row->places.count_usual(r, table, sums)) [[unlikely]] {
         if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
-        sums = count_headers(batch.draft, HeaderReader(r));
+        sums = counter.count_headers(via, topic, row, table, batch.draft, HeaderReader(r));
       }
       seen.headers += static_cast<std::uint64_t>(r.header_count);
       seen.header_bytes += sums.bytes;
@@ -53,7 +55,7 @@ struct RecordCounter::Sink : RecordSink {
     seen.key_bytes += r.key.size();
     seen.value_bytes += r.value.size();
     if (batch.control) [[unlikely]] {
-      if (shared && field.also) field.also->record(batch, Record(r));
+      if (shared && batches) batches->record(batch, Record(r));
     } else if (row) {
       add_to(*row, r, sums);
     }
@@ -64,7 +66,7 @@ struct RecordCounter::Sink : RecordSink {
     if (r.header_count > 0) ++to.with_headers;
     to.carriers.headers(sums.marks);
     to.record_bytes.add(static_cast<std::int64_t>(r.key.size() + r.value.size() + sums.bytes));
-    if ((r.timestamp < to.first_timestamp || r.timestamp > to.last_timestamp) && r.timestamp >= 0) {
+    if ((r.timestamp < to.first_timestamp || r.timestamp > to.last_timestamp) && r.timestamp >= 0) [[unlikely]] {
       to.first_timestamp = to.last_timestamp < 0 ? r.timestamp : std::min(to.first_timestamp, r.timestamp);
       to.last_timestamp = std::max(to.last_timestamp, r.timestamp);
     }
@@ -76,29 +78,19 @@ struct RecordCounter::Sink : RecordSink {
     }
   }
 
-  [[gnu::noinline]] HeaderSums count_headers(bool of_draft, HeaderReader headers) {
-    const DraftDecoder* const draft = counter.options_.draft;
-    const HeaderMeaning meaning{counter.names_, ++counter.record_, of_draft && draft && draft->int_keys()};
-    if (row) return row->places.count(headers, meaning, field.topic, table, counter.key_);
-    if (field.via != Via::snapshot) return HeaderPlaces().count(headers, meaning, field.topic, table, counter.key_);
-    HeaderSums sums;
-    for (RecordHeader h; headers.next(h);) sums.bytes += h.name.size() + h.value.size();
-    return sums;
-  }
-
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
     if (shared && also) also->partial(bytes, need);
-    if (shared && field.also) field.also->partial(bytes, need);
+    if (shared && batches) batches->partial(bytes, need);
   }
 
   [[gnu::always_inline]] void end_batch(const Batch& batch, const Error& error) noexcept {
     if (shared && also) also->end_batch(batch, error);
-    if (shared && field.also) field.also->end_batch(batch, error);
-    const bool produced = field.via == Via::produce;
+    if (shared && batches) batches->end_batch(batch, error);
+    const bool produced = via == Via::produce;
     ++seen.batches;
     seen.records += records;
     (produced ? seen.records_produced : seen.records_fetched) += records;
-    if (field.via == Via::snapshot) seen.records_snapshot += records;
+    if (via == Via::snapshot) seen.records_snapshot += records;
     if (batch.control) seen.control_records += records;
     if (error) ++seen.batches_unread;
     if (batch.crc_checked && !batch.crc_valid) ++seen.crc_bad;
@@ -126,13 +118,34 @@ struct RecordCounter::Sink : RecordSink {
   }
 };
 
-void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& headers, Seen& totals, RecordListener* also) {
+HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, TopicRow* row, HeaderTable& table,
+                                        bool of_draft, HeaderReader headers) {
+  const DraftDecoder* const draft = options_.draft;
+  const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys()};
+  if (row) return row->places.count(headers, meaning, topic, table, key_);
+  if (via != Via::snapshot) return HeaderPlaces().count(headers, meaning, topic, table, key_);
+  HeaderSums sums;
+  for (RecordHeader h; headers.next(h);) sums.bytes += h.name.size() + h.value.size();
+  return sums;
+}
+
+template <bool produced>
+bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, TopicRow& row, HeaderTable& headers,
+                               Seen& totals) {
+  Sink<false> sink{{}, *this, produced ? Via::produce : Via::fetch, topic, &row, headers, totals};
+  return options_.open && options_.verify_crc && read_lone_record(records, sink);
+}
+template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+
+void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& headers, Seen& totals,
+                          RecordListener* also) {
   totals.unread_snapshot_bytes += seen.unread;
   if (also || seen.also) {
-    Sink<true> sink{{}, *this, seen, row, headers, totals, also};
+    Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};
     read_records(seen.records, options_, scratch_, sink);
   } else {
-    Sink<false> sink{{}, *this, seen, row, headers, totals, nullptr};
+    Sink<false> sink{{}, *this, seen.via, seen.topic, row, headers, totals};
     read_records(seen.records, options_, scratch_, sink);
   }
 }

@@ -21,6 +21,9 @@ class RecordCounter {
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
   void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
+  /// count() of produced or fetched records that nobody else hears of. False: see read_lone_record(); count() is next.
+  template <bool produced>
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
   /// Before the first count().
   void share(LargeOutputs& large) noexcept { scratch_.share(large); }
   /// Uncompressed bytes of the largest compressed batch so far.
@@ -31,6 +34,8 @@ class RecordCounter {
  private:
   template <bool shared>
   struct Sink;
+  [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, TopicRow*, HeaderTable&, bool of_draft,
+                                             HeaderReader);
 
   RecordOptions options_;
   const HeaderRegister& names_;

@@ -12,7 +12,6 @@
 namespace kparse::report {
 namespace {
 
-constexpr std::size_t least_plain = 2048;        // uncompressed records: fewer bytes are counted faster than put aside
 constexpr std::size_t most_pack = 4u << 20;      // bytes copied; bytes kept, but for the last frame
 constexpr std::size_t most_memory = 32u << 20;   // of all threads, if they are more than two
 constexpr std::size_t thread_memory = 3u << 19;  // its piece of the file, its codecs, its spare buffers

@@ -16,6 +16,9 @@ struct ReportData;
 /// Each thread counts into tables of its own.
 class RecordsAside final : public capture::SideWork {
  public:
+  static constexpr std::size_t least_plain =
+      2048;  ///< uncompressed records: fewer bytes are counted faster than put aside
+
   /// `callers`: counts what add() doesn't take, and only while this lives.
   explicit RecordsAside(RecordCounter& callers);
   ~RecordsAside();

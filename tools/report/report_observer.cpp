@@ -60,7 +60,7 @@ ReportData ReportObserver::finish() {
   return out;
 }
 
-inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
+[[gnu::always_inline]] inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
   ConversationState* const state = info.slot < by_slot_.size() ? by_slot_[info.slot] : nullptr;
   return state && state->number == info.number ? *state : look_up(info);
 }
@@ -78,7 +78,8 @@ void ReportObserver::prefetch(const ConversationInfo& info, int step) const noex
   if (const ConversationState* const state = by_slot_[info.slot]) state->prefetch(step - 1);
 }
 
-void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) {
+[[gnu::always_inline]] inline void ReportObserver::count_request(const ConversationInfo& info, const Request& r,
+                                                                 Current& now) {
   ConversationState& c = state_of(info);
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.requests;
@@ -95,12 +96,14 @@ void ReportObserver::begin_request(const ConversationInfo& info, const Request& 
     ++api.no_answer_due;
   }
   api.count_version(r.version);
-  now_.conversation = &c;
-  now_.client = now_.sender = &client;
-  now_.api = &api;
-  now_.version = r.version;
-  now_.first = &r.frame.first;
+  now.conversation = &c;
+  now.client = now.sender = &client;
+  now.api = &api;
+  now.version = r.version;
+  now.first = &r.frame.first;
 }
+
+void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) { count_request(info, r, now_); }
 
 void ReportObserver::frame_error(const Frame& frame, const Error& error, bool request) {
   if (!error) [[likely]]
@@ -119,17 +122,18 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
   now_.reset();
 }
 
-void ReportObserver::begin_response(const ConversationInfo& info, const Response& r) {
+[[gnu::always_inline]] inline void ReportObserver::count_response(const ConversationInfo& info, const Response& r,
+                                                                  Current& now) {
   ConversationState& c = state_of(info);
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.responses;
   ++c.responses;
   ++c.from_server;
   c.response_bytes += bytes;
-  now_.conversation = &c;
-  now_.response = true;
-  now_.first = &r.frame.first;
-  now_.version = r.version;
+  now.conversation = &c;
+  now.response = true;
+  now.first = &r.frame.first;
+  now.version = r.version;
   if (!r.matched) return;
   ++data_.seen.matched;
   ApiRow& api = data_.apis.row(r.api_key, r.api);
@@ -139,39 +143,43 @@ void ReportObserver::begin_response(const ConversationInfo& info, const Response
     --data_.seen.no_answer_due;
     --api.no_answer_due;
   }
-  now_.api = &api;
-  now_.client = c.client_of(r.serial);
+  now.api = &api;
+  now.client = c.client_of(r.serial);
 }
+
+void ReportObserver::begin_response(const ConversationInfo& info, const Response& r) { count_response(info, r, now_); }
 
 void ReportObserver::end_response(const ConversationInfo& info, const Response& r, const Error& error) {
   frame_error(r.frame, error, false);
   if (r.matched) {
     if (now_.failed) [[unlikely]]
       ++now_.api->failed;
-    add_latency(info, r);
+    add_latency(info, r, now_);
   }
   now_.reset();
 }
 
-[[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r) {
-  ApiRow& api = *now_.api;
+[[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r,
+                                                               const Current& now) {
+  ApiRow& api = *now.api;
   if (!r.timed()) [[unlikely]]
     return api.other_latency.add(r.latency_ns);
-  const std::int64_t wait = now_.max_wait_ms > 0 ? now_.max_wait_ms * ms : 0;
+  const std::int64_t wait = now.max_wait_ms > 0 ? now.max_wait_ms * ms : 0;
   // Empty after nearly all the time that the client allowed: the broker had nothing, it was not slow.
-  if (now_.may_wait && !now_.data_came && wait > 0 && r.latency_ns >= wait - wait / 10) {
+  if (now.may_wait && !now.data_came && wait > 0 && r.latency_ns >= wait - wait / 10) {
     ++api.long_polls;
     return api.other_latency.add(r.latency_ns);
   }
   api.own_latency.add(r.latency_ns);
   api.first_byte.add(r.first_byte_ns);
   // A fetch may wait for data as long as the client allows. Only past that, with a margin, it was slow.
-  if (now_.may_wait && r.latency_ns < wait + std::max(wait / 2, 50 * ms)) return;
+  if (now.may_wait && r.latency_ns < wait + std::max(wait / 2, 50 * ms)) return;
   if (data_.slowest.may_enter(r.latency_ns)) [[unlikely]]
-    add_slow(info, r);
+    add_slow(info, r, now.client, now.max_wait_ms);
 }
 
-[[gnu::noinline]] void ReportObserver::add_slow(const ConversationInfo& info, const Response& r) {
+[[gnu::noinline]] void ReportObserver::add_slow(const ConversationInfo& info, const Response& r,
+                                                const ConversationState::Client* client, std::int32_t max_wait_ms) {
   data_.slowest.add({.api_key = r.api_key,
                      .version = r.request_version,
                      .api = r.api,
@@ -182,8 +190,8 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
                      .response = r.frame.first,
                      .last = r.frame.last,
                      .conversation = info.number,
-                     .max_wait_ms = now_.max_wait_ms,
-                     .client = name_of(now_.client)});
+                     .max_wait_ms = max_wait_ms,
+                     .client = name_of(client)});
 }
 
 void ReportObserver::on_error(const ErrorSeen& e) {
@@ -220,26 +228,43 @@ void ReportObserver::on_error(const ErrorSeen& e) {
 }
 
 [[gnu::always_inline]] inline TopicRow* ReportObserver::mention(const TopicRef& topic, std::int32_t partition,
-                                                                bool produced) {
+                                                                bool produced, const Current& now) {
   TopicTable::Slot* const slot = topics_.find(data_.topics, topic);
   if (!slot) return nullptr;
   // The hosts of clients are as many as conversations, so once for each of these is enough.
-  if (now_.client && !now_.client->has_met(slot->uid, produced)) [[unlikely]]
-    meet(*slot, produced);
+  if (now.client && !now.client->has_met(slot->uid, produced)) [[unlikely]]
+    meet(*slot, produced, *now.conversation, *now.client);
   ++slot->row.mentions;
   slot->row.partitions.add(partition);
   return &slot->row;
 }
 
-[[gnu::noinline]] void ReportObserver::meet(TopicTable::Slot& slot, bool produced) {
-  if (!now_.conversation->first_meeting(slot.uid, produced, *now_.client)) return;
+[[gnu::noinline]] void ReportObserver::meet(TopicTable::Slot& slot, bool produced, ConversationState& c,
+                                            ConversationState::Client& client) {
+  if (!c.first_meeting(slot.uid, produced, client)) return;
   TopicFlow& flow = produced ? slot.row.produced : slot.row.fetched;
-  flow.clients.add({now_.client->name, now_.conversation->host});
+  flow.clients.add({client.name, c.host});
+}
+
+template <bool produced>
+[[gnu::always_inline]] inline bool ReportObserver::count_lone(Bytes records, const TopicRef& topic, TopicRow* row) {
+  return row && !listener_ && records.size() < RecordsAside::least_plain &&
+         counter_.count_lone<produced>(records, topic, *row, data_.headers, data_.seen);
 }
 
 void ReportObserver::on_records(const RecordsSeen& r) {
-  TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce);
+  TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce, now_);
   now_.topic = r.topic.id || !r.topic.name.empty() ? row : nullptr;
+  if (r.also ||
+      !(r.via == Via::produce ? count_lone<true>(r.records, r.topic, row) : count_lone<false>(r.records, r.topic, row)))
+    count_records(r, row);
+}
+
+void ReportObserver::count_produced(const PartitionData& p, TopicRow* row) {
+  count_records({Via::produce, p.topic, p.partition, p.records}, row);
+}
+
+void ReportObserver::count_records(const RecordsSeen& r, TopicRow* row) {
   if (aside_ && aside_->add(r)) return;
   if (!r.records.empty() || r.unread > 0) counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
@@ -254,7 +279,37 @@ void ReportObserver::on_partition(const PartitionSeen& p) {
   }
 }
 
-void ReportObserver::mention(const PartitionSeen& p) { mention(p.topic, p.partition, now_.api->key == key_produce); }
+void ReportObserver::mention_left_out(const TopicRef& topic) { topics_.find(data_.topics, topic); }
+
+void ReportObserver::mention(const PartitionSeen& p) {
+  mention(p.topic, p.partition, now_.api->key == key_produce, now_);
+}
+
+void ReportObserver::on_produce_request(const ConversationInfo& info, const Request& r,
+                                        std::span<const PartitionData> partitions) {
+  Current now;
+  count_request(info, r, now);
+  for (const PartitionData& p : partitions) {
+    TopicRow* const row = mention(p.topic, p.partition, true, now);
+    if (!p.records.data()) [[unlikely]]
+      continue;
+    if (!count_lone<true>(p.records, p.topic, row)) [[unlikely]]
+      count_produced(p, row);
+    if (row) [[likely]] {  // records and partition are a mention each
+      ++row->mentions;
+    } else {
+      mention_left_out(p.topic);
+    }
+  }
+}
+
+void ReportObserver::on_produce_response(const ConversationInfo& info, const Response& r,
+                                         std::span<const PartitionData> partitions) {
+  Current now;
+  count_response(info, r, now);
+  for (const PartitionData& p : partitions) mention(p.topic, p.partition, true, now);
+  if (r.matched) add_latency(info, r, now);
+}
 
 void ReportObserver::on_group(const GroupSeen& g) {
   const bool told = now_.group_told && last_group_ == g.group;

@@ -50,7 +50,7 @@ struct ReportData {
 [[nodiscard]] const HeaderRegister& no_register();
 
 /// Counts the events of any number of conversations, on one thread at a time.
-class ReportObserver final : public Observer {
+class ReportObserver final : public Observer, ProduceObserver {
  public:
   /// `names` must outlive the observer and what finish() gives.
   explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register());
@@ -84,6 +84,7 @@ class ReportObserver final : public Observer {
   void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
   void on_limit(const LimitReached&) override;
   void on_close(const ConversationInfo&, Stamp) override;
+  ProduceObserver* produce_observer() noexcept override { return this; }
   void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
@@ -105,15 +106,25 @@ class ReportObserver final : public Observer {
     void reset() noexcept { new (this) Current; }  // in place: a copy would wait for the stores that made it
   };
 
+  void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
+  void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
+
+  void count_request(const ConversationInfo&, const Request&, Current&);
+  void count_response(const ConversationInfo&, const Response&, Current&);
+  template <bool produced>
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow*);
+  [[gnu::noinline]] void count_produced(const PartitionData&, TopicRow*);
+  [[gnu::noinline]] void count_records(const RecordsSeen&, TopicRow*);
   ConversationState& state_of(const ConversationInfo&);
   [[gnu::cold]] ConversationState& look_up(const ConversationInfo&);
   void close(ConversationState&, std::string_view proxied);
   void frame_error(const Frame&, const Error&, bool request);
-  void add_latency(const ConversationInfo&, const Response&);
-  void add_slow(const ConversationInfo&, const Response&);
-  TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced);
+  void add_latency(const ConversationInfo&, const Response&, const Current&);
+  void add_slow(const ConversationInfo&, const Response&, const ConversationState::Client*, std::int32_t max_wait_ms);
+  TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced, const Current&);
   [[gnu::noinline]] void mention(const PartitionSeen&);
-  void meet(TopicTable::Slot&, bool produced);
+  [[gnu::cold, gnu::noinline]] void mention_left_out(const TopicRef&);
+  void meet(TopicTable::Slot&, bool produced, ConversationState&, ConversationState::Client&);
 
   ReportData data_;
   RecordCounter counter_;

@@ -23,7 +23,8 @@ class PartitionSet {
   static constexpr std::int32_t limit = 1 << 15;
   void add(std::int32_t partition) {
     const auto n = static_cast<std::uint32_t>(partition);
-    if (n / 64 >= bits_.size() || !(bits_[n / 64] >> n % 64 & 1)) add_new(partition);
+    if (n / 64 >= bits_.size() || !(bits_[n / 64] >> n % 64 & 1)) [[unlikely]]
+      add_new(partition);
   }
   void merge(const PartitionSet&);
   [[nodiscard]] std::uint64_t count() const noexcept;
@@ -73,6 +74,7 @@ class TopicFinder {
     const Print print = print_of(t);
     Recent& r = recent_[((print.head * odd + print.tail) ^ print.size) * odd >> (64 - bits)];
     if (__builtin_expect(r.print == print && r.slot->uid == r.uid, 1) && (print.size <= 16 || r.slot->row.topic.is(t)))
+        [[likely]]
       return r.slot;
     TopicTable::Slot* const slot = look_up(table, t, weight);
     if (slot) r = {print, slot, slot->uid};

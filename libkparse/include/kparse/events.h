@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string_view>
 
 #include "kparse/cluster_events.h"
@@ -106,6 +107,24 @@ struct LimitReached {
   std::uint64_t left_out;
 };
 
+/// A partition in a body, with those of these fields that the body has.
+struct PartitionData {
+  TopicRef topic;  ///< as on the wire: an id comes without its name
+  std::int32_t partition = -1;
+  Bytes records;                                        ///< data() == nullptr: null, or no such field
+  std::int64_t base_offset = -1, log_append_time = -1;  ///< as in ProduceAnswered
+};
+
+/// Hears of a Produce frame in one call, in place of all its events from begin_* to end_*: with one record a request
+/// those cost as much as the record. Only of frames that are whole, fit their version, and have no error code, throttle
+/// time or tagged field, and not of all those: the others come to the Observer. Views live until the call returns.
+class ProduceObserver {
+ public:
+  virtual ~ProduceObserver() = default;
+  virtual void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) = 0;
+  virtual void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) = 0;
+};
+
 /// Everything between begin_* and end_* belongs to that frame. All views live until the call returns; a Request or
 /// Response until its end_* does.
 class Observer {
@@ -137,6 +156,10 @@ class Observer {
   virtual void on_not_a_frame(const ConversationInfo&, const NotAFrame&) {}   ///< also before on_conversation
   virtual void on_limit(const LimitReached&) {}
   virtual void on_close(const ConversationInfo&, Stamp) {}      ///< of every TCP connection, Kafka or not
+
+  /// Always the same, and lives as long; nullptr: all comes event by event, as it does where more than the basics is
+  /// wanted.
+  [[nodiscard]] virtual ProduceObserver* produce_observer() noexcept { return nullptr; }
 
   /// Which of the events below come too. Asked once, before the first event.
   [[nodiscard]] virtual Wants wants() const noexcept { return Wants::basics; }

@@ -37,7 +37,8 @@ class HeaderLayout {
 
   /// Do they differ from those that were learnt in nothing but the bytes of their values?
   [[nodiscard, gnu::always_inline]] bool fits(Bytes headers) const noexcept {
-    if (headers.size() != size_) return false;
+    if (headers.size() != size_) [[unlikely]]
+      return false;
     Block differs{};
     for (const Piece& p : pieces_) differs |= (load(headers.data() + p.at) ^ p.bytes) & p.mask;
     return (differs[0] | differs[1]) == 0;

@@ -59,6 +59,10 @@ class Interpreter final : public ConnectionHandler {
  private:
   struct State;
   [[gnu::cold]] void speaks_kafka();
+  template <bool response, class R>
+  [[nodiscard]] bool read_produce(const R&) noexcept;
+  [[gnu::noinline]] void tell_request(const Request&);
+  [[gnu::noinline]] void tell_response(const Response&);
   Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
   template <bool response, class R>
   void read_body(const Message&, const R&, Error&);
@@ -74,8 +78,9 @@ class Interpreter final : public ConnectionHandler {
   Cluster& cluster_;
   InterpreterPrograms::Impl& programs_;
   Observer& observer_;
-  InterpreterOptions options_;
+  ProduceObserver* produce_ = nullptr;  ///< while nothing else is to be told with the next request
   std::unique_ptr<State> state_;   ///< made at the first frame: most connections of a capture may not be Kafka
+  InterpreterOptions options_;
   Wants wants_;
   bool announced_ = false;
 };

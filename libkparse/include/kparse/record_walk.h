@@ -73,6 +73,18 @@ inline constexpr std::uint64_t batch_header = 61;  ///< bytes
   return b;
 }
 
+/// Is the batch that this begins with neither compressed nor one of control records?
+[[nodiscard]] inline bool is_plain(Bytes entry) noexcept { return (entry[22] & 0x27) == 0; }
+
+/// sound_batch() of such a one, so that the compiler knows.
+[[nodiscard, gnu::always_inline]] inline Batch plain_batch(Bytes entry, std::uint64_t at,
+                                                           const RecordOptions& options) noexcept {
+  Batch b = sound_batch(entry, at, options);
+  b.codec = Codec::none;
+  b.control = false;
+  return b;
+}
+
 /// A compressed batch's records or inner messages, uncompressed; with an error as far as they go.
 [[nodiscard]] Bytes open_payload(Batch&, std::uint64_t payload_at, const RecordOptions&, Scratch&, Error&) noexcept;
 
@@ -260,6 +272,38 @@ template <class S>
 
 }  // namespace detail
 
+/// read_records() of a set that is one sound batch of one uncompressed record with the time of its producer, as those
+/// write it who don't linger: without loops, so that a sink whose events are inlined stays in registers. The CRC is
+/// verified and the record opened. False: it is another set, and nothing was told.
+template <detail::ChecksHeaders S>
+[[nodiscard, gnu::always_inline]] inline bool read_lone_record(Bytes set, S& sink) noexcept {
+  constexpr int transactional = 16;
+  if (set.size() < detail::batch_header || load_be<std::int32_t>(&set[57]) != 1 ||
+      load_be<std::int32_t>(&set[8]) != std::ssize(set) - 12 || set[16] != 2 ||
+      (load_be<std::uint16_t>(&set[21]) & ~transactional) != 0 ||
+      crc32c(set.subspan(21)) != load_be<std::uint32_t>(&set[17])) [[unlikely]]
+    return false;
+  Record record;
+  std::int64_t timestamp_delta = 0;
+  std::int32_t offset_delta = 0;
+  const std::uint8_t* const end = set.data() + set.size();
+  if (detail::read_record<false>(set.data() + detail::batch_header, end, record, timestamp_delta, offset_delta) != end)
+      [[unlikely]]
+    return false;
+  Batch batch = detail::plain_batch(set, 0, {});
+  batch.opened = batch.payload;
+  batch.uncompressed = batch.payload.size();
+  record.offset = detail::sum(batch.base_offset, offset_delta);
+  record.timestamp = detail::sum(batch.base_timestamp, timestamp_delta);
+  record.sequence = detail::sequence_at(batch.base_sequence, offset_delta);
+  if (!sink.begin_batch(batch) || sink.record(batch, record)) [[likely]] {
+    sink.end_batch(batch, Error{});
+  } else {
+    sink.end_batch(batch, detail::record_error(batch.payload, 0, detail::batch_header));
+  }
+  return true;
+}
+
 /// Reads all of a record set (the bytes of a `records` field, a log segment, a snapshot) into a sink (see RecordSink).
 /// What Kafka's readers refuse gives an error on its batch, with the records before it; the next batch is read all the
 /// same where its place is known. Records of a batch with a wrong CRC are given: the batch says so.
@@ -269,10 +313,8 @@ void read_records(Bytes record_set, const RecordOptions& options, Scratch& scrat
   for (std::uint64_t at = 0; at < record_set.size();) {
     const std::uint64_t size = detail::sound_size(record_set.subspan(at), options);
     if constexpr (detail::IsInlined<S>) {
-      if (constexpr int codec_or_control = 0x27; size != 0 && (record_set[at + 22] & codec_or_control) == 0) {
-        Batch plain = detail::sound_batch({&record_set[at], size}, at, options);
-        plain.codec = Codec::none;  // so that the compiler knows
-        plain.control = false;
+      if (size != 0 && detail::is_plain(record_set.subspan(at))) {
+        Batch plain = detail::plain_batch({&record_set[at], size}, at, options);
         detail::tell_batch(plain, options, scratch, sink);
         at += size;
         continue;

@@ -119,7 +119,7 @@ void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp&
   }
 }
 
-void Connection::prefetch(int direction, int step) const noexcept {
+[[gnu::flatten]] void Connection::prefetch(int direction, int step) const noexcept {
   const Impl& i = *impl_;
   if (step == 0) return prefetch_bytes<160>(&i);  // as far as a Dialogue is needed while all is in order
   if (i.phase == Impl::Phase::kafka) i.dialogue->prefetch(i.side(direction), step - 1);

@@ -82,7 +82,8 @@ void Dialogue::finish(Stamp now) noexcept {
 /// Answers that were passed over may belong to requests that have come since.
 inline void Dialogue::catch_up(const Stamp& now) noexcept {
   last_ = now;
-  if (!held_.empty() || server_.seeking()) look_again(now);
+  if (!held_.empty() || server_.seeking()) [[unlikely]]
+    look_again(now);
 }
 
 void Dialogue::look_again(const Stamp& now) noexcept {

@@ -151,15 +151,9 @@ struct Framer::State {
   }
 
   /// The frame in the buffer, with its last bytes.
-  bool take_routine(Bytes last, const Stamps& stamps) noexcept {
-    const FrameRun run{side,
-                       exact,
-                       max_frame,
-                       buffer.offset(),
-                       buffer.with(last),
-                       buffer.stamps(buffer.offset()).carried,
-                       stamps.carried,
-                       stamps.now};
+  [[gnu::always_inline]] bool take_routine(Bytes last, const Stamp& carried, const Stamp& now) noexcept {
+    const FrameRun run{side,    exact, max_frame, buffer.offset(), buffer.with(last), buffer.first().carried,
+                       carried, now};
     if (run.bytes.size() < StreamBuffer::Offer::worth_from) return host.take_routine(run) > 0;
     StreamBuffer::Offer offer(buffer);
     return host.take_routine(run) > 0;
@@ -167,13 +161,58 @@ struct Framer::State {
 
   /// More of the frame in the buffer: no more than wanted().
   void collect(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
-    if (checked && b.size() == wanted() && take_routine(b, stamps)) {
+    if (checked && b.size() == wanted() && take_routine(b, stamps.carried, stamps.now)) {
       checked = false;
       return buffer.clear();
     }
     keep(offset, b, stamps, true);
     if (phase == Phase::collecting) parse_buffer(stamps.now);
     if (phase == Phase::seeking) search(stamps.now, false);
+  }
+
+  /// The next bytes, in any phase.
+  [[gnu::noinline]] void take(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
+    const Stamp& now = stamps.now;
+    const auto same = [&stamps](std::uint64_t) -> const Stamps& { return stamps; };
+    while (!b.empty()) {
+      std::size_t used = 0;
+      if (phase == State::Phase::skipping) {
+        used = static_cast<std::size_t>(std::min<std::uint64_t>(skip, b.size()));
+        advance(used);
+      } else if (phase == State::Phase::seeking) {
+        used = b.size();
+        keep(offset, b, stamps, false);
+        search(now, false);
+      } else if (!buffer.empty()) {
+        used = std::min(wanted(), b.size());
+        collect(offset, b.first(used), stamps);
+      } else {
+        used = parse<true>(b, offset, now, same);
+        if (phase == State::Phase::collecting && used < b.size()) {
+          keep(offset + used, b.subspan(used), stamps, true);
+          used = b.size();
+        }
+      }
+      b = b.subspan(used);
+      offset += used;
+    }
+  }
+
+  /// take() after the frame in the buffer was routine. Mostly more such follow, and then the beginning of one, which
+  /// gets the buffer.
+  void go_on(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+    const auto size = [&b] { return load_be<std::uint32_t>(b.data()); };
+    if (b.size() >= 4 && size() <= b.size() - 4) {
+      const std::size_t taken = host.take_routine({side, exact, max_frame, offset, b, carried, carried, now});
+      b = b.subspan(taken);
+      offset += taken;
+    }
+    if (b.size() >= 4 + head_bytes && size() > b.size() - 4 && size_ok(size()) &&
+        buffer.restart(offset, b, carried, now) && host.plausible(side, b.first(4 + head_bytes)))
+      return;
+    checked = false;
+    buffer.clear();
+    if (!b.empty()) take(offset, b, {carried, now});
   }
 
   /// The rest of a long frame is lost. A size field that is wrong (TCP's checksum doesn't find every damage) would swallow
@@ -267,44 +306,22 @@ void Framer::prefetch(int step) const noexcept {
 
 void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   State& s = *s_;
-  // The middle of a long frame: most packets of most captures.
-  if (offset == s.next && s.checked && s.phase == State::Phase::collecting && b.size() < s.wanted() &&
-      s.buffer.extend(b, carried, now)) {
-    s.next += b.size();
-    return;
-  }
-  if (offset > s.next) gap(s.next, offset - s.next, false, now);
-  if (offset < s.next) {
+  if (offset != s.next) [[unlikely]] {
+    if (offset > s.next) gap(s.next, offset - s.next, false, now);
     const std::uint64_t known = s.next - offset;
     if (known >= b.size()) return;
     b = b.subspan(static_cast<std::size_t>(known));
     offset = s.next;
   }
   s.next = offset + b.size();
-  const Stamps stamps{carried, now};
-  const auto same = [&stamps](std::uint64_t) -> const Stamps& { return stamps; };
-  while (!b.empty()) {
-    std::size_t used = 0;
-    if (s.phase == State::Phase::skipping) {
-      used = static_cast<std::size_t>(std::min<std::uint64_t>(s.skip, b.size()));
-      s.advance(used);
-    } else if (s.phase == State::Phase::seeking) {
-      used = b.size();
-      s.keep(offset, b, stamps, false);
-      s.search(now, false);
-    } else if (!s.buffer.empty()) {
-      used = std::min(s.wanted(), b.size());
-      s.collect(offset, b.first(used), stamps);
-    } else {
-      used = s.parse<true>(b, offset, now, same);
-      if (s.phase == State::Phase::collecting && used < b.size()) {
-        s.keep(offset + used, b.subspan(used), stamps, true);
-        used = b.size();
-      }
-    }
-    b = b.subspan(used);
-    offset += used;
+  if (s.checked && s.phase == State::Phase::collecting) {
+    const std::size_t wanted = s.wanted();
+    // The middle of a long frame: most packets of most captures.
+    if (b.size() < wanted && s.buffer.extend(b, carried, now)) return;
+    if (b.size() >= wanted && s.take_routine(b.first(wanted), carried, now))
+      return s.go_on(offset + wanted, b.subspan(wanted), carried, now);
   }
+  s.take(offset, b, {carried, now});
 }
 
 void Framer::gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent extent) noexcept {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <new>
+#include <numeric>
 
 namespace kparse::frame {
 
@@ -25,9 +26,7 @@ inline void PendingTable::close(std::size_t place, State state) noexcept {
 
 void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
   std::uint32_t ns = 0, packets = 0;
-  if (f.last == f.completed && f.first.file == f.completed.file &&
-      !__builtin_sub_overflow(f.completed.time_ns, f.first.time_ns, &ns) &&
-      !__builtin_sub_overflow(f.completed.packet, f.first.packet, &packets)) {
+  if (began_before(f, ns, packets)) {
     e.began_ns = ns;
     e.began_packets = packets;
   } else if (free_ends_.empty()) {
@@ -38,6 +37,53 @@ void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
     free_ends_.pop_back();
     ends_[e.ends] = {f.first, f.last};
   }
+}
+
+[[gnu::always_inline]] inline PendingTable::Entry& PendingTable::enter(const Asked& a, bool silent) noexcept {
+  if (silent || entries_.size() - head_ >= limit_ || entries_.size() == entries_.capacity()) make_room(silent);
+  if (index_) index_->add(a.id);
+  ++(silent ? silent_ : waiting_);
+  return entries_.emplace_back() = {a, silent ? State::silent : State::waits, silent};
+}
+
+void PendingTable::enter_newest() noexcept {
+  for (; newest_.size() > 0; newest_.pop()) enter(newest_.front(), false);
+}
+
+void PendingTable::push(const Request& r) noexcept {
+  if (!r.frame.whole() && r.answer_expected && !full() && newest_.push_cut(r)) return;
+  if (newest_.size() > 0) enter_newest();
+  const Stamp& at = r.frame.completed;
+  Entry& e =
+      enter({r.serial, r.frame.offset, at.time_ns, at.packet, at.file, r.correlation_id, 0, 0, r.api_key, r.version},
+            !r.answer_expected);
+  e.whole = r.frame.whole();
+  keep_ends(r.frame, e);
+}
+
+void PendingTable::match(std::size_t place, Response& r) const noexcept {
+  const Entry& e = entries_[head_ + place];
+  tell(e, r);
+  r.api_key = e.key;
+  r.version = e.version;
+  r.expected = !e.silent;
+  if (e.ends == same) return;
+  r.request_first = ends_[e.ends].first;
+  r.request_last = ends_[e.ends].last;
+}
+
+bool PendingTable::answer_first_entry(Response& r) noexcept {
+  if (!due(r.correlation_id) || !is_for(entries_[head_], r)) return false;
+  match(0, r);
+  const Entry* const e = &entries_[head_];
+  if (waiting_ == 1 || e[1].state != State::waits || e->ends != same || index_) {
+    answer(0);
+  } else {
+    ++answers_;
+    --waiting_;
+    first_waiting_ = ++head_;
+  }
+  return true;
 }
 
 void PendingTable::drop_front() noexcept {
@@ -68,8 +114,7 @@ void PendingTable::make_room(bool silent) noexcept {
   }
   drop_front();
   if (entries_.size() < entries_.capacity()) return;
-  // Who has more than two requests in flight mostly has five, or many.
-  if (head_ <= entries_.size() / 4) return entries_.reserve(entries_.size() * (entries_.size() < 32 ? 4 : 2) + 2);
+  if (head_ <= entries_.size() / 4) return entries_.reserve(grown(entries_.size()));
   // Three are moved for each that goes, at most.
   const auto gone = static_cast<std::ptrdiff_t>(head_);
   entries_.erase(entries_.begin(), entries_.begin() + gone);
@@ -83,7 +128,7 @@ void PendingTable::Index::add(std::int32_t id) noexcept {
   ++open[bucket(id)];
 }
 
-void PendingTable::make_index() const noexcept {
+void PendingTable::make_index() noexcept {
   index_.reset(new (std::nothrow) Index);
   if (!index_) return;  // it only saves time
   index_->ids.resize(entries_.size());
@@ -93,7 +138,7 @@ void PendingTable::make_index() const noexcept {
   }
 }
 
-std::size_t PendingTable::search(std::int32_t id, std::size_t from) const noexcept {
+std::size_t PendingTable::search(std::int32_t id, std::size_t from) noexcept {
   if (!index_ && entries_.size() - head_ > index_from) make_index();
   if (index_ && index_->open[bucket(id)] == (from > 0 && due(id) ? 1 : 0)) return none;
   const auto next = [&](std::size_t i) -> std::size_t {
@@ -109,7 +154,8 @@ std::size_t PendingTable::search(std::int32_t id, std::size_t from) const noexce
   return second;
 }
 
-std::size_t PendingTable::oldest() const noexcept {
+std::size_t PendingTable::oldest() noexcept {
+  enter_newest();
   for (std::size_t i = std::max(first_waiting_, head_); i < entries_.size(); ++i)
     if (entries_[i].state == State::waits) return i - head_;
   return none;
@@ -137,10 +183,13 @@ void PendingTable::answer(std::size_t place) noexcept {
 }
 
 void PendingTable::give_up_all() noexcept {
-  given_up_.reserve(given_up_.size() + entries_.size() - head_);
+  given_up_.reserve(given_up_.size() + entries_.size() - head_ + newest_.size());
   for (; head_ < entries_.size(); ++head_)
     if (const Entry& e = entries_[head_]; e.state == State::waits || e.state == State::passed)
       given_up_.push_back(e.serial);
+  const std::ptrdiff_t newest = newest_.size();
+  given_up_.resize(given_up_.size() + newest);
+  std::iota(given_up_.end() - newest, given_up_.end(), newest_.clear());
   waiting_ = silent_ = 0;
   drop_front();
 }

@@ -239,8 +239,9 @@ Prelude::Decision Prelude::oriented(int client, bool last) {
   SideState &c = side_[client], &s = side_[1 - client];
   if (read_proxy(client, last)) return {};
   try_requests(c, last);
+  if (c.strong > 0 || c.weak > 1 || (last && c.weak > 0)) return kafka;
   const Start start = starts_request(c, last);
-  if (start == Start::yes || c.strong > 0 || c.weak > 1 || (last && c.weak > 0)) return kafka;
+  if (start == Start::yes) return kafka;
   if (const Bytes first = s.front(); s.from_syn && first.size() >= 4) {
     const auto size = load_be<std::uint32_t>(first.data());
     if (size <= first.size() - 4 && is_handshake_answer(first.subspan(4, size))) return kafka;

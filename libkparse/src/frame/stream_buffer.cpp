@@ -82,10 +82,10 @@ FrameMemory StreamBuffer::Offer::keep(Bytes part) noexcept {
 }
 
 void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool one_frame) noexcept {
-  const std::size_t n = marks_.size() - first_mark_;
-  if (n > 0 && marks_.back().stamps.carried == stamps.carried && marks_.back().stamps.now == stamps.now) return;
-  if (marks_.capacity() == 0) marks_.reserve(2);
-  Mark& m = n > 1 && (one_frame || n >= max_marks) ? marks_.back() : marks_.emplace_back();
+  const std::size_t n = later_.size() - next_mark_;
+  const Stamps& last = n > 0 ? later_.back().stamps : first_;
+  if (last.carried == stamps.carried && last.now == stamps.now) return;
+  Mark& m = n > 0 && (one_frame || n + 1 >= max_marks) ? later_.back() : later_.emplace_back();
   m.offset = offset;
   m.stamps.carried = stamps.carried;
   m.stamps.now = stamps.now;
@@ -99,8 +99,12 @@ bool StreamBuffer::append(std::uint64_t offset, Bytes b, const Stamps& stamps, b
         one_frame && begin.size() >= 4 ? 4 + std::size_t{load_be<std::uint32_t>(begin.data())} : 0;
     if (!make_room(b.size(), expected)) return false;
   }
-  if (empty()) offset_ = offset;
-  mark(offset, stamps, one_frame);
+  if (empty()) {
+    offset_ = offset;
+    first_ = stamps;
+  } else {
+    mark(offset, stamps, one_frame);
+  }
   std::memcpy(data_ + end_, b.data(), b.size());
   end_ += b.size();
   return true;
@@ -110,28 +114,28 @@ void StreamBuffer::drop(std::size_t n) noexcept {
   begin_ += n;
   offset_ += n;
   if (begin_ < end_) {
-    while (first_mark_ + 1 < marks_.size() && marks_[first_mark_ + 1].offset <= offset_) ++first_mark_;
-    if (first_mark_ > 64 && first_mark_ > marks_.size() / 2) {
-      marks_.erase(marks_.begin(), marks_.begin() + static_cast<std::ptrdiff_t>(first_mark_));
-      first_mark_ = 0;
+    while (next_mark_ < later_.size() && later_[next_mark_].offset <= offset_) first_ = later_[next_mark_++].stamps;
+    if (next_mark_ > later_.size() / 2) {
+      later_.erase(later_.begin(), later_.begin() + static_cast<std::ptrdiff_t>(next_mark_));
+      next_mark_ = 0;
     }
     return;
   }
   begin_ = end_ = 0;
-  marks_.clear();
-  first_mark_ = 0;
+  later_.clear();
+  next_mark_ = 0;
   if (data_) spare.give({data_, capacity_});
   data_ = nullptr;
   capacity_ = 0;
-  if (marks_.capacity() > 4096) marks_ = {};
+  if (later_.capacity() > 4096) later_ = {};
 }
 
 const Stamps& StreamBuffer::stamps(std::uint64_t offset) const noexcept {
-  const auto from = marks_.begin() + static_cast<std::ptrdiff_t>(first_mark_);
-  if (offset >= marks_.back().offset || from + 1 == marks_.end()) return marks_.back().stamps;
-  if (offset < from[1].offset) return from->stamps;
+  const auto from = later_.begin() + static_cast<std::ptrdiff_t>(next_mark_);
+  if (later_.empty() || offset < from->offset) return first_;
+  if (offset >= later_.back().offset) return later_.back().stamps;
   const auto after =
-      std::upper_bound(from, marks_.end(), offset, [](std::uint64_t o, const Mark& m) { return o < m.offset; });
+      std::upper_bound(from, later_.end(), offset, [](std::uint64_t o, const Mark& m) { return o < m.offset; });
   return std::prev(after)->stamps;
 }
 

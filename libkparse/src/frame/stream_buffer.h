@@ -56,8 +56,8 @@ class StreamBuffer {
   [[nodiscard]] bool append(std::uint64_t offset, Bytes, const Stamps&, bool one_frame) noexcept;
   /// append() with `one_frame` of a third or later piece for which there is room. False: nothing was added.
   [[nodiscard]] bool extend(Bytes b, const Stamp& carried, const Stamp& now) noexcept {
-    if (b.empty() || b.size() > capacity_ - end_ || marks_.size() < first_mark_ + 2) return false;
-    Mark& last = marks_.back();
+    if (b.empty() || b.size() > capacity_ - end_ || later_.empty()) return false;
+    Mark& last = later_.back();
     last.offset = offset_ + size();
     last.stamps.carried = carried;
     last.stamps.now = now;
@@ -71,12 +71,26 @@ class StreamBuffer {
     std::memcpy(data_ + end_, b.data(), b.size());
     return {data_ + begin_, size() + b.size()};
   }
+  /// clear(), then append() of one frame's beginning, in the same memory. False: that isn't the size for it; nothing
+  /// was done.
+  [[nodiscard]] bool restart(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+    if (b.size() < 4 || capacity_ > 2048 || 4 + std::size_t{load_be<std::uint32_t>(b.data())} > capacity_ ||
+        b.size() > capacity_)
+      return false;
+    begin_ = next_mark_ = 0;
+    end_ = b.size();
+    offset_ = offset;
+    first_ = {carried, now};
+    later_.clear();
+    std::memcpy(data_, b.data(), b.size());
+    return true;
+  }
+  [[nodiscard]] const Stamps& first() const noexcept { return first_; }  ///< of the first byte
   void drop(std::size_t n) noexcept;
   void clear() noexcept { drop(size()); }
   /// Of the byte at this offset, which must be in the buffer. O(log pieces).
   [[nodiscard]] const Stamps& stamps(std::uint64_t offset) const noexcept;
   void prefetch() const noexcept {
-    if (marks_.data()) prefetch_bytes<sizeof(Mark)>(marks_.data());
     if (!empty()) prefetch_bytes<384>(data_ + begin_);
   }
 
@@ -103,8 +117,9 @@ class StreamBuffer {
   std::uint8_t* data_ = nullptr;
   std::size_t capacity_ = 0, begin_ = 0, end_ = 0;
   std::uint64_t offset_ = 0;
-  std::vector<Mark> marks_;
-  std::size_t first_mark_ = 0;
+  Stamps first_;
+  std::vector<Mark> later_;  ///< of the other pieces, from next_mark_ on; empty if there is none
+  std::size_t next_mark_ = 0;
 };
 
 }  // namespace kparse::frame

@@ -24,6 +24,7 @@ namespace {
 constexpr std::int16_t produce = 0, api_versions = 18, sasl_handshake = 17;
 constexpr std::int16_t sasl_authenticate = 36;
 constexpr std::int16_t unsupported_version = 35;
+constexpr std::uint32_t largest_received_token = 1u << 20;  // sasl.server.max.receive.size is 512 KiB
 
 /// A Produce request's acks, -1 where the bytes don't tell. Source: ProduceRequest.json.
 [[gnu::always_inline]] inline int acks_of(int version, bool flexible, Bytes body) noexcept {
@@ -84,6 +85,7 @@ struct Tracker::State {
     const Api* api = nullptr;  // nullptr: there is none
     std::int16_t key = -1, version = -1, client_id_length = -1;
     std::uint16_t length = 0;
+    std::uint32_t key_and_version = 0;
     bool flexible = false;  // it ends in a tag count of 0, and so does that of its answer
   };
 
@@ -103,8 +105,10 @@ struct Tracker::State {
 
   void fill(const Frame& f, const RequestHead& h, Request& r) noexcept;
   void answered(const Frame& f, const Pending& p, Response& r) noexcept;
-  [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&) const noexcept;
-  [[nodiscard]] std::size_t due(Bytes id_begin) const noexcept;
+  [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&) noexcept;
+  [[nodiscard]] std::size_t due(Bytes id_begin) noexcept;
+  [[nodiscard, gnu::noinline]] bool plausible_request(std::uint32_t size, Bytes begin) noexcept;
+  [[nodiscard, gnu::noinline]] bool plausible_response(std::uint32_t size, Bytes begin) noexcept;
   [[nodiscard]] Routine routine_of(const RequestHead&) const noexcept;
   [[nodiscard]] bool has_routine_header(Bytes) const noexcept;
   [[gnu::noinline]] std::size_t routine_requests(const FrameRun&, ConnectionHandler&) noexcept;
@@ -147,7 +151,7 @@ struct Tracker::State {
   pending.push(r);
 }
 
-std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) const noexcept {
+std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) noexcept {
   const Bytes after_id = f.data.subspan(4);
   const std::size_t total = f.size - 4;
   const std::size_t first = pending.find(id, 0);
@@ -167,7 +171,7 @@ std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) con
 }
 
 /// The oldest request without an answer, if its id begins like this.
-std::size_t Tracker::State::due(Bytes id_begin) const noexcept {
+std::size_t Tracker::State::due(Bytes id_begin) noexcept {
   const std::size_t at = pending.oldest();
   if (at == PendingTable::none) return at;
   const auto id = static_cast<std::uint32_t>(pending.id(at));
@@ -273,15 +277,17 @@ Tracker::State::Routine Tracker::State::routine_of(const RequestHead& h) const n
           .version = h.version,
           .client_id_length = static_cast<std::int16_t>(h.client_id_null ? -1 : std::ssize(h.client_id)),
           .length = static_cast<std::uint16_t>(h.length),
+          .key_and_version = static_cast<std::uint32_t>(h.key << 16 | h.version),
           .flexible = flexible};
 }
 
 [[gnu::always_inline]] inline bool Tracker::State::has_routine_header(Bytes b) const noexcept {
-  return b.size() >= routine.length && load_be<std::int16_t>(b.data()) == routine.key &&
-         load_be<std::int16_t>(b.data() + 2) == routine.version &&
-         load_be<std::int16_t>(b.data() + 8) == routine.client_id_length &&
-         (last_null || same_text(text({b.data() + 10, client_id.size()}), client_id)) &&
-         (!routine.flexible || b[routine.length - 1] == 0);
+  if (b.size() < routine.length || load_be<std::uint32_t>(b.data()) != routine.key_and_version ||
+      load_be<std::int16_t>(b.data() + 8) != routine.client_id_length) [[unlikely]]
+    return false;
+  if (!last_null && !same_text(text({b.data() + 10, client_id.size()}), client_id)) [[unlikely]]
+    return false;
+  return !routine.flexible || b[routine.length - 1] == 0;
 }
 
 std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHandler& handler) noexcept {
@@ -305,7 +311,7 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
     if (r.correlation_id == last_id) [[unlikely]]
       repeats = true;
     last_id = r.correlation_id;
-    pending.push(r, one_packet);
+    pending.push_like(r, one_packet);
     handler.on_request(r);
     if (pending.any_given_up()) [[unlikely]]
       tell_unanswered(handler);
@@ -317,6 +323,8 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
   Response r;
   begin_run(run, r.frame);
   r.api = routine.api;
+  r.api_key = routine.key;
+  r.version = routine.version;
   r.known = true;
   r.header_version = routine.flexible;
   const std::size_t length = 4 + std::size_t{routine.flexible};
@@ -324,13 +332,10 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
   for (; next_frame(run, at, r.frame) && r.frame.size >= length; at += 4 + r.frame.data.size()) {
     const Bytes b = r.frame.data;
     r.correlation_id = load_be<std::int32_t>(b.data());
-    if (!pending.due(r.correlation_id) || (routine.flexible && b[4] != 0)) break;
-    if (lossy && find_after_loss(r.correlation_id, r.frame) != 0) break;
-    const Pending p = pending.at(0);
-    if (p.key != routine.key || p.version != routine.version) break;
-    pending.match(0, r);
+    if ((routine.flexible && b[4] != 0) || (lossy && find_after_loss(r.correlation_id, r.frame) != 0) ||
+        !pending.answer_first(r)) [[unlikely]]
+      break;
     r.body = b.subspan(length);
-    pending.answer_due();
     handler.on_response(r);
     if (pending.any_given_up()) [[unlikely]]
       tell_unanswered(handler);
@@ -346,35 +351,36 @@ std::size_t Tracker::take_routine(const FrameRun& run, ConnectionHandler& handle
 }
 
 void Tracker::prefetch(Side side, int step) const noexcept {
-  if (step == 0) return prefetch_bytes<192>(s_.get());  // as far as routine frames need it
+  if (step == 0) return prefetch_bytes<224>(s_.get());  // as far as routine frames need it
   s_->pending.prefetch(side);
   if (side == Side::client) prefetch_bytes<1>(s_->client_id.data());
 }
 
 bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) noexcept {
-  State& s = *s_;
-  constexpr std::uint32_t largest_token = 1u << 20;  // sasl.server.max.receive.size is 512 KiB
+  if (side == Side::server) return s_->plausible_response(size, head);
+  s_->head_of = nullptr;
+  return (s_->routine.api && s_->has_routine_header(head)) || s_->plausible_request(size, head);
+}
+
+bool Tracker::State::plausible_response(std::uint32_t size, Bytes begin) noexcept {
   constexpr std::uint32_t largest_stray = 256u << 20;
-  if (side == Side::server) {
-    if (s.sasl.server_may_send_token() && size <= largest_token) return true;
-    if (size < 4) return false;
-    if (head.size() < 4 || size <= largest_stray) return true;
-    return s.pending.has(load_be<std::int32_t>(head.data()));
-  }
-  s.head_of = nullptr;
-  if (s.routine.api && s.has_routine_header(head)) return true;
-  if (s.sasl.client_may_send_token() && size <= largest_token) return true;
-  if (s.early && (frame::is_gssapi_token(head, size) || frame::looks_like_token(Side::client, head))) return true;
-  const RequestHead& h = *new (&s.head) RequestHead(frame::read_request_head(head, size));  // in place: no copy
-  s.head_of = head.data();
+  if (size < 4) return sasl.server_may_send_token();
+  return begin.size() < 4 || size <= largest_stray || pending.has(load_be<std::int32_t>(begin.data()));
+}
+
+bool Tracker::State::plausible_request(std::uint32_t size, Bytes begin) noexcept {
+  if (sasl.client_may_send_token() && size <= largest_received_token) return true;
+  if (early && (frame::is_gssapi_token(begin, size) || frame::looks_like_token(Side::client, begin))) return true;
+  const RequestHead& h = *new (&head) RequestHead(frame::read_request_head(begin, size));  // in place: no copy
+  head_of = begin.data();
   if (h.state == RequestHead::State::bad) return false;
   if (!h.fixed_part) return true;
-  const bool as_before = h.client_id_whole ? same_text(h.client_id, s.client_id) : s.client_id.starts_with(h.client_id);
+  const bool as_before = h.client_id_whole ? same_text(h.client_id, client_id) : client_id.starts_with(h.client_id);
   if (h.known) return as_before || frame::textual(h.client_id);
   // Keys and versions newer than the tables are welcome where a client id stands behind them.
   const bool named = !h.client_id_null && !h.client_id.empty() && frame::printable(h.client_id);
-  if (h.api && h.version > h.api->request->versions.hi) return named || h.client_id_null || head.size() < 10;
-  return named || head.size() < 10;
+  if (h.api && h.version > h.api->request->versions.hi) return named || h.client_id_null || begin.size() < 10;
+  return named || begin.size() < 10;
 }
 
 bool Tracker::continues(Side side, std::uint32_t size, Bytes begin) const noexcept {
@@ -409,7 +415,7 @@ std::uint64_t Tracker::requests() const noexcept { return s_->serial; }
 std::string_view Tracker::client_id() const noexcept { return s_->client_id; }
 
 Tracker::Fits Tracker::fits(std::int32_t id, Bytes after_id, std::size_t total, std::size_t* sound) const noexcept {
-  const PendingTable& pending = s_->pending;
+  PendingTable& pending = s_->pending;
   Fits best = Fits::no;
   std::size_t at = pending.find(id, 0);
   for (int tries = 0; at != PendingTable::none && tries < 8; ++tries, at = pending.find(id, at + 1)) {

@@ -30,7 +30,7 @@ bool valid_utf8(std::string_view s) noexcept {
 /// Names of topics are all that can be written wrongly in a routine body.
 bool all_ascii(const RoutineBody& body) noexcept {
   const char* before = nullptr;
-  for (const RoutineBody::Part& p : body.parts()) {
+  for (const PartitionData& p : body.parts()) {
     if (p.topic.name.data() != before && !ascii(p.topic.name)) return false;
     before = p.topic.name.data();
   }

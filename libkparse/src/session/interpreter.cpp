@@ -92,6 +92,7 @@ struct Interpreter::State {
   bool errors = false;         ///< the answer at hand tells of any
   bool token_awaited = false;  ///< the next token of the client is the first one of an exchange
   RequestMemory requests;
+  ProduceObserver* produce = nullptr;
   SnapshotJoiner snapshots;
   std::string mechanism;  ///< of the last SaslHandshake
   std::string user;       ///< from a raw token: belongs to the next request
@@ -111,11 +112,13 @@ void Interpreter::speaks_kafka() {
     if (!programs_.details) programs_.details = std::make_unique<DetailPrograms>();
     state_->details = std::make_unique<DetailReader>(info_, cluster_, *programs_.details, observer_, wants_);
   }
+  if (options_.bodies && options_.short_cut && wants_ == Wants::basics)
+    produce_ = state_->produce = observer_.produce_observer();
   observer_.on_conversation(info_);
 }
 
 void Interpreter::prefetch(int step) const noexcept {
-  if (step == 0 && state_) prefetch_bytes<40>(state_.get());
+  if (step == 0 && state_ && !produce_) prefetch_bytes<40>(state_.get());
   observer_.prefetch(info_, step);
 }
 
@@ -140,7 +143,7 @@ template <bool produce, bool response>
   const std::uint8_t* id = nullptr;
   std::string_view name;
   bool data = false;
-  for (const RoutineBody::Part& p : body.parts()) {
+  for (const PartitionData& p : body.parts()) {
     if (p.topic.id != id) [[unlikely]]
       name = cluster_.topic_name(id = p.topic.id);
     // Member by member, as they were just stored: wider loads would wait.
@@ -153,7 +156,7 @@ template <bool produce, bool response>
     }
     observer_.on_partition({{name, id}, p.partition});
     if (produce && response)
-      observer_.on_produce_answered({serial, {name, id}, p.partition, 0, p.base_offset, p.append_time});
+      observer_.on_produce_answered({serial, {name, id}, p.partition, 0, p.base_offset, p.log_append_time});
   }
   if (response) state_->errors = false;
   if (produce) return;
@@ -170,7 +173,7 @@ void Interpreter::tell_routine_metadata() {
     observer_.on_broker(b);
   }
   const std::uint8_t* id = nullptr;
-  for (const RoutineBody::Part& p : programs_.routine.parts()) {
+  for (const PartitionData& p : programs_.routine.parts()) {
     if (std::exchange(id, p.topic.id) != p.topic.id) {
       cluster_.learn_topic(id, p.topic.name);
       observer_.on_topic_id({p.topic.name, id});
@@ -261,13 +264,32 @@ void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFin
   }
 }
 
+template <bool response, class R>
+[[gnu::always_inline]] inline bool Interpreter::read_produce(const R& r) noexcept {
+  return produce_ && r.api_key == key_produce && r.known && r.header_whole && r.frame.whole() &&
+         programs_.routine.read_produce<response>(r.version, r.body);
+}
+
 void Interpreter::on_request(const Request& r) {
+  (void)cluster_.cut_name(r.client_id);
+  if (!read_produce<false>(r)) [[unlikely]]
+    return tell_request(r);
+  produce_->on_produce_request(info_, r, programs_.routine.parts());
+}
+
+void Interpreter::on_response(const Response& r) {
+  if (!r.matched || !read_produce<true>(r)) [[unlikely]]
+    return tell_response(r);
+  produce_->on_produce_response(info_, r, programs_.routine.parts());
+}
+
+void Interpreter::tell_request(const Request& r) {
   if (!announced_) [[unlikely]]
     speaks_kafka();
-  (void)cluster_.cut_name(r.client_id);
   observer_.begin_request(info_, r);
   if (state_->user_known) [[unlikely]] {
     state_->user_known = false;
+    produce_ = state_->produce;
     observer_.on_principal({.mechanism = state_->mechanism, .user = state_->user});
   }
   Error error = r.frame.error;
@@ -280,7 +302,7 @@ void Interpreter::on_request(const Request& r) {
   observer_.end_request(info_, r, error);
 }
 
-void Interpreter::on_response(const Response& r) {
+void Interpreter::tell_response(const Response& r) {
   if (!announced_) [[unlikely]]
     speaks_kafka();
   observer_.begin_response(info_, r);
@@ -306,6 +328,7 @@ void Interpreter::on_sasl(const SaslToken& t) {
     s.mechanism = t.mechanism.empty() ? mechanism_of(t.frame.data) : t.mechanism;
     s.user = sasl_user(s.mechanism, t.frame.data);
     s.user_known = true;
+    produce_ = nullptr;
   }
   observer_.on_sasl(info_, t);
 }

@@ -87,7 +87,7 @@ class RoutineReader {
     if (brokers && n > RoutineBody::max_brokers - out_.broker_count) return false;
     if (parts && (n == 0 || n > RoutineBody::max_parts - out_.count)) return false;
     for (; n > 0; --n) {
-      if constexpr (parts) part_ = new (&out_.room[out_.count++]) RoutineBody::Part{.topic = topic_, .records = {}};
+      if constexpr (parts) part_ = new (&out_.room[out_.count++]) PartitionData{.topic = topic_, .records = {}};
       if constexpr (brokers) broker_ = &out_.broker_room[out_.broker_count++];
       if (!structure<message, version, node>()) [[unlikely]]
         return false;
@@ -104,7 +104,7 @@ class RoutineReader {
     } else if constexpr (role == Role::produced_at) {
       part_->base_offset = v;
     } else if constexpr (role == Role::append_time) {
-      part_->append_time = v;
+      part_->log_append_time = v;
     } else if constexpr (role == Role::broker_id) {
       return (broker_->id = v) >= 0;
     } else if constexpr (role == Role::port) {
@@ -174,7 +174,7 @@ class RoutineReader {
   const std::uint8_t* at_;
   const std::uint8_t* const end_;
   RoutineBody& out_;
-  RoutineBody::Part* part_ = nullptr;
+  PartitionData* part_ = nullptr;
   BrokerSeen* broker_ = nullptr;
   TopicRef topic_;
 };
@@ -191,6 +191,14 @@ template <int api_key, Kind kind>
 }
 
 }  // namespace
+
+template <bool response>
+bool RoutineBody::read_produce(int version, Bytes body) noexcept {
+  constexpr Kind kind = response ? Kind::response : Kind::request;
+  return read_routine<key_produce, kind>(version, body, *this);
+}
+template bool RoutineBody::read_produce<false>(int, Bytes) noexcept;
+template bool RoutineBody::read_produce<true>(int, Bytes) noexcept;
 
 bool RoutineBody::read(const Message& m, int version, Bytes body) noexcept {
   if (m.api_key == key_produce && m.kind == Kind::request)

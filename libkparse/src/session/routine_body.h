@@ -19,24 +19,21 @@ namespace kparse {
 /// forgotten topic, topic without a name or without partitions, forbidden null, padded varint, or text beyond max_name;
 /// its texts other than names of topics are ASCII. Views point into the body. Large: keep one.
 struct RoutineBody {
-  struct Part {
-    TopicRef topic;  ///< as on the wire
-    std::int32_t partition = -1;
-    Bytes records;  ///< data() == nullptr: null, or no such field
-    std::int64_t base_offset = -1, append_time = -1;
-  };
   static constexpr std::size_t max_parts = 1024, max_brokers = 64;
 
   /// False: it isn't routine, and the members say nothing.
   [[nodiscard]] bool read(const Message& m, int version, Bytes body) noexcept;
-  [[nodiscard]] std::span<const Part> parts() const noexcept { return {room.data(), count}; }
+  /// read() of a message that is known beforehand.
+  template <bool response>
+  [[nodiscard]] bool read_produce(int version, Bytes body) noexcept;
+  [[nodiscard]] std::span<const PartitionData> parts() const noexcept { return {room.data(), count}; }
   [[nodiscard]] std::span<const BrokerSeen> brokers() const noexcept { return {broker_room.data(), broker_count}; }
 
   std::string_view transactional_id;
   std::int16_t acks = 0;
   std::int32_t max_wait_ms = 0;
   std::size_t count = 0, broker_count = 0;
-  std::array<Part, max_parts> room;
+  std::array<PartitionData, max_parts> room;
   std::array<BrokerSeen, max_brokers> broker_room{};
 };
 

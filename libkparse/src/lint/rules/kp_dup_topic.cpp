@@ -64,7 +64,7 @@ class DupTopic final : public Rule {
     topics_.clear();
     TopicsSink sink(topics_);
     if (frames().body) {
-      for (const RoutineBody::Part& p : frames().body->parts()) {
+      for (const PartitionData& p : frames().body->parts()) {
         const std::string_view which = wire_form(p.topic);
         if (topics_.empty() || text(topics_.back()).data() != which.data()) sink.string(no_node, which, {});
       }
