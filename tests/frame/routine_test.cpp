@@ -59,9 +59,9 @@ std::string random_minutes(unsigned seed, bool short_cut) {
   for (int n = 0, id = 0, kind = 0; n < 300; ++n) {
     if (seldom()) kind = static_cast<int>(random() % 4);
     if (seldom()) client = clients[random() % 5];
-    if (seed % 3 != 0 || !seldom()) ++id;
+    if (seed % 3 != 0 || !seldom()) id += seldom() ? 65'536 : seldom() ? 9 : 1;
     const std::string tags = seldom() ? Out().i8(1).i8(7).i8(0) : Out().i8(0);
-    unsent[0] += kind == 0   ? produce(id, !seldom(), 20, client)
+    unsent[0] += kind == 0   ? produce(id, !seldom(), seed % 7 == 0 && seldom() ? 70'000 : 20, client)
                  : kind == 1 ? heartbeat(id, client)
                  : kind == 2 ? request(0, 9, id, client, Out().raw(tags).i8(0).i16(!seldom()).i32(9).i16(256).bytes())
                              : request(18, 0, id, client);
@@ -70,7 +70,9 @@ std::string random_minutes(unsigned seed, bool short_cut) {
     for (; due.size() > (seed % 5 == 0 ? 90 : random() % 8); due.pop_front())
       if (!seldom()) unsent[1] += due.front();
     for (const int d : {0, 1}) {
-      const std::string piece = unsent[d].substr(0, random() % 3 == 0 ? 0 : random() % 400);
+      const std::string piece = unsent[d].substr(0, random() % 3 == 0         ? 0
+                                                    : unsent[d].size() > 9000 ? 50'000
+                                                                              : random() % 400);
       const Stamp before = now;
       now = {now.time_ns + (seldom() ? 5'000'000'000 : seldom() ? -9 : 1000), now.packet + 1, now.file + seldom()};
       for (int step = 0; step < 3; ++step) connection.prefetch(d, step);

@@ -33,6 +33,17 @@ cli::Summary one_capture() {
   return s;
 }
 
+std::string plain_report(const Talk& talk, bool short_cuts) {
+  Cluster cluster(1000);
+  report::ReportObserver observer(limits());
+  observe(talk, cluster, observer, short_cuts);
+  JsonWriter json;
+  json.begin_object();
+  write_report(json, report::Report(observer.finish(), cluster, one_capture()));
+  json.end_object();
+  return std::string(json.view());
+}
+
 void report(const Talk& talk) {
   Cluster cluster(1000);
   report::ReportObserver observer(limits());
@@ -53,6 +64,7 @@ void report(const Talk& talk) {
   write_details(json, all);
   json.end_object();
   KPARSE_HOLDS(is_json(json.view()));
+  KPARSE_HOLDS(plain_report(talk, true) == plain_report(talk, false));
 }
 
 void follow(const Talk& talk) {

@@ -4,8 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include "kparse/json.h"
-#include "report/report.h"
 #include "support.h"
 
 namespace kparse::report {
@@ -40,14 +38,7 @@ std::string report_of(unsigned threads, int topics, int names) {
     EXPECT_GE(side->end_turn(), packed.size());
     side->work(thread);
   }
-  const ReportData data = observer.finish();
-  const Cluster cluster;
-  const cli::Summary summary;
-  JsonWriter json;
-  json.begin_object();
-  write_report(json, Report(data, cluster, summary));
-  json.end_object();
-  return std::string(json.view());
+  return finish_as_json(observer);
 }
 
 TEST(RecordsAside, CountLikeOneThread) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "support.h"
 
+#include "kparse/json.h"
+#include "report/report.h"
+
 namespace kparse::report {
 namespace {
 
@@ -86,6 +89,17 @@ Request Script::make(Talk& t, const Call& c, Stamp when) {
   r.serial = t.serial++;
   r.answer_expected = c.answer;
   return r;
+}
+
+std::string finish_as_json(ReportObserver& observer) {
+  const ReportData data = observer.finish();
+  const Cluster cluster;
+  const cli::Summary summary;
+  JsonWriter json;
+  json.begin_object();
+  write_report(json, Report(data, cluster, summary));
+  json.end_object();
+  return std::string(json.view());
 }
 
 }  // namespace kparse::report

@@ -29,6 +29,8 @@ struct Made {
 /// An uncompressed batch of magic 2, its CRC right unless asked. Source of the layout: KIP-98, KIP-82.
 std::vector<std::uint8_t> batch(const std::vector<Made>& records, bool good_crc = true, std::int16_t attributes = 0);
 
+std::string finish_as_json(ReportObserver&);
+
 /// Calls an observer as an Interpreter would, one conversation after the other or mixed.
 class Script {
  public:

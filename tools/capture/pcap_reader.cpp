@@ -9,8 +9,8 @@ namespace {
 
 class PcapReader final : public Reader {
  public:
-  PcapReader(Window& w, const std::uint8_t* h, bool swapped, bool nano)
-      : w_(w), swapped_(swapped), scale_(nano ? 1 : 1000) {
+  PcapReader(Window& w, const std::uint8_t* h, bool little_endian, bool nano)
+      : w_(w), little_endian_(little_endian), scale_(nano ? 1 : 1000) {
     minor_ = word<std::uint16_t>(h + 6);
     const auto snaplen = word<std::uint32_t>(h + 16);
     // Writers understate the snapshot length (65535 with TSO packets beyond it), so a small one is no limit.
@@ -20,7 +20,7 @@ class PcapReader final : public Reader {
 
   bool next(Packet& p) override {
     const Bytes rest = w_.rest();
-    if (rest.size() < 16 || minor_ <= 3 || !swapped_ || damage_) [[unlikely]]
+    if (rest.size() < 16 || minor_ <= 3 || !little_endian_ || damage_) [[unlikely]]
       return next_any(p);
     const auto caplen = word<std::uint32_t>(&rest[8]);
     if (caplen > rest.size() - 16 || caplen > limit_) [[unlikely]]
@@ -74,13 +74,13 @@ class PcapReader final : public Reader {
   template <class T>
   T word(const std::uint8_t* at) const noexcept {
     const T v = load_be<T>(at);
-    if (!swapped_) return v;
+    if (!little_endian_) return v;
     if constexpr (sizeof(T) == 2) return static_cast<T>(__builtin_bswap16(v));
     return static_cast<T>(__builtin_bswap32(v));
   }
 
   Window& w_;
-  bool swapped_;
+  bool little_endian_;
   std::int64_t scale_;
   std::uint16_t minor_ = 4;
   std::uint16_t link_type_ = 0;

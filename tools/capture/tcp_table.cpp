@@ -99,9 +99,9 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   if (!lingering_.empty()) [[unlikely]]
     close_lingering();
   Flow& f = guess != nullptr ? *guess : recent_[(s.source.port * 0x9e3779b1u + s.destination.port * 0x85ebca6bu) >> 24];
+  // With equal ports it may talk to itself: then both directions fit.
   if (f.conn == nullptr || f.conn->number_ == Direction::none || !same_end(f.conn->ends_[f.direction], s.source) ||
-      !same_end(f.conn->ends_[1 - f.direction], s.destination) || s.source.port == s.destination.port)
-      [[unlikely]]  // it may talk to itself: then both directions fit
+      !same_end(f.conn->ends_[1 - f.direction], s.destination) || s.source.port == s.destination.port) [[unlikely]]
     f = look_up(s);
   Conn& c = *f.conn;
   const int d = f.direction;

@@ -123,7 +123,7 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
 }
 
 [[gnu::always_inline]] inline void ReportObserver::count_response(const ConversationInfo& info, const Response& r,
-                                                                  Current& now) {
+                                                                  bool matched, Current& now) {
   ConversationState& c = state_of(info);
   const std::uint64_t bytes = r.frame.size + size_field;
   ++data_.seen.responses;
@@ -134,7 +134,7 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
   now.response = true;
   now.first = &r.frame.first;
   now.version = r.version;
-  if (!r.matched) return;
+  if (!matched) return;
   ++data_.seen.matched;
   ApiRow& api = data_.apis.row(r.api_key, r.api);
   ++api.responses;
@@ -147,7 +147,9 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
   now.client = c.client_of(r.serial);
 }
 
-void ReportObserver::begin_response(const ConversationInfo& info, const Response& r) { count_response(info, r, now_); }
+void ReportObserver::begin_response(const ConversationInfo& info, const Response& r) {
+  count_response(info, r, r.matched, now_);
+}
 
 void ReportObserver::end_response(const ConversationInfo& info, const Response& r, const Error& error) {
   frame_error(r.frame, error, false);
@@ -306,9 +308,9 @@ void ReportObserver::on_produce_request(const ConversationInfo& info, const Requ
 void ReportObserver::on_produce_response(const ConversationInfo& info, const Response& r,
                                          std::span<const PartitionData> partitions) {
   Current now;
-  count_response(info, r, now);
+  count_response(info, r, true, now);
   for (const PartitionData& p : partitions) mention(p.topic, p.partition, true, now);
-  if (r.matched) add_latency(info, r, now);
+  add_latency(info, r, now);
 }
 
 void ReportObserver::on_group(const GroupSeen& g) {

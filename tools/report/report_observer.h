@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <new>
+#include <span>
 #include <string>
 
 #include "absl/container/flat_hash_map.h"
@@ -110,7 +111,7 @@ class ReportObserver final : public Observer, ProduceObserver {
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
 
   void count_request(const ConversationInfo&, const Request&, Current&);
-  void count_response(const ConversationInfo&, const Response&, Current&);
+  void count_response(const ConversationInfo&, const Response&, bool matched, Current&);
   template <bool produced>
   [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow*);
   [[gnu::noinline]] void count_produced(const PartitionData&, TopicRow*);

@@ -116,8 +116,9 @@ struct PartitionData {
 };
 
 /// Hears of a Produce frame in one call, in place of all its events from begin_* to end_*: with one record a request
-/// those cost as much as the record. Only of frames that are whole, fit their version, and have no error code, throttle
-/// time or tagged field, and not of all those: the others come to the Observer. Views live until the call returns.
+/// those cost as much as the record. Not for who needs acks or the transactional id. Only of frames that are whole, fit
+/// their version, have no error code, throttle time or tagged field and, if responses, are matched; and not of all
+/// those: the others come to the Observer. Views live until the call returns.
 class ProduceObserver {
  public:
   virtual ~ProduceObserver() = default;

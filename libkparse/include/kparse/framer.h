@@ -37,6 +37,7 @@ class FramerHost {
   virtual ~FramerHost() = default;
   /// Can a frame begin like this? `begin`: the size field and up to 32 bytes after it, fewer only where the frame is
   /// shorter, the rest is lost, or the size is suspiciously large. False ends the framer's trust in its place.
+  /// It may be asked more than once of the same bytes.
   virtual bool plausible(Side, Bytes begin) noexcept = 0;
   /// The rest of a frame is lost, and it is long. Is `begin`, its size field and what is there after it, the beginning of a
   /// frame of that size? False where the size field must be wrong.

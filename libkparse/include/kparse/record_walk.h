@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <iterator>
 
 #include "kparse/compress.h"
 #include "kparse/crc.h"
@@ -290,7 +291,7 @@ template <detail::ChecksHeaders S>
   if (detail::read_record<false>(set.data() + detail::batch_header, end, record, timestamp_delta, offset_delta) != end)
       [[unlikely]]
     return false;
-  Batch batch = detail::plain_batch(set, 0, {});
+  Batch batch = detail::plain_batch(set, 0, {.verify_crc = true});
   batch.opened = batch.payload;
   batch.uncompressed = batch.payload.size();
   record.offset = detail::sum(batch.base_offset, offset_delta);

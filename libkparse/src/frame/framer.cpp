@@ -165,6 +165,10 @@ struct Framer::State {
       checked = false;
       return buffer.clear();
     }
+    add_and_parse(offset, b, stamps);
+  }
+
+  [[gnu::noinline]] void add_and_parse(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
     keep(offset, b, stamps, true);
     if (phase == Phase::collecting) parse_buffer(stamps.now);
     if (phase == Phase::seeking) search(stamps.now, false);
@@ -176,10 +180,10 @@ struct Framer::State {
     const auto same = [&stamps](std::uint64_t) -> const Stamps& { return stamps; };
     while (!b.empty()) {
       std::size_t used = 0;
-      if (phase == State::Phase::skipping) {
+      if (phase == Phase::skipping) {
         used = static_cast<std::size_t>(std::min<std::uint64_t>(skip, b.size()));
         advance(used);
-      } else if (phase == State::Phase::seeking) {
+      } else if (phase == Phase::seeking) {
         used = b.size();
         keep(offset, b, stamps, false);
         search(now, false);
@@ -188,7 +192,7 @@ struct Framer::State {
         collect(offset, b.first(used), stamps);
       } else {
         used = parse<true>(b, offset, now, same);
-        if (phase == State::Phase::collecting && used < b.size()) {
+        if (phase == Phase::collecting && used < b.size()) {
           keep(offset + used, b.subspan(used), stamps, true);
           used = b.size();
         }
@@ -208,7 +212,8 @@ struct Framer::State {
       offset += taken;
     }
     if (b.size() >= 4 + head_bytes && size() > b.size() - 4 && size_ok(size()) &&
-        buffer.restart(offset, b, carried, now) && host.plausible(side, b.first(4 + head_bytes)))
+        buffer.restart(offset, b, 4 + std::size_t{size()}, carried, now) &&
+        host.plausible(side, b.first(4 + head_bytes)))
       return;
     checked = false;
     buffer.clear();
@@ -318,8 +323,13 @@ void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Sta
     const std::size_t wanted = s.wanted();
     // The middle of a long frame: most packets of most captures.
     if (b.size() < wanted && s.buffer.extend(b, carried, now)) return;
-    if (b.size() >= wanted && s.take_routine(b.first(wanted), carried, now))
-      return s.go_on(offset + wanted, b.subspan(wanted), carried, now);
+    if (b.size() >= wanted) {
+      const Bytes last = b.first(wanted);
+      b = b.subspan(wanted);
+      if (s.take_routine(last, carried, now)) return s.go_on(offset + wanted, b, carried, now);
+      s.add_and_parse(offset, last, {carried, now});
+      offset += wanted;
+    }
   }
   s.take(offset, b, {carried, now});
 }

@@ -47,12 +47,14 @@ void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
 }
 
 void PendingTable::enter_newest() noexcept {
+  const bool many = newest_.size() > 1024;
   for (; newest_.size() > 0; newest_.pop()) enter(newest_.front(), false);
+  if (many) newest_ = {};  // else both keep memory for so many
 }
 
 void PendingTable::push(const Request& r) noexcept {
   if (!r.frame.whole() && r.answer_expected && !full() && newest_.push_cut(r)) return;
-  if (newest_.size() > 0) enter_newest();
+  enter_newest();
   const Stamp& at = r.frame.completed;
   Entry& e =
       enter({r.serial, r.frame.offset, at.time_ns, at.packet, at.file, r.correlation_id, 0, 0, r.api_key, r.version},
@@ -73,7 +75,7 @@ void PendingTable::match(std::size_t place, Response& r) const noexcept {
 }
 
 bool PendingTable::answer_first_entry(Response& r) noexcept {
-  if (!due(r.correlation_id) || !is_for(entries_[head_], r)) return false;
+  if (waiting_ == 0 || entries_[head_].state != State::waits || !is_for(entries_[head_], r)) return false;
   match(0, r);
   const Entry* const e = &entries_[head_];
   if (waiting_ == 1 || e[1].state != State::waits || e->ends != same || index_) {

@@ -46,10 +46,14 @@ class PendingTable {
     newest_.pop();
     return true;
   }
+  /// Is it the id of the very first, which waits? All have places afterwards.
+  [[nodiscard]] bool due(std::int32_t id) noexcept {
+    enter_newest();
+    return waiting_ > 0 && entries_[head_].id == id && entries_[head_].state == State::waits;
+  }
   /// The first with this id at or after place `from` that waits for an answer; failing that, a silent one.
   [[nodiscard]] std::size_t find(std::int32_t id, std::size_t from) noexcept {
-    if (newest_.size() > 0) enter_newest();
-    return from == 0 && due(id) ? 0 : search(id, from);
+    return due(id) && from == 0 ? 0 : search(id, from);
   }
   [[nodiscard]] bool has(std::int32_t id) noexcept { return find(id, 0) != none; }
   /// The first that waits for an answer.
@@ -115,10 +119,6 @@ class PendingTable {
     r.request_first = {a.completed_ns - a.began_ns, a.completed_packet - a.began_packets, a.completed_file};
     r.request_last = {a.completed_ns, a.completed_packet, a.completed_file};
     r.request_completed = {a.completed_ns, a.completed_packet, a.completed_file};
-  }
-  /// Is it the id of the very first, which waits?
-  [[nodiscard]] bool due(std::int32_t id) const noexcept {
-    return waiting_ > 0 && entries_[head_].id == id && entries_[head_].state == State::waits;
   }
   [[gnu::noinline]] bool answer_first_entry(Response&) noexcept;
   Entry& enter(const Asked&, bool silent) noexcept;

@@ -71,12 +71,12 @@ class StreamBuffer {
     std::memcpy(data_ + end_, b.data(), b.size());
     return {data_ + begin_, size() + b.size()};
   }
-  /// clear(), then append() of one frame's beginning, in the same memory. False: that isn't the size for it; nothing
-  /// was done.
-  [[nodiscard]] bool restart(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
-    if (b.size() < 4 || capacity_ > 2048 || 4 + std::size_t{load_be<std::uint32_t>(b.data())} > capacity_ ||
-        b.size() > capacity_)
-      return false;
+  /// clear(), then append() of the beginning of a frame of `expected` bytes, in the same memory. False: that isn't the
+  /// size for it; nothing was done.
+  [[nodiscard]] bool restart(std::uint64_t offset, Bytes b, std::size_t expected, const Stamp& carried,
+                             const Stamp& now) noexcept {
+    constexpr std::size_t most_reused = 2048;  // a short frame isn't to sit in the memory that a long one needs
+    if (expected > capacity_ || capacity_ > most_reused) return false;
     begin_ = next_mark_ = 0;
     end_ = b.size();
     offset_ = offset;

@@ -69,7 +69,8 @@ bool broken_api_versions(Bytes after_id, std::size_t total) noexcept {
 [[gnu::always_inline]] inline bool next_frame(const FrameRun& run, std::size_t at, Frame& f) noexcept {
   if (run.bytes.size() - at < 4) return false;
   f.size = load_be<std::uint32_t>(run.bytes.data() + at);
-  if (f.size > run.bytes.size() - at - 4 || f.size > run.max_frame || f.size >= 16u << 20) return false;
+  if (f.size > run.bytes.size() - at - 4 || f.size > run.max_frame || f.size >= 16u << 20) [[unlikely]]
+    return false;
   f.offset = run.offset + at;
   f.data = {run.bytes.data() + at + 4, f.size};
   return true;
@@ -111,7 +112,7 @@ struct Tracker::State {
   [[nodiscard, gnu::noinline]] bool plausible_response(std::uint32_t size, Bytes begin) noexcept;
   [[nodiscard]] Routine routine_of(const RequestHead&) const noexcept;
   [[nodiscard]] bool has_routine_header(Bytes) const noexcept;
-  [[gnu::noinline]] std::size_t routine_requests(const FrameRun&, ConnectionHandler&) noexcept;
+  [[gnu::noinline, gnu::flatten]] std::size_t routine_requests(const FrameRun&, ConnectionHandler&) noexcept;
   [[gnu::noinline]] std::size_t routine_responses(const FrameRun&, ConnectionHandler&) noexcept;
   [[gnu::noinline]] void tell_unanswered(ConnectionHandler& handler) noexcept {
     for (std::uint64_t given_up = 0; pending.take_given_up(given_up);) handler.on_unanswered(given_up);
@@ -332,8 +333,9 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
   for (; next_frame(run, at, r.frame) && r.frame.size >= length; at += 4 + r.frame.data.size()) {
     const Bytes b = r.frame.data;
     r.correlation_id = load_be<std::int32_t>(b.data());
-    if ((routine.flexible && b[4] != 0) || (lossy && find_after_loss(r.correlation_id, r.frame) != 0) ||
-        !pending.answer_first(r)) [[unlikely]]
+    if (lossy && (!pending.due(r.correlation_id) || find_after_loss(r.correlation_id, r.frame) != 0)) [[unlikely]]
+      break;
+    if ((routine.flexible && b[4] != 0) || !pending.answer_first(r)) [[unlikely]]
       break;
     r.body = b.subspan(length);
     handler.on_response(r);
