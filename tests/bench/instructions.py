@@ -13,7 +13,9 @@ import json, os, re, shutil, struct, subprocess, sys, tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
 BUDGET = os.path.join(HERE, 'instructions.json')
-CAPTURES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
+NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
+CAPTURES = [os.path.join(SAMPLES, name) for name in NAMES]
+CAPTURES.append(os.path.join(HERE, 'one-record-batches.pcap'))  # librdkafka and its mock cluster: the beginning of chatty
 TIMES = 21
 TOLERANCE = 0.10
 ENV = dict(os.environ, KPARSE_CPU='baseline', GLIBC_TUNABLES='glibc.cpu.hwcaps=-AVX512F,-AVX2,-AVX,-ERMS')
@@ -56,8 +58,8 @@ def main():
         print('skipped: no valgrind')
         return 77
     measured = {}
-    for name in CAPTURES:
-        data = open(os.path.join(SAMPLES, name), 'rb').read()
+    for path in CAPTURES:
+        name, data = os.path.basename(path), open(path, 'rb').read()
         count, seen = {}, {}
         for times in (1, TIMES):
             with tempfile.NamedTemporaryFile(suffix='.pcap') as f:

@@ -36,7 +36,8 @@ struct Minutes final : ConnectionHandler {
     if (!r.matched || r.serial >= requests.size()) return;
     const Frame& asked = requests[r.serial];
     EXPECT_TRUE(r.request_first == asked.first && r.request_last == asked.last &&
-                r.request_completed == asked.completed && r.request_offset == asked.offset);
+                r.request_completed == asked.completed && r.request_offset == asked.offset &&
+                r.request_whole == asked.whole());
   }
   void on_sasl(const SaslToken& t) override { say_frame(t.frame); }
   void on_unanswered(std::uint64_t serial) override { say("unanswered", serial); }
@@ -76,9 +77,11 @@ std::string random_minutes(unsigned seed, bool short_cut) {
       const Stamp before = now;
       now = {now.time_ns + (seldom() ? 5'000'000'000 : seldom() ? -9 : 1000), now.packet + 1, now.file + seldom()};
       for (int step = 0; step < 3; ++step) connection.prefetch(d, step);
+      const std::size_t cut = seed % 4 == 1 && !piece.empty() && seldom();  // by the snapshot length
       if (seed % 4 != 0 || !seldom())
-        connection.data(d, offset[d], {reinterpret_cast<const std::uint8_t*>(piece.data()), piece.size()},
+        connection.data(d, offset[d], {reinterpret_cast<const std::uint8_t*>(piece.data()), piece.size() - cut},
                         seldom() ? before : now, now);
+      connection.gap(d, offset[d] + piece.size() - cut, cut, true, now, now);
       offset[d] += piece.size();
       unsent[d].erase(0, piece.size());
     }

@@ -81,6 +81,17 @@ TEST(FetchSessionsTest, PartitionsAreBounded) {
   EXPECT_EQ(s.find("b:9092", 2), nullptr);
 }
 
+TEST(KeptRequestsTest, GiveLargeBuffersBack) {
+  KeptRequests k;
+  const std::vector<std::uint8_t> large(KeptRequests::max_body);
+  Request r;
+  r.body = large;
+  ASSERT_NE(k.put(r), nullptr);
+  k.forget(r.serial);
+  r.body = r.body.first(10);
+  EXPECT_LT(k.put(r)->body.capacity(), 1000u);
+}
+
 TEST(KeptRequestsTest, OldestMakeRoom) {
   KeptRequests k;
   Request r;

@@ -128,6 +128,7 @@ class TcpTable {
   // tcp_table.cpp: which connection
   Flow look_up(const Segment&);
   void out_of_turn(Conn*, int d, const Segment&);
+  bool duplicate(Direction&, const Segment&);
   bool in_turn(const Conn&, const Direction& me, const Direction& peer, const Segment&) const;
   void pass_on(Conn&, int d, Direction& me, Direction& peer, const Segment&);
   Conn& open(const ConnKey&, const Segment&, bool swapped);
@@ -143,7 +144,6 @@ class TcpTable {
   void close_lingering();
 
   // tcp_track.cpp: what a segment's header says
-  bool duplicate(Direction&, const Segment&);
   bool begins_anew(const Conn&, int d) const;
   Conn* on_syn(Conn&, int d, const Segment&);
   void on_rst(Conn&, int d, const Segment&);

@@ -72,7 +72,7 @@ void TlsGate::open() {
 
 void TlsGate::replay() {
   const std::vector<Piece> held = std::exchange(held_, {});
-  for (auto& first : first_) first = {};
+  for (auto& first : first_) first = std::vector<std::uint8_t>();  // = {} would keep the memory
   for (const Piece& p : held) pass(p);
 }
 

@@ -16,8 +16,8 @@ struct ReportData;
 /// Each thread counts into tables of its own.
 class RecordsAside final : public capture::SideWork {
  public:
-  static constexpr std::size_t least_plain =
-      2048;  ///< uncompressed records: fewer bytes are counted faster than put aside
+  /// Of uncompressed records: fewer bytes are counted faster than put aside.
+  static constexpr std::size_t least_plain = 2048;
 
   /// `callers`: counts what add() doesn't take, and only while this lives.
   explicit RecordsAside(RecordCounter& callers);

@@ -74,7 +74,6 @@ class TopicFinder {
     const Print print = print_of(t);
     Recent& r = recent_[((print.head * odd + print.tail) ^ print.size) * odd >> (64 - bits)];
     if (__builtin_expect(r.print == print && r.slot->uid == r.uid, 1) && (print.size <= 16 || r.slot->row.topic.is(t)))
-        [[likely]]
       return r.slot;
     TopicTable::Slot* const slot = look_up(table, t, weight);
     if (slot) r = {print, slot, slot->uid};

@@ -127,7 +127,7 @@ void StreamBuffer::drop(std::size_t n) noexcept {
   if (data_) spare.give({data_, capacity_});
   data_ = nullptr;
   capacity_ = 0;
-  if (later_.capacity() > 4096) later_ = {};
+  if (later_.capacity() > 4096) later_.shrink_to_fit();
 }
 
 const Stamps& StreamBuffer::stamps(std::uint64_t offset) const noexcept {

@@ -20,7 +20,7 @@ void KeptRequests::release(KeptRequest& k) noexcept {
   bytes_ -= k.body.size();
   k.live = false;
   k.body.clear();
-  if (k.body.capacity() > worth_keeping) k.body = {};
+  if (k.body.capacity() > worth_keeping) k.body.shrink_to_fit();
 }
 
 void KeptRequests::forget(std::uint64_t serial) noexcept {

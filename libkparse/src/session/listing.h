@@ -10,15 +10,12 @@
 
 namespace kparse {
 
-/// Keeps its memory from body to body, up to a point. Counts from the wire could make it huge: past `limit` it only
+/// Keeps its memory from body to body. Counts from the wire could make it huge: past `limit` it only
 /// counts.
 template <class T, std::size_t limit = 1u << 16>
 class Listing {
  public:
-  void clear() noexcept {
-    if (items_.capacity() > 4096) items_ = {};
-    items_.clear();
-  }
+  void clear() noexcept { items_.clear(); }
   T* push(const T& v) noexcept {
     if (items_.size() >= limit) {
       ++left_out_;

@@ -35,7 +35,7 @@ void RecordStream::keep(Bytes b, Stamp carried) {
 
 void RecordStream::drop(std::size_t n) {
   if (n == buffer_.size()) {
-    buffer_ = {};  // most connections are idle at any time: they don't keep it
+    buffer_.clear();  // its memory stays: most records span packets
     pieces_.clear();
     return;
   }
