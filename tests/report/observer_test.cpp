@@ -313,5 +313,15 @@ TEST(ReportTopics, APartitionAfterRecordsWithoutATopicIsItsOwn) {
   EXPECT_EQ(observer.finish().topics.size(), 2u);
 }
 
+TEST(Calls, AFullOneTakesTheSmallestOfAnother) {
+  Calls all, more;
+  for (std::uint32_t n = 0; n < Calls::limit - 2; ++n) all.add(n);
+  for (std::uint32_t n = 9999; n >= 9000; --n) more.add(n);
+  all.merge(more);
+  EXPECT_EQ(all.counts().size(), Calls::limit);
+  EXPECT_TRUE(all.counts().contains(9000) && all.counts().contains(9001));
+  EXPECT_EQ(all.total(), Calls::limit + 998);
+}
+
 }  // namespace
 }  // namespace kparse::report

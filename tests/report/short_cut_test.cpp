@@ -73,6 +73,7 @@ Octets lone_record() {
 TEST(ShortCut, FramesOfAllKinds) {
   const std::string json = same_both_ways([](Producer& p) {
     const Octets sets[] = {lone_record(), batch({{}}), batch({{}, {}}), {}, batch({{}}, false)};
+    p.cluster.learn_topic(test::Build().i64(1).i64(2).done().data(), "named");
     for (int n = 0; n < 100; ++n) p.produce(9 + n / 20, n % 8, sets[n % 5], n % 3 - 1, n % 11 == 0 ? 6 : 0);
   });
   EXPECT_NE(json.find(R"("records":100,)"), json.npos);

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "report/clients.h"
 
-#include <algorithm>
-
 namespace kparse::report {
 
 void Calls::add(std::uint32_t api, std::uint64_t times) {
   total_ += times;
-  const auto found = std::ranges::lower_bound(counts_, api, {}, &Counts::value_type::first);
-  if (found != counts_.end() && found->first == api) {
+  const auto found = counts_.find(api);
+  if (found != counts_.end()) {
     found->second += times;
   } else if (counts_.size() < limit) {
-    counts_.emplace(found, api, times);
+    counts_.emplace(api, times);
   }
 }
 

@@ -4,11 +4,9 @@
 
 #include <cstdint>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "absl/container/btree_map.h"
-#include "absl/container/inlined_vector.h"
 #include "report/bounded_table.h"
 #include "report/names.h"
 
@@ -24,7 +22,7 @@ namespace kparse::report {
 /// Calls by api_version(). Bounded: a client that sends more different ones than there can be is no client.
 class Calls {
  public:
-  using Counts = absl::InlinedVector<std::pair<std::uint32_t, std::uint64_t>, 4>;  ///< sorted
+  using Counts = absl::btree_map<std::uint32_t, std::uint64_t>;  ///< in order: what a full one keeps is always the same
   static constexpr std::size_t limit = 4096;
   void add(std::uint32_t api, std::uint64_t times = 1);
   void merge(const Calls&);

@@ -11,4 +11,4 @@ add_library(kparse_tool_report STATIC
   report/section_unseen.cpp report/seen.cpp report/slowest.cpp report/text_parts.cpp report/tls.cpp report/topics.cpp)
 target_include_directories(kparse_tool_report PUBLIC ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(kparse_tool_report PUBLIC kparse kparse_tool_capture kparse_tool_output absl::btree
-  absl::flat_hash_map absl::flat_hash_set absl::inlined_vector Threads::Threads)
+  absl::flat_hash_map absl::flat_hash_set Threads::Threads)

@@ -12,7 +12,7 @@
 
 namespace kparse {
 
-/// Not thread-safe. Memory: up to 64 bytes an unanswered request, at most max_pending of them.
+/// Not thread-safe. Memory: 64 bytes an unanswered request, at most max_pending of them.
 ///
 /// Pairing: a broker answers in the order of the requests; the correlation id confirms it. Where order and id disagree
 /// the id wins: the requests passed over are given up 32 answers later (Kafka 0.9 skips what it doesn't know; some

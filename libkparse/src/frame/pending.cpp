@@ -47,9 +47,8 @@ void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
 }
 
 void PendingTable::enter_newest() noexcept {
-  const bool many = newest_.size() > 1024;
   for (; newest_.size() > 0; newest_.pop()) enter(newest_.front(), false);
-  if (many) newest_ = {};  // else both keep memory for so many
+  if (newest_.large()) newest_ = {};  // else both keep memory for so many
 }
 
 void PendingTable::push(const Request& r) noexcept {

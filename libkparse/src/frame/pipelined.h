@@ -40,6 +40,8 @@ constexpr std::size_t grown(std::size_t capacity) noexcept { return capacity * (
 class Pipelined {
  public:
   [[nodiscard]] std::uint32_t size() const noexcept { return size_; }
+  /// Has it memory for many, whether they are here or not?
+  [[nodiscard]] bool large() const noexcept { return groups_.capacity() > 64; }
 
   /// Of a whole request that expects an answer, and has the next serial, the key and the version of those that are
   /// here. `one_packet`: its three stamps are the same. False: it doesn't fit.
