@@ -1,13 +1,12 @@
-#!/bin/sh
+#!/bin/bash
 # SPDX-License-Identifier: MIT
-# tests/bench/compare.sh [CAPTURE-KIND...]: kparse beside libpcap's bare loop, a hand-written walk and tshark, in the same
-# run; prints the ratios. Needs ../shared/bench, and a release build. Captures are made once, in build/bench.
-set -eu
-root=$(cd "$(dirname "$0")/../.." && pwd)
-kit=$root/../shared/bench
-[ -d "$kit" ] || { echo "skipped: no $kit"; exit 77; }
-work=$root/build/bench
-mkdir -p "$work"
-[ -x "$work/bin/refwalk" ] || "$kit/setup.sh" "$work/bin"
-[ -e "$work/captures/none.pcap" ] || "$kit/captures.sh" "$work/bin" "$work/captures" 4
-exec "$kit/compare.py" --kparse "$root/build/release/bin/kparse" --bin "$work/bin" --captures "$work/captures" --tshark "$@"
+# tests/bench/compare.sh [--tshark] [--runs N] [CAPTURE-KIND...]: kparse beside libpcap's bare loop, a hand-written walk and
+# tshark, twice; writes the ratios to build/bench/table.md. Status 1 where a count or an output is wrong, never for a time.
+. "$(dirname "${BASH_SOURCE[0]}")/kit.sh"
+
+tests/report/long_way.py "$kparse" "$work"/captures/*.pcap
+for run in 1 2; do
+  "$kit/compare.py" --kparse "$kparse" --bin "$work/bin" --captures "$work/captures" --runs 21 --json "$work/run-$run.json" "$@"
+done
+echo
+tests/bench/table.py "$work"/run-{1,2}.json | tee "$work/table.md"

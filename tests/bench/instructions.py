@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""instructions.py KPARSE [--write]: what `kparse report` costs in instructions, beside the committed budget.
+"""instructions.py KPARSE [--write]: what `kparse report` and `records` cost in instructions, beside the committed budget.
 
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
@@ -14,21 +14,26 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
 BUDGET = os.path.join(HERE, 'instructions.json')
 NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
-CAPTURES = [os.path.join(SAMPLES, name) for name in NAMES]
-CAPTURES.append(os.path.join(HERE, 'one-record-batches.pcap'))  # librdkafka and its mock cluster: the beginning of chatty
+CHATTY = os.path.join(HERE, 'one-record-batches.pcap')  # librdkafka and its mock cluster: the beginning of chatty
+REPORT = ['report', '--format', 'json']
+CASES = {name: (os.path.join(SAMPLES, name), REPORT, {}) for name in NAMES} | {
+    'one-record-batches.pcap': (CHATTY, REPORT, {}),
+    'one-record-batches.pcap, records': (CHATTY, ['records', '--format', 'ndjson'], {}),
+    # Were this no dearer, the tests that compare both ways would compare nothing.
+    'one-record-batches.pcap, no short cuts': (CHATTY, REPORT, {'KPARSE_SHORT_CUTS': 'off'})}
 TIMES = 21
 TOLERANCE = 0.10
 ENV = dict(os.environ, KPARSE_CPU='baseline', GLIBC_TUNABLES='glibc.cpu.hwcaps=-AVX512F,-AVX2,-AVX,-ERMS')
 
 
-def instructions(kparse, capture):
+def instructions(command, environment):
     with tempfile.TemporaryDirectory() as folder:
-        r = subprocess.run(['valgrind', '--tool=callgrind', f'--callgrind-out-file={folder}/out', kparse, 'report', '--threads', '1',
-                            '--format', 'json', capture], capture_output=True, text=True, env=ENV)
+        r = subprocess.run(['valgrind', '--tool=callgrind', f'--callgrind-out-file={folder}/out', *command, '--threads', '1'],
+                           capture_output=True, text=True, env=ENV | environment)
         found = re.search(r'Collected : (\d+)', r.stderr)
         if r.returncode or not found:
-            sys.exit(f'{capture}: {r.stderr[-500:]}')
-        return int(found[1]), json.loads(r.stdout)
+            sys.exit(f'{command}: {r.stderr[-500:]}')
+        return int(found[1])
 
 
 def repeated(data, times):
@@ -58,15 +63,15 @@ def main():
         print('skipped: no valgrind')
         return 77
     measured = {}
-    for path in CAPTURES:
-        name, data = os.path.basename(path), open(path, 'rb').read()
+    for name, (path, command, environment) in CASES.items():
+        data = open(path, 'rb').read()
         count, seen = {}, {}
         for times in (1, TIMES):
             with tempfile.NamedTemporaryFile(suffix='.pcap') as f:
                 f.write(repeated(data, times))
                 f.flush()
-                count[times], report = instructions(kparse, f.name)
-                seen[times] = report['seen']
+                count[times] = instructions([kparse, *command, f.name], environment)
+                seen[times] = json.loads(subprocess.check_output([kparse, *REPORT, f.name]))['seen']
         one, all_ = seen[1], seen[TIMES]
         for what in ('packets', 'requests', 'responses', 'records'):
             if all_[what] != TIMES * one[what]:

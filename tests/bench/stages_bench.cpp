@@ -25,6 +25,14 @@ std::string capture_name() {
   return given ? given : KPARSE_SOURCE_DIR "/samples/captures/java-4.3-headers-lz4.pcap";
 }
 
+/// Fails the stage unless each pass counted what the sample has; of another capture: anything.
+void count(benchmark::State& state, const char* what, std::uint64_t counted, std::uint64_t of_sample) {
+  if (std::getenv("KPARSE_BENCH_CAPTURE") ? counted == 0 : counted != of_sample * state.iterations())
+    state.SkipWithError("a wrong count");
+  state.counters[what] = benchmark::Counter(static_cast<double>(counted), benchmark::Counter::kIsRate);
+}
+constexpr std::uint64_t sample_packets = 114, sample_frames = 46, sample_records = 240;
+
 std::int64_t size_of(const capture::Timeline& t) {
   std::uint64_t all = 0;
   for (const capture::FileInfo& f : t.files()) all += f.bytes;
@@ -41,7 +49,7 @@ void read(benchmark::State& state) {
     bytes += size_of(timeline);
   }
   state.SetBytesProcessed(bytes);
-  state.counters["packets"] = benchmark::Counter(static_cast<double>(packets), benchmark::Counter::kIsRate);
+  count(state, "packets", packets, sample_packets);
 }
 BENCHMARK(read);
 
@@ -129,8 +137,7 @@ struct FramesOnly final : ConnectionHandler {
 void frame(benchmark::State& state) {
   FramesOnly::Shared shared;
   run(state, [&] { return std::make_unique<Streams<FramesOnly>>(shared); });
-  if (shared.frames == 0) state.SkipWithError("no frames");
-  state.counters["frames"] = benchmark::Counter(static_cast<double>(shared.frames), benchmark::Counter::kIsRate);
+  count(state, "frames", shared.frames, sample_frames);
 }
 BENCHMARK(frame);
 
@@ -169,8 +176,7 @@ void records(benchmark::State& state) {
   RecordsOnly observer;
   Events::Shared shared{observer};
   run(state, [&] { return std::make_unique<Streams<Events>>(shared); });
-  if (observer.count.records == 0) state.SkipWithError("no records");
-  state.counters["records"] = benchmark::Counter(static_cast<double>(observer.count.records), benchmark::Counter::kIsRate);
+  count(state, "records", observer.count.records, sample_records);
 }
 BENCHMARK(records);
 
@@ -178,6 +184,7 @@ void report_all(benchmark::State& state) {
   report::ReportObserver observer({});
   Events::Shared shared{observer};
   run(state, [&] { return std::make_unique<Streams<Events>>(shared); });
+  count(state, "records", observer.finish().seen.records, sample_records);
 }
 BENCHMARK(report_all)->Name("report");
 

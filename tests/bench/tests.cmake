@@ -6,7 +6,7 @@ target_include_directories(tls_bench PRIVATE ${CMAKE_CURRENT_LIST_DIR}/../tls)
 target_compile_definitions(tls_bench PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(tls_bench PRIVATE kparse_tls kparse_wire OpenSSL::Crypto GTest::gtest)
 
-# Google Benchmark, stage by stage. In the test run: does it run, are there frames and records; no clock decides.
+# Google Benchmark, stage by stage. In the test run: does it run, are its counts right; no clock decides.
 find_package(benchmark QUIET)
 if(benchmark_FOUND AND TARGET kparse_tool_report)
   add_executable(stages_bench ${CMAKE_CURRENT_LIST_DIR}/stages_bench.cpp)

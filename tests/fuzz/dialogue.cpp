@@ -35,7 +35,7 @@ cli::Summary one_capture() {
 
 std::string plain_report(const Talk& talk, bool short_cuts) {
   Cluster cluster(1000);
-  report::ReportObserver observer(limits());
+  report::ReportObserver observer(limits(), report::no_register(), short_cuts);
   observe(talk, cluster, observer, short_cuts);
   JsonWriter json;
   json.begin_object();
@@ -79,6 +79,31 @@ void follow(const Talk& talk) {
   write_trace(paper.out(), seen, {.captures = captures});
 }
 
+/// Where the observer says that each record stands.
+struct Places final : cli::RecordOut {
+  JsonWriter all;
+
+  void begin_field(const cli::RecordsPlace& p) override {
+    for (const std::string_view name : {p.client_id, p.topic, text({p.topic_id, p.topic_id ? 16u : 0u})})
+      all.hex({reinterpret_cast<const std::uint8_t*>(name.data()), name.size()});
+    all.unsigned_integer(p.at.packet);
+    all.integer(p.at.time_ns);
+    all.integer(p.partition);
+  }
+  void begin_batch(const Batch&) override {}
+  void record(const Batch&, const Record&, std::optional<std::int64_t> offset) override {
+    offset ? all.integer(*offset) : all.null();
+  }
+};
+
+std::string places(const Talk& talk, bool short_cuts) {
+  Cluster cluster(1000);
+  Places out;
+  cli::RecordObserver observer(cluster, limits(), out, 1u << 12);
+  observe(talk, cluster, observer, short_cuts);
+  return std::string(out.all.view());
+}
+
 void list_records(const Talk& talk) {
   Cluster cluster(1000);
   static Paper paper;
@@ -88,6 +113,7 @@ void list_records(const Talk& talk) {
   cli::RecordText text(paper.out(), BytesAs::text, plain, false);
   cli::RecordObserver again(cluster, limits(), text);
   observe(talk, cluster, again);
+  KPARSE_HOLDS(places(talk, true) == places(talk, false));
 }
 
 void judge(const Talk& talk) {

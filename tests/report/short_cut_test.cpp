@@ -13,11 +13,11 @@ namespace {
 
 using Octets = std::vector<std::uint8_t>;
 
-/// A producer's connection. With a listener all batches go the long way.
+/// A producer's connection.
 struct Producer {
-  explicit Producer(bool short_cut) : interpreter(info, cluster, programs, observer, {.short_cut = short_cut}) {
-    if (!short_cut) observer.share_records(listener);
-  }
+  explicit Producer(bool short_cut)
+      : observer({}, no_register(), short_cut),
+        interpreter(info, cluster, programs, observer, {.short_cut = short_cut}) {}
 
   /// `topic`: from version 13 on its id, else its name. Empty `records` are null.
   void produce(int version, int topic, const Octets& records, int acks = 1, int error = 0) {
@@ -45,14 +45,7 @@ struct Producer {
   const ConversationInfo info{};
   Cluster cluster;
   InterpreterPrograms programs;
-  struct Deaf final : RecordListener {
-    void begin_batch(const Batch&) noexcept override {}
-    void record(const Batch&, const Record&) noexcept override {}
-    void end_batch(const Batch&, const Error&) noexcept override {}
-    void partial(std::uint64_t, std::uint64_t) noexcept override {}
-    void end_records() noexcept override {}
-  } listener;
-  ReportObserver observer{{}};
+  ReportObserver observer;
   Interpreter interpreter;
   std::uint64_t serial = 0;
 };

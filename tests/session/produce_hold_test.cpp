@@ -14,7 +14,7 @@ void hold_field(ProduceHold& hold, ProduceHold::Queue& q, std::uint64_t serial, 
   Request r;
   r.serial = serial;
   r.client_id = "client";
-  hold.add(q, r, {Via::produce, {"topic"}, 0, {reinterpret_cast<const std::uint8_t*>(records.data()), records.size()}});
+  hold.add(q, r, {"topic"}, 0, {reinterpret_cast<const std::uint8_t*>(records.data()), records.size()});
 }
 
 std::string take_fields(ProduceHold& hold, ProduceHold::Queue& q, std::uint64_t serial) {

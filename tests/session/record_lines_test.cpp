@@ -52,8 +52,7 @@ class RecordLinesTest : public testing::Test {
       EXPECT_TRUE(out.open(path));
       {
         auto lines = make(out);
-        lines.begin_field({info_, {1700000000123456789, 12, 0}, {1700000000123456789, 12, 0}, "cli", false, Via::produce, topic,
-                           nullptr, 2});
+        lines.begin_field({info_, {1700000000123456789, 12, 0}, "cli", false, Via::produce, topic, nullptr, 2});
         struct Sink : RecordSink {
           RecordOut& to;
           std::optional<std::int64_t> offset;
@@ -233,7 +232,7 @@ TEST_F(RecordLinesTest, WhatChangesFromFieldToFieldIsSaid) {
       {
         RecordJson lines(out, captures_, BytesAs::text, false);
         for (const Field& f : some) {
-          lines.begin_field({f.conversation, {}, {}, f.client, false, Via::fetch, f.topic, f.id, f.partition});
+          lines.begin_field({f.conversation, {}, f.client, false, Via::fetch, f.topic, f.id, f.partition});
           struct Sink : RecordSink {
             RecordOut& to;
             explicit Sink(RecordOut& t) : to(t) {}

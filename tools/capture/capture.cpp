@@ -6,7 +6,7 @@
 namespace kparse::capture {
 
 const Packet* Capture::step() {
-  Flow* const guess = tcp_.live() >= Lookahead::worth_from ? lookahead_.step() : nullptr;
+  Flow* const guess = tcp_.live() >= look_ahead_from_ ? lookahead_.step() : nullptr;
   const Packet* p = timeline_.next();
   if (p == nullptr) return nullptr;
   ++stats_.packets;

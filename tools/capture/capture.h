@@ -2,6 +2,7 @@
 // All of it put together: files in, streams out.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,7 +27,10 @@ struct CaptureStats {
 class Capture {
  public:
   Capture(std::vector<std::string> names, StreamHandler& handler, TimelineOptions timeline = {}, TcpOptions tcp = {})
-      : timeline_(std::move(names), timeline), tcp_(handler, tcp), lookahead_(timeline_, tcp_, handler) {}
+      : timeline_(std::move(names), timeline),
+        tcp_(handler, tcp),
+        lookahead_(timeline_, tcp_, handler),
+        look_ahead_from_(tcp.short_cut ? Lookahead::worth_from : SIZE_MAX) {}
 
   /// See Timeline. Before open().
   [[nodiscard]] std::string filter(std::string expression) { return timeline_.filter(std::move(expression)); }
@@ -47,6 +51,7 @@ class Capture {
   Decoder decoder_;
   TcpTable tcp_;
   Lookahead lookahead_;
+  const std::size_t look_ahead_from_;  ///< connections
   Segment segment_;
   CaptureStats stats_;
 };

@@ -43,6 +43,7 @@ void RuleOptions::add(CLI::App& app) {
 
 int RuleOptions::load(Context& context, std::string_view command, const findings::Config& config, LintOptions& to) const {
   to = config.lint;
+  to.short_cuts = context.options.short_cuts;
   if (!select_.empty()) to.select = select_;
   to.ignore.insert(to.ignore.end(), ignore_.begin(), ignore_.end());
   to.compacted.insert(to.compacted.end(), compacted_.begin(), compacted_.end());

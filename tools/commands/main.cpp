@@ -95,6 +95,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const auto command = row.make();
   const CommandInfo info = command->info();
   CommonOptions options;
+  if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
   CLI::App app(std::string(info.summary), "kparse " + name);
   app.get_formatter()->column_width(34);
   app.set_help_flag("--help,-h", "This text");

@@ -71,7 +71,8 @@ class RecordsCommand final : public Command {
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
     limits.draft = headers.decoder();
-    const auto out = make_out(options, context.out, {.recognise = recognise_, .draft = headers.decoder()});
+    const auto out = make_out(options, context.out,
+                              {.recognise = recognise_, .draft = headers.decoder(), .short_cuts = options.short_cuts});
     Cluster cluster;
     RecordObserver observer(cluster, limits, *out);
     const Summary summary = run_pipeline(options, options.captures, cluster, observer, Names::while_reading, context.diagnostics, &context.out);

@@ -46,7 +46,7 @@ struct Run {
     const RecordOptions limits{.max_batch = context.options.max_batch,
                                .max_ratio = context.options.max_ratio,
                                .draft = headers.decoder()};
-    report::ReportObserver observer(limits, headers.names);
+    report::ReportObserver observer(limits, headers.names, context.options.short_cuts);
     CommonOptions common = context.options;
     // Lint needs all records in order, and a draft's decoder is of one thread.
     if (!rules && !limits.draft && threads_of(common) > 1) common.side_work = &observer.put_records_aside();

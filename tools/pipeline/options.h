@@ -86,6 +86,7 @@ struct CommonOptions {
   When progress = When::automatic;
   bool quiet = false;
   bool verbose = false;
+  bool short_cuts = true;  ///< false: KPARSE_SHORT_CUTS=off, to show that they change nothing
 };
 
 }  // namespace kparse::cli

@@ -24,6 +24,7 @@ class Dialogs final : public capture::StreamHandler {
   Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Observer& observer)
       : options_(options), tls_(tls), cluster_(cluster), observer_(observer) {
     connection_options_.trust_port = options.port_only;
+    connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
 
   bool wants_segments() const noexcept override { return observer_.wants() & Wants::segments; }

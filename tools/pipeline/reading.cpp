@@ -49,7 +49,8 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   const std::uint64_t size = size_of(captures);
   if (size >= capture::large_heap_from_bytes) capture::use_large_heap(capture::HeapFor::buffers);
   const unsigned threads = threads_of(options);
-  capture::Capture reader(captures, streams, {.stop = &stop_flag(), .read_ahead = threads > 1 && !options.side_work});
+  capture::Capture reader(captures, streams, {.stop = &stop_flag(), .read_ahead = threads > 1 && !options.side_work},
+                          {.short_cut = options.short_cuts});
   if (std::string why = reader.filter(options.packet_filter); !why.empty()) {
     diagnostics.error("", "--filter: " + why);
     s.bad_filter = true;

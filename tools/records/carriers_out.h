@@ -13,6 +13,7 @@ namespace kparse::cli {
 struct RecordExtras {
   bool recognise = false;
   const DraftDecoder* draft = nullptr;  ///< that reads the records; nullptr: none
+  bool short_cuts = true;               ///< false, for tests: no HeaderWriter
 };
 
 /// [{"kind","where":"headers"|"value","confidence","fields":{...}},...], or null where nothing was found. A field that

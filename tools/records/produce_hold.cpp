@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kparse/prefetch.h"
+#include "records/record_out.h"
 
 namespace kparse::cli {
 
@@ -35,31 +36,30 @@ void ProduceHold::add_block(Queue& q, std::size_t least) {
   held_ += capacity;
 }
 
-void ProduceHold::add(Queue& q, const Request& r, const RecordsSeen& seen) {
+void ProduceHold::add(Queue& q, const Request& r, const TopicRef& of, std::int32_t partition, Bytes records) {
   const bool first = q.blocks_.empty() || q.blocks_.back().last_serial != r.serial;
   if (!first && q.blocks_.back().data) q.blocks_.back().at(q.blocks_.back().last).sole = false;
-  const std::string_view topic = wire_form(seen.topic);
+  const std::string_view topic = wire_form(of);
   const std::string_view client_id = first ? r.client_id : std::string_view{};
-  const std::size_t room = HeldField::room_for(topic.size() + client_id.size() + seen.records.size());
+  const std::size_t room = HeldField::room_for(topic.size() + client_id.size() + records.size());
   if (q.blocks_.empty() || !q.blocks_.back().data || room > q.blocks_.back().capacity - q.blocks_.back().end)
     add_block(q, room);
   Queue::Block& b = q.blocks_.back();
   auto* const f = new (&b.data[b.end]) HeldField{.serial = r.serial,
                                                  .order = fields_++,
-                                                 .first = r.frame.first,
-                                                 .completed = r.frame.completed,
-                                                 .partition = seen.partition,
-                                                 .records_size = static_cast<std::uint32_t>(seen.records.size()),
+                                                 .at = stamp_of(r.frame),
+                                                 .partition = partition,
+                                                 .records_size = static_cast<std::uint32_t>(records.size()),
                                                  .topic_size = static_cast<std::uint16_t>(topic.size()),
                                                  .client_id_size = static_cast<std::uint16_t>(client_id.size()),
-                                                 .by_id = seen.topic.id != nullptr,
+                                                 .by_id = of.id != nullptr,
                                                  .client_id_null = r.client_id_null,
                                                  .taken = false,
                                                  .sole = first};
   char* to = reinterpret_cast<char*>(f + 1);
   to += topic.copy(to, topic.size());
   to += client_id.copy(to, client_id.size());
-  text(seen.records).copy(to, seen.records.size());
+  text(records).copy(to, records.size());
   b.last = std::exchange(b.end, b.end + room);
   if (b.end < b.capacity) prefetch_bytes<448>(&b.data[b.end]);
   b.last_serial = r.serial;

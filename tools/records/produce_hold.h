@@ -17,7 +17,7 @@ namespace kparse::cli {
 struct HeldField {
   std::uint64_t serial;
   std::uint64_t order;  ///< among those of all conversations
-  Stamp first, completed;
+  Stamp at;             ///< see stamp_of()
   std::int32_t partition;
   std::uint32_t records_size;
   std::uint16_t topic_size, client_id_size;
@@ -83,7 +83,7 @@ class ProduceHold {
   explicit ProduceHold(std::uint64_t limit = default_limit) : limit_(limit) {}
 
   /// Copies the field. Serials of a queue never go down.
-  void add(Queue&, const Request&, const RecordsSeen&);
+  void add(Queue&, const Request&, const TopicRef&, std::int32_t partition, Bytes records);
   /// Calls `use(field, client id)` for each field of this request, and lets go of them.
   template <class F>
   void take(Queue& q, std::uint64_t serial, const F& use) {

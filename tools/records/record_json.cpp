@@ -110,9 +110,9 @@ void RecordJson::begin_field(const RecordsPlace& p) {
                           party_.via == p.via && party_.client_id_null == p.client_id_null &&
                           same_text(party_.client_id, p.client_id);
   if (!same_party) write_party(p);
-  if (capture_.size() == 0 || p.first.file != file_) write_capture(p.first.file);
-  if (time_ns_ == 0 || p.completed.time_ns != time_ns_) set_time(p.completed.time_ns);
-  place_ = {p.first.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition};
+  if (capture_.size() == 0 || p.at.file != file_) write_capture(p.at.file);
+  if (time_ns_ == 0 || p.at.time_ns != time_ns_) set_time(p.at.time_ns);
+  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition};
   internal_.set_topic(p.topic);
 }
 
@@ -188,7 +188,7 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     }
   }
   w.append(R"(,"headers":)");
-  headers_.write(w, b, r);
+  extras_.short_cuts ? headers_.write(w, b, r) : write_headers(w, b, r, bytes_, extras_.draft);
   if (extras_.recognise) {
     w.key("carrier");
     if (b.control || internal_.internal()) {

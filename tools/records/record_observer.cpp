@@ -42,7 +42,7 @@ struct RecordObserver::Sink : RecordSink {
   [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) noexcept {
     if (e) return unreadable(e);
     if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
-      self.unread_.wrong_crc_at = place.first;
+      self.unread_.wrong_crc_at = place.at;
   }
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
     // Only a Fetch may be cut at its size limit.
@@ -54,7 +54,7 @@ struct RecordObserver::Sink : RecordSink {
   void unreadable(const Error& e) noexcept {
     if (self.unread_.batches++ > 0) return;
     self.unread_.error = e;
-    self.unread_.at = place.first;
+    self.unread_.at = place.at;
   }
 };
 
@@ -112,11 +112,12 @@ void RecordObserver::end_response(const ConversationInfo&, const Response& r, co
 void RecordObserver::on_records(const RecordsSeen& r) {
   unread_.snapshot_bytes += r.unread;
   if (r.records.empty() || !(request_ || response_)) return;
-  if (request_ && request_->answer_expected) return hold_.add(conversation_->waiting, *request_, r);
+  if (request_ && request_->answer_expected)
+    return hold_.add(conversation_->waiting, *request_, r.topic, r.partition, r.records);
   const Frame& f = request_ ? request_->frame : response_->frame;
   const ClientIds::Found client = request_ ? ClientIds::Found{request_->client_id, request_->client_id_null}
                                            : conversation_->clients.of(response_->serial);
-  give({conversation_->waiting.conversation, f.first, f.completed, client.client_id, client.null, r.via, r.topic.name,
+  give({conversation_->waiting.conversation, stamp_of(f), client.client_id, client.null, r.via, r.topic.name,
         r.topic.id, r.partition},
        r.records, -1);
 }
@@ -133,6 +134,27 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   if (!same_text(a.topic, wire_form(p.topic))) a.topic = wire_form(p.topic);
   a.partition = p.partition;
   a.base_offset = base_offset;
+}
+
+[[gnu::flatten]] void RecordObserver::on_produce_request(const ConversationInfo& c, const Request& r,
+                                        std::span<const PartitionData> partitions) {
+  begin_request(c, r);
+  for (const PartitionData& p : partitions) {
+    if (!r.answer_expected) [[unlikely]] {
+      on_records({Via::produce, named(p.topic), p.partition, p.records});
+    } else if (!p.records.empty()) {
+      hold_.add(conversation_->waiting, r, p.topic, p.partition, p.records);
+    }
+  }
+  end_request(c, r, {});
+}
+
+[[gnu::flatten]] void RecordObserver::on_produce_response(const ConversationInfo& c, const Response& r,
+                                         std::span<const PartitionData> partitions) {
+  begin_response(c, r);
+  for (const PartitionData& p : partitions)
+    on_produce_answered({r.serial, p.topic, p.partition, 0, p.base_offset, p.log_append_time});
+  end_response(c, r, {});
 }
 
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
@@ -159,10 +181,9 @@ std::int64_t RecordObserver::answer_for(const HeldField& f) const {
 
 void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
   hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
-    const TopicRef t = f.topic();  // the name of an id may have become known meanwhile
-    give({q.conversation, f.first, f.completed, client_id, f.client_id_null, Via::produce,
-          t.id ? cluster_.topic_name(t.id) : t.name, t.id, f.partition},
-         f.records(), answer_count_ == 0 ? sole_offset_.value_or(-1) : answer_for(f));
+    const TopicRef t = named(f.topic());  // the name of an id may have become known meanwhile
+    give({q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition}, f.records(),
+         answer_count_ == 0 ? sole_offset_.value_or(-1) : answer_for(f));
   });
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,7 @@ namespace kparse::cli {
 
 /// Fetched records are given at once, produced ones when their answer tells their offsets: or without, when there is none,
 /// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
-class RecordObserver final : public Observer {
+class RecordObserver final : public Observer, ProduceObserver {
  public:
   RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, std::uint64_t hold_limit = ProduceHold::default_limit);
 
@@ -42,6 +43,7 @@ class RecordObserver final : public Observer {
   void on_produce_answered(const ProduceAnswered&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_close(const ConversationInfo&, Stamp) override;
+  ProduceObserver* produce_observer() noexcept override { return this; }
   void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
@@ -57,9 +59,13 @@ class RecordObserver final : public Observer {
   };
   struct Sink;
 
+  void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
+  void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
+
   Conversation& state_of(const ConversationInfo&);
   [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);
-  void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
+  [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
+  [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);
   [[nodiscard]] std::int64_t answer_for(const HeldField&) const;

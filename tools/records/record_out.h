@@ -11,10 +11,15 @@
 
 namespace kparse::cli {
 
+/// What a line tells of its frame: the packet that it begins in, and the time when it was complete.
+[[nodiscard]] inline Stamp stamp_of(const Frame& f) noexcept {
+  return {.time_ns = f.completed.time_ns, .packet = f.first.packet, .file = f.first.file};
+}
+
 /// Where a records field stands.
 struct RecordsPlace {
   const ConversationInfo& conversation;
-  Stamp first, completed;                ///< of the frame
+  Stamp at;  ///< see stamp_of()
   std::string_view client_id;
   bool client_id_null;
   Via via;

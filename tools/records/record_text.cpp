@@ -26,7 +26,7 @@ RecordText::RecordText(Output& out, BytesAs bytes, Painter paint, bool show_secr
     : out_(out), bytes_(bytes), extras_(extras), internal_(show_secrets), paint_(paint) {}
 
 void RecordText::begin_field(const RecordsPlace& p) {
-  place_ = fmt::format("{}  {:<10}", human_time(p.completed.time_ns), name_of(p.via));
+  place_ = fmt::format("{}  {:<10}", human_time(p.at.time_ns), name_of(p.via));
   topic_ = fmt::format("{}-{}", printable(name_or_id(p.topic, p.topic_id, scratch_)), p.partition);
   internal_.set_topic(p.topic);
 }
@@ -95,9 +95,9 @@ RecordCsv::RecordCsv(Output& out, const std::vector<std::string>& captures, Byte
 }
 
 void RecordCsv::begin_field(const RecordsPlace& p) {
-  place_.capture = p.first.file < captures_.size() ? captures_[p.first.file] : std::string{};
-  place_.packet = p.first.packet;
-  place_.time = rfc3339(p.completed.time_ns);
+  place_.capture = p.at.file < captures_.size() ? captures_[p.at.file] : std::string{};
+  place_.packet = p.at.packet;
+  place_.time = rfc3339(p.at.time_ns);
   place_.conversation = p.conversation.number;
   place_.client = p.conversation.client;
   place_.server = p.conversation.server;

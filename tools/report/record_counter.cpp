@@ -13,7 +13,7 @@ constexpr std::uint64_t offset_and_length = 12;  // of a batch or message, befor
 
 }  // namespace
 
-/// `shared`: a listener hears of batches or records. Without one they stay in registers.
+/// `shared`: a listener may hear of batches or records. Without one they stay in registers.
 template <bool shared>
 struct RecordCounter::Sink : RecordSink {
   RecordCounter& counter;
@@ -39,7 +39,8 @@ struct RecordCounter::Sink : RecordSink {
   [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) noexcept {
     HeaderSums sums;
     if (r.header_count > 0) {
-      if (!row || batch.draft || !row->places.count_usual(r, table, sums)) [[unlikely]] {
+      if (!row || batch.draft || (shared && !counter.short_cuts_) || !row->places.count_usual(r, table, sums))
+          [[unlikely]] {
         if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
         sums = counter.count_headers(via, topic, row, table, batch.draft, HeaderReader(r));
       }
@@ -133,7 +134,7 @@ template <bool produced>
 bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, TopicRow& row, HeaderTable& headers,
                                Seen& totals) {
   Sink<false> sink{{}, *this, produced ? Via::produce : Via::fetch, topic, &row, headers, totals};
-  return options_.open && options_.verify_crc && read_lone_record(records, sink);
+  return short_cuts_ && options_.open && options_.verify_crc && read_lone_record(records, sink);
 }
 template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
 template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
@@ -141,7 +142,7 @@ template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, TopicRow&,
 void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& headers, Seen& totals,
                           RecordListener* also) {
   totals.unread_snapshot_bytes += seen.unread;
-  if (also || seen.also) {
+  if (also || seen.also || !short_cuts_) {
     Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};
     read_records(seen.records, options_, scratch_, sink);
   } else {

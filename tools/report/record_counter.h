@@ -15,8 +15,10 @@ namespace kparse::report {
 /// One per thread. Allocates nothing per record: a header name that was not in the record before costs a table lookup.
 class RecordCounter {
  public:
-  /// `names`: what header names mean; must outlive the tables.
-  RecordCounter(const RecordOptions& options, const HeaderRegister& names) : options_(options), names_(names) {}
+  /// `names`: what header names mean; must outlive the tables. Without `short_cuts`, for tests, neither a lone
+  /// record nor the usual headers have a way of their own.
+  RecordCounter(const RecordOptions& options, const HeaderRegister& names, bool short_cuts)
+      : options_(options), names_(names), short_cuts_(short_cuts) {}
 
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
@@ -28,8 +30,8 @@ class RecordCounter {
   void share(LargeOutputs& large) noexcept { scratch_.share(large); }
   /// Uncompressed bytes of the largest compressed batch so far.
   [[nodiscard]] std::uint64_t largest() const noexcept { return largest_; }
-  [[nodiscard]] const RecordOptions& options() const noexcept { return options_; }
-  [[nodiscard]] const HeaderRegister& names() const noexcept { return names_; }
+  /// One that counts alike, for another thread.
+  [[nodiscard]] RecordCounter another() const { return {options_, names_, short_cuts_}; }
 
  private:
   template <bool shared>
@@ -39,6 +41,7 @@ class RecordCounter {
 
   RecordOptions options_;
   const HeaderRegister& names_;
+  const bool short_cuts_;
   Scratch scratch_;
   KeyBuilder key_;
   std::uint64_t largest_ = 0;

@@ -85,7 +85,7 @@ struct RecordsAside::Pack {
 
 /// What one thread is to count, and has counted.
 struct alignas(64) RecordsAside::Desk {
-  Desk(const RecordCounter& like, LargeOutputs& large) : counter(like.options(), like.names()) { counter.share(large); }
+  Desk(const RecordCounter& like, LargeOutputs& large) : counter(like.another()) { counter.share(large); }
 
   Pack pack;
   RecordCounter counter;

@@ -42,7 +42,8 @@ const HeaderRegister& no_register() {
   return none;
 }
 
-ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names) : counter_(options, names) {}
+ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names, bool short_cuts)
+    : counter_(options, names, short_cuts) {}
 ReportObserver::~ReportObserver() = default;
 
 capture::SideWork& ReportObserver::put_records_aside() { return *(aside_ = std::make_unique<RecordsAside>(counter_)); }

@@ -53,8 +53,8 @@ struct ReportData {
 /// Counts the events of any number of conversations, on one thread at a time.
 class ReportObserver final : public Observer, ProduceObserver {
  public:
-  /// `names` must outlive the observer and what finish() gives.
-  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register());
+  /// `names` must outlive the observer and what finish() gives. `short_cuts`: see RecordCounter.
+  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
   ~ReportObserver() override;
 
   /// Before the first event: `listener` hears of all records that are opened. Not with put_records_aside().

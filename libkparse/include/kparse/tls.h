@@ -63,10 +63,10 @@ class TlsScratch {
   std::unique_ptr<std::uint8_t[]> data_;
 };
 
-/// Not thread-safe; one per TCP connection. Memory: about 6 KiB, plus a record that is not yet whole (18 KiB) and a
-/// handshake message (64 KiB) a direction while there is one. A record whose authentication fails is never handed on.
-/// After lost bytes the number of the next record is found by trying: at most 64 times the work of opening what was
-/// seen.
+/// Not thread-safe; one per TCP connection. Memory: about 6 KiB, plus for each direction 18 KiB once a record has
+/// spanned packets, and a handshake message (64 KiB) while there is one. A record whose authentication fails is never
+/// handed on. After lost bytes the number of the next record is found by trying: at most 64 times the work of opening
+/// what was seen.
 class TlsDecryptor {
  public:
   /// All three must outlive it. The key log also learns from it: sessions that later connections resume.

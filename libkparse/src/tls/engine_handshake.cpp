@@ -95,7 +95,7 @@ void Engine::client_hello(Bytes body) {
   ClientHello h;
   const bool whole = read_client_hello(body, h);
   if (!whole && body.size() < 34) return;
-  partial_hello_ = {};
+  partial_hello_ = std::vector<std::uint8_t>();
   early_data_ = early_data_ || h.early_data;
   if (hello_seen_) return;  // again, after a HelloRetryRequest: nothing that matters has changed
   hello_seen_ = true;

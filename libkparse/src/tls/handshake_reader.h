@@ -36,10 +36,10 @@ class HandshakeReader {
         if (buffer_.size() < 4) return;
         if (size(buffer_) > max_message) {
           skip_ = size(buffer_) - buffer_.size();
-          buffer_ = {};
+          release();
         } else if (whole(buffer_)) {
           const std::vector<std::uint8_t> message = std::move(buffer_);
-          buffer_ = {};
+          buffer_.clear();
           tell(message[0], Bytes(message));
         }
       }
@@ -48,7 +48,7 @@ class HandshakeReader {
 
   /// Bytes are missing: the next record may begin in the middle of a message.
   void lose() noexcept {
-    buffer_ = {};
+    release();
     skip_ = 0;
     lost_ = true;
   }
@@ -57,6 +57,8 @@ class HandshakeReader {
  private:
   static std::size_t size(Bytes b) noexcept { return 4 + (b[1] << 16 | b[2] << 8 | b[3]); }
   static bool whole(Bytes b) noexcept { return b.size() >= 4 && b.size() >= size(b); }
+
+  void release() noexcept { buffer_ = std::vector<std::uint8_t>(); }  // = {} would keep the memory
 
   /// What the message needs, as far as it is there.
   std::size_t keep(Bytes b) {

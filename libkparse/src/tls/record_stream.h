@@ -39,7 +39,7 @@ class RecordHost {
   virtual bool on_lost_place(int direction, Bytes there, Stamp now) = 0;
 };
 
-/// Memory: one record, while it isn't whole.
+/// Memory: room for one record (18 KiB), from the first that spans packets on.
 class RecordStream {
  public:
   RecordStream(int direction, RecordHost& host) : direction_(direction), host_(host) {}

@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""long_way.py KPARSE [CAPTURE...]: no byte of a report, of records or of findings depends on the short cuts, on the
+processor or on threads. Without captures: of one made here, of many producers that pipeline small requests, where the
+offsets of the records are known too. The last line is "N checked, N wrong"."""
+import base64, hashlib, json, os, random, subprocess, sys, tempfile
+
+COMMANDS = (['report', '--format', 'json'], ['records', '--format', 'ndjson'], ['lint', '--format', 'ndjson'])
+SLOWEST = ('1', {'KPARSE_SHORT_CUTS': 'off', 'KPARSE_CPU': 'baseline'})
+OTHERS = (('1', {}), ('2', {}), ('7', {}))
+kparse = sys.argv[1]
+
+
+def digest(command, threads, environment):
+    with subprocess.Popen([kparse, *command, '--quiet', '--threads', threads], stdout=subprocess.PIPE, env=os.environ | environment) as p:
+        found = hashlib.file_digest(p.stdout, 'sha1').hexdigest()
+    assert p.returncode in (0, 1), (command, p.returncode)
+    return found, p.returncode
+
+
+def producer(number, expected):
+    """`expected` gets each record's value, with its topic, partition and offset."""
+    version, acks = random.choice([3, 7, 9, 13]), random.choice([-1, -1, 1, 0])
+    topic_id = base64.urlsafe_b64encode(b'id of the topic.').decode().rstrip('=')
+    topic = {'topicId': topic_id} if version >= 13 else {'name': 'orders'}
+    steps = [{'request': 'Metadata', 'version': 12, 'answer': {'topics': [{'name': 'orders', 'topicId': topic_id}]}}]
+    for n in range(12):
+        asked, answered = [], []
+        for partition in random.sample(range(5), random.choice([1, 1, 1, 3])):
+            base, error = random.randrange(1000), random.choice([0] * 9 + [6])
+            values = [f'{number} {n} {partition} {i}' for i in range(random.choice([1, 1, 1, 2]))]
+            for i, value in enumerate(values):
+                expected[value] = 'orders', partition, base + i if acks and not error else None
+            headers = [['content-type', random.choice(['text/plain'] * 30 + ['text"plain', 'text'])]]
+            asked.append({'index': partition, 'records': [{'records': [{'value': v, 'headers': headers} for v in values]}]})
+            answered.append({'index': partition, 'errorCode': error, 'baseOffset': base})
+        steps.append({'request': 'Produce', 'version': version, 'body': {'acks': acks, 'topicData': [topic | {'partitionData': asked}]}})
+        if acks:
+            random.shuffle(answered)
+            steps[-1] |= {'answer': {'responses': [topic | {'partitionResponses': answered}]}, 'pipelined': True, 'took': '5ms'}
+    return {'clientId': f'producer-{number % 3}', 'mss': random.choice([100, 1448]), 'steps': steps}
+
+
+def make_capture(folder):
+    random.seed(1)
+    expected = {}
+    script, capture = folder + '/script.json', folder + '/capture.pcapng'
+    with open(script, 'w') as f:
+        json.dump({'connections': [producer(n, expected) for n in range(150)]}, f)  # enough for the look ahead
+    subprocess.run([kparse, 'craft', script, '--output', capture], check=True)
+    lines = [json.loads(line) for line in subprocess.check_output([kparse, *COMMANDS[1], capture]).splitlines()]
+    assert sorted((r['value'], (r['topic'], r['partition'], r['offset'])) for r in lines) == sorted(expected.items())
+    return capture
+
+
+checked = wrong = 0
+with tempfile.TemporaryDirectory() as work:
+    for name in sys.argv[2:] or [make_capture(work)]:
+        for words in COMMANDS:
+            slowest = digest([*words, name], *SLOWEST)
+            for way in OTHERS:
+                checked += 1
+                if digest([*words, name], *way) != slowest:
+                    wrong += 1
+                    print(f'WRONG {words[0]} --threads {way[0]} {name}')
+print(f'{checked} checked, {wrong} wrong')
+sys.exit(1 if wrong else 0)
