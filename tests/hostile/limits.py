@@ -16,7 +16,7 @@ import tempfile
 import time
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from packets import ACK, ETHERNET, FIN, PSH, SYN, Packet, ethernet, write_pcap  # noqa: E402
+from packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, write_pcap  # noqa: E402
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
 COMMANDS = (["report", "--threads", "2", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
@@ -100,6 +100,16 @@ def connections_at_once(n):
     c = Capture()
     for i in range(n):
         Connection(c, i).open().say(0, request(18, 0, 1)).say(1, answer(1, API_VERSIONS)).say(0, b"\0\0\1\0half a frame")
+    return c
+
+
+def refused_connections(n):
+    """Closed ones are remembered for a while."""
+    c = Capture()
+    for i in range(n):
+        t = Connection(c, i)
+        t.packet(0, SYN)
+        t.packet(1, RST | ACK)
     return c
 
 
@@ -221,6 +231,21 @@ def long_topic(n):
     return produced({b"x" * 32000: [batch(record(), producer=1)] * n})
 
 
+def wide_request(n):
+    """What waits for the answer has the topic's name with each partition."""
+    return produced({b"x" * 1000: [b"?"] * n})
+
+
+def bursts(n):
+    """Each connection once has 12,000 requests in flight; all are answered."""
+    c = Capture()
+    asked = b"".join(request(18, 0, i) for i in range(12_000))
+    answered = b"".join(answer(i, API_VERSIONS) for i in range(12_000))
+    for i in range(n):
+        Connection(c, i).open().say(0, asked).say(1, answered)
+    return c
+
+
 def bomb(n):
     """Blocks of zstd, four bytes for 128 KiB."""
     return produced({b"t": [batch(bytes.fromhex("28b52ffd0058" + "02001000" * n), codec=4)]})
@@ -237,6 +262,8 @@ def many_large_batches(n):
 
 # What makes it; its size in the tests, and the MiB that no command may pass there; its full size; the limit that the report has to name.
 KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
+         (bursts, 30, 28, 100, None),
+         (refused_connections, 70_000, 64, 200_000, None),
          (connections, 12_000, 128, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 384, 1_000_000, "connections without data"),
@@ -247,6 +274,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (clock_back, 8_000, 64, 200_000, None),
          (long_client_id, 3_000, 64, 10_000, "names"),
          (long_topic, 3_000, 64, 10_000, "names"),
+         (wide_request, 150_000, 128, 500_000, None),
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))

@@ -138,6 +138,21 @@ TEST_F(RecordObserverTest, TheOldestGoWhenTooMuchWaits) {
   EXPECT_EQ(take(), (Lines{"produce c t-0@11 2" + big}));
 }
 
+TEST_F(RecordObserverTest, TheLimitHoldsWithinARequest) {
+  RecordObserver small(cluster_, {}, out_, 2000);
+  const std::string big(900, 'b');
+  const auto serial = produce(small, {{named("t"), 0, {big}}, {named("t"), 1, {big}}, {named("t"), 2, {"x"}}});
+  EXPECT_EQ(take(), (Lines{"produce c t-0@null " + big, "produce c t-1@null " + big}));
+  answer(small, serial, {{named("t"), 0, 10}, {named("t"), 1, 11}, {named("t"), 2, 12}});
+  EXPECT_EQ(take(), Lines{"produce c t-2@12 x"});
+}
+
+TEST_F(RecordObserverTest, ATopicMayBeTheEndOfAnother) {
+  const auto serial = produce(observer_, {{named("ab"), 0, {"x"}}, {named("b"), 0, {"y"}}, {named("a"), 0, {"z"}}});
+  answer(observer_, serial, {{named("ab"), 0, 1}, {named("b"), 0, 2}, {named("a"), 0, 3}});
+  EXPECT_EQ(take(), (Lines{"produce c ab-0@1 x", "produce c b-0@2 y", "produce c a-0@3 z"}));
+}
+
 TEST_F(RecordObserverTest, AnIdNamedMeanwhileIsNamed) {
   const std::vector<std::uint8_t> id(16, 5);
   const auto serial = produce(observer_, {{{.name = {}, .id = id.data()}, 0, {"x"}}});

@@ -12,7 +12,10 @@
 namespace kparse::cli {
 namespace {
 
-constexpr auto answer_order = [](const auto& a) { return std::pair(a.partition, std::string_view(a.topic)); };
+/// `topics`: RecordObserver::answer_topics_.
+auto answer_order(std::string_view topics) {
+  return [topics](const auto& a) { return std::pair(a.partition, topics.substr(a.topic_at, a.topic_size)); };
+}
 
 }  // namespace
 
@@ -86,9 +89,11 @@ void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) 
   if (!r.same_client) conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
 }
 
-void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error&) {
-  request_ = nullptr;
-  answer_count_ = 0;
+void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error&) { request_ = nullptr; }
+
+// The limit holds within a request too: each of its partitions has a copy of the topic's name.
+void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes records) {
+  hold_.add(conversation_->waiting, *request_, topic, partition, records);
   while (ProduceHold::Queue* const q = hold_.surplus()) give_held(*q, q->oldest()->serial);
 }
 
@@ -96,24 +101,24 @@ void RecordObserver::begin_response(const ConversationInfo& c, const Response& r
   conversation_ = &state_of(c);
   response_ = &r;
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
-  answer_count_ = 0;
 }
 
 void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
   response_ = nullptr;
   if (!r.matched) return;
-  if (answer_count_ > 1)  // it allocates
-    std::ranges::stable_sort(std::span(answers_).first(answer_count_), {}, answer_order);
+  if (answers_.size() > 1)  // it allocates
+    std::ranges::stable_sort(answers_, {}, answer_order(answer_topics_));
   give_held(conversation_->waiting, r.serial);
   sole_ = nullptr;
   sole_offset_.reset();
+  answers_.clear();
+  answer_topics_.clear();
 }
 
 void RecordObserver::on_records(const RecordsSeen& r) {
   unread_.snapshot_bytes += r.unread;
   if (r.records.empty() || !(request_ || response_)) return;
-  if (request_ && request_->answer_expected)
-    return hold_.add(conversation_->waiting, *request_, r.topic, r.partition, r.records);
+  if (request_ && request_->answer_expected) return hold(r.topic, r.partition, r.records);
   const Frame& f = request_ ? request_->frame : response_->frame;
   const ClientIds::Found client = request_ ? ClientIds::Found{request_->client_id, request_->client_id_null}
                                            : conversation_->clients.of(response_->serial);
@@ -129,28 +134,27 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
       sole_offset_ = base_offset;
     return;
   }
-  if (answer_count_ == answers_.size()) answers_.emplace_back();
-  Answer& a = answers_[answer_count_++];
-  if (!same_text(a.topic, wire_form(p.topic))) a.topic = wire_form(p.topic);
-  a.partition = p.partition;
-  a.base_offset = base_offset;
+  const std::string_view topic = wire_form(p.topic);
+  if (!answer_topics_.ends_with(topic)) answer_topics_ += topic;
+  answers_.push_back(
+      {p.partition, static_cast<std::uint32_t>(topic.size()), answer_topics_.size() - topic.size(), base_offset});
 }
 
 [[gnu::flatten]] void RecordObserver::on_produce_request(const ConversationInfo& c, const Request& r,
-                                        std::span<const PartitionData> partitions) {
+                                                         std::span<const PartitionData> partitions) {
   begin_request(c, r);
   for (const PartitionData& p : partitions) {
     if (!r.answer_expected) [[unlikely]] {
       on_records({Via::produce, named(p.topic), p.partition, p.records});
     } else if (!p.records.empty()) {
-      hold_.add(conversation_->waiting, r, p.topic, p.partition, p.records);
+      hold(p.topic, p.partition, p.records);
     }
   }
   end_request(c, r, {});
 }
 
 [[gnu::flatten]] void RecordObserver::on_produce_response(const ConversationInfo& c, const Response& r,
-                                         std::span<const PartitionData> partitions) {
+                                                          std::span<const PartitionData> partitions) {
   begin_response(c, r);
   for (const PartitionData& p : partitions)
     on_produce_answered({r.serial, p.topic, p.partition, 0, p.base_offset, p.log_append_time});
@@ -158,12 +162,10 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
 }
 
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  answer_count_ = 0;
   give_held(state_of(c).waiting, serial);
 }
 
 void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
-  answer_count_ = 0;
   ProduceHold::Queue& q = state_of(c).waiting;
   while (q.oldest()) give_held(q, q.oldest()->serial);
   hold_.forget(q);
@@ -172,18 +174,17 @@ void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
 }
 
 std::int64_t RecordObserver::answer_for(const HeldField& f) const {
-  const std::span all = std::span(answers_).first(answer_count_);
-  const std::string_view topic = wire_form(f.topic());
-  const auto it = std::ranges::lower_bound(all, std::pair(f.partition, topic), {}, answer_order);
-  if (it == all.end() || it->partition != f.partition || !same_text(it->topic, topic)) return -1;
-  return it->base_offset;
+  const std::pair wanted(f.partition, wire_form(f.topic()));
+  const auto order = answer_order(answer_topics_);
+  const auto it = std::ranges::lower_bound(answers_, wanted, {}, order);
+  return it != answers_.end() && order(*it) == wanted ? it->base_offset : -1;
 }
 
 void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
   hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
     const TopicRef t = named(f.topic());  // the name of an id may have become known meanwhile
     give({q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition}, f.records(),
-         answer_count_ == 0 ? sole_offset_.value_or(-1) : answer_for(f));
+         answers_.empty() ? sole_offset_.value_or(-1) : answer_for(f));
   });
 }
 

@@ -49,7 +49,8 @@ class RecordObserver final : public Observer, ProduceObserver {
  private:
   struct Answer {
     std::int32_t partition;
-    std::string topic;         ///< its id, if it has one
+    std::uint32_t topic_size;
+    std::size_t topic_at;      ///< in answer_topics_
     std::int64_t base_offset;  ///< -1: not written
   };
   struct Conversation {
@@ -64,6 +65,8 @@ class RecordObserver final : public Observer, ProduceObserver {
 
   Conversation& state_of(const ConversationInfo&);
   [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);
+  /// Of the request at hand.
+  void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
   [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
@@ -78,7 +81,7 @@ class RecordObserver final : public Observer, ProduceObserver {
   absl::node_hash_map<std::uint64_t, Conversation> conversations_;
   std::vector<Conversation*> by_slot_;   ///< short cut
   std::vector<Answer> answers_;          ///< of the response at hand
-  std::size_t answer_count_ = 0;
+  std::string answer_topics_;            ///< their ids or names; once for those of a topic
   const HeldField* sole_ = nullptr;          ///< all that waits for that response: then no answers are kept,
   std::optional<std::int64_t> sole_offset_;  ///< but for this of the first that fits
 

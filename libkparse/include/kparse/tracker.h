@@ -12,8 +12,8 @@
 
 namespace kparse {
 
-/// Not thread-safe. Memory: room for the most requests that were unanswered at a time, 10 to 104 bytes each; at most
-/// max_pending of them.
+/// Not thread-safe. Memory: 10 to 64 bytes an unanswered request, at most max_pending of them; what a burst took is
+/// given back when none is left.
 ///
 /// Pairing: a broker answers in the order of the requests; the correlation id confirms it. Where order and id disagree
 /// the id wins: the requests passed over are given up 32 answers later (Kafka 0.9 skips what it doesn't know; some

@@ -96,6 +96,11 @@ void PendingTable::drop_front() noexcept {
     head_ = 0;
     first_waiting_ = 0;
     index_.reset();
+    if (entries_.capacity() > most_idle) [[unlikely]] {
+      entries_.shrink_to_fit();
+      ends_.shrink_to_fit();
+      free_ends_.shrink_to_fit();
+    }
   }
   first_waiting_ = std::max(first_waiting_, head_);
 }
@@ -202,6 +207,7 @@ bool PendingTable::take_given_up(std::uint64_t& serial) noexcept {
     return true;
   }
   given_up_.clear();
+  if (given_up_.capacity() > most_idle) given_up_.shrink_to_fit();
   given_up_read_ = 0;
   return false;
 }

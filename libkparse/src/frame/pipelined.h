@@ -36,6 +36,9 @@ struct Asked {
 /// Who has more than two requests in flight mostly has five, or many.
 constexpr std::size_t grown(std::size_t capacity) noexcept { return capacity * (capacity < 32 ? 4 : 2) + 2; }
 
+/// An empty queue keeps room for so many at most: a burst isn't to cost a connection memory for as long as it is open.
+inline constexpr std::size_t most_idle = 512;
+
 /// First in, first out; 10 to 40 bytes a request.
 class Pipelined {
  public:
@@ -99,6 +102,8 @@ class Pipelined {
     if (++taken_ < per_group && g.requests[taken_].size != 0) return;
     taken_ = 0;
     ++head_;
+    if (size_ == 0 && groups_.capacity() > most_idle) [[unlikely]]
+      groups_ = std::vector<Group>();
   }
   /// Takes all out; the serial of the first.
   std::uint64_t clear() noexcept {
