@@ -95,6 +95,32 @@ TEST(Routine, ChangesNothing) {
     ASSERT_EQ(random_minutes(seed, true), random_minutes(seed, false)) << seed;
 }
 
+TEST(Routine, GoesOnAfterBurstsWhoseMemoryWasGivenBack) {
+  const auto bursts = [](bool short_cut) {
+    Minutes heard;
+    Connection connection({.trust_port = true, .short_cut = short_cut}, heard);
+    connection.syn_from(0);
+    std::uint64_t offset[2] = {};
+    Stamp now;
+    const auto send = [&](int d, const std::string& s) {
+      now = {now.time_ns + 1000, now.packet + 1, 0};
+      for (int step = 0; step < 3; ++step) connection.prefetch(d, step);
+      connection.data(d, offset[d], {reinterpret_cast<const std::uint8_t*>(s.data()), s.size()}, now, now);
+      offset[d] += s.size();
+    };
+    for (int first = 0; const int size : {2000, 3, 2000, 1}) {
+      for (int n = 0; n < size; ++n) send(0, heartbeat(first + n));
+      for (int n = 0; n < size; ++n) send(1, heartbeat_answer(first + n));
+      first += size;
+    }
+    connection.finish(now);
+    return heard.all.str();
+  };
+  const std::string minutes = bursts(true);
+  EXPECT_TRUE(minutes == bursts(false));
+  EXPECT_EQ(minutes.find("unanswered"), minutes.npos);
+}
+
 TEST(Routine, IsWhatFollowsItsLike) {
   Tracker tracker(16);
   Minutes heard;

@@ -1,13 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """long_way.py KPARSE [CAPTURE...]: no byte of a report, of records or of findings depends on the short cuts, on the
-processor or on threads. Without captures: of one made here, of many producers that pipeline small requests, where the
-offsets of the records are known too. The last line is "N checked, N wrong"."""
+processor or on threads. Without captures: of one made here, of many producers that pipeline small requests and of
+consumers of mostly idle partitions, where the offsets of the records are known too.
+The last line is "N checked, N wrong"."""
 import base64, hashlib, json, os, random, subprocess, sys, tempfile
 
 COMMANDS = (['report', '--format', 'json'], ['records', '--format', 'ndjson'], ['lint', '--format', 'ndjson'])
 SLOWEST = ('1', {'KPARSE_SHORT_CUTS': 'off', 'KPARSE_CPU': 'baseline'})
 OTHERS = (('1', {}), ('2', {}), ('7', {}))
+IDS = {name: base64.urlsafe_b64encode(name.encode().ljust(16)).decode().rstrip('=') for name in ('orders', 'bills', '_own')}
+METADATA = {'request': 'Metadata', 'version': 12, 'answer': {'topics': [{'name': n, 'topicId': i} for n, i in IDS.items()]}}
 kparse = sys.argv[1]
 
 
@@ -21,9 +24,8 @@ def digest(command, threads, environment):
 def producer(number, expected):
     """`expected` gets each record's value, with its topic, partition and offset."""
     version, acks = random.choice([3, 7, 9, 13]), random.choice([-1, -1, 1, 0])
-    topic_id = base64.urlsafe_b64encode(b'id of the topic.').decode().rstrip('=')
-    topic = {'topicId': topic_id} if version >= 13 else {'name': 'orders'}
-    steps = [{'request': 'Metadata', 'version': 12, 'answer': {'topics': [{'name': 'orders', 'topicId': topic_id}]}}]
+    topic = {'topicId': IDS['orders']} if version >= 13 else {'name': 'orders'}
+    steps = [METADATA]
     for n in range(12):
         asked, answered = [], []
         for partition in random.sample(range(5), random.choice([1, 1, 1, 3])):
@@ -41,12 +43,34 @@ def producer(number, expected):
     return {'clientId': f'producer-{number % 3}', 'mss': random.choice([100, 1448]), 'steps': steps}
 
 
+def consumer(number, expected):
+    version = [4, 11, 12, 13, 16][number % 5]
+    steps = [METADATA]
+    for n in range(10):
+        asked, answered = [], []
+        for name in random.sample(list(IDS), random.randint(1, 3)):
+            topic = {'topicId': IDS[name]} if version >= 13 else {'topic': name}
+            partitions = random.sample(range(200), random.randint(2, 6))
+            asked.append(topic | {'partitions': [{'partition': p} for p in partitions]})
+            answered.append(topic | {'partitions': []})
+            for partition in partitions[1:]:
+                base = random.randrange(1000)
+                values = [f'fetched {number} {n} {name} {partition} {i}' for i in range(random.choice([0, 0, 0, 1, 1, 3]))]
+                expected.update({value: (name, partition, base + i) for i, value in enumerate(values)})
+                batch = {'baseOffset': base, 'codec': random.choice(['none', 'none', 'lz4']), 'records': [{'value': v} for v in values]}
+                answered[-1]['partitions'].append({'partitionIndex': partition, 'records': [batch] if values else random.choice([[], None])})
+        steps.append({'request': 'Fetch', 'version': version, 'body': {'maxWaitMs': 10, 'topics': asked},
+                      'answer': {'responses': answered}, 'took': '10ms'})
+    return {'clientId': f'consumer-{number % 4}', 'steps': steps}
+
+
 def make_capture(folder):
     random.seed(1)
     expected = {}
     script, capture = folder + '/script.json', folder + '/capture.pcapng'
     with open(script, 'w') as f:
-        json.dump({'connections': [producer(n, expected) for n in range(150)]}, f)  # enough for the look ahead
+        producers = [producer(n, expected) for n in range(150)]  # enough for the look ahead
+        json.dump({'connections': producers + [consumer(n, expected) for n in range(20)]}, f)
     subprocess.run([kparse, 'craft', script, '--output', capture], check=True)
     lines = [json.loads(line) for line in subprocess.check_output([kparse, *COMMANDS[1], capture]).splitlines()]
     assert sorted((r['value'], (r['topic'], r['partition'], r['offset'])) for r in lines) == sorted(expected.items())

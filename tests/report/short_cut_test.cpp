@@ -42,6 +42,16 @@ struct Producer {
     interpreter.on_response(response);
   }
 
+  /// An answer with two partitions of this topic.
+  void fetch(int topic, const Octets& records) {
+    test::Build answer;
+    answer.i32(0).i16(0).i32(0).carray(1).cstr("topic-" + std::to_string(topic)).carray(2);
+    for (const int partition : {0, 1})
+      answer.i32(partition).i16(0).i64(9).i64(9).i64(0).carray(0).i32(-1).cblob(records).no_tags();
+    const Octets answered = answer.no_tags().no_tags().done();
+    interpreter.on_response(test::response_of("Fetch", 12, answered, serial++));
+  }
+
   const ConversationInfo info{};
   Cluster cluster;
   InterpreterPrograms programs;
@@ -105,8 +115,10 @@ TEST(ShortCut, AFullTableLeavesOutTheSame) {
   const auto left_out = [](bool short_cut) {
     Producer p(short_cut);
     const Octets sets[] = {batch({{}}), {}};
-    for (int n = 0; n < 10'500; ++n) p.produce(9, n, sets[n % 2]);
-    return p.observer.finish().topics.full().left_out;
+    for (int n = 0; n < 10'500; ++n) n % 3 == 0 ? p.fetch(n, sets[n % 2]) : p.produce(9, n, sets[n % 2]);
+    const ReportData data = p.observer.finish();
+    EXPECT_EQ(data.seen.undecoded, 0u);
+    return data.topics.full().left_out;
   };
   const std::uint64_t quick = left_out(true);
   EXPECT_GE(quick, 1000u);

@@ -84,7 +84,8 @@ class DiffCommand final : public Command {
     std::string text = json_of(name);
     if (text.empty()) {
       Cluster cluster;
-      report::ReportObserver observer({.max_batch = context.options.max_batch, .max_ratio = context.options.max_ratio});
+      report::ReportObserver observer({.max_batch = context.options.max_batch, .max_ratio = context.options.max_ratio},
+                                      report::no_register(), context.options.short_cuts);
       const Summary summary =
           run_pipeline(context.options, {name}, cluster, observer, Names::at_the_end, context.diagnostics);
       if (const int status = status_of(summary); status != status_done) return status;

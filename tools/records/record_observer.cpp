@@ -161,6 +161,11 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   end_response(c, r, {});
 }
 
+void RecordObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
+  for (const PartitionData& p : partitions)
+    if (!p.records.empty()) on_records({Via::fetch, named(p.topic), p.partition, p.records});
+}
+
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
   give_held(state_of(c).waiting, serial);
 }

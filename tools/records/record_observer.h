@@ -19,7 +19,7 @@ namespace kparse::cli {
 
 /// Fetched records are given at once, produced ones when their answer tells their offsets: or without, when there is none,
 /// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
-class RecordObserver final : public Observer, ProduceObserver {
+class RecordObserver final : public Observer, RoutineObserver {
  public:
   RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, std::uint64_t hold_limit = ProduceHold::default_limit);
 
@@ -43,7 +43,7 @@ class RecordObserver final : public Observer, ProduceObserver {
   void on_produce_answered(const ProduceAnswered&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_close(const ConversationInfo&, Stamp) override;
-  ProduceObserver* produce_observer() noexcept override { return this; }
+  RoutineObserver* routine_observer() noexcept override { return this; }
   void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
@@ -62,6 +62,7 @@ class RecordObserver final : public Observer, ProduceObserver {
 
   void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
+  void on_fetch_partitions(std::span<const PartitionData>) override;
 
   Conversation& state_of(const ConversationInfo&);
   [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);

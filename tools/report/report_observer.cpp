@@ -314,6 +314,28 @@ void ReportObserver::on_produce_response(const ConversationInfo& info, const Res
   add_latency(info, r, now);
 }
 
+void ReportObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
+  TopicRow* row = nullptr;
+  const char* topic = nullptr;  // where the row's name or id stands
+  for (const PartitionData& p : partitions) {
+    if (row && wire_form(p.topic).data() == topic) [[likely]] {
+      ++row->mentions;
+      row->partitions.add(p.partition);
+    } else {
+      row = mention(p.topic, p.partition, false, now_);
+      topic = wire_form(p.topic).data();
+    }
+    if (!p.records.data()) continue;
+    if ((!p.records.empty() || listener_) && !count_lone<false>(p.records, p.topic, row))
+      count_records({Via::fetch, p.topic, p.partition, p.records}, row);
+    if (row) [[likely]] {
+      ++row->mentions;
+    } else {
+      mention_left_out(p.topic);
+    }
+  }
+}
+
 void ReportObserver::on_group(const GroupSeen& g) {
   const bool told = now_.group_told && last_group_ == g.group;
   key_.clear().text(g.group);

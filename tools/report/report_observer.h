@@ -51,7 +51,7 @@ struct ReportData {
 [[nodiscard]] const HeaderRegister& no_register();
 
 /// Counts the events of any number of conversations, on one thread at a time.
-class ReportObserver final : public Observer, ProduceObserver {
+class ReportObserver final : public Observer, RoutineObserver {
  public:
   /// `names` must outlive the observer and what finish() gives. `short_cuts`: see RecordCounter.
   explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
@@ -85,7 +85,7 @@ class ReportObserver final : public Observer, ProduceObserver {
   void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
   void on_limit(const LimitReached&) override;
   void on_close(const ConversationInfo&, Stamp) override;
-  ProduceObserver* produce_observer() noexcept override { return this; }
+  RoutineObserver* routine_observer() noexcept override { return this; }
   void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:
@@ -109,6 +109,7 @@ class ReportObserver final : public Observer, ProduceObserver {
 
   void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
+  void on_fetch_partitions(std::span<const PartitionData>) override;
 
   void count_request(const ConversationInfo&, const Request&, Current&);
   void count_response(const ConversationInfo&, const Response&, bool matched, Current&);

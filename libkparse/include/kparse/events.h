@@ -115,15 +115,19 @@ struct PartitionData {
   std::int64_t base_offset = -1, log_append_time = -1;  ///< as in ProduceAnswered
 };
 
-/// Hears of a Produce frame in one call, in place of all its events from begin_* to end_*: with one record a request
-/// those cost as much as the record. Not for who needs acks or the transactional id. Only of frames that are whole, fit
-/// their version, have no error code, throttle time or tagged field and, if responses, are matched; and not of all
-/// those: the others come to the Observer. Views live until the call returns.
-class ProduceObserver {
+/// Hears in one call what would be many events: with one record a request, or none a partition, those cost more than
+/// the records. Only of bodies that fit their version and have no error code, throttle time or tagged field; and not of
+/// all those: the others come to the Observer. Views live until the call returns.
+class RoutineObserver {
  public:
-  virtual ~ProduceObserver() = default;
+  virtual ~RoutineObserver() = default;
+  /// In place of all events from begin_* to end_* of a frame that is whole and, if a response, matched. Not for who
+  /// needs acks or the transactional id.
   virtual void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) = 0;
   virtual void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) = 0;
+  /// In place of on_records and on_partition of a Fetch request or response; its other events come as ever. Partitions
+  /// of one topic follow each other, and their TopicRefs point to the same bytes.
+  virtual void on_fetch_partitions(std::span<const PartitionData>) = 0;
 };
 
 /// Everything between begin_* and end_* belongs to that frame. All views live until the call returns; a Request or
@@ -160,7 +164,7 @@ class Observer {
 
   /// Always the same, and lives as long; nullptr: all comes event by event, as it does where more than the basics is
   /// wanted.
-  [[nodiscard]] virtual ProduceObserver* produce_observer() noexcept { return nullptr; }
+  [[nodiscard]] virtual RoutineObserver* routine_observer() noexcept { return nullptr; }
 
   /// Which of the events below come too. Asked once, before the first event.
   [[nodiscard]] virtual Wants wants() const noexcept { return Wants::basics; }

@@ -61,6 +61,8 @@ class Interpreter final : public ConnectionHandler {
   [[gnu::cold]] void speaks_kafka();
   template <bool response, class R>
   [[nodiscard]] bool read_produce(const R&) noexcept;
+  /// False: nothing was told. `data`: any partition has records.
+  [[nodiscard]] bool tell_fetch_partitions(bool response, bool& data);
   [[gnu::noinline]] void tell_request(const Request&);
   [[gnu::noinline]] void tell_response(const Response&);
   Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
@@ -78,7 +80,7 @@ class Interpreter final : public ConnectionHandler {
   Cluster& cluster_;
   InterpreterPrograms::Impl& programs_;
   Observer& observer_;
-  ProduceObserver* produce_ = nullptr;  ///< while nothing else is to be told with the next request
+  RoutineObserver* routine_observer_ = nullptr;  ///< while nothing else is to be told with the next request
   std::unique_ptr<State> state_;   ///< made at the first frame: most connections of a capture may not be Kafka
   InterpreterOptions options_;
   Wants wants_;

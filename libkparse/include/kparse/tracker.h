@@ -12,8 +12,8 @@
 
 namespace kparse {
 
-/// Not thread-safe. Memory: 10 to 64 bytes an unanswered request, at most max_pending of them; what a burst took is
-/// given back when none is left.
+/// Not thread-safe. Memory: 10 to 64 bytes an unanswered request, at most max_pending of them; when none is left,
+/// less than 64 KiB stay.
 ///
 /// Pairing: a broker answers in the order of the requests; the correlation id confirms it. Where order and id disagree
 /// the id wins: the requests passed over are given up 32 answers later (Kafka 0.9 skips what it doesn't know; some

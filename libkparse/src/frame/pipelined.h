@@ -36,7 +36,8 @@ struct Asked {
 /// Who has more than two requests in flight mostly has five, or many.
 constexpr std::size_t grown(std::size_t capacity) noexcept { return capacity * (capacity < 32 ? 4 : 2) + 2; }
 
-/// An empty queue keeps room for so many at most: a burst isn't to cost a connection memory for as long as it is open.
+/// An empty queue keeps room for so many elements at most: a burst isn't to cost a connection memory for as long as it
+/// is open.
 inline constexpr std::size_t most_idle = 512;
 
 /// First in, first out; 10 to 40 bytes a request.

@@ -92,7 +92,7 @@ struct Interpreter::State {
   bool errors = false;         ///< the answer at hand tells of any
   bool token_awaited = false;  ///< the next token of the client is the first one of an exchange
   RequestMemory requests;
-  ProduceObserver* produce = nullptr;
+  RoutineObserver* routine_observer = nullptr;
   SnapshotJoiner snapshots;
   std::string mechanism;  ///< of the last SaslHandshake
   std::string user;       ///< from a raw token: belongs to the next request
@@ -113,12 +113,12 @@ void Interpreter::speaks_kafka() {
     state_->details = std::make_unique<DetailReader>(info_, cluster_, *programs_.details, observer_, wants_);
   }
   if (options_.bodies && options_.short_cut && wants_ == Wants::basics)
-    produce_ = state_->produce = observer_.produce_observer();
+    routine_observer_ = state_->routine_observer = observer_.routine_observer();
   observer_.on_conversation(info_);
 }
 
 void Interpreter::prefetch(int step) const noexcept {
-  if (step == 0 && state_ && !produce_) prefetch_bytes<40>(state_.get());
+  if (step == 0 && state_ && !routine_observer_) prefetch_bytes<40>(state_.get());
   observer_.prefetch(info_, step);
 }
 
@@ -132,6 +132,18 @@ void Interpreter::prefetch(int step) const noexcept {
   batches->end();
 }
 
+inline bool Interpreter::tell_fetch_partitions(bool response, bool& data) {
+  if (!routine_observer_) return false;
+  const std::span parts = programs_.routine.parts();
+  for (const PartitionData& p : parts.first(response ? parts.size() : 0)) {
+    if (p.records.empty()) continue;
+    data = true;
+    if ((p.topic.id ? cluster_.topic_name(p.topic.id) : p.topic.name).starts_with('_')) return false;  // to learn from
+  }
+  routine_observer_->on_fetch_partitions(parts);
+  return true;
+}
+
 // What walk_body() comes to for the routine body that was just read.
 template <bool produce, bool response>
 [[gnu::always_inline]] inline void Interpreter::tell_routine(std::uint64_t serial) {
@@ -143,7 +155,8 @@ template <bool produce, bool response>
   const std::uint8_t* id = nullptr;
   std::string_view name;
   bool data = false;
-  for (const PartitionData& p : body.parts()) {
+  const bool told = !produce && tell_fetch_partitions(response, data);
+  for (const PartitionData& p : body.parts().first(told ? 0 : body.count)) {
     if (p.topic.id != id) [[unlikely]]
       name = cluster_.topic_name(id = p.topic.id);
     // Member by member, as they were just stored: wider loads would wait.
@@ -266,7 +279,7 @@ void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFin
 
 template <bool response, class R>
 [[gnu::always_inline]] inline bool Interpreter::read_produce(const R& r) noexcept {
-  return produce_ && r.api_key == key_produce && r.known && r.header_whole && r.frame.whole() &&
+  return routine_observer_ && r.api_key == key_produce && r.known && r.header_whole && r.frame.whole() &&
          programs_.routine.read_produce<response>(r.version, r.body);
 }
 
@@ -274,13 +287,13 @@ void Interpreter::on_request(const Request& r) {
   (void)cluster_.cut_name(r.client_id);
   if (!read_produce<false>(r)) [[unlikely]]
     return tell_request(r);
-  produce_->on_produce_request(info_, r, programs_.routine.parts());
+  routine_observer_->on_produce_request(info_, r, programs_.routine.parts());
 }
 
 void Interpreter::on_response(const Response& r) {
   if (!r.matched || !read_produce<true>(r)) [[unlikely]]
     return tell_response(r);
-  produce_->on_produce_response(info_, r, programs_.routine.parts());
+  routine_observer_->on_produce_response(info_, r, programs_.routine.parts());
 }
 
 void Interpreter::tell_request(const Request& r) {
@@ -289,7 +302,7 @@ void Interpreter::tell_request(const Request& r) {
   observer_.begin_request(info_, r);
   if (state_->user_known) [[unlikely]] {
     state_->user_known = false;
-    produce_ = state_->produce;
+    routine_observer_ = state_->routine_observer;
     observer_.on_principal({.mechanism = state_->mechanism, .user = state_->user});
   }
   Error error = r.frame.error;
@@ -328,7 +341,7 @@ void Interpreter::on_sasl(const SaslToken& t) {
     s.mechanism = t.mechanism.empty() ? mechanism_of(t.frame.data) : t.mechanism;
     s.user = sasl_user(s.mechanism, t.frame.data);
     s.user_known = true;
-    produce_ = nullptr;
+    routine_observer_ = nullptr;
   }
   observer_.on_sasl(info_, t);
 }
