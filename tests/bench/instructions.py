@@ -15,10 +15,12 @@ SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
 BUDGET = os.path.join(HERE, 'instructions.json')
 NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
 CHATTY = os.path.join(HERE, 'one-record-batches.pcap')  # librdkafka and its mock cluster: the beginning of chatty
+FETCHES = os.path.join(HERE, 'wide-fetches.pcap')  # a consumer of chatty: many partitions, all idle; a handshake was put in front
 REPORT = ['report', '--format', 'json']
 CASES = {name: (os.path.join(SAMPLES, name), REPORT, {}) for name in NAMES} | {
     'one-record-batches.pcap': (CHATTY, REPORT, {}),
     'one-record-batches.pcap, records': (CHATTY, ['records', '--format', 'ndjson'], {}),
+    'wide-fetches.pcap': (FETCHES, REPORT, {}),
     # Were this no dearer, the tests that compare both ways would compare nothing.
     'one-record-batches.pcap, no short cuts': (CHATTY, REPORT, {'KPARSE_SHORT_CUTS': 'off'})}
 TIMES = 21

@@ -51,7 +51,10 @@ TEST(Capture, LooksAheadAmongManyConnections) {
   struct Foreseeing : Recorder {
     mutable std::map<std::uint64_t, std::string> steps;  // since the connection's last data
     int foreseen = 0;
-    void prefetch(const Conn& c, int, int step) const noexcept override { steps[c.number()] += std::to_string(step); }
+    void prefetch(std::span<const Flow, prefetch_steps> soon) const noexcept override {
+      for (int n = 0; n < prefetch_steps; ++n)
+        if (soon[n].conn) steps[soon[n].conn->number()] += std::to_string(prefetch_steps - 1 - n);
+    }
     void on_data(Conn& c, int d, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) override {
       foreseen += std::exchange(steps[c.number()], "") == "0123";
       Recorder::on_data(c, d, offset, b, carried, now);

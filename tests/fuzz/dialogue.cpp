@@ -99,7 +99,7 @@ struct Places final : cli::RecordOut {
 std::string places(const Talk& talk, bool short_cuts) {
   Cluster cluster(1000);
   Places out;
-  cli::RecordObserver observer(cluster, limits(), out, 1u << 12);
+  cli::RecordObserver observer(cluster, limits(), out, short_cuts, 1u << 12);
   observe(talk, cluster, observer, short_cuts);
   return std::string(out.all.view());
 }
@@ -108,7 +108,7 @@ void list_records(const Talk& talk) {
   Cluster cluster(1000);
   static Paper paper;
   cli::RecordJson json(paper.out(), captures, BytesAs::text, false);
-  cli::RecordObserver observer(cluster, limits(), json, 1u << 16);
+  cli::RecordObserver observer(cluster, limits(), json, true, 1u << 16);
   observe(talk, cluster, observer);
   cli::RecordText text(paper.out(), BytesAs::text, plain, false);
   cli::RecordObserver again(cluster, limits(), text);

@@ -246,6 +246,15 @@ def bursts(n):
     return c
 
 
+def growing_records(n):
+    """Never answered: what waits is given up for long fields, which don't fit where the short ones were."""
+    c = Capture()
+    for number, (size, count) in enumerate([(10_000, 100)] * (n // 10**6) + [(3_000_000, n // 3_000_000)]):
+        body = struct.pack(">hhi", -1, -1, 1000) + array([string(b"t") + array([bytes(4) + frame(batch(record(b"v" * size)))])])
+        Connection(c, number).open().say(0, b"".join(request(0, 3, i, b"c", body) for i in range(count)))
+    return c
+
+
 def bomb(n):
     """Blocks of zstd, four bytes for 128 KiB."""
     return produced({b"t": [batch(bytes.fromhex("28b52ffd0058" + "02001000" * n), codec=4)]})
@@ -275,6 +284,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (long_client_id, 3_000, 64, 10_000, "names"),
          (long_topic, 3_000, 64, 10_000, "names"),
          (wide_request, 150_000, 128, 500_000, None),
+         (growing_records, 66_000_000, 112, 66_000_000, None),
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))

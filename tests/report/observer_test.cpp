@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <map>
 #include <string>
+#include <vector>
 
 #include <gtest/gtest.h>
 
@@ -300,6 +301,49 @@ TEST(ReportObserver, BrokersMeetTheirAddresses) {
   EXPECT_EQ(brokers[1].server->address, "[::1]:9093");
   EXPECT_EQ(brokers[2].server, nullptr);
   EXPECT_EQ(brokers[2].host, "kafka-3");
+}
+
+TEST(ReportObserver, BrokersThatDifferInOneThingAreToldApart) {
+  ReportObserver observer({});
+  Script script(observer);
+  auto a = script.talk(1);
+  script.request(a, {.key = metadata, .version = 12, .client_id = "x"}, at(0, 1), [](Observer& o) {
+    for (const BrokerSeen& other : {BrokerSeen{1025, "a", 9092}, BrokerSeen{1, "b", 9092}, BrokerSeen{1, "a", 9093}}) {
+      o.on_broker({1, "a", 9092});
+      o.on_broker(other);
+      o.on_broker(other);
+    }
+  });
+  const ReportData d = observer.finish();
+  std::vector<std::uint64_t> mentions;
+  for (const auto* slot : d.endpoints.sorted()) mentions.push_back(slot->row.mentions);
+  EXPECT_EQ(mentions, (std::vector<std::uint64_t>{3, 2, 2, 2}));
+}
+
+TEST(ReportObserver, AClientMayMakeManyKindsOfCallsInTurn) {
+  ReportObserver observer({});
+  Script script(observer);
+  auto a = script.talk(1);
+  for (int round = 0; round < 3; ++round)
+    for (std::int16_t version = 0; version < 12; ++version)
+      script.request(a, {.key = metadata, .version = version, .client_id = "x"}, at(0, 1));
+  const ReportData d = observer.finish();
+  const Calls& calls = d.clients.sorted().at(0)->row.calls;
+  EXPECT_EQ(calls.total(), 36u);
+  ASSERT_EQ(calls.counts().size(), 12u);
+  for (const auto& [api, times] : calls.counts()) EXPECT_EQ(times, 3u) << api;
+}
+
+TEST(ReportObserver, AnEarlierRequestAsSlowAsTheLastTakesItsPlace) {
+  ReportObserver observer({});
+  Script script(observer);
+  auto a = script.talk(1);
+  for (std::uint64_t i = 100; i > 0; --i)
+    script.exchange(a, {.key = metadata, .version = 12, .client_id = "x"}, static_cast<std::int64_t>(i) * ms, 2 * i,
+                    ms);
+  const ReportData d = observer.finish();
+  EXPECT_EQ(d.slowest.rows().front().request.packet, 2u);
+  EXPECT_EQ(d.slowest.rows().back().request.packet, 2 * Slowest::limit);
 }
 
 TEST(ReportTopics, APartitionAfterRecordsWithoutATopicIsItsOwn) {

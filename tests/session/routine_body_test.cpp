@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "session/routine_body.h"
 
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "build.h"
@@ -74,6 +76,35 @@ TEST(RoutineBody, EveryVersionHasOne) {
     EXPECT_FALSE(routine->read(m, m.versions.hi + 1, {}));
     EXPECT_TRUE(routine->read(m, 3, RoutineMaker{m, 3, 32}.make()));
     EXPECT_FALSE(routine->read(m, 3, RoutineMaker{m, 3, 33}.make()));  // more than max_parts
+  }
+}
+
+TEST(RoutineMetadata, TellsWhatAFreshReadingDoesWhateverCameBefore) {
+  const Message& m = *find_message("MetadataResponse");
+  const Body usual = RoutineMaker{m, 1}.make(), cut(usual.begin(), usual.end() - 1);
+  const Body long_one = RoutineMaker{m, 1, 32}.make();  // more than is kept
+  Body other_port = usual;
+  other_port[14] ^= 1;
+  const std::pair<int, Body> answers[] = {{1, usual}, {0, usual},    {1, other_port}, {1, cut},
+                                          {1, {}},    {1, long_one}, {-1, usual},     {12, RoutineMaker{m, 12}.make()}};
+  const auto told = [](bool routine, const RoutineBody& body) {
+    std::string all;
+    if (!routine) return all;
+    for (const BrokerSeen& b : body.brokers()) all += std::string(b.host) + ":" + std::to_string(b.port) + " ";
+    for (const PartitionData& p : body.parts())
+      all += std::string(p.topic.name) + "/" + std::to_string(p.partition) + " ";
+    return all;
+  };
+  const auto kept = std::make_unique<RoutineMetadata>();
+  const auto fresh = std::make_unique<RoutineBody>();
+  for (const auto& before : answers) {
+    for (const auto& answer : answers) {
+      for (auto [version, body] : {before, answer, before}) {  // each a copy, gone before the next
+        const std::string right = told(fresh->read(m, version, body), *fresh);
+        EXPECT_EQ(told(kept->read(m, version, body), kept->body()), right);
+        std::ranges::fill(body, 0xff);
+      }
+    }
   }
 }
 

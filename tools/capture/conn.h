@@ -143,6 +143,11 @@ class Conn {
     prefetch_bytes<sizeof(Direction) - sizeof(Direction::prints)>(&directions_[direction]);
     prefetch_bytes<64>(&directions_[1 - direction]);
   }
+  /// Once that has come.
+  void prefetch_print(int direction) const noexcept {
+    const Direction& d = directions_[direction];
+    prefetch_bytes<sizeof(Direction::Print)>(&d.prints[d.print_at % Direction::recent]);
+  }
 
   std::uint64_t user = 0;  ///< the handler's
 

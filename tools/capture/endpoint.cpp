@@ -4,21 +4,36 @@
 #include <arpa/inet.h>
 
 #include <charconv>
+#include <cstring>
 
 namespace kparse::capture {
+namespace {
 
-std::string Endpoint::address() const {
-  char s[INET6_ADDRSTRLEN] = {};
-  if (v6) return inet_ntop(AF_INET6, ip.data(), s, sizeof s);
-  char* at = s;  // inet_ntop() goes through sprintf
-  for (std::size_t n = 0; n < 4; ++n) {
-    at = std::to_chars(at, at + 3, ip[n]).ptr;
+/// At most INET6_ADDRSTRLEN bytes; returns their end.
+char* put_address(const Endpoint& e, char* at) {
+  if (e.v6) return at + std::strlen(inet_ntop(AF_INET6, e.ip.data(), at, INET6_ADDRSTRLEN));
+  for (std::size_t n = 0; n < 4; ++n) {  // inet_ntop() goes through sprintf
+    at = std::to_chars(at, at + 3, e.ip[n]).ptr;
     *at++ = '.';
   }
-  return {s, at - 1};
+  return at - 1;
 }
 
-std::string Endpoint::text() const { return (v6 ? "[" + address() + "]" : address()) + ":" + std::to_string(port); }
+}  // namespace
+
+std::string Endpoint::address() const {
+  char s[INET6_ADDRSTRLEN];
+  return {s, put_address(*this, s)};
+}
+
+std::string Endpoint::text() const {
+  char s[INET6_ADDRSTRLEN + sizeof "[]:65535"];
+  s[0] = '[';
+  char* at = put_address(*this, s + v6);
+  if (v6) *at++ = ']';
+  *at++ = ':';
+  return {s, std::to_chars(at, at + 5, port).ptr};
+}
 
 std::optional<Endpoint> parse_endpoint(std::string_view text) {
   const auto colon = text.rfind(':');

@@ -31,7 +31,8 @@ Glance glance_at(const Packet& p) noexcept {
 
 }  // namespace
 
-[[gnu::always_inline]] inline void Lookahead::choose(Coming& c) noexcept {
+[[gnu::always_inline]] inline void Lookahead::choose(std::size_t n) noexcept {
+  Coming& c = coming_[n];
   auto& ways = c.bucket->ways;
   Guess* g = &ways[(ways[1].tag == c.tag) | (ways[2].tag == c.tag) * 2 | (ways[3].tag == c.tag) * 3];  // no branch
   if (g->tag != c.tag) [[unlikely]] {
@@ -41,6 +42,7 @@ Glance glance_at(const Packet& p) noexcept {
   }
   if (g->conn != nullptr) g->conn->prefetch(g->direction);
   c.guess = g;
+  data_[n] = {c.data && (n == 0 || g != coming_[n - 1].guess) ? g->conn : nullptr, g->direction};
 }
 
 void Lookahead::look() {
@@ -48,6 +50,7 @@ void Lookahead::look() {
   if (buckets > buckets_.size()) buckets_.assign(buckets, {});
   packets_.resize(most);
   coming_.resize(most + depth);
+  data_.resize(most + depth);
   next_ = 0;
   count_ = timeline_.preview(packets_);
   if (count_ == 0) return;
@@ -57,22 +60,19 @@ void Lookahead::look() {
                   g.data};
   }
   std::fill_n(&coming_[count_], depth, Coming{&nobody_, nullptr, 0, false});
-  for (std::size_t n = 0; n < depth - 1; ++n) choose(coming_[n]);
+  for (std::size_t n = 0; n < depth - 1; ++n) choose(n);
 }
 
 Flow* Lookahead::step() {
   if (next_ == count_) look();
   if (count_ == 0) return nullptr;
-  // [0] is next. The farther off a packet, the earlier the step that is taken for it.
-  Coming* const ahead = &coming_[next_++];
-#pragma GCC unroll 8
-  for (std::size_t n = 1; n < depth - 1; ++n) {
-    if (const Flow& f = *ahead[n].guess; ahead[n].data && f.conn != nullptr && &f != ahead[n - 1].guess)
-      handler_.prefetch(*f.conn, f.direction, static_cast<int>(depth - 2 - n));
-  }
-  choose(ahead[depth - 1]);
-  prefetch_bytes<1>(ahead[depth].bucket);
-  return ahead[0].guess;
+  // The farther off a packet, the earlier the step that is taken for it.
+  const std::size_t n = next_++;
+  prefetch_bytes<1>(coming_[n + depth].bucket);
+  choose(n + depth - 1);
+  if (const Flow& f = data_[n + 2]; f.conn != nullptr) f.conn->prefetch_print(f.direction);
+  handler_.prefetch(std::span(data_).subspan(n + 1).first<StreamHandler::prefetch_steps>());
+  return coming_[n].guess;
 }
 
 }  // namespace kparse::capture

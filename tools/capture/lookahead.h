@@ -37,10 +37,10 @@ class Lookahead {
     Bucket* bucket;
     Flow* guess;  ///< from choose() on
     std::uint32_t tag;
-    bool data;  ///< else the handler has nothing to do
+    bool data;
   };
   void look();
-  void choose(Coming&) noexcept;
+  void choose(std::size_t n) noexcept;
 
   const Timeline& timeline_;
   const TcpTable& tcp_;
@@ -48,6 +48,7 @@ class Lookahead {
   std::vector<Bucket> buckets_;  ///< by a hash of addresses and ports: who had them last
   std::vector<Packet> packets_;
   std::vector<Coming> coming_;  ///< the packets, then some of nobody
+  std::vector<Flow> data_;      ///< beside them, from choose() on: for the handler, where it has something to do
   std::size_t next_ = 0, count_ = 0, evicted_ = 0;
   Bucket nobody_;
 };

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <span>
 #include <vector>
 
 #include <absl/container/flat_hash_map.h>
@@ -24,6 +25,12 @@ enum class CloseReason : std::uint8_t {
   reused,   ///< a new connection has the same addresses and ports
   evicted,  ///< the table was full and this one idle longest
   capture_end,
+};
+
+/// One direction of a connection. The Conn lives as long as its table, but may have become another connection's.
+struct Flow {
+  Conn* conn = nullptr;
+  int direction = 0;
 };
 
 /// Told what happens on connections. Everything about one direction comes in stream order, without overlap: data and
@@ -54,16 +61,11 @@ class StreamHandler {
   /// The last call for this connection.
   virtual void on_close(Conn&, CloseReason, const Stamp&) {}
 
-  /// Data of this direction will probably come soon: see kparse/prefetch.h, with a step more for what Conn::user points
-  /// to. The connection may be closed.
-  virtual void prefetch(const Conn&, int /*direction*/, int /*step*/) const noexcept {}
+  /// See kparse/prefetch.h, with a step more for what Conn::user points to.
   static constexpr int prefetch_steps = kparse::prefetch_steps + 1;
-};
-
-/// One direction of a connection. The Conn lives as long as its table, but may have become another connection's.
-struct Flow {
-  Conn* conn = nullptr;
-  int direction = 0;
+  /// Whose data will probably come soon, in that order: the first is due for the last step, the last for step 0. Some
+  /// may be nobody, or closed.
+  virtual void prefetch(std::span<const Flow, prefetch_steps>) const noexcept {}
 };
 
 struct TcpOptions {

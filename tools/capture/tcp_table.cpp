@@ -295,15 +295,19 @@ void TcpTable::close_lingering() {
 }
 
 void TcpTable::finish() {
-  std::vector<Conn*> live;
+  constexpr std::size_t steps = StreamHandler::prefetch_steps;
+  std::vector<Flow> live;
+  live.reserve(live_ + steps);
   for (const auto& c : all_)
-    if (!c->closed_) live.push_back(c.get());
-  if (!std::ranges::is_sorted(live, {}, &Conn::number)) std::ranges::sort(live, {}, &Conn::number);
-  for (std::size_t n = 0; n < live.size(); ++n) {
-    constexpr int steps = StreamHandler::prefetch_steps;
-    for (int step = 0; step < steps && n + steps < live.size(); ++step)
-      handler_.prefetch(*live[n + steps - step], 1, step);
-    close(*live[n], live[n]->reset_ ? CloseReason::reset : CloseReason::capture_end);
+    if (!c->closed_) live.push_back({c.get(), 1});
+  const auto number = [](const Flow& f) { return f.conn->number(); };
+  if (!std::ranges::is_sorted(live, {}, number)) std::ranges::sort(live, {}, number);
+  live.resize(live.size() + steps);
+  for (std::span rest(live); rest.size() > steps; rest = rest.subspan(1)) {
+    if (const Conn* later = rest.size() > steps + 1 ? rest[steps + 1].conn : nullptr) prefetch_object(later);
+    handler_.prefetch(rest.subspan<1, steps>());
+    Conn& c = *rest.front().conn;
+    close(c, c.reset_ ? CloseReason::reset : CloseReason::capture_end);
   }
 }
 

@@ -6,15 +6,6 @@
 
 namespace kparse::capture {
 
-struct Timeline::Input {
-  std::uint32_t number = 0;  // in the order given
-  std::size_t rank = 0;
-  std::int64_t first_time = 0;
-  std::unique_ptr<Source> source;
-  Packet head;
-  std::size_t secrets = 0;  // of this source, already copied
-};
-
 struct Timeline::Later {
   bool operator()(const Input* a, const Input* b) const noexcept {
     const std::int64_t x = a->head.stamp.time_ns, y = b->head.stamp.time_ns;
@@ -145,6 +136,7 @@ const Packet* Timeline::earliest() {
   current_ = open_.back();
   open_.pop_back();
   if (open_.empty() && current_->source->regular()) sole_ = current_->source.get();
+  if (open_.empty() && unopened_ == inputs_.size() && filter_.empty()) only_ = current_;
   return &current_->head;
 }
 
@@ -152,7 +144,12 @@ std::size_t Timeline::preview(std::span<Packet> out) const noexcept {
   return current_ != nullptr && open_.empty() && filter_.empty() ? current_->source->preview(out) : 0;
 }
 
-const Packet* Timeline::next() {
+const Packet* Timeline::next_of_many() {
+  if (only_ != nullptr) {  // it has ended
+    only_ = nullptr;
+    copy_secrets(*current_);
+    close(*std::exchange(current_, nullptr));
+  }
   while (const Packet* p = next_any()) {
     if (filter_.empty() || filter_.passes(*p)) return p;
   }

@@ -37,7 +37,11 @@ class Timeline {
   /// Looks at the start of every file. Files that can't be read have `error` in files() and are left out.
   void open();
   /// Null: the end. The packet is valid until the next call.
-  [[nodiscard]] const Packet* next();
+  [[nodiscard]] const Packet* next() {
+    if (only_ == nullptr || !only_->source->next(only_->head)) return next_of_many();
+    if (only_->secrets < only_->source->secrets().size()) copy_secrets(*only_);
+    return &only_->head;
+  }
   /// What next() will probably give: see Reader. Nothing where files overlap or a filter chooses.
   std::size_t preview(std::span<Packet>) const noexcept;
   /// The file of the last packet, if it is a regular one that overlaps no other. Valid until the next next().
@@ -51,8 +55,16 @@ class Timeline {
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return secrets_; }
 
  private:
-  struct Input;
+  struct Input {
+    std::uint32_t number = 0;  // in the order given
+    std::size_t rank = 0;
+    std::int64_t first_time = 0;
+    std::unique_ptr<Source> source;
+    Packet head;
+    std::size_t secrets = 0;  // of this source, already copied
+  };
   struct Later;
+  [[gnu::noinline]] const Packet* next_of_many();
   const Packet* next_any();
   [[gnu::noinline]] const Packet* earliest();
   [[gnu::cold, gnu::noinline]] void copy_secrets(Input&);
@@ -69,6 +81,7 @@ class Timeline {
   std::size_t unopened_ = 0;                    // the first of inputs_ that is not open yet
   std::vector<Input*> open_;                    // heap: its front has the earliest packet
   Input* current_ = nullptr;                    // gave the last packet
+  Input* only_ = nullptr;                       // current_, where no other is left and no filter chooses
   Source* sole_ = nullptr;
   bool has_pipe_ = false;
   std::vector<Secret> secrets_;

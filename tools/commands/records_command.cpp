@@ -64,7 +64,8 @@ class RecordsCommand final : public Command {
   }
 
   int run(Context& context) override {
-    const CommonOptions& options = context.options;
+    CommonOptions options = context.options;
+    options.last_reading = true;
     RecordOptions limits;
     limits.max_batch = options.max_batch;
     limits.max_ratio = options.max_ratio;
@@ -74,7 +75,7 @@ class RecordsCommand final : public Command {
     const auto out = make_out(options, context.out,
                               {.recognise = recognise_, .draft = headers.decoder(), .short_cuts = options.short_cuts});
     Cluster cluster;
-    RecordObserver observer(cluster, limits, *out);
+    RecordObserver observer(cluster, limits, *out, options.short_cuts);
     const Summary summary = run_pipeline(options, options.captures, cluster, observer, Names::while_reading, context.diagnostics, &context.out);
     tell(observer.unread(), options, context.diagnostics);
     return status_of(summary);

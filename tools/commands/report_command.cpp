@@ -48,6 +48,7 @@ struct Run {
                                .draft = headers.decoder()};
     report::ReportObserver observer(limits, headers.names, context.options.short_cuts);
     CommonOptions common = context.options;
+    common.last_reading = !common.separate;
     // Lint needs all records in order, and a draft's decoder is of one thread.
     if (!rules && !limits.draft && threads_of(common) > 1) common.side_work = &observer.put_records_aside();
     std::optional<details::Reader> reader;

@@ -12,27 +12,32 @@ Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::
     : info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
       interpreter_(info_, cluster, programs, observer, interpreter_options),
       connection_(options, static_cast<ConnectionHandler&>(*this)),
-      gate_(std::make_unique<TlsGate>(tls, static_cast<InnerStreams&>(*this))),
+      tls_(tls),
       ends_{std::move(end0), std::move(end1)} {
   info_.client = ends_[0];
   info_.server = ends_[1];
 }
 
+TlsGate& Dialog::gate() {
+  if (!gate_) gate_ = std::make_unique<TlsGate>(tls_, static_cast<InnerStreams&>(*this));
+  return *gate_;
+}
+
 void Dialog::through_gate(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
-  gate_->data(direction, offset, b, carried, now);
+  gate().data(direction, offset, b, carried, now);
   drop_gate();
 }
 
 void Dialog::gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown,
                  const Stamp& now) {
-  if (!gate_) return connection_.gap(direction, offset, bytes, cut, shown, now);
-  gate_->missing(direction, offset, bytes, cut, shown, now);
+  if (plain_) return connection_.gap(direction, offset, bytes, cut, shown, now);
+  gate().missing(direction, offset, bytes, cut, shown, now);
   drop_gate();
 }
 
 void Dialog::end(int direction, const Stamp& at) {
-  if (!gate_) return connection_.end(direction, at);
-  gate_->end(direction, at);
+  if (plain_) return connection_.end(direction, at);
+  gate().end(direction, at);
   drop_gate();
 }
 

@@ -30,7 +30,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   }
   void begin_missed(int direction) noexcept { connection_.begin_missed(direction); }
   void data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
-    if (!gate_) [[likely]]
+    if (plain_) [[likely]]
       return connection_.data(direction, offset, b, carried, now);
     through_gate(direction, offset, b, carried, now);
   }
@@ -48,8 +48,9 @@ class Dialog final : ConnectionHandler, InnerStreams {
 
  private:
   void through_gate(int direction, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now);
+  TlsGate& gate();
   void drop_gate() noexcept {
-    if (gate_ && gate_->plain()) gate_.reset();
+    if ((plain_ = gate_->plain())) gate_.reset();
   }
   void name_tls();
 
@@ -75,9 +76,11 @@ class Dialog final : ConnectionHandler, InnerStreams {
   ConversationInfo info_;
   Interpreter interpreter_;
   Connection connection_;
-  std::unique_ptr<TlsGate> gate_;   ///< nullptr: what comes is plain
+  bool plain_ = false;  ///< what comes needs no gate
   bool tls_named_ = false, heard_client_ = false;
   // From here on: not needed for each packet.
+  TlsShared& tls_;
+  std::unique_ptr<TlsGate> gate_;   ///< from the first event on, unless plain
   std::unique_ptr<TlsInfo> outer_;  ///< of TLS that there is no gate for
   Stamp tls_begun_;
   int tls_client_ = 0;

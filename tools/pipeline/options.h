@@ -86,6 +86,7 @@ struct CommonOptions {
   When progress = When::automatic;
   bool quiet = false;
   bool verbose = false;
+  bool last_reading = false;  ///< the process ends soon after: connections' memory isn't given back piece by piece
   bool short_cuts = true;  ///< false: KPARSE_SHORT_CUTS=off, to show that they change nothing
 };
 

@@ -18,11 +18,18 @@
 namespace kparse::cli {
 namespace {
 
+/// For a leak checker it stays reachable.
+void leave_to_exit(std::unique_ptr<Dialog> d) {
+  static auto& left = *new std::vector<std::unique_ptr<Dialog>>;
+  left.push_back(std::move(d));
+}
+
 /// TCP streams to dialogs.
 class Dialogs final : public capture::StreamHandler {
  public:
-  Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Observer& observer)
-      : options_(options), tls_(tls), cluster_(cluster), observer_(observer) {
+  /// `last`: see CommonOptions::last_reading.
+  Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Observer& observer, bool last)
+      : options_(options), tls_(tls), cluster_(cluster), observer_(observer), last_(last) {
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
@@ -65,15 +72,20 @@ class Dialogs final : public capture::StreamHandler {
   void on_end(capture::Conn& c, int direction, const Stamp& at) override {
     if (auto* d = dialog(c)) d->end(direction, at);
   }
-  void on_close(capture::Conn& c, capture::CloseReason, const Stamp& at) override {
+  void on_close(capture::Conn& c, capture::CloseReason reason, const Stamp& at) override {
     std::unique_ptr<Dialog> d(dialog(c));
     c.user = 0;
     if (!d) return;
     d->close(at);
+    if (reason == capture::CloseReason::capture_end && last_) return leave_to_exit(std::move(d));
     free_slots_.push_back(d->info().slot);
   }
-  void prefetch(const capture::Conn& c, int direction, int step) const noexcept override {
-    if (const Dialog* d = dialog(c)) d->prefetch(direction, step);
+  void prefetch(std::span<const capture::Flow, prefetch_steps> soon) const noexcept override {
+#pragma GCC unroll 8
+    for (int step = 0; step < prefetch_steps; ++step) {
+      const capture::Flow& f = soon[prefetch_steps - 1 - step];
+      if (const Dialog* d = f.conn ? dialog(*f.conn) : nullptr) d->prefetch(f.direction, step);
+    }
   }
 
  private:
@@ -85,6 +97,7 @@ class Dialogs final : public capture::StreamHandler {
   TlsShared& tls_;
   Cluster& cluster_;
   Observer& observer_;
+  const bool last_;
   InterpreterOptions interpreter_options_;
   ConnectionOptions connection_options_;
   InterpreterPrograms programs_;
@@ -95,7 +108,7 @@ class Dialogs final : public capture::StreamHandler {
 Summary read_once(const CommonOptions& options, const std::vector<std::string>& captures, SecretStore& secrets,
                   Cluster& cluster, Observer& observer, Diagnostics& diagnostics, bool loud, const Output* out) {
   ReadingTls tls(secrets);
-  Dialogs dialogs(options, tls, cluster, observer);
+  Dialogs dialogs(options, tls, cluster, observer, loud && options.last_reading);
   return read_captures(options, captures, dialogs, tls, diagnostics, loud, out);
 }
 

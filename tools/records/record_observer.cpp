@@ -61,8 +61,22 @@ struct RecordObserver::Sink : RecordSink {
   }
 };
 
-RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out, std::uint64_t hold_limit)
-    : cluster_(cluster), options_(options), out_(out), hold_(hold_limit) {}
+struct RecordObserver::LoneSink : Sink {
+  static constexpr bool checks_headers = true;
+  bool record(const Batch& b, const Record& r) noexcept {
+    if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
+    Sink::record(b, r);
+    return true;
+  }
+};
+
+RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out, bool short_cuts,
+                               std::uint64_t hold_limit)
+    : cluster_(cluster),
+      options_(options),
+      lone_(short_cuts && options.open && options.verify_crc),
+      out_(out),
+      hold_(hold_limit) {}
 
 inline RecordObserver::Conversation& RecordObserver::state_of(const ConversationInfo& c) {
   Conversation* const state = c.slot < by_slot_.size() ? by_slot_[c.slot] : nullptr;
@@ -106,8 +120,7 @@ void RecordObserver::begin_response(const ConversationInfo& c, const Response& r
 void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
   response_ = nullptr;
   if (!r.matched) return;
-  if (answers_.size() > 1)  // it allocates
-    std::ranges::stable_sort(answers_, {}, answer_order(answer_topics_));
+  if (answers_.size() > 1) sort_answers();
   give_held(conversation_->waiting, r.serial);
   sole_ = nullptr;
   sole_offset_.reset();
@@ -136,8 +149,8 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   }
   const std::string_view topic = wire_form(p.topic);
   if (!answer_topics_.ends_with(topic)) answer_topics_ += topic;
-  answers_.push_back(
-      {p.partition, static_cast<std::uint32_t>(topic.size()), answer_topics_.size() - topic.size(), base_offset});
+  answers_.push_back({p.partition, static_cast<std::uint32_t>(topic.size()), answer_topics_.size() - topic.size(),
+                      base_offset, answers_.size()});
 }
 
 [[gnu::flatten]] void RecordObserver::on_produce_request(const ConversationInfo& c, const Request& r,
@@ -178,6 +191,12 @@ void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
   conversations_.erase(c.number);
 }
 
+void RecordObserver::sort_answers() {
+  const auto order = answer_order(answer_topics_);
+  // Not stable_sort: it allocates.
+  std::ranges::sort(answers_, {}, [&order](const Answer& a) { return std::pair(order(a), a.place); });
+}
+
 std::int64_t RecordObserver::answer_for(const HeldField& f) const {
   const std::pair wanted(f.partition, wire_form(f.topic()));
   const auto order = answer_order(answer_topics_);
@@ -195,8 +214,8 @@ void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
 
 void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
   out_.begin_field(place);
-  Sink sink(*this, place, base_offset);
-  read_records(records, options_, scratch_, sink);
+  LoneSink sink{{*this, place, base_offset}};
+  if (!lone_ || !read_lone_record(records, sink)) read_records(records, options_, scratch_, static_cast<Sink&>(sink));
 }
 
 }  // namespace kparse::cli

@@ -21,7 +21,9 @@ namespace kparse::cli {
 /// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
 class RecordObserver final : public Observer, RoutineObserver {
  public:
-  RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, std::uint64_t hold_limit = ProduceHold::default_limit);
+  /// Without `short_cuts`, for tests, a lone record has no way of its own.
+  RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, bool short_cuts = true,
+                 std::uint64_t hold_limit = ProduceHold::default_limit);
 
   /// What could not be read or trusted, and where it was first.
   struct Unread {
@@ -52,6 +54,7 @@ class RecordObserver final : public Observer, RoutineObserver {
     std::uint32_t topic_size;
     std::size_t topic_at;      ///< in answer_topics_
     std::int64_t base_offset;  ///< -1: not written
+    std::size_t place;         ///< in the response: of two for a partition the first counts
   };
   struct Conversation {
     std::uint64_t number;
@@ -59,6 +62,7 @@ class RecordObserver final : public Observer, RoutineObserver {
     ClientIds clients;
   };
   struct Sink;
+  struct LoneSink;
 
   void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
@@ -72,10 +76,12 @@ class RecordObserver final : public Observer, RoutineObserver {
   [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);
+  [[gnu::noinline]] void sort_answers();
   [[nodiscard]] std::int64_t answer_for(const HeldField&) const;
 
   const Cluster& cluster_;
   const RecordOptions options_;
+  const bool lone_;  ///< read_lone_record() may be tried
   RecordOut& out_;
   Scratch scratch_;
   ProduceHold hold_;

@@ -5,6 +5,16 @@
 
 namespace kparse::report {
 
+void ConversationState::Client::settle(std::uint32_t next) {
+  const std::uint32_t api = std::exchange(last_api, next);
+  const std::uint64_t times = std::exchange(last_times, 0);
+  if (times == 0) return;
+  const auto place =
+      std::ranges::find_if(first_calls, [api](const auto& c) { return c.first == api || c.second == 0; });
+  if (place == first_calls.end()) return calls.add(api, times);
+  *place = {api, place->second + times};
+}
+
 ConversationState::Client& ConversationState::find_client(const Request& r, ClientTable& table, KeyBuilder& key) {
   const std::string_view id = kept_name(r.client_id);
   if (current_ && current_->name.null == r.client_id_null && current_->name.id == id) return *current_;
@@ -54,12 +64,17 @@ void ConversationState::software(Client& client, const ClientSoftwareSeen& seen,
 void ConversationState::give(Client& client, std::string_view proxied, ClientTable& table, KeyBuilder& key) {
   client.settle(0xffffffff);
   const Calls calls = std::exchange(client.calls, {});
-  if (calls.total() == 0) return;
+  const auto first_calls = std::exchange(client.first_calls, {});
+  std::uint64_t total = calls.total();
+  for (const auto& [api, times] : first_calls) total += times;
+  if (total == 0) return;
   ClientRow* const row = find_client_row(
       table, {client.name, client.software, client.software_version, authenticated, refused, mechanism, principal},
-      calls.total(), key);
+      total, key);
   if (!row) return;
   ++row->connections;
+  for (const auto& [api, times] : first_calls)
+    if (times > 0) row->calls.add(api, times);
   row->calls.merge(calls);
   row->hosts.add(host);
   if (!proxied.empty()) row->proxied.add(std::string(host_of(proxied)));

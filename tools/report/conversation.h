@@ -2,6 +2,7 @@
 // What the report keeps of a conversation while it lasts.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <list>
@@ -31,7 +32,9 @@ class ConversationState {
   struct Client {
     ClientName name;
     std::string software, software_version;
-    Calls calls;
+    Calls calls;  ///< beside those in first_calls
+    /// By api_version(), in no order; free where there are none. Few clients make more kinds of calls on a connection.
+    std::array<std::pair<std::uint32_t, std::uint64_t>, 6> first_calls{};
     std::uint32_t last_api = 0xffffffff;      ///< short cut: calls of the same kind come one after the other
     std::uint64_t last_times = 0;
     std::uint64_t met_early = 0;  ///< bits: the first rows of a table, both ways
@@ -46,11 +49,7 @@ class ConversationState {
         settle(api);
       ++last_times;
     }
-    [[gnu::noinline]] void settle(std::uint32_t next) {
-      if (last_times > 0) calls.add(last_api, last_times);
-      last_api = next;
-      last_times = 0;
-    }
+    [[gnu::noinline]] void settle(std::uint32_t next);
   };
 
   /// The client of this request. `table`: where clients go when there are too many of them.

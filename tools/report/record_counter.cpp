@@ -134,7 +134,7 @@ template <bool produced>
 bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, TopicRow& row, HeaderTable& headers,
                                Seen& totals) {
   Sink<false> sink{{}, *this, produced ? Via::produce : Via::fetch, topic, &row, headers, totals};
-  return short_cuts_ && options_.open && options_.verify_crc && read_lone_record(records, sink);
+  return lone_ && read_lone_record(records, sink);
 }
 template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
 template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);

@@ -18,7 +18,10 @@ class RecordCounter {
   /// `names`: what header names mean; must outlive the tables. Without `short_cuts`, for tests, neither a lone
   /// record nor the usual headers have a way of their own.
   RecordCounter(const RecordOptions& options, const HeaderRegister& names, bool short_cuts)
-      : options_(options), names_(names), short_cuts_(short_cuts) {}
+      : options_(options),
+        names_(names),
+        short_cuts_(short_cuts),
+        lone_(short_cuts && options.open && options.verify_crc) {}
 
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
@@ -42,6 +45,7 @@ class RecordCounter {
   RecordOptions options_;
   const HeaderRegister& names_;
   const bool short_cuts_;
+  const bool lone_;  ///< read_lone_record() may be tried
   Scratch scratch_;
   KeyBuilder key_;
   std::uint64_t largest_ = 0;

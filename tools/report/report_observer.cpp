@@ -49,10 +49,13 @@ ReportObserver::~ReportObserver() = default;
 capture::SideWork& ReportObserver::put_records_aside() { return *(aside_ = std::make_unique<RecordsAside>(counter_)); }
 
 ReportData ReportObserver::finish() {
-  for (auto& [number, conversation] : conversations_) close(*conversation, {});
-  conversations_.clear();
+  for (const auto& conversation : by_slot_)
+    if (conversation) close(*conversation, {});
+  for (const auto& [number, conversation] : displaced_) close(*conversation, {});
+  displaced_.clear();
   by_slot_.clear();
   topics_ = {};
+  brokers_ = {};
   now_.reset();
   if (aside_) aside_->finish(data_);
   if (data_.seen.out_of_memory) throw std::bad_alloc();
@@ -62,21 +65,31 @@ ReportData ReportObserver::finish() {
 }
 
 [[gnu::always_inline]] inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
-  ConversationState* const state = info.slot < by_slot_.size() ? by_slot_[info.slot] : nullptr;
+  ConversationState* const state = info.slot < by_slot_.size() ? by_slot_[info.slot].get() : nullptr;
   return state && state->number == info.number ? *state : look_up(info);
 }
 
 ConversationState& ReportObserver::look_up(const ConversationInfo& info) {
-  auto& state = conversations_[info.number];
-  if (!state) state = std::make_unique<ConversationState>(info);
+  std::unique_ptr<ConversationState> state = take_state(info);
   if (info.slot >= by_slot_.size()) by_slot_.resize(std::size_t{info.slot} + 1);
-  return *(by_slot_[info.slot] = state.get());
+  auto& place = by_slot_[info.slot];
+  if (place) place.swap(displaced_[place->number]);
+  place = state ? std::move(state) : std::make_unique<ConversationState>(info);
+  return *place;
+}
+
+std::unique_ptr<ConversationState> ReportObserver::take_state(const ConversationInfo& info) {
+  if (info.slot < by_slot_.size() && by_slot_[info.slot] && by_slot_[info.slot]->number == info.number)
+    return std::move(by_slot_[info.slot]);
+  if (displaced_.empty()) return nullptr;
+  auto found = displaced_.extract(info.number);
+  return found ? std::move(found.mapped()) : nullptr;
 }
 
 void ReportObserver::prefetch(const ConversationInfo& info, int step) const noexcept {
   if (info.slot >= by_slot_.size()) return;
   if (step == 0) return prefetch_object(&by_slot_[info.slot]);
-  if (const ConversationState* const state = by_slot_[info.slot]) state->prefetch(step - 1);
+  if (const ConversationState* const state = by_slot_[info.slot].get()) state->prefetch(step - 1);
 }
 
 [[gnu::always_inline]] inline void ReportObserver::count_request(const ConversationInfo& info, const Request& r,
@@ -183,6 +196,7 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
 
 [[gnu::noinline]] void ReportObserver::add_slow(const ConversationInfo& info, const Response& r,
                                                 const ConversationState::Client* client, std::int32_t max_wait_ms) {
+  if (!data_.slowest.may_enter(r.latency_ns, r.request_first)) return;
   data_.slowest.add({.api_key = r.api_key,
                      .version = r.request_version,
                      .api = r.api,
@@ -355,8 +369,9 @@ void ReportObserver::on_group(const GroupSeen& g) {
 
 void ReportObserver::on_broker(const BrokerSeen& b) {
   if (b.host.empty()) return;
-  key_.clear().number(b.id).text(b.host).number(b.port);
-  EndpointTable::Slot* slot = data_.endpoints.find_or_add(key_.view());
+  EndpointTable::Slot*& slot = brokers_[static_cast<std::size_t>(b.id) % brokers_.size()];
+  if (!slot || slot->row.id != b.id || slot->row.port != b.port || !same_text(slot->row.host, b.host))
+    slot = data_.endpoints.find_or_add(key_.clear().number(b.id).text(b.host).number(b.port).view());
   if (!slot) return;
   EndpointRow& row = slot->row;
   if (row.mentions++ == 0) {
@@ -423,15 +438,9 @@ void ReportObserver::on_limit(const LimitReached& l) {
 }
 
 void ReportObserver::on_close(const ConversationInfo& info, Stamp) {
-  if (tls_.erase(info.number) > 0) add_tls(data_.tls, key_, info.server, *info.tls);
-  const auto found = conversations_.find(info.number);
-  if (found == conversations_.end()) {
-    ++data_.seen.conversations;
-    return;
-  }
-  close(*found->second, info.proxied);
-  if (info.slot < by_slot_.size()) by_slot_[info.slot] = nullptr;
-  conversations_.erase(found);
+  if (info.tls && tls_.erase(info.number) > 0) add_tls(data_.tls, key_, info.server, *info.tls);
+  if (const auto state = take_state(info)) return close(*state, info.proxied);
+  ++data_.seen.conversations;
 }
 
 void ReportObserver::close(ConversationState& c, std::string_view proxied) {

@@ -2,6 +2,7 @@
 // Events to the numbers of `kparse report`.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -119,6 +120,8 @@ class ReportObserver final : public Observer, RoutineObserver {
   [[gnu::noinline]] void count_records(const RecordsSeen&, TopicRow*);
   ConversationState& state_of(const ConversationInfo&);
   [[gnu::cold]] ConversationState& look_up(const ConversationInfo&);
+  /// nullptr: there is none.
+  std::unique_ptr<ConversationState> take_state(const ConversationInfo&);
   void close(ConversationState&, std::string_view proxied);
   void frame_error(const Frame&, const Error&, bool request);
   void add_latency(const ConversationInfo&, const Response&, const Current&);
@@ -133,10 +136,12 @@ class ReportObserver final : public Observer, RoutineObserver {
   std::unique_ptr<RecordsAside> aside_;  ///< nullptr: one thread
   RecordListener* listener_ = nullptr;
   KeyBuilder key_;
-  absl::flat_hash_map<std::uint64_t, std::unique_ptr<ConversationState>> conversations_;
   absl::flat_hash_set<std::uint64_t> tls_;  ///< numbers of TLS conversations that last
-  std::vector<ConversationState*> by_slot_;  ///< short cut, by ConversationInfo::slot
+  std::vector<std::unique_ptr<ConversationState>> by_slot_;  ///< ConversationInfo::slot
+  absl::flat_hash_map<std::uint64_t, std::unique_ptr<ConversationState>>
+      displaced_;  ///< by number: another has the slot
   TopicFinder topics_;
+  std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
   std::string last_group_;  ///< told in this frame
   Current now_;
 };

@@ -31,6 +31,10 @@ class Slowest {
   static constexpr std::size_t limit = 20;
   /// Cheap question before a SlowExchange is made. Equal latencies may have to be looked at.
   [[nodiscard]] bool may_enter(std::int64_t latency_ns) const noexcept { return latency_ns >= least_ns_; }
+  /// Among equal latencies, by the request's first packet.
+  [[nodiscard]] bool may_enter(std::int64_t latency_ns, const Stamp& request) const noexcept {
+    return latency_ns > least_ns_ || rows_.size() < limit || !earlier(rows_.back().request, request);
+  }
   void add(SlowExchange);
   void merge(Slowest&& other);
   /// Slowest first.

@@ -117,7 +117,8 @@ struct PartitionData {
 
 /// Hears in one call what would be many events: with one record a request, or none a partition, those cost more than
 /// the records. Only of bodies that fit their version and have no error code, throttle time or tagged field; and not of
-/// all those: the others come to the Observer. Views live until the call returns.
+/// all those: the others come to the Observer. Views live until the call returns. Not for who needs on_partition of
+/// answers to Metadata: it is left out of such bodies.
 class RoutineObserver {
  public:
   virtual ~RoutineObserver() = default;

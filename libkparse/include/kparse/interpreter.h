@@ -8,6 +8,7 @@
 #include "kparse/cluster.h"
 #include "kparse/connection.h"
 #include "kparse/events.h"
+#include "kparse/prefetch.h"
 
 namespace kparse {
 
@@ -54,7 +55,10 @@ class Interpreter final : public ConnectionHandler {
   /// The connection is over: call once, after the last event.
   void on_close(Stamp);
   /// Its own memory and the observer's: see prefetch.h.
-  void prefetch(int step) const noexcept;
+  void prefetch(int step) const noexcept {
+    if (step == 0 && state_ && !routine_observer_) prefetch_bytes<40>(state_.get());
+    observer_.prefetch(info_, step);
+  }
 
  private:
   struct State;
@@ -70,7 +74,8 @@ class Interpreter final : public ConnectionHandler {
   void read_body(const Message&, const R&, Error&);
   template <bool produce, bool response>
   void tell_routine(std::uint64_t serial);
-  [[gnu::noinline]] void tell_routine_metadata();
+  /// False: it isn't routine, and nothing was told.
+  [[nodiscard, gnu::noinline]] bool tell_routine_metadata(const Message&, int version, Bytes body);
   void tell_records(RecordsSeen&) noexcept;
   void learn(const RecordsSeen&) noexcept;
   void asked(int api_key, std::uint64_t serial, const BodyFindings&);

@@ -17,24 +17,31 @@ using frame::Prelude;
 struct Connection::Impl {
   enum class Phase : std::uint8_t { undecided, kafka, other };
 
-  Impl(const ConnectionOptions& o, ConnectionHandler& h)
-      : options(o), handler(h), prelude(std::make_unique<Prelude>()) {
-    prelude->trust_port = o.trust_port;
-  }
+  Impl(const ConnectionOptions& o, ConnectionHandler& h) : options(o), handler(h) {}
 
   ConnectionOptions options;
   ConnectionHandler& handler;
   Phase phase = Phase::undecided;
   int client = 0;
-  std::unique_ptr<Prelude> prelude;  // until decided
+  std::unique_ptr<Prelude> prelude;  // from when it is needed until decided
   std::optional<Dialogue> dialogue;  // afterwards
   bool told[2] = {false, false};     // other: how this direction begins
   bool ended[2] = {false, false};    // undecided: what comes after is no part of the stream
+  int syn_from = -1, higher_port = -1;
+
+  /// Most are decided by their first packet: then this is the memory that the one before has just given back.
+  Prelude& undecided() {
+    if (!prelude) prelude = std::make_unique<Prelude>();
+    prelude->trust_port = options.trust_port;
+    prelude->syn_from = syn_from;
+    prelude->higher_port = higher_port;
+    return *prelude;
+  }
 
   [[nodiscard]] Side side(int direction) const noexcept { return direction == client ? Side::client : Side::server; }
 
   void decide(bool last, Stamp now) noexcept {
-    const Prelude::Decision d = prelude->decide(last);
+    const Prelude::Decision d = undecided().decide(last);
     if (d.what == Prelude::Decision::What::wait) return;
     client = d.client;
     handler.on_oriented(client, d.guessed);
@@ -57,6 +64,17 @@ struct Connection::Impl {
     dialogue.emplace(options, handler, start(client), start(1 - client));
     if (p->proxy_length(client) > 0 && !p->proxied().empty()) handler.on_proxied(p->proxied(), now);
     for (const Prelude::Piece& x : p->pieces()) replay(*p, x);
+  }
+
+  [[gnu::noinline]] void unknown_data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried,
+                                      const Stamp& now) noexcept {
+    if (ended[direction] || b.empty()) return;
+    if (phase == Phase::undecided) {
+      undecided().data(direction, offset, b, carried, now);
+      decide(false, now);
+    } else if (!told[direction]) {
+      begins(direction, offset, b, offset == 0, now);
+    }
   }
 
   void begins(int direction, std::uint64_t offset, Bytes b, bool first, Stamp now) noexcept {
@@ -91,32 +109,21 @@ Connection::Connection(const ConnectionOptions& o, ConnectionHandler& h) : impl_
 Connection::~Connection() = default;
 Connection::Connection(Connection&&) noexcept = default;
 
-void Connection::syn_from(int direction) noexcept {
-  if (impl_->phase == Impl::Phase::undecided) impl_->prelude->syn_from = direction;
-}
+void Connection::syn_from(int direction) noexcept { impl_->syn_from = direction; }
 
 void Connection::begin_missed(int direction) noexcept {
   Impl& i = *impl_;
-  if (i.phase == Impl::Phase::undecided) i.prelude->begin_missed(direction);
+  if (i.phase == Impl::Phase::undecided) i.undecided().begin_missed(direction);
   if (i.phase == Impl::Phase::kafka) i.dialogue->begin_missed(i.side(direction));
 }
 
-void Connection::set_higher_port(int direction) noexcept {
-  if (impl_->phase == Impl::Phase::undecided) impl_->prelude->higher_port = direction;
-}
+void Connection::set_higher_port(int direction) noexcept { impl_->higher_port = direction; }
 
 void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   Impl& i = *impl_;
-  if (i.phase == Impl::Phase::kafka) {
-    i.dialogue->data(i.side(direction), offset, b, carried, now);
-  } else if (i.ended[direction]) {
-    return;
-  } else if (i.phase == Impl::Phase::undecided && !b.empty()) {
-    i.prelude->data(direction, offset, b, carried, now);
-    i.decide(false, now);
-  } else if (!i.told[direction] && !b.empty()) {
-    i.begins(direction, offset, b, offset == 0, now);
-  }
+  if (i.phase != Impl::Phase::kafka) [[unlikely]]
+    return i.unknown_data(direction, offset, b, carried, now);
+  i.dialogue->data(i.side(direction), offset, b, carried, now);
 }
 
 [[gnu::flatten]] void Connection::prefetch(int direction, int step) const noexcept {
@@ -135,7 +142,7 @@ void Connection::missing(int direction, const Missing& m, Stamp now) noexcept {
   if (i.phase == Impl::Phase::kafka) {
     i.dialogue->missing(i.side(direction), m, now);
   } else if (i.phase == Impl::Phase::undecided && !i.ended[direction]) {
-    i.prelude->missing(direction, m, now);
+    i.undecided().missing(direction, m, now);
     i.decide(false, now);
   }
 }
@@ -146,7 +153,7 @@ void Connection::end(int direction, Stamp now) noexcept {
     i.dialogue->end(i.side(direction), now);
   } else if (i.phase == Impl::Phase::undecided) {
     i.ended[direction] = true;
-    i.prelude->end(direction, now);
+    i.undecided().end(direction, now);
     i.decide(false, now);
   }
 }

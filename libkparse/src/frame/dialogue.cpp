@@ -30,19 +30,23 @@ void Dialogue::begin_missed(Side side) noexcept {
   framer = Framer(side, *this, start_[n].offset, false, max_frame_);
   start_[n].known = false;
   edge_[n] = Edge::first;
+  may_seek_ = true;
 }
 
 void Dialogue::data(Side side, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   if (ended_[static_cast<int>(side)]) return;
   catch_up(now);
-  if (side == Side::client) client_heard_ = true;
-  (side == Side::client ? client_ : server_).data(offset, b, carried, now);
+  if (side == Side::client) {
+    client_heard_ = true;
+    return client_.data(offset, b, carried, now);
+  }
+  server_.data(offset, b, carried, now);
+  may_seek_ = server_.seeking();
 }
 
 void Dialogue::prefetch(Side side, int step) const noexcept {
   tracker_.prefetch(side, step);
   (side == Side::client ? client_ : server_).prefetch(step);
-  if (side == Side::client && step == 0) server_.prefetch(step);  // catch_up() asks it
 }
 
 void Dialogue::missing(Side side, const Missing& m, Stamp now) noexcept {
@@ -54,6 +58,7 @@ void Dialogue::missing(Side side, const Missing& m, Stamp now) noexcept {
   tracker_.lost(side);
   (side == Side::client ? client_ : server_).gap(m.offset, m.bytes, m.cut, now, m.extent);
   edge_[static_cast<int>(side)] = Edge::gap;
+  may_seek_ = true;
 }
 
 void Dialogue::end(Side side, Stamp now) noexcept {
@@ -61,6 +66,7 @@ void Dialogue::end(Side side, Stamp now) noexcept {
   catch_up(now);
   ended_[static_cast<int>(side)] = true;
   (side == Side::client ? client_ : server_).end(now);
+  may_seek_ = true;
 }
 
 void Dialogue::settle(Stamp now) noexcept {
@@ -82,7 +88,7 @@ void Dialogue::finish(Stamp now) noexcept {
 /// Answers that were passed over may belong to requests that have come since.
 inline void Dialogue::catch_up(const Stamp& now) noexcept {
   last_ = now;
-  if (!held_.empty() || server_.seeking()) [[unlikely]]
+  if (!held_.empty() || may_seek_) [[unlikely]]
     look_again(now);
 }
 
@@ -91,7 +97,8 @@ void Dialogue::look_again(const Stamp& now) noexcept {
     (void)server_frame(held_.front(), false);
     held_.pop();
   }
-  if (!server_.seeking() || searched_requests_ == tracker_.requests() || searched_at_ == now) return;
+  may_seek_ = server_.seeking();
+  if (!may_seek_ || searched_requests_ == tracker_.requests() || searched_at_ == now) return;
   searched_requests_ = tracker_.requests();
   searched_at_ = now;
   server_.search_again(now);

@@ -58,6 +58,7 @@ class Dialogue final : public FramerHost {
   Stamp last_;  ///< of the newest event
   const bool short_cut_;
   bool client_heard_ = false;
+  bool may_seek_ = true;  ///< false: server_ doesn't; a packet of the client needs none of its memory then
   bool ended_[2] = {};
   // From here on: not needed while all is in order.
   const std::uint32_t max_frame_;

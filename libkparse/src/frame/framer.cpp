@@ -202,15 +202,20 @@ struct Framer::State {
     }
   }
 
+  /// The routine frames that `b` begins with, if it begins with a whole one; returns the bytes used.
+  [[gnu::always_inline]] std::size_t take_whole(std::uint64_t offset, Bytes b, const Stamp& carried,
+                                                const Stamp& now) noexcept {
+    if (b.size() < 4 || load_be<std::uint32_t>(b.data()) > b.size() - 4) return 0;
+    return host.take_routine({side, exact, max_frame, offset, b, carried, carried, now});
+  }
+
   /// take() after the frame in the buffer was routine. Mostly more such follow, and then the beginning of one, which
   /// gets the buffer.
   void go_on(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
     const auto size = [&b] { return load_be<std::uint32_t>(b.data()); };
-    if (b.size() >= 4 && size() <= b.size() - 4) {
-      const std::size_t taken = host.take_routine({side, exact, max_frame, offset, b, carried, carried, now});
-      b = b.subspan(taken);
-      offset += taken;
-    }
+    const std::size_t taken = take_whole(offset, b, carried, now);
+    b = b.subspan(taken);
+    offset += taken;
     if (b.size() >= 4 + head_bytes && size() > b.size() - 4 && size_ok(size()) &&
         buffer.restart(offset, b, 4 + std::size_t{size()}, carried, now) &&
         host.plausible(side, b.first(4 + head_bytes)))
@@ -330,6 +335,11 @@ void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Sta
       s.add_and_parse(offset, last, {carried, now});
       offset += wanted;
     }
+  } else if (s.phase == State::Phase::collecting && s.buffer.empty()) {
+    const std::size_t taken = s.take_whole(offset, b, carried, now);
+    if (taken == b.size()) return;
+    b = b.subspan(taken);
+    offset += taken;
   }
   s.take(offset, b, {carried, now});
 }

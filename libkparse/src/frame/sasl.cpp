@@ -25,6 +25,7 @@ bool looks_like_token(Side from, Bytes b) noexcept {
   const std::string_view s = text(b);
   const auto begins = [s](std::string_view with) { return s.substr(0, with.size()) == with; };
   if (from == Side::server) return s.empty() || ((begins("r=") || begins("v=") || begins("e=")) && printable(s));
+  if (b.size() >= 2 && b[0] == 0 && b[1] < ' ') return false;  // as most requests begin
   if (begins("n,,") || begins("y,,")) return true;
   if (begins("c=") || begins("n,a=") || begins("p=")) return printable(s);
   // PLAIN: authorization id, user, password, with NUL between.

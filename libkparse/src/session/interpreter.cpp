@@ -8,7 +8,6 @@
 
 #include "kparse/decode.h"
 #include "kparse/payload.h"
-#include "kparse/prefetch.h"
 #include "session/body_sink.h"
 #include "session/detail_reader.h"
 #include "session/metadata_topics.h"
@@ -80,6 +79,7 @@ struct InterpreterPrograms::Impl {
   MetadataTopics metadata;
   std::unique_ptr<DetailPrograms> details;   ///< made when the first observer wants any
   RoutineBody routine;
+  RoutineMetadata routine_metadata;
 };
 
 InterpreterPrograms::InterpreterPrograms() : impl_(std::make_unique<Impl>()) {}
@@ -115,11 +115,6 @@ void Interpreter::speaks_kafka() {
   if (options_.bodies && options_.short_cut && wants_ == Wants::basics)
     routine_observer_ = state_->routine_observer = observer_.routine_observer();
   observer_.on_conversation(info_);
-}
-
-void Interpreter::prefetch(int step) const noexcept {
-  if (step == 0 && state_ && !routine_observer_) prefetch_bytes<40>(state_.get());
-  observer_.prefetch(info_, step);
 }
 
 [[gnu::always_inline]] inline void Interpreter::tell_records(RecordsSeen& seen) noexcept {
@@ -180,20 +175,24 @@ template <bool produce, bool response>
   response ? answered(key_fetch, state_->requests.find(serial), found) : asked(key_fetch, serial, found);
 }
 
-void Interpreter::tell_routine_metadata() {
-  for (const BrokerSeen& b : programs_.routine.brokers()) {
+bool Interpreter::tell_routine_metadata(const Message& message, int version, Bytes bytes) {
+  if (!programs_.routine_metadata.read(message, version, bytes)) return false;
+  const RoutineBody& body = programs_.routine_metadata.body();
+  for (const BrokerSeen& b : body.brokers()) {
     if (!b.host.empty()) cluster_.learn_broker(b.id, b.host, b.port);
     observer_.on_broker(b);
   }
   const std::uint8_t* id = nullptr;
-  for (const PartitionData& p : programs_.routine.parts()) {
-    if (std::exchange(id, p.topic.id) != p.topic.id) {
-      cluster_.learn_topic(id, p.topic.name);
+  const bool partitions = !routine_observer_;
+  for (const PartitionData& p : body.parts()) {
+    if (p.topic.id != id) {
+      cluster_.learn_topic(id = p.topic.id, p.topic.name);
       observer_.on_topic_id({p.topic.name, id});
     }
-    observer_.on_partition({p.topic, p.partition});
+    if (partitions) observer_.on_partition({p.topic, p.partition});
   }
   state_->errors = false;
+  return true;
 }
 
 [[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
@@ -225,15 +224,15 @@ void Interpreter::tell_routine_metadata() {
 template <bool response, class R>
 [[gnu::always_inline]] inline void Interpreter::read_body(const Message& message, const R& r, Error& error) {
   if (!options_.bodies) return;
-  if (!options_.short_cut || !programs_.routine.read(message, r.version, r.body)) [[unlikely]] {
-    error = both(error, walk_body(message, r.version, r.body, r.serial, response));
-  } else if (r.api_key == key_produce) {
-    tell_routine<true, response>(r.serial);
-  } else if (r.api_key == key_fetch) {
-    tell_routine<false, response>(r.serial);
-  } else {
-    tell_routine_metadata();
+  if (options_.short_cut) [[likely]] {
+    if (response && r.api_key == key_metadata) {
+      if (tell_routine_metadata(message, r.version, r.body)) return;
+    } else if (programs_.routine.read(message, r.version, r.body)) {
+      if (r.api_key == key_produce) return tell_routine<true, response>(r.serial);
+      return tell_routine<false, response>(r.serial);
+    }
   }
+  error = both(error, walk_body(message, r.version, r.body, r.serial, response));
 }
 
 void Interpreter::learn(const RecordsSeen& r) noexcept {

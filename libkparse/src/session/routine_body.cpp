@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <new>
+#include <type_traits>
 #include <utility>
 
 #include "kparse/varint.h"
@@ -25,6 +26,28 @@ constexpr bool has_member(int node, Role role) noexcept {
   return false;
 }
 
+constexpr bool is_inline(const Field& f, int version) noexcept {
+  return f.versions.has(version) && !f.tagged.has(version);
+}
+
+/// Bytes of the integers from this member on, up to the first that is none or the struct's end.
+constexpr std::size_t integers_from(int member, int end, int version) noexcept {
+  std::size_t bytes = 0;
+  for (; member < end; member = row_after(member)) {
+    const Field& f = field_rows[member];
+    if (!is_inline(f, version)) continue;
+    const std::size_t size = f.array                                           ? 0
+                             : f.type == Type::int8 || f.type == Type::boolean ? 1
+                             : f.type == Type::int16                           ? 2
+                             : f.type == Type::int32                           ? 4
+                             : f.type == Type::int64                           ? 8
+                                                                               : 0;
+    if (size == 0) break;
+    bytes += size;
+  }
+  return bytes;
+}
+
 /// Reads one body; lives in registers. Everywhere false means: not routine. So it does for a type or Role that a later
 /// version of the schema may bring.
 class RoutineReader {
@@ -40,14 +63,17 @@ class RoutineReader {
   }
 
  private:
-  template <int message, int version, int node, int member = node + 1>
+  /// Integers that follow each other are checked against the end together. `checked`: with the member before.
+  template <int message, int version, int node, int member = node + 1, bool checked = false>
   bool structure() noexcept {
     if constexpr (member < row_after(node)) {
-      if constexpr (field_rows[member].versions.has(version) && !field_rows[member].tagged.has(version)) {
+      constexpr std::size_t integers = integers_from(member, row_after(node), version);
+      if (integers > 0 && !checked && !has(integers)) return false;
+      if constexpr (is_inline(field_rows[member], version)) {
         if (!value<message, version, member>()) [[unlikely]]
           return false;
       }
-      return structure<message, version, node, row_after(member)>();
+      return structure<message, version, node, row_after(member), (integers > 0)>();
     } else if constexpr (message_rows[message].flexible.has(version)) {
       return at_ != end_ && *at_++ == 0;  // no tags
     } else {
@@ -63,9 +89,9 @@ class RoutineReader {
       constexpr bool compact = message_rows[message].flexible.has(version) && !f.fixed;
       constexpr bool nullable =
           f.nullable.has(version) && (role == Role::none || role == Role::records || role == Role::transactional_id);
-      const std::int64_t n = compact                              ? compact_length()
-                             : f.type == Type::string && !f.array ? length<std::int16_t>()
-                                                                  : length<std::int32_t>();
+      using Length = std::conditional_t<f.type == Type::string && !f.array, std::int16_t, std::int32_t>;
+      if (!compact && !has(sizeof(Length))) return false;
+      const std::int64_t n = compact ? compact_length() : load_be<Length>(take(sizeof(Length)).data());
       if (static_cast<std::uint64_t>(n) > left()) return nullable && n == -1;
       if constexpr (!f.array) return counted<role>(take(n));
       if constexpr (f.array && f.type == Type::structure) return structs<message, version, node>(n);
@@ -97,7 +123,6 @@ class RoutineReader {
 
   template <Role role, class T>
   bool integer() noexcept {
-    if (!has(sizeof(T))) return false;
     const T v = load_be<T>(take(sizeof(T)).data());
     if constexpr (role == Role::partition) {
       part_->partition = v;
@@ -146,12 +171,8 @@ class RoutineReader {
     return (load_be<std::uint64_t>(topic_.id) | load_be<std::uint64_t>(topic_.id + 8)) != 0;
   }
 
-  static constexpr std::int64_t no_length = -2;
-  template <class T>
-  std::int64_t length() noexcept {
-    return !has(sizeof(T)) ? no_length : load_be<T>(take(sizeof(T)).data());
-  }
   std::int64_t compact_length() noexcept {
+    constexpr std::int64_t no_length = -2;
     std::uint32_t n = 0;
     const std::uint8_t* const next = read_uvarint(at_, end_, n);
     if (!next || (next - at_ > 1 && (next[-1] == 0 || next - at_ == max_varint_bytes))) return no_length;
@@ -212,6 +233,15 @@ bool RoutineBody::read(const Message& m, int version, Bytes body) noexcept {
   if (m.api_key == key_metadata && m.kind == Kind::response)
     return read_routine<key_metadata, Kind::response>(version, body, *this);
   return false;
+}
+
+bool RoutineMetadata::read(const Message& m, int version, Bytes body) {
+  if (version == version_ && text(body) == text(kept_)) return version >= 0;
+  version_ = -1;
+  if (body.size() > most_kept) return body_.read(m, version, body);
+  kept_.assign(body.begin(), body.end());
+  if (body_.read(m, version, kept_)) version_ = version;
+  return version_ >= 0;
 }
 
 }  // namespace kparse

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "kparse/bytes.h"
 #include "kparse/events.h"
@@ -35,6 +36,21 @@ struct RoutineBody {
   std::size_t count = 0, broker_count = 0;
   std::array<PartitionData, max_parts> room;
   std::array<BrokerSeen, max_brokers> broker_room{};
+};
+
+/// The newest answer to Metadata, with a copy of its bytes: a cluster tells all its clients the same, again and again.
+class RoutineMetadata {
+ public:
+  /// As RoutineBody::read(), of a MetadataResponse.
+  [[nodiscard]] bool read(const Message& m, int version, Bytes body);
+  [[nodiscard]] const RoutineBody& body() const noexcept { return body_; }
+
+ private:
+  static constexpr std::size_t most_kept = 64u << 10;
+
+  std::vector<std::uint8_t> kept_;
+  int version_ = -1;  ///< -1: body_ isn't of kept_
+  RoutineBody body_;
 };
 
 }  // namespace kparse
