@@ -334,6 +334,19 @@ TEST(ReportObserver, AClientMayMakeManyKindsOfCallsInTurn) {
   for (const auto& [api, times] : calls.counts()) EXPECT_EQ(times, 3u) << api;
 }
 
+TEST(ReportObserver, OfTooManyKindsOfCallsAClientKeepsTheFirst) {
+  ReportObserver observer({});
+  Script script(observer);
+  auto a = script.talk(1);
+  for (std::int16_t version = 5000; version > 0; --version)
+    script.request(a, {.key = metadata, .version = version, .client_id = "x"}, at(0, 1));
+  const ReportData d = observer.finish();
+  const Calls& calls = d.clients.sorted().at(0)->row.calls;
+  EXPECT_EQ(calls.total(), 5000u);
+  EXPECT_EQ(calls.counts().size(), Calls::limit);
+  EXPECT_EQ(calls.counts().begin()->first, api_version(metadata, 5001 - Calls::limit));
+}
+
 TEST(ReportObserver, AnEarlierRequestAsSlowAsTheLastTakesItsPlace) {
   ReportObserver observer({});
   Script script(observer);

@@ -8,22 +8,7 @@
 #include "kparse/prefetch.h"
 #include "records/record_out.h"
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-
 namespace kparse::cli {
-namespace {
-
-/// Where the sizes of fields change, what small blocks leave between other things is of no use to large ones. glibc
-/// keeps such pages unless asked.
-void give_back_free_pages() noexcept {
-#ifdef __GLIBC__
-  malloc_trim(ProduceHold::default_limit / 8);
-#endif
-}
-
-}  // namespace
 
 void ProduceHold::Queue::prefetch() const noexcept {
   if (!front_) return;
@@ -46,12 +31,9 @@ void ProduceHold::add_block(Queue& q, std::size_t least) {
   } else {
     while (!spare_.empty() && held_ + capacity + spare_.size() * shared_size > limit_) {
       spare_.pop_back();
-      freed_ += shared_size;
+      holes_.freed(shared_size);
     }
-    if (held_ > limit_ / 2 && freed_ >= default_limit / 8) {
-      give_back_free_pages();
-      freed_ = 0;
-    }
+    if (!holes_.fill(capacity) && held_ > limit_ / 2) holes_.give_back_if_many();
     q.blocks_.push_back({std::make_unique_for_overwrite<std::uint8_t[]>(capacity), capacity});
   }
   q.held_ += capacity;
@@ -94,7 +76,7 @@ void ProduceHold::release(Queue& q, std::size_t from, std::size_t to) {
     while (b.begin < b.end && b.at(b.begin).taken) b.begin += b.at(b.begin).room();
     if (b.begin < b.end || !b.data) continue;
     if (b.capacity == shared_size) spare_.push_back(std::move(b.data));
-    if (b.data) freed_ += b.capacity;
+    if (b.data) holes_.freed(b.capacity);
     b.data.reset();
     q.held_ -= b.capacity;
     held_ -= b.capacity;

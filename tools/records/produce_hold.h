@@ -10,6 +10,7 @@
 
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
+#include "records/heap_holes.h"
 
 namespace kparse::cli {
 
@@ -136,7 +137,7 @@ class ProduceHold {
 
   std::uint64_t limit_;
   std::uint64_t held_ = 0, fields_ = 0;
-  std::uint64_t freed_ = 0;                             ///< bytes, since pages were last given back
+  HeapHoles holes_;
   std::vector<std::unique_ptr<std::uint8_t[]>> spare_;  ///< of shared_size; within the limit, too
   /// By the order of a field that is, or once was, their oldest: brought up to date only when the limit is reached.
   std::map<std::uint64_t, Queue*> by_age_;

@@ -9,10 +9,16 @@ void ConversationState::Client::settle(std::uint32_t next) {
   const std::uint32_t api = std::exchange(last_api, next);
   const std::uint64_t times = std::exchange(last_times, 0);
   if (times == 0) return;
+  if (calls.total() > 0) return calls.add(api, times);
   const auto place =
       std::ranges::find_if(first_calls, [api](const auto& c) { return c.first == api || c.second == 0; });
-  if (place == first_calls.end()) return calls.add(api, times);
-  *place = {api, place->second + times};
+  if (place != first_calls.end() && times <= UINT32_MAX - place->second) {
+    *place = {api, static_cast<std::uint32_t>(place->second + times)};
+    return;
+  }
+  for (const auto& [kind, n] : std::exchange(first_calls, {}))
+    if (n > 0) calls.add(kind, n);
+  calls.add(api, times);
 }
 
 ConversationState::Client& ConversationState::find_client(const Request& r, ClientTable& table, KeyBuilder& key) {
@@ -64,7 +70,8 @@ void ConversationState::software(Client& client, const ClientSoftwareSeen& seen,
 void ConversationState::give(Client& client, std::string_view proxied, ClientTable& table, KeyBuilder& key) {
   client.settle(0xffffffff);
   const Calls calls = std::exchange(client.calls, {});
-  const auto first_calls = std::exchange(client.first_calls, {});
+  auto first_calls = std::exchange(client.first_calls, {});
+  std::ranges::sort(first_calls);  // as Calls has them
   std::uint64_t total = calls.total();
   for (const auto& [api, times] : first_calls) total += times;
   if (total == 0) return;

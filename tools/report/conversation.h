@@ -32,9 +32,9 @@ class ConversationState {
   struct Client {
     ClientName name;
     std::string software, software_version;
-    Calls calls;  ///< beside those in first_calls
-    /// By api_version(), in no order; free where there are none. Few clients make more kinds of calls on a connection.
-    std::array<std::pair<std::uint32_t, std::uint64_t>, 6> first_calls{};
+    Calls calls;  ///< empty while first_calls has room: few clients make more kinds of calls on a connection
+    /// By api_version(), in no order; free where there are none.
+    std::array<std::pair<std::uint32_t, std::uint32_t>, 6> first_calls{};
     std::uint32_t last_api = 0xffffffff;      ///< short cut: calls of the same kind come one after the other
     std::uint64_t last_times = 0;
     std::uint64_t met_early = 0;  ///< bits: the first rows of a table, both ways
