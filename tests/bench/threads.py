@@ -1,0 +1,28 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""threads.py KPARSE CAPTURE...: what a second thread gains, beside what the machine's second processor is worth.
+
+A virtual machine's processors may share their cores with others. Two reports of one thread each, side by side, have nothing
+in common: how much more they get done than one alone is about as much as two threads can. Medians of interleaved runs.
+"""
+import os, statistics, subprocess, sys, time
+
+RUNS = 21
+
+
+def seconds(commands):
+    begun = time.perf_counter()
+    running = [subprocess.Popen(c, stdout=subprocess.DEVNULL) for c in commands]
+    if any([p.wait() for p in running]):
+        sys.exit(f'{commands[0]} failed')
+    return time.perf_counter() - begun
+
+
+if len(sys.argv) < 3:
+    sys.exit(__doc__)
+print('| capture | two threads | two processes |\n|---|---|---|')
+for capture in sys.argv[2:]:
+    one, two = ([sys.argv[1], 'report', '--format', 'json', '--threads', n, capture] for n in '12')
+    runs = [[seconds(commands) for commands in ([one], [two], [one, one])] for _ in range(RUNS)]
+    alone, threads, processes = map(statistics.median, zip(*runs))
+    print(f'| {os.path.basename(capture)} | {alone / threads:.2f} | {2 * alone / processes:.2f} |', flush=True)
