@@ -79,8 +79,9 @@ def main():
             if all_[what] != TIMES * one[what]:
                 sys.exit(f'{name}: {all_[what]} {what} in {TIMES} times {one[what]}')
         cost = (count[TIMES] - count[1]) / (TIMES - 1)
-        measured[name] = {'perPacket': round(cost / one['packets']), 'perFrame': round(cost / (one['requests'] + one['responses'])),
-                          'perRecord': round(cost / max(1, one['records']))}
+        measured[name] = {'perPacket': round(cost / one['packets']), 'perFrame': round(cost / (one['requests'] + one['responses']))}
+        if one['records']:
+            measured[name]['perRecord'] = round(cost / one['records'])
     if '--write' in sys.argv:
         with open(BUDGET, 'w') as f:
             json.dump(measured, f, indent=2)

@@ -97,6 +97,8 @@ TEST(RoutineMetadata, TellsWhatAFreshReadingDoesWhateverCameBefore) {
   };
   const auto kept = std::make_unique<RoutineMetadata>();
   const auto fresh = std::make_unique<RoutineBody>();
+  ASSERT_GT(long_one.size(), 64u << 10);
+  for (const Body& body : {usual, other_port, long_one}) ASSERT_TRUE(fresh->read(m, 1, body));
   for (const auto& before : answers) {
     for (const auto& answer : answers) {
       for (auto [version, body] : {before, answer, before}) {  // each a copy, gone before the next

@@ -21,11 +21,6 @@ char* put_address(const Endpoint& e, char* at) {
 
 }  // namespace
 
-std::string Endpoint::address() const {
-  char s[INET6_ADDRSTRLEN];
-  return {s, put_address(*this, s)};
-}
-
 std::string Endpoint::text() const {
   char s[INET6_ADDRSTRLEN + sizeof "[]:65535"];
   s[0] = '[';

@@ -19,8 +19,6 @@ struct Endpoint {
   auto operator<=>(const Endpoint&) const = default;
   /// "192.0.2.1:9092", "[2001:db8::1]:9092" (RFC 5952).
   [[nodiscard]] std::string text() const;
-  /// Without the port and the brackets.
-  [[nodiscard]] std::string address() const;
 };
 
 /// The reverse of text().

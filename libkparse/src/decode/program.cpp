@@ -2,38 +2,13 @@
 // The compiler: picks the rows of one version out of the schema and fuses what nobody wants.
 #include <algorithm>
 
+#include "decode/fixed_size.h"
 #include "kparse/decode.h"
 
 namespace kparse {
 namespace {
 
 using Op = Program::Op;
-
-/// Bytes of a value; 0: not fixed.
-std::uint32_t fixed_size(Type t) noexcept {
-  switch (t) {
-    case Type::boolean:
-    case Type::int8:
-      return 1;
-    case Type::int16:
-    case Type::uint16:
-      return 2;
-    case Type::int32:
-    case Type::uint32:
-      return 4;
-    case Type::int64:
-    case Type::float64:
-      return 8;
-    case Type::uuid:
-      return 16;
-    case Type::string:
-    case Type::bytes:
-    case Type::records:
-    case Type::structure:
-      return 0;
-  }
-  return 0;
-}
 
 Op::Kind kind_of(const Field& f) noexcept {
   if (f.type == Type::structure) return f.array ? Op::Kind::structure_array : Op::Kind::structure;

@@ -6,6 +6,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "decode/fixed_size.h"
 #include "kparse/varint.h"
 #include "schema/rows.h"
 #include "session/api_keys.h"
@@ -30,20 +31,14 @@ constexpr bool is_inline(const Field& f, int version) noexcept {
   return f.versions.has(version) && !f.tagged.has(version);
 }
 
-/// Bytes of the integers from this member on, up to the first that is none or the struct's end.
-constexpr std::size_t integers_from(int member, int end, int version) noexcept {
+/// Bytes of the values of fixed size from this member on, up to the first that is none or the struct's end.
+constexpr std::size_t fixed_from(int member, int end, int version) noexcept {
   std::size_t bytes = 0;
   for (; member < end; member = row_after(member)) {
     const Field& f = field_rows[member];
     if (!is_inline(f, version)) continue;
-    const std::size_t size = f.array                                           ? 0
-                             : f.type == Type::int8 || f.type == Type::boolean ? 1
-                             : f.type == Type::int16                           ? 2
-                             : f.type == Type::int32                           ? 4
-                             : f.type == Type::int64                           ? 8
-                                                                               : 0;
-    if (size == 0) break;
-    bytes += size;
+    if (f.array || fixed_size(f.type) == 0) break;
+    bytes += fixed_size(f.type);
   }
   return bytes;
 }
@@ -63,17 +58,17 @@ class RoutineReader {
   }
 
  private:
-  /// Integers that follow each other are checked against the end together. `checked`: with the member before.
+  /// Values of fixed size in a row are checked against the end together. `checked`: with the member before.
   template <int message, int version, int node, int member = node + 1, bool checked = false>
   bool structure() noexcept {
     if constexpr (member < row_after(node)) {
-      constexpr std::size_t integers = integers_from(member, row_after(node), version);
-      if (integers > 0 && !checked && !has(integers)) return false;
+      constexpr std::size_t fixed = fixed_from(member, row_after(node), version);
+      if (fixed > 0 && !checked && !has(fixed)) return false;
       if constexpr (is_inline(field_rows[member], version)) {
         if (!value<message, version, member>()) [[unlikely]]
           return false;
       }
-      return structure<message, version, node, row_after(member), (integers > 0)>();
+      return structure<message, version, node, row_after(member), (fixed > 0)>();
     } else if constexpr (message_rows[message].flexible.has(version)) {
       return at_ != end_ && *at_++ == 0;  // no tags
     } else {
@@ -166,7 +161,6 @@ class RoutineReader {
   }
 
   bool topic_id() noexcept {
-    if (!has(16)) return false;
     topic_.id = take(16).data();
     return (load_be<std::uint64_t>(topic_.id) | load_be<std::uint64_t>(topic_.id + 8)) != 0;
   }
