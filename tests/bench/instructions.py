@@ -5,10 +5,10 @@
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
 sample; more than 10 % above or below is a fault: a regression, or an improvement that nobody wrote down (--write does).
-Our code and the C library's are kept to their baseline; ISA-L has no switch, and chooses by the processor that valgrind shows.
+Our code and the C library's are kept to their baseline; ISA-L and zstd have no such switch, so what they execute isn't counted.
 Status 77: valgrind isn't there, or the build isn't the optimised one that the budget is for.
 """
-import json, os, re, shutil, struct, subprocess, sys, tempfile
+import collections, json, os, re, shutil, struct, subprocess, sys, tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
@@ -23,19 +23,36 @@ CASES = {name: (os.path.join(SAMPLES, name), REPORT, {}) for name in NAMES} | {
     'wide-fetches.pcap': (FETCHES, REPORT, {}),
     # Were this no dearer, the tests that compare both ways would compare nothing.
     'one-record-batches.pcap, no short cuts': (CHATTY, REPORT, {'KPARSE_SHORT_CUTS': 'off'})}
+DISPATCHING = ('libisal.', 'libzstd.')
 TIMES = 21
 TOLERANCE = 0.10
 ENV = dict(os.environ, KPARSE_CPU='baseline', GLIBC_TUNABLES='glibc.cpu.hwcaps=-AVX512F,-AVX2,-AVX,-ERMS')
 
 
+def by_object(profile):
+    """The instructions of each program or library itself, from the lines of callgrind's output."""
+    counts, name, of_call = collections.Counter(), '', False
+    for line in profile:
+        if line.startswith('ob='):
+            name = os.path.basename(line[3:].strip())
+        elif line[0].isdigit() and not of_call:
+            counts[name] += int(line.split()[1])
+        of_call = line.startswith('calls=')  # the next line has the callee's cost once more
+    return counts
+
+
 def instructions(command, environment):
     with tempfile.TemporaryDirectory() as folder:
-        r = subprocess.run(['valgrind', '--tool=callgrind', f'--callgrind-out-file={folder}/out', *command, '--threads', '1'],
-                           capture_output=True, text=True, env=ENV | environment)
+        r = subprocess.run(['valgrind', '--tool=callgrind', f'--callgrind-out-file={folder}/out', '--compress-strings=no',
+                            '--compress-pos=no', *command, '--threads', '1'], capture_output=True, text=True, env=ENV | environment)
         found = re.search(r'Collected : (\d+)', r.stderr)
         if r.returncode or not found:
             sys.exit(f'{command}: {r.stderr[-500:]}')
-        return int(found[1])
+        with open(f'{folder}/out') as profile:
+            counts = by_object(profile)
+        if counts.total() != int(found[1]):
+            sys.exit(f'{command}: the parts are {counts.total()} instructions, the whole {found[1]}')
+        return sum(n for name, n in counts.items() if not name.startswith(DISPATCHING))
 
 
 def repeated(data, times):

@@ -286,6 +286,14 @@ TEST(TcpConversation, ClosedOnesAreForgottenInTheEnd) {
   EXPECT_EQ(t.recorder.all.size(), 100u);
   EXPECT_EQ(t.table.live(), 0u);
   for (const auto& [n, c] : t.recorder.all) EXPECT_EQ(c.closed, "fin");
+
+  t.client(0, 0, "x", F | A);  // again, of one that is remembered
+  EXPECT_EQ(t.recorder.all.size(), 100u);
+  EXPECT_EQ(t.table.stats().forgotten, 0u) << "nothing can have been mistaken yet";
+  t.port = 100;
+  t.client(0, 0, "x", F | A).end();
+  EXPECT_EQ(t.recorder.all.size(), 101u);
+  EXPECT_EQ(t.table.stats().forgotten, 95u);
 }
 
 /// A flood of SYNs costs the oldest of them, and no connection that has spoken.

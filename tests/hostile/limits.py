@@ -104,12 +104,13 @@ def connections_at_once(n):
 
 
 def refused_connections(n):
-    """Closed ones are remembered for a while."""
+    """Closed ones are remembered for a while. The first is refused again when it no longer is."""
     c = Capture()
     for i in range(n):
         t = Connection(c, i)
         t.packet(0, SYN)
         t.packet(1, RST | ACK)
+    Connection(c, 0).packet(1, RST | ACK)
     return c
 
 
@@ -272,7 +273,7 @@ def many_large_batches(n):
 # What makes it; its size in the tests, and the MiB that no command may pass there; its full size; the limit that the report has to name.
 KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
          (bursts, 30, 28, 100, None),
-         (refused_connections, 70_000, 64, 200_000, None),
+         (refused_connections, 70_000, 64, 200_000, "closed connections"),
          (connections, 12_000, 128, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 384, 1_000_000, "connections without data"),

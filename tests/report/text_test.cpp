@@ -153,9 +153,10 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
   s.inputs[0].snaplen_cut = 3;
   s.stopped = true;
   s.tcp.evicted = 2;
+  s.tcp.forgotten = 4;
   const std::string text = text_of(observer.finish(), s);
   for (const char* part : {"2 TCP conversations, none of them Kafka", "cut off inside a packet at byte 77", "3 packets of dir/node1-1.pcap cut", "stopped",
-                           "\"live connections\" was full"}) {
+                           "\"live connections\" was full", "late packets of closed connections"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
 }

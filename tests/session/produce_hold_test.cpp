@@ -67,5 +67,17 @@ TEST(ProduceHold, GivesBackInAnyOrderAndTheOldestPastItsLimit) {
   EXPECT_EQ(hold.held(), 0u);
 }
 
+// Pages are given back only for a block that finds no hole: in a steady stream that would be all the time, for nothing.
+TEST(HeapHoles, AreFilledByBlocksOfAboutTheirSize) {
+  HeapHoles holes;
+  EXPECT_FALSE(holes.fill(1100));
+  holes.freed(1100);
+  holes.freed(1100);
+  EXPECT_FALSE(holes.fill(3'000'000));
+  EXPECT_TRUE(holes.fill(1200));
+  EXPECT_TRUE(holes.fill(1200));
+  EXPECT_FALSE(holes.fill(1200));
+}
+
 }  // namespace
 }  // namespace kparse::cli

@@ -97,6 +97,9 @@ struct TcpStats {
   std::uint64_t stray_packets = 0;  ///< fit no connection's sequence numbers; ignored
   std::uint64_t evicted = 0;        ///< connections closed because the table was full
   std::uint64_t silent_evicted = 0;  ///< because too many had carried no data
+  /// Closed connections that max_closed had dropped when the last conversation without a SYN began, which may be the rest
+  /// of one of them.
+  std::uint64_t forgotten = 0;
   std::uint64_t held_limit = 0;     ///< times that a hole was given up because too much waited behind it
   std::uint64_t conversations = 0;
 };
@@ -198,6 +201,7 @@ class TcpTable {
   std::size_t silent_count_ = 0;
   std::size_t live_ = 0, held_ = 0;
   std::uint64_t next_number_ = 0;
+  std::uint64_t forgotten_ = 0;  // for max_closed
   Stamp now_;
 };
 

@@ -89,6 +89,7 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
   ConnKey key;
   const bool swapped = make_key(s, key);
   const auto at = table_.find(key);
+  if (at == table_.end() && !s.has(Segment::syn)) stats_.forgotten = forgotten_;
   Conn* const c = at != table_.end() ? at->second : &open(key, s, swapped);
   return {c, swapped != c->swapped_ ? 1 : 0};
 }
@@ -250,7 +251,9 @@ void TcpTable::close(Conn& c, CloseReason reason) {
   while (closed_.size() > options_.max_closed) {
     const Reference r = closed_.front();
     closed_.pop_front();
-    if (r.conn != &c && r.conn->number_ == r.number && r.conn->closed_) forget(*r.conn);
+    if (r.conn == &c || r.conn->number_ != r.number || !r.conn->closed_) continue;
+    forget(*r.conn);
+    ++forgotten_;
   }
 }
 

@@ -22,6 +22,7 @@ namespace kparse::report {
 struct FullTable {
   enum class Why : std::uint8_t {
     rows,      ///< it was full: `limit` rows
+    forgot,    ///< likewise, but the rows had been counted before they went
     long_key,  ///< names of more than `limit` bytes
     cut,       ///< of names what is beyond `limit` bytes
   };

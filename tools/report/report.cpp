@@ -33,6 +33,8 @@ Report::Report(const ReportData& d, const Cluster& cluster, const cli::Summary& 
   if (s.tcp.evicted > 0) full.push_back({"live connections", capture::TcpOptions{}.max_connections, s.tcp.evicted});
   if (s.tcp.silent_evicted > 0)
     full.push_back({"connections without data", capture::TcpOptions{}.max_silent, s.tcp.silent_evicted});
+  if (s.tcp.forgotten > 0)
+    full.push_back({"closed connections", capture::TcpOptions{}.max_closed, s.tcp.forgotten, FullTable::Why::forgot});
 }
 
 std::string_view Report::capture(const Stamp& stamp) const {

@@ -57,6 +57,8 @@ std::vector<std::string> of_the_streams(const Report& r) {
   for (const FullTable& t : r.full) {
     if (t.why == FullTable::Why::rows)
       out.push_back(fmt::format("the table \"{}\" was full ({}): {} left out", t.name, human_count(t.limit), human_count(t.left_out)));
+    else if (t.why == FullTable::Why::forgot)
+      out.push_back(fmt::format("whether late packets of {} count as new conversations (the last {} are remembered)", t.name, human_count(t.limit)));
     else if (t.why == FullTable::Why::cut)
       out.push_back(fmt::format("the ends of names of more than {}", human_bytes(t.limit)));
     else
