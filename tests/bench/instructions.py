@@ -5,7 +5,7 @@
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
 sample; more than 10 % above or below is a fault: a regression, or an improvement that nobody wrote down (--write does).
-Our code and the C library's are kept to their baseline; ISA-L and zstd have no such switch, so what they execute isn't counted.
+Our code and the C library's are kept to their baseline; ISA-L (CRCs, gzip) has no such switch, so what it executes isn't counted.
 Status 77: valgrind isn't there, or the build isn't the optimised one that the budget is for.
 """
 import collections, json, os, re, shutil, struct, subprocess, sys, tempfile
@@ -23,7 +23,6 @@ CASES = {name: (os.path.join(SAMPLES, name), REPORT, {}) for name in NAMES} | {
     'wide-fetches.pcap': (FETCHES, REPORT, {}),
     # Were this no dearer, the tests that compare both ways would compare nothing.
     'one-record-batches.pcap, no short cuts': (CHATTY, REPORT, {'KPARSE_SHORT_CUTS': 'off'})}
-DISPATCHING = ('libisal.', 'libzstd.')
 TIMES = 21
 TOLERANCE = 0.10
 ENV = dict(os.environ, KPARSE_CPU='baseline', GLIBC_TUNABLES='glibc.cpu.hwcaps=-AVX512F,-AVX2,-AVX,-ERMS')
@@ -52,7 +51,7 @@ def instructions(command, environment):
             counts = by_object(profile)
         if counts.total() != int(found[1]):
             sys.exit(f'{command}: the parts are {counts.total()} instructions, the whole {found[1]}')
-        return sum(n for name, n in counts.items() if not name.startswith(DISPATCHING))
+        return sum(n for name, n in counts.items() if not name.startswith('libisal.'))
 
 
 def repeated(data, times):

@@ -289,11 +289,13 @@ TEST(TcpConversation, ClosedOnesAreForgottenInTheEnd) {
 
   t.client(0, 0, "x", F | A);  // again, of one that is remembered
   EXPECT_EQ(t.recorder.all.size(), 100u);
-  EXPECT_EQ(t.table.stats().forgotten, 0u) << "nothing can have been mistaken yet";
+  EXPECT_EQ(t.table.stats().maybe_old, 0u) << "all began with a SYN";
   t.port = 100;
-  t.client(0, 0, "x", F | A).end();
-  EXPECT_EQ(t.recorder.all.size(), 101u);
-  EXPECT_EQ(t.table.stats().forgotten, 95u);
+  t.client(0, 0, "x", F | A);
+  t.port = 101;
+  t.server(-1, 0, "", S | A).end();
+  EXPECT_EQ(t.recorder.all.size(), 102u);
+  EXPECT_EQ(t.table.stats().maybe_old, 2u);
 }
 
 /// A flood of SYNs costs the oldest of them, and no connection that has spoken.

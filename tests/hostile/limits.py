@@ -256,6 +256,21 @@ def growing_records(n):
     return c
 
 
+def behind_holes(n):
+    """Eight connections go on sending, unacknowledged, after a packet that comes last of all."""
+    c = Capture()
+    all_ = [Connection(c, i).open().say(0, request(18, 0, 0)).say(1, answer(0, API_VERSIONS)) for i in range(8)]
+    for t in all_:
+        t.say(0, request(18, 0, 1))
+    late, c.packets = c.packets[-len(all_):], c.packets[:-len(all_)]
+    body = struct.pack(">hhi", -1, 0, 1000) + array([string(b"t") + array([bytes(4) + frame(batch(record(b"v" * 50_000)))])])
+    for i in range(n // 50_000):
+        all_[i % len(all_)].say(0, request(0, 3, 2 + i, b"c", body))
+    for p in late:
+        c.add(p.data)
+    return c
+
+
 def bomb(n):
     """Blocks of zstd, four bytes for 128 KiB."""
     return produced({b"t": [batch(bytes.fromhex("28b52ffd0058" + "02001000" * n), codec=4)]})
@@ -286,6 +301,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (long_topic, 3_000, 64, 10_000, "names"),
          (wide_request, 150_000, 128, 500_000, None),
          (growing_records, 66_000_000, 112, 66_000_000, None),
+         (behind_holes, 80_000_000, 64, 80_000_000, "bytes behind holes"),
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))

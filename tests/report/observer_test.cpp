@@ -343,8 +343,8 @@ TEST(ReportObserver, OfTooManyKindsOfCallsAClientKeepsTheFirst) {
   const ReportData d = observer.finish();
   const Calls& calls = d.clients.sorted().at(0)->row.calls;
   EXPECT_EQ(calls.total(), 5000u);
-  EXPECT_EQ(calls.counts().size(), Calls::limit);
-  EXPECT_EQ(calls.counts().begin()->first, api_version(metadata, 5001 - Calls::limit));
+  EXPECT_EQ(calls.counts().size(), Calls::limit());
+  EXPECT_EQ(calls.counts().begin()->first, api_version(metadata, 5001 - Calls::limit()));
 }
 
 TEST(ReportObserver, AnEarlierRequestAsSlowAsTheLastTakesItsPlace) {
@@ -372,12 +372,12 @@ TEST(ReportTopics, APartitionAfterRecordsWithoutATopicIsItsOwn) {
 
 TEST(Calls, AFullOneTakesTheSmallestOfAnother) {
   Calls all, more;
-  for (std::uint32_t n = 0; n < Calls::limit - 2; ++n) all.add(n);
+  for (std::uint32_t n = 0; n < Calls::limit() - 2; ++n) all.add(n);
   for (std::uint32_t n = 9999; n >= 9000; --n) more.add(n);
   all.merge(more);
-  EXPECT_EQ(all.counts().size(), Calls::limit);
+  EXPECT_EQ(all.counts().size(), Calls::limit());
   EXPECT_TRUE(all.counts().contains(9000) && all.counts().contains(9001));
-  EXPECT_EQ(all.total(), Calls::limit + 998);
+  EXPECT_EQ(all.total(), Calls::limit() + 998);
 }
 
 }  // namespace

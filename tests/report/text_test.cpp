@@ -153,12 +153,27 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
   s.inputs[0].snaplen_cut = 3;
   s.stopped = true;
   s.tcp.evicted = 2;
-  s.tcp.forgotten = 4;
+  s.tcp.maybe_old = 4;
+  s.tcp.held_limit = s.tcp.late_bytes = 5;
   const std::string text = text_of(observer.finish(), s);
   for (const char* part : {"2 TCP conversations, none of them Kafka", "cut off inside a packet at byte 77", "3 packets of dir/node1-1.pcap cut", "stopped",
-                           "\"live connections\" was full", "late packets of closed connections"}) {
+                           "\"live connections\" was full", "4 conversations without a SYN", "early 5 times"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
+}
+
+TEST(ReportText, ListsThatWereCutAreSaid) {
+  ReportData d;
+  for (const char* key : {"a", "b", "just fits"}) {
+    ClientRow& row = d.clients.find_or_add(key)->row;
+    const std::size_t more = key[1] == 0 ? 1 : 0;
+    for (std::uint32_t n = 0; n < Calls::limit() + more; ++n) row.calls.add(n);
+    for (std::size_t n = 0; n < row.hosts.limit() + more; ++n) row.hosts.add(std::to_string(n));
+  }
+  const std::string text = text_of(d, two_files());
+  for (const char* part : {"APIs and versions of a client past the first 4,096, in 2 lists", "hosts of a client past the first 1,024, in 2 lists"})
+    EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
+  EXPECT_EQ(text.find("servers of a client"), std::string::npos) << text;
 }
 
 // What a capture holds must not steer the terminal of who reads the report.

@@ -29,9 +29,7 @@ void advise_heap() noexcept {
 
 }  // namespace
 
-void prepare_heap_for_threads() noexcept {
-  if (is_limited(RLIMIT_AS)) mallopt(M_ARENA_MAX, 1);
-}
+void prepare_heap_for_threads() noexcept { mallopt(M_ARENA_MAX, 1); }
 
 void use_large_heap(HeapFor purpose) noexcept {
   static const bool scarce = is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA);

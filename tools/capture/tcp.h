@@ -73,7 +73,7 @@ struct TcpOptions {
   /// Of them, those that have carried no data: past it the oldest of these is closed, so that a flood of SYNs costs little.
   std::size_t max_silent = 1u << 16;
   std::size_t max_closed = 1u << 15;       ///< remembered (1 KiB each), so that stragglers open no conversation
-  std::size_t max_held = 64u << 20;        ///< bytes waiting for holes to fill, all connections together
+  std::size_t max_held = 32u << 20;        ///< bytes waiting for holes to fill, all connections together
   std::size_t max_held_direction = 16u << 20;
   /// A hole that the peer's ACK covers is given up after so many packets of the connection and so much time (or 16
   /// times the packets): captures have packets out of place.
@@ -97,11 +97,14 @@ struct TcpStats {
   std::uint64_t stray_packets = 0;  ///< fit no connection's sequence numbers; ignored
   std::uint64_t evicted = 0;        ///< connections closed because the table was full
   std::uint64_t silent_evicted = 0;  ///< because too many had carried no data
-  /// Closed connections that max_closed had dropped when the last conversation without a SYN began, which may be the rest
-  /// of one of them.
-  std::uint64_t forgotten = 0;
+  /// Conversations that began without a client's SYN after max_closed was passed: they may be late packets of a closed
+  /// connection. (A late copy of the SYN itself can't be told from a new one.)
+  std::uint64_t maybe_old = 0;
   std::uint64_t held_limit = 0;     ///< times that a hole was given up because too much waited behind it
   std::uint64_t conversations = 0;
+
+  /// held_limit, where waiting longer might have helped.
+  [[nodiscard]] std::uint64_t given_up_early() const noexcept { return late_bytes > 0 ? held_limit : 0; }
 };
 
 /// Not thread-safe. Memory: about 1 KiB a live connection, plus what is held, both bounded. In-order bytes are passed
@@ -201,7 +204,7 @@ class TcpTable {
   std::size_t silent_count_ = 0;
   std::size_t live_ = 0, held_ = 0;
   std::uint64_t next_number_ = 0;
-  std::uint64_t forgotten_ = 0;  // for max_closed
+  bool forgot_closed_ = false;
   Stamp now_;
 };
 

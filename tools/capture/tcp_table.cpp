@@ -89,7 +89,6 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
   ConnKey key;
   const bool swapped = make_key(s, key);
   const auto at = table_.find(key);
-  if (at == table_.end() && !s.has(Segment::syn)) stats_.forgotten = forgotten_;
   Conn* const c = at != table_.end() ? at->second : &open(key, s, swapped);
   return {c, swapped != c->swapped_ ? 1 : 0};
 }
@@ -194,6 +193,7 @@ Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
   silent_.push_back({0, c, c->number_});
   if (silent_.size() > 4 * options_.max_silent) std::erase_if(silent_, [](const Reference& r) { return !silent(r); });
   ++stats_.conversations;
+  if (forgot_closed_ && (!s.has(Segment::syn) || s.has(Segment::ack))) ++stats_.maybe_old;
   touch(*c);
   handler_.on_open(*c, now_);
   return *c;
@@ -251,9 +251,8 @@ void TcpTable::close(Conn& c, CloseReason reason) {
   while (closed_.size() > options_.max_closed) {
     const Reference r = closed_.front();
     closed_.pop_front();
-    if (r.conn == &c || r.conn->number_ != r.number || !r.conn->closed_) continue;
-    forget(*r.conn);
-    ++forgotten_;
+    forgot_closed_ = true;
+    if (r.conn != &c && r.conn->number_ == r.number && r.conn->closed_) forget(*r.conn);
   }
 }
 

@@ -21,10 +21,12 @@ namespace kparse::report {
 /// What a table didn't take.
 struct FullTable {
   enum class Why : std::uint8_t {
-    rows,      ///< it was full: `limit` rows
-    forgot,    ///< likewise, but the rows had been counted before they went
-    long_key,  ///< names of more than `limit` bytes
-    cut,       ///< of names what is beyond `limit` bytes
+    rows,       ///< it was full: `limit` rows
+    long_key,   ///< names of more than `limit` bytes
+    cut,        ///< of names what is beyond `limit` bytes
+    list,       ///< of `left_out` lists what is beyond `limit` entries
+    forgotten,  ///< `left_out` conversations may be the rest of connections that were no longer among the `limit` closed ones
+    holes,      ///< `left_out` times more than `limit` bytes (half in one direction) waited, and some came too late
   };
   std::string name;
   std::uint64_t limit = 0;

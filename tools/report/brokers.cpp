@@ -36,7 +36,6 @@ void EndpointRow::merge(EndpointRow&& o) {
     return;
   }
   mentions += o.mentions;
-  told_by.merge(o.told_by);
 }
 
 std::vector<NamedBroker> named_brokers(const ServerTable& servers, const EndpointTable& endpoints) {

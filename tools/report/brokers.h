@@ -28,7 +28,6 @@ struct EndpointRow {
   std::string host;
   std::int32_t port = -1;
   std::uint64_t mentions = 0;
-  SmallSet<std::string> told_by{64};      ///< servers whose answers said so
   [[nodiscard]] std::uint64_t weight() const noexcept { return mentions; }
   void merge(EndpointRow&&);
 };

@@ -8,7 +8,7 @@ void Calls::add(std::uint32_t api, std::uint64_t times) {
   const auto found = counts_.find(api);
   if (found != counts_.end()) {
     found->second += times;
-  } else if (counts_.size() < limit) {
+  } else if (counts_.size() < limit()) {
     counts_.emplace(api, times);
   }
 }
@@ -17,6 +17,12 @@ void Calls::merge(const Calls& other) {
   const std::uint64_t total = total_ + other.total_;
   for (const auto& [api, times] : other.counts_) add(api, times);
   total_ = total;
+}
+
+bool Calls::cut() const noexcept {
+  std::uint64_t listed = 0;
+  for (const auto& [api, times] : counts_) listed += times;
+  return listed < total_;
 }
 
 absl::btree_map<std::int16_t, absl::btree_map<std::int16_t, std::uint64_t>> Calls::by_api() const {

@@ -23,13 +23,15 @@ namespace kparse::report {
 class Calls {
  public:
   using Counts = absl::btree_map<std::uint32_t, std::uint64_t>;  ///< in order: what a full one keeps is always the same
-  static constexpr std::size_t limit = 4096;
+  static constexpr std::size_t limit() noexcept { return 4096; }
   void add(std::uint32_t api, std::uint64_t times = 1);
   void merge(const Calls&);
   [[nodiscard]] const Counts& counts() const noexcept { return counts_; }
   /// API key to versions with their counts.
   [[nodiscard]] absl::btree_map<std::int16_t, absl::btree_map<std::int16_t, std::uint64_t>> by_api() const;
   [[nodiscard]] std::uint64_t total() const noexcept { return total_; }
+  /// There were more kinds than it keeps; total() has their calls.
+  [[nodiscard]] bool cut() const noexcept;
 
  private:
   Counts counts_;

@@ -32,7 +32,7 @@ class ConversationState {
   struct Client {
     ClientName name;
     std::string software, software_version;
-    Calls calls;  ///< empty while first_calls has room: few clients make more kinds of calls on a connection
+    Calls calls;  ///< all of them, once first_calls was too small: few clients make more kinds on a connection
     /// By api_version(), in no order; free where there are none.
     std::array<std::pair<std::uint32_t, std::uint32_t>, 6> first_calls{};
     std::uint32_t last_api = 0xffffffff;      ///< short cut: calls of the same kind come one after the other

@@ -46,6 +46,7 @@ class SmallSet {
   [[nodiscard]] const absl::btree_set<T>& items() const noexcept { return items_; }
   /// There were more than it keeps.
   [[nodiscard]] bool cut() const noexcept { return cut_; }
+  [[nodiscard]] std::size_t limit() const noexcept { return limit_; }
 
  private:
   std::size_t limit_ = 256;

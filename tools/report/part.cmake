@@ -4,7 +4,7 @@ find_package(absl REQUIRED)
 find_package(Threads REQUIRED)
 add_library(kparse_tool_report STATIC
   report/apis.cpp report/bounded_table.cpp report/brokers.cpp report/carrier_tally.cpp report/clients.cpp report/conversation.cpp
-  report/errors_table.cpp report/groups.cpp report/header_places.cpp report/headers.cpp report/histogram.cpp report/key.cpp
+  report/errors_table.cpp report/groups.cpp report/header_places.cpp report/headers.cpp report/histogram.cpp report/key.cpp report/limits.cpp
   report/names.cpp report/record_counter.cpp report/records_aside.cpp report/report.cpp report/report_observer.cpp report/section_apis.cpp
   report/section_brokers.cpp report/section_clients.cpp report/section_errors.cpp report/section_groups.cpp
   report/section_headers.cpp report/section_seen.cpp report/section_slowest.cpp report/section_tls.cpp report/section_topics.cpp

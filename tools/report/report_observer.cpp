@@ -38,8 +38,8 @@ void ReportData::merge(ReportData&& o) {
 }
 
 const HeaderRegister& no_register() {
-  static const HeaderRegister none;
-  return none;
+  static const HeaderRegister empty;
+  return empty;
 }
 
 ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names, bool short_cuts)
@@ -379,7 +379,6 @@ void ReportObserver::on_broker(const BrokerSeen& b) {
     row.host = b.host;
     row.port = b.port;
   }
-  if (now_.conversation) row.told_by.add(now_.conversation->server);
 }
 
 void ReportObserver::on_client_software(const ClientSoftwareSeen& s) {

@@ -7,6 +7,7 @@
 
 #include "output/human.h"
 #include "report/json_parts.h"
+#include "report/limits.h"
 #include "report/report.h"
 #include "report/text_parts.h"
 
@@ -138,7 +139,7 @@ void json_seen(JsonWriter& json, const Report& r) {
     text(json, "name", t.name);
     count(json, "limit", t.limit);
     count(json, "leftOut", t.left_out);
-    text(json, "of", t.why == FullTable::Why::rows || t.why == FullTable::Why::forgot ? "rows" : "bytes of a name");
+    text(json, "of", unit_of(t));
     json.end_object();
   }
   json.end_array();

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "output/human.h"
+#include "report/limits.h"
 #include "report/report.h"
 #include "report/text_parts.h"
 
@@ -54,16 +55,7 @@ std::vector<std::string> of_the_streams(const Report& r) {
   for (const auto& [why, n] : tls_sealed(r.data.tls))
     if (why != TlsSealed::plainClient && why != TlsSealed::noAnswer && why != TlsSealed::refused) out.push_back(fmt::format("the inside of {}: {}", plural(n, "TLS conversation"), reason_of(why)));
   if (s.roles_guessed > 0) out.push_back(fmt::format("who is the client in {} (guessed)", plural(s.roles_guessed, "conversation")));
-  for (const FullTable& t : r.full) {
-    if (t.why == FullTable::Why::rows)
-      out.push_back(fmt::format("the table \"{}\" was full ({}): {} left out", t.name, human_count(t.limit), human_count(t.left_out)));
-    else if (t.why == FullTable::Why::forgot)
-      out.push_back(fmt::format("whether late packets of {} count as new conversations (the last {} are remembered)", t.name, human_count(t.limit)));
-    else if (t.why == FullTable::Why::cut)
-      out.push_back(fmt::format("the ends of names of more than {}", human_bytes(t.limit)));
-    else
-      out.push_back(fmt::format("{} of the table \"{}\", whose names have more than {}", human_count(t.left_out), t.name, human_bytes(t.limit)));
-  }
+  for (const FullTable& t : r.full) out.push_back(not_seen(t));
   return out;
 }
 

@@ -9,7 +9,7 @@ namespace kparse::report {
 
 void PartitionSet::add_new(std::int32_t partition) {
   if (partition < 0) return;
-  if (partition >= limit) {
+  if (static_cast<std::size_t>(partition) >= limit()) {
     beyond_ = true;
     return;
   }

@@ -17,10 +17,10 @@
 
 namespace kparse::report {
 
-/// Partition numbers. Those past `limit` are counted as one.
+/// Partition numbers. Those past limit() are counted as one.
 class PartitionSet {
  public:
-  static constexpr std::int32_t limit = 1 << 15;
+  static constexpr std::size_t limit() noexcept { return 1 << 15; }
   void add(std::int32_t partition) {
     const auto n = static_cast<std::uint32_t>(partition);
     if (n / 64 >= bits_.size() || !(bits_[n / 64] >> n % 64 & 1)) [[unlikely]]
@@ -28,6 +28,7 @@ class PartitionSet {
   }
   void merge(const PartitionSet&);
   [[nodiscard]] std::uint64_t count() const noexcept;
+  [[nodiscard]] bool cut() const noexcept { return beyond_; }
 
  private:
   [[gnu::noinline]] void add_new(std::int32_t partition);

@@ -207,7 +207,7 @@ bool PendingTable::take_given_up(std::uint64_t& serial) noexcept {
     return true;
   }
   given_up_.clear();
-  if (given_up_.capacity() > patience) given_up_.shrink_to_fit();  // more go at once only at the end
+  if (given_up_.capacity() > patience) given_up_.shrink_to_fit();  // so many seldom go at once
   given_up_read_ = 0;
   return false;
 }
