@@ -298,6 +298,20 @@ TEST(TcpConversation, ClosedOnesAreForgottenInTheEnd) {
   EXPECT_EQ(t.table.stats().maybe_old, 2u);
 }
 
+TEST(TcpConversation, PortsThatAreUsedAgainForgetNothing) {
+  TcpOptions o;
+  o.max_closed = 5;
+  Talk t(o);
+  for (std::uint32_t i = 0; i < 20; ++i) {
+    t.client_isn += 1'000'000;
+    t.handshake().client(0, 0, "x", F | A).server(0, 2, "", F | A).client(2, 1);
+  }
+  ++t.port;
+  t.client(0, 0, "x").end();
+  EXPECT_EQ(t.recorder.all.size(), 21u);
+  EXPECT_EQ(t.table.stats().maybe_old, 0u);
+}
+
 /// A flood of SYNs costs the oldest of them, and no connection that has spoken.
 TEST(TcpConversation, ConnectionsWithoutDataHaveABoundOfTheirOwn) {
   TcpOptions o;

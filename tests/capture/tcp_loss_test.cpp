@@ -148,7 +148,7 @@ TEST(TcpLoss, HeldBytesAreBounded) {
   t.handshake();
   for (int i = 1; i < 200; ++i) t.client(100 * i, 0, std::string(100, 'x'));  // the first never comes
   EXPECT_GT(t.conversation().at[0], 10'000u);
-  EXPECT_GE(t.table.stats().held_limit, 1u);
+  EXPECT_GE(t.table.stats().held_direction_limit, 1u);
   t.end();
   EXPECT_EQ(t.table.stats().lost_bytes, 100u);
 }

@@ -305,6 +305,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))
+WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "behind holes"}  # of every command
 
 
 def run(kparse, words, capture, out):
@@ -339,6 +340,9 @@ def main():
                     wrong += 1
                     print(f"  status {status}, {peak:.0f} of {most} MiB: {err[:300]}")
                     continue
+                if WARNINGS.get(table, "") not in err:
+                    wrong += 1
+                    print(f"  no warning of {table}: {err[:300]}")
                 if words[0] == "report":
                     with open(out, encoding="utf-8") as f:
                         said = {t["name"]: t for t in json.load(f)["seen"]["limits"]}

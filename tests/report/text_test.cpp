@@ -154,10 +154,11 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
   s.stopped = true;
   s.tcp.evicted = 2;
   s.tcp.maybe_old = 4;
-  s.tcp.held_limit = s.tcp.late_bytes = 5;
+  s.tcp.held_limit = 5;
+  s.tcp.held_direction_limit = 1;
   const std::string text = text_of(observer.finish(), s);
   for (const char* part : {"2 TCP conversations, none of them Kafka", "cut off inside a packet at byte 77", "3 packets of dir/node1-1.pcap cut", "stopped",
-                           "\"live connections\" was full", "4 conversations without a SYN", "early 5 times"}) {
+                           "\"live connections\" was full", "4 conversations without a SYN", "5 waits ended at 33,554,432 bytes", "1 wait ended at 16,777,216 bytes"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
 }
@@ -171,9 +172,21 @@ TEST(ReportText, ListsThatWereCutAreSaid) {
     for (std::size_t n = 0; n < row.hosts.limit() + more; ++n) row.hosts.add(std::to_string(n));
   }
   const std::string text = text_of(d, two_files());
-  for (const char* part : {"APIs and versions of a client past the first 4,096, in 2 lists", "hosts of a client past the first 1,024, in 2 lists"})
+  for (const char* part : {"APIs and versions of a client (2 lists cut at 4,096)", "hosts of a client (2 lists cut at 1,024)"})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   EXPECT_EQ(text.find("servers of a client"), std::string::npos) << text;
+}
+
+TEST(ReportText, AllClientsOfAKindOfErrorAreCounted) {
+  ReportData d;
+  for (int n = 0; n < 200; ++n) {
+    ErrorRow& row = d.errors.find_or_add(std::to_string(n % 4))->row;
+    row.partition = n % 4;
+    ++row.count;
+    row.clients.add({false, std::to_string(n)});
+  }
+  const std::string text = text_of(d, two_files());
+  EXPECT_NE(text.find("and 198 more"), std::string::npos) << text;
 }
 
 // What a capture holds must not steer the terminal of who reads the report.

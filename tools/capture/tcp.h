@@ -100,11 +100,9 @@ struct TcpStats {
   /// Conversations that began without a client's SYN after max_closed was passed: they may be late packets of a closed
   /// connection. (A late copy of the SYN itself can't be told from a new one.)
   std::uint64_t maybe_old = 0;
-  std::uint64_t held_limit = 0;     ///< times that a hole was given up because too much waited behind it
+  std::uint64_t held_limit = 0;     ///< times that a hole was given up because max_held was reached
+  std::uint64_t held_direction_limit = 0;  ///< likewise for max_held_direction
   std::uint64_t conversations = 0;
-
-  /// held_limit, where waiting longer might have helped.
-  [[nodiscard]] std::uint64_t given_up_early() const noexcept { return late_bytes > 0 ? held_limit : 0; }
 };
 
 /// Not thread-safe. Memory: about 1 KiB a live connection, plus what is held, both bounded. In-order bytes are passed

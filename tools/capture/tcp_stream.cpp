@@ -188,7 +188,7 @@ void TcpTable::hold(Conn& c, int d, std::uint64_t at, Bytes data, std::uint64_t 
     }
   }
   if (b.bytes > options_.max_held_direction) {
-    ++stats_.held_limit;
+    ++stats_.held_direction_limit;
     while (me.backlog->bytes > options_.max_held_direction / 2 && give_up(c)) drain(c);
   }
   while (held_ > options_.max_held && !holders_.empty()) {  // those go first that have waited longest

@@ -251,8 +251,9 @@ void TcpTable::close(Conn& c, CloseReason reason) {
   while (closed_.size() > options_.max_closed) {
     const Reference r = closed_.front();
     closed_.pop_front();
+    if (r.conn == &c || r.conn->number_ != r.number || !r.conn->closed_) continue;
+    forget(*r.conn);
     forgot_closed_ = true;
-    if (r.conn != &c && r.conn->number_ == r.number && r.conn->closed_) forget(*r.conn);
   }
 }
 

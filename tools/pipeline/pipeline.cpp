@@ -142,8 +142,8 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
   if (s.tcp.maybe_old > 0)
     diagnostics.warning("", "conversations without a SYN that may repeat a connection which closed too long before to be remembered: " +
                                 std::to_string(s.tcp.maybe_old));
-  if (s.tcp.given_up_early() > 0)
-    diagnostics.warning("", "too much waited behind holes in TCP streams: packets that came late count as lost");
+  if (s.tcp.held_limit + s.tcp.held_direction_limit > 0)
+    diagnostics.warning("", "too much waited behind holes in TCP streams: packets that count as lost may only have been late");
   s.unreadable = s.unreadable || secrets.unreadable();
   return s;
 }

@@ -26,7 +26,7 @@ struct FullTable {
     cut,        ///< of names what is beyond `limit` bytes
     list,       ///< of `left_out` lists what is beyond `limit` entries
     forgotten,  ///< `left_out` conversations may be the rest of connections that were no longer among the `limit` closed ones
-    holes,      ///< `left_out` times more than `limit` bytes (half in one direction) waited, and some came too late
+    holes,      ///< `left_out` times missing packets were given up because more than `limit` bytes waited behind them
   };
   std::string name;
   std::uint64_t limit = 0;

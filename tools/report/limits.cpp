@@ -27,7 +27,7 @@ std::vector<FullTable> cut_lists(const Report& r) {
   for (const NamedTopic& t : r.topics) {
     look_at("producers of a topic", t.row.produced.clients);
     look_at("consumers of a topic", t.row.fetched.clients);
-    look_at("partitions of a topic", t.row.partitions);
+    look_at("partition numbers of a topic", t.row.partitions);
   }
   for (const auto* c : r.data.clients.sorted()) {
     look_at("APIs and versions of a client", c->row.calls);
@@ -36,6 +36,7 @@ std::vector<FullTable> cut_lists(const Report& r) {
     look_at("servers of a client", c->row.servers);
   }
   for (const auto* g : r.data.groups.sorted()) {
+    look_at("APIs and versions of a group", g->row.calls);
     look_at("members of a group", g->row.members);
     look_at("clients of a group", g->row.clients);
     look_at("coordinators of a group", g->row.coordinators);
@@ -65,7 +66,8 @@ std::vector<FullTable> limits_reached(const Report& r, const Cluster& cluster) {
   out.push_back({"live connections", most.max_connections, tcp.evicted});
   out.push_back({"connections without data", most.max_silent, tcp.silent_evicted});
   out.push_back({"closed connections", most.max_closed, tcp.maybe_old, Why::forgotten});
-  out.push_back({"bytes behind holes", most.max_held, tcp.given_up_early(), Why::holes});
+  out.push_back({"bytes behind holes", most.max_held, tcp.held_limit, Why::holes});
+  out.push_back({"bytes behind the holes of one direction", most.max_held_direction, tcp.held_direction_limit, Why::holes});
 
   std::ranges::move(cut_lists(r), std::back_inserter(out));
   std::erase_if(out, [](const FullTable& t) { return t.left_out == 0; });
@@ -92,12 +94,12 @@ std::string not_seen(const FullTable& t) {
                          human_bytes(t.limit));
     case Why::cut: return fmt::format("the ends of names of more than {}", human_bytes(t.limit));
     case Why::list:
-      return fmt::format("{} past the first {}, in {}", t.name, human_count(t.limit), plural(t.left_out, "list"));
+      return fmt::format("some {} ({} cut at {})", t.name, plural(t.left_out, "list"), human_count(t.limit));
     case Why::forgotten:
-      return fmt::format("whether {} without a SYN may be counted twice (more than {} had closed before)",
+      return fmt::format("whether {} without a SYN had been counted before (the last {} closed ones are remembered)",
                          plural(t.left_out, "conversation"), human_count(t.limit));
     case Why::holes:
-      return fmt::format("late packets (waiting ended early {}: too much was held behind holes)", plural(t.left_out, "time"));
+      return fmt::format("late packets, if any: {} ended at {} {}", plural(t.left_out, "wait"), human_count(t.limit), t.name);
     case Why::rows: break;
   }
   return fmt::format("the table \"{}\" was full ({}): {} left out", t.name, human_count(t.limit), human_count(t.left_out));

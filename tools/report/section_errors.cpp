@@ -31,7 +31,7 @@ struct Kind {
   std::int16_t api_key = -1, code = 0;
   std::uint64_t count = 0;
   std::vector<std::string> where;   ///< "orders-2", "group x"
-  SmallSet<ClientName> clients{64};
+  absl::btree_set<ClientName> clients;
   const ErrorRow* first = nullptr;
 };
 
@@ -56,7 +56,7 @@ std::vector<Kind> kinds(const Report& r) {
     k.api_key = e.row.api_key;
     k.code = e.row.code;
     k.count += e.row.count;
-    k.clients.merge(e.row.clients);
+    k.clients.insert(e.row.clients.items().begin(), e.row.clients.items().end());
     if (!k.first || earlier(e.row.first, k.first->first)) k.first = &e.row;
     if (std::string place = where(e); !place.empty()) k.where.push_back(std::move(place));
   }
@@ -110,7 +110,7 @@ void text_errors(cli::Output& out, const cli::Painter& paint, const Report& r) {
     const Kind& k = rows[i];
     const std::string_view fine = normal(k.api_key, k.code);
     std::vector<std::string> clients, words;
-    for (const ClientName& c : k.clients.items()) clients.push_back(shown(c));
+    for (const ClientName& c : k.clients) clients.push_back(shown(c));
     if (!k.where.empty()) words.push_back(listed(k.where, 2));
     words.push_back((clients.size() > 1 ? "clients " : "client ") + listed(clients, 2));
     words.push_back("first at " + place(r, k.first->first));
