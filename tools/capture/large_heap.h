@@ -19,7 +19,7 @@ enum class HeapFor : std::uint8_t { buffers, connections };
 /// the C library isn't glibc. For one thread at a time.
 void use_large_heap(HeapFor) noexcept;
 
-/// One heap for all. They allocate in their turns, so they don't contend; with a heap each, as glibc has it, what one has
+/// One heap for all. They allocate mostly in their turns, one at a time; with a heap each, as glibc has it, what one has
 /// freed is of no use to the next.
 void prepare_heap_for_threads() noexcept;
 
