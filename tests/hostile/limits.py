@@ -332,7 +332,7 @@ def main():
                 n, most = full, 1024
             subprocess.run([sys.executable, os.path.abspath(__file__), "--make", make.__name__, str(n), capture], check=True)
             size = os.path.getsize(capture) / 2**20
-            for words in COMMANDS:
+            for words in COMMANDS + ((["decrypt", "-o", os.devnull],) if table in WARNINGS else ()):
                 status, seconds, peak, err = run(kparse, words, capture, out if words[0] == "report" else os.devnull)
                 checked += 1
                 print(f"{make.__name__} {n}, {size:.0f} MiB: {words[0]}: {seconds:.2f} s, {peak:.0f} MiB", flush=True)
@@ -340,9 +340,9 @@ def main():
                     wrong += 1
                     print(f"  status {status}, {peak:.0f} of {most} MiB: {err[:300]}")
                     continue
-                if WARNINGS.get(table, "") not in err:
+                if table in WARNINGS and not any(WARNINGS[table] in line and capture in line for line in err.splitlines()):
                     wrong += 1
-                    print(f"  no warning of {table}: {err[:300]}")
+                    print(f"  no warning of {table} that names the capture: {err[:300]}")
                 if words[0] == "report":
                     with open(out, encoding="utf-8") as f:
                         said = {t["name"]: t for t in json.load(f)["seen"]["limits"]}

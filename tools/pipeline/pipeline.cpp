@@ -139,11 +139,6 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
   if (cluster.names_cut() > 0)
     diagnostics.warning(
         "", "names of more than " + std::to_string(max_name) + " bytes may be cut there; dump has them whole");
-  if (s.tcp.maybe_old > 0)
-    diagnostics.warning("", "conversations without a SYN that may repeat a connection which closed too long before to be remembered: " +
-                                std::to_string(s.tcp.maybe_old));
-  if (s.tcp.held_limit + s.tcp.held_direction_limit > 0)
-    diagnostics.warning("", "too much waited behind holes in TCP streams: packets that count as lost may only have been late");
   s.unreadable = s.unreadable || secrets.unreadable();
   return s;
 }

@@ -23,6 +23,18 @@ void tell(const capture::FileInfo& f, Diagnostics& diagnostics) {
   }
 }
 
+/// Several captures are one observation: a limit that they reach together is of none of them.
+void tell_limits(const Summary& s, Diagnostics& diagnostics) {
+  const std::string file = s.inputs.size() == 1 ? s.inputs[0].name : "";
+  if (s.tcp.maybe_old > 0)
+    diagnostics.warning(file,
+                        "conversations without a SYN that may repeat a connection which closed too long before to be "
+                        "remembered: " + std::to_string(s.tcp.maybe_old));
+  if (s.tcp.held_limit + s.tcp.held_direction_limit > 0)
+    diagnostics.warning(
+        file, "too much waited behind holes in TCP streams: packets that count as lost may only have been late");
+}
+
 }  // namespace
 
 unsigned threads_of(const CommonOptions& options) {
@@ -83,6 +95,7 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
     s.unreadable = s.unreadable || !f.error.empty();
     if (loud) tell(f, diagnostics);
   }
+  if (loud) tell_limits(s, diagnostics);
   return s;
 }
 
