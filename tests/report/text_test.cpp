@@ -189,6 +189,32 @@ TEST(ReportText, AllClientsOfAKindOfErrorAreCounted) {
   EXPECT_NE(text.find("and 198 more"), std::string::npos) << text;
 }
 
+TEST(ReportText, NoExactNumberIsGivenOfAListThatWasCut) {
+  ReportData d;
+  TopicRow& topic = d.topics.find_or_add("t")->row;
+  topic.topic.name = "t";
+  topic.produced.batches = topic.fetched.batches = topic.mentions = 1;
+  ErrorRow& error = d.errors.find_or_add("e")->row;
+  GroupRow& group = d.groups.find_or_add("g")->row;
+  group.calls.add(0);
+  ClientRow& client = d.clients.find_or_add("c")->row;
+  for (int n = 0; n < 2000; ++n) {
+    const std::string name = std::to_string(n);
+    topic.produced.clients.add({{false, name}, "one host"});
+    topic.fetched.clients.add({{false, "reader"}, name});
+    ++error.count;
+    error.clients.add({false, name});
+    group.clients.add({{false, name}, "one host"});
+    group.coordinators.add(name);
+    client.hosts.add(name);
+    client.proxied.add(name);
+  }
+  const std::string text = text_of(d, two_files());
+  for (const char* part : {"at least 253 more", "reader and perhaps more", "at least 62 more", "at least 254 more",
+                           "at least 63 more", "at least 1,023 more", "at least 255 more"})
+    EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
+}
+
 // What a capture holds must not steer the terminal of who reads the report.
 TEST(ReportText, EscapesFromTheCaptureAreHarmless) {
   ReportObserver observer({});

@@ -57,7 +57,8 @@ std::string hosts_shown(const ClientRow& c) {
   std::vector<std::string> names, behind;
   for (const std::string& h : c.hosts.items()) names.push_back(shown(h));
   for (const std::string& h : c.proxied.items()) behind.push_back(shown(h));
-  return behind.empty() ? listed(names, 1) : fmt::format("{} through {}", listed(behind, 1), listed(names, 1));
+  const std::string hosts = listed(names, 1, c.hosts.cut());
+  return behind.empty() ? hosts : fmt::format("{} through {}", listed(behind, 1, c.proxied.cut()), hosts);
 }
 
 std::vector<const ClientRow*> rows_of(const ClientTable& table) {

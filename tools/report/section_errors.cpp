@@ -32,6 +32,7 @@ struct Kind {
   std::uint64_t count = 0;
   std::vector<std::string> where;   ///< "orders-2", "group x"
   absl::btree_set<ClientName> clients;
+  bool clients_cut = false;
   const ErrorRow* first = nullptr;
 };
 
@@ -57,6 +58,7 @@ std::vector<Kind> kinds(const Report& r) {
     k.code = e.row.code;
     k.count += e.row.count;
     k.clients.insert(e.row.clients.items().begin(), e.row.clients.items().end());
+    k.clients_cut = k.clients_cut || e.row.clients.cut();
     if (!k.first || earlier(e.row.first, k.first->first)) k.first = &e.row;
     if (std::string place = where(e); !place.empty()) k.where.push_back(std::move(place));
   }
@@ -112,7 +114,7 @@ void text_errors(cli::Output& out, const cli::Painter& paint, const Report& r) {
     std::vector<std::string> clients, words;
     for (const ClientName& c : k.clients) clients.push_back(shown(c));
     if (!k.where.empty()) words.push_back(listed(k.where, 2));
-    words.push_back((clients.size() > 1 ? "clients " : "client ") + listed(clients, 2));
+    words.push_back((clients.size() > 1 ? "clients " : "client ") + listed(clients, 2, k.clients_cut));
     words.push_back("first at " + place(r, k.first->first));
     if (!fine.empty()) words.push_back(paint(Style::dim, fine));
     const std::string label = paint(fine.empty() ? Style::red : Style::plain, fmt::format("{:<{}}", code_name(k.code), name_width)) +

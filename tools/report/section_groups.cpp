@@ -77,8 +77,9 @@ void text_groups(cli::Output& out, const cli::Painter& paint, const Report& r) {
     std::uint64_t joined = 0;
     for (const std::int16_t key : joins) joined += calls_of(g, key);
     table.row({g.group.empty() ? "\"\"" : shown(g.group), human_count(g.calls.total()), brief_count(joined), brief_count(calls_of(g, offset_commit)),
-               brief_count(g.errors), brief_count(g.members.items().size()) + (g.members.cut() ? "+" : ""), listed(clients, 2),
-               coordinators.empty() ? std::string(none) : listed(coordinators, 1)});
+               brief_count(g.errors), brief_count(g.members.items().size()) + (g.members.cut() ? "+" : ""),
+               listed(clients, 2, g.clients.cut()),
+               coordinators.empty() ? std::string(none) : listed(coordinators, 1, g.coordinators.cut())});
   }
   out.write('\n');
   table.print(out, paint, 0);

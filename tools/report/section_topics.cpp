@@ -79,7 +79,7 @@ std::string who(const ClientSet& clients) {
     std::string name = shown(client);
     if (names.empty() || names.back() != name) names.push_back(std::move(name));
   }
-  return listed(names, 3);
+  return listed(names, 3, clients.cut());
 }
 
 }  // namespace

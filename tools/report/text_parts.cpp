@@ -93,12 +93,12 @@ std::string shown(std::string_view name, std::size_t width) {
   return cut ? text + "…" : text;
 }
 
-std::string listed(const std::vector<std::string>& items, std::size_t limit) {
+std::string listed(const std::vector<std::string>& items, std::size_t limit, bool cut) {
   std::string out;
   const std::size_t n = items.size() > limit ? limit : items.size();
   for (std::size_t i = 0; i < n; ++i) out += (i > 0 ? ", " : "") + items[i];
-  if (items.size() > n) out += fmt::format(" and {} more", human_count(items.size() - n));
-  return out;
+  if (items.size() > n) return fmt::format("{} and {}{} more", out, cut ? "at least " : "", human_count(items.size() - n));
+  return cut ? out + " and perhaps more" : out;
 }
 
 void flow(cli::Output& out, std::size_t indent, std::string_view label, const std::vector<std::string>& words) {

@@ -50,8 +50,8 @@ void and_more(cli::Output&, const cli::Painter&, std::size_t shown, std::size_t 
 /// Any name from the capture, harmless to a terminal, at most `width` columns.
 [[nodiscard]] std::string shown(std::string_view name, std::size_t width = 60);
 
-/// "a, b, c and 4 more", at most `limit` of them.
-[[nodiscard]] std::string listed(const std::vector<std::string>& items, std::size_t limit);
+/// "a, b, c and 4 more", at most `limit` of them. `cut`: the items are of a list that didn't keep all.
+[[nodiscard]] std::string listed(const std::vector<std::string>& items, std::size_t limit, bool cut = false);
 
 /// Writes `words` after `label`, separated by " · ", in lines of at most 110 columns that begin under one another.
 void flow(cli::Output&, std::size_t indent, std::string_view label, const std::vector<std::string>& words);
