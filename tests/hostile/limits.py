@@ -256,10 +256,10 @@ def growing_records(n):
     return c
 
 
-def behind_holes(n):
-    """Eight connections go on sending, unacknowledged, after a packet that comes last of all."""
+def behind_holes(n, senders=8):
+    """Connections go on sending, unacknowledged, after a packet that comes last of all."""
     c = Capture()
-    all_ = [Connection(c, i).open().say(0, request(18, 0, 0)).say(1, answer(0, API_VERSIONS)) for i in range(8)]
+    all_ = [Connection(c, i).open().say(0, request(18, 0, 0)).say(1, answer(0, API_VERSIONS)) for i in range(senders)]
     for t in all_:
         t.say(0, request(18, 0, 1))
     late, c.packets = c.packets[-len(all_):], c.packets[:-len(all_)]
@@ -269,6 +269,10 @@ def behind_holes(n):
     for p in late:
         c.add(p.data)
     return c
+
+
+def behind_one_hole(n):
+    return behind_holes(n, senders=1)
 
 
 def bomb(n):
@@ -302,10 +306,13 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (wide_request, 150_000, 128, 500_000, None),
          (growing_records, 66_000_000, 112, 66_000_000, None),
          (behind_holes, 80_000_000, 64, 80_000_000, "bytes behind holes"),
+         (behind_one_hole, 20_000_000, 64, 20_000_000, "bytes behind the holes of one direction"),
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))
-WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "behind holes"}  # of every command
+WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "behind holes",
+            "bytes behind the holes of one direction": "behind holes"}  # of every command, once
+WRITERS = (["decrypt", "-o", os.devnull], ["extract", "--from", "1", "-o", os.devnull])  # tried for these warnings only
 
 
 def run(kparse, words, capture, out):
@@ -332,7 +339,7 @@ def main():
                 n, most = full, 1024
             subprocess.run([sys.executable, os.path.abspath(__file__), "--make", make.__name__, str(n), capture], check=True)
             size = os.path.getsize(capture) / 2**20
-            for words in COMMANDS + ((["decrypt", "-o", os.devnull],) if table in WARNINGS else ()):
+            for words in COMMANDS + (WRITERS if table in WARNINGS else ()):
                 status, seconds, peak, err = run(kparse, words, capture, out if words[0] == "report" else os.devnull)
                 checked += 1
                 print(f"{make.__name__} {n}, {size:.0f} MiB: {words[0]}: {seconds:.2f} s, {peak:.0f} MiB", flush=True)
@@ -340,9 +347,9 @@ def main():
                     wrong += 1
                     print(f"  status {status}, {peak:.0f} of {most} MiB: {err[:300]}")
                     continue
-                if table in WARNINGS and not any(WARNINGS[table] in line and capture in line for line in err.splitlines()):
+                if table in WARNINGS and [capture in line for line in err.splitlines() if WARNINGS[table] in line] != [True]:
                     wrong += 1
-                    print(f"  no warning of {table} that names the capture: {err[:300]}")
+                    print(f"  not one warning of {table}, with the name of the capture: {err[:300]}")
                 if words[0] == "report":
                     with open(out, encoding="utf-8") as f:
                         said = {t["name"]: t for t in json.load(f)["seen"]["limits"]}
