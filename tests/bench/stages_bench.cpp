@@ -31,7 +31,7 @@ void count(benchmark::State& state, const char* what, std::uint64_t counted, std
     state.SkipWithError("a wrong count");
   state.counters[what] = benchmark::Counter(static_cast<double>(counted), benchmark::Counter::kIsRate);
 }
-constexpr std::uint64_t sample_packets = 114, sample_frames = 46, sample_records = 240;
+constexpr std::uint64_t sample_packets = 114, sample_stream_bytes = 29495, sample_frames = 46, sample_records = 240;
 
 std::int64_t size_of(const capture::Timeline& t) {
   std::uint64_t all = 0;
@@ -69,8 +69,16 @@ void run(benchmark::State& state, Make make) {
   state.SetBytesProcessed(bytes);
 }
 
+struct BytesOnly final : capture::StreamHandler {
+  explicit BytesOnly(std::uint64_t& b) : bytes(b) {}
+  void on_data(capture::Conn&, int, std::uint64_t, Bytes b, const Stamp&, const Stamp&) override { bytes += b.size(); }
+  std::uint64_t& bytes;
+};
+
 void reassemble(benchmark::State& state) {
-  run(state, [] { return std::make_unique<capture::StreamHandler>(); });
+  std::uint64_t bytes = 0;
+  run(state, [&] { return std::make_unique<BytesOnly>(bytes); });
+  count(state, "stream_bytes", bytes, sample_stream_bytes);
 }
 BENCHMARK(reassemble);
 
@@ -155,10 +163,17 @@ struct Events final : ConnectionHandler {
   Interpreter interpreter;
 };
 
+struct Decoded final : Observer {
+  void end_request(const ConversationInfo&, const Request&, const Error& e) override { frames += !e; }
+  void end_response(const ConversationInfo&, const Response&, const Error& e) override { frames += !e; }
+  std::uint64_t frames = 0;
+};
+
 void walk(benchmark::State& state) {
-  Observer nobody;
-  Events::Shared shared{nobody};
+  Decoded observer;
+  Events::Shared shared{observer};
   run(state, [&] { return std::make_unique<Streams<Events>>(shared); });
+  count(state, "frames", observer.frames, sample_frames);
 }
 BENCHMARK(walk);
 
@@ -199,6 +214,7 @@ void report_and_events(benchmark::State& state) {
   Tee both({&report, &all});
   Events::Shared shared{both};
   run(state, [&] { return std::make_unique<Streams<Events>>(shared); });
+  count(state, "records", report.finish().seen.records, sample_records);
 }
 BENCHMARK(report_and_events)->Name("report+events");
 
