@@ -256,6 +256,9 @@ def growing_records(n):
     return c
 
 
+PRODUCE_50_KB = struct.pack(">hhi", -1, 0, 1000) + array([string(b"t") + array([bytes(4) + frame(batch(record(b"v" * 50_000)))])])
+
+
 def behind_holes(n, senders=8):
     """Connections go on sending, unacknowledged, after a packet that comes last of all."""
     c = Capture()
@@ -263,16 +266,24 @@ def behind_holes(n, senders=8):
     for t in all_:
         t.say(0, request(18, 0, 1))
     late, c.packets = c.packets[-len(all_):], c.packets[:-len(all_)]
-    body = struct.pack(">hhi", -1, 0, 1000) + array([string(b"t") + array([bytes(4) + frame(batch(record(b"v" * 50_000)))])])
     for i in range(n // 50_000):
-        all_[i % len(all_)].say(0, request(0, 3, 2 + i, b"c", body))
+        all_[i % len(all_)].say(0, request(0, 3, 2 + i, b"c", PRODUCE_50_KB))
     for p in late:
         c.add(p.data)
     return c
 
 
 def behind_one_hole(n):
-    return behind_holes(n, senders=1)
+    """Another connection has a cut packet, acknowledged: a hole only in what extract writes, and no cause to warn again."""
+    c = behind_holes(n, senders=1)
+    t = Connection(c, 1).open().say(0, request(18, 0, 0)).say(1, answer(0, API_VERSIONS))
+    for i in range(n // 50_000):
+        t.say(0, request(0, 3, 1 + i, b"c", PRODUCE_50_KB))
+        if i == 0:
+            p = c.packets[-1]
+            c.packets[-1] = Packet(p.time_ns, p.data[:1000], p.wire)
+        t.packet(1, ACK)
+    return c
 
 
 def bomb(n):

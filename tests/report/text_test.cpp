@@ -194,6 +194,7 @@ TEST(ReportText, NoExactNumberIsGivenOfAListThatWasCut) {
   TopicRow& topic = d.topics.find_or_add("t")->row;
   topic.topic.name = "t";
   topic.produced.batches = topic.fetched.batches = topic.mentions = 1;
+  for (const int partition : {0, 1, 40000, 40001}) topic.partitions.add(partition);
   ErrorRow& error = d.errors.find_or_add("e")->row;
   GroupRow& group = d.groups.find_or_add("g")->row;
   group.calls.add(0);
@@ -211,7 +212,7 @@ TEST(ReportText, NoExactNumberIsGivenOfAListThatWasCut) {
   }
   const std::string text = text_of(d, two_files());
   for (const char* part : {"at least 253 more", "reader and perhaps more", "at least 62 more", "at least 254 more",
-                           "at least 63 more", "at least 1,023 more", "at least 255 more"})
+                           "at least 63 more", "at least 1,023 more", "at least 255 more", " 3+ "})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
 }
 

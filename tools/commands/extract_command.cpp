@@ -239,11 +239,10 @@ class ExtractCommand final : public Command {
     PrintTaker taken;
     Cluster cluster;
     CommonOptions plain;
-    plain.quiet = true;
+    plain.captures = {copy.name()};
+    plain.quiet = context.options.quiet;
     plain.progress = When::never;
-    Diagnostics of_copy;  // its warnings would name a file that the user never sees
-    of_copy.set_quiet(true);
-    (void)run_pipeline(plain, {copy.name()}, cluster, taken, Names::at_the_end, of_copy);
+    (void)run_quietly(context, plain, cluster, taken);
     const std::uint64_t wrong = differing(copier.prints(), taken.prints());
     if (wrong == 0) return status_done;
     context.diagnostics.error("", fmt::format("{} frame{} of the result {} read as in the capture", human_count(wrong),

@@ -175,7 +175,8 @@ void text_topics(cli::Output& out, const cli::Painter& paint, const Report& r) {
       const Histogram& h = row.record_bytes;
       return h.count() == 0 ? std::string(none) : human_bytes(static_cast<std::uint64_t>(percent == 100 ? h.max() : h.percentile(percent)));
     };
-    table.row({name, brief_count(row.partitions.count()), brief_count(row.produced.records), brief_count(row.fetched.records),
+    table.row({name, brief_count(row.partitions.count()) + (row.partitions.cut() ? "+" : ""),
+               brief_count(row.produced.records), brief_count(row.fetched.records),
                bytes_or_none(row.produced.bytes + row.fetched.bytes), codecs_shown(row), size(50), size(99), size(100),
                row.records_per_batch.count() == 0 ? std::string(none) : fmt::format("{:.1f}", row.records_per_batch.mean())});
     std::vector<std::string> words;
