@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+// From TCP streams to Kafka events: one Dialog for each connection.
+#pragma once
+
+#include <memory>
+
+#include "capture/tcp.h"
+#include "kparse/cluster.h"
+#include "kparse/events.h"
+#include "pipeline/options.h"
+#include "pipeline/tls_gate.h"
+
+namespace kparse::cli {
+
+/// A stream handler that emits the events of all connections to `observer`. The arguments must outlive it. `last`: see
+/// CommonOptions::last_reading.
+[[nodiscard]] std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions&, TlsShared&, Cluster&,
+                                                                   Observer& observer, bool last);
+
+}  // namespace kparse::cli
