@@ -11,6 +11,9 @@ Status 77: valgrind isn't there, or the build isn't the optimised one that the b
 import collections, json, os, re, shutil, struct, subprocess, sys, tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.join(HERE, '..', 'hostile'))
+from packets import renumbered  # noqa: E402
+
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
 BUDGET = os.path.join(HERE, 'instructions.json')
 NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
@@ -55,9 +58,10 @@ def instructions(command, environment):
 
 
 def repeated(data, times):
-    """The capture so many times, one after the other: later clocks, other ports of the clients. Ethernet or raw IP."""
+    """The capture so many times, one after the other: later clocks, other client ports and sequence numbers. Ethernet or raw IP."""
     order = '<' if data[:4] in (b'\xd4\xc3\xb2\xa1', b'\x4d\x3c\xb2\xa1') else '>'
-    ip_at = {1: 14, 101: 0}[struct.unpack(order + 'I', data[20:24])[0] & 0xffff]
+    link = struct.unpack(order + 'I', data[20:24])[0] & 0xffff
+    ip_at = {1: 14, 101: 0}[link]
     out = [data[:24]]
     for n in range(times):
         at = 24
@@ -71,7 +75,7 @@ def repeated(data, times):
                 port = int.from_bytes(packet[where:where + 2], 'big')
                 if port > 20000:
                     packet[where:where + 2] = (20001 + (port - 20001 + n * 997) % 45000).to_bytes(2, 'big')
-            out += [struct.pack(order + '4I', seconds + n * 3600, fraction, size, wire), bytes(packet)]
+            out += [struct.pack(order + '4I', seconds + n * 3600, fraction, size, wire), renumbered(link, packet, n)]
     return b''.join(out)
 
 

@@ -64,7 +64,8 @@ TEST(Capture, LooksAheadAmongManyConnections) {
   const Pcapng ng;
   Raw files[] = {pcap_header(), ng.section() + ng.interface(1)};
   for (std::uint32_t n = 0; n < 2 * rounds * connections; ++n) {  // twice: the ports are used again
-    const std::uint32_t round = n / connections % rounds, isn = n < rounds * connections ? 0 : 1u << 30;
+    const std::uint32_t round = n / connections % rounds;
+    const std::uint32_t isn = (1 + n % connections) * 1'000'003 + (n < rounds * connections ? 0 : 1u << 30);
     const auto port = static_cast<std::uint16_t>(20000 + n % connections);
     const Raw t =
         round == 0 ? tcp({.from = port, .seq = isn, .flags = 2}) : tcp({.from = port, .seq = isn + round}, u8(port));

@@ -74,12 +74,14 @@ class Talk {
   std::uint32_t id = 1;   // IP identification; 0: none
 
   Talk& client(std::int64_t seq, std::int64_t ack, const std::string& s = "", std::uint8_t flags = A) {
-    return send(0, client_isn + 1 + static_cast<std::uint32_t>(seq), server_isn + 1 + static_cast<std::uint32_t>(ack),
-                s, flags);
+    return send(0, absolute(client_isn, seq), absolute(server_isn, ack), s, flags);
   }
   Talk& server(std::int64_t seq, std::int64_t ack, const std::string& s = "", std::uint8_t flags = A) {
-    return send(1, server_isn + 1 + static_cast<std::uint32_t>(seq), client_isn + 1 + static_cast<std::uint32_t>(ack),
-                s, flags);
+    return send(1, absolute(server_isn, seq), absolute(client_isn, ack), s, flags);
+  }
+  /// Every port but the default one shifts both ISNs: connections with equal numbers would be NAT copies of each other.
+  [[nodiscard]] std::uint32_t absolute(std::uint32_t isn, std::int64_t relative) const {
+    return isn + 1 + static_cast<std::uint32_t>(relative) + (port - 40000u) * 0x9e3779b1u;
   }
   Talk& handshake() { return client(-1, -1, "", S).server(-1, 0, "", S | A).client(0, 0); }
   /// So many packets that tell nothing new.

@@ -1,7 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Small captures for the tests, byte by byte."""
+import os
 import random
 import struct
+import sys
+
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'hostile'))
+from packets import ETHERNET, renumbered  # noqa: E402
 
 
 class Pcap:
@@ -85,7 +90,7 @@ LINK_HEADERS = {1: 14, 101: 0, 113: 16, 276: 20}
 
 def damage(paths, out, seed, copies):
     """Writes copies of classic captures with flipped bytes and cut packets into one capture, each copy with client ports
-    of its own. Returns how many there are."""
+    and sequence numbers of its own. Returns how many there are."""
     rng = random.Random(seed)
     written = 0
     with open(out, 'wb') as f:
@@ -107,7 +112,7 @@ def damaged_copy(data, f, rng, number):
     rate = rng.choice((0.002, 0.02, 0.2))
     while at + 16 <= len(data):
         seconds, fraction, captured, wire = struct.unpack('<IIII', data[at:at + 16])
-        packet = bytearray(data[at + 16:at + 16 + captured])
+        packet = bytearray(renumbered(ETHERNET, data[at + 16:at + 16 + captured], number))
         at += 16 + captured
         if packet[12:14] != b'\x08\0' or len(packet) < 54:
             continue

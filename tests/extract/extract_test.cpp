@@ -2,10 +2,12 @@
 // What is selected, and what comes with it.
 #include <gtest/gtest.h>
 
+#include <set>
 #include <string>
 
 #include "../cli/captures.h"
 #include "../cli/process.h"
+#include "capture/source.h"
 
 namespace kparse::test {
 namespace {
@@ -121,6 +123,20 @@ connections:
 )");
   ASSERT_EQ(run({"craft", (folder / "s.yaml").string(), in}).status, 0);
   EXPECT_EQ(extract({"--from", "0"}), "ApiVersions? ApiVersions! Metadata? Metadata!");
+}
+// RFC 9293, 3.4.1: each end of each connection chooses its own initial sequence number.
+TEST_F(Extracted, InitialSequenceNumbersDifferBetweenFiles) {
+  constexpr std::size_t ipv4_header = 20, sequence = ipv4_header + 4, flags = ipv4_header + 13;
+  constexpr std::uint8_t syn = 2;
+  std::set<std::uint32_t> numbers;
+  for (const char* connection : {"0", "1"}) {
+    extract({"--conversation", connection, "--redact"});
+    capture::Source source(out, 0);
+    ASSERT_TRUE(source.open());
+    for (capture::Packet p; source.next(p);)
+      if ((p.data[flags] & syn) != 0) numbers.insert(load_be<std::uint32_t>(p.data.data() + sequence));
+  }
+  EXPECT_EQ(numbers.size(), 4u);
 }
 TEST_F(Extracted, NothingThere) {
   EXPECT_NE(extract({"--packet", "1"}, 1).find("no Kafka frame is there"), std::string::npos);

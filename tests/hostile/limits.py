@@ -16,7 +16,7 @@ import tempfile
 import time
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, write_pcap  # noqa: E402
+from packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, sequence_shift, write_pcap  # noqa: E402
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
 COMMANDS = (["report", "--threads", "2", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
@@ -60,7 +60,7 @@ class Capture:
 
 class Connection:
     def __init__(self, capture, number):
-        self.capture, self.seq = capture, [1000, 5000]
+        self.capture, self.seq = capture, [sequence_shift(2 * number + 1), sequence_shift(2 * number + 2)]
         self.ends = (CLIENT + 1 + number // 50000, 10000 + number % 50000), (SERVER, PORT)
 
     def packet(self, side, flags, payload=b""):

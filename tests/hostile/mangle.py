@@ -227,9 +227,14 @@ def midstream(pieces, conns, rng):
 
 def wrap(pieces, conns, rng):
     """Sequence numbers pass 2^32 inside the streams."""
+    taken = set()  # connections with equal sequence numbers would be NAT copies of each other
     for c in conns:
         for side in (0, 1):
-            c.isn[side] = (2**32 - 1 - rng.randrange(1, max(2, len(c.streams[side])))) % 2**32
+            isn = 2**32 - 1 - rng.randrange(1, max(2, len(c.streams[side])))
+            while isn in taken:
+                isn -= 1
+            taken.add(isn)
+            c.isn[side] = isn
     return pieces
 
 

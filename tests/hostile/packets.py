@@ -4,6 +4,7 @@ import struct
 from dataclasses import dataclass, replace  # noqa: F401: replace is for those who import this
 
 FIN, SYN, RST, PSH, ACK = 1, 2, 4, 8, 16
+OPTION_END, OPTION_NOP, OPTION_SACK = 0, 1, 5
 ETHERNET, RAW, NULL, COOKED, COOKED2 = 1, 101, 0, 113, 276
 
 
@@ -78,6 +79,43 @@ def segment_of(link, p):
     payload = tcp + (offset >> 4) * 4
     wire = at + total - payload
     return Segment((source, sport), (target, dport), seq, ack, flags, at, tcp, payload, min(len(d), payload + max(wire, 0)), max(wire, 0))
+
+
+def sequence_shift(number):
+    """What connection or copy `number` adds to its sequence numbers: 0 for the first, and different for every other.
+
+    Connections with equal sequence numbers and payloads are one connection seen on both sides of NAT.
+    """
+    return number * 0x9e3779b1 % 2**32  # an odd factor, so no two numbers give the same shift
+
+
+def renumbered(link, data, copy):
+    """The packet as it is in copy number `copy` of its connection, with sequence numbers and IP ids of its own.
+
+    Checksums are not updated. A packet that is not TCP is returned unchanged.
+    """
+    s = segment_of(link, Packet(0, data, len(data)))
+    if s is None:
+        return bytes(data)
+    out = bytearray(data)
+
+    def shift(at, size):
+        value = int.from_bytes(out[at:at + size], "big") + sequence_shift(copy)
+        out[at:at + size] = (value % 256**size).to_bytes(size, "big")
+
+    if out[s.start] >> 4 == 4:
+        shift(s.start + 4, 2)
+    shift(s.tcp + 4, 4)
+    if s.flags & ACK:
+        shift(s.tcp + 8, 4)
+    at, end = s.tcp + 20, min(s.payload, len(out))
+    while at + 1 < end and out[at] != OPTION_END:
+        length = 1 if out[at] == OPTION_NOP else max(out[at + 1], 2)
+        if out[at] == OPTION_SACK:
+            for edge in range(at + 2, min(at + length, end) - 3, 4):
+                shift(edge, 4)
+        at += length
+    return bytes(out)
 
 
 def ethernet(source, target, sport, dport, seq, ack, flags, payload=b"", options=b""):

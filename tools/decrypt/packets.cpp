@@ -2,14 +2,24 @@
 #include "decrypt/packets.h"
 
 #include <algorithm>
+#include <string>
 
 #include "capture/segment_writer.h"
+#include "kparse/crc.h"
 
 namespace kparse::cli {
 namespace {
 
 constexpr std::uint8_t fin = 1, syn = 2, psh = 8, ack = 16;
 constexpr std::size_t most = 32u << 10;
+
+/// Differs between directions, between connections that reuse their ports, and between files that are later read
+/// together. Connections with equal sequence numbers would be taken for copies of one connection on both sides of NAT.
+std::uint32_t initial_sequence_number(const capture::Endpoint& from, const capture::Endpoint& to, std::int64_t time_ns,
+                                      std::uint32_t connection) {
+  const std::string identity = from.text() + to.text() + std::to_string(time_ns) + ' ' + std::to_string(connection);
+  return crc32c({reinterpret_cast<const std::uint8_t*>(identity.data()), identity.size()});
+}
 
 }  // namespace
 
@@ -43,9 +53,10 @@ void PacketWriter::flush() {
 
 void PacketWriter::begin(const OpenedConnection& c, Stamp at) {
   flush();
-  // Where addresses and ports come again, a SYN of the same number would be the one before sent again.
   Sides& sides = sides_[c.number];
-  sides.client.next = sides.server.next = begun_++ * 0x9e3779b1u;
+  sides.client.next = initial_sequence_number(c.client, c.server, at.time_ns, begun_);
+  sides.server.next = initial_sequence_number(c.server, c.client, at.time_ns, begun_);
+  ++begun_;
   signal(c, true, syn, at.time_ns);
   signal(c, false, syn | ack, at.time_ns);
   signal(c, true, ack, at.time_ns);
