@@ -29,7 +29,8 @@ void capture_file(Bytes input) {
 
 /// A byte chooses the link type, then come packets: milliseconds, bytes more on the wire, a length, the bytes.
 void packets(Bytes input) {
-  constexpr std::uint16_t links[] = {1, 113, 276, 0, 101, 9, 50, 51, 104, 228, 229, 12, 108, 105};
+  constexpr std::uint16_t links[] = {1, 113, 276, 0, 101, 9, 50, 51, 104, 228, 229, 12, 108, 105,
+                                     127, 149, 258, 192, 239, 242, 166, 204, 147};
   Input in(input);
   Tiles tiles;
   capture::Decoder decoder;

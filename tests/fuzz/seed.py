@@ -15,9 +15,13 @@ import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, "..", "hostile"))
+sys.path.insert(0, os.path.join(HERE, "..", "capture"))
+from encapsulations import LINK_TYPES, NESTED, NOT_READ  # noqa: E402
 from packets import read_pcap, segment_of  # noqa: E402
 
 MOST = 4000     # bytes of an input
+# As in packets() of captures.cpp.
+LINKS = [1, 113, 276, 0, 101, 9, 50, 51, 104, 228, 229, 12, 108, 105, 127, 149, 258, 192, 239, 242, 166, 204, 147]
 rng = random.Random(1)
 
 
@@ -87,6 +91,16 @@ def messages(shared, out):
                 out.add(target, bytes([rng.randrange(4) << 2 | rng.choice((0, 0, 0, 1))]) + step)
 
 
+def packet_input(link, data):
+    return bytes([LINKS.index(link)]) + b"\0\0" + u16(len(data)) + data
+
+
+def encapsulated(out):
+    syn = bytes.fromhex("45000028 00010000 40060000 0a000001 0a000002 9c402384 000003e8 00000000 5002ffff 00000000")
+    for link, wrap in (LINK_TYPES | NESTED | NOT_READ).values():
+        out.add("packets", packet_input(link, wrap(syn)))
+
+
 def talks(shared, out):
     for path in sorted(glob.glob(os.path.join(shared, "captures", "*", "*.pcap")) + glob.glob(os.path.join(shared, "captures", "real", "*", "*.pcap"))):
         capture = read_pcap(path)
@@ -95,9 +109,8 @@ def talks(shared, out):
         link, packets = capture
         for p in packets[:40]:
             if len(p.data) < 500 and rng.random() < 0.1:
-                links = [1, 113, 276, 0, 101, 9, 50, 51, 104, 228, 229, 12, 108, 105]
-                if link in links:
-                    out.add("packets", bytes([links.index(link)]) + b"\0\0" + u16(len(p.data)) + p.data)
+                if link in LINKS:
+                    out.add("packets", packet_input(link, p.data))
         if os.path.getsize(path) < 20000:
             with open(path, "rb") as f:
                 out.add("capture_file", f.read()[:MOST])
@@ -161,6 +174,7 @@ def main():
     shared, out = sys.argv[1], Out(sys.argv[2])
     messages(shared, out)
     talks(shared, out)
+    encapsulated(out)
     records(shared, out)
     texts(out)
     print(f"{out.n} inputs")

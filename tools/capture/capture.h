@@ -43,6 +43,7 @@ class Capture {
   [[nodiscard]] const TcpStats& tcp_stats() const noexcept { return tcp_.stats(); }
   /// `incomplete()` are datagrams of which fragments are missing, `given_up()` those that the full table dropped.
   [[nodiscard]] const Fragments& fragments() const noexcept { return decoder_.fragments(); }
+  [[nodiscard]] const UnreadPackets& unread() const noexcept { return decoder_.unread(); }
   [[nodiscard]] const Timeline& timeline() const noexcept { return timeline_; }
   [[nodiscard]] Timeline& timeline() noexcept { return timeline_; }
 

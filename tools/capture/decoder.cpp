@@ -1,15 +1,28 @@
 // SPDX-License-Identifier: MIT
 #include "capture/decoder.h"
 
+#include "capture/pseudo_header.h"
+
 namespace kparse::capture {
 
 Decoded Decoder::decode(const Packet& p, Segment& out) {
   out_ = &out;
-  if (plain_tcp(p)) return Decoded::tcp;
+  return plain_tcp(p) ? Decoded::tcp : any_packet(p);
+}
+
+Decoded Decoder::any_packet(const Packet& p) {
   time_ns_ = p.stamp.time_ns;
   depth_ = 0;
   whole_used_ = 0;
-  return link({p.data, p.wire_length}, p.link_type);
+  Packet inner = p;
+  const Unwrapped found = remove_pseudo_headers(inner);
+  if (found != Unwrapped::packet) return found == Unwrapped::no_packet ? Decoded::other : Decoded::undecodable;
+  return link({inner.data, inner.wire_length}, inner.link_type);
+}
+
+Decoded Decoder::unread(Encapsulation what) {
+  ++unread_[what];
+  return what.kind == Encapsulation::Kind::link_type ? Decoded::undecodable : Decoded::other;
 }
 
 /// False: fewer than n bytes are present.
@@ -23,15 +36,12 @@ bool Decoder::drop(Span& s, std::size_t n) noexcept {
 Decoded Decoder::link(Span s, std::uint16_t link_type) {
   const Bytes b = s.data;
   switch (link_type) {
-    case 1:
-      return ethernet(s);
-    case 0:      // BSD loopback: address family in the byte order of the writer
-    case 108: {  // the same, big-endian
-      if (!drop(s, 4)) return Decoded::undecodable;
-      const std::uint32_t family = b[0] != 0 || b[1] != 0 ? b[0] | b[1] << 8 : b[3] | b[2] << 8;
-      // 2 = IPv4; IPv6 is 10 on Linux, 24, 28 or 30 on BSDs
-      return family == 2 || family == 10 || family == 24 || family == 28 || family == 30 ? ip(s) : Decoded::other;
-    }
+    case 1:  // Windows pktmon labels the frames of a Wi-Fi adapter as Ethernet.
+      return is_plain_wifi(b) ? wifi(s, false) : ethernet(s);
+    case 105:
+      return wifi(s, false);
+    case 127:
+      return radiotap(s);
     case 12:
     case 14:
     case 101:
@@ -42,9 +52,8 @@ Decoded Decoder::link(Span s, std::uint16_t link_type) {
       return drop(s, 16) ? ether_type(u16(b, 14), s) : Decoded::undecodable;
     case 276:
       return drop(s, 20) ? ether_type(u16(b, 0), s) : Decoded::undecodable;
-    case 166:
-    case 204:  // a direction byte goes before
-      return drop(s, 1) ? ppp(s) : Decoded::undecodable;
+    case 166:  // The direction replaces the address byte ff; the control byte 03 follows.
+      return drop(s, 2) ? ppp(s) : Decoded::undecodable;
     case 9:
       return ppp(s);
     case 50:  // PPP in HDLC-like framing or Cisco HDLC: the first byte tells
@@ -57,7 +66,7 @@ Decoded Decoder::link(Span s, std::uint16_t link_type) {
     case 51:
       return ether_type(0x8864, s);
     default:
-      return Decoded::undecodable;
+      return unread({Encapsulation::Kind::link_type, link_type});
   }
 }
 
@@ -67,7 +76,7 @@ Decoded Decoder::ethernet(Span s) {
   return ether_type(u16(b, 12), s);
 }
 
-Decoded Decoder::ether_type(std::uint16_t type, Span s) {
+Decoded Decoder::ether_type(std::uint16_t type, Span s, std::optional<Encapsulation::Kind> tunnel) {
   for (;;) {
     const Bytes b = s.data;
     switch (type) {
@@ -101,6 +110,14 @@ Decoded Decoder::ether_type(std::uint16_t type, Span s) {
       }
       case 0x880b:
         return ppp(s);
+      case 0x88e5:
+        return unread({Encapsulation::Kind::macsec});
+      case 0x894f:
+        return unread({Encapsulation::Kind::nsh});
+      case 0:       // GRE keepalive
+      case 0x0806:  // ARP
+      case 0x2001:  // NHRP
+        return Decoded::other;
       default:
         if (type <= 1500 && b.size() >= 8 && b[0] == 0xaa && b[1] == 0xaa && b[2] == 3 && b[3] == 0 && b[4] == 0 &&
             b[5] == 0) {  // LLC with SNAP
@@ -108,7 +125,7 @@ Decoded Decoder::ether_type(std::uint16_t type, Span s) {
           drop(s, 8);
           if (type > 1500) continue;
         }
-        return Decoded::other;
+        return tunnel ? unread({*tunnel, type}) : Decoded::other;
     }
   }
 }
@@ -140,6 +157,9 @@ Decoded Decoder::ppp(Span s) {
   }
   if (protocol == 0x21 || protocol == 0x57) return ip(s);
   if (protocol == 0x281 || protocol == 0x283) return mpls(s);
+  // Van Jacobson compression (RFC 1332), multilink (RFC 1990), CCP and MPPE (RFC 1962, RFC 3078)
+  if (protocol == 0x2d || protocol == 0x2f || protocol == 0x3d || protocol == 0xfd)
+    return unread({Encapsulation::Kind::ppp_compressed});
   return Decoded::other;
 }
 

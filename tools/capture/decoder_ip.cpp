@@ -106,6 +106,14 @@ Decoded Decoder::payload(std::uint8_t protocol, Span s) {
         return drop(s, 2) ? ethernet(s) : Decoded::undecodable;
       case 137:
         return mpls(s);
+      case 143:  // Ethernet behind SRv6, RFC 8986
+        return ethernet(s);
+      case 50:
+        return unread({Encapsulation::Kind::esp});
+      case 108:
+        return unread({Encapsulation::Kind::ipcomp});
+      case 115:
+        return unread({Encapsulation::Kind::l2tp_v3});
       default:
         return Decoded::other;
     }
@@ -118,13 +126,13 @@ Decoded Decoder::gre(Span s) {
   if (!drop(s, 4)) return Decoded::undecodable;
   const std::uint16_t flags = u16(b, 0), type = u16(b, 2);
   const int version = flags & 7;
-  if (version > 1) return Decoded::other;
+  if (version > 1) return unread({Encapsulation::Kind::gre, type});
   std::size_t more = 0;
   if (version == 0 && (flags & 0xc000) != 0) more += 4;  // checksum or routing: both words are there with either
   if ((flags & 0x2000) != 0) more += 4;
   if ((flags & 0x1000) != 0) more += 4;
   if (version == 1 && (flags & 0x0080) != 0) more += 4;
-  if ((flags & 0x4000) != 0 && version == 0) return Decoded::other;  // source routes: nobody sends them
+  if ((flags & 0x4000) != 0 && version == 0) return unread({Encapsulation::Kind::gre, type});  // source routes
   if (!drop(s, more)) return Decoded::undecodable;
   if (type == 0x88be) {  // ERSPAN II has a sequence number, I has no header at all
     if ((flags & 0x1000) != 0 && !drop(s, 8)) return Decoded::undecodable;
@@ -138,29 +146,7 @@ Decoded Decoder::gre(Span s) {
     return frame == 2 ? ip(s) : ethernet(s);
   }
   if (!deeper()) return Decoded::undecodable;
-  return ether_type(type, s);
-}
-
-Decoded Decoder::udp(Span s) {
-  const Bytes b = s.data;
-  if (!drop(s, 8)) return Decoded::undecodable;
-  const std::uint16_t port = u16(b, 2);
-  if (port == 4789 || port == 8472) {  // VXLAN, RFC 7348; 8472 is Linux's old default (flannel)
-    const Bytes v = s.data;
-    if (v.size() < 8) return Decoded::undecodable;
-    if ((v[0] & 0x08) == 0) return Decoded::other;
-    drop(s, 8);
-    return ethernet(s);
-  }
-  if (port == 6081) {  // GENEVE, RFC 8926
-    const Bytes g = s.data;
-    if (g.size() < 8) return Decoded::undecodable;
-    if ((g[0] & 0xc0) != 0) return Decoded::other;
-    const std::uint16_t type = u16(g, 2);
-    if (!drop(s, 8 + std::size_t{g[0] & 0x3fu} * 4) || !deeper()) return Decoded::undecodable;
-    return ether_type(type, s);
-  }
-  return Decoded::other;
+  return ether_type(type, s, Encapsulation::Kind::gre);
 }
 
 /// All of a segment that doesn't come from the IP header.

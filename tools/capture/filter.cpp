@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "capture/filter.h"
 
+#include "capture/decoder.h"
 #include "capture/libpcap.h"
+#include "capture/pseudo_header.h"
+#include "capture/unread.h"
 
 namespace kparse::capture {
 
@@ -13,8 +16,7 @@ struct Filter::Program {
   bpf_program code{};
 
   Program(std::uint16_t type, const std::string& expression) : link_type(type) {
-    // LINKTYPE_RAW is the only number of ours that isn't the same in memory (DLT_RAW).
-    pcap_t* p = pcap != nullptr ? pcap->open_dead(type == 101 ? DLT_RAW : type, 262144) : nullptr;
+    pcap_t* p = pcap != nullptr ? pcap->open_dead(dlt_of(type), 262144) : nullptr;
     if (p == nullptr) return;
     valid = pcap->compile(p, &code, expression.c_str(), 1, PCAP_NETMASK_UNKNOWN) == 0;
     if (!valid) error = pcap->geterr(p);
@@ -34,20 +36,41 @@ Filter& Filter::operator=(Filter&&) noexcept = default;
 
 std::string Filter::set(std::string expression) {
   programs_.clear();
+  error_.clear();
   expression_ = std::move(expression);
   if (expression_.empty()) return {};
   std::string why;
-  // "inbound" and the like mean nothing to Ethernet, but to cooked captures.
-  for (const std::uint16_t type : std::initializer_list<std::uint16_t>{1, 113}) {
+  // "inbound" and the like mean nothing to Ethernet, but to cooked captures; "type data" only to 802.11.
+  for (const std::uint16_t type : std::initializer_list<std::uint16_t>{1, 113, 127}) {
     programs_.push_back(std::make_unique<Program>(type, expression_));
     if (programs_.back()->valid) return {};
     if (why.empty()) why = programs_.back()->error;
   }
+  if (why.find("syntax error") != std::string::npos)
+    why += " (it takes a capture filter as tcpdump does, such as 'tcp port 9092', not a Wireshark display filter)";
   return why;
 }
 
 bool Filter::passes(const Packet& p) {
-  if (expression_.empty()) return true;
+  if (expression_.empty() || matches(p)) {
+    samples_left_ = 0;
+    return true;
+  }
+  if (samples_left_ > 0) {
+    --samples_left_;
+    Decoder decoder;
+    if (Segment s; decoder.decode(p, s) == Decoded::tcp)
+      rejected_servers_.insert((s.source.port < s.destination.port ? s.source : s.destination).text());
+  }
+  return false;
+}
+
+bool Filter::matches(const Packet& whole) {
+  if (!error_.empty()) return false;
+  // libpcap cannot filter NFLOG, PKTAP or IPoIB. Of PPI it filters only 802.11, and of BSD loopback only the byte order
+  // and AF_INET6 of this machine. A malformed header passes, so that the decoder counts it.
+  Packet p = whole;
+  if (const Unwrapped inner = remove_pseudo_headers(p); inner != Unwrapped::packet) return inner == Unwrapped::malformed;
   Program* found = nullptr;
   for (const auto& q : programs_) {
     if (q->link_type == p.link_type) found = q.get();
@@ -56,10 +79,13 @@ bool Filter::passes(const Packet& p) {
     programs_.push_back(std::make_unique<Program>(p.link_type, expression_));
     found = programs_.back().get();
   }
-  if (!found->valid) return false;
+  if (!found->valid) {
+    error_ = "does not compile for " + link_type_text(whole.link_type) + ": " + found->error;
+    return false;
+  }
   pcap_pkthdr h{};
   h.caplen = static_cast<bpf_u_int32>(p.data.size());
-  h.len = p.wire_length;
+  h.len = whole.wire_length;
   return found->pcap->offline_filter(&found->code, &h, p.data.data()) != 0;
 }
 

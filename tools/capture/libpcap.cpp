@@ -19,6 +19,7 @@ struct Loaded {
     find(library, "pcap_close", functions.close);
     find(library, "pcap_compile", functions.compile);
     find(library, "pcap_datalink", functions.datalink);
+    find(library, "pcap_datalink_val_to_name", functions.datalink_val_to_name);
     find(library, "pcap_fopen_offline_with_tstamp_precision", functions.fopen_offline_with_tstamp_precision);
     find(library, "pcap_freecode", functions.freecode);
     find(library, "pcap_geterr", functions.geterr);

@@ -3,6 +3,7 @@
 // brings half a dozen libraries with it (D-Bus, libgcrypt, ...), which would take a third of the time of a start.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include <pcap/pcap.h>
@@ -13,6 +14,7 @@ struct Libpcap {
   decltype(&pcap_close) close;
   decltype(&pcap_compile) compile;
   decltype(&pcap_datalink) datalink;
+  decltype(&pcap_datalink_val_to_name) datalink_val_to_name;
   decltype(&pcap_fopen_offline_with_tstamp_precision) fopen_offline_with_tstamp_precision;
   decltype(&pcap_freecode) freecode;
   decltype(&pcap_geterr) geterr;
@@ -20,6 +22,11 @@ struct Libpcap {
   decltype(&pcap_offline_filter) offline_filter;
   decltype(&pcap_open_dead) open_dead;
 };
+
+/// libpcap's number for a link type that is read here. Only those of raw IP differ between files and systems.
+constexpr int dlt_of(std::uint16_t link_type) noexcept {
+  return link_type == 101 || link_type == 12 || link_type == 14 ? DLT_RAW : link_type;
+}
 
 /// nullptr: it can't be loaded, for the reason in `why`. Stays until the program ends.
 [[nodiscard]] const Libpcap* libpcap(std::string& why);

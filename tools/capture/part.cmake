@@ -8,6 +8,8 @@ add_library(kparse_tool_capture STATIC
   capture/capture.cpp
   capture/decoder.cpp
   capture/decoder_ip.cpp
+  capture/decoder_udp.cpp
+  capture/decoder_wifi.cpp
   capture/endpoint.cpp
   capture/filter.cpp
   capture/fragments.cpp
@@ -19,6 +21,7 @@ add_library(kparse_tool_capture STATIC
   capture/pcapng_interface.cpp
   capture/pcapng_reader.cpp
   capture/pcapng_writer.cpp
+  capture/pseudo_header.cpp
   capture/read_ahead.cpp
   capture/shared_source.cpp
   capture/turns.cpp
@@ -32,6 +35,7 @@ add_library(kparse_tool_capture STATIC
   capture/tcp_track.cpp
   capture/timeline.cpp
   capture/unpack.cpp
+  capture/unread.cpp
   capture/window.cpp
 )
 target_include_directories(kparse_tool_capture PUBLIC ${PROJECT_SOURCE_DIR}/tools)

@@ -152,6 +152,7 @@ const Packet* Timeline::next_of_many() {
   }
   while (const Packet* p = next_any()) {
     if (filter_.empty() || filter_.passes(*p)) return p;
+    if (!filter_.error().empty()) break;
   }
   // ended early by `stop`: what the open files gave so far counts
   for (Input* in : open_) {

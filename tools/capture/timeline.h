@@ -34,6 +34,8 @@ class Timeline {
 
   /// BPF expression; empty, or what is wrong with it. Packets that don't pass count in FileInfo, but don't come out.
   [[nodiscard]] std::string filter(std::string expression) { return filter_.set(std::move(expression)); }
+  /// Reading ends when its error() is set.
+  [[nodiscard]] const Filter& packet_filter() const noexcept { return filter_; }
   /// Looks at the start of every file. Files that can't be read have `error` in files() and are left out.
   void open();
   /// Null: the end. The packet is valid until the next call.

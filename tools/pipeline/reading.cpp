@@ -85,6 +85,11 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   progress.finish();
   tls.timeline_ = nullptr;
 
+  if (const std::string& why = reader.timeline().packet_filter().error(); !why.empty()) {
+    diagnostics.error("", "--filter " + why);
+    s.bad_filter = true;
+    return s;
+  }
   s.stopped = stop_requested();
   s.inputs = reader.timeline().files();
   s.tcp = reader.tcp_stats();
