@@ -60,6 +60,36 @@ TEST(Sasl, OAuthBearer) {
             "carol");
 }
 
+std::string principal(const std::string& claims) {
+  JsonWriter quoted;
+  quoted.base64(view(claims));
+  const std::string_view encoded = quoted.view().substr(1, quoted.size() - 2);
+  return sasl_user("OAUTHBEARER", view("n,,\1auth=Bearer e30." + std::string(encoded) + ".\1\1"));
+}
+
+TEST(Sasl, OAuthPrincipalIsTheTopLevelSubject) {
+  // RFC 8693, 4.1: "act" names who acts for the subject.
+  EXPECT_EQ(principal(R"({"act":{"sub":"admin@example.com"},"sub":"user@example.com"})"), "user@example.com");
+  EXPECT_EQ(principal(R"({"act":{"sub":"admin@example.com"}})"), "");
+  EXPECT_EQ(principal(R"({"aud":["sub"],"note":"\"sub\":\"eve\"", "sub" : "bob" })"), "bob");
+  EXPECT_EQ(principal(R"({"sub":"first","sub":"last"})"), "last");  // RFC 7519, 4
+}
+
+// RFC 8259, 7.
+TEST(Sasl, OAuthPrincipalEscapes) {
+  EXPECT_EQ(principal(R"({"sub":"jos\u00e9"})"), "jos\xc3\xa9");
+  EXPECT_EQ(principal(R"({"sub":"\uD834\uDD1E"})"), "\xf0\x9d\x84\x9e");
+  EXPECT_EQ(principal(R"({"sub":"\uD834x"})"), "\xef\xbf\xbdx");
+  EXPECT_EQ(principal(R"({"s\u0075b":"\"\\\/\b\f\n\r\t"})"), "\"\\/\b\f\n\r\t");
+}
+
+TEST(Sasl, OAuthClaimsThatAreNotValidNameNoPrincipal) {
+  for (const char* claims : {"", R"({"sub":"bo)", R"({"sub":"bob")", R"({"sub":"bob"}x)", R"([{"sub":"bob"}])",
+                             R"({"sub":7})", R"({"sub":null})", R"({"sub":["bob"]})", R"({"sub":"\u12"})"})
+    EXPECT_EQ(principal(claims), "") << claims;
+  EXPECT_EQ(principal(R"({"sub":"bob","a":)" + std::string(1'000'000, '[')), "");
+}
+
 TEST(Sasl, NothingLeaks) {
   for (const char* mechanism : {"PLAIN", "SCRAM-SHA-256", "OAUTHBEARER", "GSSAPI", "OTHER", ""})
     for (const std::string& t : {"\0u\0hunter2"s, "n,,n=u,r=hunter2"s, "c=x,r=hunter2,p=hunter2"s,

@@ -37,12 +37,23 @@ void internal(Input& in, JsonDump& dump, JsonWriter& json) {
   if (decode_internal_value(dump, json, topic, key, value).done) KPARSE_HOLDS(is_json(json.view()));
 }
 
+/// Wraps the input as the claims of a JWT: a fuzzer would rarely get valid JSON through base64 by itself.
+void jwt_claims(Bytes claims, JsonWriter& json) {
+  json.clear();
+  json.base64(claims);
+  const std::string token = "n,,\1auth=Bearer e30." + std::string(json.view().substr(1, json.size() - 2)) + ".\1\1";
+  const Bytes bytes{reinterpret_cast<const std::uint8_t*>(token.data()), token.size()};
+  json.clear();
+  KPARSE_HOLDS(write_sasl_token(json, "OAUTHBEARER", bytes, true, false) && is_json(json.view()));
+}
+
 void token(Input& in, JsonWriter& json) {
   const std::uint8_t how = in.u8();
   const std::string_view mechanism = mechanisms[(how >> 1) % std::size(mechanisms)];
   const Copy bytes(in.rest());
   (void)sasl_user(mechanism, bytes);
   if (write_sasl_token(json, mechanism, bytes, (how & 1) != 0, (how & 0x80) != 0)) KPARSE_HOLDS(is_json(json.view()));
+  if (mechanism == "OAUTHBEARER") jwt_claims(bytes, json);
 }
 
 /// Says all fields that a finding has.

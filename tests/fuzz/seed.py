@@ -149,6 +149,7 @@ def records(shared, out):
         kind = kinds.index(e["kind"]) if e["kind"] in kinds else rng.randrange(17)
         out.add("payloads", bytes([0, kind, e.get("version", 0) & 255, 0]) + bytes.fromhex(e["hex"]))
     for mechanism, token in ((0, b"\0alice\0alice-secret"), (1, b"n,,n=alice,r=fyko+d2lbbFgONRv9qkxdawL"), (3, b"n,a=u,\x01auth=Bearer eyJhbGciOiJub25lIn0.eyJzdWIiOiJ4In0.\x01\x01"),
+                             (3, rb'{"act":{"sub":"a"},"exp":1e9,"s\u0075b":"\u00e9\ud834\udd1e\ud834\n"}'),
                              (1, b"r=fyko3rfcNHYJY1ZVvWVs7j,s=QSXCR+Q6sek8bf92,i=4096"), (2, b"c=biws,r=abc,p=v0X8v3Bz2T0CJGbJQyF0X+HI4Ts=")):
         out.add("payloads", bytes([2, mechanism << 1 | 1]) + token)
     headers = b"\x04\x16traceparent\x6e00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01\x04ab\x01"

@@ -4,6 +4,7 @@
 
 #include "dump/shared.h"
 #include "kparse/payload.h"
+#include "wire/json_scan.h"
 
 namespace kparse {
 namespace {
@@ -68,25 +69,30 @@ std::string base64url_decoded(Text in) {
   return out;
 }
 
+/// The top-level string "sub" of a JWT claims set, or "" if there is none or the claims are not one JSON object.
+/// If the name occurs twice, the last one counts (RFC 7519, section 4).
+std::string subject_claim(Text claims) {
+  JsonMembers members({reinterpret_cast<const std::uint8_t*>(claims.data()), claims.size()});
+  Writer buffer;
+  Text value;
+  for (JsonMember member; members.next(member);) {
+    buffer.clear();
+    unescape_json(member.name, buffer);
+    if (text(buffer.view()) == "sub") value = member.value;
+  }
+  if (!members.ok() || !value.starts_with('"')) return "";
+  buffer.clear();
+  unescape_json(value.substr(1, value.size() - 2), buffer);
+  return buffer.ok() ? std::string(text(buffer.view())) : "";
+}
+
 /// "sub" of the JWT in "auth=Bearer HEADER.CLAIMS.SIGNATURE".
 std::string jwt_subject(Text rest) {
   const auto auth = attribute(rest, "auth", '\x01');
   if (!auth) return "";
   const std::size_t first = auth->find('.');
   if (first == Text::npos) return "";
-  const std::string claims = base64url_decoded(auth->substr(first + 1, auth->find('.', first + 1) - first - 1));
-  std::size_t at = claims.find("\"sub\"");
-  if (at == Text::npos) return "";
-  at = claims.find_first_not_of(" \t\r\n", at + 5);
-  if (at == Text::npos || claims[at] != ':') return "";
-  at = claims.find_first_not_of(" \t\r\n", at + 1);
-  if (at == Text::npos || claims[at] != '"') return "";
-  std::string out;
-  for (++at; at < claims.size() && claims[at] != '"'; ++at) {
-    if (claims[at] == '\\' && ++at == claims.size()) break;
-    out += claims[at];
-  }
-  return out;
+  return subject_claim(base64url_decoded(auth->substr(first + 1, auth->find('.', first + 1) - first - 1)));
 }
 
 struct Plain {

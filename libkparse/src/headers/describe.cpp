@@ -4,12 +4,12 @@
 #include <array>
 #include <charconv>
 
-#include "headers/json_scan.h"
 #include "headers/marks.h"
 #include "headers/plain_text.h"
 #include "headers/trace_context.h"
 #include "kparse/carriers.h"
 #include "kparse/wrappers.h"
+#include "wire/json_scan.h"
 
 namespace kparse {
 

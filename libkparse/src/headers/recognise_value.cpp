@@ -4,12 +4,12 @@
 #include <cstring>
 
 #include "headers/find_pair.h"
-#include "headers/json_scan.h"
 #include "headers/plain_text.h"
 #include "headers/string_map_shapes.h"
 #include "kparse/carriers.h"
 #include "kparse/saturate.h"
 #include "kparse/wrappers.h"
+#include "wire/json_scan.h"
 
 namespace kparse {
 

@@ -3,9 +3,9 @@
 #include <array>
 #include <cstring>
 
-#include "headers/json_scan.h"
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
+#include "wire/json_scan.h"
 
 namespace kparse {
 
@@ -45,45 +45,6 @@ int hex(char c) noexcept {
   if (c >= '0' && c <= '9') return c - '0';
   c = static_cast<char>(c | 32);
   return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
-void utf8(std::uint32_t c, Writer& out) noexcept {
-  const auto put = [&out](std::uint32_t b) { out.be(static_cast<std::uint8_t>(b)); };
-  if (c < 0x80) return put(c);
-  if (c < 0x800) {
-    put(0xc0 | c >> 6);
-  } else {
-    if (c < 0x10000) {
-      put(0xe0 | c >> 12);
-    } else {
-      put(0xf0 | c >> 18);
-      put(0x80 | (c >> 12 & 0x3f));
-    }
-    put(0x80 | (c >> 6 & 0x3f));
-  }
-  put(0x80 | (c & 0x3f));
-}
-
-/// Four digits; the text was checked.
-std::uint32_t unit(std::string_view digits) noexcept {
-  std::uint32_t v = 0;
-  for (std::size_t i = 0; i < 4 && i < digits.size(); ++i) v = v << 4 | static_cast<std::uint32_t>(hex(digits[i]) & 15);
-  return v;
-}
-
-/// `u` and what follows it; returns how much of that it took.
-std::size_t json_unicode(std::string_view rest, Writer& out) noexcept {
-  std::uint32_t c = unit(rest);
-  if (c >= 0xd800 && c < 0xdc00 && rest.size() >= 10 && rest[4] == '\\' && rest[5] == 'u') {
-    const std::uint32_t low = unit(rest.substr(6));
-    if (low >= 0xdc00 && low < 0xe000) {
-      utf8(0x10000 + ((c - 0xd800) << 10) + (low - 0xdc00), out);
-      return 10;
-    }
-  }
-  if (c >= 0xd800 && c < 0xe000) c = 0xfffd;
-  utf8(c, out);
-  return 4;
 }
 
 void json_text(std::string_view s, Writer& out) noexcept {
@@ -203,18 +164,10 @@ bool StringMap::step(StringMapEntry& out) noexcept {
 }
 
 void unescape(std::string_view s, MapForm form, Writer& out) noexcept {
+  if (form == MapForm::json) return unescape_json(s, out);
   for (std::size_t i = 0; i < s.size(); ++i) {
     const char c = s[i];
-    if (form == MapForm::json && c == '\\' && i + 1 < s.size()) {
-      const char e = s[++i];
-      if (e == 'u') {
-        i += json_unicode(s.substr(i + 1), out);
-      } else {
-        static constexpr std::string_view from = "bfnrt", to = "\b\f\n\r\t";
-        const auto at = from.find(e);
-        out.be(static_cast<std::uint8_t>(at == std::string_view::npos ? e : to[at]));
-      }
-    } else if (form == MapForm::pairs && c == '%' && i + 2 < s.size() && hex(s[i + 1]) >= 0 && hex(s[i + 2]) >= 0) {
+    if (form == MapForm::pairs && c == '%' && i + 2 < s.size() && hex(s[i + 1]) >= 0 && hex(s[i + 2]) >= 0) {
       out.be(static_cast<std::uint8_t>(hex(s[i + 1]) << 4 | hex(s[i + 2])));
       i += 2;
     } else {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <cstring>
 
-#include "headers/json_scan.h"
 #include "headers/plain_text.h"
 #include "kparse/wrappers.h"
+#include "wire/json_scan.h"
 
 namespace kparse {
 

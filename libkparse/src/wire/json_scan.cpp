@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "headers/json_scan.h"
+#include "wire/json_scan.h"
 
+#include <algorithm>
+#include <charconv>
 #include <cstring>
 
 namespace kparse {
@@ -79,7 +81,60 @@ Pointer skip_nested(Pointer at, Pointer end, int depth) noexcept {
   }
 }
 
+void utf8(std::uint32_t c, Writer& out) noexcept {
+  const auto put = [&out](std::uint32_t b) { out.be(static_cast<std::uint8_t>(b)); };
+  if (c < 0x80) return put(c);
+  if (c < 0x800) {
+    put(0xc0 | c >> 6);
+  } else {
+    if (c < 0x10000) {
+      put(0xe0 | c >> 12);
+    } else {
+      put(0xf0 | c >> 18);
+      put(0x80 | (c >> 12 & 0x3f));
+    }
+    put(0x80 | (c >> 6 & 0x3f));
+  }
+  put(0x80 | (c & 0x3f));
+}
+
+/// Four digits; the text was checked.
+std::uint32_t unit(std::string_view digits) noexcept {
+  std::uint32_t v = 0;
+  std::from_chars(digits.data(), digits.data() + std::min<std::size_t>(digits.size(), 4), v, 16);
+  return v;
+}
+
+/// `u` and what follows it; returns how much of that it took.
+std::size_t json_unicode(std::string_view rest, Writer& out) noexcept {
+  std::uint32_t c = unit(rest);
+  if (c >= 0xd800 && c < 0xdc00 && rest.size() >= 10 && rest[4] == '\\' && rest[5] == 'u') {
+    const std::uint32_t low = unit(rest.substr(6));
+    if (low >= 0xdc00 && low < 0xe000) {
+      utf8(0x10000 + ((c - 0xd800) << 10) + (low - 0xdc00), out);
+      return 10;
+    }
+  }
+  if (c >= 0xd800 && c < 0xe000) c = 0xfffd;
+  utf8(c, out);
+  return 4;
+}
+
 }  // namespace
+
+void unescape_json(std::string_view s, Writer& out) noexcept {
+  static constexpr std::string_view letters = "bfnrt", controls = "\b\f\n\r\t";
+  for (std::size_t i = 0; i < s.size(); ++i) {
+    if (s[i] != '\\' || i + 1 == s.size()) {
+      out.be(static_cast<std::uint8_t>(s[i]));
+    } else if (const char escaped = s[++i]; escaped == 'u') {
+      i += json_unicode(s.substr(i + 1), out);
+    } else {
+      const std::size_t at = letters.find(escaped);
+      out.be(static_cast<std::uint8_t>(at == std::string_view::npos ? escaped : controls[at]));
+    }
+  }
+}
 
 const std::uint8_t* skip_json_blanks(const std::uint8_t* at, const std::uint8_t* end) noexcept {
   while (at < end && (*at == ' ' || *at == '\t' || *at == '\n' || *at == '\r')) ++at;

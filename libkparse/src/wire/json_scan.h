@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "kparse/bytes.h"
+#include "kparse/writer.h"
 
 namespace kparse {
 
@@ -16,6 +17,8 @@ inline constexpr int max_json_depth = 32;
 [[nodiscard]] const std::uint8_t* skip_json_blanks(const std::uint8_t* at, const std::uint8_t* end) noexcept;
 /// One value and blanks, nothing else.
 [[nodiscard]] bool is_json(Bytes) noexcept;
+/// Appends the UTF-8 text of a JSON string, given without its quotes. An unpaired surrogate becomes U+FFFD.
+void unescape_json(std::string_view escaped, Writer& out) noexcept;
 
 struct JsonMember {
   std::string_view name;   ///< between the quotes, escapes and all
