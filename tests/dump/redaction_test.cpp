@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "json_check.h"
+#include "kparse/payload.h"
 
 namespace kparse::test {
 namespace {
@@ -78,6 +79,15 @@ TEST(Secrets, ConfigsOfRequests) {
            from_hex("00000001 04 0001 31 00000001 0010 7361736c2e6a6161732e636f6e666967 00 0003 616263 00"))
           .json;
   EXPECT_TRUE(has(json, R"j("value":"(redacted)")j")) << json;
+}
+
+// Confluent's Schema Registry clients, and the Azure backend of Aiven's tiered storage.
+TEST(Secrets, ConfigNamesOfPlugins) {
+  for (const char* name : {"confluent.basic.auth.user.info", "rsm.config.storage.azure.account.key",
+                           "rsm.config.storage.azure.connection.string", "SCHEMA_REGISTRY_BASIC_AUTH_USER_INFO"})
+    EXPECT_TRUE(sensitive_config(name)) << name;
+  for (const char* name : {"rsm.config.storage.azure.account.name", "connections.max.idle.ms"})
+    EXPECT_FALSE(sensitive_config(name)) << name;
 }
 
 TEST(Secrets, EnvelopeAroundOne) {

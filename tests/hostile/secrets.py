@@ -91,7 +91,8 @@ def conversations(kparse):
             "answer": {"tokens": [{"tokenId": "t", "hmac": token(secret("hmac described")), "renewers": []}]}}]
     config = {"name": "ssl.keystore.password", "value": secret("config altered")}
     jaas = {"name": "listener.name.x.plain.sasl.jaas.config", "configOperation": 0, "value": f'org.x required password="{secret("jaas")}";'}
-    yield [{"request": "AlterConfigs", "version": 2, "body": {"resources": [{"resourceType": 4, "resourceName": "1", "configs": [config]}]},
+    plugins = [{"name": name, "value": secret(name)} for name in ("basic.auth.user.info", "azure.account.key", "azure.connection.string")]
+    yield [{"request": "AlterConfigs", "version": 2, "body": {"resources": [{"resourceType": 4, "resourceName": "1", "configs": [config, *plugins]}]},
             "answer": {"responses": []}},
            {"request": "IncrementalAlterConfigs", "version": 1, "body": {"resources": [{"resourceType": 4, "resourceName": "1", "configs": [jaas]}]},
             "answer": {"responses": []}},

@@ -8,8 +8,17 @@
 namespace kparse {
 
 bool sensitive_config(std::string_view name) noexcept {
-  static constexpr std::array<std::string_view, 8> words{
-      "password", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates"};
+  static constexpr std::array<std::string_view, 11> words{"password",
+                                                          "secret",
+                                                          "jaas",
+                                                          "credential",
+                                                          "token",
+                                                          "private",
+                                                          "keystore.key",
+                                                          "truststore.certificates",
+                                                          "user.info",
+                                                          "account.key",
+                                                          "connection.string"};
   // In lower case, or in upper case as in an environment. Mixed case is in the names of loggers
   // (DelegationTokenManager), whose values are levels.
   const auto upper = [](char given, char c) {

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "kparse/payload.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_cred_in_clear {
@@ -10,15 +11,18 @@ namespace {
 
 bool has(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
 
-/// password, secret, jaas, sasl.*token; without the names that only look so.
+/// Endings of names whose values are redacted as a precaution, but only say where a secret is or how it is used.
+constexpr std::string_view harmless_endings[] = {
+    ".url",  ".uri",  ".endpoint", ".class", ".provider", ".source", ".type",    ".algorithm",
+    ".file", ".path", ".location", ".ms",    ".seconds",  ".enable", ".enabled", ".certificates"};
+
+/// The names that are redacted everywhere, without those that only look like secrets.
 bool secret_name(std::string_view given) {
   std::string name(given.substr(0, 256));
   std::ranges::transform(name, name.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
   if (name.starts_with("password.encoder.") && !name.ends_with("secret")) return false;
-  if (name.ends_with(".url") || name.ends_with(".class") || name.ends_with(".ms")) return false;
-  if (has(name, "password") || has(name, "secret") || has(name, "jaas") || name.ends_with("keystore.key")) return true;
-  const std::size_t sasl = name.find("sasl");
-  return sasl != name.npos && name.find("token", sasl + 4) != name.npos;
+  const auto ends_name = [&](std::string_view ending) { return name.ends_with(ending); };
+  return sensitive_config(name) && std::ranges::none_of(harmless_endings, ends_name);
 }
 
 bool hidden(std::string_view value) {
@@ -125,8 +129,8 @@ KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning
             .condition =
                 "On a connection without TLS: a salted password of AlterUserScramCredentials, a delegation "
                 "token's HMAC, or the value, neither null, hidden nor a ${provider:reference}, of a config "
-                "whose name has password, secret, jaas, keystore.key, or sasl and then token. Values are "
-                "never printed.",
+                "whose name makes kparse redact it, unless the name ends like that of a plain setting (.url, "
+                ".class, .ms, .file and the like). Values are never printed.",
             .why = "Whoever can capture can use it.", .fix = "Use a TLS listener for administration.",
             .example = "IncrementalAlterConfigs carries a secret in clear (listener.name.sasl.ssl.keystore.password).",
             .sources = "KIP-554; KIP-48; Kafka's message schemas", .healthy = true);
