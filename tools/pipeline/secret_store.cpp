@@ -2,11 +2,11 @@
 #include "pipeline/secret_store.h"
 
 #include <algorithm>
-#include <cerrno>
+#include <chrono>
 #include <cstdlib>
-#include <cstring>
+#include <exception>
 #include <filesystem>
-#include <fstream>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
@@ -17,52 +17,51 @@
 
 namespace kparse::cli {
 namespace {
+
 constexpr std::uint64_t most_told = 5;  // broken lines of one source
-}
+// Beside a capture from a pipe, a key log from a pipe may stay open as long as the capture runs.
+constexpr std::chrono::milliseconds live_key_log_wait(2000);
 
-SecretStore::SecretStore(std::vector<std::string> key_logs, std::vector<std::string> captures, Diagnostics& diagnostics)
-    : captures_(std::move(captures)), diagnostics_(diagnostics) {
-  for (const std::string& name : key_logs)
-    if (!read_file(name, true)) unreadable_ = true;
-}
-
-bool SecretStore::read_file(const std::string& name, bool asked_for) {
+bool is_stream(const std::string& capture) {
   std::error_code ignored;
-  std::ifstream in;
-  if (std::filesystem::is_directory(name, ignored)) {
-    errno = EISDIR;
-  } else if (!asked_for && std::filesystem::exists(name, ignored) && !std::filesystem::is_regular_file(name, ignored)) {
-    errno = EINVAL;  // nobody knows what reading it would do
-  } else {
-    in.open(name, std::ios::binary);
+  return capture == "-" || std::filesystem::is_fifo(capture, ignored);
+}
+
+std::string read_error(const KeyLogFile& file) { return "the key log can't be read: " + file.error(); }
+
+}  // namespace
+
+SecretStore::SecretStore(const std::vector<std::string>& key_logs, std::vector<std::string> captures,
+                         Diagnostics& diagnostics)
+    : captures_(std::move(captures)), diagnostics_(diagnostics) {
+  const bool live = std::ranges::any_of(captures_, is_stream);
+  for (const std::string& name : key_logs) {
+    KeyLogFile& file = add_file(name);
+    file.read_first(live ? std::optional(live_key_log_wait) : std::nullopt);
+    end_of(name);
+    if (file.error().empty()) continue;
+    diagnostics_.error(name, read_error(file));
+    unreadable_ = true;
   }
-  if (!in.is_open()) {
-    const std::string why = fmt::format("the key log can't be read: {}", std::strerror(errno));
-    asked_for ? diagnostics_.error(name, why) : diagnostics_.warning(name, why + " (SSLKEYLOGFILE)");
-    return false;
-  }
-  // A file of anything may be named: lines are read as far as a key log's can be.
-  constexpr std::size_t longest = 16u << 10;
-  std::uint64_t number = 1;
-  std::string line;
-  std::vector<char> block(256u << 10);
-  const auto take = [&] {
-    if (log_.add_line(line) == KeyLog::Line::broken) tell(name, number, log_.what_is_wrong());
-    line.clear();
-    ++number;
-  };
-  while (in.read(block.data(), static_cast<std::streamsize>(block.size())), in.gcount() > 0) {
-    std::string_view rest(block.data(), static_cast<std::size_t>(in.gcount()));
-    while (!rest.empty()) {
-      const std::size_t end = std::min(rest.find('\n'), rest.size());
-      line.append(rest.substr(0, std::min(end, longest - std::min(longest, line.size()))));
-      if (end < rest.size()) take();
-      rest.remove_prefix(std::min(end + 1, rest.size()));
+}
+
+SecretStore::~SecretStore() {
+  try {
+    for (KeyLogFile& file : files_) {
+      (void)file.read_more();  // the last line may have been completed since it was last needed
+      file.finish();
+      if (file.empty()) diagnostics_.warning(file.path(), "the key log is empty");
+      end_of(file.path());
     }
+    if (from_environment_ != nullptr && !from_environment_->error().empty())
+      diagnostics_.warning(from_environment_->path(), read_error(*from_environment_) + " (SSLKEYLOGFILE)");
+  } catch (const std::exception&) {  // out of memory: the warnings are lost, the result is not
   }
-  if (!line.empty()) take();
-  end_of(name);
-  return true;
+}
+
+KeyLogFile& SecretStore::add_file(const std::string& name) {
+  return files_.emplace_back(name, log_,
+                             [this, name](std::uint64_t line, std::string_view what) { tell(name, line, what); });
 }
 
 void SecretStore::tell(std::string_view source, std::uint64_t line, std::string_view what) {
@@ -90,9 +89,15 @@ void SecretStore::add_block(std::string_view source, const capture::Secret& s) {
 bool SecretStore::look_for_more(const std::vector<capture::Secret>& met) {
   bool more = met.size() > met_;
   for (; met_ < met.size(); ++met_) add_block("", met[met_]);
-  if (looked_) return more;
-  looked_ = true;
-  if (const char* name = std::getenv("SSLKEYLOGFILE"); name != nullptr && *name != '\0') (void)read_file(name, false);
+  const bool first = !std::exchange(looked_, true);
+  if (const char* name = first ? std::getenv("SSLKEYLOGFILE") : nullptr; name != nullptr && *name != '\0')
+    from_environment_ = &add_file(name);
+  for (KeyLogFile& file : files_) {
+    if (!file.read_more()) continue;
+    end_of(file.path());
+    more = true;
+  }
+  if (!first) return more;
   for (const std::string& name : captures_)
     for (const capture::Secret& s : capture::read_secrets(name, &stop_flag())) add_block(name, s);
   return true;

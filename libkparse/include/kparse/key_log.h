@@ -51,7 +51,8 @@ class KeyLog {
 
   explicit KeyLog(std::size_t max_connections = 1u << 20);
 
-  /// One line, with or without its end (LF or CRLF). Hex digits and labels of either case.
+  /// One line, with or without its end (LF or CRLF). Hex digits and labels of either case. A secret replaces one that
+  /// is a prefix of it, so a line may be added while it is half written and again when it is complete.
   Line add_line(std::string_view) noexcept;
   /// All lines of a text. `broken` (may be empty) is told the number of each broken line, from 1, and what is wrong.
   void add_text(std::string_view, const std::function<void(std::uint64_t, std::string_view)>& broken = {});
@@ -91,6 +92,33 @@ class KeyLog {
   std::deque<std::string> session_order_;
   Counts counts_;
   std::string_view wrong_;
+};
+
+/// Splits the text of one key log into lines and adds them to a KeyLog. The text may arrive in pieces of any size.
+/// Lines end in LF, CRLF or CR; the encoding is UTF-8, UTF-16 or UTF-32, with or without a byte order mark.
+class KeyLogParser {
+ public:
+  /// Receives the number of a broken line, from 1, and what is wrong with it.
+  using OnBrokenLine = std::function<void(std::uint64_t, std::string_view)>;
+
+  /// `log` must outlive the parser. `on_broken_line` may be empty.
+  KeyLogParser(KeyLog& log, OnBrokenLine on_broken_line);
+
+  /// Adds the lines that `piece` completes.
+  void add(std::string_view piece);
+  /// Adds the unterminated last line if it is valid so far. It is not reported as broken, and add() may continue it.
+  void try_last_line() noexcept;
+  /// Ends the text: adds or reports the unterminated last line. Whatever is added next begins at line 1.
+  void finish();
+
+ private:
+  void end_line();
+
+  KeyLog& log_;
+  OnBrokenLine on_broken_line_;
+  std::string line_;
+  std::uint64_t line_number_ = 1;
+  bool after_cr_ = false;
 };
 
 }  // namespace kparse

@@ -40,7 +40,7 @@ class TlsHandler {
   virtual ~TlsHandler() = default;
   /// Which direction comes from the client: with the first hello, before all else.
   virtual void on_tls_client(int /*direction*/) {}
-  /// The key log has nothing for this connection. True: it has grown, ask it again.
+  /// The key log lacks a secret that this connection needs now. Return true if the log has grown since.
   virtual bool on_tls_secret_missing(const TlsRandom&) { return false; }
   /// Application data, authenticated. `carried`: the packet with the ciphertext of these bytes; `now`: the one that
   /// made the record whole.

@@ -26,6 +26,7 @@ void Engine::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, S
 }
 
 void Engine::gap(int direction, std::uint64_t, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) {
+  release_held(now);
   Flow& f = flow(direction);
   if (f.sealed) return;
   if (!hello_seen_) look_at_start(direction);
@@ -41,6 +42,7 @@ void Engine::gap(int direction, std::uint64_t, std::uint64_t bytes, bool cut, St
 
 void Engine::end(int direction, Stamp now) {
   Flow& f = flow(direction);
+  release_held(now);
   f.stream.end(now);
   give_up_loss(direction, now);
 }
@@ -85,11 +87,14 @@ void Engine::seal(int direction, TlsSealed why, std::uint64_t from, Stamp now) {
   i.why = why;
   const std::uint64_t end = f.stream.received();
   i.sealed += end > from ? end - from : 0;
-  if (flow(1 - direction).sealed && !info_.opened()) tell_sealed(now);
+  if (!flow(1 - direction).sealed) return;
+  drop_transcript();
+  if (!info_.opened()) tell_sealed(now);
 }
 
 void Engine::on_record(int direction, const RawRecord& r) {
   const Flow& f = flow(direction);
+  if (hold(direction, r) || f.sealed) return;
   if (f.epoch == Epoch::plain) {
     plain_record(direction, r);
   } else {
@@ -136,6 +141,7 @@ void Engine::sealed_record(int direction, const RawRecord& r) {
     if (!f.loss.any) f.good_end = r.offset + r.bytes.size();
     return;
   }
+  load_missing_keys(direction);
   if (f.cipher.ready()) {
     const Opened o = f.cipher.open(f.number, r.bytes, scratch_.data());
     if (o.ok) {

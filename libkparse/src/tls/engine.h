@@ -55,6 +55,14 @@ struct Flow {
   std::uint64_t good_number = 0;  ///< that the record behind it has
 };
 
+/// A copy of a record that waits for its secret.
+struct HeldRecord {
+  std::vector<std::uint8_t> bytes;
+  std::vector<Carried> pieces;
+  std::uint64_t offset = 0;
+  std::size_t base = 0;
+};
+
 class Engine final : public RecordHost {
  public:
   Engine(KeyLog& log, TlsScratch& scratch, TlsHandler& handler) : log_(log), scratch_(scratch), handler_(handler) {}
@@ -97,6 +105,10 @@ class Engine final : public RecordHost {
   }
   void client_is(int direction);
 
+  // engine_hold.cpp: records that wait for their secret
+  [[nodiscard]] bool hold(int direction, const RawRecord&);
+  void release_held(Stamp now);
+
   // engine_handshake.cpp: messages
   void messages(int direction, Bytes content, bool encrypted);
   void message(int direction, std::uint8_t type, Bytes message, bool encrypted);
@@ -107,14 +119,16 @@ class Engine final : public RecordHost {
 
   // engine_keys.cpp: secrets to keys
   [[nodiscard]] const TlsSecrets* secrets();
+  [[nodiscard]] TlsSecret logged_secret(TlsSecret TlsSecrets::*which, std::uint8_t size);
   [[nodiscard]] TlsSecret secret_for(int direction, Epoch);
-  [[nodiscard]] bool set_keys(int direction, Epoch);
+  void begin_epoch(int direction, Epoch);
+  void load_missing_keys(int direction);
+  void drop_transcript() noexcept;
   [[nodiscard]] bool make_cipher(int direction, const Attempt&, RecordCipher&, TlsSecret&);
   [[nodiscard]] TlsSecret master();
   [[nodiscard]] bool derive_keys();
   [[nodiscard]] TlsSealed why_no_keys();
   void begin_encryption(int direction, const RawRecord&);
-  void to_traffic(int direction);
   void update_key(int direction);
 
   // engine_recover.cpp: after lost bytes
@@ -145,6 +159,7 @@ class Engine final : public RecordHost {
   bool transcript_whole_ = true, transcript_done_ = false;
   std::unique_ptr<KeyBlock> block_;  ///< TLS 1.2, once derived
   TlsSecret master_;
+  std::vector<HeldRecord> held_;  ///< from the server
 };
 
 }  // namespace kparse::tls

@@ -40,7 +40,7 @@ void Engine::messages(int direction, Bytes content, bool encrypted) {
 void Engine::message(int direction, std::uint8_t type, Bytes message, bool encrypted) {
   const Bytes body = message.subspan(4);
   const bool from_client = is_client(direction), is_13 = info_.version == tls13;
-  if (!encrypted && !transcript_done_ && log_.has_premasters() && type != Message::hello_request) {
+  if (!encrypted && !transcript_done_ && type != Message::hello_request) {
     if (transcript_.size() + message.size() > max_transcript) transcript_whole_ = false;
     if (transcript_whole_) transcript_.insert(transcript_.end(), message.begin(), message.end());
     transcript_done_ = type == Message::client_key_exchange;
@@ -70,7 +70,7 @@ void Engine::message(int direction, std::uint8_t type, Bytes message, bool encry
       server_flight_ = server_flight_ || !from_client;
       break;
     case Message::client_key_exchange:
-      if (from_client && log_.has_premasters()) encrypted_premaster_ = copy(read_encrypted_premaster(body));
+      if (from_client) encrypted_premaster_ = copy(read_encrypted_premaster(body));
       break;
     case Message::new_session_ticket:
       if (!is_13 && !from_client) new_ticket_ = name_of_ticket(read_ticket(body));
@@ -80,7 +80,7 @@ void Engine::message(int direction, std::uint8_t type, Bytes message, bool encry
       if (!is_13) {
         remember_session();
       } else if (flow(direction).epoch == Epoch::handshake) {
-        to_traffic(direction);
+        begin_epoch(direction, Epoch::traffic);
       }
       break;
     case Message::key_update:
@@ -119,6 +119,7 @@ void Engine::server_hello(Bytes body) {
   if (suite_ != nullptr && suite_->tls13 != (h.version == tls13)) suite_ = nullptr;
   encrypt_then_mac_ = h.encrypt_then_mac;
   extended_master_ = h.extended_master_secret;
+  if (h.version == tls13 || !extended_master_) drop_transcript();
   if (h.version != tls13) {
     info_.alpn = std::move(h.alpn);
     chosen_session_ = copy(h.session_id);
@@ -126,11 +127,8 @@ void Engine::server_hello(Bytes body) {
   }
   info_.resumed = h.psk;
   if (suite_ == nullptr) return;
-  for (const int d : {0, 1}) {
-    if (flow(d).epoch != Epoch::plain) continue;
-    flow(d).epoch = Epoch::handshake;
-    (void)set_keys(d, Epoch::handshake);
-  }
+  for (const int d : {0, 1})
+    if (flow(d).epoch == Epoch::plain) begin_epoch(d, Epoch::handshake);
 }
 
 /// TLS 1.2: a later connection may continue this session, by id or by ticket.

@@ -11,21 +11,38 @@ const TlsSecrets* Engine::secrets() {
   return handler_.on_tls_secret_missing(client_random_) ? log_.find(client_random_) : nullptr;
 }
 
+/// Key logs are written line by line, so one secret of a connection may be there before the next.
+TlsSecret Engine::logged_secret(TlsSecret TlsSecrets::*which, std::uint8_t size) {
+  if (!hello_seen_) return {};
+  const auto find = [&] {
+    const TlsSecrets* s = log_.find(client_random_);
+    return s != nullptr ? s->*which : TlsSecret{};
+  };
+  const TlsSecret secret = find();
+  return secret.size != size && handler_.on_tls_secret_missing(client_random_) ? find() : secret;
+}
+
 TlsSecret Engine::secret_for(int direction, Epoch epoch) {
-  const TlsSecrets* s = secrets();
-  if (s == nullptr) return {};
-  if (epoch == Epoch::handshake) return is_client(direction) ? s->client_handshake : s->server_handshake;
-  return is_client(direction) ? s->client_traffic : s->server_traffic;
+  const auto handshake_secret = is_client(direction) ? &TlsSecrets::client_handshake : &TlsSecrets::server_handshake;
+  const auto traffic_secret = is_client(direction) ? &TlsSecrets::client_traffic : &TlsSecrets::server_traffic;
+  return logged_secret(epoch == Epoch::handshake ? handshake_secret : traffic_secret, size_of(suite_->hash));
 }
 
 /// TLS 1.3.
-bool Engine::set_keys(int direction, Epoch epoch) {
+void Engine::begin_epoch(int direction, Epoch epoch) {
   Flow& f = flow(direction);
+  f.epoch = epoch;
   f.number = f.good_number = 0;
-  f.secret = secret_for(direction, epoch);
-  if (f.secret.known() && f.cipher.set(*suite_, f.secret.view())) return true;
   f.cipher.clear();
-  return false;
+  load_missing_keys(direction);
+}
+
+/// TLS 1.3. A secret that was missing when its epoch began may have been logged since.
+void Engine::load_missing_keys(int direction) {
+  Flow& f = flow(direction);
+  if (f.cipher.ready() || f.epoch == Epoch::plain || !suite_->tls13) return;
+  f.secret = secret_for(direction, f.epoch);
+  if (f.secret.known()) (void)f.cipher.set(*suite_, f.secret.view());
 }
 
 /// Keys for an attempt, beside those in use.
@@ -49,7 +66,7 @@ bool Engine::make_cipher(int direction, const Attempt& a, RecordCipher& cipher, 
 
 /// TLS 1.2: from the key log, from a premaster secret in it, or from the session that is continued.
 TlsSecret Engine::master() {
-  if (const TlsSecrets* s = secrets(); s != nullptr && s->master.known()) return s->master;
+  if (const TlsSecret logged = logged_secret(&TlsSecrets::master, 48); logged.known()) return logged;
   Bytes premaster = log_.premaster(client_random_);
   if (premaster.empty() && suite_->rsa_key_exchange && encrypted_premaster_.size() >= 8)
     premaster = log_.premaster_encrypted(Bytes(encrypted_premaster_).first(8));
@@ -74,10 +91,17 @@ bool Engine::derive_keys() {
   if (!hello_seen_ || suite_ == nullptr || suite_->tls13) return false;
   master_ = master();
   if (!master_.known()) return false;
+  drop_transcript();
   block_ = std::make_unique<KeyBlock>();
   if (block_->derive(*suite_, master_.view(), client_random_, server_random_)) return true;
   block_.reset();
   return false;
+}
+
+/// The handshake messages are only needed to derive an extended master secret from a premaster secret.
+void Engine::drop_transcript() noexcept {
+  transcript_ = std::vector<std::uint8_t>();
+  transcript_done_ = true;
 }
 
 TlsSealed Engine::why_no_keys() {
@@ -99,11 +123,6 @@ void Engine::begin_encryption(int direction, const RawRecord& r) {
     return;
   }
   seal(direction, why_no_keys(), r.offset + r.bytes.size(), r.now);
-}
-
-void Engine::to_traffic(int direction) {
-  flow(direction).epoch = Epoch::traffic;
-  (void)set_keys(direction, Epoch::traffic);
 }
 
 /// RFC 8446, 7.2.

@@ -119,10 +119,7 @@ bool Engine::guess_suite(int direction, const RawRecord& r) {
   }
   server_hello_seen_ = true;
   info_.suite = suite_->id;
-  if (Flow& other = flow(1 - direction); other.epoch == Epoch::plain) {
-    other.epoch = Epoch::handshake;
-    (void)set_keys(1 - direction, Epoch::handshake);
-  }
+  if (flow(1 - direction).epoch == Epoch::plain) begin_epoch(1 - direction, Epoch::handshake);
   return true;
 }
 
@@ -149,6 +146,8 @@ bool Engine::plausible_plain(const RawRecord& r) const noexcept {
 
 bool Engine::try_record(int direction, const RawRecord& r) {
   Flow& f = flow(direction);
+  release_held(r.now);
+  load_missing_keys(direction);
   if (f.epoch == Epoch::plain) {
     if ((info_.version == tls12 || r.bytes[0] == application_data) && recover(direction, r)) return true;
     if (!plausible_plain(r)) return false;
@@ -162,6 +161,8 @@ bool Engine::try_record(int direction, const RawRecord& r) {
 
 bool Engine::on_lost_place(int direction, Bytes, Stamp now) {
   Flow& f = flow(direction);
+  release_held(now);
+  if (f.sealed) return false;
   if (f.good_end == 0 && !f.loss.any && f.stream.next_offset() == f.stream.waiting().size()) {
     const TlsSealed why = is_client(direction) ? TlsSealed::noHandshake : TlsSealed::noAnswer;
     for (const int d : {direction, 1 - direction}) seal(d, why, d == direction ? 0 : flow(d).stream.received(), now);

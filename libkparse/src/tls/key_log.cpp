@@ -67,6 +67,20 @@ bool is_label(std::string_view word) noexcept {
   });
 }
 
+/// Why a line without a label is wrong. Files that are often mistaken for key logs are named.
+std::string_view why_no_label(std::string_view word) noexcept {
+  if (word.starts_with("-----BEGIN")) return "a PEM key or certificate; kparse needs the file that SSLKEYLOGFILE names";
+  if (word.starts_with("\x1f\x8b") || word.starts_with("\x28\xb5\x2f\xfd"))
+    return "compressed data; decompress it first";
+  return "not a line of a key log";
+}
+
+/// Compares a secret with the stored one. Either may come from a line that was only partly written.
+KeyLog::Line compare_secrets(std::string_view stored, std::string_view added) noexcept {
+  if (stored.starts_with(added)) return KeyLog::Line::known;
+  return added.starts_with(stored) ? KeyLog::Line::secret : KeyLog::Line::other;
+}
+
 std::string_view as_text(const std::uint8_t* at, std::size_t n) noexcept {
   return {reinterpret_cast<const char*>(at), n};
 }
@@ -98,18 +112,19 @@ KeyLog::Line KeyLog::put(const TlsRandom& random, TlsSecret TlsSecrets::*place, 
     found = connections_.try_emplace(random).first;
   }
   TlsSecret& s = found->second.*place;
-  if (s.known()) return s == secret ? Line::known : Line::other;
-  s = secret;
-  return Line::secret;
+  const Line result = compare_secrets(text(s.view()), text(secret.view()));
+  if (result == Line::secret) s = secret;
+  return result;
 } catch (const std::bad_alloc&) {
   return Line::full;
 }
 
 KeyLog::Line KeyLog::put_premaster(std::string key, std::string secret) noexcept try {
   if (premasters_.size() >= limit_) return Line::full;
-  const auto [at, added] = premasters_.try_emplace(std::move(key), secret);
-  if (added) return Line::secret;
-  return at->second == secret ? Line::known : Line::other;
+  std::string& stored = premasters_[std::move(key)];
+  const Line result = compare_secrets(stored, secret);
+  if (result == Line::secret) stored = std::move(secret);
+  return result;
 } catch (const std::bad_alloc&) {
   return Line::full;
 }
@@ -139,7 +154,7 @@ KeyLog::Line KeyLog::read(std::string_view line) noexcept {
   const std::string_view label = next_word(line);
   if (label.empty() || label.front() == '#' || label.front() == ';') return Line::unused;
   if (label.size() + line.size() > max_line) return broken("too long a line");
-  if (!is_label(label)) return broken("not a line of a key log");
+  if (!is_label(label)) return broken(why_no_label(label));
   const bool rsa = same(label, "RSA");
   if (std::string_view peek = line; rsa && same(next_word(peek).substr(0, 11), "SESSION-ID:"))
     return session_line(line);
@@ -182,11 +197,9 @@ KeyLog::Line KeyLog::add_line(std::string_view text) noexcept {
 }
 
 void KeyLog::add_text(std::string_view text, const std::function<void(std::uint64_t, std::string_view)>& tell) {
-  for (std::uint64_t n = 1; !text.empty(); ++n) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    if (add_line(text.substr(0, end)) == Line::broken && tell) tell(n, wrong_);
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  KeyLogParser parser(*this, tell);
+  parser.add(text);
+  parser.finish();
 }
 
 const TlsSecrets* KeyLog::find(const TlsRandom& random) const noexcept {
@@ -224,6 +237,40 @@ const TlsSecret* KeyLog::session(Bytes id) const noexcept try {
   return found == sessions_.end() ? nullptr : &found->second;
 } catch (const std::bad_alloc&) {
   return nullptr;
+}
+
+KeyLogParser::KeyLogParser(KeyLog& log, OnBrokenLine on_broken_line)
+    : log_(log), on_broken_line_(std::move(on_broken_line)) {}
+
+void KeyLogParser::add(std::string_view piece) {
+  for (const char c : piece) {
+    // Key logs are ASCII, so UTF-16 and UTF-32 differ from it only by zero bytes and the byte order mark.
+    if (c == '\0' || (line_.empty() && (c == '\xff' || c == '\xfe'))) continue;
+    const bool second_of_crlf = std::exchange(after_cr_, c == '\r') && c == '\n';
+    if (second_of_crlf) continue;
+    if (c == '\r' || c == '\n') {
+      end_line();
+    } else if (line_.size() < 2 * max_line) {  // enough for KeyLog to see that it is too long
+      line_ += c;
+    }
+  }
+}
+
+void KeyLogParser::try_last_line() noexcept {
+  if (!line_.empty()) (void)log_.add_line(line_);
+}
+
+void KeyLogParser::finish() {
+  if (!line_.empty()) end_line();
+  line_number_ = 1;
+  after_cr_ = false;
+}
+
+void KeyLogParser::end_line() {
+  const bool broken = log_.add_line(line_) == KeyLog::Line::broken;
+  if (broken && on_broken_line_) on_broken_line_(line_number_, log_.what_is_wrong());
+  line_.clear();
+  ++line_number_;
 }
 
 }  // namespace kparse
