@@ -98,6 +98,7 @@ def check(capture):
 
 found = list(captures())
 if not found:
+    print("skipped: no captures")
     sys.exit(77)
 checked, wrong = 0, []
 with concurrent.futures.ThreadPoolExecutor(max_workers=int(os.environ.get("CTEST_PARALLEL_LEVEL", "2"))) as pool:

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Captures that are damaged, odd or hostile: no crash, nothing called a bug, and the same tree as ever."""
-import glob
 import os
 import re
 import struct
@@ -40,10 +39,16 @@ def test_odd_captures(c):
 
 
 def test_damaged_copies(c):
-    """A few hundred copies with flipped bytes and cut packets."""
-    folders = [os.path.dirname(p) for p in c.samples()] + [os.path.join(c.shared, 'captures', f) for f in ('cases', 'probe')]
-    sources = sorted({p for folder in set(folders) for p in glob.glob(os.path.join(folder, '*.pcap'))})
-    sources = [p for p in sources if os.path.getsize(p) < 60000]
+    """Copies with flipped bytes and cut packets: of the samples, and separately of the shared captures that are there."""
+    copies = check_damaged_copies(c, c.samples())
+    assert copies > 50, copies
+    if shared := c.shared_captures('cases', 'probe'):
+        assert check_damaged_copies(c, shared) > 0
+
+
+def check_damaged_copies(c, captures):
+    """Returns the number of copies."""
+    sources = [p for p in sorted(captures) if p.endswith('.pcap') and os.path.getsize(p) < 60000]
     path, copies = c.scratch('damaged.pcap'), 0
     for seed in range(4):
         copies += craft.damage(sources, path, seed, 2)
@@ -53,7 +58,7 @@ def test_damaged_copies(c):
             assert not found, f'seed {seed}, {options}: {found[:3]}'
         for name in ('tree', 'sum', 'srt'):
             c.check_run(c.shark.run('-n', '-q', '-r', c.shark.readable(path), '-z', f'kparse,{name}'))
-    assert copies > 50, copies
+    return copies
 
 
 def test_cut_frame_comes_before_what_is_cut(c):

@@ -73,9 +73,11 @@ def crafted(c):
 
 def test_lint(c):
     wrong, rules = [], set()
-    for path in (*crafted(c), *c.samples(), *c.shared_captures('cases')):
+    for path in (*crafted(c), *c.samples()):
         wrong += differences(c, path)
         rules |= set(told(c, path)[0])
+    for path in c.shared_captures('cases'):
+        wrong += differences(c, path)
     assert not wrong, '\n'.join(wrong)
     assert len(rules) > 50, f'only {len(rules)} rules were tried'
 

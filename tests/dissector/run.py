@@ -44,7 +44,11 @@ class Context:
 
     def shared_captures(self, *folders):
         """Those of the shared folders that are there; none is no reason to fail."""
-        return compare.captures([p for p in (os.path.join(self.shared, 'captures', f) for f in folders) if os.path.isdir(p)], '')
+        paths = [os.path.join(self.shared, 'captures', f) for f in folders]
+        for path in paths:
+            if not os.path.isdir(path):
+                print(f'additional cases left out: {path} is not there')
+        return compare.captures([p for p in paths if os.path.isdir(p)], '')
 
     def need_shared(self, *folders):
         found = self.shared_captures(*folders)

@@ -98,6 +98,7 @@ def check(capture):
 
 found = list(captures())
 if not found:
+    print("skipped: no captures")
     sys.exit(77)
 checked = 0
 wrong = []

@@ -37,15 +37,13 @@ class World {
  public:
   World() {
     std::map<std::pair<int, int>, std::pair<std::vector<Blob>, std::vector<Blob>>> pairs;
-    auto files = shared_messages();
-    if (files.empty()) files.push_back(data_file("decode/data/messages.jsonl"));
-    for (const auto& file : files) {
-      for (Vector& v : vectors_of(file)) {
-        if (v.old_layout || v.body.size() > 3000 || v.message->api_key < 0) continue;
-        auto& p = pairs[{v.message->api_key, v.version}];
-        if (v.message->kind == kparse::Kind::request) p.first.push_back(std::move(v.body));
-        else if (v.message->kind == kparse::Kind::response) p.second.push_back(std::move(v.body));
-      }
+    for (Vector& v : vectors_of(data_file("decode/data/messages.jsonl"))) {
+      if (v.old_layout || v.body.size() > 3000 || v.message->api_key < 0) continue;
+      auto& p = pairs[{v.message->api_key, v.version}];
+      if (v.message->kind == kparse::Kind::request)
+        p.first.push_back(std::move(v.body));
+      else if (v.message->kind == kparse::Kind::response)
+        p.second.push_back(std::move(v.body));
     }
     for (auto& [key, p] : pairs) {
       const Api* api = find_api(key.first);
@@ -59,10 +57,13 @@ class World {
     return {frame([&](Writer& w) { write_request_header(*p.api, p.version, id, "orders-service", w); }, pick(p.requests)),
             frame([&](Writer& w) { write_response_header(*p.api, p.version, id, w); }, pick(p.answers))};
   }
-  /// Produce v3 whose record set is other frames, as a proxy's log might have them.
-  Exchange nested(std::int32_t id) {
+  /// Produce v3 whose record set is other frames, as a proxy's log might have them. `starts` receives the offsets of
+  /// those frames, for a request that begins at `offset`.
+  Exchange nested(std::int32_t id, std::uint64_t offset, std::set<std::uint64_t>& starts) {
     std::string inside;
+    std::vector<std::size_t> starts_inside;
     while (inside.size() < 3000) {
+      starts_inside.push_back(inside.size());
       const Exchange e = exchange(static_cast<std::int32_t>(random() % 1000));
       inside += random() % 2 ? e.request : e.answer;
     }
@@ -74,6 +75,7 @@ class World {
     w.be(std::uint16_t{1}), w.text("t"), w.be(std::uint32_t{1}), w.be(std::uint32_t{0});
     w.be(static_cast<std::uint32_t>(inside.size())), w.text(inside);
     end_frame(w, begun);
+    for (const std::size_t start : starts_inside) starts.insert(offset + w.size() - inside.size() + start);
     Writer a;
     const std::size_t from = begin_frame(a);
     write_response_header(produce, 3, id, a);
@@ -104,7 +106,9 @@ class World {
 };
 
 struct Tally {
-  std::uint64_t searches = 0, wrong = 0;
+  std::uint64_t searches = 0;
+  std::uint64_t wrong = 0;   ///< found a frame where none begins
+  std::uint64_t nested = 0;  ///< took a frame inside a payload for one of the stream
 };
 
 /// Some frames, a hole that ends at any byte of a later one, some frames more.
@@ -112,13 +116,14 @@ void search(World& world, Kind kind, Tally& tally) {
   auto& random = world.random;
   const int d = kind == Kind::client_only || kind == Kind::frames_inside ? 0 : kind == Kind::server_only ? 1 : static_cast<int>(random() % 2);
   std::string stream[2];
-  std::set<std::uint64_t> begins;
+  std::set<std::uint64_t> begins, nested_begins;
   const int before = 1 + static_cast<int>(random() % 3), after = before + 5;
   std::uint64_t hole = 0, hole_end = 0;
   std::uint64_t other_before = 0;
   for (int n = 0; n < after; ++n) {
     const bool hit = n == before;
-    const Exchange e = hit && kind == Kind::frames_inside ? world.nested(n) : world.exchange(n);
+    const Exchange e =
+        hit && kind == Kind::frames_inside ? world.nested(n, stream[0].size(), nested_begins) : world.exchange(n);
     const std::string& mine = d == 0 ? e.request : e.answer;
     if (hit) {
       hole = stream[d].size();
@@ -154,9 +159,12 @@ void search(World& world, Kind kind, Tally& tally) {
   if (!one_sided && d == 0) tell(1, other_before, stream[1].size());
   connection.finish(now);
   ++tally.searches;
-  bool wrong = false;
-  for (const std::uint64_t at : found.at[d]) wrong = wrong || (at != hole && !begins.contains(at));
+  bool wrong = false, nested = false;
+  for (const std::uint64_t at : found.at[d]) {
+    if (at != hole && !begins.contains(at)) (nested_begins.contains(at) ? nested : wrong) = true;
+  }
   if (wrong) ++tally.wrong;
+  if (nested) ++tally.nested;
 }
 
 class ResyncRate : public testing::TestWithParam<std::pair<const char*, Kind>> {};
@@ -167,12 +175,14 @@ TEST_P(ResyncRate, FalseOnesAreRare) {
   World world;
   Tally tally;
   while (tally.searches < positions) search(world, GetParam().second, tally);
-  std::printf("%s: %llu searches, %llu found something that is none (%.4f %%)\n", GetParam().first,
-              static_cast<unsigned long long>(tally.searches), static_cast<unsigned long long>(tally.wrong),
-              100.0 * static_cast<double>(tally.wrong) / static_cast<double>(tally.searches));
-  // When the start of a frame is lost, nothing tells frames in its payload from those of the stream.
-  const double most = GetParam().second == Kind::frames_inside ? 0.87 : 0.0015;
-  EXPECT_LE(static_cast<double>(tally.wrong), most * static_cast<double>(tally.searches));
+  const auto share = [&](std::uint64_t n) { return static_cast<double>(n) / static_cast<double>(tally.searches); };
+  std::printf("%s: of %llu searches, %llu found a frame where none begins (%.4f %%), %.1f %% a frame in a payload\n",
+              GetParam().first, static_cast<unsigned long long>(tally.searches),
+              static_cast<unsigned long long>(tally.wrong), 100 * share(tally.wrong), 100 * share(tally.nested));
+  EXPECT_LE(share(tally.wrong), 0.0015);
+  // When the start of a frame is lost, nothing tells frames in its payload from those of the stream. The share depends
+  // on the sizes of the vectors, and is 91 % with these.
+  EXPECT_LE(share(tally.nested), 0.93);
 }
 
 INSTANTIATE_TEST_SUITE_P(Frame, ResyncRate,

@@ -79,7 +79,7 @@ Outcome run(const Capture& c, const std::map<std::uint64_t, Inner>& truth, const
 
 TEST(TlsLoss, random_packets) {
   const auto all = captures();
-  if (all.empty()) GTEST_SKIP();
+  if (all.empty()) GTEST_SKIP() << shared_folder() << " has no captures/tls";
   for (const Capture& c : all) {
     const auto truth = open(c);
     for (const int percent : {1, 5, 20}) {
@@ -99,7 +99,7 @@ TEST(TlsLoss, random_packets) {
 
 TEST(TlsLoss, each_packet_once) {
   const auto all = captures();
-  if (all.empty()) GTEST_SKIP();
+  if (all.empty()) GTEST_SKIP() << shared_folder() << " has no captures/tls";
   for (const Capture& c : all) {
     const auto truth = open(c);
     std::vector<std::uint64_t> segments;
