@@ -35,6 +35,22 @@ TEST(ProducersTest, SequencesFollow) {
   EXPECT_EQ(p.follow(t, 0, sent(1, 1, 5, 1)), Sequence::next);
 }
 
+// Kafka's ProducerStateEntry.findDuplicateBatch compares the first and the last sequence number.
+TEST(ProducersTest, OnlyTheSameBatchFromTheSameClientIsAResend) {
+  Producers p;
+  const TopicRef t{.name = "t", .id = nullptr};
+  EXPECT_EQ(p.follow(t, 0, sent(1, 0, 10, 10)), Sequence::first);
+  EXPECT_EQ(p.follow(t, 0, sent(1, 0, 10, 10), 7), Sequence::first);  // another client
+  EXPECT_EQ(p.follow(t, 0, sent(1, 0, 10, 5)), Sequence::behind);     // split after MESSAGE_TOO_LARGE
+  EXPECT_EQ(p.follow(t, 0, sent(1, 0, 15, 5)), Sequence::next);
+  EXPECT_EQ(p.follow(t, 0, sent(1, 0, 15, 5)), Sequence::repeated);
+  const std::uint8_t other_records[] = {1, 2, 3};
+  Batch rebuilt = sent(1, 0, 15, 5);
+  rebuilt.payload = other_records;
+  EXPECT_EQ(p.follow(t, 0, rebuilt), Sequence::changed);
+  EXPECT_EQ(p.follow(t, 0, sent(1, 0, 20, 1)), Sequence::next);
+}
+
 // Kafka's DefaultRecordBatch.incrementSequence: after the largest int32 comes 0.
 TEST(ProducersTest, SequencesWrap) {
   Producers p;

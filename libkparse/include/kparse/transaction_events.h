@@ -49,13 +49,15 @@ struct TxnAnswer {
 
 /// How a produced batch follows those that were seen of its producer in that partition.
 enum class Sequence : std::uint8_t {
-  none,        ///< not idempotent
-  first,       ///< nothing was seen before
+  none,   ///< not idempotent
+  first,  ///< nothing was seen before
   next,
-  repeated,    ///< sent before: a retry
-  gap,         ///< something in between was not seen: lost in the capture, or the producer's fault
-  new_epoch,   ///< the first of a newer epoch
-  old_epoch,   ///< of an epoch that a newer one has fenced
+  repeated,   ///< a resend: the same client sent these sequence numbers and records in one of its last 8 batches
+  gap,        ///< something in between was not seen: lost in the capture, or the producer's fault
+  new_epoch,  ///< the first of a newer epoch
+  old_epoch,  ///< of an epoch that a newer one has fenced
+  changed,    ///< the sequence numbers of one of those batches with other records; a broker takes it for a duplicate
+  behind,     ///< earlier sequence numbers that match none of them: a split batch, or one first sent before the capture
 };
 [[nodiscard]] std::string_view name_of(Sequence) noexcept;
 

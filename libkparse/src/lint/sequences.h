@@ -7,7 +7,6 @@
 #include <array>
 #include <string>
 
-#include "kparse/crc.h"
 #include "kparse/schema.h"
 #include "lint/by_serial.h"
 #include "lint/family.h"
@@ -20,8 +19,8 @@ namespace kparse::lint {
 struct SequenceVerdict {
   enum class What : std::uint8_t {
     fine,
-    repeated,  ///< the same sequence and count as a batch before, and the same bytes
-    changed,   ///< ... and other bytes
+    repeated,  ///< Sequence::repeated
+    changed,   ///< Sequence::changed, where the broker may still have the earlier batch
     wrong,     ///< `due` was due
   };
   What what = What::fine;
@@ -71,19 +70,14 @@ class SequenceRule : public Rule {
     const bool elsewhere = p->batches > 0 && p->conn != conn().number, after_refusal = p->loose;
     // Frames of a connection that was joined in the middle may be told long after they came.
     if (elsewhere && r->frame.first.time_ns < p->at_ns && !find(*p, batch)) return;
-    const std::uint32_t contents = crc32c(batch.payload);
-    const SequenceVerdict v = judge(*p, batch, contents, named && !unnamed);
+    const SequenceVerdict v = judge(*p, batch, b.sequence, named && !unnamed);
     // What went between may have gone to another leader, or been lost with a connection's end: the broker knows.
     const bool doubtful = elsewhere || after_refusal || r->frame.first.time_ns - p->at_ns > long_pause_ns;
     ++p->batches;
     Sent* s = find(*p, batch);
     const std::int32_t doubted = s && !s->done && !s->refused ? s->doubted : -1;
     if (!s) s = &p->sent[p->next_place++ % p->sent.size()];
-    *s = {.base = batch.base_sequence,
-          .count = batch.count,
-          .contents = contents,
-          .size = batch.payload.size(),
-          .order = p->batches};
+    *s = {.base = batch.base_sequence, .count = batch.count, .order = p->batches};
     const std::pair request(conn().number, r->serial);
     if (std::exchange(request_, request) != request) batches_ = 0;
     const bool kept = room_for_batches_.beside(batches_++);  // each partition of the answer looks at all of them
@@ -184,8 +178,7 @@ class SequenceRule : public Rule {
   };
   struct Sent {
     std::int32_t base = -1, count = 0;
-    std::uint32_t contents = 0;
-    std::uint64_t size = 0, order = 0;
+    std::uint64_t order = 0;
     std::int32_t doubted = -1;  ///< what seemed due in its place
     bool done = false;     ///< answered without an error
     bool refused = false;  ///< and was not written: its sequences are free
@@ -244,7 +237,7 @@ class SequenceRule : public Rule {
     return nullptr;
   }
 
-  SequenceVerdict judge(Producer& p, const Batch& b, std::uint32_t contents, bool all_seen) {
+  SequenceVerdict judge(Producer& p, const Batch& b, Sequence sequence, bool all_seen) {
     using What = SequenceVerdict::What;
     const std::uint64_t server = std::hash<std::string_view>{}(conn().server());
     const bool first = p.epoch < 0;
@@ -270,13 +263,12 @@ class SequenceRule : public Rule {
       p.sent.fill({});
       return begins && b.base_sequence != 0 ? SequenceVerdict{What::wrong, 0} : SequenceVerdict{};
     }
-    if (b.base_sequence == due) {
-      p.next = next;
-      return {};
-    }
+    if (b.base_sequence == due) p.next = next;
+    if (sequence == Sequence::repeated) return {What::repeated, due};
+    if (b.base_sequence == due) return {};
     if (const Sent* const s = find(p, b)) {
-      if (s->contents == contents && s->size == b.payload.size()) return {What::repeated, due};
-      return s->refused || (other_server && s->done) ? SequenceVerdict{} : SequenceVerdict{What::changed, due};
+      const bool harmless = s->refused || (other_server && s->done);
+      return sequence == Sequence::changed && !harmless ? SequenceVerdict{What::changed, due} : SequenceVerdict{};
     }
     if (unsure || p.loose || b.base_sequence == p.acked) {
       p.next = next;

@@ -44,7 +44,7 @@ void BatchPass::end_batch(const Batch& b, const Error&) noexcept {
   Sequence sequence = Sequence::none;
   if (seen_->via == Via::produce) {
     try {
-      sequence = producers_.follow(seen_->topic, seen_->partition, b);
+      sequence = producers_.follow(seen_->topic, seen_->partition, b, client_);
     } catch (const std::bad_alloc&) {
       ++failed_;
     }

@@ -17,6 +17,8 @@ class BatchPass final : public RecordListener {
   BatchPass(Observer& observer, Producers& producers, Scratch& scratch) noexcept
       : observer_(observer), producers_(producers), scratch_(scratch) {}
 
+  /// The records that follow are those of this Produce request.
+  void produced_by(const ConversationInfo& c, const Request& r) noexcept { client_ = Producers::client_of(c, r); }
   /// What follows is about this field, which must last until end().
   void begin(const RecordsSeen&) noexcept;
   void end() noexcept;
@@ -35,6 +37,7 @@ class BatchPass final : public RecordListener {
   Producers& producers_;
   Scratch& scratch_;
   const RecordsSeen* seen_ = nullptr;
+  std::uint64_t client_ = 0;
   bool heard_ = false;
   std::int16_t control_type_ = -1;  ///< of the first record
   std::uint64_t records_ = 0;       ///< of the batches before

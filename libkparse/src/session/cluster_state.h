@@ -11,6 +11,7 @@
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "kparse/fetch_session.h"
+#include "session/producers.h"
 
 namespace kparse {
 
@@ -44,29 +45,6 @@ class FetchSessions {
   std::map<std::string, OfServer, std::less<>> servers_;
   std::size_t count_ = 0, partitions_ = 0;
   std::uint64_t uses_ = 0, left_out_ = 0;
-};
-
-/// The last batches of each producer and partition, as they were sent.
-class Producers {
- public:
-  static constexpr std::size_t limit = 50'000;
-
-  Sequence follow(const TopicRef&, std::int32_t partition, const Batch&);
-  [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
-
- private:
-  /// A broker knows the last five again.
-  static constexpr int remembered = 5;
-  struct Entry {
-    std::int16_t epoch = -1;
-    std::int32_t next = 0;
-    int count = 0, newest = -1;
-    std::int32_t bases[remembered] = {};
-  };
-  using OfTopics = std::map<TopicKept, Entry, TopicOrder>;
-  std::map<std::pair<std::int64_t, std::int32_t>, OfTopics> entries_;  ///< by producer and partition
-  std::size_t size_ = 0;
-  std::uint64_t left_out_ = 0;
 };
 
 /// Leaders by topic and partition. A topic that comes with many partitions is looked for once.

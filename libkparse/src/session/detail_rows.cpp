@@ -40,6 +40,10 @@ std::string_view name_of(Sequence s) noexcept {
       return "newEpoch";
     case Sequence::old_epoch:
       return "oldEpoch";
+    case Sequence::changed:
+      return "changed";
+    case Sequence::behind:
+      return "behind";
   }
   return "";
 }

@@ -306,6 +306,8 @@ void Interpreter::tell_request(const Request& r) {
   }
   Error error = r.frame.error;
   if (r.known && r.header_whole && r.api && r.api->request) [[likely]] {
+    if (BatchPass* const batches = state_->details && r.api_key == key_produce ? state_->details->batches() : nullptr)
+      batches->produced_by(info_, r);
     read_body<false>(*r.api->request, r, error);
     if (state_->details) state_->details->request(r);
   } else if (!error) {
