@@ -14,6 +14,7 @@ const TopicRef topic{.name = "t", .id = nullptr};
 
 struct Client {
   Talk& talk;
+  TopicRef produced = topic, fetched = topic;  ///< how Produce and Fetch name the topic
 
   void call(Kind kind, std::int16_t error, std::int16_t epoch = 0, bool committed = false,
             std::vector<PartitionRef> partitions = {}) {
@@ -51,13 +52,12 @@ struct Client {
     b.transactional = true;
     const auto serial = talk.request([&] {
       talk.observer.on_transactional_id("tx");
-      talk.observer.on_batch(
-          {.via = Via::produce, .topic = topic, .partition = 0, .batch = b, .sequence = verdict});
+      talk.observer.on_batch({.via = Via::produce, .topic = produced, .partition = 0, .batch = b, .sequence = verdict});
     });
     talk.response(
         [&] {
           talk.observer.on_produce_answered({.request_serial = serial,
-                                             .topic = topic,
+                                             .topic = produced,
                                              .partition = 0,
                                              .error = at < 0 ? refusal : std::int16_t{0},
                                              .base_offset = at,
@@ -69,12 +69,14 @@ struct Client {
     Batch b;
     b.magic = 2;
     b.producer_id = 9;
+    b.producer_epoch = 0;
     b.control = true;
     b.max_timestamp = written_ms;
     b.base_offset = offset;
     talk.response(
         [&] {
-          talk.observer.on_batch({.via = Via::fetch, .topic = topic, .partition = 0, .batch = b, .control_type = type});
+          talk.observer.on_batch(
+              {.via = Via::fetch, .topic = fetched, .partition = 0, .batch = b, .control_type = type});
         },
         talk.request([] {}, 1), 1);
   }
@@ -321,6 +323,48 @@ TEST(Txns, what_the_broker_says_is_not_open_is_not_open) {
     EXPECT_EQ(p.others, outcome == Outcome::open ? 0u : 1u) << error;
     EXPECT_EQ(p.transactions[0].end_known, outcome == Outcome::fenced) << error;
   }
+}
+
+// KIP-516: AddPartitionsToTxn names a topic, while Fetch 13 and Produce 13 give its id.
+TEST(Txns, APartitionByNameAndByIdIsOnePartition) {
+  const std::array<std::uint8_t, 16> id{1, 2, 3};
+  for (const bool name_known : {true, false}) {
+    for (const bool produced_by_id : {true, false}) {
+      TxnObserver observer;
+      Talk talk(observer);
+      const TopicRef by_id{.name = name_known ? "t" : "", .id = id.data()};
+      Client c{talk, produced_by_id ? by_id : topic, by_id};
+      c.call(Kind::add_partitions, 0, 0, false, {{topic, 0}});
+      c.produce(0, 2, 10);
+      c.marker(12, 1);
+      Cluster cluster;
+      cluster.learn_topic(id.data(), "t");
+      const Producer p = observer.finish(cluster).producers.at(0);
+      EXPECT_TRUE(p.markers.empty());
+      EXPECT_EQ(p.committed, 1U);
+      ASSERT_EQ(p.transactions.size(), 1U);
+      EXPECT_EQ(p.transactions[0].outcome, Outcome::committed);
+      ASSERT_EQ(p.transactions[0].partitions.size(), 1U);
+      const TxnPartition& part = p.transactions[0].partitions.begin()->second;
+      EXPECT_TRUE(part.added);
+      EXPECT_EQ(part.records, 2U);
+      EXPECT_EQ(part.marker_offset, 12);
+    }
+  }
+}
+
+TEST(Txns, AMarkerFromBeforeTheCaptureDoesNotEndAnOpenTransaction) {
+  TxnObserver observer;
+  Talk talk(observer);
+  talk.packet = 1000;
+  Client c{talk};
+  c.call(Kind::add_partitions, 0, 0, false, {{topic, 0}});
+  c.marker(3, 1, 5);  // written at 5 ms, a second before the transaction began
+  c.produce(0, 2, 10);
+  const Producer p = observer.finish(Cluster()).producers.at(0);
+  ASSERT_EQ(p.transactions.size(), 1U);
+  EXPECT_EQ(p.transactions[0].outcome, Outcome::open);
+  EXPECT_EQ(p.markers.size(), 1U);
 }
 
 TEST(Txns, what_was_refused_is_no_record_of_the_transaction) {

@@ -64,25 +64,42 @@ TopicNumber TopicIndex::of(const TopicRef& t) {
   return recent;
 }
 
+void TopicIndex::pair_with_name(TopicNumber by_id, std::string_view name) {
+  const TopicNumber by_name = of({.name = name, .id = nullptr});
+  if (by_name == no_topic) return;
+  topics_[by_id].label.name = name;
+  topics_[by_id].alias = by_name;
+  topics_[by_name].alias = by_id;
+}
+
+void TopicIndex::resolve(const Cluster& cluster) {
+  for (Topic& t : topics_)
+    if (t.kept.has_id) t.label.name = cluster.topic_name(t.kept.id.data());
+  link();
+}
+
 // A name may have had several ids, one after the other: those are several topics. What was called by name is taken for
 // the newest of them.
-void TopicIndex::resolve(const Cluster& cluster) {
-  std::map<std::string, TopicNumber> newest;
+void TopicIndex::link() {
   for (TopicNumber n = 0; n < topics_.size(); ++n) {
     Topic& t = topics_[n];
-    t.label.name = t.kept.name;
     if (!t.kept.has_id) continue;
     t.label.id = uuid_text(t.kept.id.data());
-    t.label.name = cluster.topic_name(t.kept.id.data());
-    if (!t.label.name.empty()) newest[t.label.name] = n;
+    if (!t.label.name.empty()) newest_ids_[t.label.name] = n;
   }
   for (Topic& t : topics_) {
     if (t.kept.has_id) continue;
-    const auto it = newest.find(t.label.name);
-    if (it == newest.end()) continue;
+    t.label.name = t.kept.name;
+    const auto it = newest_ids_.find(t.label.name);
+    if (it == newest_ids_.end()) continue;
     t.same = it->second;
     t.label.id = topics_[it->second].label.id;
   }
+}
+
+std::string TopicIndex::id_of(const std::string& name) const {
+  const auto it = newest_ids_.find(name);
+  return it == newest_ids_.end() ? std::string() : topics_[it->second].label.id;
 }
 
 TopicNumber TopicIndex::same(TopicNumber n) const { return n < topics_.size() ? topics_[n].same : no_topic; }

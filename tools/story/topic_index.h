@@ -64,6 +64,19 @@ class TopicIndex {
   }
   /// After the last event: gives names, and makes one of topics that were called by name here and by id there.
   void resolve(const Cluster&);
+  /// Keeps the name that the events have learnt for a topic id by now, for link() and alias(). `n` is of(t).
+  void learn_name(TopicNumber n, const TopicRef& t) {
+    if (t.id && !t.name.empty() && n < topics_.size() && topics_[n].alias == no_topic) pair_with_name(n, t.name);
+  }
+  /// The same partition by its topic's name if `p` has the id, and the reverse. Its topic is no_topic until
+  /// learn_name() has paired the two.
+  [[nodiscard]] PartitionKey alias(const PartitionKey& p) const noexcept {
+    return {p.topic < topics_.size() ? topics_[p.topic].alias : no_topic, p.partition};
+  }
+  /// Does what resolve() does, before the last event, with the names given to learn_name().
+  void link();
+  /// After resolve(): the newest id of the topic with this name, or "" if there is none.
+  [[nodiscard]] std::string id_of(const std::string& name) const;
   /// After resolve(): the number that stands for the topic.
   [[nodiscard]] TopicNumber same(TopicNumber) const;
   [[nodiscard]] PartitionKey same(PartitionKey p) const { return {same(p.topic), p.partition}; }
@@ -78,9 +91,13 @@ class TopicIndex {
     TopicKept kept;
     TopicLabel label;
     TopicNumber same = no_topic;
+    TopicNumber alias = no_topic;
   };
+  void pair_with_name(TopicNumber by_id, std::string_view name);
+
   std::map<TopicKept, TopicNumber> numbers_;
   std::vector<Topic> topics_;
+  std::map<std::string, TopicNumber> newest_ids_;  ///< by name
   std::array<TopicNumber, 64> recent_;   ///< by place_of()
   TopicNumber newest_ = no_topic;        ///< asked for last
   const void* last_at_ = nullptr;        ///< of the frame at hand

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "kparse/saturate.h"
+#include "story/produce_errors.h"
 
 namespace kparse::txns {
 namespace {
@@ -19,12 +20,6 @@ constexpr bool is_over(std::int16_t error) noexcept { return error == 48 || erro
 /// -1: none.
 constexpr std::int64_t nanoseconds(std::int64_t ms) noexcept {
   return ms < 0 || ms > std::numeric_limits<std::int64_t>::max() / 1'000'000 ? -1 : ms * 1'000'000;
-}
-
-/// Errors of a partition after which its batch may be in the log all the same, or is: UNKNOWN_SERVER_ERROR,
-/// REQUEST_TIMED_OUT, NETWORK_EXCEPTION, NOT_ENOUGH_REPLICAS_AFTER_APPEND, DUPLICATE_SEQUENCE_NUMBER.
-constexpr bool may_be_written(std::int16_t error) noexcept {
-  return error == 0 || error == -1 || error == 7 || error == 13 || error == 20 || error == 46;
 }
 
 }  // namespace
@@ -218,7 +213,7 @@ Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, cons
 }
 
 TxnPartition* TxnObserver::part(Txn& t, const PartitionKey& key) {
-  const auto it = t.partitions.find(key);
+  const auto it = find_partition(t.partitions, key);
   if (it != t.partitions.end()) return &it->second;
   return take(budget_.rows, out_.rows) ? &t.partitions[key] : nullptr;
 }
@@ -339,7 +334,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
   if (c.kind == TxnCall::Kind::write_markers) {
     for (const PartitionResult& r : a.partitions)
       if (r.error == 0)
-        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, {scene_->topics.of(r.topic), r.partition}, -1,
+        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_of(r.topic, r.partition), -1,
                scene_->at.time_ns);
     return;
   }
@@ -398,7 +393,7 @@ void TxnObserver::on_offset_commit(const OffsetCommit& o) {
 
 void TxnObserver::batch(const BatchSeen& b) {
   const Batch& batch = b.batch;
-  const PartitionKey key{scene_->topics.of_frame(b.topic), b.partition};
+  const PartitionKey key = key_of(b.topic, b.partition);
   if (b.via != Via::produce) {
     if (b.via == Via::fetch && batch.control && (b.control_type == 0 || b.control_type == 1))
       marker(batch.producer_id, batch.producer_epoch, b.control_type, key, batch.base_offset,
@@ -431,7 +426,8 @@ void TxnObserver::batch(const BatchSeen& b) {
         row->bytes += static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + 12;
         auto& refused = row->refused;
         const auto again = std::find(refused.begin(), refused.end(), batch.base_sequence);
-        if (b.sequence != Sequence::repeated || again != refused.end()) {
+        const bool duplicate = b.sequence == Sequence::repeated || b.sequence == Sequence::changed;
+        if (!duplicate || again != refused.end()) {
           if (again != refused.end()) refused.erase(again);
           row->records += records;
           sent.records = records;
@@ -459,7 +455,7 @@ void TxnObserver::produce_answered(const ProduceAnswered& a) {
   if (t) {
     if (TxnPartition* row = part(*t, key)) {
       row->error = a.error;
-      if (!may_be_written(a.error) && s->records > 0) {
+      if (!story::may_be_written(a.error) && s->records > 0) {
         row->records -= std::min(row->records, s->records);
         if (row->refused.size() < max_refused) row->refused.push_back(s->sequence);
       }

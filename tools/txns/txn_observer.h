@@ -85,6 +85,14 @@ class TxnObserver final : public Observer {
   Txn* current(Producer&) noexcept;
   /// The open transaction of that epoch, or a new one that begins with the frame at hand.
   Txn* open(Producer&, std::int16_t epoch, const Stamp& first, const Stamp& at, bool by_broker = false);
+  PartitionKey key_of(const TopicRef&, std::int32_t partition);
+  /// Also finds a row that has the topic's id in place of its name, and the reverse.
+  template <class Row>
+  auto find_partition(std::map<PartitionKey, Row>& rows, const PartitionKey& key) {
+    const auto it = rows.find(key);
+    const PartitionKey alias = scene_->topics.alias(key);
+    return it != rows.end() || alias.topic == story::no_topic ? it : rows.find(alias);
+  }
   TxnPartition* part(Txn&, const PartitionKey&);
   void fault(Producer&, Txn*, std::string_view call, std::int16_t error);
   void end(Producer&, const TxnCall&, const TxnAnswer&);
@@ -94,6 +102,8 @@ class TxnObserver final : public Observer {
   /// `written_ns`: by the broker's clock; -1: not known.
   void marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey&, std::int64_t offset,
               std::int64_t written_ns);
+  static void merge_partitions(Producer&, const story::TopicIndex&);
+  static void match_remaining_markers(Producer&, const story::TopicIndex&);
   bool take(std::size_t& left, std::uint64_t& out) noexcept;
 
   Budget budget_, whole_;
