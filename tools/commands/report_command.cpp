@@ -52,7 +52,7 @@ struct Run {
     // Lint needs all records in order, and a draft's decoder is of one thread.
     if (!rules && !limits.draft && threads_of(common) > 1) common.side_work = &observer.put_records_aside();
     std::optional<details::Reader> reader;
-    if (detailed) reader.emplace(observer);
+    if (detailed) reader.emplace(observer, cluster, limits, rules);
     Observer& reports = reader ? reader->observer() : observer;
     std::optional<Linter> linter;
     std::optional<Tee> both;

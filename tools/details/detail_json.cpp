@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "details/details_out.h"
 #include "details/network_out.h"
+#include "trace/trace_out.h"
 
 #include <algorithm>
 
@@ -32,6 +33,12 @@ struct Writer {
   void partition(const story::TopicIndex& topics, const PartitionKey& key) {
     story::topic(json, topics.label(topics.same(key.topic)));
     number(json, "partition", key.partition);
+  }
+
+  /// Adds the id that Metadata gave for a topic that was only fetched by name.
+  void topic(story::TopicLabel label) {
+    if (label.id.empty()) label.id = all.details.topics.id_of(label.name);
+    story::topic(json, label);
   }
 
   void groups() {
@@ -83,20 +90,14 @@ struct Writer {
 
   void own() {
     const DetailsSeen& d = all.details;
-    list("delays", d.delays, [&](const auto& row) {
-      story::topic(json, d.topics.label(d.topics.same(row.first.first.topic)));
-      story::text(json, "client", row.first.second);
-      const report::Histogram& h = row.second;
-      count("records", h.count());
-      json.key("delayMs");
-      json.begin_object();
-      for (const auto& [name, percent] : {std::pair{"p50", 50u}, std::pair{"p90", 90u}, std::pair{"p99", 99u}}) {
-        json.key(name);
-        json.float64(static_cast<double>(h.percentile(percent)) / 1e6);
-      }
-      json.key("max");
-      json.float64(static_cast<double>(h.max()) / 1e6);
-      json.end_object();
+    list("delays", measured_delays(all), [&](const trace::Delay* row) {
+      topic(all.trace.names.label(row->topic));
+      const trace::Actor& reader = all.trace.actors[row->actor];
+      story::text(json, "client", reader.who.client_id);
+      text_or_null(json, "host", reader.who.address);
+      text_or_null(json, "group", reader.group);
+      count("records", row->ns.count());
+      trace::write_delay_ms(json, *row);
     });
     list("leaders", d.leaders, [&](const auto& row) {
       partition(d.topics, row.first);
@@ -125,13 +126,16 @@ struct Writer {
       count("broken", s.broken);
       count("closed", s.closed);
     });
-    list("stuck", d.stuck, [&](const auto& row) {
-      story::text(json, "client", row.first.first);
-      partition(d.topics, row.first.second);
-      number(json, "offset", row.second.offset);
-      number(json, "behind", row.second.behind);
-      count("answers", row.second.answers);
-      story::milliseconds(json, "ms", row.second.until.time_ns - row.second.since.time_ns);
+    list("stuck", all.stuck, [&](const Stuck& row) {
+      const StuckFetch& f = row.fetch;
+      story::text(json, "client", f.client_id);
+      story::text(json, "host", story::host_of(f.host));
+      topic(row.topic);
+      number(json, "partition", f.partition);
+      number(json, "offset", f.offset);
+      number(json, "behind", f.behind);
+      count("answers", f.responses);
+      story::milliseconds(json, "ms", f.last.time_ns - f.first.time_ns);
     });
   }
 };
@@ -146,11 +150,7 @@ void write_details(JsonWriter& json, const Everything& all) {
   w.transactions();
   w.own();
   write_network(json, all);
-  std::vector<story::Limit> limits = all.details.limits;
-  limits.insert(limits.end(), all.groups.limits.begin(), all.groups.limits.end());
-  limits.insert(limits.end(), all.txns.limits.begin(), all.txns.limits.end());
-  limits.push_back({"brokers of the network section", NetworkObserver::max_rows, all.network_left_out});
-  story::limits(json, limits);
+  story::limits(json, limits_reached(all));
   json.end_object();
 }
 

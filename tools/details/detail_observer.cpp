@@ -35,10 +35,6 @@ void DetailObserver::begin_response(const ConversationInfo& c, const Response& r
   scene_.response(c, r);
   client_known_ = false;
   api_ = r.api_key;
-  asked_whole_ = r.matched && r.request_whole;
-  asked_at_ = r.request_completed;
-  consumer_ = true;
-  got_.clear();
 }
 
 void DetailObserver::on_throttle(std::int32_t ms) {
@@ -90,8 +86,6 @@ void DetailObserver::on_fetch_asked(const FetchAsked& f) {
 }
 
 void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
-  consumer_ = f.replica_id < 0;
-  isolation_ = f.isolation;
   Sessions& s = sessions_[client()];
   switch (f.session) {
     case FetchAnswered::Session::opened:
@@ -112,74 +106,6 @@ void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
     default:
       break;
   }
-}
-
-void DetailObserver::on_partition_fetched(const PartitionFetched& p) {
-  if (!consumer_ || p.error != 0 || p.asked_offset < 0) return;
-  const std::int64_t end = isolation_ == 1 && p.last_stable_offset >= 0 ? p.last_stable_offset : p.high_watermark;
-  const PartitionKey key{scene_->topics.of_frame(p.topic), p.partition};
-  Reading* mine = reading(key);
-  if (!mine) return;
-  Stuck& s = mine->waits;
-  if (end <= p.asked_offset) {
-    s.offset = -1;
-    return;
-  }
-  if (s.offset != p.asked_offset)
-    s = {.offset = p.asked_offset, .behind = 0, .answers = 0, .since = scene_->at, .until = scene_->at};
-  ++s.answers;
-  s.until = scene_->at;
-  s.behind = end - p.asked_offset;
-  // Three times the same, for more than a second, is no retry.
-  constexpr std::int64_t second = 1'000'000'000;
-  if (s.answers < 3 || s.until.time_ns - s.since.time_ns < second) return;
-  Stuck& worst = seen_.stuck[{names_[client()], key}];
-  if (s.until.time_ns - s.since.time_ns >= worst.until.time_ns - worst.since.time_ns) worst = s;
-}
-
-// A batch keeps its first offset from producer to consumer, so headers are enough.
-void DetailObserver::fetched(const BatchSeen& b) {
-  if (b.batch.control || b.batch.magic != 2 || b.batch.count <= 0 || !scene_->whole) return;
-  got_.push_back({{scene_->topics.of_frame(b.topic), b.partition}, b.batch.base_offset,
-                  static_cast<std::uint32_t>(b.batch.count)});
-}
-
-void DetailObserver::on_produce_answered(const ProduceAnswered& a) {
-  if (a.error != 0 || a.base_offset < 0 || !asked_whole_) return;
-  produced_.put({scene_->topics.of_frame(a.topic), a.partition}, a.base_offset, asked_at_.time_ns);
-}
-
-DetailObserver::Reading* DetailObserver::reading(const PartitionKey& partition) {
-  const ReadingKey key{client(), partition};
-  if (Reading* known = readings_.find(key)) return known;
-  if (readings_.size() >= max_rows) {
-    ++left_out_;
-    return nullptr;
-  }
-  return &readings_.add(key);
-}
-
-void DetailObserver::end_response(const ConversationInfo&, const Response&, const Error&) {
-  if (!consumer_) got_.clear();
-  for (const Got& g : got_) {
-    const std::int64_t* at = produced_.find(g.partition, g.offset);
-    if (!at) continue;
-    // Once for each client: who reads again doesn't wait for it.
-    Reading* mine = reading(g.partition);
-    if (!mine || g.offset <= mine->up_to) continue;
-    mine->up_to = g.offset;
-    if (!mine->delays && !mine->no_room) {
-      const std::pair key{PartitionKey{g.partition.topic, -1}, names_[client()]};
-      mine->no_room = seen_.delays.size() >= max_delays && !seen_.delays.contains(key);
-      if (!mine->no_room) mine->delays = &seen_.delays[key];
-    }
-    if (mine->delays) {
-      mine->delays->add(scene_->at.time_ns - *at, g.records);
-    } else {
-      ++left_out_;
-    }
-  }
-  got_.clear();
 }
 
 void DetailObserver::on_close(const ConversationInfo& c, Stamp) {
@@ -204,8 +130,7 @@ DetailsSeen DetailObserver::finish(const Cluster& cluster) {
     }
   }
   seen_.leaders = std::move(leaders);
-  seen_.limits = {{"rows of details", max_rows, left_out_},
-                  {"batches that wait for a reader", max_batches, produced_.left_out()}};
+  seen_.limits = {{"rows of details", max_rows, left_out_}};
   return std::move(seen_);
 }
 

@@ -7,6 +7,7 @@
 #include "details/network_out.h"
 #include "output/human.h"
 #include "output/table.h"
+#include "trace/trace_out.h"
 
 namespace kparse::details {
 namespace {
@@ -83,25 +84,16 @@ struct Printer {
   }
 
   void delays() const {
-    const DetailsSeen& d = all.details;
-    if (d.delays.empty()) return;
+    std::vector<const trace::Delay*> rows = measured_delays(all);
+    if (rows.empty()) return;
     title("From the Produce request to the Fetch answer");
-    cli::Table table({{"topic", Align::left, 40},
-                      {"client", Align::left, 40},
-                      {"records", Align::right},
-                      {"p50", Align::right},
-                      {"p99", Align::right},
-                      {"max", Align::right}});
-    std::size_t n = 0;
-    for (const auto& [key, h] : d.delays) {
-      if (n++ >= shown) break;
-      table.row({printable(d.topics.label(d.topics.same(key.first.topic)).shown()), printable(key.second),
-                 human_count(h.count()), human_duration(std::max<std::int64_t>(0, h.percentile(50))),
-                 human_duration(std::max<std::int64_t>(0, h.percentile(99))),
-                 human_duration(std::max<std::int64_t>(0, h.max()))});
+    const std::size_t total = rows.size();
+    if (total > shown) {
+      std::ranges::stable_sort(rows, std::greater{}, [](const trace::Delay* d) { return d->ns.max(); });
+      rows.resize(shown);
     }
-    table.print(out, paint);
-    more(d.delays.size(), "kparse trace");
+    trace::print_delay_table(out, paint, all.trace, rows);
+    more(total, "with shorter delays: kparse trace");
   }
 
   void partitions() const {
@@ -117,7 +109,7 @@ struct Printer {
     title("Leaders");
     std::string line;
     for (const auto& [leader, n] : by_leader)
-      line += fmt::format("{}{} {} of {} partitions", line.empty() ? "" : " · ",
+      line += fmt::format("{}{} {} {} partitions", line.empty() ? "" : " · ",
                           leader < 0 ? "nobody" : fmt::format("broker {}", leader), leader < 0 ? "has" : "leads",
                           human_count(n));
     out.print("  {}\n", line);
@@ -134,20 +126,21 @@ struct Printer {
       lost += s.lost;
       broken += s.broken;
     }
-    if (refused + lost + broken == 0 && d.stuck.empty() && d.throttled.empty()) return;
+    if (refused + lost + broken == 0 && all.stuck.empty() && d.throttled.empty()) return;
     title("Fetches and quotas");
     if (refused + lost + broken > 0)
       out.print("  fetch sessions: {} refused (no room at the broker), {} lost (evicted, or a restart), {} broken\n",
                 number(refused), number(lost), number(broken));
-    std::size_t n = 0;
-    for (const auto& [key, s] : d.stuck) {
-      if (n++ >= shown) break;
-      out.print("  {} asks for {} {} @ {} again and again: {} answers in {}, {} records behind\n", printable(key.first),
-                printable(d.topics.label(d.topics.same(key.second.topic)).shown()), key.second.partition, s.offset,
-                human_count(s.answers), human_duration(s.until.time_ns - s.since.time_ns),
-                human_count(static_cast<std::uint64_t>(std::max<std::int64_t>(0, s.behind))));
+    for (std::size_t i = 0; i < std::min(shown, all.stuck.size()); ++i) {
+      const StuckFetch& f = all.stuck[i].fetch;
+      out.print("  {} at {} is stuck on {}-{} at offset {}: it got the same records {} times in {}, and is {} behind\n",
+                printable(f.client_id), printable(story::host_of(f.host)), printable(all.stuck[i].topic.shown()),
+                f.partition, f.offset, human_count(f.responses),
+                human_duration(std::max<std::int64_t>(0, f.last.time_ns - f.first.time_ns)),
+                human_count(static_cast<std::uint64_t>(f.behind)));
     }
-    n = 0;
+    more(all.stuck.size(), "--format json");
+    std::size_t n = 0;
     for (const auto& [key, t] : d.throttled) {
       if (n++ >= shown) break;
       const Api* api = find_api(key.first);
@@ -167,6 +160,11 @@ void print_details(cli::Output& out, const cli::Painter& paint, const Everything
   p.partitions();
   p.fetches();
   print_network(out, paint, all);
+  for (const story::Limit& l : limits_reached(all)) {
+    out.print("\n{}\n", paint(Style::yellow,
+                              fmt::format("The details are incomplete. Limit reached: {} (at most {}); {} left out.",
+                                          l.table, human_count(l.limit), human_count(l.left_out))));
+  }
 }
 
 }  // namespace kparse::details

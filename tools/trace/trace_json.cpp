@@ -67,18 +67,7 @@ void delays(JsonWriter& json, const TraceSeen& seen) {
     json.unsigned_integer(d.records);
     json.key("matched");
     json.unsigned_integer(d.matched);
-    json.key("delayMs");
-    json.begin_object();
-    const auto member = [&](std::string_view name, double ns) {
-      json.key(name);
-      d.ns.count() == 0 ? json.null() : json.float64(ns / 1e6);
-    };
-    member("p50", static_cast<double>(d.ns.percentile(50)));
-    member("p90", static_cast<double>(d.ns.percentile(90)));
-    member("p99", static_cast<double>(d.ns.percentile(99)));
-    member("max", static_cast<double>(d.ns.max()));
-    member("mean", d.ns.mean());
-    json.end_object();
+    write_delay_ms(json, d);
     json.end_object();
   }
   json.end_array();
@@ -112,6 +101,21 @@ void topics(JsonWriter& json, const TraceSeen& seen) {
 }
 
 }  // namespace
+
+void write_delay_ms(JsonWriter& json, const Delay& d) {
+  json.key("delayMs");
+  json.begin_object();
+  const auto member = [&](std::string_view name, double ns) {
+    json.key(name);
+    d.ns.count() == 0 ? json.null() : json.float64(ns / 1e6);
+  };
+  member("p50", static_cast<double>(d.ns.percentile(50)));
+  member("p90", static_cast<double>(d.ns.percentile(90)));
+  member("p99", static_cast<double>(d.ns.percentile(99)));
+  member("max", static_cast<double>(d.ns.max()));
+  member("mean", d.ns.mean());
+  json.end_object();
+}
 
 void write_trace(cli::Output& out, const TraceSeen& seen, const Show& show) {
   JsonWriter json;

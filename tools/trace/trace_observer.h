@@ -3,13 +3,21 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
+#include "absl/container/flat_hash_map.h"
+#include "absl/container/node_hash_map.h"
 #include "kparse/events.h"
 #include "kparse/saturate.h"
+#include "trace/clients.h"
+#include "trace/delay_join.h"
+#include "trace/origin.h"
 #include "trace/trace_rows.h"
 
 namespace kparse::trace {
@@ -21,6 +29,9 @@ struct Options {
   std::string only;                 ///< this key or trace id; "" all
   std::vector<std::string> topics;  ///< these only, by name; empty: all. Applied in finish(): names may come later
   std::size_t max_written = 500'000, max_read = 500'000, max_marked = 200'000, max_actors = 20'000;
+  DelayLimits delays;
+  /// Computes the same delays without the lists of records, mostly from batch headers alone.
+  bool delays_only = false;
 };
 
 class TraceObserver final : public Observer {
@@ -29,13 +40,15 @@ class TraceObserver final : public Observer {
 
   [[nodiscard]] TraceSeen finish(const Cluster& cluster);
 
-  Wants wants() const noexcept override { return Wants::groups | Wants::fetches | Wants::share; }
+  Wants wants() const noexcept override { return Wants::groups | Wants::fetches | Wants::share | Wants::batches; }
   void begin_request(const ConversationInfo&, const Request&) override;
   void end_request(const ConversationInfo&, const Request&, const Error&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
   void end_response(const ConversationInfo&, const Response&, const Error&) override;
-  void on_client_software(const ClientSoftwareSeen&) override;
   void on_records(const RecordsSeen&) override;
+  void on_batch(const BatchSeen& b) override {
+    if (b.sequence != Sequence::none) follow_resends(b);
+  }
   void on_produce_answered(const ProduceAnswered&) override;
   void on_group_call(const GroupCall&) override;
   void on_fetch_asked(const FetchAsked&) override;
@@ -47,47 +60,74 @@ class TraceObserver final : public Observer {
 
  private:
   friend struct RecordTaker;
-  using RequestKey = std::pair<std::uint64_t, std::uint64_t>;
+  static constexpr std::uint32_t none = 0xffffffff;
+  static constexpr std::size_t max_waiting = 200'000, max_unconfirmed = 100'000;
 
+  /// When a Produce request was on the wire.
+  struct Sent {
+    Stamp first, at;
+    bool whole = true;
+  };
+  /// Producer id, epoch, base sequence, partition and actor.
+  using BatchId = std::tuple<std::int64_t, std::int16_t, std::int32_t, PartitionKey, std::uint32_t>;
+  /// The records of one partition of a Produce request that waits for its response.
+  struct Waiting {
+    std::uint64_t serial = 0;
+    PartitionKey partition;
+    std::uint32_t count = 0;      ///< 0 once the response has given its result
+    std::uint32_t listed = none;  ///< index into TraceSeen::written
+    std::int64_t sent_ns = 0;
+    bool whole = true;
+    std::optional<BatchId> batch;  ///< for an idempotent producer
+  };
+  struct Connection {
+    std::uint32_t actor = none, reader = none;
+    std::uint32_t broker = 0;  ///< as in Sighting
+    bool replica = false;
+    std::deque<Waiting> waiting;  ///< by serial and partition
+  };
+  struct Fetched {
+    PartitionKey partition;
+    std::int64_t from = -1, to = -1;
+  };
+
+  void begin_frame(const ConversationInfo&, const Frame&, std::uint64_t serial);
   std::uint32_t actor();
-  void settle(const RequestKey&);
-  void seen_reader();
-  void active(const std::string& host, const std::string& client_id, std::string_view group, const Stamp& left);
-  void give_groups();
+  void add_produced(const PartitionKey&, std::uint32_t count, std::int64_t timestamp);
+  void follow_resends(const BatchSeen&);
+  void stop_waiting(Connection&, std::uint64_t serial);
+  void add_fetched();
+  void finish_lists(const std::vector<std::uint32_t>& actors_of_readers);
+  [[nodiscard]] bool wanted(TopicNumber) const;
   [[nodiscard]] bool mark(const Record&, const std::string& trace_id, std::string& out) const;
   void add_mark(const PartitionKey&, std::int64_t offset, std::size_t written, std::string&& text);
 
-  const Options options_;
+  Options options_;
   Scratch scratch_;
   story::People people_;
+  Clients clients_;
+  DelayJoin join_;
   TraceSeen seen_;
-  std::map<std::pair<std::string, std::string>, std::uint32_t> actors_;  ///< by host and client id
-  /// When a client was active as a member; `left` packet 0: it is there still.
-  struct Active {
-    Stamp first, left;
-  };
-  std::map<std::pair<std::string, std::string>, std::map<std::string, Active>> groups_;  ///< by host and client id
-  /// Of a conversation that reads: its requests and answers.
-  struct Span {
-    Stamp first, last;
-  };
-  std::map<std::uint64_t, Span> readers_;
+  absl::node_hash_map<std::uint64_t, Connection> connections_;
+  std::size_t waiting_ = 0;  ///< of all connections
+  /// The first attempt of each batch that may be in the log although no response has given its offset.
+  absl::flat_hash_map<BatchId, Sent> unconfirmed_;
   std::map<std::string, std::uint32_t> mark_numbers_;
   std::vector<Marked> marked_;
-  std::map<RequestKey, std::multimap<PartitionKey, std::size_t>> waiting_;  ///< indexes into seen_.written
-  std::set<std::uint64_t> replicas_;                        ///< conversations of brokers that fetch
   std::map<std::string, story::Limit> event_limits_;
-  std::uint64_t written_out_ = 0, read_out_ = 0, marked_out_ = 0, actors_out_ = 0;
+  std::uint64_t written_out_ = 0, read_out_ = 0, marked_out_ = 0, waiting_out_ = 0, unconfirmed_out_ = 0;
 
+  // The current frame.
   const ConversationInfo* conversation_ = nullptr;
-  bool request_ = false, replica_ = false, whole_ = true;
+  Connection* connection_ = nullptr;
   std::uint64_t serial_ = 0;
   Stamp first_, at_;
-  /// Of the answer at hand.
-  std::size_t read_from_ = 0;
-  std::map<PartitionKey, std::int64_t> asked_;  ///< offsets
+  bool whole_ = true;
+  std::size_t waiting_before_ = 0;  ///< the size of Connection::waiting before this request
+  bool field_waits_ = false;        ///< the current records field is the last entry of Connection::waiting
+  std::vector<Fetched> fetched_;
+  std::size_t trimmed_ = 0;  ///< entries of fetched_ that were compared with their fetch offset
   std::string share_group_;
-  bool share_ = false;
 };
 
 template <class F>
@@ -122,14 +162,19 @@ void each_way(const TraceSeen& seen, F f) {
       for (; r != r_end && r->from <= offset; ++r)
         if (r->to >= offset) open.push_back(&*r);
       Way way{.partition = key, .offset = offset, .written = nullptr, .read = {}};
-      for (auto x = w; x != w_end && x->base <= offset && !way.written; ++x)
-        if (saturated_sum(x->base, x->count - 1) >= offset) way.written = &*x;
       std::vector<const Read*> all = open;
       std::stable_sort(all.begin(), all.end(),
                        [](const Read* a, const Read* b) { return story::earlier(a->at, b->at); });
       readers.clear();
       for (const Read* x : all)
         if (readers.insert(x->actor).second) way.read.push_back(x);
+      const auto searched = w + std::min(w_end - w, max_origins);
+      for (auto x = w; x != searched && x->base <= offset && !(way.written && all.empty()); ++x) {
+        if (saturated_sum(x->base, x->count - 1) < offset) continue;
+        const auto sighting = [](const auto& row) { return Sighting{row.broker, row.at.time_ns}; };
+        if (!way.written || is_likelier_origin(sighting(*x), sighting(*way.written), sighting(*all.front())))
+          way.written = &*x;
+      }
       if (!f(way)) return;
     }
     w = w_end;

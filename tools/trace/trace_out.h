@@ -23,6 +23,10 @@ struct Show {
 /// `"trace":[...],"delays":[...],"topics":[...],"limits":[...]`, of an open object that has members already, and its
 /// end. Writes as it goes.
 void write_trace(cli::Output&, const TraceSeen&, const Show&);
+/// Writes the member `"delayMs":{...}` of an open object.
+void write_delay_ms(JsonWriter&, const Delay&);
+/// Prints rows of TraceSeen::delays as a table, without a title.
+void print_delay_table(cli::Output&, const cli::Painter&, const TraceSeen&, const std::vector<const Delay*>& rows);
 /// For people: who waits how long for whose records; `list`: and each record.
 void print_trace(cli::Output&, const cli::Painter&, const TraceSeen&, const Show&, bool list);
 

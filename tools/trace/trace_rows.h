@@ -31,6 +31,7 @@ struct Written {
   std::int64_t base = -1;  ///< -1: the answer told no offset
   std::uint32_t count = 0;
   std::uint32_t actor = 0;
+  std::uint32_t broker = 0;  ///< as in Sighting
   Stamp first, at;  ///< the request: where it begins, when it was complete
   std::int64_t answered_ns = -1;
   std::int64_t timestamp = -1;  ///< of the first record, ms
@@ -41,8 +42,8 @@ struct Written {
 struct Read {
   PartitionKey partition;
   std::int64_t from = -1, to = -1;  ///< both included
-  std::uint32_t actor = 0;
-  std::uint64_t conversation = 0;
+  std::uint32_t actor = 0;          ///< a reader of Clients until TraceObserver::finish()
+  std::uint32_t broker = 0;         ///< as in Sighting
   Stamp first, at;    ///< the answer
   bool whole = true;  ///< as above
 };
@@ -88,7 +89,7 @@ struct TraceSeen {
   std::vector<std::string> marks;
   std::map<std::pair<PartitionKey, std::int64_t>, std::uint32_t> marked;
   std::map<TopicNumber, TopicShare> topics;
-  std::vector<Delay> delays;
+  std::vector<Delay> delays;         ///< by topic, client id, host and group
   std::uint64_t without_offset = 0;  ///< records that were written, but no answer said where
   std::uint64_t failed = 0;          ///< records that were refused
   story::TopicIndex names;           ///< resolved

@@ -31,23 +31,9 @@ std::string duration(const report::Histogram& h, unsigned percent) {
 void print_delays(cli::Output& out, const cli::Painter& paint, const TraceSeen& seen) {
   if (seen.delays.empty()) return;
   out.print("{}\n", paint(Style::bold, "From the Produce request to the Fetch answer"));
-  cli::Table table({{"topic", Align::left, 36},
-                    {"group", Align::left, 28},
-                    {"read by", Align::left, 40},
-                    {"records", Align::right},
-                    {"produced here", Align::right},
-                    {"p50", Align::right},
-                    {"p90", Align::right},
-                    {"p99", Align::right},
-                    {"max", Align::right}});
-  for (const Delay& d : seen.delays) {
-    const Actor& a = seen.actors[d.actor];
-    table.row({printable(seen.names.label(d.topic).shown()),
-               a.group.empty() ? (a.several_groups ? "several" : "–") : printable(a.group), name(a),
-               human_count(d.records), d.matched ? human_count(d.matched) : "–", duration(d.ns, 50), duration(d.ns, 90),
-               duration(d.ns, 99), d.ns.count() == 0 ? "–" : human_duration(std::max<std::int64_t>(0, d.ns.max()))});
-  }
-  table.print(out, paint, 2);
+  std::vector<const Delay*> rows;
+  for (const Delay& d : seen.delays) rows.push_back(&d);
+  print_delay_table(out, paint, seen, rows);
 }
 
 void print_topics(cli::Output& out, const cli::Painter& paint, const TraceSeen& seen) {
@@ -102,6 +88,28 @@ void print_list(cli::Output& out, const cli::Painter& paint, const TraceSeen& se
 }
 
 }  // namespace
+
+void print_delay_table(cli::Output& out, const cli::Painter& paint, const TraceSeen& seen,
+                       const std::vector<const Delay*>& rows) {
+  cli::Table table({{"topic", Align::left, 36},
+                    {"group", Align::left, 28},
+                    {"read by", Align::left, 40},
+                    {"records", Align::right},
+                    {"produced here", Align::right},
+                    {"p50", Align::right},
+                    {"p90", Align::right},
+                    {"p99", Align::right},
+                    {"max", Align::right}});
+  for (const Delay* row : rows) {
+    const Delay& d = *row;
+    const Actor& a = seen.actors[d.actor];
+    table.row({printable(seen.names.label(d.topic).shown()),
+               a.group.empty() ? (a.several_groups ? "several" : "–") : printable(a.group), name(a),
+               human_count(d.records), d.matched ? human_count(d.matched) : "–", duration(d.ns, 50), duration(d.ns, 90),
+               duration(d.ns, 99), d.ns.count() == 0 ? "–" : human_duration(std::max<std::int64_t>(0, d.ns.max()))});
+  }
+  table.print(out, paint, 2);
+}
 
 void print_trace(cli::Output& out, const cli::Painter& paint, const TraceSeen& seen, const Show& show, bool list) {
   if (list) print_list(out, paint, seen, show);

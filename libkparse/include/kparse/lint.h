@@ -93,6 +93,18 @@ struct LintLimit {
   std::uint64_t left_out = 0;   ///< how often there was none; may be the same thing again
 };
 
+/// The measurements behind KP-FETCH-STUCK: a client's longest run of fetches at one offset of a partition.
+struct StuckFetch {
+  std::string client_id;
+  std::string host;  ///< The client's address without its port.
+  TopicKept topic;   ///< By id if the Fetch had one; the Cluster knows its name.
+  std::int32_t partition = -1;
+  std::int64_t offset = -1;
+  std::int64_t behind = 0;  ///< Up to the high watermark, or the last stable offset for read_committed.
+  std::uint64_t responses = 0;
+  Stamp first, last;  ///< The first and the last response of the run.
+};
+
 /// Hears of findings at once, for those who show each where it is.
 class FindingListener {
  public:
@@ -124,6 +136,8 @@ class Linter final : public Observer {
   /// The tables that were full, by rule; after finish(). Where a request waits for an answer so long that thousands
   /// came after it on its connection, it is forgotten; that counts where answers are captured.
   [[nodiscard]] std::vector<LintLimit> limits() const;
+  /// What KP-FETCH-STUCK found, by client and partition, in the order of finding. Empty if that rule is not selected.
+  [[nodiscard]] const std::vector<StuckFetch>& stuck_fetches() const noexcept;
 
   Wants wants() const noexcept override;
   void on_conversation(const ConversationInfo&) override;

@@ -234,6 +234,8 @@ RecordListener* Linter::record_listener() noexcept {
 
 std::uint64_t Linter::findings_left_out() const noexcept { return impl_->findings_.left_out(); }
 
+const std::vector<StuckFetch>& Linter::stuck_fetches() const noexcept { return impl_->stuck_fetches(); }
+
 std::uint64_t Linter::topics_in_two_parts() const { return impl_->client_topics().with_two_numbers(impl_->cluster_); }
 
 std::vector<LintLimit> Linter::limits() const {

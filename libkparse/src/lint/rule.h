@@ -100,6 +100,8 @@ class Desk {
   }
   /// Shared by all rules that count by client and topic. Events that have a connection only.
   [[nodiscard]] ClientTopics& client_topics() noexcept { return client_topics_; }
+  /// KP-FETCH-STUCK fills this for Linter::stuck_fetches().
+  [[nodiscard]] std::vector<StuckFetch>& stuck_fetches() noexcept { return stuck_fetches_; }
   /// Of all tables, the rules' own too.
   [[nodiscard]] const std::vector<const Room*>& rooms() const noexcept { return rooms_; }
   /// Of the records field at hand: looked up once for all rules.
@@ -120,6 +122,7 @@ class Desk {
   }
 
   std::vector<const Room*> rooms_;
+  std::vector<StuckFetch> stuck_fetches_;
   std::vector<std::pair<const char*, std::shared_ptr<void>>> shared_;
   ClientTopics client_topics_{*this};
 };

@@ -4,6 +4,7 @@
 #include "lint/per_client.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "session/cluster_state.h"
 
 namespace kparse::lint::kp_fetch_stuck {
 namespace {
@@ -36,6 +37,7 @@ class FetchStuck final : public Rule {
 
   void begin_response(const Conn&, const Response&) override { batches_.clear(); }
   void on_batch(const BatchSeen& b) override { batches_.add(b); }
+  void on_fetch_answered(const FetchAnswered& f) override { read_committed_ = f.isolation == 1; }
 
   void on_partition_fetched(const PartitionFetched& p) override {
     const FetchedBatches::Range* const range = batches_.of(p);
@@ -56,8 +58,12 @@ class FetchStuck final : public Rule {
     s->times = again ? s->times + 1 : 1;
     s->answered = r.frame.last;
     s->conn = conn().number;
-    if (!again) s->spoke = s->first = false;
+    if (!again) {
+      s->spoke = s->first = false;
+      s->since = r.frame.last;
+    }
     if (static_cast<double>(s->times) < option(0)) return;
+    keep_longest_run(p, *s);
     if (!s->spoke) {
       Text t;
       t << who(conn());
@@ -82,16 +88,44 @@ class FetchStuck final : public Rule {
   struct State {
     std::int64_t offset = -1;
     std::uint64_t times = 0;
-    Stamp answered;
+    Stamp since, answered;
     std::uint64_t conn = 0;
     bool spoke = false;
     bool first = false;  ///< the finding's message is about this
     std::string who;     ///< who fetched it when it was told first
   };
+
+  void keep_longest_run(const PartitionFetched& p, const State& s) {
+    // The row's place in the list, plus one.
+    std::size_t* const number =
+        rows_.get(joined({client_key(conn()), wire_form(p.topic), std::to_string(p.partition)}), room_for_rows_);
+    if (!number) return;
+    std::vector<StuckFetch>& rows = desk_.stuck_fetches();
+    if (*number == 0) {
+      StuckFetch& added = rows.emplace_back();
+      added.client_id = conn().client_id;
+      added.host = conn().client_host();
+      added.topic = kept(p.topic);
+      added.partition = p.partition;
+      *number = rows.size();
+    }
+    StuckFetch& row = rows[*number - 1];
+    if (s.times < row.responses) return;
+    const std::int64_t end = read_committed_ && p.last_stable_offset >= 0 ? p.last_stable_offset : p.high_watermark;
+    row.offset = s.offset;
+    row.behind = end > s.offset ? end - s.offset : 0;
+    row.responses = s.times;
+    row.first = s.since;
+    row.last = s.answered;
+  }
+
   using Partitions = FlatTable<PartitionKey, State, KeyHash>;
   Room room_{*this, "a connection's partitions"};
   PerClient<Partitions> partitions_{*this, "clients"};
   FetchedBatches batches_;
+  bool read_committed_ = false;  ///< The isolation level of the current response.
+  Room room_for_rows_{*this, "stuck partitions"};
+  Bounded<std::string, std::size_t> rows_;
 };
 
 }  // namespace
