@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ostream>
 
 #include "streams.h"
 
@@ -17,14 +16,13 @@ namespace fs = std::filesystem;
 struct Case {
   std::string name, capture, key_log, truth;
 };
-void PrintTo(const Case& c, std::ostream* out) { *out << c.name; }
 
 std::vector<Case> cases() {
   std::vector<Case> all;
   const std::string folder = shared_folder() + "/captures/tls";
   rapidjson::Document manifest;
   manifest.Parse(read_text(folder + "/manifest.json").c_str());
-  if (!manifest.IsArray()) return {Case{}};
+  if (!manifest.IsArray()) return all;
   for (const auto& e : manifest.GetArray()) {
     const auto text = [&e](const char* key) {
       return e.HasMember(key) && e[key].IsString() ? e[key].GetString() : std::string();
@@ -43,13 +41,6 @@ KeyLog log_of(const Case& c) {
   return log;
 }
 
-class TlsCaptures : public testing::TestWithParam<Case> {
- protected:
-  void SetUp() override {
-    if (GetParam().name.empty()) GTEST_SKIP() << "no captures/tls";
-  }
-};
-
 rapidjson::Document truth_of(const Case& c) {
   rapidjson::Document d;
   d.Parse(read_text(c.truth).c_str());
@@ -62,10 +53,11 @@ const Inner* find(const std::map<std::uint64_t, Inner>& all, const std::string& 
   return nullptr;
 }
 
-TEST_P(TlsCaptures, inner_bytes_are_those_of_the_truth) {
-  KeyLog log = log_of(GetParam());
-  const auto all = open_capture(GetParam().capture, log);
-  const rapidjson::Document truth = truth_of(GetParam());
+void check_inner_bytes(const Case& c) {
+  SCOPED_TRACE(c.name);
+  KeyLog log = log_of(c);
+  const auto all = open_capture(c.capture, log);
+  const rapidjson::Document truth = truth_of(c);
   std::size_t with_bytes = 0;
   for (const auto& t : truth.GetArray()) {
     const Inner* inner = find(all, t["client"].GetString());
@@ -87,11 +79,12 @@ TEST_P(TlsCaptures, inner_bytes_are_those_of_the_truth) {
   EXPECT_EQ(opened, with_bytes);
 }
 
-INSTANTIATE_TEST_SUITE_P(Shared, TlsCaptures, testing::ValuesIn(cases()), [](const auto& i) {
-  std::string name = i.param.name.empty() ? "none" : i.param.name;
-  std::replace(name.begin(), name.end(), '-', '_');
-  return name;
-});
+// Not a parameterized test: CTest lists those at build time, when the shared folder may be absent or another one.
+TEST(TlsCaptures, inner_bytes_are_those_of_the_truth) {
+  const std::vector<Case> all = cases();
+  if (all.empty()) GTEST_SKIP() << shared_folder() << " has no captures/tls";
+  for (const Case& c : all) check_inner_bytes(c);
+}
 
 }  // namespace
 }  // namespace kparse::test
