@@ -367,6 +367,27 @@ TEST(Txns, AMarkerFromBeforeTheCaptureDoesNotEndAnOpenTransaction) {
   EXPECT_EQ(p.markers.size(), 1U);
 }
 
+// KIP-890: a broker refuses the next transaction with CONCURRENT_TRANSACTIONS until the last one's markers are written.
+TEST(Txns, ALateMarkerDoesNotEndTheNextTransaction) {
+  for (const bool fetched : {true, false}) {
+    TxnObserver observer;
+    Talk talk(observer);
+    Client c{talk};
+    c.produce(0, 2, 10);
+    c.call(Kind::end, 0, 0, true);
+    c.produce(2, 1, -1, 0, 51);
+    if (fetched) {
+      c.marker(12, 1, 7);
+    } else {
+      c.call(Kind::write_markers, 0, 0, true, {{topic, 0}});
+    }
+    const Producer p = observer.finish(Cluster()).producers.at(0);
+    ASSERT_EQ(p.transactions.size(), 2U);
+    EXPECT_EQ(p.transactions[0].partitions.begin()->second.marker, 1);
+    EXPECT_EQ(p.transactions[1].outcome, Outcome::open);
+  }
+}
+
 TEST(Txns, what_was_refused_is_no_record_of_the_transaction) {
   const auto records = [](std::int16_t refusal, bool again) {
     TxnObserver o;

@@ -10,14 +10,20 @@ namespace kparse::txns {
 
 namespace {
 
-/// True if the marker can be the one that ends this transaction in this partition. `offset` is -1 for WriteTxnMarkers.
-bool can_end(const Txn& t, const TxnPartition& part, std::int16_t epoch, std::int64_t offset, std::int64_t written_ns) {
-  if (offset < 0) return true;
-  if ((part.marker >= 0 && part.marker_offset >= 0) || part.first_offset > offset || epoch < t.epoch) return false;
+/// True if the marker can be the one that ends this transaction in this partition. Its offset is -1 for
+/// WriteTxnMarkers.
+bool can_end(const Txn& t, const TxnPartition& part, const Marker& m, std::int64_t written_ns) {
+  const bool commit = m.type == 1;
+  if (m.epoch < t.epoch || t.outcome == (commit ? Outcome::aborted : Outcome::committed)) return false;
+  const bool ending = t.outcome != Outcome::open || t.end_asked;
+  // A producer starts its next transaction while the markers of the last one are still being written. Brokers accept
+  // nothing of the new one until they are.
+  if (m.offset < 0) return ending || part.added || part.last_offset >= 0;
+  if ((part.marker >= 0 && part.marker_offset >= 0) || part.first_offset > m.offset) return false;
   if (part.last_offset >= 0) return true;
   if (part.records > 0) return false;  // Its offsets are not known.
-  // The partition was only added. A consumer that lags may be reading the marker of an earlier transaction.
-  return t.outcome != Outcome::open || t.end_asked || written_ns >= t.begin.time_ns;
+  // Without records or an EndTxn, only a timeout can end it. A consumer that lags may be reading an older marker.
+  return ending || (part.added && !commit && written_ns >= t.begin.time_ns);
 }
 
 void merge(TxnPartition& into, const TxnPartition& from) {
@@ -52,13 +58,14 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
     if (markers_.contains({id, scene_->topics.alias(key), offset})) return;
     if (!markers_.emplace(std::tuple{id, key, offset}, true).second) return;
   }
+  const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = scene_->first};
   Producer* p = known(id);
   if (p) {
     std::size_t patience = 10'000;
     for (std::size_t i = p->transactions.size(); i > 0 && patience > 0; --i, --patience) {
       Txn& t = p->transactions[i - 1];
       const auto part = find_partition(t.partitions, key);
-      if (part == t.partitions.end() || !can_end(t, part->second, epoch, offset, written_ns)) continue;
+      if (part == t.partitions.end() || !can_end(t, part->second, seen, written_ns)) continue;
       part->second.marker = type;
       part->second.marker_offset = std::max(part->second.marker_offset, offset);
       if (t.outcome == Outcome::open || t.outcome == Outcome::fenced || t.outcome == Outcome::unknown) {
@@ -84,7 +91,7 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
   if (!p || !take(budget_.markers, out_.markers)) return;
   p->transactional = true;
   p->epochs.insert(epoch);
-  p->markers.push_back({.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = scene_->first});
+  p->markers.push_back(seen);
 }
 
 void TxnObserver::partition_fetched(const PartitionFetched& f) {
