@@ -266,7 +266,7 @@ TEST(Decrypt, closed_conversations_are_told) {
   const Folder folder;
   const Result r = run({"decrypt", capture, folder / "out.pcapng"});
   EXPECT_EQ(r.status, 0);
-  EXPECT_NE(r.err.find("4 TLS conversations stayed closed: no secret for it in the key log"), std::string::npos)
+  EXPECT_NE(r.err.find("content of 4 TLS connections: no secret for it in the key log"), std::string::npos)
       << r.err;
 }
 
@@ -277,7 +277,7 @@ TEST(TlsReport, says_what_was_opened) {
   EXPECT_NE(text.out.find("Nothing is missing"), std::string::npos) << text.out;
   const Result closed = run({"report", capture});
   EXPECT_NE(closed.out.find("Not Kafka: 4 TLS (encrypted)"), std::string::npos) << closed.out;
-  EXPECT_NE(closed.out.find("the inside of 4 TLS conversations: no secret for it in the key log"), std::string::npos)
+  EXPECT_NE(closed.out.find("content of 4 TLS connections: no secret for it in the key log"), std::string::npos)
       << closed.out;
 }
 

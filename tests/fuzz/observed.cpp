@@ -17,9 +17,11 @@ struct NoSecrets final : cli::TlsShared {
 void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_cuts) {
   static InterpreterPrograms programs;
   static NoSecrets tls;
+  const cli::CommonOptions everything;
+  cli::Coverage coverage(everything, cluster);
   cli::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
                      {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, cluster, programs, observer,
-                     {.short_cut = short_cuts});
+                     {.short_cut = short_cuts}, coverage);
   Stamp now{.time_ns = 1'700'000'000'000'000'000, .packet = 0};
   std::uint64_t offset[2] = {};
   dialog.set_higher_port(0);

@@ -4,7 +4,7 @@ if(TARGET kparse_tool_report)
   kparse_test(report_test
     SOURCES support.cpp bounded_table_test.cpp carrier_tally_test.cpp histogram_test.cpp json_test.cpp limits_test.cpp
       observer_test.cpp records_test.cpp text_test.cpp tls_test.cpp aside_test.cpp short_cut_test.cpp
-    USES kparse_tool_report)
+    USES kparse_tool_report kparse_tool_pipeline)
   target_include_directories(report_test SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})
 endif()
 kparse_script_test(report_merge merge.py ${PROJECT_SOURCE_DIR}/samples/captures)

@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "output/diagnostics.h"
+#include "pipeline/not_seen.h"
 #include "report/report.h"
 #include "report/text_parts.h"
 #include "support.h"
@@ -16,7 +17,8 @@
 namespace kparse::report {
 namespace {
 
-std::string text_of(const ReportData& data, const cli::Summary& summary, const Cluster& cluster = Cluster()) {
+std::string text_of(const ReportData& data, cli::Summary summary, const Cluster& cluster = Cluster()) {
+  summary.not_seen = cli::list_not_seen(summary, {});
   const std::filesystem::path path = std::filesystem::temp_directory_path() / ("kparse-report-test-" + std::to_string(::getpid()));
   {
     cli::Diagnostics diagnostics;
@@ -72,6 +74,10 @@ TEST(ReportText, ASmallObservation) {
   script.close(t);
   script.close(tls);
 
+  cli::Summary summary = two_files();
+  summary.connections.lost_bytes = 17'059;
+  summary.connections.lossy = 1;
+
   // By hand: 3 batches of 61 + 81 + 8 bytes (the header, a record with key, value of 4 and header of 11 + 55, one with a key
   // only); a record counts 1 + 4 + 66 bytes, or 1.
   const char* expected =
@@ -79,7 +85,7 @@ TEST(ReportText, ASmallObservation) {
 1 Kafka conversation, 1 client, 1 broker address   ·   4 requests, 3 responses, 6 records
 Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B in 3 headers
 Not Kafka: 1 TLS (encrypted)
-Not seen: 17,059 bytes lost in 1 conversation · 1 request without an answer
+Not seen: 17,059 bytes lost in 1 connection · 1 request without an answer
 
 API       calls  no answer  err     p50     p99     max  versions
 Produce       3          –    1  2.00ms  3.00ms  3.00ms  v9
@@ -106,7 +112,7 @@ Produce  v9  3.00ms  checkout  02:41:07.020  10,232 – 10,242 of node1-2.pcap
 Produce  v9  2.00ms  checkout  02:41:07.010  10,231 – 10,241 of node1-2.pcap
 Produce  v9  1.00ms  checkout  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 )";
-  EXPECT_EQ(text_of(observer.finish(), two_files()), expected);
+  EXPECT_EQ(text_of(observer.finish(), summary), expected);
 }
 
 TEST(ReportText, ANameTwiceInARecordIsOneRecordsShare) {
@@ -134,7 +140,7 @@ TEST(ReportText, NothingMissingIsSaidToo) {
   EXPECT_EQ(text.find("Not seen"), std::string::npos);
 }
 
-// Whether the other side's packets were captured and it was just silent, a report doesn't know: it says no more than it saw.
+// The other side was captured and sent no response, so no direction is missing.
 TEST(ReportText, ASideWithoutFramesIsSaid) {
   ReportObserver observer({});
   Script script(observer);
@@ -142,7 +148,7 @@ TEST(ReportText, ASideWithoutFramesIsSaid) {
   script.request(t, {.key = 3, .version = 12, .client_id = "x"}, at(0, 1), [](Observer&) {});
   script.close(t);
   const std::string text = text_of(observer.finish(), two_files());
-  EXPECT_NE(text.find("Not seen: any frame of one of the sides in 1 conversation"), std::string::npos) << text;
+  EXPECT_NE(text.find("Not seen: 1 request without an answer"), std::string::npos) << text;
   EXPECT_EQ(text.find("direction"), std::string::npos) << text;
 }
 
@@ -272,9 +278,11 @@ TEST(ReportText, TlsThatStayedClosedIsSaid) {
     observer.on_other(t.info, Side::client, "TLS", at(0, 1));
     script.close(t);
   }
-  const std::string text = text_of(observer.finish(), two_files());
+  cli::Summary summary = two_files();
+  summary.connections.encrypted[TlsSealed::noSecret] = 1;
+  const std::string text = text_of(observer.finish(), summary);
   EXPECT_NE(text.find("Not Kafka: 1 TLS (encrypted)\n"), std::string::npos) << text;
-  EXPECT_NE(text.find("the inside of 1 TLS conversation: no secret for it in the key log"), std::string::npos) << text;
+  EXPECT_NE(text.find("the encrypted content of 1 TLS connection: no secret for it in the key log"), std::string::npos) << text;
   EXPECT_NE(text.find("10.1.0.1:9092      2       1  2.00 KiB       –  TLS 1.3  TLS_AES_128_GCM_SHA256"), std::string::npos) << text;
 }
 

@@ -50,5 +50,7 @@ void write_audit(JsonWriter&, const Audit&);
 void write_csv(cli::Output&, const Audit&);
 /// For people.
 void print_audit(cli::Output&, const cli::Painter&, const Audit&);
+/// The last section of print_audit().
+void print_blind(cli::Output&, const cli::Painter&, const Audit&);
 
 }  // namespace kparse::audit

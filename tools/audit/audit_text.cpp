@@ -134,6 +134,10 @@ void print_audit(cli::Output& out, const cli::Painter& paint, const Audit& audit
     out.print("\n{}\n", paint(Style::bold, "Between brokers: they are upgraded together, by the upgrade notes"));
     print_fine(out, paint, brokers);
   }
+  print_blind(out, paint, audit);
+}
+
+void print_blind(cli::Output& out, const cli::Painter& paint, const Audit& audit) {
   if (!audit.blind.empty()) out.print("\n{}\n", paint(Style::bold, "What this capture can't tell"));
   for (const Blind& b : audit.blind) out.print("  {}\n", b.message);
 }

@@ -57,16 +57,22 @@ std::string names_of(const std::vector<std::string>& captures) {
   return names;
 }
 
+void warn_of_unread(Summary summary, InnerCapture& streams, const CommonOptions& options, Diagnostics& diagnostics) {
+  summary.connections = streams.counts().unread;
+  summary.not_seen = list_not_seen(summary, options);
+  if (summary.unmatched.empty()) summary.unmatched = streams.unmatched();
+  warn_of_not_seen(summary, false, diagnostics);
+}
+
 void tell(const OpenedCounts& counts, Diagnostics& diagnostics) {
   const auto say = [&diagnostics](std::uint64_t n, std::string_view what) {
     if (n > 0) diagnostics.warning("", fmt::format("{} {}", human_count(n), what));
   };
-  for (const auto& [why, n] : counts.sealed)
-    say(n, fmt::format("TLS conversation{} stayed closed: {}", n == 1 ? "" : "s",
-                       why == TlsSealed::no ? "no data was seen" : reason_of(why)));
-  say(counts.half, fmt::format("opened conversation{} stayed closed in part", counts.half == 1 ? "" : "s"));
-  say(counts.lost,
-      fmt::format("byte{} of opened conversations missing in the capture", counts.lost == 1 ? " is" : "s are"));
+  for (const auto& [why, n] : counts.unread.encrypted) {
+    if (!hides_data(why))
+      say(n, fmt::format("TLS conversation{} stayed closed: {}", n == 1 ? "" : "s",
+                         why == TlsSealed::no ? "no data was seen" : reason_of(why)));
+  }
   if (counts.opened == 0) diagnostics.warning("", "no TLS conversation was opened: the result is empty");
   diagnostics.detail(
       "", fmt::format("{} opened; {} without TLS left out", human_count(counts.opened), human_count(counts.plain)));
@@ -160,6 +166,7 @@ class DecryptCommand final : public Command {
     if (summary.bad_filter) return status_usage;
     if (out != nullptr) packets.flush();
     written_ = true;
+    warn_of_unread(summary, streams, options, context.diagnostics);
     tell(streams.counts(), context.diagnostics);
     const bool failed = !files.finish() || secrets.unreadable();
     return failed ? status_input : status_of(summary);
@@ -172,6 +179,7 @@ class DecryptCommand final : public Command {
     InnerCapture streams(options, tls, nobody);
     const Summary summary = read_captures(options, options.captures, streams, tls, context.diagnostics, true, &out);
     if (summary.unreadable) return status_of(summary);
+    warn_of_unread(summary, streams, options, context.diagnostics);
     KeyLog inside;
     for (const capture::Secret& s : capture::read_secrets(options.captures[0]))
       if (s.type == capture::tls_key_log) inside.add_text(s.data);

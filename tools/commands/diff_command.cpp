@@ -72,6 +72,8 @@ class DiffCommand final : public Command {
     std::erase_if(all, [least](const diff::Difference& d) { return d.significance < least; });
     if (context.options.format == Format::json) {
       write_document(context.out, [&](JsonWriter& json) { diff::write_diff(json, all); });
+    } else if (all.empty() && !nothing_analysed_.empty()) {
+      context.out.write(nothing_analysed_);
     } else {
       const Painter paint(context.options.color, context.out.is_terminal());
       diff::print_diff(context.out, paint, all, sides[0].profile && sides[1].profile);
@@ -80,7 +82,7 @@ class DiffCommand final : public Command {
   }
 
  private:
-  static int read(Context& context, const std::string& name, diff::Side& to) {
+  int read(Context& context, const std::string& name, diff::Side& to) {
     std::string text = json_of(name);
     if (text.empty()) {
       Cluster cluster;
@@ -89,6 +91,7 @@ class DiffCommand final : public Command {
       const Summary summary =
           run_pipeline(context.options, {name}, cluster, observer, Names::at_the_end, context.diagnostics);
       if (const int status = status_of(summary); status != status_done) return status;
+      if (summary.analysed_nothing()) nothing_analysed_ = nothing_analysed_line(summary);
       const report::ReportData data = observer.finish();
       JsonWriter json;
       json.begin_object();
@@ -116,6 +119,7 @@ class DiffCommand final : public Command {
   }
 
   std::string least_ = "low";
+  std::string_view nothing_analysed_;  ///< set if that is so of either capture
 };
 
 }  // namespace

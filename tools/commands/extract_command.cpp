@@ -176,7 +176,9 @@ class ExtractCommand final : public Command {
       return status_findings;
     }
     Selection selection(options, packets, cluster, how == Redact::nothing);
-    const Summary summary = run_pipeline(all, all.captures, cluster, selection, Names::at_the_end, context.diagnostics);
+    CommonOptions checked = all;
+    checked.as_given = &options;
+    const Summary summary = run_pipeline(checked, all.captures, cluster, selection, Names::at_the_end, context.diagnostics);
     if (const int status = status_of(summary); status != status_done) return status;
     if (summary.stopped) return status_input;
     if (selection.asked() == 0) {

@@ -34,6 +34,7 @@ class GroupsCommand final : public Command {
     CommonOptions options = context.options;
     groups::GroupObserver observer(std::move(options.filter.groups));
     options.filter.groups.clear();
+    options.as_given = &context.options;
     Cluster cluster;
     const Summary summary =
         run_pipeline(options, options.captures, cluster, observer, Names::at_the_end, context.diagnostics);
@@ -41,6 +42,8 @@ class GroupsCommand final : public Command {
     const groups::GroupsSeen seen = observer.finish(cluster);
     if (context.options.format == Format::json) {
       write_document(context.out, [&](JsonWriter& json) { groups::write_groups(json, seen, options.captures); });
+    } else if (summary.analysed_nothing() && seen.groups.empty()) {
+      context.out.write(nothing_analysed_line(summary));
     } else {
       const Painter paint(context.options.color, context.out.is_terminal());
       groups::print_groups(context.out, paint, seen, options.captures, all_);

@@ -97,7 +97,11 @@ class LintCommand final : public Command {
     found.findings.erase(old, found.findings.end());
 
     if (read_nothing(summary)) return status_of(summary);  // "nothing found" would be said of nothing
-    write(context, found);
+    if (context.options.format == Format::text && summary.analysed_nothing() && found.findings.empty()) {
+      context.out.write(nothing_analysed_line(summary));
+    } else {
+      write(context, found);
+    }
     if (!write_baseline_.empty()) {
       Output file(context.diagnostics);
       if (!file.open(write_baseline_)) return status_input;
@@ -108,7 +112,7 @@ class LintCommand final : public Command {
     const bool fails = fail_on.at_least && std::any_of(found.findings.begin(), found.findings.end(), [&](const Finding& f) {
       return f.rule->severity >= *fail_on.at_least;
     });
-    return fails ? status_findings : status_done;
+    return fail_on.at_least ? fail_on_status(context, summary, fails) : status_done;
   }
 
  private:

@@ -72,4 +72,11 @@ Stamp end_of(const Summary& summary) noexcept {
   return end;
 }
 
+int fail_on_status(Context& context, const Summary& summary, bool fails) {
+  if (fails) return status_findings;
+  if (!summary.analysed_nothing()) return status_done;
+  context.diagnostics.error("", "--fail-on: there is no Kafka traffic to check");
+  return status_input;
+}
+
 }  // namespace kparse::cli

@@ -45,4 +45,8 @@ void warn_of_late_names(const Linter&, Diagnostics&);
 /// The last packet of what was read.
 [[nodiscard]] Stamp end_of(const Summary&) noexcept;
 
+/// The exit status under --fail-on. `fails`: a finding is at or above the threshold. Without one, a check that read no
+/// Kafka traffic must not pass either; that error is printed also with --quiet.
+[[nodiscard]] int fail_on_status(Context&, const Summary&, bool fails);
+
 }  // namespace kparse::cli

@@ -48,6 +48,7 @@ struct Run {
                                .draft = headers.decoder()};
     report::ReportObserver observer(limits, headers.names, context.options.short_cuts);
     CommonOptions common = context.options;
+    common.warns_of_not_seen = false;
     common.last_reading = !common.separate;
     // Lint needs all records in order, and a draft's decoder is of one thread.
     if (!rules && !limits.draft && threads_of(common) > 1) common.side_work = &observer.put_records_aside();
@@ -67,6 +68,8 @@ struct Run {
     Observer& hears = both ? static_cast<Observer&>(*both) : reports;
     summary = run_pipeline(common, captures, cluster, hears, rules ? Names::while_reading : Names::at_the_end,
                            context.diagnostics);
+    if (common.format != Format::text)
+      for (const std::string& sentence : summary.unmatched) context.diagnostics.warning("", sentence);
     if (linter) warn_of_late_names(*linter, context.diagnostics);
     if (linter)
       found.emplace(findings::Found{.findings = linter->finish(end_of(summary)), .known = 0,

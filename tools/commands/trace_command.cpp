@@ -63,6 +63,7 @@ class TraceCommand final : public Command {
     // Groups are told by frames that name no topic: the observer chooses, not the filter.
     what.topics = std::move(options.filter.topics);
     options.filter.topics.clear();
+    options.as_given = &context.options;
 
     trace::TraceObserver observer(what);
     Cluster cluster;
@@ -79,6 +80,8 @@ class TraceCommand final : public Command {
       context.out.print("{{\"schemaVersion\":{},\"kparse\":\"{}\"", schema_version, version());
       trace::write_trace(context.out, seen, show);
       context.out.write("\n");
+    } else if (summary.analysed_nothing()) {
+      context.out.write(nothing_analysed_line(summary));
     } else {
       const Painter paint(context.options.color, context.out.is_terminal());
       trace::print_trace(context.out, paint, seen, show, list_ || show.grouped || offset_ >= 0);

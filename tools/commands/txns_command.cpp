@@ -39,6 +39,8 @@ class TxnsCommand final : public Command {
     const txns::TxnsSeen seen = observer.finish(cluster);
     if (context.options.format == Format::json) {
       write_document(context.out, [&](JsonWriter& json) { txns::write_txns(json, seen, options.captures); });
+    } else if (summary.analysed_nothing()) {
+      context.out.write(nothing_analysed_line(summary));
     } else {
       const Painter paint(context.options.color, context.out.is_terminal());
       txns::print_txns(context.out, paint, seen, all_);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "decrypt/inner_capture.h"
 
-#include <algorithm>
-
 namespace kparse::cli {
 
 class InnerCapture::Talk final : InnerStreams {
@@ -12,7 +10,7 @@ class InnerCapture::Talk final : InnerStreams {
     connection_.number = c.number();
   }
 
-  void close(Stamp at) {
+  void close(const capture::Conn& tcp, Stamp at) {
     gate.finish(at);
     const TlsInfo* info = gate.info();
     if (info == nullptr) {
@@ -20,14 +18,13 @@ class InnerCapture::Talk final : InnerStreams {
       return;
     }
     if (const TlsRandom* r = gate.client_random()) counts_.randoms.insert(*r);
-    if (!begun_) {
-      ++counts_.sealed[info->why()];
-      return;
-    }
+    counts_.unread.count_directions(tcp, client_);
+    if (!begun_ || info->why() != TlsSealed::no) ++counts_.unread.encrypted[info->why()];
+    if (!begun_) return;
     to_.close(connection_, at);
-    counts_.lost += lost_;
+    counts_.unread.lost_bytes += lost_;
+    if (lost_ > 0) ++counts_.unread.lossy;
     ++counts_.opened;
-    if (info->why() != TlsSealed::no) ++counts_.half;
   }
 
  private:
@@ -72,10 +69,10 @@ InnerCapture::Talk* InnerCapture::talk(const capture::Conn& c) noexcept {
   return reinterpret_cast<Talk*>(static_cast<std::uintptr_t>(c.user));
 }
 
-bool InnerCapture::wanted(const capture::Conn& c) const {
-  const auto& numbers = options_.filter.conversations;
-  if (!numbers.empty() && std::find(numbers.begin(), numbers.end(), c.number()) == numbers.end()) return false;
-  return options_.ports.empty() || options_.ports.has(c.sender(0).port) || options_.ports.has(c.sender(1).port);
+bool InnerCapture::wanted(const capture::Conn& c) {
+  if (!selection_.admits(c)) return false;
+  selection_.note_number(c.number());
+  return selection_.criteria().number(c.number());
 }
 
 void InnerCapture::on_open(capture::Conn& c, const Stamp&) {
@@ -99,7 +96,7 @@ void InnerCapture::on_end(capture::Conn& c, int direction, const Stamp& at) {
 void InnerCapture::on_close(capture::Conn& c, capture::CloseReason, const Stamp& at) {
   const std::unique_ptr<Talk> t(talk(c));
   c.user = 0;
-  if (t) t->close(at);
+  if (t) t->close(c, at);
 }
 
 }  // namespace kparse::cli

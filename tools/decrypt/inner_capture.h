@@ -3,13 +3,14 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <set>
 
 #include "capture/tcp.h"
 #include "kparse/tls.h"
 #include "pipeline/options.h"
+#include "pipeline/selection_check.h"
+#include "pipeline/summary.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::cli {
@@ -36,17 +37,18 @@ class InnerWriter {
 struct OpenedCounts {
   std::uint64_t plain = 0;  ///< connections without TLS
   std::uint64_t opened = 0;
-  std::map<TlsSealed, std::uint64_t> sealed;  ///< connections by why they stayed so
-  std::uint64_t half = 0;                     ///< opened, but for some bytes
-  std::uint64_t lost = 0;                     ///< bytes on the wire
-  std::set<TlsRandom> randoms;                ///< of all ClientHellos
+  ConnectionCounts unread;      ///< what is missing of the TLS connections
+  std::set<TlsRandom> randoms;  ///< of all ClientHellos
 };
 
 class InnerCapture final : public capture::StreamHandler {
  public:
-  InnerCapture(const CommonOptions& options, TlsShared& tls, InnerWriter& to) : options_(options), tls_(tls), to_(to) {}
+  InnerCapture(const CommonOptions& options, TlsShared& tls, InnerWriter& to)
+      : selection_(options, no_topics_), tls_(tls), to_(to) {}
 
   [[nodiscard]] const OpenedCounts& counts() const noexcept { return counts_; }
+  /// See SelectionCheck::unmatched().
+  [[nodiscard]] std::vector<std::string> unmatched() { return selection_.unmatched(false, false); }
 
   void on_open(capture::Conn&, const Stamp&) override;
   void on_data(capture::Conn&, int direction, std::uint64_t offset, Bytes, const Stamp& carried,
@@ -59,9 +61,10 @@ class InnerCapture final : public capture::StreamHandler {
  private:
   class Talk;
   static Talk* talk(const capture::Conn& c) noexcept;
-  [[nodiscard]] bool wanted(const capture::Conn&) const;
+  [[nodiscard]] bool wanted(const capture::Conn&);
 
-  const CommonOptions& options_;
+  Cluster no_topics_;
+  SelectionCheck selection_;
   TlsShared& tls_;
   InnerWriter& to_;
   OpenedCounts counts_;

@@ -73,6 +73,11 @@ std::string human_count(std::uint64_t value) {
   return digits;
 }
 
+std::string plural(std::uint64_t n, std::string_view one, std::string_view many) {
+  if (n == 1) return fmt::format("1 {}", one);
+  return many.empty() ? fmt::format("{} {}s", human_count(n), one) : fmt::format("{} {}", human_count(n), many);
+}
+
 std::string human_share(std::uint64_t part, std::uint64_t whole) {
   if (whole == 0) return "-";
   return fmt::format("{:.1f} %", 100.0 * static_cast<double>(part) / static_cast<double>(whole));

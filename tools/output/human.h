@@ -16,6 +16,8 @@ namespace kparse::cli {
 [[nodiscard]] std::string human_duration(std::int64_t ns);
 /// "1,234,567".
 [[nodiscard]] std::string human_count(std::uint64_t);
+/// "1 packet", "1,200 packets". `many`: the plural, if it is not `one` with an s.
+[[nodiscard]] std::string plural(std::uint64_t n, std::string_view one, std::string_view many = {});
 /// "12.5 %"; "-" when `whole` is 0.
 [[nodiscard]] std::string human_share(std::uint64_t part, std::uint64_t whole);
 /// "2024-05-01 12:00:00.123", UTC, cut to milliseconds.

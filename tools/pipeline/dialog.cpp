@@ -8,10 +8,11 @@ namespace kparse::cli {
 
 Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1,
                const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
-               Observer& observer, const InterpreterOptions& interpreter_options)
+               Observer& observer, const InterpreterOptions& interpreter_options, Coverage& coverage)
     : info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
       interpreter_(info_, cluster, programs, observer, interpreter_options),
       connection_(options, static_cast<ConnectionHandler&>(*this)),
+      coverage_(coverage),
       tls_(tls),
       ends_{std::move(end0), std::move(end1)} {
   info_.client = ends_[0];
@@ -63,11 +64,21 @@ void Dialog::on_proxied(std::string_view client, Stamp at) {
 
 void Dialog::on_request(const Request& r) {
   heard_client_ = true;
+  coverage_.message(info_, r);
   interpreter_.on_request(r);
 }
-void Dialog::on_response(const Response& r) { interpreter_.on_response(r); }
-void Dialog::on_sasl(const SaslToken& s) { interpreter_.on_sasl(s); }
-void Dialog::on_gap(const Gap& g) { interpreter_.on_gap(g); }
+void Dialog::on_response(const Response& r) {
+  coverage_.message(info_, r);
+  interpreter_.on_response(r);
+}
+void Dialog::on_sasl(const SaslToken& s) {
+  coverage_.sasl_token();
+  interpreter_.on_sasl(s);
+}
+void Dialog::on_gap(const Gap& g) {
+  coverage_.gap(g);
+  interpreter_.on_gap(g);
+}
 void Dialog::on_not_a_frame(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
 void Dialog::on_unanswered(std::uint64_t serial) { interpreter_.on_unanswered(serial); }
 void Dialog::on_resync(Side s, std::uint64_t skipped, Stamp at) { interpreter_.on_resync(s, skipped, at); }
@@ -80,6 +91,7 @@ void Dialog::on_other(Side s, std::string_view what, Stamp at) {
         heard_client_ && s == Side::server ? TlsSealed::plainClient : TlsSealed::noHandshake;
     info_.tls = outer_.get();
   }
+  coverage_.other_protocol(info_, what);
   interpreter_.on_other(s, what, at);
 }
 
@@ -89,6 +101,7 @@ void Dialog::name_tls() {
   tls_named_ = true;
   on_oriented(tls_client_, false);
   info_.tls = gate_->info();
+  coverage_.other_protocol(info_, "TLS");
   interpreter_.on_other(Side::client, "TLS", tls_begun_);
 }
 

@@ -9,6 +9,7 @@
 #include "kparse/events.h"
 #include "kparse/interpreter.h"
 #include "kparse/prefetch.h"
+#include "pipeline/coverage.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::cli {
@@ -19,7 +20,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
  public:
   /// `slot`: of ConversationInfo. `ends`: "ip:port" of direction 0 and 1.
   Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1, const ConnectionOptions&, TlsShared&, Cluster&,
-         InterpreterPrograms&, Observer&, const InterpreterOptions&);
+         InterpreterPrograms&, Observer&, const InterpreterOptions&, Coverage&);
   Dialog(const Dialog&) = delete;
   Dialog& operator=(const Dialog&) = delete;
 
@@ -37,6 +38,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown, const Stamp& now);
   void end(int direction, const Stamp&);
   const ConversationInfo& info() const noexcept { return info_; }
+  ConnectionCoverage& coverage() noexcept { return coverage_; }
   /// See StreamHandler.
   void prefetch(int direction, int step) const noexcept {
     if (step == 0) return prefetch_bytes<192>(this);
@@ -78,6 +80,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   Connection connection_;
   bool plain_ = false;  ///< what comes needs no gate
   bool tls_named_ = false, heard_client_ = false;
+  ConnectionCoverage coverage_;
   // From here on: not needed for each packet.
   TlsShared& tls_;
   std::unique_ptr<TlsGate> gate_;   ///< from the first event on, unless plain

@@ -18,8 +18,9 @@ void leave_to_exit(std::unique_ptr<Dialog> d) {
 class Dialogs final : public capture::StreamHandler {
  public:
   /// `last`: see CommonOptions::last_reading.
-  Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Observer& observer, bool last)
-      : options_(options), tls_(tls), cluster_(cluster), observer_(observer), last_(last) {
+  Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
+          bool last)
+      : tls_(tls), cluster_(cluster), coverage_(coverage), observer_(observer), last_(last) {
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
@@ -30,8 +31,7 @@ class Dialogs final : public capture::StreamHandler {
   }
 
   void on_open(capture::Conn& c, const Stamp&) override {
-    if (!options_.ports.empty() && !options_.ports.has(c.sender(0).port) && !options_.ports.has(c.sender(1).port))
-      return;
+    if (!coverage_.selection().admits(c)) return;
     std::uint32_t slot = slots_;
     if (free_slots_.empty()) {
       ++slots_;
@@ -40,7 +40,7 @@ class Dialogs final : public capture::StreamHandler {
       free_slots_.pop_back();
     }
     auto* d = new Dialog(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_, cluster_, programs_,
-                         observer_, interpreter_options_);
+                         observer_, interpreter_options_, coverage_);
     c.user = reinterpret_cast<std::uintptr_t>(d);
     if (c.sender(0).port != c.sender(1).port)
       d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
@@ -67,6 +67,7 @@ class Dialogs final : public capture::StreamHandler {
     c.user = 0;
     if (!d) return;
     d->close(at);
+    d->coverage().close(d->info(), c);
     if (reason == capture::CloseReason::capture_end && last_) return leave_to_exit(std::move(d));
     free_slots_.push_back(d->info().slot);
   }
@@ -83,9 +84,9 @@ class Dialogs final : public capture::StreamHandler {
     return reinterpret_cast<Dialog*>(static_cast<std::uintptr_t>(c.user));
   }
 
-  const CommonOptions& options_;
   TlsShared& tls_;
   Cluster& cluster_;
+  Coverage& coverage_;
   Observer& observer_;
   const bool last_;
   InterpreterOptions interpreter_options_;
@@ -98,8 +99,8 @@ class Dialogs final : public capture::StreamHandler {
 }  // namespace
 
 std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster,
-                                                     Observer& observer, bool last) {
-  return std::make_unique<Dialogs>(options, tls, cluster, observer, last);
+                                                     Coverage& coverage, Observer& observer, bool last) {
+  return std::make_unique<Dialogs>(options, tls, cluster, coverage, observer, last);
 }
 
 }  // namespace kparse::cli

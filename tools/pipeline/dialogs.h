@@ -7,6 +7,7 @@
 #include "capture/tcp.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
+#include "pipeline/coverage.h"
 #include "pipeline/options.h"
 #include "pipeline/tls_gate.h"
 
@@ -15,6 +16,6 @@ namespace kparse::cli {
 /// A stream handler that emits the events of all connections to `observer`. The arguments must outlive it. `last`: see
 /// CommonOptions::last_reading.
 [[nodiscard]] std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions&, TlsShared&, Cluster&,
-                                                                   Observer& observer, bool last);
+                                                                   Coverage&, Observer& observer, bool last);
 
 }  // namespace kparse::cli

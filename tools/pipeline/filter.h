@@ -2,17 +2,15 @@
 // --api, --topic, --group, --client, --host, --conversation, --from, --to: which frames an observer gets to see.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
-#include <vector>
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "pipeline/options.h"
+#include "pipeline/matching.h"
 
 namespace kparse::cli {
 
@@ -21,6 +19,9 @@ namespace kparse::cli {
 class Filter final : public Observer {
  public:
   Filter(const CommonOptions&, const Cluster&, Observer& next);
+
+  /// Whether any request or response has passed.
+  [[nodiscard]] bool passed_any() const noexcept { return passed_any_; }
 
   void on_conversation(const ConversationInfo&) override;
   void begin_request(const ConversationInfo&, const Request&) override;
@@ -69,22 +70,15 @@ class Filter final : public Observer {
   void prefetch(const ConversationInfo& c, int step) const noexcept override { next_.prefetch(c, step); }
 
  private:
-  [[nodiscard]] bool time_passes(const Stamp&) const noexcept;
-  [[nodiscard]] bool conversation_passes(const ConversationInfo&) const;
-  [[nodiscard]] bool api_passes(const Api*, int key) const;
-  [[nodiscard]] bool topic_passes(const TopicRef&) const;
-  [[nodiscard]] bool group_passes(std::string_view) const;
   /// Does the body name a topic or group that is asked for?
   [[nodiscard]] bool names_wanted(const Message*, int version, Bytes body);
 
-  const FilterOptions options_;
-  std::vector<std::array<std::uint8_t, 16>> topic_ids_;  ///< those of options_.topics that are ids
-  const std::int64_t from_ns_, to_ns_;
-  const Cluster& cluster_;
+  const Criteria criteria_;
   Observer& next_;
-  ProgramSet programs_;
-  bool by_frame_;    ///< something is asked of each frame, not just of the conversation
-  bool by_content_;  ///< topics or groups
+  NameWalker names_;
+  bool by_topic_, by_group_;
+  bool by_frame_;  ///< something is asked of each frame, not just of the conversation
+  bool passed_any_ = false;
   bool passes_ = false;
   Request passing_;  ///< observers may point to it until its end
   absl::flat_hash_map<std::uint64_t, absl::flat_hash_set<std::uint64_t>>

@@ -48,6 +48,7 @@ class PortSet {
       if (first <= port && port <= last) return true;
     return false;
   }
+  [[nodiscard]] const auto& ranges() const noexcept { return ranges_; }
 
  private:
   std::vector<std::pair<std::uint16_t, std::uint16_t>> ranges_;
@@ -86,6 +87,9 @@ struct CommonOptions {
   When progress = When::automatic;
   bool quiet = false;
   bool verbose = false;
+  /// For a command whose observer applies part of the selection itself: the options before that part was removed.
+  const CommonOptions* as_given = nullptr;
+  bool warns_of_not_seen = true;  ///< false: the command prints Summary::not_seen and Summary::unmatched itself
   bool last_reading = false;  ///< the process ends soon after: connections' memory isn't given back piece by piece
   bool short_cuts = true;  ///< false: KPARSE_SHORT_CUTS=off, to show that they change nothing
 };

@@ -10,6 +10,7 @@
 #include "capture/capture.h"
 #include "output/diagnostics.h"
 #include "output/output.h"
+#include "pipeline/coverage.h"
 #include "pipeline/dialogs.h"
 #include "pipeline/filter.h"
 #include "pipeline/reading.h"
@@ -19,9 +20,10 @@ namespace kparse::cli {
 namespace {
 
 Summary read_once(const CommonOptions& options, const std::vector<std::string>& captures, SecretStore& secrets,
-                  Cluster& cluster, Observer& observer, Diagnostics& diagnostics, bool loud, const Output* out) {
+                  Cluster& cluster, Coverage& coverage, Observer& observer, Diagnostics& diagnostics, bool loud,
+                  const Output* out) {
   ReadingTls tls(secrets);
-  const auto dialogs = make_dialogs(options, tls, cluster, observer, loud && options.last_reading);
+  const auto dialogs = make_dialogs(options, tls, cluster, coverage, observer, loud && options.last_reading);
   return read_captures(options, captures, *dialogs, tls, diagnostics, loud, out);
 }
 
@@ -39,7 +41,8 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
     });
     Observer nobody;
     if (again) {
-      Summary first = read_once(options, captures, secrets, cluster, nobody, diagnostics, false, nullptr);
+      Coverage unused(options, cluster);
+      Summary first = read_once(options, captures, secrets, cluster, unused, nobody, diagnostics, false, nullptr);
       if (first.bad_filter) return first;
     } else {
       diagnostics.warning(
@@ -48,11 +51,20 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
   }
   std::optional<Filter> filter;
   if (options.filter.any() || options.from_ns || options.to_ns) filter.emplace(options, cluster, observer);
-  Summary s = read_once(options, captures, secrets, cluster, filter ? *filter : observer, diagnostics, true, out);
+  Coverage coverage(options.as_given ? *options.as_given : options, cluster);
+  Summary s =
+      read_once(options, captures, secrets, cluster, coverage, filter ? *filter : observer, diagnostics, true, out);
+  if (s.bad_filter) return s;
   if (cluster.names_cut() > 0)
     diagnostics.warning(
         "", "names of more than " + std::to_string(max_name) + " bytes may be cut there; dump has them whole");
   s.unreadable = s.unreadable || secrets.unreadable();
+  s.connections = coverage.counts();
+  if (s.unmatched.empty())
+    s.unmatched = coverage.selection().unmatched(coverage.kafka_read(), filter && !filter->passed_any());
+  s.not_seen = list_not_seen(s, options);
+  // A closed pipe ends the command quietly.
+  if (options.warns_of_not_seen && (!out || out->wanted())) warn_of_not_seen(s, true, diagnostics);
   return s;
 }
 

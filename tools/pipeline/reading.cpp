@@ -11,6 +11,7 @@
 #include "output/interrupt.h"
 #include "output/output.h"
 #include "output/progress.h"
+#include "pipeline/selection_check.h"
 
 namespace kparse::cli {
 namespace {
@@ -95,11 +96,16 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   s.tcp = reader.tcp_stats();
   s.not_tcp = reader.stats().other;
   s.undecodable = reader.stats().undecodable;
+  s.unread = reader.unread();
+  s.incomplete_datagrams = reader.fragments().incomplete();
   for (const capture::FileInfo& f : s.inputs) {
     s.packets += f.packets;
     s.unreadable = s.unreadable || !f.error.empty();
     if (loud) tell(f, diagnostics);
   }
+  if (!options.packet_filter.empty() && s.packets > 0 && reader.stats().packets == 0)
+    s.unmatched.push_back(unmatched_packet_filter(options.packet_filter, s.packets,
+                                                  reader.timeline().packet_filter().rejected_servers()));
   if (loud) tell_limits(s, diagnostics);
   return s;
 }

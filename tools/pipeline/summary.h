@@ -3,12 +3,42 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "capture/file_info.h"
 #include "capture/tcp.h"
+#include "capture/unread.h"
+#include "kparse/tls_info.h"
 
 namespace kparse::cli {
+
+/// Of the connections that --port, --host and --conversation select.
+struct ConnectionCounts {
+  std::uint64_t all = 0;
+  std::uint64_t kafka = 0;                               ///< with at least one Kafka message
+  std::map<std::string, std::uint64_t> other_protocols;  ///< "TLS", "HTTP", ...
+  std::map<TlsSealed, std::uint64_t> encrypted;          ///< not decrypted, or only in part, by reason
+  std::uint64_t client_only = 0, server_only = 0;        ///< Kafka or TLS, with no packet from the other side
+  std::uint64_t other_one_way = 0;                       ///< the same of connections that are neither
+  std::uint64_t lossy = 0;                               ///< Kafka, with lost bytes
+  std::uint64_t lost_bytes = 0, cut_bytes = 0;           ///< cut: the part of lost that the snapshot length cut off
+  bool draft_messages = false;                           ///< records in the format of a KIP-82 draft were found
+
+  void count_directions(const capture::Conn& tcp, int client_direction) noexcept {
+    // The first packet defines direction 0, so only direction 1 can be absent.
+    if (tcp.packets(1) == 0) ++(client_direction == 1 ? server_only : client_only);
+  }
+};
+
+/// One thing that a command could not see.
+struct NotSeen {
+  std::string_view what;    ///< a stable name for scripts
+  std::uint64_t count = 0;  ///< 0: nothing countable
+  std::string message;      ///< printable; completes "Not seen: "
+};
 
 /// What was read, whatever was asked of it.
 struct Summary {
@@ -20,6 +50,17 @@ struct Summary {
   bool stopped = false;           ///< by a signal: the rest was not read
   bool unreadable = false;        ///< an input could not be read at all (exit status 3)
   bool bad_filter = false;        ///< --filter is no filter: nothing was read (exit status 2)
+  capture::UnreadPackets unread;
+  std::uint64_t incomplete_datagrams = 0;
+  ConnectionCounts connections;
+  std::vector<NotSeen> not_seen;       ///< see list_not_seen()
+  std::vector<std::string> unmatched;  ///< printable sentences on options that select nothing
+
+  /// No Kafka message reached the command, so an empty result proves nothing.
+  [[nodiscard]] bool analysed_nothing() const noexcept { return connections.kafka == 0 || !unmatched.empty(); }
 };
+
+/// No packet was read, since an input could not be: there is nothing to report on.
+inline bool read_nothing(const Summary& s) noexcept { return s.unreadable && s.packets == 0; }
 
 }  // namespace kparse::cli

@@ -132,6 +132,17 @@ void json_seen(JsonWriter& json, const Report& r) {
   count(json, "packetsUndecodable", r.summary.undecodable);
   json.key("stopped");
   json.boolean(r.summary.stopped);
+  json.key("notSeen");
+  json.begin_array();
+  for (const cli::NotSeen& entry : r.summary.not_seen) {
+    json.begin_object();
+    text(json, "what", entry.what);
+    count(json, "count", entry.count);
+    text(json, "message", entry.message);
+    json.end_object();
+  }
+  json.end_array();
+  strings(json, "unmatched", r.summary.unmatched);
   json.key("limits");
   json.begin_array();
   for (const FullTable& t : r.full) {
@@ -155,6 +166,9 @@ void text_inputs(cli::Output& out, const cli::Painter& paint, const Report& r) {
   line += fmt::format("{}, {}", human_bytes(bytes), plural(r.summary.packets, "packet"));
   if (const std::string span = span_of(inputs); !span.empty()) line += ", " + span;
   out.print("{}\n", line);
+
+  for (const std::string& sentence : r.summary.unmatched) out.print("{}\n", paint(Style::yellow, sentence));
+  if (!r.summary.unmatched.empty()) return;
 
   const Seen& s = r.data.seen;
   const std::uint64_t clients = distinct_clients(r);

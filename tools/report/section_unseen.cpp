@@ -17,31 +17,11 @@ using cli::human_count;
 using cli::printable;
 using cli::Style;
 
-std::vector<std::string> of_the_captures(const Report& r) {
-  std::vector<std::string> out;
-  for (const capture::FileInfo& f : r.summary.inputs) {
-    if (!f.error.empty()) out.push_back(fmt::format("{}: not read: {}", printable(f.name), printable(f.error)));
-    if (f.damage) out.push_back(fmt::format("{}: {}; what comes after is missing", printable(f.name), printable(capture::text_of(*f.damage))));
-    if (f.snaplen_cut > 0) {
-      out.push_back(fmt::format("{} of {} cut by the snapshot length", plural(f.snaplen_cut, "packet"), printable(f.name)));
-    }
-  }
-  if (r.summary.stopped) out.push_back("reading was stopped: the rest of the input");
-  if (r.summary.undecodable > 0) out.push_back(fmt::format("{} with broken or unknown headers below TCP", plural(r.summary.undecodable, "packet")));
-  return out;
-}
-
 std::vector<std::string> of_the_streams(const Report& r) {
   const Seen& s = r.data.seen;
   std::vector<std::string> out;
-  if (s.lost_bytes > 0) {
-    std::string text = fmt::format("{} lost in {}", plural(s.lost_bytes, "byte"), plural(s.lossy_conversations, "conversation"));
-    if (s.cut_bytes > 0) text += fmt::format(", {} of them cut by the snapshot length", human_count(s.cut_bytes));
-    out.push_back(std::move(text));
-  }
   if (s.incomplete > 0) out.push_back(fmt::format("the rest of {}", plural(s.incomplete, "frame")));
   if (s.resyncs > 0) out.push_back(fmt::format("the start of a frame had to be searched {}", s.resyncs == 1 ? "once" : human_count(s.resyncs) + " times"));
-  if (s.one_way > 0) out.push_back(fmt::format("any frame of one of the sides in {}", plural(s.one_way, "conversation")));
   if (s.responses > s.matched) out.push_back(fmt::format("{} without their request", plural(s.responses - s.matched, "response")));
   if (s.unanswered() > 0) out.push_back(fmt::format("{} without an answer", plural(s.unanswered(), "request")));
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
@@ -52,8 +32,6 @@ std::vector<std::string> of_the_streams(const Report& r) {
   std::uint64_t nameless = 0;
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
   if (nameless > 0) out.push_back(fmt::format("the names of {} (ids only)", plural(nameless, "topic")));
-  for (const auto& [why, n] : tls_sealed(r.data.tls))
-    if (why != TlsSealed::plainClient && why != TlsSealed::noAnswer && why != TlsSealed::refused) out.push_back(fmt::format("the inside of {}: {}", plural(n, "TLS conversation"), reason_of(why)));
   if (s.roles_guessed > 0) out.push_back(fmt::format("who is the client in {} (guessed)", plural(s.roles_guessed, "conversation")));
   for (const FullTable& t : r.full) out.push_back(not_seen(t));
   return out;
@@ -90,8 +68,9 @@ void text_seen(cli::Output& out, const cli::Painter& paint, const Report& r) {
   const std::vector<std::string> odd = strange(r);
   if (!odd.empty()) flow(out, 0, "Note: ", odd);
 
-  std::vector<std::string> missing = of_the_streams(r);
-  for (std::string& text : of_the_captures(r)) missing.push_back(std::move(text));
+  std::vector<std::string> missing;
+  for (const cli::NotSeen& entry : r.summary.not_seen) missing.push_back(entry.message);
+  for (std::string& text : of_the_streams(r)) missing.push_back(std::move(text));
   if (!missing.empty()) {
     flow(out, 0, paint(Style::yellow, "Not seen:") + " ", missing);
   } else if (r.data.seen.kafka_conversations > 0) {

@@ -15,11 +15,6 @@ using cli::printable;
 using cli::Style;
 using cli::width_of;
 
-std::string plural(std::uint64_t n, std::string_view one, std::string_view many) {
-  if (n == 1) return fmt::format("1 {}", one);
-  return many.empty() ? fmt::format("{} {}s", human_count(n), one) : fmt::format("{} {}", human_count(n), many);
-}
-
 std::string files_shown(const std::vector<capture::FileInfo>& files) {
   if (files.empty()) return "no capture";
   const std::string& first = files[0].name;

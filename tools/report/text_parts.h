@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "capture/file_info.h"
+#include "output/human.h"
 #include "output/output.h"
 #include "output/text.h"
 #include "report/histogram.h"
@@ -20,8 +21,7 @@ namespace kparse::report {
 /// Nothing was observed.
 inline constexpr std::string_view none = "–";
 
-/// "1 packet", "285,568 packets".
-[[nodiscard]] std::string plural(std::uint64_t n, std::string_view one, std::string_view many = {});
+using cli::plural;
 
 /// The name of one capture; of several what they have in common: "node1-*.pcap".
 [[nodiscard]] std::string files_shown(const std::vector<capture::FileInfo>&);

@@ -20,6 +20,7 @@ Error bad_codec(int codec, std::uint64_t offset) noexcept {
 void read_draft(Bytes entry, const RecordOptions& options, bool crc_valid, Batch& b, Entry& out) noexcept {
   b.draft = true;
   if (!options.draft) {
+    b.crc_checked = false;  // the checksum that did not fit was that of a batch, which this is not
     out.error = {.code = Code::unknownMagic, .limit = Limit::batch, .offset = b.position + 16, .have = 2};
     return;
   }

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/coverage.h"
+
+#include "kparse/record_walk.h"
+
+namespace kparse::cli {
+namespace {
+
+// Not every command reads record batches, so KIP-82 draft messages are looked for here, in a sample of the Produce
+// requests and Fetch responses: all of the first ones, then one in about a thousand messages. The drafts date from
+// version 3 of both APIs, so fewer of the first ones are inspected when they are newer.
+constexpr std::uint64_t first_samples = 128;
+constexpr std::uint64_t first_samples_if_newer = 16;
+constexpr int newest_draft_version = 3;
+constexpr std::int32_t sample_distance = 1000;
+constexpr std::int16_t produce_key = 0;
+constexpr std::int16_t fetch_key = 1;
+
+Interest record_fields() {
+  Interest interest = Interest::nothing();
+  for (std::size_t node = 0; node < fields().size(); ++node) {
+    if (fields()[node].type == Type::records) interest.add(static_cast<NodeId>(node));
+  }
+  return interest;
+}
+
+struct DraftBatches : RecordSink {
+  bool found = false;
+  void end_batch(const Batch& batch, const Error& /*error*/) noexcept { found = found || batch.draft; }
+};
+
+struct RecordSets : Sink {
+  DraftBatches drafts;
+  Scratch scratch;
+  void records(NodeId /*node*/, Bytes set, Bytes /*span*/) noexcept {
+    read_records(set, {.verify_crc = false, .open = false}, scratch, drafts);
+  }
+};
+
+}  // namespace
+
+void Coverage::inspect(const ConversationInfo& connection, const Request& request) {
+  selection_.request(request);
+  const bool sampled = request.known && request.api_key == produce_key;
+  if (sampled) look_for_drafts(connection, *request.api->request, request.version, request.body);
+  schedule(sampled, request.version);
+}
+
+void Coverage::inspect(const ConversationInfo& connection, const Response& response) {
+  selection_.response(response);
+  const bool sampled = response.matched && response.known && response.api_key == fetch_key;
+  if (sampled) look_for_drafts(connection, *response.api->response, response.version, response.body);
+  schedule(sampled, response.version);
+}
+
+void Coverage::schedule(bool sampled, int version) noexcept {
+  samples_ += sampled ? 1 : 0;
+  const bool enough = samples_ >= (version <= newest_draft_version ? first_samples : first_samples_if_newer);
+  skip_ = sampled && enough && !selection_.wants_messages() ? sample_distance : 0;
+}
+
+void Coverage::look_for_drafts(const ConversationInfo& connection, const Message& message, int version, Bytes body) {
+  if (counts_.draft_messages || !selection_.criteria().connection(connection)) return;
+  if (!record_programs_) record_programs_.emplace(record_fields());
+  RecordSets sets;
+  (void)walk(record_programs_->get(layout_for(message, version, body)), body, sets);
+  counts_.draft_messages = sets.drafts.found;
+}
+
+void ConnectionCoverage::gap(const Gap& gap) noexcept {
+  if (!totals_.selection_.criteria().time(gap.at)) return;
+  lost_bytes_ += gap.bytes;
+  if (gap.cut) cut_bytes_ += gap.bytes;
+}
+
+void ConnectionCoverage::other_protocol(const ConversationInfo& connection, std::string_view name) {
+  if (totals_.selection_.criteria().connection(connection)) ++totals_.counts_.other_protocols[std::string(name)];
+}
+
+void ConnectionCoverage::close(const ConversationInfo& connection, const capture::Conn& tcp) {
+  totals_.selection_.close(connection);
+  totals_.kafka_read_ = totals_.kafka_read_ || kafka_;
+  if (!totals_.selection_.criteria().connection(connection)) return;
+  ConnectionCounts& counts = totals_.counts_;
+  ++counts.all;
+  if (connection.tls != nullptr && connection.tls->why() != TlsSealed::no) ++counts.encrypted[connection.tls->why()];
+  if (!kafka_ && connection.tls == nullptr) {
+    if (tcp.packets(1) == 0) ++counts.other_one_way;
+    return;
+  }
+  counts.count_directions(tcp, connection.client_direction);
+  if (!kafka_) return;
+  ++counts.kafka;
+  counts.lost_bytes += lost_bytes_;
+  counts.cut_bytes += cut_bytes_;
+  if (lost_bytes_ > 0) ++counts.lossy;
+}
+
+}  // namespace kparse::cli
