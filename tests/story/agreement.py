@@ -136,6 +136,18 @@ class Agreement(unittest.TestCase):
         readers = [{**client("reader", fetch(f"{s}s", 0, 2)), "begin": f"{s - 1}s"} for s in (2, 4, 6, 8)]
         self.assertEqual(self.details(*readers)["stuck"], [])
 
+    def test_the_pause_after_a_member_from_before_the_capture_dies_is_not_zero(self):
+        def heartbeat(at, member, epoch, **answer):
+            body = {"groupId": "g", "memberId": member, "memberEpoch": epoch}
+            answer = {"memberId": member, "memberEpoch": epoch or 6, **answer}
+            return {"request": "ConsumerGroupHeartbeat", "version": 1, "at": at, "body": body, "answer": answer}
+
+        assignment = {"topicPartitions": [{"topicId": TOPIC_ID, "partitions": [0]}]}
+        killed = client("reader", heartbeat("1s", "old", 4))
+        restarted = client("reader", heartbeat("31s", "new", 0, assignment=assignment))
+        self.assertIsNone(self.details(killed, restarted)["groups"][0]["standstillMs"])
+        self.assertEqual(self.details(restarted)["groups"][0]["standstillMs"], 0)
+
 
 if __name__ == "__main__":
     Agreement.kparse, Agreement.samples = sys.argv[1:3]

@@ -336,7 +336,10 @@ Group GroupState::finish() {
       sum += std::max<std::int64_t>(0, to - std::max(from, end));
       end = std::max(end, to);
     }
-    group_.standstill_ns = std::max<std::int64_t>(group_.standstill_ns, 0) + sum;
+    // A member that got its partitions before the capture may have lost them unseen, so zero would be a guess.
+    const bool owners_known = std::ranges::all_of(
+        group_.members, [](const Member& m) { return m.assigned_known || m.joined.packet != 0 || m.heartbeats == 0; });
+    if (sum > 0 || owners_known) group_.standstill_ns = std::max<std::int64_t>(group_.standstill_ns, 0) + sum;
   }
   std::stable_sort(group_.events.begin(), group_.events.end(),
                    [](const Event& a, const Event& b) { return story::earlier(a.at, b.at); });
