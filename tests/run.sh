@@ -130,6 +130,12 @@ check "TLS captures, closed" truth.py "$shared/captures/tls"
 check "TLS captures, opened" truth.py "$shared/captures/tls" --tls
 check "damaged captures" mangled.py "$shared/captures/mangled"
 check "lint, cases from public bug reports" cases.py "$shared/captures/cases"
+check "captures that begin on open connections" midstream.py "$shared/captures/real"
+check "production networks" expect.py "$shared/captures/field" --only area=capture
+check "specifications" expect.py "$shared/captures/spec" --only area=capture
+check "everyday captures" ordinary.py "$shared/captures/ordinary" 'any-*' 'both-ends*' sidecar redirected two-clients \
+  nflog 'pktap*' 'etl2*' radiotap ppi '*link-type' '*snaplen*' '*-typo'
+check "what was written against a release" released.py "$shared/released"
 wireshark "real captures" compare.py "$shared/captures/real"
 wireshark "odd captures" compare.py "$shared"/captures/{cases,probe,ooo,mock,mock-head} --two-pass
 wireshark "damaged captures" compare.py "$shared/captures/mangled"

@@ -7,7 +7,7 @@ plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to 
 test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 valgrind"
 static_packages="clang-tidy"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
-check_packages="python3"  # for the checks in ../shared only
+check_packages="python3 jq zstd"  # for the checks in ../shared only
 
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {

@@ -66,6 +66,7 @@ class Talk {
   TcpTable table;
   std::uint32_t client_isn = 1000, server_isn = 5000;
   std::uint16_t port = 40000;
+  std::uint8_t client_host = 1;
   std::uint64_t packet = 0;
   std::int64_t time_ns = 0;
   std::uint32_t cut = 0;  // bytes of the next payload that weren't captured
@@ -92,6 +93,7 @@ class Talk {
   Talk& send(int side, std::uint32_t seq, std::uint32_t ack, const std::string& s, std::uint8_t flags) {
     Segment t;
     t.source.ip[3] = t.destination.ip[3] = 1;
+    (side == 0 ? t.source : t.destination).ip[3] = client_host;
     t.source.port = side == 0 ? port : 9092;
     t.destination.port = side == 0 ? 9092 : port;
     t.seq = seq;

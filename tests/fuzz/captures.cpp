@@ -85,9 +85,14 @@ void segments(Bytes input) {
     s.payload = s.payload.first(s.payload.size() - ((what & 0x10) != 0 ? s.payload.size() / 3 : 0));
     s.window = 1000;
     s.ip_id = (flags & 0x80) != 0 ? 0 : n;
+    if ((flags & 0x20) != 0) {  // a real stack's, so that equal numbers make it a copy behind NAT
+      static constexpr std::uint8_t timestamps[10] = {8, 10};
+      s.options = timestamps;
+      s.view = static_cast<std::uint32_t>(connection / 3);
+    }
     at = seq + length + ((s.flags & (capture::Segment::syn | capture::Segment::fin)) != 0);
     ++now.packet;
-    now.time_ns += (flags & 0x40) != 0 ? 50'000'000 : 100;
+    now.time_ns += (flags & 0x40) == 0 ? 100 : length % 8 == 0 ? 4'000'000'000 : 50'000'000;
     tcp.add(s, now);
     long_way.add(s, now);
   }

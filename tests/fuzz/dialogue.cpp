@@ -47,7 +47,7 @@ std::string plain_report(const Talk& talk, bool short_cuts) {
 void report(const Talk& talk) {
   Cluster cluster(1000);
   report::ReportObserver observer(limits());
-  details::Reader reader(observer);
+  details::Reader reader(observer, cluster, {}, nullptr);
   observe(talk, cluster, reader);
   const report::ReportData data = observer.finish();
   const cli::Summary summary = one_capture();

@@ -10,7 +10,7 @@
 #include "lint/baseline.h"
 #include "lint/catalogue.h"
 #include "lint/findings_out.h"
-#include "lint/wrap.h"
+#include "output/wrap.h"
 #include "output/diagnostics.h"
 
 namespace kparse::findings {
@@ -224,10 +224,10 @@ TEST(Baseline, IsSorted) {
 }
 
 TEST(Wrap, BreaksAtBlanks) {
-  EXPECT_EQ(wrapped("one two three", 2, {}, 9), "  one two\n  three\n");
-  EXPECT_EQ(wrapped("one", 4, "- ", 9), "- one\n");
-  EXPECT_EQ(wrapped("averylongword x", 0, {}, 5), "averylongword\nx\n");
-  EXPECT_EQ(wrapped("", 2, {}, 9), "  \n");
+  EXPECT_EQ(cli::wrapped("one two three", 2, {}, 9), "  one two\n  three\n");
+  EXPECT_EQ(cli::wrapped("one", 4, "- ", 9), "- one\n");
+  EXPECT_EQ(cli::wrapped("averylongword x", 0, {}, 5), "averylongword\nx\n");
+  EXPECT_EQ(cli::wrapped("", 2, {}, 9), "  \n");
 }
 
 TEST(Rules, OneExplained) {

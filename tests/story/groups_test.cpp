@@ -252,6 +252,28 @@ TEST(Groups, TheSameFaultAgainIsOneEvent) {
   EXPECT_EQ(seen.groups[0].members[0].gone, "fenced");
 }
 
+TEST(Groups, AFetchedOffsetIsUnknownAfterACommitToAnUnnamedTopic) {
+  GroupObserver observer;
+  Talk talk(observer);
+  const std::uint8_t id[16] = {1};
+  talk.response(
+      [&] {
+        for (const int partition : {0, 1})
+          observer.on_offset_fetched({.group = "g", .topic = {.name = "t"}, .partition = partition, .offset = 29});
+      },
+      talk.request([] {}, 9), 9);
+  talk.response(
+      [&] {
+        observer.on_offset_commit({.group = "g", .topic = {.id = id}, .partition = 0, .offset = 32, .answered = true});
+      },
+      talk.request([] {}, 8), 8);
+  const GroupsSeen seen = observer.finish(Cluster());
+  std::map<std::int32_t, std::int64_t> by_name;
+  for (const Lag& row : lags(seen.groups[0], seen))
+    if (seen.topics.label(row.partition.topic).name == "t") by_name[row.partition.partition] = row.committed;
+  EXPECT_EQ(by_name, (std::map<std::int32_t, std::int64_t>{{0, -1}, {1, 29}}));
+}
+
 TEST(Groups, LagIsTheEndLessWhatIsCommitted) {
   GroupObserver observer;
   Talk talk(observer);

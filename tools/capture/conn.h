@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "capture/endpoint.h"
+#include "capture/segment.h"
+#include "capture/waits.h"
 #include "kparse/prefetch.h"
 #include "kparse/stamp.h"
 
@@ -60,6 +62,10 @@ struct Backlog {
   std::uint64_t ripe = 0;                                     ///< up to here waiting is over
   Moment suspect;                                             ///< the first ACK beyond `next`
   std::vector<std::pair<std::uint64_t, std::uint64_t>> lost;  ///< the last few gaps
+  /// The receiver lacks the bytes before `held` too, and has for a while. Other connections do not wait for them, and
+  /// what is held gets the time at which the hole is closed or given up.
+  bool stalled = false;
+  std::int64_t stalled_ns = 0;
 
   void clear_marks() noexcept {
     marks.clear();
@@ -126,12 +132,39 @@ struct Direction {
   }
 };
 
+/// What a connection needs only if it is captured at several points: before and after NAT, or at both ends.
+struct Copies {
+  struct Alias {
+    ConnKey key;
+    std::array<Endpoint, 2> ends;  ///< the sender of each direction
+  };
+  /// One capture point, and how far each direction's packets have come there.
+  struct Point {
+    std::uint32_t view = 0;
+    std::array<Endpoint, 2> ends{};
+    std::uint64_t sent[2] = {0, 0}, acknowledged[2] = {0, 0};
+  };
+  std::vector<Alias> aliases;  ///< addresses other than those of the first packet
+  std::vector<Point> points;
+  std::array<Endpoint, 2> shown;  ///< see Conn::address
+};
+
+/// Fills `key` with the segment's addresses and ports. True: source and destination change places in it.
+bool make_key(const Segment&, ConnKey& key) noexcept;
+
 class Conn {
  public:
   /// From 0, in order of the connections' first packets.
   [[nodiscard]] std::uint64_t number() const noexcept { return number_; }
   /// Direction 0 is the one of the first packet seen.
   [[nodiscard]] const Endpoint& sender(int direction) const noexcept { return ends_[direction]; }
+  /// The address that names this side. It is sender() unless NAT gives the connection several; then it is the one
+  /// that the client uses, as far as the packets show that.
+  [[nodiscard]] const Endpoint& address(int direction) const noexcept {
+    return copies_ ? copies_->shown[direction] : ends_[direction];
+  }
+  /// Another address under which this side was captured, or null. Valid until the next packet.
+  [[nodiscard]] const Endpoint* translated_address(int direction) const noexcept;
   /// Packets seen of that direction, with or without payload.
   [[nodiscard]] std::uint64_t packets(int direction) const noexcept { return directions_[direction].packets; }
   /// Who sent the SYN; -1: not seen.
@@ -139,7 +172,7 @@ class Conn {
   [[nodiscard]] const Stamp& first() const noexcept { return first_; }
   /// What a segment of this direction needs.
   void prefetch(int direction) const noexcept {
-    prefetch_bytes<88>(this);
+    prefetch_bytes<96>(this);
     prefetch_bytes<sizeof(Direction) - sizeof(Direction::prints)>(&directions_[direction]);
     prefetch_bytes<64>(&directions_[1 - direction]);
   }
@@ -152,12 +185,16 @@ class Conn {
   std::uint64_t user = 0;  ///< the handler's
 
  private:
+  friend class SequenceIndex;
   friend class TcpTable;
+  static constexpr std::uint32_t several_views = ~std::uint32_t{0};
+
   std::uint64_t number_ = 0;
   std::array<Endpoint, 2> ends_;
   bool closed_ = false, reset_ = false, troubled_ = false, holder_ = false, lingers_ = false;
   bool silent_ = true;    // no packet had data
   bool swapped_ = false;  // direction 0 comes from the higher endpoint of the key
+  std::uint32_t view_ = 0;  // of all its packets, or several_views
   std::uint64_t arrivals_ = 0;
   Conn* newer_ = nullptr;
   Conn* older_ = nullptr;
@@ -171,6 +208,21 @@ class Conn {
   std::uint32_t stray_seq_ = 0, stray_ack_ = 0;
   std::uint32_t old_isn_[2] = {0, 0}, old_high_[2] = {0, 0};  // of the connection before this one
   bool old_syn_[2] = {false, false}, old_known_[2] = {false, false};
+  Waits::Ticket wait_;
+  std::uint64_t overdue_ = 0;  // holes that packets up to this arrival acknowledge are no longer waited for
+  Moment ending_;              // the RST or FIN that seemed to end it
+  Stamp last_;                 // its last packet since then
+  std::uint64_t linger_until_ = 0;  // in packets of the capture
+  bool resumed_ = false;            // a RST turned out to be ignored, and no segment has reported that yet
+  int reset_from_ = 0;
+  std::uint64_t reset_position_ = 0;
+  std::uint32_t first_view_ = 0;
+  std::uint64_t syn_print_ = 0;
+  std::unique_ptr<Copies> copies_;
+  struct {
+    std::uint32_t isn = 0, cell = 0;  // cell 0: not filed
+    Conn *next = nullptr, *previous = nullptr;
+  } index_;
 };
 
 }  // namespace kparse::capture

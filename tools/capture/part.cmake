@@ -6,6 +6,7 @@ find_package(Threads REQUIRED)
 add_library(kparse_tool_capture STATIC
   capture/byte_source.cpp
   capture/capture.cpp
+  capture/clocks.cpp
   capture/decoder.cpp
   capture/decoder_ip.cpp
   capture/decoder_udp.cpp
@@ -27,15 +28,21 @@ add_library(kparse_tool_capture STATIC
   capture/turns.cpp
   capture/secrets.cpp
   capture/segment_writer.cpp
+  capture/sequence_index.cpp
   capture/source.cpp
+  capture/tcp_copies.cpp
   capture/tcp_holes.cpp
+  capture/tcp_nat.cpp
   capture/tcp_segments.cpp
   capture/tcp_stream.cpp
   capture/tcp_table.cpp
   capture/tcp_track.cpp
+  capture/tcp_waits.cpp
   capture/timeline.cpp
+  capture/timeline_clocks.cpp
   capture/unpack.cpp
   capture/unread.cpp
+  capture/waits.cpp
   capture/window.cpp
 )
 target_include_directories(kparse_tool_capture PUBLIC ${PROJECT_SOURCE_DIR}/tools)

@@ -82,6 +82,7 @@ class PcapngReader final : public Reader {
       return stop("pcapng version " + std::to_string(order_.u16(h + 12)) + " is unknown", at);
     if (order_.u32(h + length - 4) != length) return stop("two lengths of a block differ", at);
     w_.consume(length);
+    earlier_interfaces_ += static_cast<std::uint32_t>(interfaces_.size());
     interfaces_.clear();
     return true;
   }
@@ -156,6 +157,7 @@ class PcapngReader final : public Reader {
     p.data = b.subspan(head, caplen);
     p.wire_length = std::max(length, caplen);
     p.link_type = i.link_type;
+    p.interface = earlier_interfaces_ + interface;
     p.stamp.time_ns = time_;  // a simple packet has no time of its own
     return true;
   }
@@ -163,6 +165,7 @@ class PcapngReader final : public Reader {
   Window& w_;
   ByteOrder order_;
   std::vector<Interface> interfaces_;
+  std::uint32_t earlier_interfaces_ = 0;  // of the sections before this one
   std::size_t secret_bytes_ = 0;
   std::int64_t time_ = 0;
 };

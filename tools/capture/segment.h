@@ -23,6 +23,7 @@ struct Segment {
   std::uint32_t ip_id = 0;         ///< IPv4 identification, 0 if there is none
   std::uint32_t stored = 0;        ///< bytes of its packet that were captured, 0: not told
   std::uint32_t missing = 0;       ///< ... that weren't
+  std::uint32_t view = 0;          ///< see Packet
 
   [[nodiscard]] bool has(Flag f) const noexcept { return (flags & f) != 0; }
 };

@@ -13,6 +13,8 @@
 
 #include "capture/conn.h"
 #include "capture/segment.h"
+#include "capture/sequence_index.h"
+#include "capture/waits.h"
 #include "kparse/bytes.h"
 #include "kparse/stamp.h"
 #include "kparse/transport_events.h"
@@ -41,6 +43,15 @@ class StreamHandler {
   virtual ~StreamHandler() = default;
   /// Is on_segment wanted? Asked once, before the first packet.
   [[nodiscard]] virtual bool wants_segments() const noexcept { return false; }
+  /// Before the first packet. A handler that holds data back itself registers that with `waits`, which lives as long as
+  /// the table.
+  virtual void on_start(Waits& /*waits*/) {}
+  /// Only while Waits::active(), after each packet and each wait that ended: all that belongs before this position has
+  /// been delivered. A handler that puts events into capture order releases them now. True: it still holds too many,
+  /// and the oldest wait has to end.
+  virtual bool on_horizon(std::uint64_t /*position*/) { return false; }
+  /// The connection was found under further addresses: see Conn::address and Conn::translated_address.
+  virtual void on_translated(Conn&) {}
   /// Each segment of an open connection, before anything that it brings about. Strays aren't told of.
   virtual void on_segment(Conn&, const SegmentSeen&) {}
   virtual void on_open(Conn&, const Stamp&) {}
@@ -53,12 +64,12 @@ class StreamHandler {
   virtual void on_data(Conn&, int /*direction*/, std::uint64_t /*offset*/, Bytes, const Stamp& /*carried*/,
                        const Stamp& /*now*/) {}
   /// `bytes` that the capture lacks: `cut` by the snapshot length, else lost. `shown` is the first packet that tells of
-  /// them, `now` the one at which waiting for them ended.
+  /// them, `now` the one from which on the receiver is known to be past them.
   virtual void on_gap(Conn&, int /*direction*/, std::uint64_t /*offset*/, std::uint64_t /*bytes*/, bool /*cut*/,
                       const Stamp& /*shown*/, const Stamp& /*now*/) {}
   /// FIN: after the last byte.
   virtual void on_end(Conn&, int /*direction*/, const Stamp&) {}
-  /// The last call for this connection.
+  /// The last call for this connection. After a RST or both FINs the stamp is that of its last packet.
   virtual void on_close(Conn&, CloseReason, const Stamp&) {}
 
   /// See kparse/prefetch.h, with a step more for what Conn::user points to.
@@ -76,7 +87,7 @@ struct TcpOptions {
   std::size_t max_held = 32u << 20;        ///< bytes waiting for holes to fill, all connections together
   std::size_t max_held_direction = 16u << 20;
   /// A hole that the peer's ACK covers is given up after so many packets of the connection and so much time (or 16
-  /// times the packets): captures have packets out of place.
+  /// times the packets): captures have packets out of place. The limits of Waits apply as well.
   std::uint32_t wait_packets = 64;
   std::int64_t wait_ns = 20'000'000;
   /// A connection that was reset, or whose ends were seen but not all before them, is kept for so many TCP packets of
@@ -102,16 +113,20 @@ struct TcpStats {
   std::uint64_t maybe_old = 0;
   std::uint64_t held_limit = 0;     ///< times that a hole was given up because max_held was reached
   std::uint64_t held_direction_limit = 0;  ///< likewise for max_held_direction
+  std::uint64_t order_limit = 0;  ///< likewise because too many events of other connections waited for it
+  std::uint64_t ignored_resets = 0;  ///< RSTs after which the connection went on
   std::uint64_t conversations = 0;
 };
 
 /// Not thread-safe. Memory: about 1 KiB a live connection, plus what is held, both bounded. In-order bytes are passed
 /// on without copying. Nothing depends on wall-clock time.
-class TcpTable {
+class TcpTable final : Waits::Owner {
  public:
   explicit TcpTable(StreamHandler& handler, TcpOptions options = {})
-      : handler_(handler), options_(options), tells_segments_(handler.wants_segments()) {}
-  ~TcpTable();
+      : handler_(handler), options_(options), tells_segments_(handler.wants_segments()) {
+    handler.on_start(waits_);
+  }
+  ~TcpTable() override;
   TcpTable(const TcpTable&) = delete;
   TcpTable& operator=(const TcpTable&) = delete;
 
@@ -133,12 +148,14 @@ class TcpTable {
 
   // tcp_table.cpp: which connection
   Flow look_up(const Segment&);
+  void process(Conn&, int d, const Segment&);
+  void process_with_copies(Conn&, int d, const Segment&);
   void out_of_turn(Conn*, int d, const Segment&);
   bool duplicate(Direction&, const Segment&);
   bool in_turn(const Conn&, const Direction& me, const Direction& peer, const Segment&) const;
   void pass_on(Conn&, int d, Direction& me, Direction& peer, const Segment&);
   Conn& open(const ConnKey&, const Segment&, bool swapped);
-  Conn& reopen(Conn&, const Segment&);
+  Conn& reopen(Conn&, int d, const Segment&);
   void close(Conn&, CloseReason);
   void forget(Conn&);
   static bool silent(const Reference&) noexcept;
@@ -148,11 +165,15 @@ class TcpTable {
   void unlink(Conn&);
   void linger(Conn&);
   void close_lingering();
+  void close_ended(Conn&);
 
   // tcp_track.cpp: what a segment's header says
   bool begins_anew(const Conn&, int d) const;
   Conn* on_syn(Conn&, int d, const Segment&);
   void on_rst(Conn&, int d, const Segment&);
+  void check_reset(Conn&, int d, const Segment&);
+  bool continues_closed(const Conn&, int d, const Segment&) const;
+  bool foreign(const Conn&, int d, const Segment&) const;
   void on_ack(Conn&, int d, const Segment&);
   bool stray(const Conn&, int d, const Segment&) const;
   bool straggler(const Conn&, int d, const Segment&) const;
@@ -181,11 +202,41 @@ class TcpTable {
   bool expire(Conn&, int d);
   bool unlock(Conn&);
   bool give_up(Conn&);
+  void give_up(Conn&, int d);
+  void start_stream(Conn&, int d);
   void settle(Conn&, int d);
   void lose(Conn&, int d, std::uint64_t end);
   std::uint64_t data_end(const Conn&, int d, std::uint64_t acked, bool over) const;
   bool ripe(const Conn&, const Moment&, std::int64_t wait_ns) const;
   void finish_streams(Conn&);
+
+  // tcp_waits.cpp: time limits, and the order among connections
+  void update_wait(Conn&);
+  static Moment oldest_waiting(const Conn&);
+  void end_wait(void* subject, bool early) override;
+  void give_up_overdue(Conn&, const Moment& oldest, bool early);
+  void expire_stalled();
+  void release_events();
+
+  // tcp_nat.cpp: one connection under several addresses
+  bool is_translation(const Conn&, int d, const Segment&) const;
+  Flow find_original(const Segment&) const;
+  void add_alias(Conn&, int d, const ConnKey&, const Segment&);
+  /// For a segment that does not fit the connection which has its addresses. True: the addresses were taken from that
+  /// connection, so look the segment up again.
+  bool release_addresses(Conn&, const Segment&);
+
+  // tcp_copies.cpp: one connection at several capture points
+  enum class Novelty : std::uint8_t {
+    retransmitted,  ///< bytes that were seen before count as a retransmission; always so with one capture point
+    new_here,       ///< first seen at this point, though another may have shown a part of it
+    copy,           ///< another point has shown it
+  };
+  static bool has_timestamps(const Segment&) noexcept;
+  /// The very packet that opened the connection, and of a real TCP stack, which never sends that twice.
+  static bool is_same_syn(const Conn&, const Segment&) noexcept;
+  static Copies& copies_of(Conn&);
+  static Novelty novelty(Conn&, int d, const Segment&);
 
   StreamHandler& handler_;
   TcpOptions options_;
@@ -197,13 +248,16 @@ class TcpTable {
   Conn* newest_ = nullptr;  // live ones by last packet
   Conn* oldest_ = nullptr;
   std::array<Flow, 256> recent_{};  // guesses, by ports
-  std::deque<Reference> lingering_, closed_, holders_;
+  std::deque<Reference> lingering_, closed_, holders_, stalled_;
   std::deque<Reference> silent_;  // in order of opening; entries of those that spoke since stay until they are in front
   std::size_t silent_count_ = 0;
   std::size_t live_ = 0, held_ = 0;
   std::uint64_t next_number_ = 0;
   bool forgot_closed_ = false;
   Stamp now_;
+  Novelty novelty_ = Novelty::retransmitted;  // of the segment that is being processed
+  Waits waits_{now_};
+  SequenceIndex index_;
 };
 
 }  // namespace kparse::capture

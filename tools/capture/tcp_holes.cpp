@@ -68,6 +68,7 @@ void TcpTable::pop(Conn& c, int d) {
   const std::size_t size = h.data.size() + Held::overhead;
   b.bytes -= size;
   held_ -= size;
+  if (b.held.empty()) b.stalled = false;
   const std::uint64_t old = me.next - at;
   if (old != 0) retransmitted(c, d, at, std::min(me.next, end));
   if (end <= me.next) return;
@@ -116,11 +117,11 @@ bool TcpTable::expire(Conn& c, int d) {
   if (!me.based) {
     if (b.held.empty()) return false;
     if (!ripe(c, b.held.begin()->second.when, options_.wait_ns)) return false;
-    settle(c, d);
-    if (b.held.begin()->first > me.next) lose(c, d, b.held.begin()->first);
+    start_stream(c, d);
     return true;
   }
-  while (b.first_mark < b.marks.size() && ripe(c, b.marks[b.first_mark].when, options_.wait_ns)) {
+  const auto expired = [&](const Moment& m) { return m.arrival <= c.overdue_ || ripe(c, m, options_.wait_ns); };
+  while (b.first_mark < b.marks.size() && expired(b.marks[b.first_mark].when)) {
     b.ripe = std::max(b.ripe, b.marks[b.first_mark].acknowledged);
     ++b.first_mark;
   }
@@ -140,6 +141,13 @@ bool TcpTable::expire(Conn& c, int d) {
   return true;
 }
 
+/// Stops waiting for earlier segments of a direction whose SYN was not captured. It holds at least one.
+void TcpTable::start_stream(Conn& c, int d) {
+  settle(c, d);
+  const Direction& me = c.directions_[d];
+  if (const std::uint64_t first = me.backlog->held.begin()->first; first > me.next) lose(c, d, first);
+}
+
 /// The stream begins with the lowest number that its own packets have: what they left out was sent during the capture.
 void TcpTable::settle(Conn& c, int d) {
   Direction& me = c.directions_[d];
@@ -156,12 +164,13 @@ void TcpTable::lose(Conn& c, int d, std::uint64_t end) {
   Direction& me = c.directions_[d];
   const std::uint64_t at = me.next;
   me.next = end;
-  me.run = {};
+  Moment passed = std::exchange(me.run, {});
   stats_.lost_bytes += end - at;
   Moment shown{now_, c.arrivals_};
   if (me.backlog) {
     Backlog& b = *me.backlog;
     if (b.suspect.arrival != 0) shown = b.suspect;
+    if (b.stalled) me.run = passed = passed.arrival > shown.arrival ? passed : shown;
     if (!b.held.empty()) {
       const Moment& behind = b.held.begin()->second.when;
       if (behind.arrival < shown.arrival) shown = behind;
@@ -174,7 +183,8 @@ void TcpTable::lose(Conn& c, int d, std::uint64_t end) {
       b.lost.emplace_back(at, end);
     }
   }
-  handler_.on_gap(c, d, at - me.origin, end - at, false, shown.stamp, now_);
+  if (shown.arrival >= passed.arrival) passed = shown;
+  handler_.on_gap(c, d, at - me.origin, end - at, false, shown.stamp, passed.stamp);
 }
 
 /// Without waiting any longer: one step that lets something out. False: nothing is held.
@@ -187,33 +197,25 @@ bool TcpTable::give_up(Conn& c) {
       d = i;
     }
   }
-  if (d < 0) return false;
+  if (d >= 0) give_up(c, d);
+  return d >= 0;
+}
+
+/// The same for a direction that holds something.
+void TcpTable::give_up(Conn& c, int d) {
   Direction& me = c.directions_[d];
   Direction& peer = c.directions_[1 - d];
-  if (!me.based) {
-    settle(c, d);
-    return true;
-  }
+  if (!me.based) return settle(c, d);
   const auto& [at, head] = *me.backlog->held.begin();
-  if (at > me.next) {
-    lose(c, d, at);
-    return true;
-  }
+  if (at > me.next) return lose(c, d, at);
   if (!causal(c, d, head)) {
-    if (!peer.based) {
-      settle(c, 1 - d);
-      return true;
-    }
+    if (!peer.based) return settle(c, 1 - d);
     // It waits for bytes of the other side that aren't there: those are what is lost.
     std::uint64_t end = std::min(head.acknowledged, peer.fin);
     end = peer.holding() ? std::min(end, peer.backlog->held.begin()->first) : data_end(c, 1 - d, end, true);
-    if (end > peer.next) {
-      lose(c, 1 - d, end);
-      return true;
-    }
+    if (end > peer.next) return lose(c, 1 - d, end);
   }
   pop(c, d);
-  return true;
 }
 
 /// The connection is over: everything comes out, and what must have existed at the ends is told.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "capture/tcp.h"
+#include "capture/tcp_options.h"
 
 namespace kparse::capture {
 namespace {
@@ -15,16 +16,9 @@ struct SynOptions {
 /// RFC 9293, 3.1; window scale: RFC 7323, 2.2, at most 14.
 SynOptions read_options(Bytes b) noexcept {
   SynOptions o;
-  while (!b.empty() && b[0] != 0) {
-    if (b[0] == 1) {
-      b = b.subspan(1);
-      continue;
-    }
-    if (b.size() < 2 || b[1] < 2 || b[1] > b.size()) break;
-    if (b[0] == 2 && b[1] == 4) o.mss = load_be<std::uint16_t>(b.data() + 2);
-    if (b[0] == 3 && b[1] == 3) o.window_shift = static_cast<std::int8_t>(std::min<std::uint8_t>(b[2], 14));
-    b = b.subspan(b[1]);
-  }
+  if (const Bytes mss = find_option(b, TcpOption::mss); mss.size() == 2) o.mss = load_be<std::uint16_t>(mss.data());
+  if (const Bytes shift = find_option(b, TcpOption::window_scale); shift.size() == 1)
+    o.window_shift = static_cast<std::int8_t>(std::min<std::uint8_t>(shift[0], 14));
   return o;
 }
 
@@ -53,11 +47,13 @@ void TcpTable::tell(Conn& c, int d, const Segment& s, bool duplicate) {
   Direction& me = c.directions_[d];
   const Direction& peer = c.directions_[1 - d];
   const bool syn = s.has(Segment::syn);
+  duplicate = duplicate || novelty_ == Novelty::copy;
   SegmentSeen e;
   e.at = now_;
   e.direction = d;
   e.flags = s.flags;
   e.duplicate = duplicate;
+  e.reset_ignored = std::exchange(c.resumed_, false);
   e.length = s.wire_payload;
   e.captured = static_cast<std::uint32_t>(s.payload.size());
   e.stored = s.stored;
@@ -84,7 +80,7 @@ void TcpTable::tell(Conn& c, int d, const Segment& s, bool duplicate) {
     const bool acked = me.acked_known && me.acked >= me.next;
     e.keepalive = plain && me.based && e.length <= 1 && at + 1 == me.next && (acked || at != me.told_from);
     if (e.length != 0 && !e.keepalive && !duplicate) me.told_from = at;
-    if (!duplicate && !e.keepalive) {
+    if (!duplicate && !e.keepalive && novelty_ == Novelty::retransmitted) {
       if (e.length != 0) e.again = e.again || sent_before(me, at, at + e.length);
       if (s.has(Segment::fin)) e.again = e.again || me.fin == at + e.length;
     }
@@ -102,7 +98,7 @@ void TcpTable::tell_in_turn(Conn& c, int d, const Segment& s) {
   Direction& me = c.directions_[d];
   const Direction& peer = c.directions_[1 - d];
   const std::uint64_t acknowledged = peer.position(s.acknowledged);
-  if (!me.known || me.holding() || acknowledged < peer.origin) return tell(c, d, s, false);
+  if (!me.known || me.holding() || novelty_ == Novelty::copy || acknowledged < peer.origin) return tell(c, d, s, false);
   SegmentSeen e;
   e.at = now_;
   e.direction = d;

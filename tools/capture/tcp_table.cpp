@@ -8,10 +8,8 @@
 #include "capture/tcp.h"
 
 namespace kparse::capture {
-namespace {
 
-/// True: source and destination change places in the key.
-bool make_key(const Segment& s, ConnKey& key) {
+bool make_key(const Segment& s, ConnKey& key) noexcept {
   const auto words = [](const Endpoint& e) {
     return std::tuple(std::uint64_t{e.port}, load_be<std::uint64_t>(e.ip.data()),
                       load_be<std::uint64_t>(e.ip.data() + 8));
@@ -22,6 +20,8 @@ bool make_key(const Segment& s, ConnKey& key) {
   key.words = {low0, low1, high0, high1, low_port << 32 | high_port << 16 | s.source.v6};
   return swapped;
 }
+
+namespace {
 
 [[gnu::always_inline]] inline bool same_end(const Endpoint& a, const Endpoint& b) {
   return a.port == b.port && a.v6 == b.v6 && std::memcmp(a.ip.data(), b.ip.data(), a.ip.size()) == 0;
@@ -62,7 +62,7 @@ TcpTable::~TcpTable() = default;
 /// The next segment of a connection on which nothing is out of place: whole, and its ACK of what has come out.
 inline bool TcpTable::in_turn(const Conn& c, const Direction& me, const Direction& peer, const Segment& s) const {
   constexpr std::uint8_t telling = Segment::syn | Segment::fin | Segment::rst | Segment::ack;
-  return (s.flags & telling) == Segment::ack && !c.closed_ && !c.troubled_ && !c.silent_ && me.based && peer.based &&
+  return (s.flags & telling) == Segment::ack && !c.closed_ && !c.reset_ && !c.troubled_ && !c.silent_ && me.based && peer.based &&
          peer.acked_known && me.fin == Direction::none && s.payload.size() == s.wire_payload &&
          s.seq == static_cast<std::uint32_t>(me.next) &&
          static_cast<std::uint32_t>(peer.next) - s.acknowledged <= far && options_.short_cut;
@@ -80,6 +80,8 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
   me.sent(at, at + s.wire_payload);
   if (s.wire_payload == 0) return;
   me.next += s.wire_payload;
+  if ((at ^ me.next) >> SequenceIndex::cell_bits != 0) [[unlikely]]
+    index_.update(c);
   me.run.stamp = now_;
   me.run.arrival = c.arrivals_;
   handler_.on_data(c, d, at - me.origin, s.payload, now_, now_);
@@ -89,22 +91,19 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
   ConnKey key;
   const bool swapped = make_key(s, key);
   const auto at = table_.find(key);
-  Conn* const c = at != table_.end() ? at->second : &open(key, s, swapped);
-  return {c, swapped != c->swapped_ ? 1 : 0};
+  if (at == table_.end()) {
+    const Flow original = find_original(s);
+    if (original.conn == nullptr) return {&open(key, s, swapped), 0};
+    add_alias(*original.conn, original.direction, key, s);
+    return original;
+  }
+  Conn* const c = at->second;
+  if (c->view_ != Conn::several_views || c->key_ == key) return {c, swapped != c->swapped_ ? 1 : 0};
+  const auto alias = std::ranges::find(c->copies_->aliases, key, &Copies::Alias::key);
+  return {c, alias->ends[0] == s.source ? 0 : 1};
 }
 
-void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
-  now_ = stamp;
-  if (++stats_.packets % 64 == 0 && live_ >= large_heap_from_connections) use_large_heap(HeapFor::connections);
-  if (!lingering_.empty()) [[unlikely]]
-    close_lingering();
-  Flow& f = guess != nullptr ? *guess : recent_[(s.source.port * 0x9e3779b1u + s.destination.port * 0x85ebca6bu) >> 24];
-  // With equal ports it may talk to itself: then both directions fit.
-  if (f.conn == nullptr || f.conn->number_ == Direction::none || !same_end(f.conn->ends_[f.direction], s.source) ||
-      !same_end(f.conn->ends_[1 - f.direction], s.destination) || s.source.port == s.destination.port) [[unlikely]]
-    f = look_up(s);
-  Conn& c = *f.conn;
-  const int d = f.direction;
+[[gnu::always_inline]] inline void TcpTable::process(Conn& c, int d, const Segment& s) {
   if (!c.closed_) {
     ++c.arrivals_;
     touch(c);
@@ -120,7 +119,48 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   pass_on(c, d, *me, *peer, s);
 }
 
+/// A segment of a connection that is captured at several points.
+[[gnu::noinline]] void TcpTable::process_with_copies(Conn& c, int d, const Segment& s) {
+  if (foreign(c, d, s)) {
+    if (!release_addresses(c, s)) return process(c, d, s);
+    const Flow f = look_up(s);
+    return f.conn->view_ == s.view ? process(*f.conn, f.direction, s) : process_with_copies(*f.conn, f.direction, s);
+  }
+  const std::uint64_t duplicates = stats_.duplicate_packets;
+  novelty_ = novelty(c, d, s);
+  process(c, d, s);
+  if (novelty_ == Novelty::copy) stats_.duplicate_packets = duplicates + 1;
+  novelty_ = Novelty::retransmitted;
+}
+
+void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
+  now_ = stamp;
+  if (++stats_.packets % 64 == 0 && live_ >= large_heap_from_connections) use_large_heap(HeapFor::connections);
+  if (!stalled_.empty()) [[unlikely]]
+    expire_stalled();
+  if (!lingering_.empty()) [[unlikely]]
+    close_lingering();
+  Flow& f = guess != nullptr ? *guess : recent_[(s.source.port * 0x9e3779b1u + s.destination.port * 0x85ebca6bu) >> 24];
+  // With equal ports it may talk to itself: then both directions fit.
+  if (f.conn == nullptr || f.conn->number_ == Direction::none || !same_end(f.conn->ends_[f.direction], s.source) ||
+      !same_end(f.conn->ends_[1 - f.direction], s.destination) || s.source.port == s.destination.port) [[unlikely]]
+    f = look_up(s);
+  if (f.conn->view_ != s.view) [[unlikely]] {
+    process_with_copies(*f.conn, f.direction, s);
+  } else {
+    process(*f.conn, f.direction, s);
+  }
+  if (waits_.active()) [[unlikely]] {
+    release_events();
+    waits_.finish_packet();
+  }
+}
+
 [[gnu::noinline]] void TcpTable::out_of_turn(Conn* c, int d, const Segment& s) {
+  if (c->view_ == s.view && foreign(*c, d, s) && release_addresses(*c, s)) {
+    const Flow f = look_up(s);
+    return process_with_copies(*f.conn, f.direction, s);
+  }
   bool strange = false;
   if (s.has(Segment::syn)) {
     Conn* now = on_syn(*c, d, s);
@@ -132,9 +172,13 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
     c = now;
   } else if (!s.has(Segment::rst) && (strange = stray(*c, d, s)) && !straggler(*c, d, s) &&
              (c->closed_ || second_stray(*c, d, s))) {
-    c = &reopen(*c, s);
+    c = &reopen(*c, d, s);
     d = 0;
     strange = false;
+  } else if (continues_closed(*c, d, s)) {
+    ++stats_.ignored_resets;
+    c = &reopen(*c, d, s);
+    d = 0;
   }
   Direction& me = c->directions_[d];
   if (c->closed_ || strange) {
@@ -144,10 +188,12 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   }
   ++me.packets;
   me.last_arrival = c->arrivals_;
+  if (novelty_ != Novelty::copy) c->last_ = now_;
   if (s.has(Segment::rst)) {
     on_rst(*c, d, s);
-    return;
+    return update_wait(*c);
   }
+  if (c->reset_) check_reset(*c, d, s);
   if (tells_segments_) tell(*c, d, s, false);
   if (s.has(Segment::ack)) on_ack(*c, d, s);
   if (s.wire_payload != 0 || s.has(Segment::fin)) {
@@ -158,12 +204,10 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   }
   if (c->troubled_) drain(*c);
   const Direction& peer = c->directions_[1 - d];
-  if (me.fin == Direction::none || peer.fin == Direction::none) return;
-  if (me.ended && peer.ended) {
-    close(*c, CloseReason::fin);
-  } else {
-    linger(*c);
-  }
+  index_.update(*c);
+  if (me.ended && peer.ended) return close(*c, CloseReason::fin);
+  if (me.fin != Direction::none && peer.fin != Direction::none) linger(*c);
+  update_wait(*c);
 }
 
 Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
@@ -186,7 +230,8 @@ Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
   c->key_ = key;
   c->ends_ = {s.source, s.destination};
   c->swapped_ = swapped;
-  c->first_ = now_;
+  c->first_ = c->last_ = now_;
+  c->view_ = c->first_view_ = s.view;
   table_[key] = c;
   ++live_;
   ++silent_count_;
@@ -217,11 +262,10 @@ void TcpTable::evict_silent() {
 }
 
 /// The same addresses and ports, another connection.
-Conn& TcpTable::reopen(Conn& old, const Segment& s) {
-  const ConnKey key = old.key_;
-  const bool swapped = old.ends_[0] == s.source ? old.swapped_ : !old.swapped_;
-  const int first = swapped != old.swapped_ ? 1 : 0;
-  const auto before = [&](int i) -> const Direction& { return old.directions_[first ^ i]; };
+Conn& TcpTable::reopen(Conn& old, int d, const Segment& s) {
+  ConnKey key;
+  const bool swapped = make_key(s, key);
+  const auto before = [&](int i) -> const Direction& { return old.directions_[d ^ i]; };
   const std::uint32_t isn[2] = {before(0).isn, before(1).isn};
   const std::uint32_t high[2] = {static_cast<std::uint32_t>(before(0).high), static_cast<std::uint32_t>(before(1).high)};
   const bool syn[2] = {before(0).syn, before(1).syn}, known[2] = {before(0).known, before(1).known};
@@ -242,7 +286,8 @@ Conn& TcpTable::reopen(Conn& old, const Segment& s) {
 void TcpTable::close(Conn& c, CloseReason reason) {
   finish_streams(c);
   c.closed_ = true;
-  handler_.on_close(c, reason, now_);
+  waits_.release(c.wait_);
+  handler_.on_close(c, reason, c.lingers_ || c.reset_ ? c.last_ : now_);
   for (Direction& d : c.directions_) d.backlog.reset();
   unlink(c);
   --live_;
@@ -259,6 +304,11 @@ void TcpTable::close(Conn& c, CloseReason reason) {
 
 void TcpTable::forget(Conn& c) {
   table_.erase(c.key_);
+  if (c.copies_) {
+    for (const Copies::Alias& alias : c.copies_->aliases)
+      if (const auto at = table_.find(alias.key); at != table_.end() && at->second == &c) table_.erase(at);
+  }
+  index_.remove(c);
   c.number_ = Direction::none;
   free_.push_back(&c);
 }
@@ -285,17 +335,21 @@ void TcpTable::unlink(Conn& c) {
 void TcpTable::linger(Conn& c) {
   if (c.lingers_) return;
   c.lingers_ = true;
-  lingering_.push_back({stats_.packets + options_.linger_packets, &c, c.number_});
+  c.ending_ = {now_, c.arrivals_};
+  c.linger_until_ = stats_.packets + options_.linger_packets;
+  lingering_.push_back({c.linger_until_, &c, c.number_});
 }
 
 void TcpTable::close_lingering() {
   while (!lingering_.empty() && lingering_.front().due <= stats_.packets) {
     const Reference r = lingering_.front();
     lingering_.pop_front();
-    if (r.conn->number_ == r.number && !r.conn->closed_)
-      close(*r.conn, r.conn->reset_ ? CloseReason::reset : CloseReason::fin);
+    Conn& c = *r.conn;
+    if (c.number_ == r.number && !c.closed_ && c.lingers_ && c.linger_until_ == r.due) close_ended(c);
   }
 }
+
+void TcpTable::close_ended(Conn& c) { close(c, c.reset_ ? CloseReason::reset : CloseReason::fin); }
 
 void TcpTable::finish() {
   constexpr std::size_t steps = StreamHandler::prefetch_steps;
@@ -310,7 +364,8 @@ void TcpTable::finish() {
     if (const Conn* later = rest.size() > steps + 1 ? rest[steps + 1].conn : nullptr) prefetch_object(later);
     handler_.prefetch(rest.subspan<1, steps>());
     Conn& c = *rest.front().conn;
-    close(c, c.reset_ ? CloseReason::reset : CloseReason::capture_end);
+    if (!c.closed_) close(c, c.reset_ ? CloseReason::reset : CloseReason::capture_end);
+    if (waits_.active()) release_events();
   }
 }
 

@@ -2,6 +2,8 @@
 // What the headers of segments say: beginnings, ends, acknowledgements, and what doesn't belong.
 #include <algorithm>
 
+#include "capture/elapsed.h"
+#include "capture/fingerprint.h"
 #include "capture/tcp.h"
 
 namespace kparse::capture {
@@ -28,6 +30,7 @@ std::uint64_t Direction::distance(std::uint32_t seq) const noexcept {
 void TcpTable::say_syn(Conn& c, int d) {
   if (c.syn_from_ >= 0) return;
   c.syn_from_ = d;
+  index_.add_syn(c, c.directions_[d].isn);
   handler_.on_syn(c, d, now_);
 }
 
@@ -48,7 +51,7 @@ Conn* TcpTable::on_syn(Conn& c, int d, const Segment& s) {
   const bool answer = s.has(Segment::ack);
   bool same = false, anew = false;
   if (me.syn) {
-    anew = me.isn == s.seq && !answer && begins_anew(c, d);
+    anew = me.isn == s.seq && !answer && novelty_ != Novelty::copy && !is_same_syn(c, s) && begins_anew(c, d);
     same = me.isn == s.seq && !anew;
     if (!same && answer && !c.closed_ && peer.syn && s.acknowledged == peer.isn + 1 && me.next == me.origin &&
         me.fin == Direction::none && !me.holding()) {  // a listener without memory (SYN cookies) chooses a new number for a repeated SYN
@@ -70,13 +73,14 @@ Conn* TcpTable::on_syn(Conn& c, int d, const Segment& s) {
   if (!same) {
     if (!anew && c.old_syn_[d] && c.old_isn_[d] == s.seq) return nullptr;  // of the connection before
     if (answer && !c.closed_ && peer.known && peer.distance(s.acknowledged) <= near) return nullptr;
-    Conn& fresh = reopen(c, s);
+    Conn& fresh = reopen(c, d, s);
     return on_syn(fresh, 0, s);
   }
   if (c.closed_ || (me.syn && !answer)) return &c;
   const bool was_based = me.based;
   me.syn = true;
   me.isn = s.seq;
+  if (!answer) c.syn_print_ = packet_print(s, 0);
   if (!was_based) {
     const std::uint64_t at = me.known ? me.position(s.seq + 1) : Direction::first_position(s.seq + 1);
     me.saw(at);
@@ -100,11 +104,14 @@ Conn* TcpTable::on_syn(Conn& c, int d, const Segment& s) {
 void TcpTable::on_rst(Conn& c, int d, const Segment& s) {
   const Direction& me = c.directions_[d];
   const Direction& peer = c.directions_[1 - d];
-  bool fits = false;
+  bool fits = false, exact = true;
+  const std::uint64_t at = me.known ? me.position(s.seq) : 0;
   if (me.known) {
-    const std::uint64_t at = me.position(s.seq);
     const std::uint64_t low = me.based ? me.next : me.high;
     fits = at + 65536 >= (me.acked_known ? std::min(low, me.acked) : low) && at <= me.high + reset_ahead;
+    // Only a RST at the receiver's next number resets (RFC 5961, 3.2). That lies between what was acknowledged and
+    // what was sent, with one more for a FIN.
+    exact = !fits || (at >= (me.acked_known ? std::min(me.acked, me.high) : low) && at <= me.high + 1);
   }
   // The answer to a SYN has no number of its own.
   if (!fits && (!me.known || s.seq == 0)) {
@@ -116,9 +123,45 @@ void TcpTable::on_rst(Conn& c, int d, const Segment& s) {
   }
   if (tells_segments_) tell(c, d, s, false);
   if (s.has(Segment::ack)) on_ack(c, d, s);
+  if (!c.reset_) {
+    c.reset_from_ = d;
+    c.reset_position_ = at;
+    if (!c.lingers_) c.ending_ = {now_, c.arrivals_};
+  }
   c.reset_ = true;
-  linger(c);
+  // Any other may still have been valid, if the capture lacks packets before it. The connection stays open, and counts
+  // as reset unless it goes on.
+  if (exact) linger(c);
   if (c.troubled_) drain(c);
+}
+
+/// An endpoint that has reset a connection sends nothing more on it. If it does, the RST was not its own or never
+/// arrived. A segment that was merely captured late proves nothing.
+void TcpTable::check_reset(Conn& c, int d, const Segment& s) {
+  const Direction& me = c.directions_[d];
+  if (d != c.reset_from_ || novelty_ == Novelty::copy || !me.known) return;
+  const bool new_data = s.wire_payload != 0 && me.position(s.seq) + s.wire_payload > std::max(c.reset_position_, me.high);
+  const bool much_later = c.arrivals_ - c.ending_.arrival >= options_.wait_packets ||
+                          elapsed_ns(c.ending_.stamp.time_ns, now_.time_ns) >= anew_ns;
+  if (!new_data && !much_later) return;
+  c.reset_ = c.lingers_ = false;
+  c.resumed_ = true;
+  ++stats_.ignored_resets;
+}
+
+/// New bytes on a connection that was closed after a RST: it was idle for so long that nothing showed it to be alive.
+bool TcpTable::continues_closed(const Conn& c, int d, const Segment& s) const {
+  const Direction& me = c.directions_[d];
+  return c.closed_ && c.reset_ && s.wire_payload != 0 && !s.has(Segment::rst) && novelty_ != Novelty::copy &&
+         me.known && me.fin == Direction::none && me.position(s.seq) >= me.high && !stray(c, d, s);
+}
+
+/// Do the segment's numbers show that it is not of this connection?
+bool TcpTable::foreign(const Conn& c, int d, const Segment& s) const {
+  const Direction &me = c.directions_[d], &peer = c.directions_[1 - d];
+  if (!s.has(Segment::syn)) return !s.has(Segment::rst) && stray(c, d, s);
+  if (s.has(Segment::ack) && peer.known) return peer.syn ? s.acknowledged - peer.isn > near : stray(c, d, s);
+  return me.syn ? me.isn != s.seq : me.distance(s.seq) > near;
 }
 
 void TcpTable::on_ack(Conn& c, int d, const Segment& s) {

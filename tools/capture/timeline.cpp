@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/saturate.h"
+
 namespace kparse::capture {
 
 struct Timeline::Later {
@@ -24,20 +26,26 @@ void Timeline::open() {
     auto in = std::make_unique<Input>();
     in->number = i;
     peek(*in);
-    if (in->source) inputs_.push_back(std::move(in));
+    if (!in->source) continue;
+    in->regular = in->source->regular();
+    if (in->regular) in->source.reset();
+    inputs_.push_back(std::move(in));
   }
+  align_clocks();
+  sort_unopened();
+}
+
+void Timeline::sort_unopened() {
   const auto earlier = [](const auto& a, const auto& b) { return a->first_time < b->first_time; };
-  std::stable_sort(inputs_.begin(), inputs_.end(), earlier);
+  const auto first = inputs_.begin() + static_cast<std::ptrdiff_t>(unopened_);
+  std::stable_sort(first, inputs_.end(), earlier);
   // Of files that begin at the same time, one that holds nothing later goes first: it may have been split off there.
-  for (auto from = inputs_.begin(); from != inputs_.end();) {
+  for (auto from = first; from != inputs_.end();) {
     const auto to = std::upper_bound(from, inputs_.end(), *from, earlier);
     if (to - from > 1) std::stable_partition(from, to, [this](const auto& in) { return one_instant(*in); });
     from = to;
   }
-  for (std::size_t i = 0; i < inputs_.size(); ++i) {
-    inputs_[i]->rank = i;
-    if (inputs_[i]->source->regular()) inputs_[i]->source.reset();
-  }
+  for (std::size_t i = unopened_; i < inputs_.size(); ++i) inputs_[i]->rank = i;
 }
 
 /// Leaves a source in `in` if there is a packet.
@@ -63,20 +71,20 @@ void Timeline::peek(Input& in) {
 }
 
 bool Timeline::one_instant(const Input& in) const {
-  if (!in.source->regular()) return false;
+  if (!in.regular) return false;
   constexpr int enough = 1 << 16;
   Source s(files_[in.number].name, in.number, options_.stop, 64u << 10);
   Packet p;
   if (!s.open()) return false;
   for (int i = 0; i < enough; ++i) {
     if (!s.next(p)) return true;
-    if (p.stamp.time_ns != in.first_time) return false;
+    if (saturated_difference(p.stamp.time_ns, in.offset_ns) != in.first_time) return false;
   }
   return false;
 }
 
 bool Timeline::start(Input& in) {
-  if (in.source) return true;  // a pipe: open since the start, its first packet waits
+  if (in.source) return !in.adjusted || adjust(in);  // a pipe: open since the start, its first packet waits
   // With very many files open at once each gets less memory as well.
   const bool crowded = holding_ >= options_.max_open;
   in.source = std::make_unique<Source>(files_[in.number].name, in.number, options_.stop,
@@ -95,7 +103,7 @@ bool Timeline::start(Input& in) {
 }
 
 [[gnu::always_inline]] inline bool Timeline::advance(Input& in) {
-  const bool packet = in.source->next(in.head);
+  const bool packet = in.source->next(in.head) && (!in.adjusted || adjust(in));
   if (in.secrets < in.source->secrets().size()) copy_secrets(in);
   if (!packet) close(in);
   return packet;
@@ -106,7 +114,7 @@ void Timeline::copy_secrets(Input& in) {
 }
 
 void Timeline::close(Input& in) {
-  files_[in.number] = in.source->info();
+  store_info(in);
   if (in.source->holds()) --holding_;
   in.source.reset();
 }
@@ -126,6 +134,10 @@ const Packet* Timeline::earliest() {
   }
   while (unopened_ < inputs_.size() &&
          (open_.empty() || inputs_[unopened_]->first_time <= open_.front()->head.stamp.time_ns)) {
+    if (clocks_partial_ && overlaps(*inputs_[unopened_])) {
+      align_clocks_late();
+      continue;
+    }
     Input& in = *inputs_[unopened_++];
     if (!start(in)) continue;
     open_.push_back(&in);
@@ -136,7 +148,7 @@ const Packet* Timeline::earliest() {
   current_ = open_.back();
   open_.pop_back();
   if (open_.empty() && current_->source->regular()) sole_ = current_->source.get();
-  if (open_.empty() && unopened_ == inputs_.size() && filter_.empty()) only_ = current_;
+  if (open_.empty() && unopened_ == inputs_.size() && filter_.empty() && !current_->adjusted) only_ = current_;
   return &current_->head;
 }
 
@@ -156,7 +168,7 @@ const Packet* Timeline::next_of_many() {
   }
   // ended early by `stop`: what the open files gave so far counts
   for (Input* in : open_) {
-    if (in->source) files_[in->number] = in->source->info();
+    if (in->source) store_info(*in);
   }
   return nullptr;
 }

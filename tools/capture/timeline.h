@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "capture/clocks.h"
 #include "capture/filter.h"
 #include "capture/source.h"
 
@@ -23,6 +24,8 @@ struct TimelineOptions {
 /// packet by packet by time. Equal times: the file that begins earlier first, then the one given first. Packets of one
 /// file are never reordered, even where its times go back. So a capture split at any packets, given in any order, comes
 /// out as it was (as long as its times don't go back at a split).
+/// Files and interfaces that have packets in common are first put on one clock, that of the one given first; packets and
+/// FileInfo have the corrected times. Interfaces of one file whose clocks differ are merged as if they were files.
 /// Files are opened when their turn comes, hundreds of them are fine. What can't be read twice (pipes, standard input)
 /// stays open from the start. Not thread-safe.
 class Timeline {
@@ -52,6 +55,8 @@ class Timeline {
   [[nodiscard]] bool has_pipe() const noexcept { return has_pipe_; }
   /// In the order given; complete when next() gave null.
   [[nodiscard]] const std::vector<FileInfo>& files() const noexcept { return files_; }
+  /// The files and interfaces that have packets in common. Pipes are never among them: they cannot be read ahead.
+  [[nodiscard]] const std::vector<ClockOffset>& clocks() const noexcept { return clocks_; }
   /// Secrets blocks of all pcapng files read so far, in the order of reading. For a TLS stage: those of a file stand in
   /// front of the packets that need them.
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return secrets_; }
@@ -64,6 +69,10 @@ class Timeline {
     std::unique_ptr<Source> source;
     Packet head;
     std::size_t secrets = 0;  // of this source, already copied
+    bool regular = true;
+    bool adjusted = false;       // its packets need a view, a corrected time, or both
+    bool unrelated = false;      // see Packet::unrelated_view
+    std::int64_t offset_ns = 0;  // it gives the packets of those interfaces of its file whose clock is ahead by this
   };
   struct Later;
   [[gnu::noinline]] const Packet* next_of_many();
@@ -75,6 +84,18 @@ class Timeline {
   void peek(Input&);
   void close(Input&);
   bool one_instant(const Input&) const;
+  void sort_unopened();
+
+  // timeline_clocks.cpp
+  void align_clocks();
+  /// For files that turn out to overlap in time after align_clocks() has read too little of them to see that.
+  void align_clocks_late();
+  [[nodiscard]] bool overlaps(const Input& unopened) const noexcept;
+  void store_info(const Input&);
+  void apply_clocks(std::vector<ClockOffset>);
+  [[nodiscard]] std::vector<ClockFile> clock_files() const;
+  /// Corrects `head`, and skips packets while it is another Input's. False: the file has ended.
+  [[gnu::noinline]] bool adjust(Input&);
 
   TimelineOptions options_;
   Filter filter_;
@@ -86,6 +107,8 @@ class Timeline {
   Input* only_ = nullptr;                       // current_, where no other is left and no filter chooses
   Source* sole_ = nullptr;
   bool has_pipe_ = false;
+  std::vector<ClockOffset> clocks_;
+  bool clocks_partial_ = false;
   std::vector<Secret> secrets_;
   std::size_t holding_ = 0;  // sources that hold a descriptor
 };

@@ -19,6 +19,7 @@
 #include "decrypt/stream_files.h"
 #include "output/human.h"
 #include "output/version.h"
+#include "pipeline/capture_notes.h"
 #include "pipeline/pipeline.h"
 #include "pipeline/reading.h"
 
@@ -60,6 +61,7 @@ std::string names_of(const std::vector<std::string>& captures) {
 void warn_of_unread(Summary summary, InnerCapture& streams, const CommonOptions& options, Diagnostics& diagnostics) {
   summary.connections = streams.counts().unread;
   summary.not_seen = list_not_seen(summary, options);
+  summary.notes = list_capture_notes(summary);
   if (summary.unmatched.empty()) summary.unmatched = streams.unmatched();
   warn_of_not_seen(summary, false, diagnostics);
 }

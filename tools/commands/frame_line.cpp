@@ -33,6 +33,14 @@ void append_place(JsonWriter& w, const std::vector<std::string>& captures, const
   w.string(c.client);
   w.key("server");
   w.string(c.server);
+  if (!c.translated_client.empty()) {
+    w.key("translatedClient");
+    w.string(c.translated_client);
+  }
+  if (!c.translated_server.empty()) {
+    w.key("translatedServer");
+    w.string(c.translated_server);
+  }
   if (!c.proxied.empty()) {
     w.key("proxied");
     w.string(c.proxied);

@@ -41,6 +41,10 @@ void NetworkObserver::on_segment(const ConversationInfo& c, const SegmentSeen& s
   const auto my_bit = static_cast<std::uint8_t>(1 << me), peer_bit = static_cast<std::uint8_t>(1 << peer);
   Flow& flow = st.flows[static_cast<std::size_t>(me)];
   const bool syn = s.has(SegmentSeen::syn), fin = s.has(SegmentSeen::fin), rst = s.has(SegmentSeen::rst);
+  if (s.reset_ignored) [[unlikely]] {
+    st.reset = 0;
+    st.ended = st.vanished = false;
+  }
   const std::int64_t now = s.at.time_ns;
   const std::int64_t silence = st.last_ns < 0 ? 0 : now - st.last_ns;
 

@@ -71,7 +71,7 @@ void GroupObserver::on_offset_commit(const OffsetCommit& o) {
 }
 
 void GroupObserver::on_offset_fetched(const OffsetFetched& o) {
-  if (GroupState* g = group(o.group)) g->fetched(o);
+  if (GroupState* g = group(o.group)) g->fetched(o, speaker().at);
 }
 
 namespace {

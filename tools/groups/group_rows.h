@@ -123,6 +123,7 @@ struct Progress {
   std::uint64_t commits = 0, failed = 0;
   std::int64_t told = -1;  ///< committed as OffsetFetch told, before the first commit was seen
   bool told_none = false;  ///< and it told that there was nothing
+  Stamp told_at;
 };
 
 /// Of one partition of a share group.

@@ -275,7 +275,7 @@ void GroupState::commit(const OffsetCommit& o, const Speaker& s) {
                             .error = o.error});
 }
 
-void GroupState::fetched(const OffsetFetched& o) {
+void GroupState::fetched(const OffsetFetched& o, const Stamp& at) {
   if (o.error != 0) return;
   const PartitionKey key{topics_.of(o.topic), o.partition};
   auto it = group_.progress.find(key);
@@ -283,6 +283,7 @@ void GroupState::fetched(const OffsetFetched& o) {
     if (!Budget::take(budget_.rows, budget_.rows_out)) return;
     it = group_.progress.emplace(key, Progress{}).first;
   }
+  it->second.told_at = at;
   if (o.offset >= 0) {
     it->second.told = o.offset;
   } else {

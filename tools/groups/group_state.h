@@ -43,7 +43,7 @@ class GroupState {
   void answer(const GroupCall&, const GroupAnswer&, const Speaker&);
   void unanswered(const std::string& call, const std::string& member, const Speaker&);
   void commit(const OffsetCommit&, const Speaker&);
-  void fetched(const OffsetFetched&);
+  void fetched(const OffsetFetched&, const Stamp& at);
   void acquired(const ShareAcquired&, const Speaker&);
   void acknowledged(const ShareAcknowledged&, const Speaker&);
   void coordinator(std::string_view server) {

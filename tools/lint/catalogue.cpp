@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "lint/wrap.h"
+#include "output/wrap.h"
 #include "output/table.h"
 #include "story/json.h"
 
@@ -48,7 +48,7 @@ void print_rules(cli::Output& out, const cli::Painter& paint, Rules rules) {
   std::size_t id = 0;
   for (const RuleInfo* r : rules) id = std::max(id, r->id.size());
   for (const RuleInfo* r : rules)
-    out.write(wrapped(r->condition, id + 11,
+    out.write(cli::wrapped(r->condition, id + 11,
                       fmt::format("{}{}  {}{}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
                                   paint(style_of(r->severity), name_of(r->severity)),
                                   std::string(9 - name_of(r->severity).size(), ' '))));
@@ -58,7 +58,7 @@ void print_rules(cli::Output& out, const cli::Painter& paint, Rules rules) {
 void print_rule(cli::Output& out, const cli::Painter& paint, const RuleInfo& rule) {
   const auto part = [&](std::string_view name, std::string_view text) {
     if (text.empty()) return;
-    out.write(wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' '))));
+    out.write(cli::wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' '))));
   };
   out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));
   part("when", rule.condition);

@@ -7,7 +7,7 @@
 
 #include "lint/catalogue.h"
 #include "lint/findings_out.h"
-#include "lint/wrap.h"
+#include "output/wrap.h"
 #include "output/human.h"
 
 namespace kparse::findings {
@@ -96,14 +96,14 @@ void print_findings(cli::Output& out, const cli::Painter& paint, const Found& fo
       for (const Finding* f : findings) {
         if (!all && shown == shown_of_a_rule) break;
         ++shown;
-        out.write(wrapped(printable(f->message), 9));
+        out.write(cli::wrapped(printable(f->message), 9));
         out.print("           {}\n", paint(Style::dim, where(*f, found)));
       }
       if (shown < findings.size()) {
         const std::size_t more = findings.size() - shown;
         out.print("         {} more {} it (--all shows them)\n", human_count(more), more == 1 ? "finding has" : "findings have");
       }
-      if (rule->fix != "Nothing.") out.write(wrapped(printable(rule->fix), 9, fmt::format("      {}  ", paint(Style::green, "▸"))));
+      if (rule->fix != "Nothing.") out.write(cli::wrapped(printable(rule->fix), 9, fmt::format("      {}  ", paint(Style::green, "▸"))));
       if (!out.wanted()) return;
     }
   }
@@ -122,7 +122,7 @@ void print_top(cli::Output& out, const cli::Painter& paint, const Found& found) 
     const Finding& f = *top[i];
     const std::string lead = fmt::format("  {}{} ", paint(style_of(f.rule->severity), f.rule->id),
                                          f.count > 1 ? fmt::format(" ×{}", human_count(f.count)) : "");
-    out.write(wrapped(printable(f.message), 4, lead));
+    out.write(cli::wrapped(printable(f.message), 4, lead));
     out.print("      {}\n", paint(Style::dim, where(f, found)));
   }
   if (top.size() > shown_at_the_top)

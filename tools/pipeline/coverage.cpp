@@ -77,7 +77,8 @@ void ConnectionCoverage::other_protocol(const ConversationInfo& connection, std:
   if (totals_.selection_.criteria().connection(connection)) ++totals_.counts_.other_protocols[std::string(name)];
 }
 
-void ConnectionCoverage::close(const ConversationInfo& connection, const capture::Conn& tcp) {
+void ConnectionCoverage::close(const ConversationInfo& connection, const capture::Conn& tcp,
+                               std::uint64_t unplaced_bytes) {
   totals_.selection_.close(connection);
   totals_.kafka_read_ = totals_.kafka_read_ || kafka_;
   if (!totals_.selection_.criteria().connection(connection)) return;
@@ -93,6 +94,7 @@ void ConnectionCoverage::close(const ConversationInfo& connection, const capture
   ++counts.kafka;
   counts.lost_bytes += lost_bytes_;
   counts.cut_bytes += cut_bytes_;
+  counts.unplaced_bytes += unplaced_bytes;
   if (lost_bytes_ > 0) ++counts.lossy;
 }
 

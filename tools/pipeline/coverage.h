@@ -54,11 +54,12 @@ class ConnectionCoverage {
     if (--totals_.skip_ < 0) [[unlikely]]
       totals_.inspect(connection, message);
   }
-  void sasl_token() noexcept { kafka_ = true; }
+  /// A SASL token, or a request too malformed to have a header.
+  void other_message() noexcept { kafka_ = true; }
   void gap(const Gap& gap) noexcept;
   void other_protocol(const ConversationInfo& connection, std::string_view name);
   /// After the connection's last event.
-  void close(const ConversationInfo& connection, const capture::Conn& tcp);
+  void close(const ConversationInfo& connection, const capture::Conn& tcp, std::uint64_t unplaced_bytes);
 
  private:
   Coverage& totals_;

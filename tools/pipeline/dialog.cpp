@@ -4,19 +4,51 @@
 #include <algorithm>
 #include <utility>
 
+#include "capture/elapsed.h"
+
 namespace kparse::cli {
 
 Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1,
                const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
-               Observer& observer, const InterpreterOptions& interpreter_options, Coverage& coverage)
+               Observer& observer, const InterpreterOptions& interpreter_options, DialogShared& shared)
     : info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
       interpreter_(info_, cluster, programs, observer, interpreter_options),
       connection_(options, static_cast<ConnectionHandler&>(*this)),
-      coverage_(coverage),
+      coverage_(shared.coverage),
+      shared_(shared),
+      observer_(observer),
       tls_(tls),
-      ends_{std::move(end0), std::move(end1)} {
-  info_.client = ends_[0];
-  info_.server = ends_[1];
+      ends_{std::move(end0), std::move(end1)},
+      address_{ends_[0], ends_[1]} {
+  name_sides();
+}
+
+void Dialog::name_sides() noexcept {
+  const int client = std::max(info_.client_direction, 0);
+  info_.client = address_[client];
+  info_.server = address_[1 - client];
+  info_.translated_client = translated_[client];
+  info_.translated_server = translated_[1 - client];
+}
+
+void Dialog::set_addresses(std::array<std::string, 2> preferred, std::array<std::string, 2> translated) {
+  for (const std::size_t d : {0u, 1u}) {
+    if (translated[d].empty()) continue;
+    if (named_ && preferred[d] != address_[d]) translated[d] = preferred[d];
+    if (!named_) address_[d] = other_ends_.emplace_front(std::move(preferred[d]));
+    translated_[d] = other_ends_.emplace_front(std::move(translated[d]));
+  }
+  name_sides();
+}
+
+void Dialog::move_wait(const Stamp* since) {
+  if (since == nullptr) return shared_.waits->release(wait_);
+  if (!wait_ || wait_.since() != *since) shared_.waits->hold(wait_, *shared_.owner, this, *since);
+}
+
+void Dialog::end_wait() {
+  connection_.stop_waiting(shared_.waits->now());
+  update_wait();
 }
 
 TlsGate& Dialog::gate() {
@@ -31,28 +63,73 @@ void Dialog::through_gate(int direction, std::uint64_t offset, Bytes b, const St
 
 void Dialog::gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown,
                  const Stamp& now) {
-  if (plain_) return connection_.gap(direction, offset, bytes, cut, shown, now);
-  gate().missing(direction, offset, bytes, cut, shown, now);
-  drop_gate();
+  if (plain_) {
+    connection_.gap(direction, offset, bytes, cut, shown, now);
+  } else {
+    gate().missing(direction, offset, bytes, cut, shown, now);
+    drop_gate();
+  }
+  update_wait();
 }
 
 void Dialog::end(int direction, const Stamp& at) {
-  if (plain_) return connection_.end(direction, at);
-  gate().end(direction, at);
-  drop_gate();
+  order_.set_ending(true);
+  if (plain_) {
+    connection_.end(direction, at);
+  } else {
+    gate().end(direction, at);
+    drop_gate();
+  }
+  order_.set_ending(false);
+  update_wait();
 }
 
-void Dialog::close(Stamp at) {
-  if (gate_) gate_->finish(at);
-  connection_.finish(at);
-  interpreter_.on_close(at);
+bool Dialog::close(const Closed& closed, const capture::Conn& tcp) {
+  order_.set_ending(true);
+  if (gate_) gate_->finish(closed.at);
+  connection_.finish(closed.at);
+  coverage_.close(info_, tcp, connection_.unplaced_bytes());
+  shared_.waits->release(wait_);
+  emit(closed);
+  return !shared_.waits->active();
+}
+
+inline void Dialog::note_time(const Frame& f) noexcept {
+  constexpr std::int64_t noticeable_ns = 1'000'000'000;
+  named_ = true;
+  if (!f.whole()) return;
+  const std::int64_t before = std::exchange(shared_.last_message_ns, f.completed.time_ns);
+  if (f.completed.time_ns < before && capture::elapsed_ns(f.completed.time_ns, before) > noticeable_ns) [[unlikely]]
+    ++shared_.facts.steps_back;
+}
+
+inline void Dialog::deliver(const Request& r) {
+  note_time(r.frame);
+  shared_.paths.request(leg_, info_, r);
+  interpreter_.on_request(r);
+}
+
+inline void Dialog::deliver(const Response& r) {
+  note_time(r.frame);
+  shared_.paths.response(leg_, info_, r);
+  if (r.serial == 0 && r.matched && shared_.listeners.size() < DialogShared::most_listeners) [[unlikely]]
+    shared_.listeners.emplace(info_.server);
+  interpreter_.on_response(r);
+}
+
+void Dialog::deliver(const Closed& closed) {
+  shared_.paths.close(leg_, info_);
+  interpreter_.on_close(closed.at);
+}
+
+void Dialog::deliver_queued(const Event& event) {
+  std::visit([this](const auto& e) { deliver(e); }, event);
 }
 
 void Dialog::on_oriented(int client_direction, bool guessed) {
-  info_.client = ends_[client_direction];
-  info_.server = ends_[1 - client_direction];
   info_.role_guessed = guessed;
   info_.client_direction = client_direction;
+  name_sides();
   interpreter_.on_oriented(client_direction, guessed);
 }
 
@@ -65,23 +142,26 @@ void Dialog::on_proxied(std::string_view client, Stamp at) {
 void Dialog::on_request(const Request& r) {
   heard_client_ = true;
   coverage_.message(info_, r);
-  interpreter_.on_request(r);
+  emit(r);
 }
 void Dialog::on_response(const Response& r) {
   coverage_.message(info_, r);
-  interpreter_.on_response(r);
+  emit(r);
 }
 void Dialog::on_sasl(const SaslToken& s) {
-  coverage_.sasl_token();
-  interpreter_.on_sasl(s);
+  coverage_.other_message();
+  emit(s);
 }
 void Dialog::on_gap(const Gap& g) {
   coverage_.gap(g);
-  interpreter_.on_gap(g);
+  emit(g);
 }
-void Dialog::on_not_a_frame(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
-void Dialog::on_unanswered(std::uint64_t serial) { interpreter_.on_unanswered(serial); }
-void Dialog::on_resync(Side s, std::uint64_t skipped, Stamp at) { interpreter_.on_resync(s, skipped, at); }
+void Dialog::on_not_a_frame(const NotAFrame& n) {
+  if (n.malformed_request()) coverage_.other_message();
+  emit(n);
+}
+void Dialog::on_unanswered(std::uint64_t serial) { emit(Unanswered{serial}); }
+void Dialog::on_resync(Side s, std::uint64_t skipped, Stamp at) { emit(Resync{s, skipped, at}); }
 
 // TLS without a hello: the connection began before the capture, or the other side speaks plain text.
 void Dialog::on_other(Side s, std::string_view what, Stamp at) {
@@ -92,7 +172,7 @@ void Dialog::on_other(Side s, std::string_view what, Stamp at) {
     info_.tls = outer_.get();
   }
   coverage_.other_protocol(info_, what);
-  interpreter_.on_other(s, what, at);
+  emit(OtherProtocol{s, what, at});
 }
 
 // It is told of a conversation once, when it is clear whether it can be opened: before the first frame inside.
@@ -102,7 +182,7 @@ void Dialog::name_tls() {
   on_oriented(tls_client_, false);
   info_.tls = gate_->info();
   coverage_.other_protocol(info_, "TLS");
-  interpreter_.on_other(Side::client, "TLS", tls_begun_);
+  emit(OtherProtocol{Side::client, "TLS", tls_begun_});
 }
 
 void Dialog::inner_client(int direction, Stamp begun) {
@@ -114,12 +194,12 @@ void Dialog::inner_client(int direction, Stamp begun) {
 void Dialog::inner_proxied(std::string_view client, Stamp at) { on_proxied(client, at); }
 void Dialog::inner_foreign(int direction, Bytes b, Stamp carried) {
   if (!tls_named_) return;
-  interpreter_.on_not_a_frame({.from = direction == tls_client_ ? Side::client : Side::server,
-                               .offset = 0,
-                               .bytes = b.first(std::min(b.size(), NotAFrame::most)),
-                               .kafka = false,
-                               .first = true,
-                               .at = carried});
+  emit(NotAFrame{.from = direction == tls_client_ ? Side::client : Side::server,
+                 .offset = 0,
+                 .bytes = b.first(std::min(b.size(), NotAFrame::most)),
+                 .kafka = false,
+                 .first = true,
+                 .at = carried});
 }
 void Dialog::inner_sealed(Stamp) { name_tls(); }
 

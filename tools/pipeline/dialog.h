@@ -2,6 +2,8 @@
 // One TCP connection on its way from bytes to events.
 #pragma once
 
+#include <array>
+#include <forward_list>
 #include <memory>
 #include <string>
 
@@ -10,45 +12,87 @@
 #include "kparse/interpreter.h"
 #include "kparse/prefetch.h"
 #include "pipeline/coverage.h"
+#include "pipeline/dialog_shared.h"
+#include "pipeline/event_order.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::cli {
 
 /// Owns what a connection needs: what opens its TLS, its framer and tracker, its interpreter, and its name. Sits
-/// between them so that the interpreter's observer sees client and server already told apart.
+/// between them so that the interpreter's observer sees client and server already told apart. While any connection holds
+/// data back, events go through the shared queue on their way to the interpreter.
 class Dialog final : ConnectionHandler, InnerStreams {
  public:
   /// `slot`: of ConversationInfo. `ends`: "ip:port" of direction 0 and 1.
   Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1, const ConnectionOptions&, TlsShared&, Cluster&,
-         InterpreterPrograms&, Observer&, const InterpreterOptions&, Coverage&);
+         InterpreterPrograms&, Observer&, const InterpreterOptions&, DialogShared&);
   Dialog(const Dialog&) = delete;
   Dialog& operator=(const Dialog&) = delete;
 
   void set_higher_port(int direction) noexcept { connection_.set_higher_port(direction); }
+  void set_kafka_port(int direction) noexcept { connection_.set_kafka_port(direction); }
+  /// NAT shows the connection under several addresses. By direction: the preferred one, and another or "".
+  void set_addresses(std::array<std::string, 2> preferred, std::array<std::string, 2> translated);
   void syn_from(int direction) noexcept {
     info_.syn_seen = true;
     connection_.syn_from(direction);
   }
   void begin_missed(int direction) noexcept { connection_.begin_missed(direction); }
   void data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
-    if (plain_) [[likely]]
-      return connection_.data(direction, offset, b, carried, now);
-    through_gate(direction, offset, b, carried, now);
+    if (plain_) [[likely]] {
+      connection_.data(direction, offset, b, carried, now);
+    } else {
+      through_gate(direction, offset, b, carried, now);
+    }
+    update_wait();
   }
+  void segment(const SegmentSeen& s) { emit(s); }
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown, const Stamp& now);
   void end(int direction, const Stamp&);
   const ConversationInfo& info() const noexcept { return info_; }
-  ConnectionCoverage& coverage() noexcept { return coverage_; }
   /// See StreamHandler.
   void prefetch(int direction, int step) const noexcept {
-    if (step == 0) return prefetch_bytes<192>(this);
+    if (step == 0) return prefetch_bytes<256>(this);
     connection_.prefetch(direction, step - 1);
     interpreter_.prefetch(step - 1);
   }
-  /// The connection is over: no more events, and the observer is told.
-  void close(Stamp at);
+  /// The connection is over. False: its Closed event is in the queue, and it must live until that is delivered.
+  [[nodiscard]] bool close(const Closed&, const capture::Conn&);
+  /// See capture::Waits::Owner.
+  void end_wait();
+  /// Hands an event from the queue to the interpreter.
+  void deliver_queued(const Event&);
 
  private:
+  template <class E>
+  void emit(const E& event) {
+    if (shared_.waits->active()) [[unlikely]]
+      return enqueue(event);
+    deliver(event);
+  }
+  template <class E>
+  [[gnu::noinline]] void enqueue(const E& event) {
+    const Event any = event;
+    shared_.queue.push(order_.place(any, *shared_.waits), *this, any);
+  }
+  void deliver(const Request&);
+  void deliver(const Response&);
+  void deliver(const SaslToken& t) { interpreter_.on_sasl(t); }
+  void deliver(const Gap& g) { interpreter_.on_gap(g); }
+  void deliver(const OtherProtocol& o) { interpreter_.on_other(o.from, o.what, o.at); }
+  void deliver(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
+  void deliver(const Unanswered& u) { interpreter_.on_unanswered(u.serial); }
+  void deliver(const Resync& r) { interpreter_.on_resync(r.from, r.skipped, r.at); }
+  void deliver(const SegmentSeen& s) { observer_.on_segment(info_, s); }
+  void deliver(const Closed&);
+  void note_time(const Frame&) noexcept;
+
+  void update_wait() {
+    if (const Stamp* since = connection_.held_since(); since != nullptr || wait_) [[unlikely]]
+      move_wait(since);
+  }
+  void move_wait(const Stamp* since);
+  void name_sides() noexcept;
   void through_gate(int direction, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now);
   TlsGate& gate();
   void drop_gate() noexcept {
@@ -81,13 +125,21 @@ class Dialog final : ConnectionHandler, InnerStreams {
   bool plain_ = false;  ///< what comes needs no gate
   bool tls_named_ = false, heard_client_ = false;
   ConnectionCoverage coverage_;
+  bool named_ = false;  ///< observers have seen a message, so the addresses stay as they are
+  DialogShared& shared_;
+  Observer& observer_;
+  capture::Waits::Ticket wait_;
+  PathFinder::Leg leg_;
   // From here on: not needed for each packet.
   TlsShared& tls_;
   std::unique_ptr<TlsGate> gate_;   ///< from the first event on, unless plain
   std::unique_ptr<TlsInfo> outer_;  ///< of TLS that there is no gate for
   Stamp tls_begun_;
   int tls_client_ = 0;
+  EventOrder order_;
   std::string ends_[2];
+  std::string_view address_[2], translated_[2];  ///< by direction, in ends_ or other_ends_
+  std::forward_list<std::string> other_ends_;
   std::string proxied_;
 };
 

@@ -14,24 +14,45 @@ void leave_to_exit(std::unique_ptr<Dialog> d) {
   left.push_back(std::move(d));
 }
 
+/// The default listener, and the ports that Kafka's own examples and container set-ups use beside it.
+bool is_usual_port(std::uint16_t port) noexcept { return (port >= 9092 && port <= 9094) || (port < 32768 && port % 10000 == 9092); }
+
 /// TCP streams to dialogs.
-class Dialogs final : public capture::StreamHandler {
+class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
  public:
   /// `last`: see CommonOptions::last_reading.
   Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
-          bool last)
-      : tls_(tls), cluster_(cluster), coverage_(coverage), observer_(observer), last_(last) {
+          StreamFacts& facts, bool last)
+      : ports_(options.ports),
+        tls_(tls),
+        cluster_(cluster),
+        observer_(observer),
+        last_(last),
+        shared_(coverage, facts) {
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
 
   bool wants_segments() const noexcept override { return observer_.wants() & Wants::segments; }
   void on_segment(capture::Conn& c, const SegmentSeen& s) override {
-    if (const Dialog* d = dialog(c)) observer_.on_segment(d->info(), s);
+    if (Dialog* d = dialog(c)) d->segment(s);
   }
 
+  void on_start(capture::Waits& waits) override {
+    shared_.waits = &waits;
+    shared_.owner = this;
+  }
+  bool on_horizon(std::uint64_t position) override {
+    while (const auto item = shared_.queue.pop(position)) {
+      item->dialog->deliver_queued(item->event);
+      if (const auto* closed = std::get_if<Closed>(&item->event)) dispose(item->dialog, *closed);
+    }
+    return shared_.queue.full();
+  }
+  void end_wait(void* subject, bool /*early*/) override { static_cast<Dialog*>(subject)->end_wait(); }
+
   void on_open(capture::Conn& c, const Stamp&) override {
-    if (!coverage_.selection().admits(c)) return;
+    if (!shared_.coverage.selection().admits(c)) return;
     std::uint32_t slot = slots_;
     if (free_slots_.empty()) {
       ++slots_;
@@ -40,13 +61,30 @@ class Dialogs final : public capture::StreamHandler {
       free_slots_.pop_back();
     }
     auto* d = new Dialog(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_, cluster_, programs_,
-                         observer_, interpreter_options_, coverage_);
+                         observer_, interpreter_options_, shared_);
     c.user = reinterpret_cast<std::uintptr_t>(d);
     if (c.sender(0).port != c.sender(1).port)
       d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
   }
   void on_syn(capture::Conn& c, int direction, const Stamp&) override {
-    if (auto* d = dialog(c)) d->syn_from(direction);
+    Dialog* const d = dialog(c);
+    if (d == nullptr) return;
+    d->syn_from(direction);
+    mark_kafka_port(c, *d);
+  }
+  void on_translated(capture::Conn& c) override {
+    if (dialog(c) == nullptr) {  // --port may name the new address
+      on_open(c, c.first());
+      if (c.syn_from() >= 0) on_syn(c, c.syn_from(), c.first());
+    }
+    Dialog* const d = dialog(c);
+    if (d == nullptr) return;
+    const auto translated = [&c](int direction) {
+      const capture::Endpoint* other = c.translated_address(direction);
+      return other == nullptr ? std::string() : other->text();
+    };
+    d->set_addresses({c.address(0).text(), c.address(1).text()}, {translated(0), translated(1)});
+    if (c.syn_from() >= 0) mark_kafka_port(c, *d);
   }
   void on_begin_missed(capture::Conn& c, int direction) override {
     if (auto* d = dialog(c)) d->begin_missed(direction);
@@ -63,13 +101,11 @@ class Dialogs final : public capture::StreamHandler {
     if (auto* d = dialog(c)) d->end(direction, at);
   }
   void on_close(capture::Conn& c, capture::CloseReason reason, const Stamp& at) override {
-    std::unique_ptr<Dialog> d(dialog(c));
+    Dialog* const d = dialog(c);
     c.user = 0;
-    if (!d) return;
-    d->close(at);
-    d->coverage().close(d->info(), c);
-    if (reason == capture::CloseReason::capture_end && last_) return leave_to_exit(std::move(d));
-    free_slots_.push_back(d->info().slot);
+    if (d == nullptr) return;
+    const Closed closed{at, reason == capture::CloseReason::capture_end};
+    if (d->close(closed, c)) dispose(d, closed);
   }
   void prefetch(std::span<const capture::Flow, prefetch_steps> soon) const noexcept override {
 #pragma GCC unroll 8
@@ -80,15 +116,30 @@ class Dialogs final : public capture::StreamHandler {
   }
 
  private:
+  void dispose(Dialog* finished, const Closed& closed) {
+    std::unique_ptr<Dialog> d(finished);
+    if (closed.capture_end && last_) return leave_to_exit(std::move(d));
+    free_slots_.push_back(d->info().slot);
+  }
+  /// For a connection whose SYN was seen.
+  void mark_kafka_port(const capture::Conn& c, Dialog& d) const {
+    const int client = c.syn_from();
+    for (const capture::Endpoint* server : {&c.address(1 - client), c.translated_address(1 - client)}) {
+      if (server != nullptr && (is_usual_port(server->port) || ports_.has(server->port) ||
+                                shared_.listeners.contains(server->text())))
+        d.set_kafka_port(client);
+    }
+  }
   static Dialog* dialog(const capture::Conn& c) noexcept {
     return reinterpret_cast<Dialog*>(static_cast<std::uintptr_t>(c.user));
   }
 
+  const PortSet& ports_;
   TlsShared& tls_;
   Cluster& cluster_;
-  Coverage& coverage_;
   Observer& observer_;
   const bool last_;
+  DialogShared shared_;
   InterpreterOptions interpreter_options_;
   ConnectionOptions connection_options_;
   InterpreterPrograms programs_;
@@ -99,8 +150,9 @@ class Dialogs final : public capture::StreamHandler {
 }  // namespace
 
 std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster,
-                                                     Coverage& coverage, Observer& observer, bool last) {
-  return std::make_unique<Dialogs>(options, tls, cluster, coverage, observer, last);
+                                                     Coverage& coverage, Observer& observer, StreamFacts& facts,
+                                                     bool last) {
+  return std::make_unique<Dialogs>(options, tls, cluster, coverage, observer, facts, last);
 }
 
 }  // namespace kparse::cli

@@ -67,7 +67,8 @@ bool Criteria::number(std::uint64_t conversation) const {
 
 bool Criteria::host(const ConversationInfo& connection) const {
   return options_.hosts.empty() || std::any_of(options_.hosts.begin(), options_.hosts.end(), [&](const std::string& h) {
-           return host_fits(h, connection.client) || host_fits(h, connection.server);
+           return host_fits(h, connection.client) || host_fits(h, connection.server) ||
+                  host_fits(h, connection.translated_client) || host_fits(h, connection.translated_server);
          });
 }
 

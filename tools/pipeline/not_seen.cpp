@@ -73,6 +73,8 @@ void add_connections(const ConnectionCounts& c, const CommonOptions& options, st
     if (c.cut_bytes > 0) text += fmt::format(", {} of them cut by the snapshot length", human_count(c.cut_bytes));
     list.push_back({"lost", c.lost_bytes, std::move(text)});
   }
+  if (const std::uint64_t n = c.unplaced_bytes; n > 0)
+    list.push_back({"unreadBytes", n, plural(n, "byte") + " of Kafka connections in which no valid message begins"});
   const auto one_direction = [&list](std::string_view what, std::uint64_t n, std::string_view missing) {
     if (n > 0)
       list.push_back(
@@ -126,6 +128,8 @@ void warn_of_not_seen(const Summary& summary, bool expects_kafka, Diagnostics& d
     const bool reported_while_reading = entry.what == "unreadableFile" || entry.what == "damagedFile";
     if (!reported_while_reading) diagnostics.warning(file, "not seen: " + entry.message);
   }
+  for (const CaptureNote& note : summary.notes)
+    if (note.warning) diagnostics.warning(file, note.message);
   for (const std::string& sentence : summary.unmatched) diagnostics.warning(file, sentence);
   if (expects_kafka && summary.analysed_nothing() && summary.unmatched.empty() && !read_nothing(summary))
     diagnostics.warning(file, "No Kafka traffic was read: " + found_instead(summary));

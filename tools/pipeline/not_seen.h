@@ -15,7 +15,7 @@ class Diagnostics;
 /// The entries for Summary::not_seen, from the summary's other members.
 [[nodiscard]] std::vector<NotSeen> list_not_seen(const Summary& summary, const CommonOptions& options);
 
-/// Warns of the summary's `not_seen` and `unmatched`. With `expects_kafka`, also if no Kafka traffic was read.
+/// Warns of the summary's `not_seen`, `notes` and `unmatched`. With `expects_kafka`, also if no Kafka traffic was read.
 void warn_of_not_seen(const Summary& summary, bool expects_kafka, Diagnostics& diagnostics);
 
 /// What a command prints in place of "Nothing found" and the like when Summary::analysed_nothing().

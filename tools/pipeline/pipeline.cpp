@@ -10,6 +10,7 @@
 #include "capture/capture.h"
 #include "output/diagnostics.h"
 #include "output/output.h"
+#include "pipeline/capture_notes.h"
 #include "pipeline/coverage.h"
 #include "pipeline/dialogs.h"
 #include "pipeline/filter.h"
@@ -23,8 +24,11 @@ Summary read_once(const CommonOptions& options, const std::vector<std::string>& 
                   Cluster& cluster, Coverage& coverage, Observer& observer, Diagnostics& diagnostics, bool loud,
                   const Output* out) {
   ReadingTls tls(secrets);
-  const auto dialogs = make_dialogs(options, tls, cluster, coverage, observer, loud && options.last_reading);
-  return read_captures(options, captures, *dialogs, tls, diagnostics, loud, out);
+  StreamFacts facts;
+  const auto dialogs = make_dialogs(options, tls, cluster, coverage, observer, facts, loud && options.last_reading);
+  Summary s = read_captures(options, captures, *dialogs, tls, diagnostics, loud, out);
+  s.streams = std::move(facts);
+  return s;
 }
 
 }  // namespace
@@ -63,6 +67,7 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
   if (s.unmatched.empty())
     s.unmatched = coverage.selection().unmatched(coverage.kafka_read(), filter && !filter->passed_any());
   s.not_seen = list_not_seen(s, options);
+  s.notes = list_capture_notes(s);
   // A closed pipe ends the command quietly.
   if (options.warns_of_not_seen && (!out || out->wanted())) warn_of_not_seen(s, true, diagnostics);
   return s;

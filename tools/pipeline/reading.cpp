@@ -31,7 +31,7 @@ void tell_limits(const Summary& s, Diagnostics& diagnostics) {
     diagnostics.warning(file,
                         "conversations without a SYN that may repeat a connection which closed too long before to be "
                         "remembered: " + std::to_string(s.tcp.maybe_old));
-  if (s.tcp.held_limit + s.tcp.held_direction_limit > 0)
+  if (s.tcp.held_limit + s.tcp.held_direction_limit + s.tcp.order_limit > 0)
     diagnostics.warning(
         file, "too much waited behind holes in TCP streams: packets that count as lost may only have been late");
 }
@@ -94,6 +94,8 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   s.stopped = stop_requested();
   s.inputs = reader.timeline().files();
   s.tcp = reader.tcp_stats();
+  s.clocks = reader.timeline().clocks();
+  s.clocks_unknown = reader.timeline().has_pipe() && captures.size() > 1;
   s.not_tcp = reader.stats().other;
   s.undecodable = reader.stats().undecodable;
   s.unread = reader.unread();

@@ -92,7 +92,12 @@ bool SelectionCheck::admits(const capture::Conn& connection) {
   if (options_.ports.empty()) return true;
   const std::uint16_t a = connection.sender(0).port;
   const std::uint16_t b = connection.sender(1).port;
-  const bool listed = options_.ports.has(a) || options_.ports.has(b);
+  const auto translated = [&](int direction) {
+    const capture::Endpoint* other = connection.translated_address(direction);
+    return other != nullptr &&
+           (options_.ports.has(other->port) || options_.ports.has(connection.address(direction).port));
+  };
+  const bool listed = options_.ports.has(a) || options_.ports.has(b) || translated(0) || translated(1);
   port_.note(std::to_string(std::min(a, b)), listed);
   return listed;
 }

@@ -8,10 +8,12 @@
 #include <string_view>
 #include <vector>
 
+#include "capture/clocks.h"
 #include "capture/file_info.h"
 #include "capture/tcp.h"
 #include "capture/unread.h"
 #include "kparse/tls_info.h"
+#include "pipeline/paths.h"
 
 namespace kparse::cli {
 
@@ -25,6 +27,7 @@ struct ConnectionCounts {
   std::uint64_t other_one_way = 0;                       ///< the same of connections that are neither
   std::uint64_t lossy = 0;                               ///< Kafka, with lost bytes
   std::uint64_t lost_bytes = 0, cut_bytes = 0;           ///< cut: the part of lost that the snapshot length cut off
+  std::uint64_t unplaced_bytes = 0;                      ///< of Kafka connections, in which no message was found
   bool draft_messages = false;                           ///< records in the format of a KIP-82 draft were found
 
   void count_directions(const capture::Conn& tcp, int client_direction) noexcept {
@@ -40,10 +43,28 @@ struct NotSeen {
   std::string message;      ///< printable; completes "Not seen: "
 };
 
+/// Something about how the traffic was captured that matters to whoever reads the results.
+struct CaptureNote {
+  std::string message;  ///< printable
+  bool warning;         ///< it changes what times or counts mean, so every command says it
+};
+
+/// Messages that wait for another connection's earlier ones may take this much memory. Past it, waits are ended.
+inline constexpr std::size_t most_queued_bytes = 16u << 20;
+
+/// What turned up while messages were put into order.
+struct StreamFacts {
+  Paths paths;
+  std::uint64_t steps_back = 0;  ///< messages that are over a second older than the one before
+};
+
 /// What was read, whatever was asked of it.
 struct Summary {
   std::vector<capture::FileInfo> inputs;
   capture::TcpStats tcp;
+  StreamFacts streams;
+  std::vector<capture::ClockOffset> clocks;
+  bool clocks_unknown = false;  ///< a pipe was read beside other inputs, so its clock could not be compared
   std::uint64_t packets = 0;  ///< of all inputs, before any filter
   std::uint64_t not_tcp = 0;
   std::uint64_t undecodable = 0;  ///< a header is cut off or contradicts itself, or the link type is unknown
@@ -54,6 +75,7 @@ struct Summary {
   std::uint64_t incomplete_datagrams = 0;
   ConnectionCounts connections;
   std::vector<NotSeen> not_seen;       ///< see list_not_seen()
+  std::vector<CaptureNote> notes;      ///< see list_capture_notes()
   std::vector<std::string> unmatched;  ///< printable sentences on options that select nothing
 
   /// No Kafka message reached the command, so an empty result proves nothing.

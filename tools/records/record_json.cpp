@@ -99,6 +99,14 @@ void RecordJson::write_party(const RecordsPlace& p) {
   w.string(p.conversation.client);
   w.append(R"(,"server":)");
   w.string(p.conversation.server);
+  if (!p.conversation.translated_client.empty()) {
+    w.append(R"(,"translatedClient":)");
+    w.string(p.conversation.translated_client);
+  }
+  if (!p.conversation.translated_server.empty()) {
+    w.append(R"(,"translatedServer":)");
+    w.string(p.conversation.translated_server);
+  }
   w.append(R"(,"clientId":)");
   write_text_or_null(w, p.client_id, p.client_id_null);
   w.append(R"(,"via":)");

@@ -68,6 +68,8 @@ std::vector<FullTable> limits_reached(const Report& r, const Cluster& cluster) {
   out.push_back({"closed connections", most.max_closed, tcp.maybe_old, Why::forgotten});
   out.push_back({"bytes behind holes", most.max_held, tcp.held_limit, Why::holes});
   out.push_back({"bytes behind the holes of one direction", most.max_held_direction, tcp.held_direction_limit, Why::holes});
+  out.push_back({"bytes of messages behind a hole", cli::most_queued_bytes, tcp.order_limit, Why::holes});
+  out.push_back({"translations and proxies", cli::Paths::most_rows, r.summary.streams.paths.rows_left_out});
 
   std::ranges::move(cut_lists(r), std::back_inserter(out));
   std::erase_if(out, [](const FullTable& t) { return t.left_out == 0; });

@@ -27,7 +27,7 @@ void write_report(JsonWriter& json, const Report& report) {
   } sections[] = {
       {"inputs", json_inputs},   {"seen", json_seen},     {"apis", json_apis},       {"topics", json_topics},   {"clients", json_clients},
       {"brokers", json_brokers}, {"groups", json_groups}, {"headers", json_headers}, {"slowest", json_slowest}, {"errors", json_errors},
-      {"tls", json_tls},
+      {"tls", json_tls},         {"translations", json_translations},             {"proxies", json_proxies}, {"clocks", json_clocks},
   };
   for (const auto& section : sections) {
     json.key(section.name);

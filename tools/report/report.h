@@ -34,7 +34,7 @@ struct Report {
   [[nodiscard]] std::string_view capture(const Stamp&) const;
 };
 
-/// The members of the JSON document after `kparse`: "inputs" to "tls".
+/// The members of the JSON document after `kparse`: "inputs" to "clocks".
 void write_report(JsonWriter&, const Report&);
 /// For people.
 void print_report(cli::Output&, const cli::Painter&, const Report&);
@@ -51,6 +51,9 @@ void json_headers(JsonWriter&, const Report&);
 void json_slowest(JsonWriter&, const Report&);
 void json_errors(JsonWriter&, const Report&);
 void json_tls(JsonWriter&, const Report&);
+void json_translations(JsonWriter&, const Report&);
+void json_proxies(JsonWriter&, const Report&);
+void json_clocks(JsonWriter&, const Report&);
 
 void text_inputs(cli::Output&, const cli::Painter&, const Report&);
 void text_seen(cli::Output&, const cli::Painter&, const Report&);

@@ -415,6 +415,10 @@ void ReportObserver::on_gap(const ConversationInfo& info, const Gap& g) {
   if (g.cut) c.cut_bytes += g.bytes;
 }
 
+void ReportObserver::on_not_a_frame(const ConversationInfo& info, const NotAFrame& n) {
+  if (n.malformed_request()) ++state_of(info).from_client;
+}
+
 void ReportObserver::on_resync(const ConversationInfo& info, Side, std::uint64_t) { ++state_of(info).resyncs; }
 
 void ReportObserver::on_other(const ConversationInfo& c, Side, std::string_view what, Stamp) {

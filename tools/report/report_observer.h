@@ -82,6 +82,7 @@ class ReportObserver final : public Observer, RoutineObserver {
   void on_throttle(std::int32_t ms) override;
   void on_sasl(const ConversationInfo&, const SaslToken&) override;
   void on_gap(const ConversationInfo&, const Gap&) override;
+  void on_not_a_frame(const ConversationInfo&, const NotAFrame&) override;
   void on_resync(const ConversationInfo&, Side, std::uint64_t skipped) override;
   void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
   void on_limit(const LimitReached&) override;

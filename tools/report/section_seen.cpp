@@ -128,8 +128,17 @@ void json_seen(JsonWriter& json, const Report& r) {
   count(json, "retransmittedBytes", r.summary.tcp.retransmitted_bytes);
   count(json, "conflictingBytes", r.summary.tcp.conflicting_bytes);
   count(json, "strayPackets", r.summary.tcp.stray_packets);
+  count(json, "ignoredResets", r.summary.tcp.ignored_resets);
+  count(json, "translatedConnections", r.summary.streams.paths.translated_connections);
+  count(json, "proxyConnections", r.summary.streams.paths.repeated.connections);
+  count(json, "proxyRequests", r.summary.streams.paths.repeated.requests);
+  count(json, "outOfOrder", r.summary.streams.steps_back);
   count(json, "packetsNotTcp", r.summary.not_tcp);
   count(json, "packetsUndecodable", r.summary.undecodable);
+  json.key("notes");
+  json.begin_array();
+  for (const cli::CaptureNote& note : r.summary.notes) json.string(note.message);
+  json.end_array();
   json.key("stopped");
   json.boolean(r.summary.stopped);
   json.key("notSeen");

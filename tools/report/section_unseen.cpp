@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "output/human.h"
+#include "output/wrap.h"
 #include "report/limits.h"
 #include "report/report.h"
 #include "report/text_parts.h"
@@ -67,6 +68,7 @@ void text_seen(cli::Output& out, const cli::Painter& paint, const Report& r) {
   if (!others.empty()) flow(out, 0, "Not Kafka: ", others);
   const std::vector<std::string> odd = strange(r);
   if (!odd.empty()) flow(out, 0, "Note: ", odd);
+  for (const cli::CaptureNote& note : r.summary.notes) out.write(cli::wrapped(note.message + ".", 6, "Note: "));
 
   std::vector<std::string> missing;
   for (const cli::NotSeen& entry : r.summary.not_seen) missing.push_back(entry.message);

@@ -109,6 +109,9 @@ struct NotAFrame {
   bool kafka = false;         ///< frames are read on this connection; false: it is another protocol's
   bool first = false;         ///< they are the first of that direction, from its very beginning
   Stamp at;                   ///< the packet with which it became clear
+
+  /// It is the first thing a client sent on a Kafka connection, and not the beginning of another protocol.
+  [[nodiscard]] bool malformed_request() const noexcept;
 };
 
 /// What happens on a connection, in the order in which it became known.
@@ -158,6 +161,9 @@ class Connection {
   void begin_missed(int direction) noexcept;
   /// The direction that comes from the higher port: it decides when nothing else does.
   void set_higher_port(int direction) noexcept;
+  /// The receiver of this direction is known to be a Kafka listener. A connection to it counts as Kafka even if its first
+  /// request is malformed, unless the bytes are those of another protocol. Call before data.
+  void set_kafka_port(int direction) noexcept;
   /// In-order bytes of one direction; `offset` counts from the byte after the SYN, or from the first byte seen.
   /// `carried`: the packet that has these bytes; `now`: the packet that is being processed, which is another one when a
   /// segment that came too early is released.
@@ -176,6 +182,15 @@ class Connection {
   /// Decides by what is there whatever waits for more evidence, as finish() does; but the connection goes on. For
   /// viewers that show what is known so far.
   void settle(Stamp) noexcept;
+  /// Some bytes are kept until later ones show what they are: before the first request is recognised, while a frame
+  /// boundary is searched, and when a response has no request yet. This is the oldest packet whose frames may still be
+  /// reported for that reason, or null. Valid until the next call that is not const.
+  [[nodiscard]] const Stamp* held_since() const noexcept;
+  /// Ends the wait that held_since() reports, and reports the frames that can be recognised now. Unlike settle() it
+  /// discards nothing and takes no guess. Frames in bytes that stay unclear may be reported late.
+  void stop_waiting(Stamp now) noexcept;
+  /// After finish(): bytes at the end of a Kafka connection's streams in which no frame boundary was found.
+  [[nodiscard]] std::uint64_t unplaced_bytes() const noexcept;
   /// Bytes of this direction will probably come soon: see prefetch.h.
   void prefetch(int direction, int step) const noexcept;
 

@@ -31,6 +31,9 @@ struct ConversationInfo {
   const TlsInfo* tls = nullptr;       ///< what is known of the TLS around it; nullptr: plain. Grows while it lasts
   std::uint32_t slot = 0;             ///< a small number that no other open connection has: a place in a table
   bool syn_seen = false;              ///< it is known to have been opened during the capture
+  /// Where NAT shows the connection under two addresses: the other one of each side, "" none. `client` and `server` are
+  /// then those that the client uses, and may change until the first request or response.
+  std::string_view translated_client = {}, translated_server = {};
 };
 
 /// A non-zero error code field of a response.

@@ -74,10 +74,16 @@ class Framer {
   void settle(Stamp now) noexcept;
   /// A search may succeed now, since the host has learnt something.
   void search_again(Stamp now) noexcept;
+  /// Like settle(), but what the search leaves undecided is kept, and no longer counts for held_since().
+  void stop_waiting(Stamp now) noexcept;
   /// See prefetch.h; two steps.
   void prefetch(int step) const noexcept;
 
   [[nodiscard]] bool seeking() const noexcept;
+  /// The packet that brought the oldest byte of a search, or null. Valid until the next call that is not const.
+  [[nodiscard]] const Stamp* held_since() const noexcept;
+  /// Bytes that the current search has passed over.
+  [[nodiscard]] std::uint64_t passed() const noexcept;
   [[nodiscard]] std::uint64_t next_offset() const noexcept;
   /// Where the frame that plausible(), begins_frame() or on_frame() refused last would begin. For on_lost_place.
   [[nodiscard]] std::uint64_t lost_at() const noexcept;

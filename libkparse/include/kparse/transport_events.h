@@ -31,6 +31,7 @@ struct SegmentSeen {
   std::uint64_t acknowledged = 0;   ///< offset in the other direction's stream; that of its end where the FIN is meant too
   std::uint32_t window = 0;
   std::uint16_t mss = 0;            ///< option of a SYN, 0 none
+  bool reset_ignored = false;       ///< this segment shows that the connection outlived the RSTs before it
 
   [[nodiscard]] bool has(Flag f) const noexcept { return (flags & f) != 0; }
 };

@@ -7,6 +7,7 @@
 
 #include "frame/dialogue.h"
 #include "frame/prelude.h"
+#include "kparse/detect.h"
 #include "kparse/prefetch.h"
 
 namespace kparse {
@@ -28,6 +29,9 @@ struct Connection::Impl {
   bool told[2] = {false, false};     // other: how this direction begins
   bool ended[2] = {false, false};    // undecided: what comes after is no part of the stream
   int syn_from = -1, higher_port = -1;
+  bool to_kafka_port[2] = {false, false};
+  std::optional<Stamp> undecided_since;  // the first data since the last stop_waiting()
+  int waits_left = 4;                    // after so many without a result it is most likely another protocol
 
   /// Most are decided by their first packet: then this is the memory that the one before has just given back.
   Prelude& undecided() {
@@ -35,6 +39,7 @@ struct Connection::Impl {
     prelude->trust_port = options.trust_port;
     prelude->syn_from = syn_from;
     prelude->higher_port = higher_port;
+    std::ranges::copy(to_kafka_port, prelude->to_kafka_port);
     return *prelude;
   }
 
@@ -42,7 +47,22 @@ struct Connection::Impl {
 
   void decide(bool last, Stamp now) noexcept {
     const Prelude::Decision d = undecided().decide(last);
-    if (d.what == Prelude::Decision::What::wait) return;
+    if (d.what != Prelude::Decision::What::wait) apply(d, now);
+  }
+
+  /// Takes what finish() would decide now, provided that is Kafka and the ports agree on who the client is.
+  void decide_early(Stamp now) noexcept {
+    undecided_since.reset();
+    --waits_left;
+    Prelude trial = undecided();
+    const Prelude::Decision d = trial.decide(true);
+    if (d.what != Prelude::Decision::What::kafka || d.guessed) return;
+    if (syn_from < 0 && higher_port == 1 - d.client) return;
+    *prelude = std::move(trial);
+    apply(d, now);
+  }
+
+  void apply(const Prelude::Decision& d, Stamp now) noexcept {
     client = d.client;
     handler.on_oriented(client, d.guessed);
     if (d.what == Prelude::Decision::What::other) {
@@ -70,6 +90,7 @@ struct Connection::Impl {
                                       const Stamp& now) noexcept {
     if (ended[direction] || b.empty()) return;
     if (phase == Phase::undecided) {
+      if (!undecided_since && waits_left > 0) undecided_since = now;
       undecided().data(direction, offset, b, carried, now);
       decide(false, now);
     } else if (!told[direction]) {
@@ -105,6 +126,10 @@ struct Connection::Impl {
   }
 };
 
+bool NotAFrame::malformed_request() const noexcept {
+  return kafka && first && from == Side::client && name_foreign(bytes).what.empty();
+}
+
 Connection::Connection(const ConnectionOptions& o, ConnectionHandler& h) : impl_(std::make_unique<Impl>(o, h)) {}
 Connection::~Connection() = default;
 Connection::Connection(Connection&&) noexcept = default;
@@ -118,6 +143,25 @@ void Connection::begin_missed(int direction) noexcept {
 }
 
 void Connection::set_higher_port(int direction) noexcept { impl_->higher_port = direction; }
+
+void Connection::set_kafka_port(int direction) noexcept { impl_->to_kafka_port[direction] = true; }
+
+const Stamp* Connection::held_since() const noexcept {
+  const Impl& i = *impl_;
+  if (i.phase == Impl::Phase::kafka) [[likely]]
+    return i.dialogue->held_since();
+  return i.phase == Impl::Phase::undecided && i.undecided_since ? &*i.undecided_since : nullptr;
+}
+
+void Connection::stop_waiting(Stamp now) noexcept {
+  Impl& i = *impl_;
+  if (held_since() == nullptr) return;
+  i.phase == Impl::Phase::kafka ? i.dialogue->stop_waiting(now) : i.decide_early(now);
+}
+
+std::uint64_t Connection::unplaced_bytes() const noexcept {
+  return impl_->dialogue ? impl_->dialogue->unplaced_bytes() : 0;
+}
 
 void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
   Impl& i = *impl_;

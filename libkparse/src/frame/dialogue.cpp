@@ -2,6 +2,7 @@
 #include "frame/dialogue.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "frame/guess.h"
 #include "kparse/detect.h"
@@ -76,6 +77,31 @@ void Dialogue::settle(Stamp now) noexcept {
   tell_unanswered();
 }
 
+const Stamp* Dialogue::oldest_held() const noexcept {
+  const Stamp* oldest = held_.empty() ? nullptr : &held_.front().completed;
+  for (const Stamp* since : {client_.held_since(), server_.held_since()}) {
+    if (since == nullptr) continue;
+    if (oldest == nullptr || (since->file == oldest->file ? since->packet < oldest->packet : since->time_ns < oldest->time_ns))
+      oldest = since;
+  }
+  return oldest;
+}
+
+void Dialogue::stop_waiting(Stamp now) noexcept {
+  const Stamp* const oldest = held_since();
+  for (Framer* framer : {&client_, &server_}) {
+    if (oldest == nullptr || oldest != framer->held_since()) continue;
+    tentative_ = true;
+    framer->stop_waiting(now);
+    tentative_ = false;
+    return;
+  }
+  if (held_.empty()) return;
+  (void)server_frame(held_.front(), false);
+  held_.pop();
+  release_held(true);
+}
+
 void Dialogue::finish(Stamp now) noexcept {
   if (last_ != Stamp{}) now = last_;
   end(Side::client, now);
@@ -114,6 +140,15 @@ bool Dialogue::begins_frame(Side side, Bytes begin) noexcept {
 }
 
 Sought Dialogue::seek(Side side, Bytes window, bool last) noexcept {
+  const auto before = std::tuple(request_seeker_, response_seeker_, edge_[static_cast<int>(side)]);
+  const Sought r = seek_now(side, window, last);
+  if (side == Side::client) client_seeks_ = !r.found;
+  if (r.found || !tentative_) return r;
+  std::tie(request_seeker_, response_seeker_, edge_[static_cast<int>(side)]) = before;
+  return {};
+}
+
+Sought Dialogue::seek_now(Side side, Bytes window, bool last) noexcept {
   const auto n = static_cast<int>(side);
   if (edge_[n] == Edge::gap && window.size() >= 4) {
     const auto size = load_be<std::uint32_t>(window.data());

@@ -29,6 +29,12 @@ class Dialogue final : public FramerHost {
   /// What stays incomplete was so with the last packet that brought something.
   void settle(Stamp now) noexcept;
   void finish(Stamp now) noexcept;
+  /// See Connection.
+  [[nodiscard]] const Stamp* held_since() const noexcept {
+    return held_.empty() && !may_seek_ && !client_seeks_ ? nullptr : oldest_held();
+  }
+  void stop_waiting(Stamp now) noexcept;
+  [[nodiscard]] std::uint64_t unplaced_bytes() const noexcept { return client_.passed() + server_.passed(); }
   void prefetch(Side, int step) const noexcept;
   /// No on_other any more.
   void set_named() noexcept { named_ = true; }
@@ -42,6 +48,8 @@ class Dialogue final : public FramerHost {
   void on_found_place(Side, std::uint64_t skipped, Stamp) noexcept override;
 
  private:
+  [[nodiscard, gnu::noinline]] const Stamp* oldest_held() const noexcept;
+  Sought seek_now(Side, Bytes window, bool last) noexcept;
   void client_frame(const Frame&) noexcept;
   /// False: it waits for its request.
   enum class Taken : std::uint8_t { yes, waits, denied };
@@ -59,6 +67,7 @@ class Dialogue final : public FramerHost {
   const bool short_cut_;
   bool client_heard_ = false;
   bool may_seek_ = true;  ///< false: server_ doesn't; a packet of the client needs none of its memory then
+  bool client_seeks_ = false;
   bool ended_[2] = {};
   // From here on: not needed while all is in order.
   const std::uint32_t max_frame_;
@@ -66,6 +75,7 @@ class Dialogue final : public FramerHost {
   RequestSeeker request_seeker_;
   ResponseSeeker response_seeker_;
   bool named_ = false;
+  bool tentative_ = false;  ///< a search that finds nothing leaves its window as it is
   ResponseSeeker::Edge edge_[2];         ///< of the window of this side's search
   std::uint64_t searched_requests_ = 0;  ///< Tracker::requests() when the server's search last ran
   Stamp searched_at_;

@@ -23,6 +23,7 @@ bool is_text(std::string_view s) noexcept {
 struct Strict : Sink {
   std::uint64_t surplus = 0;
   bool odd = false;  ///< a value that no client or broker sends
+  bool odd_error = false;  ///< an error code outside Kafka's range: other brokers and proxies have their own
   bool has_records = false;
   std::int64_t lowest = 0;  ///< version of the API at hand
   bool nulls = false;  ///< null where the schema has none: old brokers do that
@@ -38,7 +39,7 @@ struct Strict : Sink {
   void integer(NodeId n, std::int64_t v, Bytes) noexcept {
     switch (field(n).mark) {
       case Mark::error:
-        odd |= v < -1 || v > 1000;
+        odd_error |= v < -1 || v > 1000;
         break;
       case Mark::throttle:
         odd |= v < 0 || v > 86'400'000;
@@ -100,15 +101,17 @@ Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_
     Strict sink;
     const Error e = walk(programs().get(m, version), body, sink, Limit::frame);
     if (sink.odd || sink.nulls) return Fit::bad;  // of what isn't whole nothing odd is believed
+    if (sink.odd_error && m.kind == Kind::request) return Fit::bad;
     const std::size_t missing = total - body.size();
     if (!e)
       return sink.surplus + missing <= tolerated ? Fit::so_far : Fit::bad;  // the message ends before the frame does
-    if (sound) *sound = e.code == Code::truncated ? static_cast<std::size_t>(e.offset) : 0;
+    if (sound) *sound = e.code == Code::truncated && !sink.odd_error ? static_cast<std::size_t>(e.offset) : 0;
     return open_ended(e, body, missing) ? Fit::so_far : Fit::bad;
   }
   Strict sink;
   const Error e = walk(programs().get(layout_for(m, version, body)), body, sink, Limit::frame);
   if (e || sink.surplus > tolerated) return Fit::bad;
+  sink.odd |= sink.odd_error;
   // A Produce request without any record is what answers look like when taken for requests.
   const bool pointless = m.kind == Kind::request && m.api_key == 0 && !sink.has_records;
   // One oddity is a client's habit; two in one request are other bytes.

@@ -19,8 +19,8 @@ enum class Fit : std::uint8_t {
 };
 
 /// `body`: of `total` bytes, perhaps only the first ones. Cost: one walk. The version must be one of the message's.
-/// Of a part, nothing odd fits. `sound`: with so_far, the bytes that were found to be well-formed, 0 where a count of
-/// elements hides that.
+/// Of a part, nothing odd fits but a response's error code. `sound`: with so_far, the bytes that were found to be
+/// well-formed, 0 where a count of elements hides that or the error code is odd.
 [[nodiscard]] Fit fit(const Message&, int version, Bytes body, std::size_t total, std::size_t* sound = nullptr) noexcept;
 
 /// A response's bytes after the correlation id, as answer to that request. An ApiVersions answer may have layout 0:

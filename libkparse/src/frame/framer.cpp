@@ -37,6 +37,7 @@ struct Framer::State {
   bool fresh = true;         // nothing has been lost yet: a frame at once is no resynchronisation
   StreamBuffer buffer;
   std::uint64_t lost_at = 0;
+  std::uint64_t waited_until = 0;  // the offset up to which stop_waiting() was called
 
   bool size_ok(std::uint32_t size) const noexcept { return size <= max_frame; }
 
@@ -271,8 +272,9 @@ struct Framer::State {
       f.error.have = b.size() - 4;
       f.error.offset = b.size() - 4;
       f.first = buffer.stamps(f.offset).carried;
-      f.last = buffer.stamps(f.offset + b.size() - 1).carried;
-      f.completed = now;
+      const Stamps& last = buffer.stamps(f.offset + b.size() - 1);
+      f.last = last.carried;
+      f.completed = now.time_ns < last.now.time_ns ? last.now : now;  // `now` may be the other side's, held back
       phase = denied ? Phase::seeking : Phase::skipping;
       passed = 0;
       skip = 4 + static_cast<std::uint64_t>(size) - b.size();
@@ -300,12 +302,14 @@ Framer::Framer(Side side, FramerHost& host, std::uint64_t offset, bool known, st
                    true,
                    !known,
                    {},
+                   0,
                    0}) {}
 Framer::~Framer() = default;
 Framer::Framer(Framer&&) noexcept = default;
 Framer& Framer::operator=(Framer&&) noexcept = default;
 
 bool Framer::seeking() const noexcept { return s_->phase == State::Phase::seeking; }
+std::uint64_t Framer::passed() const noexcept { return seeking() ? s_->passed : 0; }
 std::uint64_t Framer::next_offset() const noexcept { return s_->next; }
 std::uint64_t Framer::lost_at() const noexcept { return s_->lost_at; }
 
@@ -373,6 +377,17 @@ void Framer::end(Stamp now) noexcept {
 }
 
 void Framer::settle(Stamp now) noexcept { s_->search(now, true); }
+
+void Framer::stop_waiting(Stamp now) noexcept {
+  s_->search(now, true);
+  s_->waited_until = s_->next;
+}
+
+const Stamp* Framer::held_since() const noexcept {
+  const StreamBuffer& buffer = s_->buffer;
+  const std::uint64_t from = std::max(buffer.offset(), s_->waited_until);
+  return seeking() && from < buffer.offset() + buffer.size() ? &buffer.stamps(from).now : nullptr;
+}
 
 void Framer::search_again(Stamp now) noexcept { s_->search(now, false); }
 

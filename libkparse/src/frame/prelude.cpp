@@ -203,6 +203,16 @@ bool Prelude::requests(int direction) const noexcept {
   return c.headers > 0 && c.headers + c.sizes >= 2;
 }
 
+/// Was the first message to a Kafka listener meant as a request? Its size must be credible, and then either it names a
+/// known API or the client sent exactly that many bytes.
+bool Prelude::malformed_request(int direction) const noexcept {
+  const Bytes b = beginning(direction);
+  if (!to_kafka_port[direction] || !side_[direction].from_syn || b.size() < least_header) return false;
+  const auto size = load_be<std::uint32_t>(b.data());
+  if (size < 8 || size > largest_request || !name_foreign(b).what.empty()) return false;
+  return read_request_head(b.subspan(4), size).known || size == b.size() - 4;
+}
+
 /// Who has seen nothing of the requests must do with the answers: three, or fewer that leave little to chance.
 bool Prelude::answers(int direction) const noexcept {
   const Chain c = answer_chain(direction);
@@ -247,6 +257,7 @@ Prelude::Decision Prelude::oriented(int client, bool last) {
     if (size <= first.size() - 4 && is_handshake_answer(first.subspan(4, size))) return kafka;
   }
   if (trust_port && (c.begun || last)) return kafka;
+  if ((last || start == Start::no) && malformed_request(client)) return kafka;
   if (last && (requests(client) || answers(1 - client) || known_answer(1 - client))) return kafka;
   Decision d = named(last);
   if (start == Start::wait) d = {};

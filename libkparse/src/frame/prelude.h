@@ -43,6 +43,7 @@ class Prelude {
   bool trust_port = false;
   int syn_from = -1;  ///< -1: not seen
   int higher_port = -1;
+  bool to_kafka_port[2] = {false, false};  ///< the receiver of this direction is known to be a Kafka listener
 
   void begin_missed(int direction) noexcept { side_[direction].missed = true; }
   void data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now);
@@ -112,6 +113,7 @@ class Prelude {
   [[nodiscard]] Chain chain(int direction, std::size_t need, const Header&) const noexcept;
   [[nodiscard]] Chain answer_chain(int direction) const noexcept;
   [[nodiscard]] bool requests(int direction) const noexcept;
+  [[nodiscard]] bool malformed_request(int direction) const noexcept;
   [[nodiscard]] bool answers(int direction) const noexcept;
   [[nodiscard]] bool known_answer(int direction) const noexcept;
   [[nodiscard]] Decision oriented(int client, bool last);

@@ -99,6 +99,11 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
   }
   if (fits == Tracker::Fits::exactly && size >= 32) return Verdict::yes;
   const Bytes rest = b.subspan(full);
+  // A response with the awaited id that fills everything from the edge on is one, whatever is wrong inside it. Zeros are
+  // too common in record data to count as an id.
+  const bool fills_window = rest.empty() && (id != 0 || fits != Tracker::Fits::no);
+  if (fills_window && edge != Edge::none) return Verdict::yes;
+  if (fills_window && last && id != 0 && fits == Tracker::Fits::roughly) return Verdict::yes;
   const bool sure = fits == Tracker::Fits::exactly && edge != Edge::none;  // needn't wait for the next one
   if (rest.size() < least_response && !last && !sure) {
     need_ = full + least_response;
@@ -107,7 +112,7 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
   const bool followed = rest.size() >= least_response && begins_response(rest.data());
   if (fits == Tracker::Fits::exactly)
     return plausible_beginning(rest, id) || (followed && tracker.awaits(id_of(rest))) ? Verdict::yes : Verdict::no;
-  // A rough fit counts if a sound one follows.
+  // A rough fit counts if another fit follows.
   if (fits == Tracker::Fits::no || !followed || id_of(rest) == id || !tracker.awaits(id_of(rest))) return Verdict::no;
   const std::size_t next = 4 + static_cast<std::size_t>(load_be<std::uint32_t>(rest.data()));
   if (rest.size() < next) {
@@ -115,8 +120,8 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
     need_ = full + next;
     return Verdict::wait;
   }
-  return tracker.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) ==
-                 Tracker::Fits::exactly
+  return tracker.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) >=
+                 Tracker::Fits::roughly
              ? Verdict::yes
              : Verdict::no;
 }
@@ -174,6 +179,12 @@ bool ResponseSeeker::tiled(Bytes window, std::int32_t id) const noexcept {
   return true;
 }
 
+/// Is all that was seen of the direction responses to requests from before the capture?
+bool ResponseSeeker::unrequested_responses(Bytes window) const noexcept {
+  if (!response_header(window) || !tiled(window, id_of(window))) return false;
+  return fits_some_response(window.subspan(least_response, load_be<std::uint32_t>(window.data()) - 4));
+}
+
 Sought ResponseSeeker::found(Bytes window, std::size_t at) noexcept {
   // Answers to requests that nobody has seen may stand before it: sizes that lead here exactly are hardly chance.
   std::size_t from = 0;
@@ -198,6 +209,7 @@ Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, boo
   if (need_ > window.size() && !last) return {};
   need_ = 0;
   if (last && edge == Edge::gap && tracker.requests() > 0 && tiled(window, tracker.newest_id())) return found(window, 0);
+  if (last && edge == Edge::first && unrequested_responses(window)) return found(window, 0);
   for (; scanned_ + least_response <= window.size(); ++scanned_) {
     const std::uint8_t* p = window.data() + scanned_;
     if (!begins_response(p)) continue;

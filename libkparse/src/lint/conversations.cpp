@@ -87,6 +87,8 @@ Routine Conversations::segment(Held& h, const SegmentSeen& s) {
   Conn& c = h.conn;
   const auto d = static_cast<std::size_t>(s.direction);
   c.last = s.at;
+  if (s.reset_ignored) [[unlikely]]
+    std::ranges::replace(c.end, End::rst, End::open);
   if (!s.duplicate) {
     c.quiet_ns = s.at.time_ns - h.heard_ns.value_or(s.at.time_ns);
     h.heard_ns = s.at.time_ns;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/wrap.h"
+#include "output/wrap.h"
 
 #include "output/text.h"
 
-namespace kparse::findings {
+namespace kparse::cli {
 
 std::string wrapped(std::string_view text, std::size_t indent, std::string_view first, std::size_t width) {
   std::string out = first.empty() ? std::string(indent, ' ') : std::string(first);
@@ -29,4 +29,4 @@ std::string wrapped(std::string_view text, std::size_t indent, std::string_view 
   return out += '\n';
 }
 
-}  // namespace kparse::findings
+}  // namespace kparse::cli

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/capture_notes.h"
+
+#include <algorithm>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "capture/elapsed.h"
+#include "output/human.h"
+#include "output/text.h"
+
+namespace kparse::cli {
+namespace {
+
+constexpr std::size_t examples_shown = 3;
+
+/// The first few rows in words, and how many more there are.
+std::string examples(const auto& rows, const auto& in_words) {
+  std::string text;
+  std::size_t shown = 0;
+  for (const auto& row : rows) {
+    if (shown == examples_shown) return fmt::format("{}; {} more", text, human_count(rows.size() - shown));
+    text += (shown++ == 0 ? "" : "; ") + in_words(row);
+  }
+  return text;
+}
+
+std::string translation_note(const Paths& paths) {
+  const std::string pairs = examples(paths.translations, [](const auto& row) {
+    return fmt::format("{} {} is also {}", row.first.server ? "server" : "client", row.first.address,
+                       row.first.translated);
+  });
+  return fmt::format("{} captured under two addresses (NAT or a redirect), each counted once{}{}",
+                     plural(paths.translated_connections, "connection"), pairs.empty() ? "" : ": ", pairs);
+}
+
+std::string proxy_note(const Paths& paths) {
+  const std::string routes = examples(paths.proxies, [](const auto& row) {
+    return fmt::format("in at {}, out from {} to {}", row.first.front, row.first.source, row.first.server);
+  });
+  return fmt::format(
+      "both legs of a proxy were captured and carry the same messages ({}). Its own {} {} {}. The counts of "
+      "connections, requests, responses, records, bytes and errors include both legs, as do latencies and findings; "
+      "select one leg with --host, --port or --filter",
+      routes, plural(paths.repeated.connections, "connection"), paths.repeated.connections == 1 ? "repeats" : "repeat",
+      plural(paths.repeated.requests, "request"));
+}
+
+std::string clock_note(const Summary& s, const std::vector<capture::ClockOffset>& offsets) {
+  const auto name = [&s](capture::CapturePoint point, capture::CapturePoint other) {
+    const std::string file = printable(s.inputs[point.file].name);
+    if (point.file == other.file) return fmt::format("interface {}", point.interface);
+    return point.interface == 0 ? file : fmt::format("interface {} of {}", point.interface, file);
+  };
+  const std::string clocks = examples(offsets, [&](const capture::ClockOffset& c) {
+    return fmt::format("the clock of {} is {} {} that of {}", name(c.point, c.reference),
+                       human_duration(capture::elapsed_ns(c.offset_ns, 0)), c.offset_ns > 0 ? "ahead of" : "behind",
+                       name(c.reference, c.point));
+  });
+  return clocks + ". Times are corrected by this offset, and packets that were captured twice are counted once";
+}
+
+}  // namespace
+
+std::vector<CaptureNote> list_capture_notes(const Summary& summary) {
+  std::vector<CaptureNote> notes;
+  const Paths& paths = summary.streams.paths;
+  if (paths.translated_connections > 0) notes.push_back({translation_note(paths), false});
+  if (paths.repeated.connections > 0) notes.push_back({proxy_note(paths), true});
+
+  std::vector<capture::ClockOffset> offsets = summary.clocks;
+  std::erase_if(offsets, [](const capture::ClockOffset& c) { return c.offset_ns == 0; });
+  if (!offsets.empty()) notes.push_back({clock_note(summary, offsets), true});
+  if (summary.clocks_unknown && summary.tcp.duplicate_packets > 0)
+    notes.push_back({"a pipe cannot be read ahead, so its clock was not compared with those of the other captures", true});
+
+  if (const std::uint64_t n = summary.streams.steps_back; n > 0)
+    notes.push_back({fmt::format("{} out of time order by more than a second: the capture's clock went back, or the "
+                                 "message could be recognised only later",
+                                 plural(n, "message")),
+                     true});
+  if (const std::uint64_t n = summary.tcp.ignored_resets; n > 0)
+    notes.push_back({plural(n, "TCP reset") + " that the endpoints ignored", false});
+  return notes;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: MIT
+// What the connections of one reading have in common.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include <absl/container/flat_hash_set.h>
+
+#include "capture/waits.h"
+#include "pipeline/coverage.h"
+#include "pipeline/event_queue.h"
+#include "pipeline/path_finder.h"
+#include "pipeline/summary.h"
+
+namespace kparse::cli {
+
+struct DialogShared {
+  static constexpr std::size_t most_listeners = 4096;
+
+  DialogShared(Coverage& totals, StreamFacts& into) : coverage(totals), facts(into), paths(into.paths) {}
+
+  capture::Waits* waits = nullptr;
+  capture::Waits::Owner* owner = nullptr;  ///< of the waits of dialogs, whose subject is the Dialog
+  std::int64_t last_message_ns = 0;
+  Coverage& coverage;
+  StreamFacts& facts;
+  PathFinder paths;
+  EventQueue queue;
+  absl::flat_hash_set<std::string> listeners;  ///< "ip:port" of the servers that have answered a Kafka request
+};
+
+}  // namespace kparse::cli
