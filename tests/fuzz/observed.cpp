@@ -12,6 +12,17 @@ struct NoSecrets final : cli::TlsShared {
   bool look_for_more() override { return false; }
 };
 
+struct EndsWaits final : capture::Waits::Owner {
+  void end_wait(void* subject, bool /*early*/) override { static_cast<cli::Dialog*>(subject)->end_wait(); }
+};
+
+void release_events(cli::DialogShared& shared) {
+  do {
+    while (const auto item = shared.queue.pop(shared.waits->horizon())) item->dialog->deliver_queued(item->event);
+  } while (shared.waits->end_oldest(false));
+  shared.waits->finish_packet();
+}
+
 }  // namespace
 
 void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_cuts) {
@@ -19,10 +30,16 @@ void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_
   static NoSecrets tls;
   const cli::CommonOptions everything;
   cli::Coverage coverage(everything, cluster);
+  Stamp now{.time_ns = 1'700'000'000'000'000'000, .packet = 0};
+  capture::Waits waits(now);
+  EndsWaits owner;
+  cli::StreamFacts facts;
+  cli::DialogShared shared(coverage, facts);
+  shared.waits = &waits;
+  shared.owner = &owner;
   cli::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
                      {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, cluster, programs, observer,
-                     {.short_cut = short_cuts}, coverage);
-  Stamp now{.time_ns = 1'700'000'000'000'000'000, .packet = 0};
+                     {.short_cut = short_cuts}, shared);
   std::uint64_t offset[2] = {};
   dialog.set_higher_port(0);
   if (talk.syn) dialog.syn_from(0);
@@ -44,10 +61,12 @@ void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_
         dialog.end(step.direction, now);
         break;
       case Step::Kind::settle:
+        now.time_ns += capture::Waits::longest_ns;
         break;
     }
+    release_events(shared);
   }
-  dialog.close(now);
+  if (!dialog.close({now, true}, capture::Conn())) release_events(shared);
 }
 
 }  // namespace kparse::fuzz
