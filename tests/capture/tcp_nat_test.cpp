@@ -10,6 +10,8 @@ namespace {
 /// Sends each packet from host 1, then once more from host 2, as SNAT leaves it.
 class Masquerade : public Talk {
  public:
+  Masquerade() { behind_nat = true; }
+
   Masquerade& twice(int side, std::int64_t seq, std::int64_t ack, const std::string& s = "", std::uint8_t flags = A) {
     for (const std::uint8_t host : {1, 2}) {
       client_host = host;
@@ -31,6 +33,16 @@ TEST(TcpNat, CopiesCountOnce) {
   EXPECT_EQ(t.from_client(), "abc");
   EXPECT_EQ(t.from_server(), "xyz");
   EXPECT_EQ(t.table.stats().duplicate_packets, 5u);
+}
+
+TEST(TcpNat, TheRouterMayClampTheSegmentSize) {
+  Masquerade t;
+  t.options = "\x02\x04\x05\xb4";
+  t.client(-1, -1, "", Talk::S);
+  t.options = "\x02\x04\x05\x50";
+  t.client_host = 2;
+  t.again().client(-1, -1, "", Talk::S).end();
+  EXPECT_EQ(t.recorder.all.size(), 1u);
 }
 
 TEST(TcpNat, ATranslatedPortIsUsedAgain) {

@@ -67,6 +67,7 @@ class Talk {
   std::uint32_t client_isn = 1000, server_isn = 5000;
   std::uint16_t port = 40000;
   std::uint8_t client_host = 1;
+  bool behind_nat = false;  // all ports share the sequence numbers
   std::uint64_t packet = 0;
   std::int64_t time_ns = 0;
   std::uint32_t cut = 0;  // bytes of the next payload that weren't captured
@@ -82,7 +83,7 @@ class Talk {
   }
   /// Every port but the default one shifts both ISNs: connections with equal numbers would be NAT copies of each other.
   [[nodiscard]] std::uint32_t absolute(std::uint32_t isn, std::int64_t relative) const {
-    return isn + 1 + static_cast<std::uint32_t>(relative) + (port - 40000u) * 0x9e3779b1u;
+    return isn + 1 + static_cast<std::uint32_t>(relative) + (behind_nat ? 0 : port - 40000u) * 0x9e3779b1u;
   }
   Talk& handshake() { return client(-1, -1, "", S).server(-1, 0, "", S | A).client(0, 0); }
   /// So many packets that tell nothing new.

@@ -48,6 +48,13 @@ TEST(TcpWait, AnAcknowledgedHoleIsLostOnAnIdleConnection) {
   EXPECT_EQ(t.recorder.log, "0:lost3@4 0:def@4/4 1:x@5/5 ");
 }
 
+TEST(TcpWait, AHoleAmongTheFirstSegmentsDoesNotMoveTheirTimes) {
+  Talk t;
+  t.client(0, 0, "abc").client(6, 0, "ghi").server(0, 9).pass(64, 9, 0).server(0, 9);
+  wait_for(t, Waits::longest_ns);
+  EXPECT_EQ(t.recorder.log, "0:abc@1/1 0:lost3@2 0:ghi@2/2 ");
+}
+
 TEST(TcpWait, ASlowRetransmissionIsStillTaken) {
   Talk t;
   t.handshake().client(3, 0, "def").server(0, 0);
@@ -108,6 +115,17 @@ TEST(TcpReset, DataLongAfterOneIsNotDropped) {
   t.client(3, 0, "def").server(0, 6, "xyz").end();
   EXPECT_EQ(t.from_client(2), "def");
   EXPECT_EQ(t.from_server(2), "xyz");
+}
+
+TEST(TcpReset, TheOtherSidesDataInFlightOpensNothing) {
+  TcpOptions o;
+  o.linger_packets = 2;
+  Talk t(o);
+  t.handshake().client(0, 0, "abc").client(3, 0, "", Talk::R | Talk::A);
+  for (int i = 0; i < 3; ++i) wait_for(t, 0);
+  t.server(0, 3, "xyz").end();
+  EXPECT_EQ(t.recorder.all.size(), 2u);  // with the unrelated one
+  EXPECT_EQ(t.table.stats().ignored_resets, 0u);
 }
 
 TEST(TcpReset, DataThatWasCapturedLateDoesNotUndoIt) {

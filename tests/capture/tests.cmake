@@ -10,7 +10,7 @@ if(KPARSE_TOOLS)
   kparse_test(capture_decoder_test SOURCES decoder_test.cpp fragments_test.cpp USES kparse_tool_capture)
   kparse_test(capture_tcp_test
     SOURCES tcp_order_test.cpp tcp_loss_test.cpp tcp_contradiction_test.cpp tcp_conversation_test.cpp tcp_segments_test.cpp
-      tcp_nat_test.cpp tcp_wait_test.cpp
+      clock_links_test.cpp tcp_nat_test.cpp tcp_wait_test.cpp
     USES kparse_tool_capture)
   kparse_test(capture_hostile_test SOURCES hostile_test.cpp capture_test.cpp USES kparse_tool_capture)
   kparse_test(capture_shared_test SOURCES shared_test.cpp USES kparse_tool_capture)

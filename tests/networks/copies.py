@@ -16,7 +16,9 @@ from rewrite import (
     redirected,
     resegmented,
     snat,
+    through_bridge,
     through_router,
+    truncated,
     with_second_connections,
     write_pcapng,
 )
@@ -27,6 +29,15 @@ NAT = {"DNAT": {"server": dnat}, "SNAT": {"client": snat}, "DNAT and SNAT": {"cl
 
 def text(end):
     return f"{ipaddress.ip_address(end[0])}:{end[1]}"
+
+
+def counts(report):
+    members = ("requests", "responses", "matched", "records", "lostBytes", "conflictingBytes", "conversations")
+    return {member: report["seen"][member] for member in members}
+
+
+def serious_rules(lint):
+    return sorted({f["rule"] for f in lint["findings"] if f["severity"] in ("error", "warning")})
 
 
 def same_results(checks, what, files, want):
@@ -49,6 +60,8 @@ def check_nat(checks, name, capture, want, work):
         values = [text(dnat(s)) if option == "--host" else dnat(s)[1] for s in capture.servers]
         selected = checks.json("report", work / "nat.pcap", *[f"{option}={value}" for value in values])
         checks.equal(f"{name}: {option} by the other address", selected["apis"], want["report"]["apis"])
+    same_results(checks, f"{name}, NAT in rotated files", routed.split(7, work, "nat"), want)
+    same_results(checks, f"{name}, bridge", [through_bridge(capture, snat, dnat).write(work / "nat.pcap")], want)
     same_results(checks, f"{name}, REDIRECT", [redirected(capture).write(work / "mesh.pcap")], want)
 
 
@@ -64,7 +77,9 @@ def check_nat_in_midstream(checks, name, capture, work):
         got["report"]["details"]["network"] = want["report"]["details"]["network"]
         checks.equal(f"{name} from {cut}, REDIRECT", without_places(got), without_places(want))
         between = routed.having(routed.packets[1:]).write(work / "nat.pcap")
-        checks.equal(f"{name} from {cut}, between copies", checks.json("report", between)["apis"], want["report"]["apis"])
+        checks.equal(
+            f"{name} from {cut}, between copies", checks.json("report", between)["apis"], want["report"]["apis"]
+        )
 
 
 def check_both_ends(checks, name, capture, want, work):
@@ -80,15 +95,27 @@ def check_both_ends(checks, name, capture, want, work):
 
     # As it really is: the other capture begins later, has other segments and several files, and packets take time.
     far = resegmented(other_end(capture, -7 * SECOND, server=dnat, delay_ns=2000), 500)
-    third = len(far.packets) // 3
-    parts = [far.having(far.packets[n * third : (n + 1) * third]).write(work / f"broker{n}.pcap") for n in (1, 2)]
-    got = checks.results(plain, *parts)
-    for member in ("requests", "responses", "matched", "records", "lostBytes", "conversations"):
-        checks.equal(f"{name}, later other end: {member}", got["report"]["seen"][member], want["report"]["seen"][member])
+    got = checks.results(plain, *far.split(3, work, "broker")[1:])
+    checks.equal(f"{name}, later other end", counts(got["report"]), counts(want["report"]))
     rules = [sorted({f["rule"] for f in r["lint"]["findings"]}) for r in (got, want)]
     checks.equal(f"{name}, later other end: findings", *rules)
     offsets = [c["offsetNs"] for c in got["report"]["clocks"]]
     checks.expect(f"{name}, later other end: offsets", offsets and all(abs(o + 7 * SECOND) <= 4000 for o in offsets))
+
+
+def check_uneven_ends(checks, name, capture, want, work):
+    def same_counts(what, *files):
+        report = checks.json("report", *files)
+        checks.equal(f"{name}, {what}", counts(report), counts(want["report"]))
+        return report
+
+    plain, far = capture.write(work / "client.pcap"), other_end(capture, 5 * SECOND, server=dnat, delay_ns=2000)
+    short = capture.having(capture.packets[len(capture.packets) * 2 // 5 :][:20]).write(work / "short.pcap")
+    same_counts("a short capture and a rotated one", short, *far.split(3, work, "broker"))
+    same_counts("headers only at the other end", plain, truncated(far, 128).write(work / "broker.pcap"))
+    merged = capture.having(sorted(capture.packets + far.packets, key=lambda p: p.time_ns))
+    report = same_counts("both ends on one interface", merged.write(work / "merged.pcap"))
+    checks.expect(f"{name}, both ends on one interface: warning", "mergecap -I none" in str(report["seen"]["notes"]))
 
 
 def check_second_connections(checks, name, capture, want, work):
@@ -104,6 +131,17 @@ def check_second_connections(checks, name, capture, want, work):
         checks.equal(f"{name}, {what}: requests", report["seen"]["requests"], 2 * seen["requests"])
         checks.equal(f"{name}, {what}: repeated requests", report["seen"]["proxyRequests"], repeated)
         checks.equal(f"{name}, {what}: warning", "both legs" in checks.run("groups", path).stderr, repeated > 0)
+
+    # An outbound sidecar has its client's address.
+    legs = with_second_connections(capture, lambda end: (end[0], end[1] ^ 0x1555), 1, -1)
+    first = {p.data for p in capture.packets}
+    pod = legs.having(redirected(capture.having([p])).packets[0] if p.data in first else p for p in legs.packets)
+    got = checks.results(pod.write(work / "pod.pcap"))
+    checks.equal(f"{name}, outbound sidecar: findings", serious_rules(got["lint"]), serious_rules(want["lint"]))
+    resent = [sum(p["sequences"]["repeated"] for p in r["txns"]["txns"]) for r in (got, want)]
+    checks.equal(f"{name}, outbound sidecar: resent batches", resent[0], 2 * resent[1])
+    one_leg = checks.json("report", "--host", got["report"]["proxies"][0]["front"], work / "pod.pcap")["seen"]
+    checks.equal(f"{name}, one leg", [one_leg["requests"], one_leg["proxyRequests"]], [seen["requests"], 0])
 
 
 def check_scripts(checks, work):
@@ -131,6 +169,7 @@ def main():
             check_nat(checks, name, capture, want, work)
             check_nat_in_midstream(checks, name, capture, work)
             check_both_ends(checks, name, capture, want, work)
+            check_uneven_ends(checks, name, capture, want, work)
             if want["report"]["seen"]["orphanResponses"] == 0:
                 check_second_connections(checks, name, capture, want, work)
     checks.finish()

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "hostile"))
-from packets import ACK, SYN, read_pcap, segment_of, write_pcap
+from packets import ACK, SYN, read_pcap, renumbered, segment_of, write_pcap
 
 SERVICE = bytes([10, 96, 0, 0])
 NODE = bytes([192, 168, 49, 0])
@@ -54,11 +54,10 @@ class Capture:
         struct.pack_into(">HH", data, s.tcp, source[1], target[1])
         return replace(packet, data=bytes(data))
 
-    def renumbered(self, packet, shift):
-        s = segment_of(self.link, packet)
-        data = bytearray(packet.data)
-        struct.pack_into(">II", data, s.tcp + 4, (s.seq + shift) % 2**32, (s.ack + shift) % 2**32 if s.ack else 0)
-        return replace(packet, data=bytes(data))
+    def split(self, count, folder, stem):
+        """Writes it as the files of a rotated capture."""
+        size = -(-len(self.packets) // count)
+        return [self.having(self.packets[n * size :][:size]).write(folder / f"{stem}{n}.pcap") for n in range(count)]
 
 
 def dnat(end):
@@ -78,6 +77,15 @@ def through_router(capture, client=None, server=None):
     return capture.having(packets)
 
 
+def through_bridge(capture, client, server):
+    """A Docker host: DNAT on the bridge, then masquerading, and each stage is captured."""
+    packets = []
+    for packet in capture.packets:
+        stages = [packet, capture.readdressed(packet, server=server), capture.readdressed(packet, client, server)]
+        packets += stages if capture.from_client(packet) else reversed(stages)
+    return capture.having(packets)
+
+
 def redirected(capture):
     """iptables REDIRECT: the client's packets go to the sidecar, and the replies come from the broker's address."""
     return capture.having(
@@ -94,6 +102,10 @@ def other_end(capture, ahead_ns, client=None, server=None, delay_ns=0):
         )
         for p in capture.packets
     )
+
+
+def truncated(capture, snaplen):
+    return capture.having(replace(p, data=p.data[:snaplen]) for p in capture.packets)
 
 
 def resegmented(capture, size):
@@ -116,7 +128,8 @@ def with_second_connections(capture, client, delay_ns, reply_delay_ns):
     """Each connection once more from another address and with its own sequence numbers."""
     second = [
         replace(
-            capture.renumbered(capture.readdressed(p, client), 0x5DEECE66),
+            p,
+            data=renumbered(capture.link, capture.readdressed(p, client).data, 1),
             time_ns=p.time_ns + (delay_ns if capture.from_client(p) else reply_delay_ns),
         )
         for p in capture.packets

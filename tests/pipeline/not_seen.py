@@ -57,6 +57,15 @@ class NotSeen(unittest.TestCase):
             with self.subTest(command=command, text=text):
                 self.assertIn(text, self.said(command, capture, *options))
 
+    def test_a_typing_error_beside_a_valid_name(self):
+        options = ["--topic", "orders.lz4", "--topic", "ordres"]
+        self.assert_all_say("No requests match --topic ordres", CLEAN, *options, commands=["report", "frames", "lint"])
+        self.assertEqual(kparse("lint", "--fail-on", "error", CLEAN, *options).returncode, 0)
+
+    def test_responses_alone_do_not_pass_a_check(self):
+        responses = self.write([p for p in self.packets if segment_of(self.link, p).source[1] == 9092])
+        self.assertEqual(kparse("audit", "--fail-on", "refused", responses).returncode, 3)
+
     def test_a_complete_capture_gives_no_message(self):
         noise = [Packet(self.packets[-1].time_ns, data, len(data)) for data in ORDINARY]
         capture = self.write(self.packets + noise)

@@ -2,14 +2,14 @@
 #include "capture/clocks.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
+#include <limits>
 #include <map>
-#include <numeric>
 #include <utility>
 
 #include <absl/container/flat_hash_map.h>
 
+#include "capture/clock_links.h"
 #include "capture/decoder.h"
 #include "capture/fingerprint.h"
 #include "capture/source.h"
@@ -19,8 +19,6 @@
 namespace kparse::capture {
 namespace {
 
-constexpr std::int64_t least_offset_ns = 1'000'000;
-constexpr std::size_t most_differences = 2048;
 constexpr std::size_t most_links = 1u << 14;
 
 /// Equal for a packet at every capture point: NAT changes none of this, and segmentation offload keeps it for the first
@@ -32,33 +30,6 @@ std::uint64_t identity(const Segment& s) noexcept {
   return mix(h, timestamps.size() == 8 ? load_be<std::uint64_t>(timestamps.data()) : 0);
 }
 
-std::int64_t median(std::vector<std::int64_t>& values) {
-  const auto middle = values.begin() + std::ssize(values) / 2;
-  std::ranges::nth_element(values, middle);
-  return *middle;
-}
-
-/// The packets that two capture points have in common.
-struct Link {
-  /// The second point's time less the first's, for packets from the higher port and from the lower.
-  std::array<std::vector<std::int64_t>, 2> differences;
-  std::uint64_t same_payloads = 0, other_payloads = 0;
-  bool real_stack = false;
-
-  /// Generated captures may share sequence numbers by design, and their first request too.
-  [[nodiscard]] bool convincing() const noexcept {
-    return real_stack || (same_payloads >= 3 && same_payloads >= 50 * other_payloads);
-  }
-
-  /// The network's delay adds to the difference one way and subtracts from it the other way.
-  [[nodiscard]] std::int64_t offset_ns() {
-    const std::int64_t a = median(differences[differences[0].empty() ? 1 : 0]);
-    const std::int64_t b = median(differences[differences[1].empty() ? 0 : 1]);
-    const bool explained_by_delay = std::min(a, b) <= 0 && std::max(a, b) >= 0;
-    return explained_by_delay ? 0 : std::midpoint(a, b);
-  }
-};
-
 class Comparer {
  public:
   Comparer(std::size_t files, const std::atomic<bool>* stop)
@@ -66,7 +37,8 @@ class Comparer {
         stop_(stop) {}
 
   /// Looks every packet up among the samples so far, and adds samples from all over this file. False: there is more.
-  bool scan(const ClockFile& file, std::uint64_t bytes) {
+  bool scan(FileSpan& span, std::uint64_t bytes) {
+    const ClockFile& file = *span.file;
     Source source(file.name, file.number, stop_);
     if (!source.open()) return true;
     Decoder decoder;
@@ -75,7 +47,12 @@ class Comparer {
     std::vector<std::uint64_t> sampled;
     std::uint64_t sample_below = ~std::uint64_t{0};
     while (source.next(packet)) {
-      if (source.info().bytes > bytes) return false;
+      span.first_ns = source.info().first_time.value_or(0);
+      span.last_ns = source.info().last_time.value_or(0);
+      if (source.info().bytes > bytes) {
+        span.last_ns = std::numeric_limits<std::int64_t>::max();
+        return false;
+      }
       if (decoder.decode(packet, segment) != Decoded::tcp || segment.has(Segment::rst)) continue;
       const std::uint64_t id = identity(segment);
       const CapturePoint point{file.number, packet.interface};
@@ -92,50 +69,15 @@ class Comparer {
     return true;
   }
 
-  [[nodiscard]] std::set<std::uint32_t> unrelated() const {
-    std::set<std::uint32_t> files;
-    for (const auto& [points, link] : links_)
-      if (link.other_payloads > 0 && !link.convincing()) files.insert({points.first.file, points.second.file});
-    return files;
-  }
-
-  /// Follows the links from each reference, so that files which share nothing with it directly are placed too.
-  std::vector<ClockOffset> offsets(std::span<const ClockFile> by_preference) {
-    std::map<CapturePoint, std::vector<std::pair<CapturePoint, std::int64_t>>> neighbours;
-    for (auto& [points, link] : links_) {
-      if (!link.convincing()) continue;
-      const std::int64_t offset = link.offset_ns();
-      neighbours[points.first].emplace_back(points.second, offset);
-      neighbours[points.second].emplace_back(points.first, saturated_difference(0, offset));
-    }
-    std::map<CapturePoint, ClockOffset> placed;
-    for (const ClockFile& file : by_preference) {
-      for (auto at = neighbours.lower_bound({file.number, 0}); at != neighbours.end() && at->first.file == file.number;
-           ++at) {
-        const CapturePoint reference = at->first;
-        if (!placed.emplace(reference, ClockOffset{reference, reference, 0}).second) continue;
-        std::vector<CapturePoint> reached{reference};
-        for (std::size_t i = 0; i < reached.size(); ++i) {
-          const std::int64_t base = placed[reached[i]].offset_ns;
-          for (const auto& [next, offset] : neighbours[reached[i]])
-            if (placed.emplace(next, ClockOffset{next, reference, saturated_sum(base, offset)}).second)
-              reached.push_back(next);
-        }
-      }
-    }
-    std::vector<ClockOffset> result;
-    for (auto& [point, clock] : placed) {
-      if (-least_offset_ns < clock.offset_ns && clock.offset_ns < least_offset_ns) clock.offset_ns = 0;
-      result.push_back(clock);
-    }
-    return result;
-  }
+  [[nodiscard]] const ClockLinks& links() const noexcept { return links_; }
 
  private:
   struct Sample {
     CapturePoint point;
     std::int64_t time_ns;
     std::size_t captured;
+    std::uint64_t hosts;
+    bool upward;
     std::uint64_t content, beginning;  // hashes of the payload and of its first 8 bytes
 
     /// Segmentation and snapshot lengths may differ between capture points.
@@ -147,7 +89,12 @@ class Comparer {
 
   static Sample sample_of(CapturePoint point, const Packet& packet, const Segment& segment) noexcept {
     const Bytes payload = segment.payload;
-    return {point, packet.stamp.time_ns, payload.size(), content_print(payload),
+    return {point,
+            packet.stamp.time_ns,
+            payload.size(),
+            content_print(segment.source.ip) + content_print(segment.destination.ip),
+            segment.source < segment.destination,
+            content_print(payload),
             content_print(payload.first(std::min<std::size_t>(payload.size(), 8)))};
   }
 
@@ -155,22 +102,16 @@ class Comparer {
     if (second.point < first.point) std::swap(first, second);
     const std::pair points{first.point, second.point};
     if (links_.size() >= most_links && !links_.contains(points)) return;
-    Link& link = links_[points];
-    if (first.contradicts(second)) {
-      ++link.other_payloads;
-      return;
-    }
-    link.same_payloads += segment.wire_payload != 0 ? 1 : 0;
-    link.real_stack = link.real_stack || !find_option(segment.options, TcpOption::timestamps).empty();
-    auto& differences = link.differences[segment.source.port < segment.destination.port ? 1 : 0];
-    if (differences.size() < most_differences)
-      differences.push_back(saturated_difference(second.time_ns, first.time_ns));
+    ClockLink& link = links_[points];
+    if (first.contradicts(second)) return link.add_contradiction();
+    link.add(first.hosts, first.upward, saturated_difference(second.time_ns, first.time_ns), segment.wire_payload != 0,
+             timestamp_of(segment).has_value());
   }
 
   const std::size_t samples_per_file_;
   const std::atomic<bool>* const stop_;
   absl::flat_hash_map<std::uint64_t, Sample> samples_;
-  std::map<std::pair<CapturePoint, CapturePoint>, Link> links_;
+  ClockLinks links_;
 };
 
 }  // namespace
@@ -184,10 +125,15 @@ ClockComparison compare_clocks(std::span<const ClockFile> files, std::uint64_t b
   }
   Comparer comparer(files.size(), stop);
   ClockComparison result;
-  for (const auto& [size, file] : by_size)
-    if (!comparer.scan(*file, bytes)) result.partial = true;
-  result.offsets = comparer.offsets(files);
-  result.unrelated = comparer.unrelated();
+  std::vector<FileSpan> spans(files.size());
+  for (const auto& [size, file] : by_size) {
+    FileSpan& span = spans[static_cast<std::size_t>(file - files.data())];
+    span.file = file;
+    if (!comparer.scan(span, bytes)) result.partial = true;
+  }
+  result.offsets = solve_clocks(spans, comparer.links());
+  for (const auto& [points, link] : comparer.links())
+    if (link.contradicted()) result.unrelated.insert({points.first.file, points.second.file});
   return result;
 }
 

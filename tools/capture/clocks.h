@@ -11,6 +11,9 @@
 
 namespace kparse::capture {
 
+/// Packets from several processors reach a capture slightly out of order, so rotated files can overlap by this much.
+inline constexpr std::int64_t rotation_overlap_ns = 10'000'000;
+
 /// One interface of one file. A pcap file has interface 0 only.
 struct CapturePoint {
   std::uint32_t file = 0;
@@ -21,14 +24,15 @@ struct CapturePoint {
 /// A capture point that has packets in common with another.
 struct ClockOffset {
   CapturePoint point;
-  CapturePoint reference;      ///< whose clock counts; `point` itself for that one
+  CapturePoint series;         ///< the same for all files of a rotated capture: that of the one given first
+  CapturePoint reference;      ///< the series whose clock counts; `series` itself for that one
   std::int64_t offset_ns = 0;  ///< how far this clock is ahead of the reference. 0 below 1 ms or the network's delay
 };
 
 struct ClockComparison {
-  std::vector<ClockOffset> offsets;  ///< sorted by point
+  std::vector<ClockOffset> offsets;   ///< sorted by point
   std::set<std::uint32_t> unrelated;  ///< files that have another's sequence numbers with different content
-  bool partial = false;              ///< some file was not read to its end
+  bool partial = false;               ///< some file was not read to its end
 };
 
 struct ClockFile {

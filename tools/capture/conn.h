@@ -93,6 +93,7 @@ struct Direction {
   std::uint64_t told_from = none;  ///< where the newest data segment told of begins, keep-alives aside
   std::uint8_t print_at = 0;
   std::uint32_t isn = 0;
+  std::uint32_t timestamp = 0;  ///< the newest that its sender's packets carried; 0: none
   std::uint64_t origin = 0;  ///< position of offset 0
   std::uint64_t next = 0;    ///< position of the next byte to pass on; not based: the first that the peer acknowledged
   std::uint64_t high = 0;    ///< highest position seen
@@ -143,10 +144,13 @@ struct Copies {
     std::uint32_t view = 0;
     std::array<Endpoint, 2> ends{};
     std::uint64_t sent[2] = {0, 0}, acknowledged[2] = {0, 0};
+    bool syn[2] = {false, false};
+    bool cuts = false;  ///< by a snapshot length
   };
   std::vector<Alias> aliases;  ///< addresses other than those of the first packet
   std::vector<Point> points;
   std::array<Endpoint, 2> shown;  ///< see Conn::address
+  bool settled = false;           ///< `shown` is known to be nearest to the client
 };
 
 /// Fills `key` with the segment's addresses and ports. True: source and destination change places in it.
@@ -217,7 +221,7 @@ class Conn {
   int reset_from_ = 0;
   std::uint64_t reset_position_ = 0;
   std::uint32_t first_view_ = 0;
-  std::uint64_t syn_print_ = 0;
+  std::uint32_t syn_ip_id_ = 0, syn_timestamp_ = 0;
   std::unique_ptr<Copies> copies_;
   struct {
     std::uint32_t isn = 0, cell = 0;  // cell 0: not filed

@@ -6,6 +6,7 @@ find_package(Threads REQUIRED)
 add_library(kparse_tool_capture STATIC
   capture/byte_source.cpp
   capture/capture.cpp
+  capture/clock_links.cpp
   capture/clocks.cpp
   capture/decoder.cpp
   capture/decoder_ip.cpp

@@ -99,6 +99,7 @@ struct TcpOptions {
 struct TcpStats {
   std::uint64_t packets = 0;
   std::uint64_t duplicate_packets = 0;    ///< the same packet once more (seen on two interfaces or ports)
+  std::uint64_t late_copies = 0;          ///< of these: captured over 100 ms after the first copy
   std::uint64_t retransmitted_bytes = 0;  ///< came again, those of duplicate packets too
   std::uint64_t keepalives = 0;
   std::uint64_t conflicting_bytes = 0;  ///< of retransmissions that differ from the first copy, where that is known
@@ -140,6 +141,8 @@ class TcpTable final : Waits::Owner {
  private:
   static constexpr std::uint64_t far = 64u << 20;  // sequence numbers so far from all others are another connection's
 
+  static constexpr std::int64_t late_copy_ns = 100'000'000;
+
   struct Reference {
     std::uint64_t due;
     Conn* conn;
@@ -151,6 +154,7 @@ class TcpTable final : Waits::Owner {
   void process(Conn&, int d, const Segment&);
   void process_with_copies(Conn&, int d, const Segment&);
   void out_of_turn(Conn*, int d, const Segment&);
+  void follow(Conn*, int d, const Segment&);
   bool duplicate(Direction&, const Segment&);
   bool in_turn(const Conn&, const Direction& me, const Direction& peer, const Segment&) const;
   void pass_on(Conn&, int d, Direction& me, Direction& peer, const Segment&);
@@ -232,9 +236,12 @@ class TcpTable final : Waits::Owner {
     new_here,       ///< first seen at this point, though another may have shown a part of it
     copy,           ///< another point has shown it
   };
-  static bool has_timestamps(const Segment&) noexcept;
   /// The very packet that opened the connection, and of a real TCP stack, which never sends that twice.
   static bool is_same_syn(const Conn&, const Segment&) noexcept;
+  /// Bytes that were seen before, with a timestamp that is older than later packets': a retransmission has a new one.
+  bool is_late_copy(const Direction&, const Segment&);
+  /// A snapshot length has cut the segment, and another capture point may still show all of it.
+  static bool may_come_whole(const Conn&, const Segment&) noexcept;
   static Copies& copies_of(Conn&);
   static Novelty novelty(Conn&, int d, const Segment&);
 

@@ -17,6 +17,7 @@ namespace kparse::capture {
 namespace {
 
 constexpr std::size_t most_aliases = 7;
+constexpr std::uint64_t usual_window = 1u << 16;
 constexpr std::int64_t copy_within_ns = 10'000'000'000;
 
 enum class Recent : std::uint8_t { unknown, same_packet, other_content };
@@ -43,6 +44,11 @@ bool is_boundary(const Direction& d, std::uint32_t seq) noexcept {
   for (std::size_t i = 0; i < Direction::recent; ++i)
     if (d.whole_prints[i] != 0 && (seq == d.prints[i].seq || seq == d.prints[i].seq + d.prints[i].length)) return true;
   return false;
+}
+
+bool is_same_clock(const Direction& d, std::uint32_t timestamp) noexcept {
+  constexpr std::uint32_t ticks = 1u << 20;  // 17 minutes on most systems
+  return d.timestamp != 0 && timestamp - d.timestamp + ticks <= 2 * ticks;
 }
 
 /// Without a SYN, the higher port is the best guess.
@@ -72,13 +78,14 @@ bool TcpTable::is_translation(const Conn& c, int d, const Segment& s) const {
   const int client = client_direction(c);
   const bool other_capture = s.view != c.first_view_;
   if (other_capture && ((s.view | c.first_view_) & Packet::unrelated_view) != 0) return false;
-  const bool trusted = other_capture || has_timestamps(s);
+  const bool trusted = other_capture || timestamp_of(s);
   // This is how the next connection of the same client looks, and hardly ever what NAT does.
-  if (!trusted && ends[client].ip == c.ends_[client].ip && ends[1 - client] == c.ends_[1 - client]) return false;
+  const bool only_port = ends[client].ip == c.ends_[client].ip && ends[1 - client] == c.ends_[1 - client];
+  if (only_port && !trusted) return false;
   const Recent recent = compare_with_recent(me, s, now_.time_ns);
   if (s.has(Segment::syn) && !s.has(Segment::ack)) {
-    if (!trusted) return recent == Recent::same_packet && c.silent_;
-    return is_same_syn(c, s) || elapsed_ns(c.first_.time_ns, now_.time_ns) <= copy_within_ns;
+    const bool soon = elapsed_ns(c.first_.time_ns, now_.time_ns) <= copy_within_ns;
+    return trusted ? soon || is_same_syn(c, s) : soon && c.silent_ && s.ip_id == c.syn_ip_id_;
   }
   const bool other_half = me.packets == 0 && ends[client] == c.ends_[client];
   if (!me.known) return trusted || other_half;  // the reply to a SYN, whose number it acknowledges
@@ -86,8 +93,15 @@ bool TcpTable::is_translation(const Conn& c, int d, const Segment& s) const {
   if (me.distance(s.seq) > SequenceIndex::reach || peer.distance(s.acknowledged) > SequenceIndex::reach) return false;
   if (recent == Recent::same_packet) return true;
   if (recent == Recent::other_content && !other_capture) return false;  // snapshot lengths may differ between captures
-  if (trusted || other_half) return is_boundary(me, s.seq) || is_boundary(peer, s.acknowledged);
-  return is_newest(me, s.seq) && is_newest(peer, s.acknowledged);
+  if (!trusted && !other_half) return is_newest(me, s.seq) && is_newest(peer, s.acknowledged);
+  if (is_boundary(me, s.seq) || is_boundary(peer, s.acknowledged)) return true;
+  // Packets were in flight between the two points, or one of them lags. Numbers that are merely near need support.
+  if (only_port) return false;
+  if (const Bytes both = find_option(s.options, TcpOption::timestamps); both.size() == 8) {
+    return is_same_clock(me, load_be<std::uint32_t>(both.data())) ||
+           is_same_clock(peer, load_be<std::uint32_t>(both.data() + 4));
+  }
+  return other_capture && me.distance(s.seq) <= usual_window && peer.distance(s.acknowledged) <= usual_window;
 }
 
 Flow TcpTable::find_original(const Segment& s) const {
@@ -121,14 +135,16 @@ void TcpTable::add_alias(Conn& c, int d, const ConnKey& key, const Segment& s) {
 
   // A connection goes by the addresses that its client uses, because those are the ones that brokers advertise.
   const Direction& me = c.directions_[d];
-  const bool seen_before = s.has(Segment::syn) ? me.packets != 0
-                                               : compare_with_recent(me, s, now_.time_ns) == Recent::same_packet;
+  const bool seen_before =
+      s.has(Segment::syn) ? me.packets != 0 : compare_with_recent(me, s, now_.time_ns) == Recent::same_packet;
   if (s.view != c.first_view_) {
     if (s.view < c.first_view_) copies.shown = ends;  // the capture that was named first decides
   } else if (me.packets == 0) {
     copies.shown[d] = s.source;  // a redirected half: each side's own packets have its real address
-  } else if (seen_before != (d == client_direction(c))) {
-    copies.shown = ends;  // here the client's packets come first, and the server's last
+  } else if (seen_before && d == client_direction(c)) {
+    copies.settled = true;  // the client's packet was at the addresses that are shown first
+  } else if (!copies.settled && seen_before != (d == client_direction(c))) {
+    copies.shown = ends;  // here the client's packets come first, or the server's later
   }
   if (!c.closed_) handler_.on_translated(c);
 }

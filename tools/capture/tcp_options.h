@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
+#include "capture/segment.h"
 #include "kparse/bytes.h"
 
 namespace kparse::capture {
@@ -23,6 +25,12 @@ inline Bytes find_option(Bytes options, TcpOption kind) noexcept {
     options = options.subspan(options[1]);
   }
   return {};
+}
+
+/// The sender's clock (RFC 7323, 3.2). Real TCP stacks nearly all send it, and generated captures hardly ever do.
+inline std::optional<std::uint32_t> timestamp_of(const Segment& s) noexcept {
+  const Bytes value = find_option(s.options, TcpOption::timestamps);
+  return value.size() == 8 ? std::optional(load_be<std::uint32_t>(value.data())) : std::nullopt;
 }
 
 }  // namespace kparse::capture

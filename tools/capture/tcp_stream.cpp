@@ -39,7 +39,7 @@ void TcpTable::on_payload(Conn& c, int d, const Segment& s) {
     if (wire == 1 && at + 1 == me.next && s.wire_payload == 1) {
       ++stats_.keepalives;
     } else {
-      compare(c, d, s);
+      if (novelty_ == Novelty::retransmitted) compare(c, d, s);  // other capture points cut packets elsewhere
       retransmitted(c, d, at, at + wire);
     }
     return;

@@ -3,9 +3,11 @@
 #include <cstring>
 #include <tuple>
 
+#include "capture/elapsed.h"
 #include "capture/fingerprint.h"
 #include "capture/large_heap.h"
 #include "capture/tcp.h"
+#include "capture/tcp_options.h"
 
 namespace kparse::capture {
 
@@ -50,8 +52,14 @@ TcpTable::~TcpTable() = default;
     if (std::max(p.time_ns - then, then - p.time_ns) <= window) {
       ++stats_.duplicate_packets;
       stats_.retransmitted_bytes += s.wire_payload;
+      if (elapsed_ns(p.time_ns, then) > late_copy_ns && timestamp_of(s)) ++stats_.late_copies;
       return true;
     }
+  }
+  // Only in the layout that RFC 7323, appendix A, recommends and all common systems use: no search for it here.
+  if (s.options.size() >= 12 && load_be<std::uint32_t>(s.options.data()) == 0x0101080a) {
+    const auto timestamp = load_be<std::uint32_t>(s.options.data() + 4);
+    if (static_cast<std::int32_t>(timestamp - me.timestamp) > 0 || me.timestamp == 0) me.timestamp = timestamp;
   }
   const std::size_t at = me.print_at++ % Direction::recent;
   me.whole_prints[at] = all;
@@ -62,9 +70,9 @@ TcpTable::~TcpTable() = default;
 /// The next segment of a connection on which nothing is out of place: whole, and its ACK of what has come out.
 inline bool TcpTable::in_turn(const Conn& c, const Direction& me, const Direction& peer, const Segment& s) const {
   constexpr std::uint8_t telling = Segment::syn | Segment::fin | Segment::rst | Segment::ack;
-  return (s.flags & telling) == Segment::ack && !c.closed_ && !c.reset_ && !c.troubled_ && !c.silent_ && me.based && peer.based &&
-         peer.acked_known && me.fin == Direction::none && s.payload.size() == s.wire_payload &&
-         s.seq == static_cast<std::uint32_t>(me.next) &&
+  return (s.flags & telling) == Segment::ack && !c.closed_ && !c.reset_ && !c.troubled_ && !c.silent_ &&
+         me.based && peer.based && peer.acked_known && me.fin == Direction::none &&
+         s.payload.size() == s.wire_payload && s.seq == static_cast<std::uint32_t>(me.next) &&
          static_cast<std::uint32_t>(peer.next) - s.acknowledged <= far && options_.short_cut;
 }
 
@@ -128,7 +136,12 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
   }
   const std::uint64_t duplicates = stats_.duplicate_packets;
   novelty_ = novelty(c, d, s);
-  process(c, d, s);
+  Segment part = s;
+  if (may_come_whole(c, s)) {  // the rest is a hole, which that copy can fill
+    part.wire_payload = static_cast<std::uint32_t>(s.payload.size());
+    part.flags &= static_cast<std::uint8_t>(~Segment::fin);
+  }
+  process(c, d, part);
   if (novelty_ == Novelty::copy) stats_.duplicate_packets = duplicates + 1;
   novelty_ = Novelty::retransmitted;
 }
@@ -161,6 +174,15 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
     const Flow f = look_up(s);
     return process_with_copies(*f.conn, f.direction, s);
   }
+  const bool late = !s.has(Segment::syn) && is_late_copy(c->directions_[d], s);
+  const Novelty usual = std::exchange(novelty_, late ? Novelty::copy : novelty_);
+  if (late) ++stats_.duplicate_packets;
+  follow(c, d, s);
+  novelty_ = usual;
+}
+
+/// What the segment does to its connection, which it may replace by a new one.
+inline void TcpTable::follow(Conn* c, int d, const Segment& s) {
   bool strange = false;
   if (s.has(Segment::syn)) {
     Conn* now = on_syn(*c, d, s);
@@ -176,7 +198,7 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
     d = 0;
     strange = false;
   } else if (continues_closed(*c, d, s)) {
-    ++stats_.ignored_resets;
+    if (d == c->reset_from_) ++stats_.ignored_resets;
     c = &reopen(*c, d, s);
     d = 0;
   }

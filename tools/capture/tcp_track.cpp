@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "capture/elapsed.h"
-#include "capture/fingerprint.h"
 #include "capture/tcp.h"
+#include "capture/tcp_options.h"
 
 namespace kparse::capture {
 namespace {
@@ -80,7 +80,10 @@ Conn* TcpTable::on_syn(Conn& c, int d, const Segment& s) {
   const bool was_based = me.based;
   me.syn = true;
   me.isn = s.seq;
-  if (!answer) c.syn_print_ = packet_print(s, 0);
+  if (!answer) {
+    c.syn_ip_id_ = s.ip_id;
+    c.syn_timestamp_ = timestamp_of(s).value_or(0);
+  }
   if (!was_based) {
     const std::uint64_t at = me.known ? me.position(s.seq + 1) : Direction::first_position(s.seq + 1);
     me.saw(at);
@@ -152,8 +155,9 @@ void TcpTable::check_reset(Conn& c, int d, const Segment& s) {
 /// New bytes on a connection that was closed after a RST: it was idle for so long that nothing showed it to be alive.
 bool TcpTable::continues_closed(const Conn& c, int d, const Segment& s) const {
   const Direction& me = c.directions_[d];
+  const bool in_flight = d != c.reset_from_ && elapsed_ns(c.ending_.stamp.time_ns, now_.time_ns) < anew_ns;
   return c.closed_ && c.reset_ && s.wire_payload != 0 && !s.has(Segment::rst) && novelty_ != Novelty::copy &&
-         me.known && me.fin == Direction::none && me.position(s.seq) >= me.high && !stray(c, d, s);
+         !in_flight && me.known && me.fin == Direction::none && me.position(s.seq) >= me.high && !stray(c, d, s);
 }
 
 /// Do the segment's numbers show that it is not of this connection?

@@ -77,7 +77,9 @@ void TcpTable::give_up_overdue(Conn& c, const Moment& oldest, bool early) {
     const bool hole = me.based && position > me.next;
     const bool acknowledged = me.acked_known && me.acked > me.next;
     const bool receiver_seen = c.directions_[1 - d].last_arrival > first.when.arrival;
-    if (hole && (acknowledged ? has_marks(me) : receiver_seen || early)) {
+    if (hole && acknowledged) {
+      lose(c, d, std::min(position, me.acked));
+    } else if (hole && (receiver_seen || early)) {
       me.backlog->stalled = true;
       stalled_.push_back({static_cast<std::uint64_t>(now_.time_ns), &c, c.number_});
       me.backlog->stalled_ns = now_.time_ns;

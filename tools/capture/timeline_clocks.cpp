@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Puts the inputs of a Timeline on one clock.
 #include <algorithm>
-#include <limits>
 #include <iterator>
+#include <limits>
 #include <set>
 
 #include "capture/timeline.h"
@@ -15,8 +15,6 @@ namespace {
 // compared at first; files are read in full once something shows that there are several capture points.
 constexpr std::uint64_t first_look_each = 16u << 20, first_look_total = 256u << 20, first_look_least = 256u << 10;
 constexpr std::uint64_t everything = std::numeric_limits<std::uint64_t>::max();
-// Packets from several processors reach a capture slightly out of order, so rotated files can overlap by a little.
-constexpr std::int64_t least_overlap_ns = 10'000'000;
 
 std::uint32_t view_of(CapturePoint p) noexcept { return 1 + (p.file << 8 | std::min(p.interface, 255u)); }
 
@@ -45,7 +43,7 @@ void Timeline::align_clocks() {
   if (files.empty()) return;
   const std::uint64_t bytes = std::clamp(first_look_total / files.size(), first_look_least, first_look_each);
   ClockComparison found = compare_clocks(files, bytes, options_.stop);
-  const auto across_files = [](const ClockOffset& c) { return c.point.file != c.reference.file; };
+  const auto across_files = [](const ClockOffset& c) { return c.series.file != c.reference.file; };
   if (found.partial && std::ranges::any_of(found.offsets, across_files))
     found = compare_clocks(files, everything, options_.stop);
   clocks_partial_ = found.partial && files.size() > 1;
@@ -57,7 +55,7 @@ void Timeline::align_clocks() {
 bool Timeline::overlaps(const Input& unopened) const noexcept {
   return std::ranges::any_of(open_, [&](const Input* in) {
     return in->number != unopened.number &&
-           saturated_difference(in->head.stamp.time_ns, unopened.first_time) > least_overlap_ns;
+           saturated_difference(in->head.stamp.time_ns, unopened.first_time) > rotation_overlap_ns;
   });
 }
 
@@ -114,7 +112,7 @@ bool Timeline::adjust(Input& in) {
     const auto clock = std::ranges::find(own, point, &ClockOffset::point);
     // An interface that shares no packet with another goes by the first clock of its file.
     if (!own.empty() && (clock == own.end() ? own.begin() : clock)->offset_ns != in.offset_ns) continue;
-    in.head.view = clock != own.end() || !in.regular ? view_of(point) : 0;
+    in.head.view = clock != own.end() ? view_of(clock->series) : in.regular ? 0 : view_of(point);
     if (in.unrelated) in.head.view = view_of({in.number, 0}) | Packet::unrelated_view;
     const std::int64_t time = in.head.stamp.time_ns = saturated_difference(in.head.stamp.time_ns, in.offset_ns);
     FileInfo& info = files_[in.number];

@@ -74,8 +74,9 @@ Stamp end_of(const Summary& summary) noexcept {
 
 int fail_on_status(Context& context, const Summary& summary, bool fails) {
   if (fails) return status_findings;
-  if (!summary.analysed_nothing()) return status_done;
-  context.diagnostics.error("", "--fail-on: there is no Kafka traffic to check");
+  if (!summary.analysed_nothing() && summary.connections.with_requests > 0) return status_done;
+  context.diagnostics.error("", summary.analysed_nothing() ? "--fail-on: there is no Kafka traffic to check"
+                                                           : "--fail-on: there is no Kafka request to check");
   return status_input;
 }
 

@@ -14,6 +14,7 @@ namespace kparse::cli {
 namespace {
 
 constexpr std::size_t examples_shown = 3;
+constexpr std::uint64_t least_late_copies = 10;
 
 /// The first few rows in words, and how many more there are.
 std::string examples(const auto& rows, const auto& in_words) {
@@ -36,15 +37,17 @@ std::string translation_note(const Paths& paths) {
 }
 
 std::string proxy_note(const Paths& paths) {
+  const ProxyRoute& first = paths.proxies.begin()->first;
   const std::string routes = examples(paths.proxies, [](const auto& row) {
     return fmt::format("in at {}, out from {} to {}", row.first.front, row.first.source, row.first.server);
   });
   return fmt::format(
-      "both legs of a proxy were captured and carry the same messages ({}). Its own {} {} {}. The counts of "
+      "both legs of a proxy were captured and carry the same messages ({}). At least {} of its own {} {}. The counts "
+      "of "
       "connections, requests, responses, records, bytes and errors include both legs, as do latencies and findings; "
-      "select one leg with --host, --port or --filter",
+      "--host {} selects one leg",
       routes, plural(paths.repeated.connections, "connection"), paths.repeated.connections == 1 ? "repeats" : "repeat",
-      plural(paths.repeated.requests, "request"));
+      plural(paths.repeated.requests, "request"), first.front == first.server ? first.source : first.front);
 }
 
 std::string clock_note(const Summary& s, const std::vector<capture::ClockOffset>& offsets) {
@@ -67,13 +70,18 @@ std::vector<CaptureNote> list_capture_notes(const Summary& summary) {
   std::vector<CaptureNote> notes;
   const Paths& paths = summary.streams.paths;
   if (paths.translated_connections > 0) notes.push_back({translation_note(paths), false});
-  if (paths.repeated.connections > 0) notes.push_back({proxy_note(paths), true});
+  if (!paths.proxies.empty()) notes.push_back({proxy_note(paths), true});
 
   std::vector<capture::ClockOffset> offsets = summary.clocks;
-  std::erase_if(offsets, [](const capture::ClockOffset& c) { return c.offset_ns == 0; });
+  std::erase_if(offsets, [](const capture::ClockOffset& c) { return c.offset_ns == 0 || c.point != c.series; });
   if (!offsets.empty()) notes.push_back({clock_note(summary, offsets), true});
-  if (summary.clocks_unknown && summary.tcp.duplicate_packets > 0)
-    notes.push_back({"a pipe cannot be read ahead, so its clock was not compared with those of the other captures", true});
+  if (const std::uint64_t n = summary.tcp.late_copies; summary.clocks.empty() && n >= least_late_copies) {
+    notes.push_back({plural(n, "packet") +
+                         " repeat earlier ones long after them, as when captures of both ends with different clocks "
+                         "are merged or piped. Such clocks are not corrected, and a connection may be counted twice: "
+                         "name the captures as separate files, or merge them with mergecap -I none",
+                     true});
+  }
 
   if (const std::uint64_t n = summary.streams.steps_back; n > 0)
     notes.push_back({fmt::format("{} out of time order by more than a second: the capture's clock went back, or the "

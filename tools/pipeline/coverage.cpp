@@ -92,6 +92,7 @@ void ConnectionCoverage::close(const ConversationInfo& connection, const capture
   counts.count_directions(tcp, connection.client_direction);
   if (!kafka_) return;
   ++counts.kafka;
+  if (requests_) ++counts.with_requests;
   counts.lost_bytes += lost_bytes_;
   counts.cut_bytes += cut_bytes_;
   counts.unplaced_bytes += unplaced_bytes;

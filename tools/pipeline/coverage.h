@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "capture/conn.h"
@@ -51,11 +52,12 @@ class ConnectionCoverage {
   template <class RequestOrResponse>
   void message(const ConversationInfo& connection, const RequestOrResponse& message) {
     kafka_ = true;
+    if constexpr (std::is_same_v<RequestOrResponse, Request>) requests_ = true;
     if (--totals_.skip_ < 0) [[unlikely]]
       totals_.inspect(connection, message);
   }
-  /// A SASL token, or a request too malformed to have a header.
-  void other_message() noexcept { kafka_ = true; }
+  void sasl_token() noexcept { kafka_ = true; }
+  void malformed_request() noexcept { kafka_ = requests_ = true; }
   void gap(const Gap& gap) noexcept;
   void other_protocol(const ConversationInfo& connection, std::string_view name);
   /// After the connection's last event.
@@ -63,7 +65,7 @@ class ConnectionCoverage {
 
  private:
   Coverage& totals_;
-  bool kafka_ = false;
+  bool kafka_ = false, requests_ = false;
   std::uint64_t lost_bytes_ = 0, cut_bytes_ = 0;
 };
 

@@ -149,7 +149,7 @@ void Dialog::on_response(const Response& r) {
   emit(r);
 }
 void Dialog::on_sasl(const SaslToken& s) {
-  coverage_.other_message();
+  coverage_.sasl_token();
   emit(s);
 }
 void Dialog::on_gap(const Gap& g) {
@@ -157,7 +157,7 @@ void Dialog::on_gap(const Gap& g) {
   emit(g);
 }
 void Dialog::on_not_a_frame(const NotAFrame& n) {
-  if (n.malformed_request()) coverage_.other_message();
+  if (n.malformed_request()) coverage_.malformed_request();
   emit(n);
 }
 void Dialog::on_unanswered(std::uint64_t serial) { emit(Unanswered{serial}); }

@@ -18,7 +18,8 @@ namespace kparse::cli {
 struct DialogShared {
   static constexpr std::size_t most_listeners = 4096;
 
-  DialogShared(Coverage& totals, StreamFacts& into) : coverage(totals), facts(into), paths(into.paths) {}
+  DialogShared(Coverage& totals, StreamFacts& into)
+      : coverage(totals), facts(into), paths(into.paths, totals.selection().criteria()) {}
 
   capture::Waits* waits = nullptr;
   capture::Waits::Owner* owner = nullptr;  ///< of the waits of dialogs, whose subject is the Dialog

@@ -15,7 +15,9 @@ void leave_to_exit(std::unique_ptr<Dialog> d) {
 }
 
 /// The default listener, and the ports that Kafka's own examples and container set-ups use beside it.
-bool is_usual_port(std::uint16_t port) noexcept { return (port >= 9092 && port <= 9094) || (port < 32768 && port % 10000 == 9092); }
+bool is_usual_port(std::uint16_t port) noexcept {
+  return (port >= 9092 && port <= 9094) || (port < 32768 && port % 10000 == 9092);
+}
 
 /// TCP streams to dialogs.
 class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
@@ -60,11 +62,10 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
       slot = free_slots_.back();
       free_slots_.pop_back();
     }
-    auto* d = new Dialog(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_, cluster_, programs_,
-                         observer_, interpreter_options_, shared_);
+    auto* d = new Dialog(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_, cluster_,
+                         programs_, observer_, interpreter_options_, shared_);
     c.user = reinterpret_cast<std::uintptr_t>(d);
-    if (c.sender(0).port != c.sender(1).port)
-      d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
+    if (c.sender(0).port != c.sender(1).port) d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
   }
   void on_syn(capture::Conn& c, int direction, const Stamp&) override {
     Dialog* const d = dialog(c);
@@ -125,8 +126,8 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
   void mark_kafka_port(const capture::Conn& c, Dialog& d) const {
     const int client = c.syn_from();
     for (const capture::Endpoint* server : {&c.address(1 - client), c.translated_address(1 - client)}) {
-      if (server != nullptr && (is_usual_port(server->port) || ports_.has(server->port) ||
-                                shared_.listeners.contains(server->text())))
+      if (server != nullptr &&
+          (is_usual_port(server->port) || ports_.has(server->port) || shared_.listeners.contains(server->text())))
         d.set_kafka_port(client);
     }
   }
@@ -143,7 +144,7 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
   InterpreterOptions interpreter_options_;
   ConnectionOptions connection_options_;
   InterpreterPrograms programs_;
-  std::uint32_t slots_ = 0;                 ///< of connections that were open together
+  std::uint32_t slots_ = 0;  ///< of connections that were open together
   std::vector<std::uint32_t> free_slots_;
 };
 

@@ -14,8 +14,8 @@
 
 namespace kparse::cli {
 
-/// A stream handler that emits the events of all connections to `observer`, in capture order. The arguments must outlive it. `last`: see
-/// CommonOptions::last_reading.
+/// A stream handler that emits the events of all connections to `observer`, in capture order. The arguments must
+/// outlive it. `last`: see CommonOptions::last_reading.
 [[nodiscard]] std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions&, TlsShared&, Cluster&,
                                                                    Coverage&, Observer& observer, StreamFacts&,
                                                                    bool last);

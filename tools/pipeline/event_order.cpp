@@ -21,7 +21,11 @@ struct EventOrder::Placer {
     return r.frame.whole() ? waits.position(r.frame.completed) : behind_others;
   }
   std::uint64_t operator()(const SaslToken& t) const { return frame(t.frame, 0); }
-  std::uint64_t operator()(const Gap& g) const { return on_side(g.from, waits.position(g.at)); }
+  std::uint64_t operator()(const Gap& g) const {
+    const auto side = static_cast<int>(g.from);
+    order.gap_[side] = {g.offset, order.side_[side]};
+    return on_side(g.from, waits.position(g.at));
+  }
   std::uint64_t operator()(const NotAFrame& n) const { return on_side(n.from, waits.position(n.at)); }
   // Its stamp is the packet that confirmed the search, which may come after the frame that was found.
   std::uint64_t operator()(const Resync& r) const { return on_side(r.from, 0); }
@@ -36,7 +40,11 @@ struct EventOrder::Placer {
 
   [[nodiscard]] std::uint64_t frame(const Frame& f, std::uint64_t least) const {
     if (order.ending_ && !f.whole()) least = std::max(least, order.last_);
-    return on_side(f.from, std::max(least, waits.position(f.completed)));
+    least = std::max(least, waits.position(f.completed));
+    auto& gap = order.gap_[static_cast<int>(f.from)];
+    if (!f.whole() || f.offset >= gap.offset) return on_side(f.from, least);
+    (void)on_side(f.from, least);
+    return gap.position_before = std::max(gap.position_before, least);
   }
   [[nodiscard]] std::uint64_t on_side(Side side, std::uint64_t position) const {
     std::uint64_t& last = order.side_[static_cast<int>(side)];

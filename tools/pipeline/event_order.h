@@ -23,7 +23,11 @@ class EventOrder {
 
   std::uint64_t side_[2] = {0, 0};   // of each side's last event
   std::uint64_t moved_request_ = 0;  // of the last request that was put behind its own packet
-  std::uint64_t last_ = 0;           // the highest of all, TCP segments included
+  /// Of each side's last gap. A search that it ends may still find whole frames in front of it.
+  struct {
+    std::uint64_t offset = 0, position_before = 0;
+  } gap_[2];
+  std::uint64_t last_ = 0;  // the highest of all, TCP segments included
   bool ending_ = false;
 };
 

@@ -37,14 +37,17 @@ Value* row_of(std::map<Key, Value>& table, const Key& key, Paths& paths) {
 
 }  // namespace
 
-void PathFinder::early_request(Leg& leg, const ConversationInfo& c, const Request& r) {
+void PathFinder::early_request(Leg& leg, ConversationInfo& c, const Request& r) {
   if (!r.answer_expected || !r.header_whole) return;
   const auto print = static_cast<std::uint32_t>(capture::content_print(r.frame.data)) | 1;
   leg.prints_[r.serial] = print;
   Pending& first = pending(print);
   const std::int64_t now_ns = r.frame.completed.time_ns;
-  if (first.print != print || capture::elapsed_ns(first.time_ns, now_ns) > forwarded_within_ns)
+  if (first.print != print || capture::elapsed_ns(first.time_ns, now_ns) > forwarded_within_ns) {
     first = {&c, now_ns, print};
+  } else if (addresses_fit(*first.connection, c)) {
+    c.proxy_leg = true;
+  }
 }
 
 void PathFinder::early_response(Leg& leg, const ConversationInfo& c, const Response& r) {
@@ -57,20 +60,19 @@ void PathFinder::early_response(Leg& leg, const ConversationInfo& c, const Respo
     first = {};
     return;
   }
-  if (first.time_ns > r.request_completed.time_ns) return;
+  if (first.time_ns > r.request_completed.time_ns || !criteria_.connection(*first.connection)) return;
   ++leg.repeats_;
   if (leg.match_) return;
   const ConversationInfo& outer = *first.connection;
   const std::string_view front = on_loopback(outer.translated_server) ? outer.translated_server : outer.server;
-  leg.match_ = std::make_unique<Leg::Match>(
-      Leg::Match{{std::string(front), std::string(without_port(c.client)), std::string(c.server)},
-                 addresses_fit(outer, c)});
+  leg.match_ = std::make_unique<Leg::Match>(Leg::Match{
+      {std::string(front), std::string(without_port(c.client)), std::string(c.server)}, addresses_fit(outer, c)});
 }
 
 void PathFinder::close(const Leg& leg, const ConversationInfo& c) {
   for (const std::uint32_t print : leg.prints_)
     if (print != 0 && pending(print).connection == &c) pending(print) = {};
-  if (leg.requests_ == 0) return;
+  if (leg.requests_ == 0 || !criteria_.connection(c)) return;
   count_translations(c);
   // Instances of one program send equal requests when they start together, and a few of those overlap by chance.
   if (!leg.match_ || 2 * leg.repeats_ <= leg.answered_) return;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kparse/events.h"
+#include "pipeline/matching.h"
 #include "pipeline/paths.h"
 
 namespace kparse::cli {
@@ -32,10 +33,11 @@ class PathFinder {
     std::unique_ptr<Match> match_;
   };
 
-  explicit PathFinder(Paths& paths) : paths_(paths) {}
+  /// Only connections that meet `criteria` count. Both must outlive this object.
+  PathFinder(Paths& paths, const Criteria& criteria) : paths_(paths), criteria_(criteria) {}
 
-  /// The ConversationInfo must live until close().
-  void request(Leg& leg, const ConversationInfo& c, const Request& r) {
+  /// Sets ConversationInfo::proxy_leg. The ConversationInfo must live until close().
+  void request(Leg& leg, ConversationInfo& c, const Request& r) {
     leg.requests_ = r.serial + 1;
     if (r.serial < compared) [[unlikely]]
       early_request(leg, c, r);
@@ -53,12 +55,13 @@ class PathFinder {
     std::int64_t time_ns = 0;
     std::uint32_t print = 0;
   };
-  void early_request(Leg&, const ConversationInfo&, const Request&);
+  void early_request(Leg&, ConversationInfo&, const Request&);
   void early_response(Leg&, const ConversationInfo&, const Response&);
   void count_translations(const ConversationInfo&);
   Pending& pending(std::uint32_t print) noexcept { return pending_[(print >> 1) % pending_.size()]; }
 
   Paths& paths_;
+  const Criteria& criteria_;
   std::vector<Pending> pending_ = std::vector<Pending>(1024);
 };
 

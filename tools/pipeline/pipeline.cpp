@@ -68,6 +68,7 @@ Summary run_pipeline(const CommonOptions& options, const std::vector<std::string
     s.unmatched = coverage.selection().unmatched(coverage.kafka_read(), filter && !filter->passed_any());
   s.not_seen = list_not_seen(s, options);
   s.notes = list_capture_notes(s);
+  for (std::string& sentence : coverage.selection().unmatched_names()) s.notes.push_back({std::move(sentence), true});
   // A closed pipe ends the command quietly.
   if (options.warns_of_not_seen && (!out || out->wanted())) warn_of_not_seen(s, true, diagnostics);
   return s;

@@ -95,7 +95,6 @@ Summary read_captures(const CommonOptions& options, const std::vector<std::strin
   s.inputs = reader.timeline().files();
   s.tcp = reader.tcp_stats();
   s.clocks = reader.timeline().clocks();
-  s.clocks_unknown = reader.timeline().has_pipe() && captures.size() > 1;
   s.not_tcp = reader.stats().other;
   s.undecodable = reader.stats().undecodable;
   s.unread = reader.unread();

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::size_t values_kept = 1000;
 constexpr std::size_t values_shown = 10;
+constexpr std::size_t topic_id_length = 22;
 constexpr std::size_t longest_value = 249;  // the longest name of a topic
 
 std::vector<std::string> as_texts(const std::vector<std::uint64_t>& numbers) {
@@ -42,8 +43,9 @@ std::string first_few(const std::vector<std::string_view>& values, bool more) {
 }  // namespace
 
 void SelectionCheck::Option::note(std::string_view value, bool matches) {
-  if (!open) return;
-  open = !matches;
+  if (!collecting()) return;
+  open = open && !matches;
+  if (const auto given_name = absent.find(value); given_name != absent.end()) absent.erase(given_name);
   value = value.substr(0, longest_value);
   if (seen.contains(value)) return;
   if (seen.size() < values_kept) {
@@ -86,6 +88,9 @@ SelectionCheck::SelectionCheck(const CommonOptions& options, const Cluster& clus
       group_{"--group", "Groups", options.filter.groups},
       time_open_(options.from_ns || options.to_ns) {
   if (topic_.open || group_.open) names_.emplace();
+  for (Option* option : {&client_, &topic_, &group_})
+    if (option->given.size() > 1) option->absent.insert(option->given.begin(), option->given.end());
+  std::erase_if(topic_.absent, [](const std::string& name) { return name.size() == topic_id_length; });
 }
 
 bool SelectionCheck::admits(const capture::Conn& connection) {
@@ -103,7 +108,7 @@ bool SelectionCheck::admits(const capture::Conn& connection) {
 }
 
 bool SelectionCheck::wants_messages() const noexcept {
-  return api_.open || client_.open || topic_.open || group_.open || time_open_;
+  return api_.open || client_.collecting() || topic_.collecting() || group_.collecting() || time_open_;
 }
 
 void SelectionCheck::request(const Request& request) {
@@ -140,7 +145,7 @@ void SelectionCheck::note_time(const Stamp& at) {
 }
 
 void SelectionCheck::note_names(const Message* message, int version, Bytes body) {
-  if (message == nullptr || !names_ || !(topic_.open || group_.open)) return;
+  if (message == nullptr || !names_ || !(topic_.collecting() || group_.collecting())) return;
   names_->each(
       *message, version, body, [this](const TopicRef& topic) { note_topic(topic); },
       [this](std::string_view group) {
@@ -149,7 +154,7 @@ void SelectionCheck::note_names(const Message* message, int version, Bytes body)
 }
 
 void SelectionCheck::note_topic(const TopicRef& topic) {
-  if (!topic_.open) return;
+  if (!topic_.collecting()) return;
   const std::string_view name = topic.id != nullptr ? cluster_.topic_name(topic.id) : topic.name;
   if (const bool matches = criteria_.topic(topic); matches || !name.empty()) return topic_.note(name, matches);
   if (topic.id == nullptr || topic_ids_.size() == values_kept) return;
@@ -200,6 +205,17 @@ std::vector<std::string> SelectionCheck::unmatched(bool kafka_read, bool none_pa
     sentences.push_back(
         fmt::format("No requests match{}{}. Each option occurs in the capture, but no Kafka request meets all of them",
                     all, time_as_typed()));
+  }
+  return sentences;
+}
+
+std::vector<std::string> SelectionCheck::unmatched_names() const {
+  std::vector<std::string> sentences;
+  for (const Option* option : {&client_, &topic_, &group_}) {
+    if (option->open) continue;
+    for (const std::string& name : option->absent)
+      sentences.push_back(
+          fmt::format("No requests match {} {}. {}", option->name, printable(name), option->values_seen()));
   }
   return sentences;
 }

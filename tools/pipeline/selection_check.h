@@ -35,6 +35,8 @@ class SelectionCheck {
   /// A sentence for each option that matched nothing. Without `kafka_read`, only --port, --host and --conversation can
   /// be at fault. `none_passed`: no message passed the options together, which is said if none fails alone.
   [[nodiscard]] std::vector<std::string> unmatched(bool kafka_read, bool none_passed);
+  /// After unmatched(): a sentence for each name that matched nothing, beside others of its option that did.
+  [[nodiscard]] std::vector<std::string> unmatched_names() const;
 
  private:
   /// An option with a list of values.
@@ -44,8 +46,10 @@ class SelectionCheck {
     std::vector<std::string> given;
     bool open = !given.empty();  ///< given, and nothing has matched it yet
     std::set<std::string, std::less<>> seen{};
-    bool more = false;  ///< than `seen` has room for
+    bool more = false;                            ///< than `seen` has room for
+    std::set<std::string, std::less<>> absent{};  ///< of several names that were given, those not seen yet
 
+    [[nodiscard]] bool collecting() const noexcept { return open || !absent.empty(); }
     void note(std::string_view value, bool matches);
     [[nodiscard]] std::string as_typed() const;
     [[nodiscard]] std::string values_seen() const;

@@ -21,6 +21,7 @@ namespace kparse::cli {
 struct ConnectionCounts {
   std::uint64_t all = 0;
   std::uint64_t kafka = 0;                               ///< with at least one Kafka message
+  std::uint64_t with_requests = 0;                       ///< of these; responses cannot be decoded without them
   std::map<std::string, std::uint64_t> other_protocols;  ///< "TLS", "HTTP", ...
   std::map<TlsSealed, std::uint64_t> encrypted;          ///< not decrypted, or only in part, by reason
   std::uint64_t client_only = 0, server_only = 0;        ///< Kafka or TLS, with no packet from the other side
@@ -50,7 +51,7 @@ struct CaptureNote {
 };
 
 /// Messages that wait for another connection's earlier ones may take this much memory. Past it, waits are ended.
-inline constexpr std::size_t most_queued_bytes = 16u << 20;
+inline constexpr std::size_t most_queued_bytes = 8u << 20;
 
 /// What turned up while messages were put into order.
 struct StreamFacts {
@@ -64,7 +65,6 @@ struct Summary {
   capture::TcpStats tcp;
   StreamFacts streams;
   std::vector<capture::ClockOffset> clocks;
-  bool clocks_unknown = false;  ///< a pipe was read beside other inputs, so its clock could not be compared
   std::uint64_t packets = 0;  ///< of all inputs, before any filter
   std::uint64_t not_tcp = 0;
   std::uint64_t undecodable = 0;  ///< a header is cut off or contradicts itself, or the link type is unknown

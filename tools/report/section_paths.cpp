@@ -35,7 +35,7 @@ void json_proxies(JsonWriter& json, const Report& r) {
 void json_clocks(JsonWriter& json, const Report& r) {
   json.begin_array();
   for (const capture::ClockOffset& clock : r.summary.clocks) {
-    if (clock.point == clock.reference) continue;
+    if (clock.series == clock.reference) continue;
     json.begin_object();
     text(json, "capture", r.summary.inputs[clock.point.file].name);
     count(json, "interface", clock.point.interface);

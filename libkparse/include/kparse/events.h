@@ -34,6 +34,7 @@ struct ConversationInfo {
   /// Where NAT shows the connection under two addresses: the other one of each side, "" none. `client` and `server` are
   /// then those that the client uses, and may change until the first request or response.
   std::string_view translated_client = {}, translated_server = {};
+  bool proxy_leg = false;  ///< a proxy's own connection, which repeats the requests of another in the capture
 };
 
 /// A non-zero error code field of a response.

@@ -81,7 +81,8 @@ const Stamp* Dialogue::oldest_held() const noexcept {
   const Stamp* oldest = held_.empty() ? nullptr : &held_.front().completed;
   for (const Stamp* since : {client_.held_since(), server_.held_since()}) {
     if (since == nullptr) continue;
-    if (oldest == nullptr || (since->file == oldest->file ? since->packet < oldest->packet : since->time_ns < oldest->time_ns))
+    if (oldest == nullptr ||
+        (since->file == oldest->file ? since->packet < oldest->packet : since->time_ns < oldest->time_ns))
       oldest = since;
   }
   return oldest;

@@ -71,12 +71,12 @@ struct KeyHash {
 /// Address without its port, and client id. Several clients may share both.
 [[nodiscard]] inline std::string client_key(const Conn& c) {
   std::string key(c.client_host());
-  key += '\0';
+  key += c.info->proxy_leg ? '\1' : '\0';  // a sidecar has its client's host and id
   return key += c.client_id;
 }
 
 [[nodiscard]] inline std::uint64_t client_hash(const Conn& c) noexcept {
-  return mixed(text_hash(c.client_host()), text_hash(c.client_id));
+  return mixed(text_hash(c.client_host()) + c.info->proxy_leg, text_hash(c.client_id));
 }
 
 /// Keys of several texts.

@@ -34,7 +34,8 @@ bool sequence_precedes(std::int32_t a, std::int32_t b) noexcept {
 
 std::uint64_t Producers::client_of(const ConversationInfo& c, const Request& r) noexcept {
   const std::string_view address = c.proxied.empty() ? c.client : c.proxied;
-  return combine_hashes(hash_of_text(address.substr(0, address.rfind(':'))), hash_of_text(kept_name(r.client_id)));
+  const std::uint64_t host = hash_of_text(address.substr(0, address.rfind(':'))) + c.proxy_leg;  // a sidecar shares it
+  return combine_hashes(host, hash_of_text(kept_name(r.client_id)));
 }
 
 std::size_t Producers::KeyHash::operator()(const Key& k) const noexcept {

@@ -28,6 +28,7 @@ class JoinGhost final : public Rule {
     if (asked.group_kind != GroupKind::classic || asked.kind != GroupCall::Kind::join) return;
     const Stamp& now = frames().response->frame.first;
     if (a.error == member_id_required && asked.member.empty() && !a.member.empty()) {
+      if (find(asked.group, a.member)) return;  // a proxy's other leg
       std::size_t* const place = by_id_.get(joined({asked.group, a.member}), room_);
       if (!place) return;
       *place = handed_.size();
