@@ -17,9 +17,8 @@ struct EndsWaits final : capture::Waits::Owner {
 };
 
 void release_events(cli::DialogShared& shared) {
-  do {
-    while (const auto item = shared.queue.pop(shared.waits->horizon())) item->dialog->deliver_queued(item->event);
-  } while (shared.waits->end_oldest(false));
+  while (shared.deliver_next(shared.waits->horizon()) || shared.waits->end_oldest(false)) {
+  }
   shared.waits->finish_packet();
 }
 

@@ -286,6 +286,17 @@ def behind_one_hole(n):
     return c
 
 
+def tiny_requests_in_midstream(n):
+    """Connections without a SYN, whose first segments are held together and then become very many messages."""
+    c = Capture()
+    open_ones = [Connection(c, number) for number in range(8)]
+    for first in range(0, n // len(open_ones), 4000):
+        requests = b"".join(request(18, 0, first + i) for i in range(4000))
+        for t in open_ones:
+            t.say(0, requests)
+    return c
+
+
 def bomb(n):
     """Blocks of zstd, four bytes for 128 KiB."""
     return produced({b"t": [batch(bytes.fromhex("28b52ffd0058" + "02001000" * n), codec=4)]})
@@ -318,6 +329,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (growing_records, 66_000_000, 112, 66_000_000, None),
          (behind_holes, 80_000_000, 64, 80_000_000, "bytes behind holes"),
          (behind_one_hole, 20_000_000, 64, 20_000_000, "bytes behind the holes of one direction"),
+         (tiny_requests_in_midstream, 640_000, 176, 2_000_000, None),
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))

@@ -7,10 +7,12 @@ usage: copies.py KPARSE [FOLDER OF REAL CAPTURES]
 
 import ipaddress
 import tempfile
+from dataclasses import replace
 from pathlib import Path
 
-from results import Checks, without_places
+from results import OWN, Checks, without_places
 from rewrite import (
+    Capture,
     dnat,
     other_end,
     redirected,
@@ -159,11 +161,24 @@ def check_scripts(checks, work):
     checks.equal("two crafted captures", [seen["requests"], seen["matched"], seen["duplicatePackets"]], [2, 2, 0])
 
 
+def check_large_files(checks, capture, work):
+    """The other end begins after the first 16 MiB, which is all that is compared at first."""
+    first, span = capture.packets[0].time_ns, capture.packets[-1].time_ns - capture.packets[0].time_ns
+    packet = capture.packets[0]
+    filler = [replace(packet, time_ns=first - SECOND + n, data=bytes(60000), wire=60000) for n in range(300)]
+    busy = [replace(packet, time_ns=first + n * span // 2000, data=bytes(60), wire=60) for n in range(2000)]
+    large = capture.having(sorted(filler + busy + capture.packets, key=lambda p: p.time_ns)).write(work / "large.pcap")
+    report = checks.json("report", large, other_end(capture, span // 3, server=dnat).write(work / "broker.pcap"))
+    checks.equal("large files: offset", [c["offsetNs"] for c in report["clocks"]], [span // 3])
+    checks.equal("large files", counts(report), counts(checks.json("report", large)))
+
+
 def main():
     checks = Checks()
     with tempfile.TemporaryDirectory() as folder:
         work = Path(folder)
         check_scripts(checks, work)
+        check_large_files(checks, Capture.read(OWN[0]), work)
         for name, capture in checks.captures():
             want = checks.results(capture.write(work / "plain.pcap"))
             check_nat(checks, name, capture, want, work)

@@ -16,6 +16,8 @@ constexpr std::int64_t least_offset_ns = 1'000'000;
 constexpr std::size_t most_differences = 4096;
 // A router may hold a packet for this long, so that its copy lands in the next file of the same capture.
 constexpr std::int64_t longest_queue_ns = 20'000'000;
+// Packets from several processors reach a capture slightly out of order, so rotated files can overlap by this much.
+constexpr std::int64_t rotation_overlap_ns = 10'000'000;
 constexpr std::size_t successors_tried = 8;
 
 std::int64_t median(std::vector<std::int64_t> values) {

@@ -11,9 +11,6 @@
 
 namespace kparse::capture {
 
-/// Packets from several processors reach a capture slightly out of order, so rotated files can overlap by this much.
-inline constexpr std::int64_t rotation_overlap_ns = 10'000'000;
-
 /// One interface of one file. A pcap file has interface 0 only.
 struct CapturePoint {
   std::uint32_t file = 0;

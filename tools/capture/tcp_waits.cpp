@@ -48,7 +48,8 @@ void TcpTable::end_wait(void* subject, bool early) {
   if (oldest.arrival != 0 && oldest.stamp == c.wait_.since()) {
     const std::uint64_t lost_before = stats_.lost_bytes;
     give_up_overdue(c, oldest, early);
-    if (early && stats_.lost_bytes != lost_before) ++stats_.order_limit;
+    const bool too_soon = early && elapsed_ns(oldest.stamp.time_ns, now_.time_ns) < options_.wait_ns;
+    if (too_soon && stats_.lost_bytes != lost_before) ++stats_.order_limit;
     oldest = c.closed_ ? Moment{} : oldest_waiting(c);
   }
   oldest.arrival == 0 ? waits_.release(c.wait_) : waits_.hold(c.wait_, *this, &c, oldest.stamp);

@@ -134,7 +134,9 @@ const Packet* Timeline::earliest() {
   }
   while (unopened_ < inputs_.size() &&
          (open_.empty() || inputs_[unopened_]->first_time <= open_.front()->head.stamp.time_ns)) {
-    if (clocks_partial_ && overlaps(*inputs_[unopened_])) {
+    if (clocks_partial_ && !open_.empty()) {
+      // Rotated files may meet at one instant. The open one goes first then, so the next can wait.
+      if (inputs_[unopened_]->first_time == open_.front()->head.stamp.time_ns) break;
       align_clocks_late();
       continue;
     }

@@ -90,7 +90,6 @@ class Timeline {
   void align_clocks();
   /// For files that turn out to overlap in time after align_clocks() has read too little of them to see that.
   void align_clocks_late();
-  [[nodiscard]] bool overlaps(const Input& unopened) const noexcept;
   void store_info(const Input&);
   void apply_clocks(std::vector<ClockOffset>);
   [[nodiscard]] std::vector<ClockFile> clock_files() const;

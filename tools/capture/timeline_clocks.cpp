@@ -52,13 +52,6 @@ void Timeline::align_clocks() {
     if (found.unrelated.contains(in->number) && !in->adjusted) in->adjusted = in->unrelated = true;
 }
 
-bool Timeline::overlaps(const Input& unopened) const noexcept {
-  return std::ranges::any_of(open_, [&](const Input* in) {
-    return in->number != unopened.number &&
-           saturated_difference(in->head.stamp.time_ns, unopened.first_time) > rotation_overlap_ns;
-  });
-}
-
 void Timeline::align_clocks_late() {
   clocks_partial_ = false;
   std::set<std::uint32_t> begun;

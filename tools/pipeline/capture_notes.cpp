@@ -88,6 +88,11 @@ std::vector<CaptureNote> list_capture_notes(const Summary& summary) {
                                  "message could be recognised only later",
                                  plural(n, "message")),
                      true});
+  if (const std::uint64_t n = summary.streams.unordered; n > 0) {
+    notes.push_back({fmt::format("{} may be out of order: more than {} waited for earlier ones", plural(n, "event"),
+                                 human_bytes(most_queued_bytes_ever)),
+                     true});
+  }
   if (const std::uint64_t n = summary.tcp.ignored_resets; n > 0)
     notes.push_back({plural(n, "TCP reset") + " that the endpoints ignored", false});
   return notes;

@@ -73,7 +73,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   template <class E>
   [[gnu::noinline]] void enqueue(const E& event) {
     const Event any = event;
-    shared_.queue.push(order_.place(any, *shared_.waits), *this, any);
+    shared_.enqueue(order_.place(any, *shared_.waits), *this, any);
   }
   void deliver(const Request&);
   void deliver(const Response&);

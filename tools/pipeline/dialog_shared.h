@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include <absl/container/flat_hash_set.h>
@@ -21,6 +22,12 @@ struct DialogShared {
   DialogShared(Coverage& totals, StreamFacts& into)
       : coverage(totals), facts(into), paths(into.paths, totals.selection().criteria()) {}
 
+  /// Queues an event at this position.
+  void enqueue(std::uint64_t position, Dialog&, const Event&);
+  /// Delivers the first queued event from before `horizon`. False: there is none.
+  bool deliver_next(std::uint64_t horizon);
+
+  std::function<void(Dialog*, const Closed&)> on_closed;  ///< after a queued Closed event was delivered
   capture::Waits* waits = nullptr;
   capture::Waits::Owner* owner = nullptr;  ///< of the waits of dialogs, whose subject is the Dialog
   std::int64_t last_message_ns = 0;

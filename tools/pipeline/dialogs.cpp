@@ -43,11 +43,10 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
   void on_start(capture::Waits& waits) override {
     shared_.waits = &waits;
     shared_.owner = this;
+    shared_.on_closed = [this](Dialog* d, const Closed& closed) { dispose(d, closed); };
   }
   bool on_horizon(std::uint64_t position) override {
-    while (const auto item = shared_.queue.pop(position)) {
-      item->dialog->deliver_queued(item->event);
-      if (const auto* closed = std::get_if<Closed>(&item->event)) dispose(item->dialog, *closed);
+    while (shared_.deliver_next(position)) {
     }
     return shared_.queue.full();
   }

@@ -54,6 +54,7 @@ class EventQueue {
   [[nodiscard]] std::unique_ptr<Item> pop(std::uint64_t horizon);
   /// True from when the queue passes most_queued_bytes until it is down to half of that.
   [[nodiscard]] bool full() noexcept;
+  [[nodiscard]] std::size_t bytes() const noexcept { return bytes_; }
 
  private:
   struct Entry {

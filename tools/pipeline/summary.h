@@ -52,11 +52,14 @@ struct CaptureNote {
 
 /// Messages that wait for another connection's earlier ones may take this much memory. Past it, waits are ended.
 inline constexpr std::size_t most_queued_bytes = 8u << 20;
+/// Ending waits turns held segments into further messages. Past this size they are emitted without regard to order.
+inline constexpr std::size_t most_queued_bytes_ever = 96u << 20;
 
 /// What turned up while messages were put into order.
 struct StreamFacts {
   Paths paths;
   std::uint64_t steps_back = 0;  ///< messages that are over a second older than the one before
+  std::uint64_t unordered = 0;   ///< events that left the queue because of most_queued_bytes_ever
 };
 
 /// What was read, whatever was asked of it.
