@@ -4,6 +4,7 @@
 #include <iterator>
 #include <limits>
 #include <set>
+#include <span>
 
 #include "capture/timeline.h"
 #include "kparse/saturate.h"
@@ -18,8 +19,9 @@ constexpr std::uint64_t everything = std::numeric_limits<std::uint64_t>::max();
 
 std::uint32_t view_of(CapturePoint p) noexcept { return 1 + (p.file << 8 | std::min(p.interface, 255u)); }
 
-auto clocks_of(const std::vector<ClockOffset>& clocks, std::uint32_t file) {
-  return std::ranges::equal_range(clocks, file, {}, [](const ClockOffset& c) { return c.point.file; });
+std::span<const ClockOffset> clocks_of(const std::vector<ClockOffset>& clocks, std::uint32_t file) {
+  const auto file_of = [](const ClockOffset& c) { return c.point.file; };
+  return {std::ranges::lower_bound(clocks, file, {}, file_of), std::ranges::upper_bound(clocks, file, {}, file_of)};
 }
 
 }  // namespace
