@@ -58,6 +58,9 @@ def check_nat(checks, name, capture, want, work):
         checks.equal(f"{name}, {kind}: no proxy", report["proxies"], [])
     servers = {(t["address"], t["translated"]) for t in report["translations"] if t["side"] == "server"}
     checks.expect(f"{name}: both addresses", servers and servers <= {(text(s), text(dnat(s))) for s in capture.servers})
+    response = next(f for f in checks.frames(work / "nat.pcap") if f["kind"] == "response" and f["api"])
+    checks.run("extract", work / "nat.pcap", work / "one.pcapng", "--packet", response["packet"])
+    checks.expect(f"{name}: extract", response["time"] in [f["time"] for f in checks.frames(work / "one.pcapng")])
     for option in ("--host", "--port"):
         values = [text(dnat(s)) if option == "--host" else dnat(s)[1] for s in capture.servers]
         selected = checks.json("report", work / "nat.pcap", *[f"{option}={value}" for value in values])

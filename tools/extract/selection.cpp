@@ -65,13 +65,14 @@ std::vector<AskedPacket> look_up(const std::vector<PacketRange>& ranges, const s
 bool Selection::touched(const ConversationInfo& c, const Frame& f) const {
   if (packets_.empty()) return true;
   const bool up = f.from == Side::client;
-  const std::string_view source = up ? c.client : c.server, destination = up ? c.server : c.client;
   return std::any_of(packets_.begin(), packets_.end(), [&](const AskedPacket& p) {
+    const std::string &client = up ? p.source : p.destination, &server = up ? p.destination : p.source;
+    const bool same_way = !p.source.empty() && (client == c.client || client == c.translated_client) &&
+                          (server == c.server || server == c.translated_server);
     const auto is = [&p](const Stamp& s) { return s.file == p.file && s.packet == p.number; };
-    if (is(f.first) || is(f.last)) return p.source.empty() || (p.source == source && p.destination == destination);
+    if (is(f.first) || is(f.last)) return p.source.empty() || same_way;
     const auto place = std::pair(p.file, p.number);
-    return p.source == source && p.destination == destination && std::pair(f.first.file, f.first.packet) < place &&
-           place < std::pair(f.last.file, f.last.packet);
+    return same_way && std::pair(f.first.file, f.first.packet) < place && place < std::pair(f.last.file, f.last.packet);
   });
 }
 

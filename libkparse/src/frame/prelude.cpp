@@ -230,7 +230,8 @@ bool Prelude::known_answer(int direction) const noexcept {
   const auto size = load_be<std::uint32_t>(b.data());
   if (size > b.size() - 4) return false;
   const Bytes after_id = b.subspan(8, size - 4);
-  return side_[direction].from_syn ? guess_response(after_id) >= 0 : fits_some_response(after_id);
+  const bool needs_kind = side_[direction].from_syn && !to_kafka_port[1 - direction];
+  return needs_kind ? guess_response(after_id) >= 0 : fits_some_response(after_id);
 }
 
 Prelude::Decision Prelude::named(bool last) const noexcept {
