@@ -244,9 +244,10 @@ void TraceObserver::on_produce_answered(const ProduceAnswered& p) {
 
 void TraceObserver::stop_waiting(Connection& c, std::uint64_t serial) {
   if (c.waiting.empty()) return;
-  const auto request = std::ranges::equal_range(c.waiting, serial, {}, &Waiting::serial);
-  waiting_ -= request.size();
-  c.waiting.erase(request.begin(), request.end());
+  const auto first = std::ranges::lower_bound(c.waiting, serial, {}, &Waiting::serial);
+  const auto last = std::ranges::upper_bound(c.waiting, serial, {}, &Waiting::serial);
+  waiting_ -= static_cast<std::size_t>(last - first);
+  c.waiting.erase(first, last);
 }
 
 void TraceObserver::on_group_call(const GroupCall& c) {
