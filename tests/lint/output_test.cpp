@@ -245,12 +245,12 @@ TEST(Rules, Values) {
   EXPECT_EQ(value_text({"n", 1000, "", ""}), "1000");
 }
 
-// The page is written from the rules: kparse rules --format markdown > tools/lint/RULES.md.
+// The page is written from the rules: kparse rules --format markdown > docs/rules.md.
 TEST(Rules, ThePageIsUpToDate) {
-  std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tools/lint/RULES.md", std::ios::binary);
+  std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/docs/rules.md", std::ios::binary);
   std::stringstream page;
   page << in.rdbuf();
-  EXPECT_TRUE(page.str() == rules_page(rule_catalogue())) << "write it anew: kparse rules --format markdown > tools/lint/RULES.md";
+  EXPECT_TRUE(page.str() == rules_page(rule_catalogue())) << "write it anew: kparse rules --format markdown > docs/rules.md";
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ void print_rules(cli::Output&, const cli::Painter&, Rules);
 void print_rule(cli::Output&, const cli::Painter&, const RuleInfo&);
 /// "rules":[...], of an open object.
 void write_rules(JsonWriter&, Rules);
-/// The page tools/lint/RULES.md.
+/// The page docs/rules.md.
 [[nodiscard]] std::string rules_page(Rules);
 
 }  // namespace kparse::findings
