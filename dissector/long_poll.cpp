@@ -3,13 +3,12 @@
 #include <cstddef>
 
 #include "kparse/decode.h"
+#include "kparse/long_poll.h"
 #include "listeners.h"
 
 namespace kparse::dissector {
 
 namespace {
-
-constexpr std::int64_t ms = 1'000'000;
 
 struct Wait : Sink {
   std::int32_t max_ms = -1;
@@ -50,9 +49,8 @@ void note_wait(const Pdu& p, Bytes body) noexcept {
 }
 
 bool waited_in_vain(const Pdu& p, const Body& body) noexcept {
-  if (!body.message || !may_wait(p.api_key) || !p.exchange || p.exchange->max_wait_ms <= 0) return false;
-  const std::int64_t allowed = p.exchange->max_wait_ms * ms;
-  if (p.latency_ns < allowed - allowed / 10) return false;
+  if (!body.message || !may_wait(p.api_key) || !p.exchange) return false;
+  if (!is_empty_long_poll(p.exchange->max_wait_ms, p.latency_ns, false)) return false;  // saves walking the body
   Data data;
   (void)walk(data_programs().get(layout_for(*body.message, body.version, body.bytes)), body.bytes, data);
   return !data.came;

@@ -71,6 +71,9 @@ class Emitter {
         "libkparse/schema/*.k.\n"
         "#pragma once\n\n#include \"kparse/error.h\"\n\nnamespace kparse::node {\n" +
         nodes_ + "}  // namespace kparse::node\n";
+    out.api_keys = head + "// The key of each API, under its current name and any former one.\n" +
+                   "#pragma once\n\n#include <cstdint>\n\nnamespace kparse::api_key {\n\n" + api_keys_ +
+                   "\n}  // namespace kparse::api_key\n";
     return out;
   }
 
@@ -164,6 +167,9 @@ class Emitter {
       by_key += std::to_string(n) + ",";
       api_names_[name] = n;
       if (!m.was.empty()) api_names_.emplace(m.was, n);
+      for (const std::string& known_as : {name, m.was})
+        if (!known_as.empty())
+          api_keys_ += "inline constexpr std::int16_t " + identifier(known_as) + " = " + std::to_string(key) + ";\n";
       ++next, ++n;
     }
     list("Api", "apis", out);
@@ -259,7 +265,7 @@ class Emitter {
 
   const Schema& s_;
   int next_ = 0;
-  std::string rows_, messages_, tail_, spans_, nodes_;
+  std::string rows_, messages_, tail_, spans_, nodes_, api_keys_;
   std::map<std::string, int> node_of_;
   std::map<std::string, int> api_names_;
   std::map<int, std::pair<const Message*, const Message*>> apis_;

@@ -11,7 +11,7 @@ configure_package_config_file(package/kparseConfig.cmake.in ${CMAKE_CURRENT_BINA
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/kparseConfigVersion.cmake COMPATIBILITY SameMinorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/kparseConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/kparseConfigVersion.cmake DESTINATION ${package_dir})
 
-install(DIRECTORY include/kparse DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.h")
+install(DIRECTORY include/kparse DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.h" PATTERN "*.def")
 
 # A prefix given to `cmake --install` counts, so the file is written then.
 install(CODE "

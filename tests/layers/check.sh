@@ -24,7 +24,7 @@ allowed() {
   [[ ${also[$2]:-} == *" $target "* ]] && return
   case $target in
     kparse/*)
-      layer=${layer_of[$target]:-}
+      layer=${layer_of[${target%.*}.h]:-}  # events.def counts as events.h
       [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/layers/layers.txt"; return; }
       [[ ${may[$2]} == *" library "* ]] && return ;;
     absl/* | fmt/*) layer=external ; [[ $1 == tools/* ]] && return ;;

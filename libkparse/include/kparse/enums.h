@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "kparse/error.h"
@@ -27,5 +28,8 @@ struct Enumeration {
 [[nodiscard]] const Enumeration* enumeration_of(NodeId) noexcept;
 /// "" when the value isn't known: show the number.
 [[nodiscard]] std::string_view value_name(const Enumeration&, std::int64_t value) noexcept;
+
+/// The name of a Kafka error code, such as "NOT_COORDINATOR", or the code in decimal if it has no name.
+[[nodiscard]] std::string error_text(std::int16_t code);
 
 }  // namespace kparse

@@ -6,11 +6,9 @@
 #include <cstdint>
 #include <string_view>
 
-namespace kparse {
+#include "kparse/convert.h"
 
-inline constexpr std::size_t uuid_text_size = 22;
-/// As Kafka prints it: base64url without padding. `id`: 16 bytes.
-void uuid_text(const std::uint8_t* id, char (&out)[uuid_text_size]) noexcept;
+namespace kparse {
 
 /// Valid UTF-8 (as Java has it: no surrogates), and no NUL in it.
 [[nodiscard]] bool plain_utf8(std::string_view) noexcept;

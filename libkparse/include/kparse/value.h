@@ -2,6 +2,7 @@
 // Values to be encoded, in whatever form the caller has them: a JSON document of any library, or his own structs.
 #pragma once
 
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -26,10 +27,19 @@ struct Value {
   [[nodiscard]] static Value of_null() noexcept { return {}; }
   [[nodiscard]] static Value of(bool v) noexcept { return {.kind = Kind::boolean, .boolean = v}; }
   [[nodiscard]] static Value of(std::int64_t v) noexcept { return {.kind = Kind::integer, .integer = v}; }
+  /// Any other integer type. An unsigned value above INT64_MAX becomes a real, which integer fields reject.
+  template <std::integral T>
+  [[nodiscard]] static Value of(T v) noexcept {
+    if constexpr (std::unsigned_integral<T> && sizeof(T) >= sizeof(std::int64_t))
+      if (v > static_cast<T>(INT64_MAX)) return of(static_cast<double>(v));
+    return of(static_cast<std::int64_t>(v));
+  }
   [[nodiscard]] static Value of(double v) noexcept { return {.kind = Kind::real, .real = v}; }
   [[nodiscard]] static Value of(std::string_view v) noexcept {
     return {.kind = Kind::string, .data = {reinterpret_cast<const std::uint8_t*>(v.data()), v.size()}};
   }
+  /// Text that ends with NUL; a null pointer gives null.
+  [[nodiscard]] static Value of(const char* v) noexcept { return v ? of(std::string_view(v)) : of_null(); }
   [[nodiscard]] static Value of(Bytes v) noexcept { return {.kind = Kind::bytes, .data = v}; }
   [[nodiscard]] static Value array(const void* handle, std::size_t size) noexcept {
     return {.kind = Kind::array, .size = size, .handle = handle};

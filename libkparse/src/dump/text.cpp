@@ -7,15 +7,6 @@
 
 namespace kparse {
 
-void uuid_text(const std::uint8_t* id, char (&out)[uuid_text_size]) noexcept {
-  static constexpr char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-  for (std::size_t n = 0; n < uuid_text_size; ++n) {
-    const std::size_t bit = 6 * n, byte = bit / 8;
-    const std::uint32_t pair = std::uint32_t{id[byte]} << 8 | (byte + 1 < 16 ? id[byte + 1] : 0u);
-    out[n] = letters[pair >> (10 - bit % 8) & 63];
-  }
-}
-
 namespace {
 
 /// Eight bytes of ASCII, and no NUL.

@@ -77,12 +77,12 @@ class BigRequestRule : public Rule {
       const bool refused = ended_first(c, Side::server) && !c.lost[static_cast<std::size_t>(Side::server)];
       for (const Asked& a : *open) judge(c, {a, refused && a.answer_expected});
     }
-    open_.drop(c);
+    open_.erase(c);
   }
 
  private:
   Room room_{*this, "a connection's big requests without an answer", 64};
-  PerConn<std::vector<Asked>> open_;
+  ConnectionMap<std::vector<Asked>> open_;
 };
 
 }  // namespace kparse::lint

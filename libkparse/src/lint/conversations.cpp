@@ -155,7 +155,7 @@ Routine Conversations::request(Held& h, const Request& r) {
   const Routine routine = usual && (c.highest_id || !r.answer_expected) ? routine_of_api(r.api_key) : Routine::no;
   if (!r.answer_expected) return routine;
   if (c.outstanding.size() >= Conn::max_outstanding) {
-    h.said_of.forget(c.outstanding.front().serial);
+    h.said_of.erase(c.outstanding.front().serial);
     c.outstanding.pop_front();
   }
   c.outstanding.push_back({.serial = r.serial,

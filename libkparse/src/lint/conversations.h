@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "kparse/decode.h"
-#include "lint/by_serial.h"
+#include "kparse/request_map.h"
 #include "lint/connection.h"
 #include "lint/registry.h"
 
@@ -20,7 +20,7 @@ namespace kparse::lint {
 /// A connection, and which rules spoke of its requests.
 struct Held {
   Conn conn;
-  BySerial<std::bitset<max_rules>> said_of;   ///< requests that wait for an answer
+  RequestMap<std::bitset<max_rules>> said_of;   ///< requests that wait for an answer
   bool syn[2] = {false, false};
   bool started[2] = {false, false};   ///< a direction's first segment was seen
   bool had_data = false;

@@ -5,6 +5,7 @@
 #include <memory>
 #include <tuple>
 
+#include "kparse/convert.h"
 #include "lint/keys.h"
 
 namespace kparse::lint {
@@ -18,8 +19,6 @@ bool before(const Stamp& a, const Stamp& b) noexcept {
 bool beyond_connections(RuleScope s) noexcept {
   return s == RuleScope::client || s == RuleScope::group || s == RuleScope::topic;
 }
-
-std::string_view host_of(std::string_view endpoint) noexcept { return endpoint.substr(0, endpoint.rfind(':')); }
 
 bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() || b.empty() || a == b; }
 
@@ -67,7 +66,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   };
   const Witness* const w = p.witness;
   if (!p.any_client && w) {
-    part(host_of(w->client));
+    part(without_port(w->client));
     part(w->client_id);
   } else if (!p.any_client && conn) {
     part(conn->client_host());
@@ -106,7 +105,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
     f.client = w->client;
     f.server = w->server;
     f.client_id = w->client_id;
-    r.host = host_of(w->client);
+    r.host = without_port(w->client);
   } else if (conn) {
     f.in_conversation = true;
     f.conversation = conn->number;

@@ -62,7 +62,7 @@ class LatencyRule : public Rule {
     wait_ms_ = throttle_ms_ = 0;
     timed_out_ = false;
   }
-  void on_close(const Conn& c, const Stamp&) override { state_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { state_.erase(c); }
 
  private:
   static constexpr double produce_timeout_ms = 30'000;
@@ -72,7 +72,7 @@ class LatencyRule : public Rule {
   };
   Family<LatencyRule> family_{*this, desk_, ~these(Hook::on_finish)};
   Waits waits_;
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
   std::int32_t wait_ms_ = 0, throttle_ms_ = 0;
   bool timed_out_ = false;
 };

@@ -108,7 +108,7 @@ struct Linter::Impl final : lint::Desk {
       asked_bits_ = said;
       asked_said_ = &asked_bits_;
     });
-    h.said_of.forget(serial);
+    h.said_of.erase(serial);
   }
   void leave() noexcept {
     frames_ = {};

@@ -41,7 +41,7 @@ class OldCallRule : public Rule {
             [&](Text& t) { tell(t << who(all->who) << " sends " << what, *k.api, all->count); });
       }
     }
-    calls_.drop(c);
+    calls_.erase(c);
   }
 
  protected:
@@ -62,7 +62,7 @@ class OldCallRule : public Rule {
   };
   Room room_{*this, "clients' old versions"};
   Room room_for_calls_{*this, "a connection's old versions", 256};
-  PerConn<std::vector<Call>> calls_;
+  ConnectionMap<std::vector<Call>> calls_;
   Bounded<std::string, Total> totals_;
 };
 

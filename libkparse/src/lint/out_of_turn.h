@@ -59,7 +59,7 @@ class OutOfTurnRule : public Rule {
     if (!c.lost[0] && !c.lost[1] && !st->resynced) never(c, *at);
     st->passed.erase(at);
   }
-  void on_close(const Conn& c, const Stamp&) override { state_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { state_.erase(c); }
 
  private:
   static std::uint64_t serial_of(const PassedOver& p) noexcept { return p.asked.serial; }
@@ -68,7 +68,7 @@ class OutOfTurnRule : public Rule {
     std::vector<PassedOver> passed;
   };
   Room room_{*this, "a connection's requests that were passed over", 256};
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
 };
 
 }  // namespace kparse::lint

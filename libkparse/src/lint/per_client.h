@@ -40,7 +40,7 @@ class PerClient {
   void close(const Conn& c) {
     if (const auto* const client = open_.find(c))
       std::erase_if((*client)->connections, [&c](const auto& to) { return to.second == &c; });
-    open_.drop(c);
+    open_.erase(c);
   }
 
  private:
@@ -66,7 +66,7 @@ class PerClient {
 
   Room room_;
   Brokers brokers_;
-  PerConn<std::shared_ptr<Client>> open_;
+  ConnectionMap<std::shared_ptr<Client>> open_;
   Bounded<std::string, std::vector<std::shared_ptr<Client>>> clients_;
 };
 

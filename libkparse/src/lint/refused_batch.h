@@ -2,7 +2,7 @@
 // KP-TOO-LARGE, KP-TOO-LARGE-SPLIT: a batch that was refused for its size, and what the client sent next.
 #pragma once
 
-#include "lint/by_serial.h"
+#include "kparse/request_map.h"
 #include "lint/family.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -103,7 +103,7 @@ class TooLargeRule : public Rule {
 
   void end_response(const Conn& c, const Response& r, const Error&) override { forget(c, r.serial); }
   void on_unanswered(const Conn& c, const Asked& a) override { forget(c, a.serial); }
-  void on_close(const Conn& c, const Stamp&) override { sent_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { sent_.erase(c); }
   void on_finish(const Stamp&) override {
     for (const auto& [key, refused] : refused_) tell(&TooLargeRule::too_large, refused);
   }
@@ -121,12 +121,12 @@ class TooLargeRule : public Rule {
     for (TooLargeRule* rule : family_) (rule->*what)(b);
   }
   void forget(const Conn& c, std::uint64_t serial) {
-    if (auto* const sent = sent_.find(c)) sent->forget(serial);
+    if (auto* const sent = sent_.find(c)) sent->erase(serial);
   }
 
   Family<TooLargeRule> family_{*this, desk_, all_hooks};
   Room room_{*this, "refused batches"};
-  PerConn<BySerial<SentBatches>> sent_;
+  ConnectionMap<RequestMap<SentBatches>> sent_;
   Bounded<PartitionKey, RefusedBatches, KeyHash> refused_;
   Bounded<PartitionKey, Stamp, KeyHash> split_;
   SentBatches field_;

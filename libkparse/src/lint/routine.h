@@ -41,6 +41,7 @@ enum class Hook : std::uint8_t {
 };
 
 using Hooks = std::uint64_t;  ///< bits by Hook
+static_assert(static_cast<unsigned>(Hook::count_) <= 64);
 inline constexpr Hooks no_hooks = 0, all_hooks = ~no_hooks;
 template <class... H>
 [[nodiscard]] constexpr Hooks these(H... h) noexcept {

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/connection_map.h"
 #include "kparse/decode.h"
 #include "kparse/lint.h"
 #include "lint/client_topics.h"
@@ -267,38 +268,6 @@ class Bounded {
   std::unordered_map<Key, T, Hash> table_;
 };
 
-/// A rule's own state for each connection: override on_close and drop() it there. Where many connections are open, what
-/// an event costs is the memory it touches: here it is found without a search.
-template <class T>
-class PerConn {
- public:
-  T& operator[](const Conn& c) {
-    T* const there = find(c);
-    return there ? *there : make(c);
-  }
-  [[nodiscard]] T* find(const Conn& c) {
-    if (c.slot >= places_.size()) return nullptr;
-    const Place& p = places_[c.slot];
-    return p.number == c.number ? p.value.get() : nullptr;
-  }
-  void drop(const Conn& c) {
-    if (find(c)) places_[c.slot].value.reset();
-  }
-
- private:
-  struct Place {
-    std::uint64_t number = 0;
-    std::unique_ptr<T> value;
-  };
-  [[gnu::noinline]] T& make(const Conn& c) {
-    if (c.slot >= places_.size()) places_.resize(c.slot + 1);
-    places_[c.slot] = {c.number, std::make_unique<T>()};
-    return *places_[c.slot].value;
-  }
-
-  std::vector<Place> places_;  ///< by slot
-};
-
 // How a rule gets into the catalogue: KPARSE_RULE at the end of its file, in a namespace of the file's name.
 
 template <class F>
@@ -312,9 +281,10 @@ struct ClassOf<R (C::*)(A...)> {
 template <class R>
 constexpr std::uint64_t hooks_of() {
   std::uint64_t mask = 0;
-#define KPARSE_HOOK(name)                                                           \
-  if (!std::is_same_v<typename ClassOf<decltype(&R::name)>::type, Rule>) \
-    mask |= std::uint64_t{1} << static_cast<unsigned>(Hook::name);
+#define KPARSE_HOOK(name)                                                  \
+  if constexpr (requires { &R::name; })                                    \
+    if (!std::is_same_v<typename ClassOf<decltype(&R::name)>::type, Rule>) \
+      mask |= std::uint64_t{1} << static_cast<unsigned>(Hook::name);
 #include "lint/hooks.inc"
 #undef KPARSE_HOOK
   return mask;

@@ -79,8 +79,8 @@ class SendRule : public Rule {
   void begin_request(const Conn& c, const Request& r) override { frame(c, r.frame, r.api); }
   void begin_response(const Conn& c, const Response& r) override { frame(c, r.frame, r.matched ? r.api : nullptr); }
   void on_close(const Conn& c, const Stamp&) override {
-    sending_.drop(c);
-    pauses_.drop(c);
+    sending_.erase(c);
+    pauses_.erase(c);
   }
 
  private:
@@ -109,8 +109,8 @@ class SendRule : public Rule {
   Room room_{*this, "a connection's pauses before the end of a frame", 64};
   Family<SendRule> family_{*this, desk_, these(Hook::on_segment)};
   double least_ns_ = std::numeric_limits<double>::infinity();  ///< the shortest pause that any of them keeps
-  PerConn<std::array<Sending, 2>> sending_;
-  PerConn<std::array<std::vector<Pause>, 2>> pauses_;
+  ConnectionMap<std::array<Sending, 2>> sending_;
+  ConnectionMap<std::array<std::vector<Pause>, 2>> pauses_;
 };
 
 }  // namespace kparse::lint

@@ -7,8 +7,8 @@
 #include <array>
 #include <string>
 
+#include "kparse/request_map.h"
 #include "kparse/schema.h"
-#include "lint/by_serial.h"
 #include "lint/family.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -142,11 +142,11 @@ class SequenceRule : public Rule {
     if (r.api_key == 0 && (e || !r.frame.whole())) ++losses();
   }
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (auto* const waiting = waiting_.find(c)) waiting->forget(r.serial);
-    if (auto* const doubts = doubts_.find(c)) doubts->forget(r.serial);
+    if (auto* const waiting = waiting_.find(c)) waiting->erase(r.serial);
+    if (auto* const doubts = doubts_.find(c)) doubts->erase(r.serial);
   }
   void on_unanswered(const Conn& c, const Asked& a) override {
-    if (auto* const waiting = waiting_.find(c)) waiting->forget(a.serial);
+    if (auto* const waiting = waiting_.find(c)) waiting->erase(a.serial);
   }
   void on_gap(const Conn& c, const Gap&) override { lost(c); }
   void on_resync(const Conn& c, Side, std::uint64_t) override { lost(c); }
@@ -156,8 +156,8 @@ class SequenceRule : public Rule {
         if (d.losses == losses()) tell(d.wrong);
       });
     }
-    doubts_.drop(c);
-    waiting_.drop(c);
+    doubts_.erase(c);
+    waiting_.erase(c);
   }
 
  protected:
@@ -292,8 +292,8 @@ class SequenceRule : public Rule {
   std::size_t batches_ = 0;                          ///< of it
   Bounded<Key, Producer, Hash> producers_;
   Bounded<std::uint64_t, Init> inits_;
-  PerConn<BySerial<std::pair<Key, std::uint64_t>>> waiting_;  ///< with Sent::order
-  PerConn<BySerial<Doubt>> doubts_;
+  ConnectionMap<RequestMap<std::pair<Key, std::uint64_t>>> waiting_;  ///< with Sent::order
+  ConnectionMap<RequestMap<Doubt>> doubts_;
   std::array<std::uint64_t, 256> losses_{};
 };
 

@@ -28,4 +28,9 @@ std::string_view value_name(const Enumeration& e, std::int64_t value) noexcept {
   return {};
 }
 
+std::string error_text(std::int16_t code) {
+  const std::string_view name = error_name(code);
+  return name.empty() ? std::to_string(code) : std::string(name);
+}
+
 }  // namespace kparse

@@ -21,19 +21,26 @@ file(GLOB k_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/schema/*.k)
 # kschema leaves files alone that already say so: a changed comment in a .k file compiles nothing again.
 add_custom_command(
   OUTPUT ${generated}/schema_tables.cpp ${generated}/schema/rows.h ${generated}/include/kparse/node.h
+         ${generated}/include/kparse/api_key.h
   COMMAND kschema compile ${CMAKE_CURRENT_SOURCE_DIR}/schema ${generated}
   DEPENDS kschema ${k_files}
   COMMENT "Compiling the schema"
   VERBATIM)
+configure_file(package/version.h.in ${generated}/include/kparse/version.h @ONLY)
+# Every target links wire, so every target finds the generated headers and is compiled after them.
+add_custom_target(kparse_generated_headers DEPENDS ${generated}/include/kparse/api_key.h)
+add_dependencies(kparse_wire kparse_generated_headers)
+target_include_directories(kparse_wire PUBLIC ${generated}/include)
 
 kparse_layer(schema
   SOURCES defaults.cpp lookup.cpp header_version.cpp enums.cpp releases.cpp
   USES wire
 )
 target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp ${generated}/include/kparse/node.h)
-target_include_directories(kparse_schema PUBLIC ${generated} ${generated}/include)
+target_include_directories(kparse_schema PUBLIC ${generated})
 target_include_directories(kparse PUBLIC $<BUILD_INTERFACE:${generated}/include>)
 add_dependencies(kparse kparse_schema)
 # The table of fields is one long constant; optimising it costs time and gains nothing.
 set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES COMPILE_OPTIONS -O0)
-install(FILES ${generated}/include/kparse/node.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/kparse)
+install(FILES ${generated}/include/kparse/node.h ${generated}/include/kparse/api_key.h ${generated}/include/kparse/version.h
+        DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/kparse)

@@ -33,14 +33,14 @@ class Acks0Reply final : public Rule {
       t << c.server() << " answered a Produce with acks=0 (id " << r.correlation_id << ").";
     });
   }
-  void on_close(const Conn& c, const Stamp&) override { silent_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { silent_.erase(c); }
 
  private:
   struct Silent {
     std::array<std::int32_t, 64> ids{};
     std::uint64_t count = 0;
   };
-  PerConn<Silent> silent_;
+  ConnectionMap<Silent> silent_;
 };
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <array>
 #include <set>
 
+#include "kparse/convert.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 
@@ -9,8 +10,6 @@ namespace kparse::lint::kp_advertised {
 namespace {
 
 constexpr double patience = 3;   // seconds without an answer to a SYN; it is sent again after one and after two more
-
-std::string_view host_of(std::string_view endpoint) noexcept { return endpoint.substr(0, endpoint.rfind(':')); }
 
 bool loopback(std::string_view host) noexcept {
   if (host.size() > 2 && host.front() == '[' && host.back() == ']') host = host.substr(1, host.size() - 2);
@@ -34,7 +33,7 @@ class Advertised final : public Rule {
     if (!r || (r->api_key != 3 && r->api_key != 10 && r->api_key != 60)) return;
     if (b.id < 0 || b.port <= 0) return;   // FindCoordinator: there is none
     const Conn& c = conn();
-    const std::string_view server = host_of(c.server());
+    const std::string_view server = without_port(c.server());
     if (nowhere(b.host)) {
       say(c, r->frame.first, b, "nobody can connect to that address");
     } else if (loopback(b.host)) {
@@ -67,7 +66,7 @@ class Advertised final : public Rule {
         if (n->count++ == 0) n->refused = refused;
       }
     }
-    trying_.drop(c);
+    trying_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -120,7 +119,7 @@ class Advertised final : public Rule {
   Room room_for_failed_{*this, "servers that don't answer"};
   Room room_for_told_{*this, "addresses of brokers"};
   Room room_for_reached_{*this, "servers that answer"};
-  PerConn<Try> trying_;
+  ConnectionMap<Try> trying_;
   Bounded<std::string, Tries> failed_;
   Bounded<std::string, Told> told_;
   std::set<std::string, std::less<>> reached_;

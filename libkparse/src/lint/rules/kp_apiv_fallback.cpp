@@ -42,10 +42,10 @@ class Fallback final : public Rule {
         t << "didn't ask again.";
       }
     });
-    refused_.drop(c);
+    refused_.erase(c);
   }
 
-  PerConn<Refused> refused_;
+  ConnectionMap<Refused> refused_;
 };
 
 }  // namespace

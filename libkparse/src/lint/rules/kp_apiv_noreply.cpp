@@ -22,7 +22,7 @@ class NoReply final : public Rule {
   void on_close(const Conn& c, const Stamp& at) override {
     const Waiting* const w = waiting_.find(c);
     if (w && !w->told && silence_counts(c)) judge(c, *w, std::max(at.time_ns, c.last.time_ns));
-    waiting_.drop(c);
+    waiting_.erase(c);
   }
 
   void on_other(const Conn& c, Side from, std::string_view what, const Stamp&) override {
@@ -71,7 +71,7 @@ class NoReply final : public Rule {
     });
   }
 
-  PerConn<Waiting> waiting_;
+  ConnectionMap<Waiting> waiting_;
 };
 
 }  // namespace

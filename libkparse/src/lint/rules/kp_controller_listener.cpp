@@ -52,7 +52,7 @@ class ControllerListener final : public AdvertisedRule {
         ended_first(c, Side::client)) {
       if (Pair* const p = pairs_.get(key_of(c), room_); p && p->silent++ == 0) p->first = witness_of(c, l->at);
     }
-    listed_.drop(c);
+    listed_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -79,7 +79,7 @@ class ControllerListener final : public AdvertisedRule {
     t << client << " talks to the controller listener " << server << ", which serves no clients.";
   }
 
-  PerConn<Listed> listed_;
+  ConnectionMap<Listed> listed_;
   Room room_{*this, "clients of a server"};
   Bounded<std::string, Pair> pairs_;
   Bounded<std::string, bool> users_;  ///< clients that use any controller

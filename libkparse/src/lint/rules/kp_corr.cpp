@@ -48,14 +48,14 @@ class Corr final : public OutOfTurnRule {
   void on_not_a_frame(const Conn& c, const NotAFrame&) override { state_[c].odd = true; }
   void on_close(const Conn& c, const Stamp& at) override {
     OutOfTurnRule::on_close(c, at);
-    state_.drop(c);
+    state_.erase(c);
   }
 
  private:
   struct State {
     bool tokens = false, odd = false;
   };
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
 };
 
 }  // namespace

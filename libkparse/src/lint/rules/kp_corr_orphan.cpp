@@ -25,7 +25,7 @@ class Orphan final : public Rule {
           << (n->responses == 1 ? " has" : " have") << " no request in the capture.";
       });
     }
-    count_.drop(c);
+    count_.erase(c);
   }
 
  private:
@@ -33,7 +33,7 @@ class Orphan final : public Rule {
     std::uint64_t responses = 0;
     Stamp first;
   };
-  PerConn<Count> count_;
+  ConnectionMap<Count> count_;
 };
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "kparse/crc.h"
-#include "lint/by_serial.h"
+#include "kparse/request_map.h"
 #include "lint/error_severity.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -60,7 +60,7 @@ class DupProduce final : public Rule {
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (auto* const sent = sent_.find(c)) sent->forget(r.serial);
+    if (auto* const sent = sent_.find(c)) sent->erase(r.serial);
   }
 
   void on_unanswered(const Conn& c, const Asked& a) override { unanswered(c, a.serial, a.first); }
@@ -75,7 +75,7 @@ class DupProduce final : public Rule {
       if (gone_.empty()) gone_.resize(max_gone);
       gone_[c.number % max_gone] = witness_of(c, at);
     }
-    sent_.drop(c);
+    sent_.erase(c);
   }
 
  private:
@@ -142,7 +142,7 @@ class DupProduce final : public Rule {
     if (!c.lost[static_cast<int>(Side::server)] && (c.responses > 0 || c.from_syn)) {
       settle(c, serial, 0, at, [](const Key&) { return true; });
     }
-    sent->forget(serial);
+    sent->erase(serial);
   }
 
   void look_for_copy(const Conn& c, std::uint64_t serial, const Sent& s, std::int16_t code) {
@@ -197,7 +197,7 @@ class DupProduce final : public Rule {
   }
 
   std::unordered_map<std::uint64_t, std::uint32_t> unnamed_;  ///< ids; no more than ClientTopics has
-  PerConn<BySerial<Sent>> sent_;
+  ConnectionMap<RequestMap<Sent>> sent_;
   Room room_{*this, "batches in doubt", 100'000};
   Bounded<Key, Doubt, Hash> doubts_;
   std::vector<Witness> gone_;   ///< the newest connections that are closed, by number

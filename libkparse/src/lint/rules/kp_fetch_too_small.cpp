@@ -69,7 +69,7 @@ class FetchTooSmall final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     if (State* const s = states_.find(c))
       for (const auto& [key, small] : s->small) say(c, small);
-    states_.drop(c);
+    states_.erase(c);
   }
 
  private:
@@ -102,7 +102,7 @@ class FetchTooSmall final : public Rule {
 
   FetchLimitsReader& reader_ = desk_.shared<FetchLimitsReader>();
   Room room_{*this, "a connection's partitions"};
-  PerConn<State> states_;
+  ConnectionMap<State> states_;
   std::uint64_t need_ = 0;
   std::uint64_t with_data_ = 0;  ///< the newest response that had records
   bool filler_ = false, data_before_ = false;

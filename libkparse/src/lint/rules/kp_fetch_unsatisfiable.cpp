@@ -20,12 +20,12 @@ class FetchUnsatisfiable final : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != key_fetch) return;
     const FetchLimits* const limits = reader_.of(c, r);
-    if (!limits) return sessions_.drop(c);
+    if (!limits) return sessions_.erase(c);
     if (limits->session_epoch < 0 && each_is_enough(*limits)) return;
     std::int64_t allowed = -1;  // -1: not known
     std::size_t fetched = limits->partitions.size();
     if (limits->session_epoch <= 0) {
-      if (limits->session_epoch == 0) sessions_.drop(c);
+      if (limits->session_epoch == 0) sessions_.erase(c);
       Session full;
       for (const FetchLimit& l : limits->partitions) put(full, l);
       if (full.whole) allowed = full.sum;
@@ -47,9 +47,9 @@ class FetchUnsatisfiable final : public Rule {
   }
 
   void on_gap(const Conn& c, const Gap& g) override {
-    if (g.from == Side::client) sessions_.drop(c);
+    if (g.from == Side::client) sessions_.erase(c);
   }
-  void on_close(const Conn& c, const Stamp&) override { sessions_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { sessions_.erase(c); }
 
  private:
   struct Session {
@@ -79,7 +79,7 @@ class FetchUnsatisfiable final : public Rule {
 
   FetchLimitsReader& reader_ = desk_.shared<FetchLimitsReader>();
   Room room_{*this, "a fetch session's partitions", 100'000};
-  PerConn<Session> sessions_;
+  ConnectionMap<Session> sessions_;
 };
 
 }  // namespace

@@ -30,7 +30,7 @@ class BigResponse final : public Rule {
         });
       }
     }
-    big_.drop(c);
+    big_.erase(c);
   }
 
  private:
@@ -43,7 +43,7 @@ class BigResponse final : public Rule {
     return !c.waits && c.last_request.time_ns > b.last.time_ns;
   }
 
-  PerConn<Big> big_;
+  ConnectionMap<Big> big_;
 };
 
 }  // namespace

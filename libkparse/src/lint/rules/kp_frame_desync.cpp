@@ -45,7 +45,7 @@ class Desync final : public Rule {
       t << " in packet " << packet << ".";
     });
   }
-  void on_close(const Conn& c, const Stamp&) override { good_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { good_.erase(c); }
 
  private:
   struct Good {
@@ -53,7 +53,7 @@ class Desync final : public Rule {
     std::int16_t key = -1, version = -1;
     bool lost = false;
   };
-  PerConn<std::array<Good, 2>> good_;
+  ConnectionMap<std::array<Good, 2>> good_;
 };
 
 }  // namespace

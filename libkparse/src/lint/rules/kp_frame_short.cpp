@@ -29,7 +29,7 @@ class Short final : public Rule {
     if (n.kafka) return say(f);
     if (n.first && room_.beside(waiting_.size())) waiting_.push_back(std::move(f));
   }
-  void on_close(const Conn& c, const Stamp&) override { lost_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { lost_.erase(c); }
 
   // Where nobody speaks Kafka, such bytes are anybody's.
   void on_finish(const Stamp&) override {
@@ -54,7 +54,7 @@ class Short final : public Rule {
 
   KafkaServers servers_{*this};
   Room room_{*this, "connections that may be Kafka's"};
-  PerConn<std::array<std::optional<std::uint64_t>, 2>> lost_;  ///< Conn::last_whole when the place was found again
+  ConnectionMap<std::array<std::optional<std::uint64_t>, 2>> lost_;  ///< Conn::last_whole when the place was found again
   std::vector<Found> waiting_;
 };
 

@@ -48,7 +48,7 @@ class Tls final : public Rule {
       const bool server = ended_first(c, Side::server);
       waiting_.push_back({server, server && c.how_ended(Side::server) == End::rst, witness_of(c, s->begun)});
     }
-    state_.drop(c);
+    state_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -73,7 +73,7 @@ class Tls final : public Rule {
     Stamp begun;
     std::array<bool, 2> data{};
   };
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
   std::vector<Found> waiting_;
 };
 

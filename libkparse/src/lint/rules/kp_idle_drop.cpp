@@ -42,7 +42,7 @@ class IdleDrop final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     if (const State* const st = state_.find(c); st && st->waiting && st->again > 0 && st->again >= option(1))
       say(c, *st, "no answer and was sent " + std::to_string(st->again) + " times more");
-    state_.drop(c);
+    state_.erase(c);
   }
 
  private:
@@ -60,7 +60,7 @@ class IdleDrop final : public Rule {
     });
   }
 
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
 };
 
 }  // namespace

@@ -37,7 +37,7 @@ class JoinLoop final : public Rule {
       s->given = a.error == member_id_required && !a.member.empty();
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
 
  private:
   struct State {
@@ -45,7 +45,7 @@ class JoinLoop final : public Rule {
     bool given = false, spoke = false;
   };
   Room room_{*this, "a connection's groups"};
-  PerConn<Bounded<std::string, State>> states_;
+  ConnectionMap<Bounded<std::string, State>> states_;
 };
 
 }  // namespace

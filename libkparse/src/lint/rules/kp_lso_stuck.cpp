@@ -20,7 +20,7 @@ class LsoStuck final : public Rule {
     Session* const s = sessions_.find(conn());
     if (!s) return;
     for (const PartitionRef& p : f.forgotten) s->open.erase(key_of(p.topic, p.partition));
-    if (f.kind != FetchAsked::Kind::incremental) sessions_.drop(conn());
+    if (f.kind != FetchAsked::Kind::incremental) sessions_.erase(conn());
   }
   void on_fetch_answered(const FetchAnswered& a) override {
     const bool in_session = a.session == FetchAnswered::Session::opened || a.session == FetchAnswered::Session::goes_on;
@@ -48,7 +48,7 @@ class LsoStuck final : public Rule {
   void end_response(const Conn& c, const Response& r, const Error& e) override {
     Session* const session = r.api_key == 1 ? sessions_.find(c) : nullptr;
     if (!session) return;
-    if (e || of_session_ != desk_.responses() || c.lost[0] || c.lost[1]) return sessions_.drop(c);
+    if (e || of_session_ != desk_.responses() || c.lost[0] || c.lost[1]) return sessions_.erase(c);
     // At most once a second, and 16 partitions for each answer.
     if (16 * ++session->answers < session->open.size() || seconds_between(session->looked, r.frame.first) < 1) return;
     session->answers = 0;
@@ -56,7 +56,7 @@ class LsoStuck final : public Rule {
     for (const auto& [key, unused] : session->open)
       if (State* const s = stuck_.find(key); s && s->response != desk_.responses()) still_there(*s, key.partition);
   }
-  void on_close(const Conn& c, const Stamp&) override { sessions_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { sessions_.erase(c); }
 
  private:
   struct State {
@@ -86,7 +86,7 @@ class LsoStuck final : public Rule {
   }
 
   Room room_for_open_{*this, "a session's partitions with open transactions", 1000};
-  PerConn<Session> sessions_;
+  ConnectionMap<Session> sessions_;
   std::uint64_t of_session_ = 0;  ///< the newest answer that was, by Desk::responses()
   Room room_{*this, "partitions with open transactions", 100'000};
   Bounded<PartitionKey, State, KeyHash> stuck_;

@@ -39,7 +39,7 @@ class Nagle final : public SendRule {
         });
       }
     }
-    seen_.drop(c);
+    seen_.erase(c);
     SendRule::on_close(c, at);
   }
 
@@ -49,7 +49,7 @@ class Nagle final : public SendRule {
     double ms = 0;
     Stamp first;
   };
-  PerConn<std::array<Seen, 2>> seen_;
+  ConnectionMap<std::array<Seen, 2>> seen_;
 };
 
 }  // namespace

@@ -53,7 +53,7 @@ class NoResponse final : public Rule {
       }
       room_.leave_out(s->more);
     }
-    state_.drop(c);
+    state_.erase(c);
   }
 
  private:
@@ -88,7 +88,7 @@ class NoResponse final : public Rule {
 
   Waits waits_;
   Room room_{*this, "a connection's requests without an answer", Conn::max_outstanding};
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
 };
 
 }  // namespace

@@ -33,7 +33,7 @@ class Retrans final : public Rule {
         });
       }
     }
-    count_.drop(c);
+    count_.erase(c);
   }
 
  private:
@@ -41,7 +41,7 @@ class Retrans final : public Rule {
     std::uint64_t again = 0;
     Stamp first;
   };
-  PerConn<std::array<Count, 2>> count_;
+  ConnectionMap<std::array<Count, 2>> count_;
 };
 
 }  // namespace

@@ -31,7 +31,7 @@ class GssapiRaw final : public Rule {
     }
   }
 
-  void on_close(const Conn& c, const Stamp&) override { later_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { later_.erase(c); }
 
  private:
   void look(const Conn& c, const Frame& f) {
@@ -45,7 +45,7 @@ class GssapiRaw final : public Rule {
     });
   }
 
-  PerConn<bool> later_;   ///< something else than ApiVersions was sent, a handshake too
+  ConnectionMap<bool> later_;   ///< something else than ApiVersions was sent, a handshake too
 };
 
 }  // namespace

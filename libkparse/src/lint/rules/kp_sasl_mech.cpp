@@ -31,12 +31,12 @@ class SaslMechanism final : public Rule {
     });
   }
 
-  void on_close(const Conn& c, const Stamp&) override { asked_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { asked_.erase(c); }
 
  private:
   TextFields request_{node::sasl_handshake_request::mechanism};
   TextFields response_{node::sasl_handshake_response::mechanisms};
-  PerConn<std::string> asked_;
+  ConnectionMap<std::string> asked_;
 };
 
 }  // namespace

@@ -56,7 +56,7 @@ class SaslMissing final : public AdvertisedRule {
         k->witness = witness_of(c, s->asked.first);
       }
     }
-    state_.drop(c);
+    state_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -86,7 +86,7 @@ class SaslMissing final : public AdvertisedRule {
   Room room_for_open_{*this, "servers without SASL"};
   Room room_for_suspects_{*this, "clients that were refused"};
   Bounded<std::string, bool> open_;  ///< servers that answer without SASL; false: it may have been before the capture
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
   Bounded<std::string, Suspect> suspects_;
 };
 

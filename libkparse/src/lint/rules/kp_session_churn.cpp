@@ -23,14 +23,14 @@ class SessionChurn final : public Rule {
         [&](Text& t) { t << who(conn()) << " opens a new fetch session with every Fetch (" << s.row << ")."; });
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
 
  private:
   struct State {
     std::uint64_t row = 0;
     std::int32_t session = 0;
   };
-  PerConn<State> states_;
+  ConnectionMap<State> states_;
 };
 
 }  // namespace

@@ -63,8 +63,8 @@ class Silent final : public Rule {
       k->open.erase(c.number);
       k->closed = together(k->closed, activity_of(c));
     }
-    state_.drop(c);
-    listed_.drop(c);
+    state_.erase(c);
+    listed_.erase(c);
   }
 
  private:
@@ -132,8 +132,8 @@ class Silent final : public Rule {
 
   Room room_for_clients_{*this, "clients"};
   Room room_for_connections_{*this, "a silent client's connections", 1000};
-  PerConn<State> state_;
-  PerConn<Listed> listed_;
+  ConnectionMap<State> state_;
+  ConnectionMap<Listed> listed_;
   Bounded<std::string, Client> clients_;
 };
 

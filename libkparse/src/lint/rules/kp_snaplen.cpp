@@ -29,7 +29,7 @@ class Snaplen final : public Rule {
       packets_ += cut->packets;
       stored_ = std::max(stored_, cut->stored);
     }
-    cut_.drop(c);
+    cut_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -48,7 +48,7 @@ class Snaplen final : public Rule {
     Stamp first;
     bool gap = false;  ///< it may be Kafka of which no frame is whole
   };
-  PerConn<Cut> cut_;
+  ConnectionMap<Cut> cut_;
   std::uint64_t packets_ = 0;
   std::uint32_t stored_ = 0;
   Witness first_;

@@ -46,7 +46,7 @@ class ThrottleIgnored final : public Rule {
     State* const s = states_.find(c);
     if (!s || r.api_key == key_heartbeat || r.api_key == key_api_versions) return;
     const Stamp& now = r.frame.first;
-    if (now.time_ns >= s->until) return states_.drop(c);
+    if (now.time_ns >= s->until) return states_.erase(c);
     attend(c, Next::request);
     if (now.time_ns < s->from.time_ns) return;
     if (s->pipelined && seconds_between(s->from, now) * 1000 < in_flight_ms) return;
@@ -56,7 +56,7 @@ class ThrottleIgnored final : public Rule {
     });
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
 
  private:
   struct State {
@@ -64,7 +64,7 @@ class ThrottleIgnored final : public Rule {
     std::int64_t until = 0;
     bool pipelined = false;
   };
-  PerConn<State> states_;
+  ConnectionMap<State> states_;
 };
 
 }  // namespace

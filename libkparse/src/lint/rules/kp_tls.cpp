@@ -43,7 +43,7 @@ class Sealed final : public Rule {
         }
       });
     }
-    state_.drop(c);
+    state_.erase(c);
   }
 
  private:
@@ -51,7 +51,7 @@ class Sealed final : public Rule {
     Stamp begun;
     std::array<bool, 2> data{};
   };
-  PerConn<State> state_;
+  ConnectionMap<State> state_;
 };
 
 }  // namespace

@@ -31,7 +31,7 @@ class TopicRecreated final : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key == key_create_topics && text(r.body).ends_with(std::string_view("\1\0", 2))) dry_run_[c] = r.serial;
   }
-  void on_close(const Conn& c, const Stamp&) override { dry_run_.drop(c); }
+  void on_close(const Conn& c, const Stamp&) override { dry_run_.erase(c); }
   void begin_response(const Conn& c, const Response& r) override {
     const bool tells = r.matched && (r.api_key == key_metadata || r.api_key == key_create_topics ||
                                      r.api_key == key_describe_topic_partitions);
@@ -77,7 +77,7 @@ class TopicRecreated final : public Rule {
   TextFields cluster_id_{node::metadata_response::cluster_id};
   Bounded<std::string, std::string> clusters_;        ///< of servers
   Bounded<std::string, std::vector<Id>> topics_;
-  PerConn<std::uint64_t> dry_run_;  ///< its serial
+  ConnectionMap<std::uint64_t> dry_run_;  ///< its serial
   std::string cluster_, key_;
   std::uint64_t response_ = 0;  ///< that `cluster_` is of
 };

@@ -36,7 +36,7 @@ class Dropped final : public AdvertisedRule {
           << " without an answer: it doesn't take this version.";
       });
     }
-    first_.drop(c);
+    first_.erase(c);
   }
 
  private:
@@ -45,7 +45,7 @@ class Dropped final : public AdvertisedRule {
     std::uint64_t responses = 0;
   };
   Refusals refusals_{*this};
-  PerConn<Unanswered> first_;
+  ConnectionMap<Unanswered> first_;
 };
 
 }  // namespace

@@ -51,7 +51,7 @@ class ZeroWindow final : public Rule {
         });
       }
     }
-    readers_.drop(c);
+    readers_.erase(c);
   }
 
  private:
@@ -83,7 +83,7 @@ class ZeroWindow final : public Rule {
   }
 
   Room room_{*this, "a connection's closed windows before the end of a frame", 1024};
-  PerConn<std::array<Reader, 2>> readers_;
+  ConnectionMap<std::array<Reader, 2>> readers_;
 };
 
 }  // namespace
