@@ -55,5 +55,8 @@ kparse_link_archives(PkgConfig::ISAL PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig:
 foreach(layer wire compress schema decode encode frame records headers dump session lint tls)
   include(src/${layer}/layer.cmake)
 endforeach()
+if(KPARSE_ANALYSIS OR KPARSE_TOOLS)
+  include(analysis.cmake)
+endif()
 
 include(package/install.cmake)

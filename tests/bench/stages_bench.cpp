@@ -15,7 +15,7 @@
 #include "kparse/interpreter.h"
 #include "kparse/record_walk.h"
 #include "kparse/tee.h"
-#include "report/report_observer.h"
+#include "analysis/report/report_observer.h"
 
 namespace kparse {
 namespace {

@@ -8,11 +8,11 @@ target_link_libraries(tls_bench PRIVATE kparse_tls kparse_wire OpenSSL::Crypto G
 
 # Google Benchmark, stage by stage. In the test run: does it run, are its counts right; no clock decides.
 find_package(benchmark QUIET)
-if(benchmark_FOUND AND TARGET kparse_tool_report)
+if(benchmark_FOUND AND TARGET kparse_analysis_private)
   add_executable(stages_bench ${CMAKE_CURRENT_LIST_DIR}/stages_bench.cpp)
   set_target_properties(stages_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_compile_definitions(stages_bench PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  target_link_libraries(stages_bench PRIVATE kparse kparse_tool_capture kparse_tool_report benchmark::benchmark)
+  target_link_libraries(stages_bench PRIVATE kparse kparse_capture kparse_analysis_private benchmark::benchmark)
   add_test(NAME bench_stages COMMAND stages_bench --benchmark_min_time=0.01)
   set_tests_properties(bench_stages PROPERTIES FAIL_REGULAR_EXPRESSION "ERROR OCCURRED" TIMEOUT 120)
 else()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Clock offsets from common packets. The expected values follow from the delays that each test sets up.
-#include "capture/clock_links.h"
+#include "capture/file/clock_links.h"
 
 #include <gtest/gtest.h>
 

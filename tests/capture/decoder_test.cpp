@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "capture/decoder.h"
+#include "capture/net/decoder.h"
 
 #include <gtest/gtest.h>
 

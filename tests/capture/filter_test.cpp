@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "capture/filter.h"
+#include "capture/file/filter.h"
 
 #include <gtest/gtest.h>
 
-#include "capture/timeline.h"
+#include "capture/file/timeline.h"
 #include "packet_builder.h"
 
 namespace kparse::capture {

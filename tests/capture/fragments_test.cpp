@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "capture/fragments.h"
+#include "capture/net/fragments.h"
 
 #include <gtest/gtest.h>
 
-#include "capture/decoder.h"
+#include "capture/net/decoder.h"
 #include "packet_builder.h"
 
 namespace kparse::capture {

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "capture/decoder.h"
-#include "capture/source.h"
+#include "capture/net/decoder.h"
+#include "capture/file/source.h"
 #include "tcp_talk.h"
 
 namespace kparse::capture {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
-#include "capture/source.h"
+#include "capture/file/source.h"
 #include "packet_builder.h"
 
 namespace kparse::capture {

@@ -10,9 +10,9 @@
 #include <rapidjson/document.h>
 #include <rapidjson/istreamwrapper.h>
 
-#include "capture/decoder.h"
-#include "capture/tcp.h"
-#include "capture/timeline.h"
+#include "capture/net/decoder.h"
+#include "capture/tcp/tcp.h"
+#include "capture/file/timeline.h"
 
 namespace kparse::capture {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "capture/source.h"
+#include "capture/file/source.h"
 
 #include <gtest/gtest.h>
 #include <zlib.h>

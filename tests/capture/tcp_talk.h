@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "capture/tcp.h"
+#include "capture/tcp/tcp.h"
 #include "packet_builder.h"
 
 namespace kparse::capture {

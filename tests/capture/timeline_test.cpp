@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "capture/timeline.h"
+#include "capture/file/timeline.h"
 
 #include <thread>
 

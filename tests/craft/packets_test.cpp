@@ -6,8 +6,8 @@
 
 #include "../cli/captures.h"
 #include "../cli/process.h"
-#include "capture/decoder.h"
-#include "capture/source.h"
+#include "capture/net/decoder.h"
+#include "capture/file/source.h"
 
 namespace kparse::test {
 namespace {

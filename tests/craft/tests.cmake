@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # Scripts to captures, and what the command then says of them.
 if(KPARSE_TOOLS)
-  kparse_test(craft_test SOURCES craft_test.cpp packets_test.cpp samples_test.cpp ../cli/captures.cpp ../cli/process.cpp USES kparse kparse_tool_capture)
+  kparse_test(craft_test SOURCES craft_test.cpp packets_test.cpp samples_test.cpp ../cli/captures.cpp ../cli/process.cpp USES kparse kparse_capture)
   add_dependencies(craft_test kparse_command)
   target_compile_definitions(craft_test PRIVATE KPARSE_COMMAND="$<TARGET_FILE:kparse_command>")
   # The samples everywhere; the real captures only where they are.

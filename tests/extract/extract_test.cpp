@@ -7,7 +7,7 @@
 
 #include "../cli/captures.h"
 #include "../cli/process.h"
-#include "capture/source.h"
+#include "capture/file/source.h"
 
 namespace kparse::test {
 namespace {

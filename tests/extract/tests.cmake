@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # Small captures out of big ones, and what redaction leaves.
 if(KPARSE_TOOLS)
-  kparse_test(extract_test SOURCES extract_test.cpp redact_test.cpp ../cli/captures.cpp ../cli/process.cpp USES kparse kparse_tool_capture)
+  kparse_test(extract_test SOURCES extract_test.cpp redact_test.cpp ../cli/captures.cpp ../cli/process.cpp USES kparse kparse_capture)
   add_dependencies(extract_test kparse_command)
   target_compile_definitions(extract_test PRIVATE KPARSE_COMMAND="$<TARGET_FILE:kparse_command>")
   kparse_test(redact_records_test SOURCES redact_records_test.cpp USES kparse_tool_extract)

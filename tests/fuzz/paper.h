@@ -7,8 +7,8 @@
 
 #include <string_view>
 
-#include "output/diagnostics.h"
-#include "output/output.h"
+#include "render/diagnostics.h"
+#include "render/output.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

@@ -8,8 +8,7 @@ if(KPARSE_TOOLS)
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
     ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/payloads.cpp ${folder}/records.cpp ${folder}/talk.cpp
     ${folder}/targets.cpp ${folder}/texts.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp)
-  target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_tool_audit kparse_tool_details
-    kparse_tool_diff kparse_tool_trace kparse_tool_records kparse_tool_lint kparse_tool_craft kparse_tool_pipeline)
+  target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_analysis_private kparse_tool_lint kparse_tool_craft)
   target_include_directories(kparse_fuzz_targets SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS})
 
   kparse_test(fuzz_test SOURCES replay_test.cpp USES kparse_fuzz_targets)
@@ -19,7 +18,7 @@ if(KPARSE_TOOLS)
   target_link_libraries(fuzz_driver PRIVATE kparse_fuzz_targets)
 
   if(KPARSE_FUZZ)
-    foreach(part kparse_tool_output kparse_tool_lint kparse_tool_diff)
+    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff)
       target_compile_options(${part} PRIVATE -fsanitize-ignorelist=${folder}/sanitizer-ignore.txt)
     endforeach()
     foreach(target ${targets})

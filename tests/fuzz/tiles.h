@@ -4,8 +4,8 @@
 
 #include <map>
 
-#include "capture/fingerprint.h"
-#include "capture/tcp.h"
+#include "capture/net/fingerprint.h"
+#include "capture/tcp/tcp.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

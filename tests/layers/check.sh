@@ -8,6 +8,7 @@ cd "$here/../.." || exit 2
 faults=0
 fault() { echo "$*"; faults=$((faults + 1)); }
 
+analysis='^libkparse/src/(capture|pipeline|render|analysis)/'  # kparse::analysis
 declare -A may also layer_of
 while read -r name rest; do
   case $name in
@@ -27,8 +28,9 @@ allowed() {
       layer=${layer_of[${target%.*}.h]:-}  # events.def counts as events.h
       [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/layers/layers.txt"; return; }
       [[ ${may[$2]} == *" library "* ]] && return ;;
-    absl/* | fmt/*) layer=external ; [[ $1 == tools/* ]] && return ;;
-    */*) layer=${target%%/*}; [[ $1 == tools/* && ($layer == records || $layer == lint) ]] && layer=${layer}_tool ;;
+    absl/* | fmt/*) layer=external ; [[ $1 == tools/* || $1 =~ $analysis ]] && return ;;
+    analysis/*) layer=${target%/*} ;;
+    */*) layer=${target%%/*}; [[ $1 == tools/* && $layer == lint ]] && layer=${layer}_tool ;;
     *) layer=$2 ;;  # beside the file
   esac
   [[ ${may[$2]} == *" $layer "* ]] || fault "$1: $2 may not include $target ($layer)"
@@ -43,12 +45,13 @@ check_includes() {  # FOLDER LAYER
   done < <(grep -rHE '^ *# *include +"' --include='*.h' --include='*.cpp' "$1")
 }
 
-for folder in libkparse/src/*/; do
-  [ -n "$(find "$folder" -name '*.cpp')" ] && check_includes "${folder%/}" "$(basename "$folder")"
+for folder in libkparse/src/*/ libkparse/src/analysis/*/; do
+  folder=${folder%/}
+  [ "$folder" = libkparse/src/analysis ] || check_includes "$folder" "${folder#libkparse/src/}"
 done
 for folder in tools/*/; do
   layer=$(basename "$folder")
-  case $layer in records | lint) layer=${layer}_tool ;; esac
+  case $layer in lint) layer=${layer}_tool ;; esac
   check_includes "${folder%/}" "$layer"
 done
 check_includes dissector dissector
@@ -58,14 +61,15 @@ for header in libkparse/include/kparse/*.h; do
   check_includes "$header" "${layer_of[$name]}"
 done
 
-# The library needs its four codecs and nothing else: no Abseil, fmt, RapidJSON, CLI11, pcap. Nothing includes tests.
+# The core library needs its four codecs and nothing else: no Abseil, fmt, RapidJSON, CLI11, pcap. Nothing includes tests.
 while read -r hit; do fault "$hit: not in the library"; done < <(
-  grep -rnE '^ *# *include +[<"](absl|fmt|rapidjson|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include)
+  grep -rnE '^ *# *include +[<"](absl|fmt|rapidjson|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
+    grep -vE "$analysis")
 while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls"; done < <(
   grep -rnE '^ *# *include +[<"]openssl/' --include='*.h' --include='*.cpp' libkparse dissector tools | grep -v '^libkparse/src/tls/')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
-    grep -vE '^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
+    grep -vE 'throw std::bad_alloc|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
 while read -r hit; do fault "$hit: nothing includes tests"; done < <(
   grep -rnE '^ *# *include +"(\.\./)*tests/' --include='*.h' --include='*.cpp' libkparse tools dissector samples)
 

@@ -2,8 +2,8 @@
 // Verdicts against KIP-896 and what 4.1 takes; libraries; what the observer tells apart.
 #include <gtest/gtest.h>
 
-#include "audit/audit.h"
-#include "audit/audit_observer.h"
+#include "analysis/audit/audit.h"
+#include "analysis/audit/audit_observer.h"
 #include "kparse/releases.h"
 
 namespace kparse::audit {

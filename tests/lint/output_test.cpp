@@ -10,8 +10,8 @@
 #include "lint/baseline.h"
 #include "lint/catalogue.h"
 #include "lint/findings_out.h"
-#include "output/wrap.h"
-#include "output/diagnostics.h"
+#include "render/wrap.h"
+#include "render/diagnostics.h"
 
 namespace kparse::findings {
 namespace {

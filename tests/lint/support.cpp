@@ -9,12 +9,12 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "capture/pcapng_writer.h"
+#include "capture/file/pcapng_writer.h"
 #include "craft/item.h"
 #include "craft/script.h"
 #include "craft/timeline.h"
 #include "craft/yaml.h"
-#include "output/diagnostics.h"
+#include "render/diagnostics.h"
 #include "pipeline/pipeline.h"
 
 namespace kparse::test {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "output/csv.h"
+#include "render/csv.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <limits>
 #include <string>
 
-#include "output/diagnostics.h"
-#include "output/output.h"
+#include "render/diagnostics.h"
+#include "render/output.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "output/human.h"
+#include "render/human.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "output/output.h"
+#include "render/output.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@
 #include <sstream>
 #include <string>
 
-#include "output/diagnostics.h"
+#include "render/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "output/text.h"
+#include "render/text.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdlib>
 #include <string>
 
-#include "output/diagnostics.h"
-#include "output/output.h"
-#include "output/table.h"
+#include "render/diagnostics.h"
+#include "render/output.h"
+#include "render/table.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "output/whole_file.h"
+#include "render/whole_file.h"
 
 #include <gtest/gtest.h>
 

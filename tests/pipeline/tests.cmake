@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-if(TARGET kparse_tool_pipeline)
-  kparse_test(pipeline_test SOURCES filter_test.cpp USES kparse_tool_pipeline)
+if(TARGET kparse_analysis_private)
+  kparse_test(pipeline_test SOURCES filter_test.cpp USES kparse_analysis_private)
   kparse_script_test(pipeline_not_seen not_seen.py)
 endif()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "report/bounded_table.h"
+#include "analysis/common/bounded_table.h"
 
 #include <map>
 #include <random>
@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "report/topics.h"
+#include "analysis/report/topics.h"
 
 namespace kparse::report {
 namespace {

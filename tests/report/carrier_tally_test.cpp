@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "report/carrier_tally.h"
+#include "analysis/report/carrier_tally.h"
 
 #include <string>
 

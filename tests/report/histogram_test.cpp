@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "report/histogram.h"
+#include "analysis/common/histogram.h"
 
 #include <algorithm>
 #include <cmath>

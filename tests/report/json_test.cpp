@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 #include <rapidjson/document.h>
 
-#include "report/report.h"
+#include "analysis/report/report.h"
 #include "support.h"
 
 namespace kparse::report {

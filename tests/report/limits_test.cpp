@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "report/limits.h"
+#include "analysis/report/limits.h"
 
 #include <functional>
 #include <string>
@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "report/report.h"
+#include "analysis/report/report.h"
 
 namespace kparse::report {
 namespace {

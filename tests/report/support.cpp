@@ -2,7 +2,7 @@
 #include "support.h"
 
 #include "kparse/json.h"
-#include "report/report.h"
+#include "analysis/report/report.h"
 
 namespace kparse::report {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "kparse/crc.h"
 #include "kparse/events.h"
-#include "report/report_observer.h"
+#include "analysis/report/report_observer.h"
 
 namespace kparse::report {
 

@@ -8,10 +8,10 @@
 
 #include <gtest/gtest.h>
 
-#include "output/diagnostics.h"
+#include "render/diagnostics.h"
 #include "pipeline/not_seen.h"
-#include "report/report.h"
-#include "report/text_parts.h"
+#include "analysis/report/report.h"
+#include "analysis/report/text_parts.h"
 #include "support.h"
 
 namespace kparse::report {

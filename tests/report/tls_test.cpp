@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
-#include "report/report.h"
+#include "analysis/report/report.h"
 #include "support.h"
 
 namespace kparse::report {

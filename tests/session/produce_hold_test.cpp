@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "records/produce_hold.h"
+#include "analysis/records/produce_hold.h"
 
 #include <gtest/gtest.h>
 

@@ -11,11 +11,11 @@
 
 #include "build.h"
 #include "kparse/record_walk.h"
-#include "output/diagnostics.h"
-#include "records/client_ids.h"
-#include "records/frame_summary.h"
-#include "records/record_json.h"
-#include "records/record_text.h"
+#include "render/diagnostics.h"
+#include "analysis/records/client_ids.h"
+#include "analysis/frames/frame_summary.h"
+#include "analysis/records/record_json.h"
+#include "analysis/records/record_text.h"
 
 namespace kparse::cli {
 namespace {

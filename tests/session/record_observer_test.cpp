@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "records/record_observer.h"
+#include "analysis/records/record_observer.h"
 
 #include <gtest/gtest.h>
 

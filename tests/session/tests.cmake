@@ -4,5 +4,5 @@ kparse_test(session_test
           routine_body_test.cpp snapshot_joiner_test.cpp
   USES kparse_session kparse_dump)
 if(KPARSE_TOOLS)
-  kparse_test(records_command_test SOURCES produce_hold_test.cpp record_lines_test.cpp record_observer_test.cpp USES kparse_tool_records)
+  kparse_test(records_command_test SOURCES produce_hold_test.cpp record_lines_test.cpp record_observer_test.cpp USES kparse_analysis_private)
 endif()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "trace/delay_join.h"
+#include "analysis/trace/delay_join.h"
 
 #include <gtest/gtest.h>
 

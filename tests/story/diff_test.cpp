@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
-#include "diff/compare.h"
+#include "analysis/diff/compare.h"
 
 namespace kparse::diff {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
-#include "groups/group_observer.h"
-#include "groups/group_out.h"
+#include "analysis/groups/group_observer.h"
+#include "analysis/groups/group_out.h"
 #include "support.h"
 
 namespace kparse::groups {

@@ -6,8 +6,8 @@
 #include <random>
 #include <string>
 
-#include "story/following_map.h"
-#include "story/topic_index.h"
+#include "analysis/common/following_map.h"
+#include "analysis/common/topic_index.h"
 
 namespace kparse::story {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
-#include "details/network_observer.h"
+#include "analysis/details/network_observer.h"
 
 namespace kparse::details {
 namespace {

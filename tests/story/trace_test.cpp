@@ -3,8 +3,8 @@
 
 #include "kparse/record_walk.h"
 #include "support.h"
-#include "trace/context.h"
-#include "trace/trace_observer.h"
+#include "analysis/trace/context.h"
+#include "analysis/trace/trace_observer.h"
 
 namespace kparse::trace {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "support.h"
-#include "txns/txn_observer.h"
+#include "analysis/transactions/txn_observer.h"
 
 namespace kparse::txns {
 namespace {

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "capture/secrets.h"
+#include "capture/file/secrets.h"
 
 namespace kparse::test {
 namespace {

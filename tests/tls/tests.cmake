@@ -3,9 +3,9 @@ kparse_test(tls_test
   SOURCES conversation_test.cpp fuzz.cpp gap_test.cpp hostile_test.cpp key_log_test.cpp late_secrets_test.cpp record_test.cpp
           sealed_test.cpp support.cpp vectors_test.cpp
   USES kparse_tls kparse_wire OpenSSL::Crypto)
-kparse_test(tls_captures_test SOURCES captures_test.cpp loss_test.cpp streams.cpp USES kparse_tls kparse_wire kparse_tool_capture)
-if(TARGET kparse_tool_pipeline)
-  kparse_test(key_log_file_test SOURCES key_log_file_test.cpp ../cli/captures.cpp USES kparse_tool_pipeline)
+kparse_test(tls_captures_test SOURCES captures_test.cpp loss_test.cpp streams.cpp USES kparse_tls kparse_wire kparse_capture)
+if(TARGET kparse_analysis_private)
+  kparse_test(key_log_file_test SOURCES key_log_file_test.cpp ../cli/captures.cpp USES kparse_analysis_private)
 endif()
 
 kparse_script_test(tls_live_secrets live_secrets.py ${PROJECT_SOURCE_DIR}/samples/tls)

@@ -9,8 +9,8 @@
 #include <CLI/App.hpp>
 #include <fmt/format.h>
 
-#include "audit/audit.h"
-#include "audit/audit_observer.h"
+#include "analysis/audit/audit.h"
+#include "analysis/audit/audit_observer.h"
 #include "commands/command.h"
 #include "commands/json_document.h"
 #include "commands/lint_setup.h"

@@ -10,7 +10,7 @@
 #include <rapidjson/document.h>
 
 #include "kparse/json.h"
-#include "output/output.h"
+#include "render/output.h"
 
 namespace kparse::cli {
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "commands/options.h"
-#include "output/diagnostics.h"
-#include "output/output.h"
+#include "render/diagnostics.h"
+#include "render/output.h"
 
 namespace kparse::cli {
 

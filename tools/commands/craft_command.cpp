@@ -8,15 +8,15 @@
 #include <fmt/format.h>
 #include <CLI/App.hpp>
 
-#include "capture/pcapng_writer.h"
+#include "capture/file/pcapng_writer.h"
 #include "commands/byte_input.h"
 #include "commands/command.h"
 #include "commands/own_input.h"
 #include "craft/item.h"
 #include "craft/script.h"
 #include "craft/timeline.h"
-#include "output/human.h"
-#include "output/version.h"
+#include "render/human.h"
+#include "render/version.h"
 
 namespace kparse::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "kparse/json.h"
-#include "output/output.h"
+#include "render/output.h"
 
 namespace kparse::cli {
 

@@ -8,17 +8,17 @@
 #include <fmt/format.h>
 #include <CLI/App.hpp>
 
-#include "capture/pcapng_writer.h"
-#include "capture/secrets.h"
-#include "capture/segment_writer.h"
+#include "capture/file/pcapng_writer.h"
+#include "capture/file/secrets.h"
+#include "capture/net/segment_writer.h"
 #include "commands/command.h"
 #include "commands/own_input.h"
 #include "decrypt/embed.h"
 #include "decrypt/inner_capture.h"
 #include "decrypt/packets.h"
 #include "decrypt/stream_files.h"
-#include "output/human.h"
-#include "output/version.h"
+#include "render/human.h"
+#include "render/version.h"
 #include "pipeline/capture_notes.h"
 #include "pipeline/pipeline.h"
 #include "pipeline/reading.h"

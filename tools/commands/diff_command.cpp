@@ -10,9 +10,9 @@
 
 #include "commands/command.h"
 #include "commands/json_document.h"
-#include "diff/diff_out.h"
+#include "analysis/diff/diff_out.h"
 #include "pipeline/pipeline.h"
-#include "report/report.h"
+#include "analysis/report/report.h"
 
 namespace kparse::cli {
 namespace {

@@ -9,9 +9,9 @@
 #include "commands/frame_line.h"
 #include "commands/header_setup.h"
 #include "kparse/json.h"
-#include "output/human.h"
-#include "output/json_text.h"
-#include "output/text.h"
+#include "render/human.h"
+#include "render/json_text.h"
+#include "render/text.h"
 #include "pipeline/pipeline.h"
 
 namespace kparse::cli {

@@ -12,7 +12,7 @@
 #include "commands/json_source.h"
 #include "kparse/encode.h"
 #include "kparse/json.h"
-#include "output/output.h"
+#include "render/output.h"
 
 namespace kparse::cli {
 

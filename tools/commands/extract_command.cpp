@@ -12,15 +12,15 @@
 #include <fmt/format.h>
 #include <CLI/App.hpp>
 
-#include "capture/pcapng_writer.h"
-#include "capture/segment_writer.h"
+#include "capture/file/pcapng_writer.h"
+#include "capture/net/segment_writer.h"
 #include "commands/command.h"
 #include "commands/own_input.h"
 #include "extract/copier.h"
 #include "extract/selection.h"
 #include "kparse/draft_headers.h"
-#include "output/human.h"
-#include "output/version.h"
+#include "render/human.h"
+#include "render/version.h"
 #include "pipeline/pipeline.h"
 
 namespace kparse::cli {

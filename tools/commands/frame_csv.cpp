@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "commands/frame_line.h"
 #include "commands/frame_rows.h"
-#include "output/csv.h"
-#include "output/human.h"
+#include "render/csv.h"
+#include "render/human.h"
 
 namespace kparse::cli {
 namespace {

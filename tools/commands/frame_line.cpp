@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "commands/frame_line.h"
 
-#include "output/human.h"
+#include "render/human.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "commands/options.h"
 #include "kparse/events.h"
-#include "output/output.h"
-#include "records/frame_summary.h"
+#include "render/output.h"
+#include "analysis/frames/frame_summary.h"
 
 namespace kparse::cli {
 

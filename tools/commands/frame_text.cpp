@@ -3,8 +3,8 @@
 
 #include "commands/frame_rows.h"
 #include "commands/frame_line.h"
-#include "output/human.h"
-#include "output/text.h"
+#include "render/human.h"
+#include "render/text.h"
 
 namespace kparse::cli {
 

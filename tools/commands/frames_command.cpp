@@ -5,7 +5,7 @@
 #include "commands/command.h"
 #include "commands/frame_rows.h"
 #include "pipeline/pipeline.h"
-#include "records/frame_summary.h"
+#include "analysis/frames/frame_summary.h"
 
 namespace kparse::cli {
 namespace {

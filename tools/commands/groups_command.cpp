@@ -6,8 +6,8 @@
 
 #include "commands/command.h"
 #include "commands/json_document.h"
-#include "groups/group_observer.h"
-#include "groups/group_out.h"
+#include "analysis/groups/group_observer.h"
+#include "analysis/groups/group_out.h"
 #include "pipeline/pipeline.h"
 
 namespace kparse::cli {

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "output/whole_file.h"
+#include "render/whole_file.h"
 
 namespace kparse::cli {
 

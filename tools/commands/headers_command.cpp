@@ -7,9 +7,9 @@
 #include "commands/header_setup.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
-#include "output/table.h"
-#include "output/text.h"
-#include "output/version.h"
+#include "render/table.h"
+#include "render/text.h"
+#include "render/version.h"
 
 namespace kparse::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "kparse/json.h"
-#include "output/output.h"
-#include "output/version.h"
+#include "render/output.h"
+#include "render/version.h"
 
 namespace kparse::cli {
 

@@ -14,7 +14,7 @@
 #include "commands/own_input.h"
 #include "lint/baseline.h"
 #include "lint/findings_out.h"
-#include "output/human.h"
+#include "render/human.h"
 #include "pipeline/pipeline.h"
 
 namespace kparse::cli {

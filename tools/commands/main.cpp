@@ -18,9 +18,9 @@
 #include "commands/command.h"
 #include "commands/own_input.h"
 #include "commands/usage.h"
-#include "output/interrupt.h"
-#include "output/text.h"
-#include "output/version.h"
+#include "render/interrupt.h"
+#include "render/text.h"
+#include "render/version.h"
 
 namespace kparse::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "output/diagnostics.h"
+#include "render/diagnostics.h"
 
 namespace kparse::cli {
 

@@ -7,12 +7,12 @@
 
 #include "commands/command.h"
 #include "commands/header_setup.h"
-#include "output/human.h"
-#include "output/text.h"
+#include "render/human.h"
+#include "render/text.h"
 #include "pipeline/pipeline.h"
-#include "records/record_json.h"
-#include "records/record_observer.h"
-#include "records/record_text.h"
+#include "analysis/records/record_json.h"
+#include "analysis/records/record_observer.h"
+#include "analysis/records/record_text.h"
 
 namespace kparse::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
-#include "details/details_out.h"
+#include "analysis/details/details_out.h"
 #include "commands/header_setup.h"
 #include "commands/json_document.h"
 #include "commands/lint_setup.h"
@@ -18,10 +18,10 @@
 #include "kparse/lint.h"
 #include "kparse/tee.h"
 #include "lint/findings_out.h"
-#include "output/text.h"
+#include "render/text.h"
 #include "pipeline/pipeline.h"
 #include "pipeline/reading.h"
-#include "report/report.h"
+#include "analysis/report/report.h"
 
 namespace kparse::cli {
 namespace {

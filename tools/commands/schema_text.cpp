@@ -7,8 +7,8 @@
 #include "commands/schema_json.h"
 #include "kparse/enums.h"
 #include "kparse/releases.h"
-#include "output/output.h"
-#include "output/table.h"
+#include "render/output.h"
+#include "render/table.h"
 
 namespace kparse::cli {
 namespace {

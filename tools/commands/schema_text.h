@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "kparse/schema.h"
-#include "output/text.h"
+#include "render/text.h"
 
 namespace kparse::cli {
 

@@ -7,10 +7,10 @@
 
 #include "commands/command.h"
 #include "commands/parse.h"
-#include "output/version.h"
+#include "render/version.h"
 #include "pipeline/pipeline.h"
-#include "trace/trace_observer.h"
-#include "trace/trace_out.h"
+#include "analysis/trace/trace_observer.h"
+#include "analysis/trace/trace_out.h"
 
 namespace kparse::cli {
 namespace {

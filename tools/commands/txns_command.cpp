@@ -7,8 +7,8 @@
 #include "commands/command.h"
 #include "commands/json_document.h"
 #include "pipeline/pipeline.h"
-#include "txns/txn_observer.h"
-#include "txns/txn_out.h"
+#include "analysis/transactions/txn_observer.h"
+#include "analysis/transactions/txn_out.h"
 
 namespace kparse::cli {
 namespace {

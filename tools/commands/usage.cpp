@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "commands/command.h"
-#include "output/text.h"
+#include "render/text.h"
 
 namespace kparse::cli {
 

@@ -11,7 +11,7 @@
 #include "commands/command.h"
 #include "commands/parse.h"
 #include "kparse/compress.h"
-#include "output/human.h"
+#include "render/human.h"
 
 namespace kparse::cli {
 namespace {

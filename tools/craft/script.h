@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "capture/endpoint.h"
+#include "capture/net/endpoint.h"
 
 namespace kparse::craft {
 

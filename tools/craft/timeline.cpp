@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <random>
 
-#include "capture/segment_writer.h"
+#include "capture/net/segment_writer.h"
 
 namespace kparse::craft {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "capture/pcapng_writer.h"
+#include "capture/file/pcapng_writer.h"
 #include "craft/script.h"
 
 namespace kparse::craft {

@@ -3,11 +3,11 @@
 
 #include <memory>
 
-#include "capture/pcapng_writer.h"
-#include "capture/secrets.h"
-#include "capture/source.h"
-#include "capture/window.h"
-#include "output/version.h"
+#include "capture/file/pcapng_writer.h"
+#include "capture/file/secrets.h"
+#include "capture/file/source.h"
+#include "capture/file/window.h"
+#include "render/version.h"
 
 namespace kparse::cli {
 namespace {

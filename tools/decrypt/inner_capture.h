@@ -6,7 +6,7 @@
 #include <memory>
 #include <set>
 
-#include "capture/tcp.h"
+#include "capture/tcp/tcp.h"
 #include "kparse/tls.h"
 #include "pipeline/options.h"
 #include "pipeline/selection_check.h"

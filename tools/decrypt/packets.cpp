@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "capture/segment_writer.h"
+#include "capture/net/segment_writer.h"
 #include "kparse/crc.h"
 
 namespace kparse::cli {

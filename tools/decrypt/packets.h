@@ -7,7 +7,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "capture/pcapng_writer.h"
+#include "capture/file/pcapng_writer.h"
 #include "decrypt/inner_capture.h"
 
 namespace kparse::cli {

@@ -11,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "output/diagnostics.h"
+#include "render/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

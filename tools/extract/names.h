@@ -9,7 +9,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "capture/endpoint.h"
+#include "capture/net/endpoint.h"
 
 namespace kparse::cli {
 

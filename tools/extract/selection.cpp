@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <charconv>
 
-#include "capture/decoder.h"
-#include "capture/source.h"
+#include "capture/net/decoder.h"
+#include "capture/file/source.h"
 
 namespace kparse::cli {
 namespace {

@@ -10,9 +10,9 @@
 #include <rapidjson/error/en.h>
 
 #include "kparse/json.h"
-#include "output/version.h"
-#include "output/whole_file.h"
-#include "story/people.h"
+#include "render/version.h"
+#include "render/whole_file.h"
+#include "analysis/common/people.h"
 
 namespace kparse::findings {
 namespace {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "output/wrap.h"
-#include "output/table.h"
-#include "story/json.h"
+#include "render/wrap.h"
+#include "render/table.h"
+#include "analysis/common/json.h"
 
 namespace kparse::findings {
 namespace {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "lint/catalogue.h"
-#include "output/wrap.h"
+#include "render/wrap.h"
 
 namespace kparse::findings {
 namespace {

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "lint/findings_out.h"
-#include "output/human.h"
-#include "story/json.h"
+#include "render/human.h"
+#include "analysis/common/json.h"
 
 namespace kparse::findings {
 

@@ -10,8 +10,8 @@
 
 #include "kparse/json.h"
 #include "kparse/lint.h"
-#include "output/output.h"
-#include "output/text.h"
+#include "render/output.h"
+#include "render/text.h"
 
 namespace kparse::findings {
 

@@ -7,9 +7,9 @@
 
 #include "lint/baseline.h"
 #include "lint/findings_out.h"
-#include "output/human.h"
-#include "output/version.h"
-#include "story/json.h"
+#include "render/human.h"
+#include "render/version.h"
+#include "analysis/common/json.h"
 
 namespace kparse::findings {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "lint/catalogue.h"
 #include "lint/findings_out.h"
-#include "output/wrap.h"
-#include "output/human.h"
+#include "render/wrap.h"
+#include "render/human.h"
 
 namespace kparse::findings {
 namespace {

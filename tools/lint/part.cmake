@@ -5,5 +5,5 @@ add_library(kparse_tool_lint STATIC
   lint/findings_sarif.cpp lint/findings_text.cpp lint/settings.cpp)
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h REQUIRED)
 target_include_directories(kparse_tool_lint PRIVATE SYSTEM ${TOMLPLUSPLUS_INCLUDE})
-target_link_libraries(kparse_tool_lint PUBLIC kparse_tool_story)
-target_include_directories(kparse_tool_lint SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})
+target_link_libraries(kparse_tool_lint PUBLIC kparse_analysis_private)
+target_include_directories(kparse_tool_lint PUBLIC ${PROJECT_SOURCE_DIR}/tools)

@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: MIT
+# kparse::analysis: reads captures, analyses them and renders the results. Abseil, fmt, RapidJSON and zlib are private:
+# no public header includes them. tests/layers checks which part may include which.
+
+pkg_check_modules(PCAP REQUIRED libpcap)
+find_package(absl REQUIRED GLOBAL)
+find_package(fmt REQUIRED GLOBAL)
+find_package(RapidJSON REQUIRED)
+find_package(Threads REQUIRED GLOBAL)
+find_package(ZLIB REQUIRED GLOBAL)
+kparse_link_archives(absl::btree absl::flat_hash_map absl::flat_hash_set ZLIB::ZLIB)
+set(analysis_sources ${CMAKE_CURRENT_SOURCE_DIR}/src)
+
+# Capture files to TCP streams. It needs nothing of Kafka, so tests can link it alone.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${analysis_sources}/capture/*.cpp)
+add_library(kparse_capture STATIC ${sources})
+target_include_directories(kparse_capture PUBLIC ${analysis_sources} PRIVATE ${PCAP_INCLUDE_DIRS})
+target_link_libraries(kparse_capture
+  PUBLIC kparse_wire absl::flat_hash_map Threads::Threads
+  PRIVATE PkgConfig::ZSTD ZLIB::ZLIB ${CMAKE_DL_LIBS})
+
+# capture/file/libpcap.h loads it; "libpcap.so" itself belongs to the development package.
+find_library(PCAP_SHARED NAMES libpcap.so HINTS ${PCAP_LIBRARY_DIRS} REQUIRED)
+if(IS_SYMLINK ${PCAP_SHARED})
+  file(READ_SYMLINK ${PCAP_SHARED} pcap_name)
+else()
+  set(pcap_name ${PCAP_SHARED})
+endif()
+set_source_files_properties(src/capture/file/libpcap.cpp PROPERTIES COMPILE_DEFINITIONS "KPARSE_LIBPCAP=\"${pcap_name}\"")
+
+add_library(kparse_analysis STATIC $<TARGET_OBJECTS:kparse_capture>)
+add_library(kparse::analysis ALIAS kparse_analysis)
+set_target_properties(kparse_analysis PROPERTIES
+  EXPORT_NAME analysis ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
+target_link_libraries(kparse_analysis
+  PUBLIC kparse
+  PRIVATE kparse_tls absl::btree absl::flat_hash_map absl::flat_hash_set PkgConfig::ZSTD ZLIB::ZLIB Threads::Threads
+          ${CMAKE_DL_LIBS})
+
+# What it takes to include the private headers.
+add_library(kparse_analysis_headers INTERFACE)
+target_include_directories(kparse_analysis_headers INTERFACE ${analysis_sources})
+target_include_directories(kparse_analysis_headers SYSTEM INTERFACE ${RAPIDJSON_INCLUDE_DIRS})
+target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::btree absl::flat_hash_map fmt::fmt-header-only)
+
+# For the command and the tests: the library with its private headers.
+add_library(kparse_analysis_private INTERFACE)
+target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_analysis_headers)
+
+# Each folder is compiled as one unit, so that calls within it can be inlined.
+file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${analysis_sources}/analysis/*)
+foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders})
+  cmake_path(GET folder FILENAME name)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  add_library(kparse_analysis_${name} OBJECT ${sources})
+  target_link_libraries(kparse_analysis_${name} PRIVATE kparse_analysis_headers)
+  target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
+endforeach()
+set_source_files_properties(src/render/version.cpp PROPERTIES COMPILE_DEFINITIONS KPARSE_VERSION="${PROJECT_VERSION}")

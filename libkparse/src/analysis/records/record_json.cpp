@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/records/record_json.h"
+
+#include <cstring>
+#include <new>
+
+#include "kparse/decimal.h"
+#include "kparse/same.h"
+
+namespace kparse::cli {
+namespace {
+
+constexpr std::size_t enough = 64 * 1024;
+
+void write_text_or_null(JsonWriter& w, std::string_view text, bool null) {
+  if (null) {
+    w.null();
+  } else {
+    w.string(text);
+  }
+}
+
+/// Writes without asking for room each time: that is reserved once, for `text` bytes, ten numbers and their keys.
+class Pen {
+ public:
+  [[gnu::always_inline]] Pen(JsonWriter& w, std::size_t text) : w_(w), at_(w.reserve(text + 10 * (decimal_room + 24))) {
+    if (!at_) throw std::bad_alloc();
+  }
+  Pen(const Pen&) = delete;
+  [[gnu::always_inline]] ~Pen() { w_.commit(at_); }
+  [[gnu::always_inline]] Pen& operator<<(std::string_view t) noexcept {
+    at_ = static_cast<char*>(std::memcpy(at_, t.data(), t.size())) + t.size();
+    return *this;
+  }
+  [[gnu::always_inline]] Pen& operator<<(std::int64_t v) noexcept {
+    at_ = write_decimal(at_, v);
+    return *this;
+  }
+
+ private:
+  JsonWriter& w_;
+  char* at_;
+};
+
+std::int64_t size_of(Bytes b) { return b.data() ? static_cast<std::int64_t>(b.size()) : -1; }
+
+}  // namespace
+
+RecordJson::RecordJson(Output& out, const std::vector<std::string>& captures, BytesAs bytes, bool show_secrets,
+                       RecordExtras extras)
+    : out_(out),
+      captures_(captures),
+      bytes_(bytes),
+      extras_(extras),
+      internal_(show_secrets),
+      headers_(bytes, extras.draft) {}
+
+RecordJson::~RecordJson() { flush(); }
+
+void RecordJson::flush() {
+  out_.write(lines_.view());
+  lines_.clear();
+  lines_.shrink(4 * enough);
+}
+
+void RecordJson::set_time(std::int64_t ns) {
+  constexpr std::int64_t second = 1'000'000'000;
+  if (time_ns_ > 0 && ns > 0 && ns / second == time_ns_ / second) {
+    // A 1 where the point is, then nine digits with their zeros.
+    char* const point = time_ + rfc3339_size - 11;
+    *write_decimal(point, static_cast<std::uint64_t>(second + ns % second)) = 'Z';
+    *point = '.';
+  } else {
+    (void)rfc3339(ns, std::span(time_).first<rfc3339_size>());
+  }
+  time_ns_ = ns;
+}
+
+void RecordJson::write_capture(std::uint32_t file) {
+  file_ = file;
+  capture_.clear();
+  capture_.begin_object();
+  capture_.key("capture");
+  capture_.string(file < captures_.size() ? std::string_view(captures_[file]) : std::string_view{});
+  capture_.key("packet");
+}
+
+void RecordJson::write_party(const RecordsPlace& p) {
+  party_.conversation = p.conversation.number;
+  if (!same_text(party_.client_id, p.client_id)) party_.client_id = p.client_id;
+  party_.client_id_null = p.client_id_null;
+  party_.via = p.via;
+
+  JsonWriter& w = party_members_;
+  w.clear();
+  w.key("conversation");
+  w.unsigned_integer(p.conversation.number);
+  w.append(R"(,"client":)");
+  w.string(p.conversation.client);
+  w.append(R"(,"server":)");
+  w.string(p.conversation.server);
+  if (!p.conversation.translated_client.empty()) {
+    w.append(R"(,"translatedClient":)");
+    w.string(p.conversation.translated_client);
+  }
+  if (!p.conversation.translated_server.empty()) {
+    w.append(R"(,"translatedServer":)");
+    w.string(p.conversation.translated_server);
+  }
+  w.append(R"(,"clientId":)");
+  write_text_or_null(w, p.client_id, p.client_id_null);
+  w.append(R"(,"via":)");
+  w.string(name_of(p.via));
+}
+
+void RecordJson::begin_field(const RecordsPlace& p) {
+  const bool same_party = party_members_.size() != 0 && party_.conversation == p.conversation.number &&
+                          party_.via == p.via && party_.client_id_null == p.client_id_null &&
+                          same_text(party_.client_id, p.client_id);
+  if (!same_party) write_party(p);
+  if (capture_.size() == 0 || p.at.file != file_) write_capture(p.at.file);
+  if (time_ns_ == 0 || p.at.time_ns != time_ns_) set_time(p.at.time_ns);
+  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition};
+  internal_.set_topic(p.topic);
+}
+
+void RecordJson::write_head(const Batch& b) {
+  JsonWriter& w = head_members_;
+  w.clear();
+  w.key("timestampType");
+  w.string(name_of(b.timestamp_type));
+  w.key("magic");
+  w.integer(b.magic);
+  w.key("codec");
+  w.string(name_of(b.codec));
+  w.key("producerId");
+  w.integer(b.producer_id);
+  w.key("producerEpoch");
+  w.integer(b.producer_epoch);
+  w.key("transactional");
+  w.boolean(b.transactional);
+  if (b.draft && extras_.draft) {
+    w.key("draft");
+    (void)w.string(extras_.draft->profile_name());
+  }
+}
+
+void RecordJson::begin_batch(const Batch& b) {
+  const Head head{b.timestamp_type, b.magic, b.codec, b.producer_id, b.producer_epoch, b.transactional, b.draft};
+  if (head_members_.size() == 0 || head != head_) {
+    write_head(b);
+    head_ = head;
+  }
+  shared_.clear();
+}
+
+[[gnu::always_inline]] inline void RecordJson::write_shared(const Batch& b) {
+  JsonWriter& w = lines_;
+  const Place& p = place_;
+  const std::size_t from = w.size();
+  Pen(w, capture_.size() + rfc3339_size + party_members_.size())
+      << capture_.view() << static_cast<std::int64_t>(p.packet) << R"(,"time":")"
+      << std::string_view(time_, rfc3339_size) << R"(",)" << party_members_.view() << R"(,"topic":)";
+  write_text_or_null(w, p.topic, p.topic.empty());
+  if (p.topic_id) {
+    w.key("topicId");
+    w.uuid(p.topic_id);
+  } else {
+    w.append(R"(,"topicId":null)");
+  }
+  Pen(w, head_members_.size()) << R"(,"partition":)" << p.partition << R"(,"baseOffset":)" << b.base_offset << ","
+                               << head_members_.view();
+  if (b.count != 1) shared_.append(w.view().substr(from));
+}
+
+void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
+  const bool secret = internal_.decode(b, r);
+  JsonWriter& w = lines_;
+  shared_.size() == 0 ? write_shared(b) : w.append(shared_.view());
+  {
+    const std::string_view control = b.control ? control_type_name(r.control_type) : std::string_view{};
+    Pen pen(w, control.size());
+    offset ? pen << R"(,"offset":)" << *offset : pen << R"(,"offset":null)";
+    pen << R"(,"timestamp":)" << r.timestamp << R"(,"sequence":)" << r.sequence;
+    b.control ? pen << R"(,"control":")" << control << "\"" : pen << R"(,"control":null)";
+    pen << R"(,"keySize":)" << size_of(r.key) << R"(,"valueSize":)" << size_of(r.value);
+  }
+  if (bytes_ != BytesAs::nothing) {
+    w.append(R"(,"key":)");
+    write_bytes(w, r.key, bytes_);
+    w.append(R"(,"value":)");
+    if (secret) {
+      w.string("(redacted)");
+    } else {
+      write_bytes(w, r.value, bytes_);
+    }
+  }
+  w.append(R"(,"headers":)");
+  extras_.short_cuts ? headers_.write(w, b, r) : write_headers(w, b, r, bytes_, extras_.draft);
+  if (extras_.recognise) {
+    w.key("carrier");
+    if (b.control || internal_.internal()) {
+      w.null();
+    } else {
+      write_carriers(w, r, bytes_);
+    }
+  }
+  if (const std::string_view members = internal_.members(); !members.empty()) w.raw(members);
+  w.append("}\n");
+  if (w.size() >= enough) flush();
+}
+
+}  // namespace kparse::cli

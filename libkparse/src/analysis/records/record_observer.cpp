@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/records/record_observer.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "kparse/prefetch.h"
+#include "kparse/record_walk.h"
+#include "kparse/saturate.h"
+
+namespace kparse::cli {
+namespace {
+
+/// `topics`: RecordObserver::answer_topics_.
+auto answer_order(std::string_view topics) {
+  return [topics](const auto& a) { return std::pair(a.partition, topics.substr(a.topic_at, a.topic_size)); };
+}
+
+}  // namespace
+
+struct RecordObserver::Sink : RecordSink {
+  RecordObserver& self;
+  const RecordsPlace& place;
+  const std::int64_t base;               ///< negative: not known
+  std::int64_t index = 0;                ///< in the field: the answer counts from its first record
+
+  Sink(RecordObserver& s, const RecordsPlace& p, std::int64_t b) : self(s), place(p), base(b) {}
+
+  bool begin_batch(const Batch& b) noexcept {
+    self.out_.begin_batch(b);
+    return true;
+  }
+  void record(const Batch& b, const Record& r) noexcept {
+    std::optional<std::int64_t> offset;
+    if (place.via != Via::produce) {
+      offset = r.offset;
+    } else if (base >= 0) {
+      offset = saturated_sum(base, index);
+    }
+    ++index;
+    ++self.records_;
+    self.out_.record(b, r, offset);
+  }
+  [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) noexcept {
+    if (e) return unreadable(e);
+    if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
+      self.unread_.wrong_crc_at = place.at;
+  }
+  void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+    // Only a Fetch may be cut at its size limit.
+    if (place.via != Via::fetch && place.via != Via::share_fetch)
+      unreadable({.code = Code::truncated, .limit = Limit::batch, .need = need, .have = bytes});
+  }
+
+ private:
+  void unreadable(const Error& e) noexcept {
+    if (self.unread_.batches++ > 0) return;
+    self.unread_.error = e;
+    self.unread_.at = place.at;
+  }
+};
+
+struct RecordObserver::LoneSink : Sink {
+  static constexpr bool checks_headers = true;
+  bool record(const Batch& b, const Record& r) noexcept {
+    if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
+    Sink::record(b, r);
+    return true;
+  }
+};
+
+RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out, bool short_cuts,
+                               std::uint64_t hold_limit)
+    : cluster_(cluster),
+      options_(options),
+      lone_(short_cuts && options.open && options.verify_crc),
+      out_(out),
+      hold_(hold_limit) {}
+
+inline RecordObserver::Conversation& RecordObserver::state_of(const ConversationInfo& c) {
+  Conversation* const state = c.slot < by_slot_.size() ? by_slot_[c.slot] : nullptr;
+  return state && state->number == c.number ? *state : look_up(c);
+}
+
+RecordObserver::Conversation& RecordObserver::look_up(const ConversationInfo& c) {
+  Conversation& state =
+      conversations_.try_emplace(c.number, Conversation{c.number, ProduceHold::Queue(c), {}}).first->second;
+  if (c.slot >= by_slot_.size()) by_slot_.resize(std::size_t{c.slot} + 1);
+  return *(by_slot_[c.slot] = &state);
+}
+
+void RecordObserver::prefetch(const ConversationInfo& c, int step) const noexcept {
+  if (c.slot >= by_slot_.size()) return;
+  Conversation* const& state = by_slot_[c.slot];
+  if (step == 0) return prefetch_object(&state);
+  if (state) step == 1 ? prefetch_object(state) : state->waiting.prefetch();
+}
+
+void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) {
+  conversation_ = &state_of(c);
+  request_ = &r;
+  if (!r.same_client) conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
+}
+
+void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error&) { request_ = nullptr; }
+
+// The limit holds within a request too: each of its partitions has a copy of the topic's name.
+void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes records) {
+  hold_.add(conversation_->waiting, *request_, topic, partition, records);
+  while (ProduceHold::Queue* const q = hold_.surplus()) give_held(*q, q->oldest()->serial);
+}
+
+void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
+  conversation_ = &state_of(c);
+  response_ = &r;
+  sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
+}
+
+void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
+  response_ = nullptr;
+  if (!r.matched) return;
+  if (answers_.size() > 1) sort_answers();
+  give_held(conversation_->waiting, r.serial);
+  sole_ = nullptr;
+  sole_offset_.reset();
+  answers_.clear();
+  answer_topics_.clear();
+}
+
+void RecordObserver::on_records(const RecordsSeen& r) {
+  unread_.snapshot_bytes += r.unread;
+  if (r.records.empty() || !(request_ || response_)) return;
+  if (request_ && request_->answer_expected) return hold(r.topic, r.partition, r.records);
+  const Frame& f = request_ ? request_->frame : response_->frame;
+  const ClientIds::Found client = request_ ? ClientIds::Found{request_->client_id, request_->client_id_null}
+                                           : conversation_->clients.of(response_->serial);
+  give({conversation_->waiting.conversation, stamp_of(f), client.client_id, client.null, r.via, r.topic.name,
+        r.topic.id, r.partition},
+       r.records, -1);
+}
+
+void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
+  const std::int64_t base_offset = p.error == 0 ? p.base_offset : -1;
+  if (sole_) {
+    if (!sole_offset_ && p.partition == sole_->partition && same_name(wire_form(p.topic), wire_form(sole_->topic())))
+      sole_offset_ = base_offset;
+    return;
+  }
+  const std::string_view topic = wire_form(p.topic);
+  if (!answer_topics_.ends_with(topic)) answer_topics_ += topic;
+  answers_.push_back({p.partition, static_cast<std::uint32_t>(topic.size()), answer_topics_.size() - topic.size(),
+                      base_offset, answers_.size()});
+}
+
+[[gnu::flatten]] void RecordObserver::on_produce_request(const ConversationInfo& c, const Request& r,
+                                                         std::span<const PartitionData> partitions) {
+  begin_request(c, r);
+  for (const PartitionData& p : partitions) {
+    if (!r.answer_expected) [[unlikely]] {
+      on_records({Via::produce, named(p.topic), p.partition, p.records});
+    } else if (!p.records.empty()) {
+      hold(p.topic, p.partition, p.records);
+    }
+  }
+  end_request(c, r, {});
+}
+
+[[gnu::flatten]] void RecordObserver::on_produce_response(const ConversationInfo& c, const Response& r,
+                                                          std::span<const PartitionData> partitions) {
+  begin_response(c, r);
+  for (const PartitionData& p : partitions)
+    on_produce_answered({r.serial, p.topic, p.partition, 0, p.base_offset, p.log_append_time});
+  end_response(c, r, {});
+}
+
+void RecordObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
+  for (const PartitionData& p : partitions)
+    if (!p.records.empty()) on_records({Via::fetch, named(p.topic), p.partition, p.records});
+}
+
+void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
+  give_held(state_of(c).waiting, serial);
+}
+
+void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
+  ProduceHold::Queue& q = state_of(c).waiting;
+  while (q.oldest()) give_held(q, q.oldest()->serial);
+  hold_.forget(q);
+  by_slot_[c.slot] = nullptr;
+  conversations_.erase(c.number);
+}
+
+void RecordObserver::sort_answers() {
+  const auto order = answer_order(answer_topics_);
+  // Not stable_sort: it allocates.
+  std::ranges::sort(answers_, {}, [&order](const Answer& a) { return std::pair(order(a), a.place); });
+}
+
+std::int64_t RecordObserver::answer_for(const HeldField& f) const {
+  const std::pair wanted(f.partition, wire_form(f.topic()));
+  const auto order = answer_order(answer_topics_);
+  const auto it = std::ranges::lower_bound(answers_, wanted, {}, order);
+  return it != answers_.end() && order(*it) == wanted ? it->base_offset : -1;
+}
+
+void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
+  hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
+    const TopicRef t = named(f.topic());  // the name of an id may have become known meanwhile
+    give({q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition}, f.records(),
+         answers_.empty() ? sole_offset_.value_or(-1) : answer_for(f));
+  });
+}
+
+void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
+  out_.begin_field(place);
+  LoneSink sink{{*this, place, base_offset}};
+  if (!lone_ || !read_lone_record(records, sink)) read_records(records, options_, scratch_, static_cast<Sink&>(sink));
+}
+
+}  // namespace kparse::cli

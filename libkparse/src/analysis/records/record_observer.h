@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: MIT
+// Opens the records fields of a capture, in the order in which their exchanges are complete.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "absl/container/node_hash_map.h"
+#include "kparse/cluster.h"
+#include "kparse/events.h"
+#include "analysis/records/client_ids.h"
+#include "analysis/records/produce_hold.h"
+#include "analysis/records/record_out.h"
+
+namespace kparse::cli {
+
+/// Fetched records are given at once, produced ones when their answer tells their offsets: or without, when there is none,
+/// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
+class RecordObserver final : public Observer, RoutineObserver {
+ public:
+  /// Without `short_cuts`, for tests, a lone record has no way of its own.
+  RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, bool short_cuts = true,
+                 std::uint64_t hold_limit = ProduceHold::default_limit);
+
+  /// What could not be read or trusted, and where it was first.
+  struct Unread {
+    std::uint64_t batches = 0;
+    std::uint64_t snapshot_bytes = 0;
+    Error error;
+    Stamp at;
+    std::uint64_t wrong_crcs = 0;  ///< batches; their records were given all the same
+    Stamp wrong_crc_at;
+  };
+  [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
+  [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
+
+  void begin_request(const ConversationInfo&, const Request&) override;
+  void end_request(const ConversationInfo&, const Request&, const Error&) override;
+  void begin_response(const ConversationInfo&, const Response&) override;
+  void end_response(const ConversationInfo&, const Response&, const Error&) override;
+  void on_records(const RecordsSeen&) override;
+  void on_produce_answered(const ProduceAnswered&) override;
+  void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
+  void on_close(const ConversationInfo&, Stamp) override;
+  RoutineObserver* routine_observer() noexcept override { return this; }
+  void prefetch(const ConversationInfo&, int step) const noexcept override;
+
+ private:
+  struct Answer {
+    std::int32_t partition;
+    std::uint32_t topic_size;
+    std::size_t topic_at;      ///< in answer_topics_
+    std::int64_t base_offset;  ///< -1: not written
+    std::size_t place;         ///< in the response: of two for a partition the first counts
+  };
+  struct Conversation {
+    std::uint64_t number;
+    ProduceHold::Queue waiting;
+    ClientIds clients;
+  };
+  struct Sink;
+  struct LoneSink;
+
+  void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
+  void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
+  void on_fetch_partitions(std::span<const PartitionData>) override;
+
+  Conversation& state_of(const ConversationInfo&);
+  [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);
+  /// Of the request at hand.
+  void hold(const TopicRef&, std::int32_t partition, Bytes records);
+  [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
+  [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
+  /// Gives a held request with the offsets in `answers_`, and lets go of it.
+  void give_held(ProduceHold::Queue&, std::uint64_t serial);
+  [[gnu::noinline]] void sort_answers();
+  [[nodiscard]] std::int64_t answer_for(const HeldField&) const;
+
+  const Cluster& cluster_;
+  const RecordOptions options_;
+  const bool lone_;  ///< read_lone_record() may be tried
+  RecordOut& out_;
+  Scratch scratch_;
+  ProduceHold hold_;
+  absl::node_hash_map<std::uint64_t, Conversation> conversations_;
+  std::vector<Conversation*> by_slot_;   ///< short cut
+  std::vector<Answer> answers_;          ///< of the response at hand
+  std::string answer_topics_;            ///< their ids or names; once for those of a topic
+  const HeldField* sole_ = nullptr;          ///< all that waits for that response: then no answers are kept,
+  std::optional<std::int64_t> sole_offset_;  ///< but for this of the first that fits
+
+  Conversation* conversation_ = nullptr;
+  const Request* request_ = nullptr;     ///< at hand
+  const Response* response_ = nullptr;
+  Unread unread_;
+  std::uint64_t records_ = 0;
+};
+
+}  // namespace kparse::cli

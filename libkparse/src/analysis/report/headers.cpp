@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/report/headers.h"
+
+#include <algorithm>
+
+#include "kparse/carriers.h"
+#include "kparse/json.h"
+
+namespace kparse::report {
+
+HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meaning, const TopicRef& topic,
+                               HeaderTable& table, KeyBuilder& key) {
+  key.clear();
+  add_topic(key, topic);
+  key.text(name);
+  if (meaning.draft) key.number(1);  // 260 as a key isn't "260" as a name
+  HeaderTable::Slot* slot = table.find_or_add(key.view());
+  if (slot && slot->row.count == 0 && slot->row.name.empty()) {
+    slot->row.topic = TopicKey::of(topic);
+    slot->row.name = name;
+    slot->row.draft = meaning.draft;
+    if (meaning.draft) {
+      slot->row.registered = meaning.names.name_of(name);
+      return slot;
+    }
+    slot->row.kind = meaning.names.kind_of(name);
+    if (const HeaderConvention* c = find_header_convention(name)) slot->row.marks = c->marks;
+    slot->row.is_traceparent = name == "traceparent";
+  }
+  return slot;
+}
+
+void HeaderRow::merge(HeaderRow&& o) {
+  if (count == 0) {
+    *this = std::move(o);
+    return;
+  }
+  count += o.count;
+  repeats += o.repeats;
+  bytes += o.bytes;
+  nulls += o.nulls;
+  invalid += o.invalid;
+}
+
+namespace {
+
+// Names that are no UTF-8 look the same once what is wrong in them is replaced, and so they are one: grouped as printed.
+using ByText = std::map<std::string, NamedHeader, std::less<>>;
+
+NamedHeader& entry(ByText& headers, const HeaderRow& row, JsonWriter& scratch) {
+  scratch.clear();
+  scratch.string(row.name);
+  if (row.draft) scratch.boolean(true);
+  const auto found = headers.find(scratch.view());
+  if (found != headers.end()) return found->second;
+  return headers.emplace(scratch.view(), NamedHeader{}).first->second;
+}
+
+void add(NamedHeader& to, const HeaderRow& row, const std::string& topic) {
+  to.name = row.name;
+  to.kind = row.kind;
+  to.registered = row.registered;
+  to.draft = row.draft;
+  to.count += row.count;
+  to.records += row.count - row.repeats;
+  to.bytes += row.bytes;
+  to.nulls += row.nulls;
+  to.invalid += row.invalid;
+  const auto place = std::lower_bound(to.topics.begin(), to.topics.end(), topic);
+  if (place == to.topics.end() || *place != topic) to.topics.insert(place, topic);
+}
+
+std::vector<NamedHeader> values(ByText&& by_text) {
+  std::vector<NamedHeader> out;
+  out.reserve(by_text.size());
+  for (auto& [text, header] : by_text) out.push_back(std::move(header));
+  return out;
+}
+
+}  // namespace
+
+std::vector<NamedHeader> named_headers(const HeaderTable& table, const Cluster& cluster) {
+  JsonWriter scratch;
+  ByText by_text;
+  for (const HeaderTable::Slot* slot : table.sorted()) {
+    add(entry(by_text, slot->row, scratch), slot->row, label_of(slot->row.topic, cluster).shown());
+  }
+  return values(std::move(by_text));
+}
+
+std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const HeaderTable& table, const Cluster& cluster) {
+  JsonWriter scratch;
+  std::map<std::string, ByText> by_topic;
+  for (const HeaderTable::Slot* slot : table.sorted()) {
+    const std::string topic = label_of(slot->row.topic, cluster).shown();
+    add(entry(by_topic[topic], slot->row, scratch), slot->row, topic);
+  }
+  std::map<std::string, std::vector<NamedHeader>> out;
+  for (auto& [topic, headers] : by_topic) out[topic] = values(std::move(headers));
+  return out;
+}
+
+}  // namespace kparse::report

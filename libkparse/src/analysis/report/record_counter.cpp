@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/report/record_counter.h"
+
+#include <algorithm>
+
+#include "kparse/record_summary.h"
+#include "kparse/record_walk.h"
+
+namespace kparse::report {
+namespace {
+
+constexpr std::uint64_t offset_and_length = 12;  // of a batch or message, before its batchLength counts
+
+}  // namespace
+
+/// `shared`: a listener may hear of batches or records. Without one they stay in registers.
+template <bool shared>
+struct RecordCounter::Sink : RecordSink {
+  RecordCounter& counter;
+  const Via via;
+  const TopicRef& topic;
+  TopicRow* const row;
+  HeaderTable& table;
+  Seen& seen;
+  RecordListener* const also = nullptr;
+  RecordListener* const batches = nullptr;  // RecordsSeen::also
+  RecordSummary* const summary = shared && also ? also->summary() : nullptr;
+  std::uint64_t records = 0;  // of the batch at hand
+
+  [[gnu::always_inline]] bool begin_batch(const Batch& batch) noexcept {
+    if (shared && also) also->begin_batch(batch);
+    if (shared && batches) batches->begin_batch(batch);
+    records = 0;
+    return true;
+  }
+
+  static constexpr bool checks_headers = true, inlined = !shared;
+
+  [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) noexcept {
+    HeaderSums sums;
+    if (r.header_count > 0) {
+      if (!row || batch.draft || (shared && !counter.short_cuts_) || !row->places.count_usual(r, table, sums))
+          [[unlikely]] {
+        if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
+        sums = counter.count_headers(via, topic, row, table, batch.draft, HeaderReader(r));
+      }
+      seen.headers += static_cast<std::uint64_t>(r.header_count);
+      seen.header_bytes += sums.bytes;
+    }
+    if (shared && summary) {
+      summary->add(r, row && row->places.like_before());
+    } else if (shared && also) {
+      also->record(batch, Record(r));
+    }
+    ++records;
+    seen.key_bytes += r.key.size();
+    seen.value_bytes += r.value.size();
+    if (batch.control) [[unlikely]] {
+      if (shared && batches) batches->record(batch, Record(r));
+    } else if (row) {
+      add_to(*row, r, sums);
+    }
+    return true;
+  }
+
+  [[gnu::always_inline]] static void add_to(TopicRow& to, const Record& r, const HeaderSums& sums) noexcept {
+    if (r.header_count > 0) ++to.with_headers;
+    to.carriers.headers(sums.marks);
+    to.record_bytes.add(static_cast<std::int64_t>(r.key.size() + r.value.size() + sums.bytes));
+    if ((r.timestamp < to.first_timestamp || r.timestamp > to.last_timestamp) && r.timestamp >= 0) [[unlikely]] {
+      to.first_timestamp = to.last_timestamp < 0 ? r.timestamp : std::min(to.first_timestamp, r.timestamp);
+      to.last_timestamp = std::max(to.last_timestamp, r.timestamp);
+    }
+    if (!r.key.data()) ++to.null_keys;
+    if (r.value.data()) {
+      to.carriers.value(r);
+    } else {
+      ++to.null_values;
+    }
+  }
+
+  void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+    if (shared && also) also->partial(bytes, need);
+    if (shared && batches) batches->partial(bytes, need);
+  }
+
+  [[gnu::always_inline]] void end_batch(const Batch& batch, const Error& error) noexcept {
+    if (shared && also) also->end_batch(batch, error);
+    if (shared && batches) batches->end_batch(batch, error);
+    const bool produced = via == Via::produce;
+    ++seen.batches;
+    seen.records += records;
+    (produced ? seen.records_produced : seen.records_fetched) += records;
+    if (via == Via::snapshot) seen.records_snapshot += records;
+    if (batch.control) seen.control_records += records;
+    if (error) ++seen.batches_unread;
+    if (batch.crc_checked && !batch.crc_valid) ++seen.crc_bad;
+    if (batch.codec != Codec::none) {
+      counter.largest_ = std::max(counter.largest_, batch.uncompressed);
+      counter.scratch_.release();
+      seen.out_of_memory |= error.code == Code::noMemory;
+    }
+    if (batch.codec != Codec::none && batch.readable && !error) {
+      seen.compressed_bytes += batch.payload.size();
+      seen.uncompressed_bytes += batch.uncompressed;
+    }
+    if (!row) return;
+    row->places.settle();
+    TopicFlow& flow = produced ? row->produced : row->fetched;
+    ++flow.batches;
+    (batch.control ? flow.control_records : flow.records) += records;
+    if (batch.batch_length > 0) flow.bytes += static_cast<std::uint64_t>(batch.batch_length) + offset_and_length;
+    if (error.code == Code::unknownCodec) {
+      ++row->codecs.back();
+    } else if (batch.readable) {
+      ++row->codecs[static_cast<std::size_t>(batch.codec)];
+    }
+    if (!error && !batch.control) row->records_per_batch.add(static_cast<std::int64_t>(records));
+  }
+};
+
+HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, TopicRow* row, HeaderTable& table,
+                                        bool of_draft, HeaderReader headers) {
+  const DraftDecoder* const draft = options_.draft;
+  const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys()};
+  if (row) return row->places.count(headers, meaning, topic, table, key_);
+  if (via != Via::snapshot) return HeaderPlaces().count(headers, meaning, topic, table, key_);
+  HeaderSums sums;
+  for (RecordHeader h; headers.next(h);) sums.bytes += h.name.size() + h.value.size();
+  return sums;
+}
+
+template <bool produced>
+bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, TopicRow& row, HeaderTable& headers,
+                               Seen& totals) {
+  Sink<false> sink{{}, *this, produced ? Via::produce : Via::fetch, topic, &row, headers, totals};
+  return lone_ && read_lone_record(records, sink);
+}
+template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+
+void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& headers, Seen& totals,
+                          RecordListener* also) {
+  totals.unread_snapshot_bytes += seen.unread;
+  if (also || seen.also || !short_cuts_) {
+    Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};
+    read_records(seen.records, options_, scratch_, sink);
+  } else {
+    Sink<false> sink{{}, *this, seen.via, seen.topic, row, headers, totals};
+    read_records(seen.records, options_, scratch_, sink);
+  }
+}
+
+}  // namespace kparse::report

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: MIT
+// Opens record batches and counts what is in them.
+#pragma once
+
+#include "kparse/compress.h"
+#include "kparse/events.h"
+#include "kparse/record_listener.h"
+#include "kparse/records.h"
+#include "analysis/report/headers.h"
+#include "analysis/report/seen.h"
+#include "analysis/report/topics.h"
+
+namespace kparse::report {
+
+/// One per thread. Allocates nothing per record: a header name that was not in the record before costs a table lookup.
+class RecordCounter {
+ public:
+  /// `names`: what header names mean; must outlive the tables. Without `short_cuts`, for tests, neither a lone
+  /// record nor the usual headers have a way of their own.
+  RecordCounter(const RecordOptions& options, const HeaderRegister& names, bool short_cuts)
+      : options_(options),
+        names_(names),
+        short_cuts_(short_cuts),
+        lone_(short_cuts && options.open && options.verify_crc) {}
+
+  /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
+  /// batches and records, too; mostly nullptr.
+  void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
+  /// count() of produced or fetched records that nobody else hears of. False: see read_lone_record(); count() is next.
+  template <bool produced>
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+  /// Before the first count().
+  void share(LargeOutputs& large) noexcept { scratch_.share(large); }
+  /// Uncompressed bytes of the largest compressed batch so far.
+  [[nodiscard]] std::uint64_t largest() const noexcept { return largest_; }
+  /// One that counts alike, for another thread.
+  [[nodiscard]] RecordCounter another() const { return {options_, names_, short_cuts_}; }
+
+ private:
+  template <bool shared>
+  struct Sink;
+  [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, TopicRow*, HeaderTable&, bool of_draft,
+                                             HeaderReader);
+
+  RecordOptions options_;
+  const HeaderRegister& names_;
+  const bool short_cuts_;
+  const bool lone_;  ///< read_lone_record() may be tried
+  Scratch scratch_;
+  KeyBuilder key_;
+  std::uint64_t largest_ = 0;
+  std::uint64_t record_ = 0;  ///< of the newest with headers
+};
+
+}  // namespace kparse::report

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: MIT
+// Events to the numbers of `kparse report`.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <new>
+#include <span>
+#include <string>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/container/flat_hash_set.h"
+#include "kparse/events.h"
+#include "analysis/report/apis.h"
+#include "analysis/report/brokers.h"
+#include "analysis/report/clients.h"
+#include "analysis/report/conversation.h"
+#include "analysis/report/errors_table.h"
+#include "analysis/report/groups.h"
+#include "analysis/report/headers.h"
+#include "analysis/report/record_counter.h"
+#include "analysis/report/records_aside.h"
+#include "analysis/report/seen.h"
+#include "analysis/report/slowest.h"
+#include "analysis/report/tls.h"
+#include "analysis/report/topics.h"
+
+namespace kparse::report {
+
+/// All tables of a report. Bounded: memory doesn't grow with the capture.
+struct ReportData {
+  Seen seen;
+  Apis apis;
+  TopicTable topics{"topics", 10'000};
+  HeaderTable headers{"header names by topic", 20'000};
+  ClientTable clients{"clients", 10'000};
+  GroupTable groups{"groups", 10'000};
+  ServerTable servers{"servers", 1'000};
+  EndpointTable endpoints{"advertised brokers", 1'000};
+  ErrorTable errors{"errors", 10'000};
+  Slowest slowest;
+  TlsTable tls{"kinds of TLS", 1'000};
+  std::map<std::string, FullTable, std::less<>> event_limits;  ///< what could not even be told, by table
+
+  /// Of another thread. The result doesn't depend on which conversations which thread had.
+  void merge(ReportData&&);
+};
+
+/// The conventions that everybody knows, nothing of a user's.
+[[nodiscard]] const HeaderRegister& no_register();
+
+/// Counts the events of any number of conversations, on one thread at a time.
+class ReportObserver final : public Observer, RoutineObserver {
+ public:
+  /// `names` must outlive the observer and what finish() gives. `short_cuts`: see RecordCounter.
+  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
+  ~ReportObserver() override;
+
+  /// Before the first event: `listener` hears of all records that are opened. Not with put_records_aside().
+  void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
+  /// Before the first event: batches may be opened by several threads. The numbers don't depend on it.
+  [[nodiscard]] capture::SideWork& put_records_aside();
+
+  /// After the last event. Takes the numbers; the observer is empty then. Throws std::bad_alloc, also where a batch
+  /// found no memory.
+  [[nodiscard]] ReportData finish();
+
+  void begin_request(const ConversationInfo&, const Request&) override;
+  void end_request(const ConversationInfo&, const Request&, const Error&) override;
+  void begin_response(const ConversationInfo&, const Response&) override;
+  void end_response(const ConversationInfo&, const Response&, const Error&) override;
+  void on_error(const ErrorSeen&) override;
+  void on_records(const RecordsSeen&) override;
+  void on_partition(const PartitionSeen&) override;
+  void on_group(const GroupSeen&) override;
+  void on_broker(const BrokerSeen&) override;
+  void on_client_software(const ClientSoftwareSeen&) override;
+  void on_principal(const PrincipalSeen&) override;
+  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
+  void on_throttle(std::int32_t ms) override;
+  void on_sasl(const ConversationInfo&, const SaslToken&) override;
+  void on_gap(const ConversationInfo&, const Gap&) override;
+  void on_not_a_frame(const ConversationInfo&, const NotAFrame&) override;
+  void on_resync(const ConversationInfo&, Side, std::uint64_t skipped) override;
+  void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
+  void on_limit(const LimitReached&) override;
+  void on_close(const ConversationInfo&, Stamp) override;
+  RoutineObserver* routine_observer() noexcept override { return this; }
+  void prefetch(const ConversationInfo&, int step) const noexcept override;
+
+ private:
+  /// The frame that events belong to. Reset at its end.
+  struct Current {
+    ConversationState* conversation = nullptr;
+    ConversationState::Client* client = nullptr;
+    ConversationState::Client* sender = nullptr;   ///< of a request
+    ApiRow* api = nullptr;                         ///< nullptr: an answer without its request
+    TopicRow* topic = nullptr;                     ///< of the records field that came last, until its partition is told
+    const Stamp* first = nullptr;
+    std::int16_t version = -1;
+    bool response = false;
+    bool failed = false;
+    bool may_wait = false, data_came = false;
+    bool group_told = false;
+    std::int32_t max_wait_ms = -1;
+
+    void reset() noexcept { new (this) Current; }  // in place: a copy would wait for the stores that made it
+  };
+
+  void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
+  void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
+  void on_fetch_partitions(std::span<const PartitionData>) override;
+
+  void count_request(const ConversationInfo&, const Request&, Current&);
+  void count_response(const ConversationInfo&, const Response&, bool matched, Current&);
+  template <bool produced>
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow*);
+  [[gnu::noinline]] void count_produced(const PartitionData&, TopicRow*);
+  [[gnu::noinline]] void count_records(const RecordsSeen&, TopicRow*);
+  ConversationState& state_of(const ConversationInfo&);
+  [[gnu::cold]] ConversationState& look_up(const ConversationInfo&);
+  /// nullptr: there is none.
+  std::unique_ptr<ConversationState> take_state(const ConversationInfo&);
+  void close(ConversationState&, std::string_view proxied);
+  void frame_error(const Frame&, const Error&, bool request);
+  void add_latency(const ConversationInfo&, const Response&, const Current&);
+  void add_slow(const ConversationInfo&, const Response&, const ConversationState::Client*, std::int32_t max_wait_ms);
+  TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced, const Current&);
+  [[gnu::noinline]] void mention(const PartitionSeen&);
+  [[gnu::cold, gnu::noinline]] void mention_left_out(const TopicRef&);
+  void meet(TopicTable::Slot&, bool produced, ConversationState&, ConversationState::Client&);
+
+  ReportData data_;
+  RecordCounter counter_;
+  std::unique_ptr<RecordsAside> aside_;  ///< nullptr: one thread
+  RecordListener* listener_ = nullptr;
+  KeyBuilder key_;
+  absl::flat_hash_set<std::uint64_t> tls_;  ///< numbers of TLS conversations that last
+  std::vector<std::unique_ptr<ConversationState>> by_slot_;  ///< ConversationInfo::slot
+  absl::flat_hash_map<std::uint64_t, std::unique_ptr<ConversationState>>
+      displaced_;  ///< by number: another has the slot
+  TopicFinder topics_;
+  std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
+  std::string last_group_;  ///< told in this frame
+  Current now_;
+};
+
+}  // namespace kparse::report

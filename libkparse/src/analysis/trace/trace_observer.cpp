@@ -1,0 +1,390 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/trace/trace_observer.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "kparse/record_walk.h"
+#include "kparse/saturate.h"
+#include "analysis/common/produce_errors.h"
+#include "analysis/trace/context.h"
+
+namespace kparse::trace {
+
+namespace {
+
+/// True if the header alone gives the offsets of the records. Compacted batches and old message sets must be read. The
+/// size check keeps a damaged header from claiming billions of records.
+bool has_consecutive_offsets(const Batch& b) noexcept {
+  return b.readable && b.magic == 2 && !b.draft && b.count > 0 && b.last_offset_delta == b.count - 1 &&
+         static_cast<std::size_t>(b.count) <= b.payload.size();
+}
+
+}  // namespace
+
+TraceObserver::TraceObserver(const Options& options)
+    : options_(options), clients_(options.max_actors), join_(options.delays) {
+  options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
+}
+
+void TraceObserver::begin_frame(const ConversationInfo& c, const Frame& frame, std::uint64_t serial) {
+  if (join_.full()) {
+    seen_.names.link();
+    join_.make_room(seen_.names, clients_.actors_of_readers());
+  }
+  seen_.names.begin_frame();
+  conversation_ = &c;
+  const auto [it, added] = connections_.try_emplace(c.number);
+  connection_ = &it->second;
+  if (added) connection_->broker = static_cast<std::uint32_t>(std::hash<std::string_view>{}(c.server));
+  serial_ = serial;
+  first_ = frame.first;
+  at_ = story::time_of(frame);
+  whole_ = frame.whole();
+  if (connection_->reader != none) clients_.note_activity(connection_->reader, at_);
+}
+
+void TraceObserver::begin_request(const ConversationInfo& c, const Request& r) {
+  begin_frame(c, r.frame, r.serial);
+  if (!r.same_client && people_.client_id(c) != r.client_id) connection_->actor = connection_->reader = none;
+  people_.request(c, r);
+  waiting_before_ = connection_->waiting.size();
+}
+
+void TraceObserver::end_request(const ConversationInfo&, const Request& r, const Error&) {
+  std::deque<Waiting>& waiting = connection_->waiting;
+  if (waiting.size() > waiting_before_ + 1) {
+    std::ranges::sort(waiting.begin() + static_cast<std::ptrdiff_t>(waiting_before_), waiting.end(), {},
+                      &Waiting::partition);
+  }
+  if (!r.answer_expected) stop_waiting(*connection_, r.serial);
+}
+
+void TraceObserver::begin_response(const ConversationInfo& c, const Response& r) {
+  begin_frame(c, r.frame, r.serial);
+  fetched_.clear();
+  trimmed_ = 0;
+  share_group_.clear();
+}
+
+// A replica fetcher's connection does nothing else.
+void TraceObserver::on_fetch_asked(const FetchAsked& f) { connection_->replica = f.replica_id >= 0; }
+
+std::uint32_t TraceObserver::actor() {
+  if (connection_->actor == none) connection_->actor = clients_.actor(people_.of(*conversation_));
+  return connection_->actor;
+}
+
+bool TraceObserver::mark(const Record& r, const std::string& trace_id, std::string& out) const {
+  switch (options_.by) {
+    case Options::By::offset:
+      return false;
+    case Options::By::key:
+      if (!r.key.data()) return false;
+      out = story::clipped(text(r.key), 256);
+      break;
+    case Options::By::trace_id:
+      if (trace_id.empty()) return false;
+      out = trace_id;
+      break;
+  }
+  return options_.only.empty() || out == options_.only;
+}
+
+void TraceObserver::add_mark(const PartitionKey& key, std::int64_t offset, std::size_t written, std::string&& text) {
+  if (marked_.size() >= options_.max_marked) {
+    ++marked_out_;
+    return;
+  }
+  const auto [it, fresh] = mark_numbers_.try_emplace(std::move(text), static_cast<std::uint32_t>(seen_.marks.size()));
+  if (fresh) seen_.marks.push_back(it->first);
+  marked_.push_back({.partition = key, .offset = offset, .written = written, .mark = it->second});
+}
+
+/// Takes the records of one field.
+struct RecordTaker : RecordSink {
+  TraceObserver& self;
+  const PartitionKey key;
+  const bool produced;
+  TopicShare* const share;  ///< nullptr if only delays are wanted
+  std::int64_t index = 0;   ///< of the next record in the field
+  std::int64_t batch_index = 0;
+  std::int64_t timestamp = -1;
+  bool consecutive = false;
+
+  RecordTaker(TraceObserver& s, const PartitionKey& k, bool p, TopicShare* t)
+      : self(s), key(k), produced(p), share(t) {}
+
+  bool begin_batch(const Batch& b) noexcept {
+    batch_index = index;
+    consecutive = !b.control && has_consecutive_offsets(b);
+    return !b.control && (share || !consecutive);
+  }
+  void record(const Batch&, const Record& r) noexcept {
+    if (index == 0) timestamp = r.timestamp;
+    if (share) note_context(r);
+    if (!produced && !consecutive) add_offsets(r.offset, r.offset);
+    ++index;
+  }
+  void end_batch(const Batch& b, const Error&) noexcept {
+    if (!consecutive) return;
+    index = batch_index + b.count;
+    if (!produced) add_offsets(b.base_offset, saturated_sum(b.base_offset, b.last_offset_delta));
+  }
+
+  void note_context(const Record& r) {
+    const Context context = context_of(r);
+    TopicShare::Side& side = produced ? share->written : share->read;
+    ++side.records;
+    side.with_context += context.any;
+    side.valid += context.valid;
+    std::string mark;
+    if (!self.mark(r, context.id, mark)) return;
+    self.add_mark(key, produced ? index : r.offset, produced ? self.seen_.written.size() : ~std::size_t{0},
+                  std::move(mark));
+  }
+  void add_offsets(std::int64_t from, std::int64_t to) {
+    if (from < 0) return;
+    auto& fetched = self.fetched_;
+    if (!fetched.empty() && fetched.back().partition == key && fetched.back().to == from - 1) {
+      fetched.back().to = to;
+    } else {
+      fetched.push_back({.partition = key, .from = from, .to = to});
+    }
+  }
+};
+
+void TraceObserver::on_records(const RecordsSeen& r) {
+  field_waits_ = false;
+  const bool produced = r.via == Via::produce;
+  if (r.records.empty() || r.via == Via::snapshot || !connection_ || (!produced && connection_->replica)) return;
+  const PartitionKey key{seen_.names.of_frame(r.topic), r.partition};
+  seen_.names.learn_name(key.topic, r.topic);
+  RecordTaker taker(*this, key, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
+  read_records(r.records, options_.records, scratch_, taker);
+  if (produced) add_produced(key, static_cast<std::uint32_t>(taker.index), taker.timestamp);
+}
+
+void TraceObserver::add_produced(const PartitionKey& key, std::uint32_t count, std::int64_t timestamp) {
+  std::uint32_t listed = none;
+  if (!options_.delays_only && seen_.written.size() >= options_.max_written) {
+    ++written_out_;
+  } else if (!options_.delays_only) {
+    listed = static_cast<std::uint32_t>(seen_.written.size());
+    seen_.written.push_back({.partition = key,
+                             .count = count,
+                             .actor = actor(),
+                             .broker = connection_->broker,
+                             .first = first_,
+                             .at = at_,
+                             .timestamp = timestamp,
+                             .whole = whole_});
+  }
+  if (waiting_ >= max_waiting) {
+    ++waiting_out_;
+    return;
+  }
+  ++waiting_;
+  field_waits_ = true;
+  connection_->waiting.push_back({.serial = serial_,
+                                  .partition = key,
+                                  .count = count,
+                                  .listed = listed,
+                                  .sent_ns = at_.time_ns,
+                                  .whole = whole_,
+                                  .batch = {}});
+}
+
+// A consumer can receive a batch before its producer times out and resends it. The response to the resend gives the
+// offset, but the delay runs from the first attempt that the broker did not refuse.
+void TraceObserver::follow_resends(const BatchSeen& b) {
+  if (!std::exchange(field_waits_, false)) return;
+  if (unconfirmed_.size() >= max_unconfirmed) unconfirmed_out_ += std::exchange(unconfirmed_, {}).size();
+  Waiting& w = connection_->waiting.back();
+  w.batch = {b.batch.producer_id, b.batch.producer_epoch, b.batch.base_sequence, w.partition, actor()};
+  const auto [it, added] = unconfirmed_.try_emplace(*w.batch);
+  Sent& sent = it->second;
+  if (added || b.sequence != Sequence::repeated) {
+    sent = {.first = first_, .at = at_, .whole = whole_};
+    return;
+  }
+  w.sent_ns = sent.at.time_ns;
+  w.whole = sent.whole;
+  if (w.listed == none) return;
+  Written& listed = seen_.written[w.listed];
+  listed.first = sent.first;
+  listed.at = sent.at;
+  listed.whole = sent.whole;
+}
+
+void TraceObserver::on_produce_answered(const ProduceAnswered& p) {
+  std::deque<Waiting>& waiting = connection_->waiting;
+  const std::pair key{p.request_serial, PartitionKey{seen_.names.of_frame(p.topic), p.partition}};
+  const auto key_of = [](const Waiting& w) { return std::pair{w.serial, w.partition}; };
+  for (auto w = std::ranges::lower_bound(waiting, key, {}, key_of); w != waiting.end() && key_of(*w) == key; ++w) {
+    const std::uint32_t count = std::exchange(w->count, 0);
+    if (count == 0) continue;
+    if (w->batch && (p.error == 0 || !story::may_be_written(p.error))) unconfirmed_.erase(*w->batch);
+    if (p.error != 0) {
+      seen_.failed += count;
+      if (w->listed != none) seen_.written[w->listed].count = 0;
+      continue;
+    }
+    if (p.base_offset < 0) continue;
+    const std::int64_t last = saturated_sum(p.base_offset, count - 1);
+    join_.add_produced(
+        w->partition,
+        {.from = p.base_offset, .to = last, .time_ns = w->sent_ns, .broker = connection_->broker, .timed = w->whole});
+    if (w->listed == none) continue;
+    seen_.written[w->listed].base = p.base_offset;
+    seen_.written[w->listed].answered_ns = at_.time_ns;
+  }
+}
+
+void TraceObserver::stop_waiting(Connection& c, std::uint64_t serial) {
+  if (c.waiting.empty()) return;
+  const auto first = std::ranges::lower_bound(c.waiting, serial, {}, &Waiting::serial);
+  const auto last = std::ranges::upper_bound(c.waiting, serial, {}, &Waiting::serial);
+  waiting_ -= static_cast<std::size_t>(last - first);
+  c.waiting.erase(first, last);
+}
+
+void TraceObserver::on_group_call(const GroupCall& c) {
+  if (c.group.empty()) return;
+  // Of KIP-848, an epoch below 0 leaves.
+  const bool leaves = c.kind == GroupCall::Kind::leave || (c.group_kind != GroupKind::classic && c.generation < 0);
+  clients_.note_membership(people_.of(*conversation_), c.group, at_, leaves);
+}
+
+// A batch comes whole, and the client skips the records before its fetch offset. Partitions are reported in the order
+// of their records fields.
+void TraceObserver::on_partition_fetched(const PartitionFetched& p) {
+  if (trimmed_ == fetched_.size()) return;
+  const PartitionKey key{seen_.names.of_frame(p.topic), p.partition};
+  for (; trimmed_ < fetched_.size() && fetched_[trimmed_].partition == key; ++trimmed_)
+    fetched_[trimmed_].from = std::max(fetched_[trimmed_].from, p.asked_offset);
+}
+
+void TraceObserver::on_share_acquired(const ShareAcquired& s) {
+  if (share_group_.empty()) share_group_ = story::clipped(s.group);
+}
+
+void TraceObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
+  if (r.matched) stop_waiting(*connection_, r.serial);
+  if (!fetched_.empty()) add_fetched();
+}
+
+void TraceObserver::add_fetched() {
+  if (!share_group_.empty()) clients_.note_membership(people_.of(*conversation_), share_group_, at_, false);
+  if (connection_->reader == none) connection_->reader = clients_.add_reader(actor(), at_);
+  const std::uint32_t reader = connection_->reader;
+  for (const Fetched& f : fetched_) {
+    if (f.from > f.to) continue;
+    join_.add_fetched(
+        f.partition,
+        {.from = f.from, .to = f.to, .time_ns = at_.time_ns, .broker = connection_->broker, .timed = whole_}, reader);
+    if (options_.delays_only) continue;
+    if (seen_.read.size() >= options_.max_read) {
+      ++read_out_;
+      continue;
+    }
+    seen_.read.push_back({.partition = f.partition,
+                          .from = f.from,
+                          .to = f.to,
+                          .actor = reader,
+                          .broker = connection_->broker,
+                          .first = first_,
+                          .at = at_,
+                          .whole = whole_});
+  }
+}
+
+void TraceObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
+  if (const auto it = connections_.find(c.number); it != connections_.end()) stop_waiting(it->second, serial);
+}
+
+void TraceObserver::on_limit(const LimitReached& l) {
+  story::Limit& mine = event_limits_[std::string(l.table)];
+  mine = {std::string(l.table), l.limit, mine.left_out + l.left_out};
+}
+
+void TraceObserver::on_close(const ConversationInfo& c, Stamp) {
+  people_.close(c);
+  conversation_ = nullptr;
+  connection_ = nullptr;
+  if (const auto node = connections_.extract(c.number)) waiting_ -= node.mapped().waiting.size();
+}
+
+bool TraceObserver::wanted(TopicNumber n) const {
+  const story::TopicLabel& label = seen_.names.label(n);
+  return options_.topics.empty() || std::any_of(options_.topics.begin(), options_.topics.end(),
+                                                [&](const std::string& t) { return t == label.name || t == label.id; });
+}
+
+void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_readers) {
+  TraceSeen& s = seen_;
+  for (const Marked& m : marked_) {
+    std::int64_t offset = m.offset;
+    if (m.written != ~std::size_t{0}) {
+      if (m.written >= s.written.size() || s.written[m.written].base < 0 || s.written[m.written].count == 0) continue;
+      offset = saturated_sum(offset, s.written[m.written].base);
+    }
+    s.marked.emplace(std::pair{s.names.same(m.partition), offset}, m.mark);
+  }
+  for (const Written& w : s.written)
+    if (w.base < 0) s.without_offset += w.count;
+  std::erase_if(s.written, [&](const Written& w) { return w.base < 0 || w.count == 0 || !wanted(w.partition.topic); });
+  std::erase_if(s.read, [&](const Read& r) { return !wanted(r.partition.topic); });
+  for (Written& w : s.written) w.partition = s.names.same(w.partition);
+  for (Read& r : s.read) {
+    r.partition = s.names.same(r.partition);
+    r.actor = actors_of_readers[r.actor];
+  }
+  std::stable_sort(s.written.begin(), s.written.end(), [&](const Written& a, const Written& b) {
+    return a.partition == b.partition ? a.base < b.base : s.names.before(a.partition, b.partition);
+  });
+  std::stable_sort(s.read.begin(), s.read.end(), [&](const Read& a, const Read& b) {
+    if (a.partition != b.partition) return s.names.before(a.partition, b.partition);
+    return a.from != b.from ? a.from < b.from : story::earlier(a.at, b.at);
+  });
+  std::map<TopicNumber, TopicShare> topics;
+  for (const auto& [n, share] : s.topics) {
+    if (!wanted(n)) continue;
+    TopicShare& t = topics[s.names.same(n)];
+    const auto add = [](TopicShare::Side& to, const TopicShare::Side& from) {
+      to.records += from.records;
+      to.with_context += from.with_context;
+      to.valid += from.valid;
+    };
+    add(t.written, share.written);
+    add(t.read, share.read);
+  }
+  s.topics = std::move(topics);
+}
+
+TraceSeen TraceObserver::finish(const Cluster& cluster) {
+  TraceSeen& s = seen_;
+  s.names.resolve(cluster);
+  const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();
+  s.actors = std::move(clients_.actors());
+  finish_lists(actors_of_readers);
+  s.delays = join_.finish(s.names, actors_of_readers);
+  std::erase_if(s.delays, [&](const Delay& d) { return !wanted(d.topic); });
+  std::ranges::stable_sort(s.delays, {}, [&](const Delay& d) {
+    const Actor& a = s.actors[d.actor];
+    return std::tie(s.names.label(d.topic).shown(), a.who.client_id, a.who.address, a.group);
+  });
+  s.limits = {{"written batches", options_.max_written, written_out_},
+              {"stretches of read records", options_.max_read, read_out_},
+              {"keys and trace ids", options_.max_marked, marked_out_},
+              {"clients", options_.max_actors, clients_.left_out()},
+              {"batches that wait for their offset", max_waiting, waiting_out_},
+              {"batches that may be resent", max_unconfirmed, unconfirmed_out_},
+              {"topics", story::TopicIndex::limit, s.names.left_out()}};
+  for (const story::Limit& limit : join_.limits()) s.limits.push_back(limit);
+  for (const auto& [table, limit] : event_limits_) s.limits.push_back(limit);
+  return std::move(seen_);
+}
+
+}  // namespace kparse::trace

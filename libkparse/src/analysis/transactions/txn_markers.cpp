@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: MIT
+// TxnObserver: what consumers' fetches tell of transactions, and the end.
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "analysis/transactions/txn_observer.h"
+
+namespace kparse::txns {
+
+namespace {
+
+/// True if the marker can be the one that ends this transaction in this partition. Its offset is -1 for
+/// WriteTxnMarkers.
+bool can_end(const Txn& t, const TxnPartition& part, const Marker& m, std::int64_t written_ns) {
+  const bool commit = m.type == 1;
+  if (m.epoch < t.epoch || t.outcome == (commit ? Outcome::aborted : Outcome::committed)) return false;
+  const bool ending = t.outcome != Outcome::open || t.end_asked;
+  // A producer starts its next transaction while the markers of the last one are still being written. Brokers accept
+  // nothing of the new one until they are.
+  if (m.offset < 0) return ending || part.added || part.last_offset >= 0;
+  if ((part.marker >= 0 && part.marker_offset >= 0) || part.first_offset > m.offset) return false;
+  if (part.last_offset >= 0) return true;
+  if (part.records > 0) return false;  // Its offsets are not known.
+  // Without records or an EndTxn, only a timeout can end it. A consumer that lags may be reading an older marker.
+  return ending || (part.added && !commit && written_ns >= t.begin.time_ns);
+}
+
+void merge(TxnPartition& into, const TxnPartition& from) {
+  into.added = into.added || from.added;
+  into.batches += from.batches;
+  into.bytes += from.bytes;
+  into.records += from.records;
+  if (into.first_offset < 0 || (from.first_offset >= 0 && from.first_offset < into.first_offset))
+    into.first_offset = from.first_offset;
+  into.last_offset = std::max(into.last_offset, from.last_offset);
+  if (from.batches > 0) into.error = from.error;
+  into.marker = std::max(into.marker, from.marker);
+  into.marker_offset = std::max(into.marker_offset, from.marker_offset);
+}
+
+}  // namespace
+
+PartitionKey TxnObserver::key_of(const TopicRef& topic, std::int32_t partition) {
+  const story::TopicNumber number = scene_->topics.of_frame(topic);
+  scene_->topics.learn_name(number, topic);
+  return {number, partition};
+}
+
+// A marker belongs to the newest transaction that began before it in that partition and has none yet.
+void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey& key,
+                         std::int64_t offset, std::int64_t written_ns) {
+  if (offset >= 0) {
+    if (markers_.size() >= whole_.markers) {
+      ++out_.markers;
+      return;
+    }
+    if (markers_.contains({id, scene_->topics.alias(key), offset})) return;
+    if (!markers_.emplace(std::tuple{id, key, offset}, true).second) return;
+  }
+  const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = scene_->first};
+  Producer* p = known(id);
+  if (p) {
+    std::size_t patience = 10'000;
+    for (std::size_t i = p->transactions.size(); i > 0 && patience > 0; --i, --patience) {
+      Txn& t = p->transactions[i - 1];
+      const auto part = find_partition(t.partitions, key);
+      if (part == t.partitions.end() || !can_end(t, part->second, seen, written_ns)) continue;
+      part->second.marker = type;
+      part->second.marker_offset = std::max(part->second.marker_offset, offset);
+      if (t.outcome == Outcome::open || t.outcome == Outcome::fenced || t.outcome == Outcome::unknown) {
+        const Stamp end_first = t.end_first, end = t.end;
+        const bool known_end = t.end_known;
+        close(*p, t, type == 1 ? Outcome::committed : Outcome::aborted);
+        t.by_marker = true;
+        t.told = scene_->at.time_ns;
+        if (known_end) {  // when it was fenced is nearer than when the marker was written
+          t.end_first = end_first;
+          t.end = end;
+        } else if (written_ns >= t.begin.time_ns && written_ns <= scene_->at.time_ns) {
+          t.end.time_ns = written_ns;
+        } else {
+          t.end_known = false;  // consumers may read a marker long after
+        }
+      }
+      return;
+    }
+  }
+  if (offset < 0) return;
+  if (!p) p = producer({}, id);
+  if (!p || !take(budget_.markers, out_.markers)) return;
+  p->transactional = true;
+  p->epochs.insert(epoch);
+  p->markers.push_back(seen);
+}
+
+void TxnObserver::partition_fetched(const PartitionFetched& f) {
+  if (f.error != 0 || f.last_stable_offset < 0 || f.high_watermark < 0) return;
+  const bool behind = f.last_stable_offset < f.high_watermark;
+  const PartitionKey key = key_of(f.topic, f.partition);
+  const auto it = find_partition(holding_, key);
+  if (it != holding_.end()) {
+    if (behind && it->second.offset == f.last_stable_offset) {
+      it->second.until = scene_->at;
+      it->second.most = std::max(it->second.most, f.high_watermark - f.last_stable_offset);
+      return;
+    }
+    if (f.last_stable_offset < it->second.offset) return;  // an older answer over another connection
+    it->second.until = scene_->at;
+    if (held_.size() < max_held) {
+      held_.push_back(it->second);
+    } else {
+      ++out_.held;
+    }
+    holding_.erase(it);
+  }
+  if (!behind) return;
+  if (holding_.size() >= max_held) {
+    ++out_.held;
+    return;
+  }
+  holding_[key] = {.partition = key,
+                   .offset = f.last_stable_offset,
+                   .since_first = scene_->first,
+                   .since = scene_->at,
+                   .until = scene_->at,
+                   .most = f.high_watermark - f.last_stable_offset};
+}
+
+Holder holder_of(const Held& h, const TxnsSeen& seen) {
+  const auto it = seen.first_offsets.find({seen.topics.same(h.partition), h.offset});
+  return it == seen.first_offsets.end() ? Holder{} : it->second;
+}
+
+// A capture that starts in mid-stream has topic ids long before their names. Until then, a partition that one request
+// gives by name and another by id has two rows.
+void TxnObserver::merge_partitions(Producer& p, const story::TopicIndex& topics) {
+  for (Txn& t : p.transactions) {
+    for (auto it = t.partitions.begin(); it != t.partitions.end();) {
+      if (topics.same(it->first) == it->first) {
+        ++it;
+        continue;
+      }
+      auto row = t.partitions.extract(it++);
+      row.key() = topics.same(row.key());
+      const auto result = t.partitions.insert(std::move(row));
+      if (!result.inserted) merge(result.position->second, result.node.mapped());
+    }
+  }
+}
+
+// These markers were fetched before their topic had a name, or before the Produce response gave the offsets. The first
+// marker of a producer after a transaction's records is the one that ends it.
+void TxnObserver::match_remaining_markers(Producer& p, const story::TopicIndex& topics) {
+  if (p.markers.empty()) return;
+  std::map<std::pair<PartitionKey, std::int64_t>, Txn*> by_last_offset;
+  for (Txn& t : p.transactions) {
+    for (const auto& [key, part] : t.partitions)
+      if (part.last_offset >= 0) by_last_offset[{key, part.last_offset}] = &t;
+  }
+  std::ranges::stable_sort(p.markers, {}, &Marker::offset);
+  std::set<std::pair<PartitionKey, std::int64_t>> met;
+  std::erase_if(p.markers, [&](const Marker& m) {
+    const PartitionKey key = topics.same(m.partition);
+    if (!met.emplace(key, m.offset).second) return true;
+    auto before = by_last_offset.lower_bound({key, m.offset});
+    if (before == by_last_offset.begin() || (--before)->first.first != key) return false;
+    Txn& t = *before->second;
+    TxnPartition& part = t.partitions.at(key);
+    if (part.marker_offset >= 0 || m.epoch < t.epoch) return part.marker_offset == m.offset;
+    part.marker = m.type;
+    part.marker_offset = m.offset;
+    if (t.outcome == Outcome::committed || t.outcome == Outcome::aborted) return true;
+    if (t.outcome != Outcome::open) --counter(p, t.outcome);
+    t.outcome = m.type == 1 ? Outcome::committed : Outcome::aborted;
+    ++counter(p, t.outcome);
+    t.by_marker = true;
+    t.whole = t.whole && t.end_known;
+    return true;
+  });
+}
+
+TxnsSeen TxnObserver::finish(const Cluster& cluster) {
+  TxnsSeen out;
+  for (auto& [key, h] : holding_) {
+    h.at_end = true;
+    held_.push_back(h);
+  }
+  std::stable_sort(held_.begin(), held_.end(),
+                   [](const Held& a, const Held& b) { return story::earlier(a.since, b.since); });
+  out.held = std::move(held_);
+  out.topics = scene_.resolved_topics(cluster);
+  for (Producer& p : producers_) {
+    doubt(p);
+    merge_partitions(p, out.topics);
+    match_remaining_markers(p, out.topics);
+  }
+  out.producers.assign(std::make_move_iterator(producers_.begin()), std::make_move_iterator(producers_.end()));
+  std::stable_sort(out.producers.begin(), out.producers.end(), [](const Producer& a, const Producer& b) {
+    if (a.transactional != b.transactional) return a.transactional;
+    return std::tie(a.transactional_id, a.id) < std::tie(b.transactional_id, b.id);
+  });
+  for (std::size_t p = 0; p < out.producers.size(); ++p)
+    for (std::size_t t = 0; t < out.producers[p].transactions.size(); ++t)
+      for (const auto& [key, part] : out.producers[p].transactions[t].partitions)
+        if (part.first_offset >= 0)
+          out.first_offsets.try_emplace({out.topics.same(key), part.first_offset},
+                                        Holder{static_cast<std::ptrdiff_t>(p), static_cast<std::ptrdiff_t>(t)});
+  out.last = last_;
+  out.limits = {{"producers", whole_.producers, out_.producers},
+                {"transactions", whole_.transactions, out_.transactions},
+                {"partitions and offsets of transactions", whole_.rows, out_.rows},
+                {"errors of producers", whole_.faults, out_.faults},
+                {"markers", whole_.markers, out_.markers},
+                {"batches that wait for their answer", max_sent, out_.sent},
+                {"held back partitions", max_held, out_.held},
+                {"topics", story::TopicIndex::limit, out.topics.left_out()}};
+  for (const auto& [table, limit] : event_limits_) out.limits.push_back(limit);
+  return out;
+}
+
+}  // namespace kparse::txns

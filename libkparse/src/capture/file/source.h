@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: MIT
+// One capture file: pcap or pcapng, plain or packed, or standard input.
+#pragma once
+
+#include <atomic>
+#include <memory>
+#include <string>
+
+#include "capture/file/byte_source.h"
+#include "capture/file/file_info.h"
+#include "capture/packet.h"
+#include "capture/file/reader.h"
+#include "capture/file/window.h"
+
+namespace kparse::capture {
+
+/// Reads in large pieces and gives packets as views into its buffer. Memory: the buffer (256 KiB, or the largest
+/// packet).
+class Source {
+ public:
+  /// `number` goes into Stamp::file. `stop` (may be null): when it becomes true, reading ends as if the file did.
+  Source(std::string name, std::uint32_t number, const std::atomic<bool>* stop = nullptr,
+         std::size_t read_size = Window::large_read);
+  Source(const Source&) = delete;
+  Source& operator=(const Source&) = delete;
+
+  /// False: info().error says why. Reads the first bytes only.
+  bool open();
+  /// The next packet, numbered from 1. False: the end, or info().damage.
+  bool next(Packet&);
+  /// See Reader.
+  std::size_t preview(std::span<Packet> out) const noexcept { return reader_->preview(out); }
+  [[nodiscard]] const FileInfo& info() const noexcept { return info_; }
+  /// Secrets blocks of a pcapng met so far: a TLS stage asks after each packet, or once at the end.
+  [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return reader_->secrets(); }
+  /// Can be read again from its start.
+  [[nodiscard]] bool regular() const noexcept { return raw_.regular(); }
+  [[nodiscard]] bool packed() const noexcept { return unpacked_ != nullptr; }
+  /// Holds no descriptor between reads; for when very many files are open.
+  void close_between_reads() noexcept {
+    raw_.close_between_reads();
+    holds_ = false;
+  }
+  /// After open(): see Window. Not together with close_between_reads().
+  void read_ahead() noexcept {
+    if (regular()) window_->read_ahead();
+  }
+  [[nodiscard]] Window& window() noexcept { return *window_; }
+  [[nodiscard]] bool holds() const noexcept { return holds_; }
+
+ private:
+  [[gnu::cold]] void ended();
+
+  FileInfo info_;
+  bool holds_ = true;
+  std::uint32_t number_;
+  const std::atomic<bool>* stop_;
+  std::size_t read_size_;
+  RawSource raw_;
+  std::unique_ptr<ByteSource> unpacked_;
+  std::unique_ptr<Window> window_;
+  std::unique_ptr<Reader> reader_;
+};
+
+[[gnu::always_inline]] inline bool Source::next(Packet& p) {
+  if (!reader_->next(p)) {
+    ended();
+    return false;
+  }
+  p.stamp.packet = ++info_.packets;
+  p.stamp.file = number_;
+  info_.bytes += p.data.size();
+  info_.wire_bytes += p.wire_length;
+  info_.snaplen_cut += p.data.size() < p.wire_length ? 1 : 0;
+  const std::int64_t t = p.stamp.time_ns;
+  if (!info_.first_time || t < *info_.first_time) info_.first_time = t;
+  if (!info_.last_time || t > *info_.last_time) info_.last_time = t;
+  return true;
+}
+
+}  // namespace kparse::capture

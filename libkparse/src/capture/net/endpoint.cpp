@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: MIT
+#include "capture/net/endpoint.h"
+
+#include <arpa/inet.h>
+
+#include <charconv>
+#include <cstring>
+
+namespace kparse::capture {
+namespace {
+
+/// At most INET6_ADDRSTRLEN bytes; returns their end.
+char* put_address(const Endpoint& e, char* at) {
+  if (e.v6) return at + std::strlen(inet_ntop(AF_INET6, e.ip.data(), at, INET6_ADDRSTRLEN));
+  for (std::size_t n = 0; n < 4; ++n) {  // inet_ntop() goes through sprintf
+    at = std::to_chars(at, at + 3, e.ip[n]).ptr;
+    *at++ = '.';
+  }
+  return at - 1;
+}
+
+}  // namespace
+
+std::string Endpoint::text() const {
+  char s[INET6_ADDRSTRLEN + sizeof "[]:65535"];
+  s[0] = '[';
+  char* at = put_address(*this, s + v6);
+  if (v6) *at++ = ']';
+  *at++ = ':';
+  return {s, std::to_chars(at, at + 5, port).ptr};
+}
+
+std::optional<Endpoint> parse_endpoint(std::string_view text) {
+  const auto colon = text.rfind(':');
+  if (colon == std::string_view::npos) return std::nullopt;
+  Endpoint e;
+  const std::string_view port = text.substr(colon + 1);
+  const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), e.port);
+  if (error != std::errc{} || end != port.data() + port.size()) return std::nullopt;
+  std::string address(text.substr(0, colon));
+  e.v6 = address.size() > 2 && address.front() == '[' && address.back() == ']';
+  if (e.v6) address = address.substr(1, address.size() - 2);
+  if (inet_pton(e.v6 ? AF_INET6 : AF_INET, address.c_str(), e.ip.data()) != 1) return std::nullopt;
+  return e;
+}
+
+}  // namespace kparse::capture

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/capture_notes.h"
+
+#include <algorithm>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "capture/elapsed.h"
+#include "render/human.h"
+#include "render/text.h"
+
+namespace kparse::cli {
+namespace {
+
+constexpr std::size_t examples_shown = 3;
+constexpr std::uint64_t least_late_copies = 10;
+
+/// The first few rows in words, and how many more there are.
+std::string examples(const auto& rows, const auto& in_words) {
+  std::string text;
+  std::size_t shown = 0;
+  for (const auto& row : rows) {
+    if (shown == examples_shown) return fmt::format("{}; {} more", text, human_count(rows.size() - shown));
+    text += (shown++ == 0 ? "" : "; ") + in_words(row);
+  }
+  return text;
+}
+
+std::string translation_note(const Paths& paths) {
+  const std::string pairs = examples(paths.translations, [](const auto& row) {
+    return fmt::format("{} {} is also {}", row.first.server ? "server" : "client", row.first.address,
+                       row.first.translated);
+  });
+  return fmt::format("{} captured under two addresses (NAT or a redirect), each counted once{}{}",
+                     plural(paths.translated_connections, "connection"), pairs.empty() ? "" : ": ", pairs);
+}
+
+std::string proxy_note(const Paths& paths) {
+  const ProxyRoute& first = paths.proxies.begin()->first;
+  const std::string routes = examples(paths.proxies, [](const auto& row) {
+    return fmt::format("in at {}, out from {} to {}", row.first.front, row.first.source, row.first.server);
+  });
+  return fmt::format(
+      "both legs of a proxy were captured and carry the same messages ({}). At least {} of its own {} {}. The counts "
+      "of "
+      "connections, requests, responses, records, bytes and errors include both legs, as do latencies and findings; "
+      "--host {} selects one leg",
+      routes, plural(paths.repeated.connections, "connection"), paths.repeated.connections == 1 ? "repeats" : "repeat",
+      plural(paths.repeated.requests, "request"), first.front == first.server ? first.source : first.front);
+}
+
+std::string clock_note(const Summary& s, const std::vector<capture::ClockOffset>& offsets) {
+  const auto name = [&s](capture::CapturePoint point, capture::CapturePoint other) {
+    const std::string file = printable(s.inputs[point.file].name);
+    if (point.file == other.file) return fmt::format("interface {}", point.interface);
+    return point.interface == 0 ? file : fmt::format("interface {} of {}", point.interface, file);
+  };
+  const std::string clocks = examples(offsets, [&](const capture::ClockOffset& c) {
+    return fmt::format("the clock of {} is {} {} that of {}", name(c.point, c.reference),
+                       human_duration(capture::elapsed_ns(c.offset_ns, 0)), c.offset_ns > 0 ? "ahead of" : "behind",
+                       name(c.reference, c.point));
+  });
+  return clocks + ". Times are corrected by this offset, and packets that were captured twice are counted once";
+}
+
+}  // namespace
+
+std::vector<CaptureNote> list_capture_notes(const Summary& summary) {
+  std::vector<CaptureNote> notes;
+  const Paths& paths = summary.streams.paths;
+  if (paths.translated_connections > 0) notes.push_back({translation_note(paths), false});
+  if (!paths.proxies.empty()) notes.push_back({proxy_note(paths), true});
+
+  std::vector<capture::ClockOffset> offsets = summary.clocks;
+  std::erase_if(offsets, [](const capture::ClockOffset& c) { return c.offset_ns == 0 || c.point != c.series; });
+  if (!offsets.empty()) notes.push_back({clock_note(summary, offsets), true});
+  if (const std::uint64_t n = summary.tcp.late_copies; summary.clocks.empty() && n >= least_late_copies) {
+    notes.push_back({plural(n, "packet") +
+                         " repeat earlier ones long after them, as when captures of both ends with different clocks "
+                         "are merged or piped. Such clocks are not corrected, and a connection may be counted twice: "
+                         "name the captures as separate files, or merge them with mergecap -I none",
+                     true});
+  }
+
+  if (const std::uint64_t n = summary.streams.steps_back; n > 0)
+    notes.push_back({fmt::format("{} out of time order by more than a second: the capture's clock went back, or the "
+                                 "message could be recognised only later",
+                                 plural(n, "message")),
+                     true});
+  if (const std::uint64_t n = summary.streams.unordered; n > 0) {
+    notes.push_back({fmt::format("{} may be out of order: more than {} waited for earlier ones", plural(n, "event"),
+                                 human_bytes(most_queued_bytes_ever)),
+                     true});
+  }
+  if (const std::uint64_t n = summary.tcp.ignored_resets; n > 0)
+    notes.push_back({plural(n, "TCP reset") + " that the endpoints ignored", false});
+  return notes;
+}
+
+}  // namespace kparse::cli

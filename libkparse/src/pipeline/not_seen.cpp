@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/not_seen.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "render/diagnostics.h"
+#include "render/human.h"
+#include "render/text.h"
+
+namespace kparse::cli {
+namespace {
+
+constexpr std::size_t encapsulations_named = 8;
+
+void add_packets(const Summary& s, std::vector<NotSeen>& list) {
+  std::vector<std::pair<capture::Encapsulation, std::uint64_t>> unread(s.unread.begin(), s.unread.end());
+  std::stable_sort(unread.begin(), unread.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  std::uint64_t malformed = s.undecodable;
+  std::uint64_t unnamed = 0;
+  for (std::size_t i = 0; i < unread.size(); ++i) {
+    const auto& [what, n] = unread[i];
+    const bool link_type = what.kind == capture::Encapsulation::Kind::link_type;
+    if (link_type) malformed -= std::min(malformed, n);
+    if (i >= encapsulations_named) {
+      unnamed += n;
+      continue;
+    }
+    list.push_back({link_type ? "linkType" : "tunnel", n,
+                    fmt::format("{} of {}, which kparse does not read", plural(n, "packet"), text_of(what))});
+  }
+  if (unnamed > 0)
+    list.push_back(
+        {"tunnel", unnamed, plural(unnamed, "packet") + " of other link types and tunnels that are not read"});
+  if (malformed > 0)
+    list.push_back({"malformedPackets", malformed,
+                    plural(malformed, "packet") + " with truncated or malformed link, IP or TCP headers"});
+  if (const std::uint64_t n = s.incomplete_datagrams; n > 0)
+    list.push_back({"fragments", n, plural(n, "IP datagram") + " with missing fragments"});
+}
+
+void add_files(const Summary& s, std::vector<NotSeen>& list) {
+  std::uint64_t cut = 0;
+  std::vector<std::string> cut_files;
+  for (const capture::FileInfo& f : s.inputs) {
+    const std::string name = printable(f.name);
+    if (!f.error.empty()) list.push_back({"unreadableFile", 1, name + ": not read: " + printable(f.error)});
+    if (f.damage)
+      list.push_back({"damagedFile", 1, name + ": " + printable(text_of(*f.damage)) + "; what comes after is missing"});
+    cut += f.snaplen_cut;
+    if (f.snaplen_cut > 0) cut_files.push_back(name);
+  }
+  if (cut > 0)
+    list.push_back(
+        {"snaplen", cut,
+         fmt::format("{} of {} cut by the snapshot length (capture with tcpdump -s 0)", plural(cut, "packet"),
+                     cut_files.size() == 1 ? cut_files[0] : plural(cut_files.size(), "file"))});
+  if (s.stopped) list.push_back({"stopped", 0, "the rest of the input: reading was stopped"});
+}
+
+std::string_view remedy(TlsSealed reason) noexcept {
+  if (reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret)
+    return " (give the secrets with --keylog FILE)";
+  return reason == TlsSealed::noHandshake ? " (--keylog needs it)" : "";
+}
+
+void add_connections(const ConnectionCounts& c, const CommonOptions& options, std::vector<NotSeen>& list) {
+  if (c.lost_bytes > 0) {
+    std::string text = fmt::format("{} lost in {}", plural(c.lost_bytes, "byte"), plural(c.lossy, "connection"));
+    if (c.cut_bytes > 0) text += fmt::format(", {} of them cut by the snapshot length", human_count(c.cut_bytes));
+    list.push_back({"lost", c.lost_bytes, std::move(text)});
+  }
+  if (const std::uint64_t n = c.unplaced_bytes; n > 0)
+    list.push_back({"unreadBytes", n, plural(n, "byte") + " of Kafka connections in which no valid message begins"});
+  const auto one_direction = [&list](std::string_view what, std::uint64_t n, std::string_view missing) {
+    if (n > 0)
+      list.push_back(
+          {what, n, fmt::format("the {} of {}: only one direction was captured", missing, plural(n, "connection"))});
+  };
+  one_direction("requestsOnly", c.client_only, "responses");
+  one_direction("answersOnly", c.server_only, "requests");
+  // Responses without their requests may not be recognisable as Kafka. Beside Kafka traffic this would only be noise.
+  if (c.kafka == 0) one_direction("oneDirection", c.other_one_way, "other side");
+  for (const auto& [reason, n] : c.encrypted) {
+    if (hides_data(reason))
+      list.push_back({"tls", n,
+                      fmt::format("the encrypted content of {}: {}{}", plural(n, "TLS connection"), reason_of(reason),
+                                  remedy(reason))});
+  }
+  if (c.draft_messages && options.draft_headers.empty())
+    list.push_back({"draftMessages", 0,
+                    "records in the format of a KIP-82 draft (report, records, dump and lint read them with "
+                    "--draft-headers PROFILE)"});
+}
+
+/// What there was instead of Kafka traffic.
+std::string found_instead(const Summary& s) {
+  if (s.packets == 0) return "there are no packets";
+  if (s.connections.all == 0) return "no TCP connection was found in " + plural(s.packets, "packet");
+  std::string protocols;
+  for (const auto& [name, n] : s.connections.other_protocols)
+    protocols += fmt::format("{}{} {}", protocols.empty() ? " (" : ", ", human_count(n), name);
+  return fmt::format("no Kafka message was found in {}{}{}", plural(s.connections.all, "TCP connection"), protocols,
+                     protocols.empty() ? "" : ")");
+}
+
+}  // namespace
+
+bool hides_data(TlsSealed reason) noexcept {
+  return reason != TlsSealed::no && reason != TlsSealed::plainClient && reason != TlsSealed::noAnswer &&
+         reason != TlsSealed::refused;
+}
+
+std::vector<NotSeen> list_not_seen(const Summary& summary, const CommonOptions& options) {
+  std::vector<NotSeen> list;
+  add_connections(summary.connections, options, list);
+  add_packets(summary, list);
+  add_files(summary, list);
+  return list;
+}
+
+void warn_of_not_seen(const Summary& summary, bool expects_kafka, Diagnostics& diagnostics) {
+  const std::string file = summary.inputs.size() == 1 ? summary.inputs[0].name : "";
+  for (const NotSeen& entry : summary.not_seen) {
+    const bool reported_while_reading = entry.what == "unreadableFile" || entry.what == "damagedFile";
+    if (!reported_while_reading) diagnostics.warning(file, "not seen: " + entry.message);
+  }
+  for (const CaptureNote& note : summary.notes)
+    if (note.warning) diagnostics.warning(file, note.message);
+  for (const std::string& sentence : summary.unmatched) diagnostics.warning(file, sentence);
+  if (expects_kafka && summary.analysed_nothing() && summary.unmatched.empty() && !read_nothing(summary))
+    diagnostics.warning(file, "No Kafka traffic was read: " + found_instead(summary));
+}
+
+std::string_view nothing_analysed_line(const Summary& summary) noexcept {
+  return summary.unmatched.empty() ? "Nothing was analysed: no Kafka traffic was read.\n"
+                                   : "Nothing was analysed: the selection matches no Kafka traffic.\n";
+}
+
+}  // namespace kparse::cli
