@@ -16,7 +16,7 @@ OF_TCP = {'KP-ADVERTISED', 'KP-APIV-NOREPLY', 'KP-CONN-CHURN', 'KP-FRAME-TLS', '
 
 # They ask how the connection ended, too: not all that they find is shown.
 OF_ENDS = {'KP-DUP-PRODUCE', 'KP-NO-RESPONSE', 'KP-FRAME-TRUNC', 'KP-FRAME-BIG-RSP', 'KP-SILENT'}
-# About the connection as a whole, or lost bytes (see README.md): shown in other packets.
+# About the connection as a whole, or lost bytes (see docs/wireshark.md): shown in other packets.
 MOVED = {'KP-NOAPIV', 'KP-GAP'}
 # Their numbers grow while the capture is read: `kparse lint` says the last ones, a packet those that it makes full.
 GROWING = {'KP-COORD-LOOP', 'KP-ERR-LOOP', 'KP-FETCH-STUCK', 'KP-META-STORM', 'KP-NOTLEADER-LOOP', 'KP-OLDVER'}

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """reviewed.py KPARSE CAPTURES [--update]: what lint says of each capture of CAPTURES (a folder with manifest.json), against the
-reviewed lists in reviewed/. Errors and warnings are listed one by one, notices and infos by their number. A difference is shown
+model-labelled lists in reviewed/. Errors and warnings are listed one by one, notices and infos by their number. A difference is shown
 as a diff, exit 1; --update writes the lists anew: review the change in version control. Without CAPTURES: exit 77."""
 import concurrent.futures, difflib, json, os, subprocess, sys
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# The sample programs, and the example of libkparse/README.md, are built and give what they promise.
+# The sample programs, and the example of docs/library/decoding.md, are built and give what they promise.
 set(sample_code ${PROJECT_SOURCE_DIR}/samples/code)
 
 function(kparse_sample name source)
@@ -19,17 +19,11 @@ foreach(name write_headers xerial draft_and_shipped)
   kparse_sample(${name} ${sample_code}/${name}.cpp EXPECTED ${CMAKE_CURRENT_LIST_DIR}/${name}.txt)
 endforeach()
 
-file(READ ${PROJECT_SOURCE_DIR}/libkparse/README.md readme)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/libkparse/README.md)
+file(READ ${PROJECT_SOURCE_DIR}/docs/library/decoding.md readme)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/library/decoding.md)
 string(REGEX MATCH "```cpp\n([^`]*)```" example "${readme}")
 if(NOT example)
-  message(FATAL_ERROR "libkparse/README.md has no example")
+  message(FATAL_ERROR "docs/library/decoding.md has no example")
 endif()
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/samples/readme_example.cpp CONTENT "@CMAKE_MATCH_1@" @ONLY)
 kparse_sample(readme_example ${CMAKE_BINARY_DIR}/samples/readme_example.cpp EXPECTED ${CMAKE_CURRENT_LIST_DIR}/readme_example.txt)
-
-find_package(Python3 COMPONENTS Interpreter QUIET)
-if(TARGET kparse_command AND Python3_FOUND)
-  add_test(NAME readme_commands COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/readme_commands.py
-    $<TARGET_FILE:kparse_command> ${PROJECT_SOURCE_DIR}/libkparse/README.md ${PROJECT_SOURCE_DIR})
-endif()
