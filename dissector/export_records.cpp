@@ -3,6 +3,7 @@
 // Wireshark keeps all of them in memory until they are saved, so there is a limit; the last object says if it was met.
 #include <cstring>
 
+#include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 #include "kparse/text.h"
 #include "listeners.h"
@@ -113,7 +114,7 @@ tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const 
   Exporter exporter;
   exporter.list = static_cast<export_object_list_t*>(with);
   exporter.packet = pinfo->num;
-  exporter.produced = tap.pdu->api_key == 0;
+  exporter.produced = tap.pdu->api_key == api_key::produce;
   const std::uint64_t before = progress.objects;
   export_records(exporter, body);
   return progress.objects > before ? TAP_PACKET_REDRAW : TAP_PACKET_DONT_REDRAW;

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 
 namespace kparse::dissector {
@@ -38,8 +39,8 @@ ProgramSet& programs() {
 }  // namespace
 
 bool tells_facts(int api_key) noexcept {
-  constexpr int join_group = 11, sync_group = 14, sasl_handshake = 17, envelope = 58;
-  return api_key == join_group || api_key == sync_group || api_key == sasl_handshake || api_key == envelope;
+  return api_key == api_key::join_group || api_key == api_key::sync_group || api_key == api_key::sasl_handshake ||
+         api_key == api_key::envelope;
 }
 
 Facts facts_of(const Message& message, int version, Bytes body) noexcept {

@@ -5,6 +5,7 @@
 #include "experts.h"
 #include "fields.h"
 #include "items.h"
+#include "kparse/convert.h"
 #include "payload_tree.h"
 
 namespace kparse::dissector {
@@ -31,8 +32,6 @@ struct JsonItems {
     return true;
   }
 };
-
-int hex(char c) noexcept { return c <= '9' ? c - '0' : (c | 32) - 'a' + 10; }
 
 /// UTF-8 of what \uXXXX stands for: no more bytes than the escape has. NUL, which would end the text, as its picture.
 char* put_code(unsigned code, char* out) noexcept {
@@ -70,7 +69,7 @@ const char* read_string(JsonItems& j) {
       if (c == 'f') c = '\f';
       if (c == 'u' && stop - j.next >= 4) {
         unsigned code = 0;
-        for (int n = 0; n < 4; ++n) code = code << 4 | static_cast<unsigned>(hex(*j.next++));
+        for (int n = 0; n < 4; ++n) code = code << 4 | static_cast<unsigned>(hex_digit_value(*j.next++));
         out = put_code(code, out);
         continue;
       }

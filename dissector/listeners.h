@@ -4,6 +4,7 @@
 
 #include <string_view>
 
+#include "kparse/api_key.h"
 #include "kparse/records.h"
 #include "taps.h"
 
@@ -37,11 +38,13 @@ void register_conversation_filters();
 
 /// Produce, Fetch and ShareFetch carry whole record sets; FetchSnapshot carries slices that may be cut anywhere.
 [[nodiscard]] inline bool carries_record_sets(int api_key) noexcept {
-  return api_key == 0 || api_key == 1 || api_key == 78;
+  return api_key == api_key::produce || api_key == api_key::fetch || api_key == api_key::share_fetch;
 }
 
 /// Fetch and ShareFetch, which the broker may hold back until data comes.
-[[nodiscard]] inline bool may_wait(int api_key) noexcept { return api_key == 1 || api_key == 78; }
+[[nodiscard]] inline bool may_wait(int api_key) noexcept {
+  return api_key == api_key::fetch || api_key == api_key::share_fetch;
+}
 /// Keeps how long the request lets the broker wait (Exchange::max_wait_ms).
 void note_wait(const Pdu&, Bytes body) noexcept;
 /// A response to a request that may wait: it came without records after nearly all the time allowed. Source: the same

@@ -207,18 +207,13 @@ Beginning beginning_of(Bytes opened, std::uint32_t at) noexcept {
 }  // namespace
 
 std::string_view header_pair(const RecordHeader& h, packet_info* pinfo) {
-  static constexpr char digits[] = "0123456789abcdef";
   const std::string_view value = h.value.data() ? text(h.value) : std::string_view("null");
   const bool hex = !printable_utf8(value);
   auto* const all = static_cast<char*>(wmem_alloc(pinfo->pool, h.name.size() + 2 + 2 * value.size()));
   char* out = std::copy(h.name.begin(), h.name.end(), all);
   *out++ = ':';
   *out++ = ' ';
-  if (!hex) out = std::copy(value.begin(), value.end(), out);
-  for (std::size_t n = 0; hex && n < h.value.size(); ++n) {
-    *out++ = digits[h.value[n] >> 4];
-    *out++ = digits[h.value[n] & 15];
-  }
+  out = hex ? write_hex(h.value, out) : std::copy(value.begin(), value.end(), out);
   return {all, static_cast<std::size_t>(out - all)};
 }
 

@@ -4,13 +4,12 @@
 // rows of their own. All in one table, for Wireshark's window shows several of them twice.
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "listeners.h"
 
 namespace kparse::dissector {
 
 namespace {
-
-constexpr int fetch = 1, join_group = 11, sync_group = 14;
 
 int highest_key() noexcept {
   int highest = 0;
@@ -26,7 +25,7 @@ int others() noexcept { return highest_key() + 3; }
 /// Answers that the broker holds back: for data, or for the other members of the group.
 const char* remark(int api_key) noexcept {
   if (may_wait(api_key)) return " (long poll)";
-  return api_key == join_group || api_key == sync_group ? " (waits)" : "";
+  return api_key == api_key::join_group || api_key == api_key::sync_group ? " (waits)" : "";
 }
 
 void init(register_srt*, GArray* tables) noexcept {
@@ -44,7 +43,7 @@ void init(register_srt*, GArray* tables) noexcept {
 
 int row_of(const Pdu& p, const Body& body) noexcept {
   if (!p.api()) return others();
-  if (waited_in_vain(p, body)) return p.api_key == fetch ? fetch_in_vain() : share_fetch_in_vain();
+  if (waited_in_vain(p, body)) return p.api_key == api_key::fetch ? fetch_in_vain() : share_fetch_in_vain();
   return p.api_key;
 }
 

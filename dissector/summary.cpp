@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 
 namespace kparse::dissector {
@@ -100,7 +101,7 @@ void Summary::body(const FrameTap& tap, packet_info* pinfo) {
   if (!p.whole()) ++counts_.incomplete;
   if (p.whole() && !is_response && unknown_layout(p)) ++counts_.unknown;
   if (!b.message || !b.tree) return;
-  if (carries_record_sets(p.api_key)) records(b, p.api_key == 0);
+  if (carries_record_sets(p.api_key)) records(b, p.api_key == api_key::produce);
   if (!is_response) return;
   std::map<std::int16_t, std::uint64_t>& errors = row(p, pinfo).errors;
   struct Errors {

@@ -95,6 +95,18 @@ TEST(LongPoll, IsEmptyAfterNineTenthsOfTheWait) {
   EXPECT_FALSE(is_empty_long_poll(-1, 500'000'000, false));
 }
 
+TEST(Quota, CountsWhatDoesNotFit) {
+  Quota quota(5);
+  EXPECT_TRUE(quota.take(3));
+  EXPECT_FALSE(quota.take(3));
+  EXPECT_EQ(quota.remaining(), 2u);
+  quota.give_back();
+  EXPECT_TRUE(quota.take(3));
+  EXPECT_TRUE(quota.has_room(4));
+  EXPECT_FALSE(quota.has_room(5));
+  EXPECT_EQ(quota.left_out(), 4u);
+}
+
 TEST(ValueOf, KeepsTheKindOfItsArgument) {
   EXPECT_EQ(Value::of("orders").kind, Value::Kind::string);
   EXPECT_EQ(text(Value::of("orders").data), "orders");

@@ -5,16 +5,6 @@
 
 namespace kparse::test {
 
-std::string to_hex(Bytes bytes) {
-  static constexpr char digits[] = "0123456789abcdef";
-  std::string out;
-  for (const std::uint8_t b : bytes) {
-    out += digits[b >> 4];
-    out += digits[b & 15];
-  }
-  return out;
-}
-
 Encoded encode(std::string_view message, int version, const rapidjson::Value& json) {
   const cli::JsonSource source;
   Encoder encoder(source);

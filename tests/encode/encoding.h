@@ -7,11 +7,12 @@
 #include <string_view>
 #include <vector>
 
+#include "kparse/convert.h"
 #include "kparse/encode.h"
 
 namespace kparse::test {
 
-[[nodiscard]] std::string to_hex(Bytes);
+using kparse::to_hex;
 
 struct Encoded {
   EncodeError error;

@@ -39,15 +39,6 @@ Blob from_hex(std::string_view hex) {
   return out;
 }
 
-std::string to_hex(Bytes b) {
-  std::string out;
-  for (const std::uint8_t v : b) {
-    out += "0123456789abcdef"[v >> 4];
-    out += "0123456789abcdef"[v & 15];
-  }
-  return out;
-}
-
 Blob vector(std::string_view name) {
   const std::string key(name);
   if (!document().IsObject() || !document().HasMember(key.c_str())) {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/convert.h"
 #include "kparse/records.h"
 #include "kparse/writer.h"
 
@@ -17,7 +18,7 @@ namespace kparse::test {
 using Blob = std::vector<std::uint8_t>;
 
 [[nodiscard]] Blob from_hex(std::string_view hex);  ///< blanks are skipped
-[[nodiscard]] std::string to_hex(Bytes);
+using kparse::to_hex;
 /// By its name in data/vectors.json. Fails the test if there is none.
 [[nodiscard]] Blob vector(std::string_view name);
 /// Names of vectors that a test asked for, and all there are.

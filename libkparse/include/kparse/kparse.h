@@ -41,6 +41,7 @@
 #include "kparse/offset_events.h"
 #include "kparse/payload.h"
 #include "kparse/prefetch.h"
+#include "kparse/quota.h"
 #include "kparse/reader.h"
 #include "kparse/record_listener.h"
 #include "kparse/record_summary.h"

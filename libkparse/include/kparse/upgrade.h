@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "kparse/api_key.h"
 #include "kparse/releases.h"
 
 namespace kparse {
@@ -47,7 +48,7 @@ namespace kparse {
 
 /// 4.x lists these in its ApiVersions answers and doesn't serve them: so that librdkafka keeps its compression on.
 [[nodiscard]] constexpr bool advertised_but_refused(int api_key, int version) noexcept {
-  return api_key == 0 && version >= 0 && version < 3;
+  return api_key == api_key::produce && version >= 0 && version < 3;
 }
 
 namespace upgrade_detail {

@@ -2,6 +2,7 @@
 // Which layout a body has, where one version number had several.
 #include <new>
 
+#include "kparse/api_key.h"
 #include "kparse/decode.h"
 
 namespace kparse {
@@ -25,7 +26,7 @@ bool fits(const Program& program, Bytes body) noexcept {
 
 /// Brokers of 0.9 answer a failed Produce or Fetch of version 1 as if it had been version 0.
 bool answered_as_version_0(const Message& m, int version) noexcept {
-  return version == 1 && m.kind == Kind::response && (m.api_key == 0 || m.api_key == 1);
+  return version == 1 && m.kind == Kind::response && (m.api_key == api_key::produce || m.api_key == api_key::fetch);
 }
 
 /// Looked up by the root row: most messages have none.

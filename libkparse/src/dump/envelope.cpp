@@ -2,6 +2,7 @@
 // Envelope (KIP-590): a request inside a request, header and body without a size.
 #include "dump/json_sink.h"
 #include "dump/plain_reader.h"
+#include "kparse/api_key.h"
 
 namespace kparse {
 namespace {
@@ -107,7 +108,7 @@ PayloadResult inner_response(const PayloadOut& to, Bytes b, InnerRequest inner) 
 }
 
 PayloadResult envelope_request(const PayloadOut& to, Bytes b) noexcept {
-  const Api* api = find_api(58);
+  const Api* api = find_api(api_key::envelope);
   if (!api || !api->request) return {};
   JsonWriter& out = to.json;
   out.begin_object();

@@ -4,6 +4,7 @@
 
 #include "dump/easy_run.h"
 #include "dump/utf8.h"
+#include "kparse/convert.h"
 #include "kparse/json.h"
 
 namespace kparse {
@@ -38,8 +39,7 @@ bool obeyed(std::uint32_t c) noexcept {
 template <bool printable_only>
 bool JsonWriter::escape(std::string_view text) noexcept {
   const auto by_number = [this](std::uint32_t c) {
-    constexpr char digits[] = "0123456789abcdef";
-    const char code[6] = {'\\', 'u', digits[c >> 12], digits[c >> 8 & 15], digits[c >> 4 & 15], digits[c & 15]};
+    const char code[6] = {'\\', 'u', hex_digit(c >> 12), hex_digit(c >> 8), hex_digit(c >> 4), hex_digit(c)};
     append({code, sizeof code});
   };
   bool valid = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // NAME.decoded: which payload a bytes field holds.
 #include "dump/json_sink.h"
+#include "kparse/convert.h"
 #include "kparse/payload.h"
 
 namespace kparse {
@@ -13,7 +14,7 @@ std::string_view address_text(Bytes b, char (&text)[48]) noexcept {
     char digits[8];
     std::size_t n = 0;
     do {
-      digits[n++] = "0123456789abcdef"[v % base];
+      digits[n++] = hex_digit(v % base);
     } while ((v /= base) > 0);
     while (n > 0) text[used++] = digits[--n];
   };

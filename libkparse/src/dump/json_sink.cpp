@@ -2,6 +2,7 @@
 #include "dump/json_sink.h"
 
 #include "dump/records_json.h"
+#include "kparse/api_key.h"
 #include "schema/defaults.h"
 
 namespace kparse {
@@ -173,7 +174,8 @@ void JsonSink::note(const Note& n) noexcept {
 
 void JsonSink::finish() noexcept {
   if (!setup_.top) return;
-  const bool offers = setup_.message.kind == Kind::request && setup_.message.api_key == 11;  // JoinGroup names several
+  const bool offers =
+      setup_.message.kind == Kind::request && setup_.message.api_key == api_key::join_group;  // it names several
   const bool envelope = guide_.is_envelope_request();
   shared_.facts = {.protocol_type = guide_.protocol_type(),
                    .protocol_name = offers ? std::string_view{} : guide_.protocol_name(),

@@ -6,28 +6,11 @@
 #include <cstring>
 #include <utility>
 
+#include "kparse/convert.h"
 #include "kparse/decimal.h"
 #include "kparse/json.h"
 
 namespace kparse {
-namespace {
-
-constexpr char base64_letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-constexpr char url_letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-constexpr char hex_digits[] = "0123456789abcdef";
-
-char* encode_triples(const std::uint8_t* at, std::size_t triples, const char* letters, char* out) noexcept {
-  for (; triples > 0; --triples, at += 3) {
-    const std::uint32_t v = std::uint32_t{at[0]} << 16 | std::uint32_t{at[1]} << 8 | at[2];
-    *out++ = letters[v >> 18];
-    *out++ = letters[v >> 12 & 63];
-    *out++ = letters[v >> 6 & 63];
-    *out++ = letters[v & 63];
-  }
-  return out;
-}
-
-}  // namespace
 
 JsonWriter::~JsonWriter() { std::free(data_); }
 
@@ -109,18 +92,10 @@ void JsonWriter::float64(double v) noexcept {
 
 void JsonWriter::base64(Bytes b) noexcept {
   comma();
-  if (!room((b.size() + 2) / 3 * 4 + 2)) return;
+  if (!room(base64_text_size(b.size()) + 2)) return;
   char* out = data_ + size_;
   *out++ = '"';
-  const std::size_t triples = b.size() / 3, rest = b.size() % 3;
-  out = encode_triples(b.data(), triples, base64_letters, out);
-  if (rest > 0) {
-    std::uint8_t last[3] = {};
-    std::memcpy(last, b.data() + triples * 3, rest);
-    out = encode_triples(last, 1, base64_letters, out);
-    out[-1] = '=';
-    if (rest == 1) out[-2] = '=';
-  }
+  out = write_base64(b, out);
   *out++ = '"';
   size_ = static_cast<std::size_t>(out - data_);
 }
@@ -130,10 +105,7 @@ void JsonWriter::hex(Bytes b) noexcept {
   if (!room(b.size() * 2 + 2)) return;
   char* out = data_ + size_;
   *out++ = '"';
-  for (const std::uint8_t v : b) {
-    *out++ = hex_digits[v >> 4];
-    *out++ = hex_digits[v & 15];
-  }
+  out = write_hex(b, out);
   *out++ = '"';
   size_ = static_cast<std::size_t>(out - data_);
 }
@@ -143,9 +115,7 @@ void JsonWriter::uuid(const std::uint8_t* id) noexcept {
   if (!room(26)) return;
   char* out = data_ + size_;
   *out++ = '"';
-  out = encode_triples(id, 5, url_letters, out);
-  const std::uint8_t last[3] = {id[15], 0, 0};
-  out = encode_triples(last, 1, url_letters, out) - 2;
+  out = write_base64({id, 16}, out, Base64::url);
   *out++ = '"';
   size_ = static_cast<std::size_t>(out - data_);
 }

@@ -2,6 +2,7 @@
 #include <array>
 #include <cstring>
 
+#include "kparse/api_key.h"
 #include "kparse/payload.h"
 
 namespace kparse {
@@ -37,9 +38,9 @@ PayloadGuide::PayloadGuide(const Message& m, const BodyContext& context) noexcep
 PayloadGuide::Role PayloadGuide::role_of(const Message& m) noexcept {
   const bool request = m.kind == Kind::request;
   if (request || m.kind == Kind::response) {
-    if (m.api_key == 58) return request ? Role::envelope_request : Role::envelope_response;
-    if (m.api_key == 59 && !request) return Role::snapshot;
-    if (m.api_key == 72 && request) return Role::telemetry;
+    if (m.api_key == api_key::envelope) return request ? Role::envelope_request : Role::envelope_response;
+    if (m.api_key == api_key::fetch_snapshot && !request) return Role::snapshot;
+    if (m.api_key == api_key::push_telemetry && request) return Role::telemetry;
     return Role::none;
   }
   if (m.name == "ConsumerProtocolSubscription") return Role::consumer_subscription;

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "dump/shared.h"
+#include "kparse/convert.h"
 #include "kparse/payload.h"
 #include "wire/json_scan.h"
 
@@ -51,21 +52,16 @@ std::string unescaped(Text name) {
   return out;
 }
 
+/// Accepts both alphabets, and stops at the first character that is in neither.
 std::string base64url_decoded(Text in) {
-  std::string out;
-  std::uint32_t bits = 0;
-  int have = 0;
-  for (const char c : in) {
-    int v = -1;
-    if (c >= 'A' && c <= 'Z') v = c - 'A';
-    if (c >= 'a' && c <= 'z') v = c - 'a' + 26;
-    if (c >= '0' && c <= '9') v = c - '0' + 52;
-    if (c == '-' || c == '+') v = 62;
-    if (c == '_' || c == '/') v = 63;
-    if (v < 0) break;
-    bits = bits << 6 | static_cast<std::uint32_t>(v);
-    if ((have += 6) >= 8) out += static_cast<char>(bits >> (have -= 8) & 0xff);
+  std::string digits;
+  for (char c : in) {
+    c = c == '+' ? '-' : c == '/' ? '_' : c;
+    if (std::uint8_t none; !read_base64({&c, 1}, &none, Base64::url) || c == '=') break;
+    digits += c;
   }
+  std::string out(digits.size() * 3 / 4, '\0');
+  (void)read_base64(digits, reinterpret_cast<std::uint8_t*>(out.data()), Base64::url);
   return out;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // User data of Kafka Streams' assignor. Source: SubscriptionInfo and AssignmentInfo of kafka-streams, versions 1 to 11.
 #include "dump/streams_reader.h"
+#include "kparse/convert.h"
 
 namespace kparse {
 namespace {
@@ -46,14 +47,8 @@ void plain_tasks(JsonWriter& out, Reader& in) noexcept {
 }
 
 void write_process(JsonWriter& out, Bytes id) noexcept {
-  char text[36];
-  std::size_t used = 0;
-  for (std::size_t n = 0; n < 16; ++n) {
-    if (n == 4 || n == 6 || n == 8 || n == 10) text[used++] = '-';
-    text[used++] = "0123456789abcdef"[id[n] >> 4];
-    text[used++] = "0123456789abcdef"[id[n] & 15];
-  }
-  member(out, "processId", std::string_view(text, used));
+  char text[dashed_uuid_size];
+  member(out, "processId", std::string_view(text, write_dashed_uuid(id.data(), text)));
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "encode/scalar.h"
+#include "kparse/convert.h"
 #include "kparse/walker.h"
 
 namespace kparse {
@@ -160,15 +161,15 @@ bool Encoder::Impl::integer(NodeId n, const Value& v) noexcept {
 }
 
 bool Encoder::Impl::uuid(NodeId n, const Value& v) noexcept {
-  std::uint8_t id[16];
   if (v.kind == Value::Kind::bytes) {
-    if (v.data.size() != sizeof id) return fail(Code::badUuid, n, v);
+    if (v.data.size() != 16) return fail(Code::badUuid, n, v);
     out_->bytes(v.data);
     return true;
   }
   if (v.kind != Value::Kind::string) return fail(Code::wrongType, n, v);
-  if (!uuid_decode(kparse::text(v.data), id)) return fail(Code::badUuid, n, v);
-  out_->bytes(id);
+  const auto id = uuid_from_text(kparse::text(v.data));
+  if (!id) return fail(Code::badUuid, n, v);
+  out_->bytes(*id);
   return true;
 }
 
@@ -187,7 +188,7 @@ bool Encoder::Impl::string(NodeId n, const Value& v) noexcept {
 bool Encoder::Impl::blob(NodeId n, const Value& v) noexcept {
   std::size_t size = v.data.size();
   if (v.kind == Value::Kind::string) {
-    const auto decoded = base64_size(kparse::text(v.data));
+    const auto decoded = base64_decoded_size(kparse::text(v.data));
     if (!decoded) return fail(Code::badBase64, n, v);
     size = *decoded;
   } else if (v.kind != Value::Kind::bytes) {
@@ -204,7 +205,7 @@ bool Encoder::Impl::base64(NodeId n, std::string_view encoded, std::size_t size)
   if (size == 0) return true;
   std::uint8_t* to = out_->extend(size);
   if (!to) return fail(Code::noMemory, n);
-  return base64_decode(encoded, to) || fail(Code::badBase64, n, Value::of(encoded));
+  return read_base64(encoded, to) || fail(Code::badBase64, n, Value::of(encoded));
 }
 
 Encoder::Encoder(const ValueSource& source) : impl_(std::make_unique<Impl>(source)) {}

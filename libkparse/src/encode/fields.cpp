@@ -2,15 +2,16 @@
 #include "encode/fields.h"
 
 #include "encode/scalar.h"
+#include "kparse/convert.h"
 #include "schema/defaults.h"
 
 namespace kparse {
 namespace {
 
 bool uuid_differs(const Value& v) noexcept {
-  std::uint8_t id[16];
-  if (v.kind == Value::Kind::bytes) return v.data.size() != sizeof id || !is_zero(v.data);
-  return v.kind != Value::Kind::string || !uuid_decode(text(v.data), id) || !is_zero(id);
+  if (v.kind == Value::Kind::bytes) return v.data.size() != 16 || !is_zero(v.data);
+  const auto id = v.kind == Value::Kind::string ? uuid_from_text(text(v.data)) : std::nullopt;
+  return !id || !is_zero(*id);
 }
 
 bool struct_differs(const ValueSource& source, NodeId n, const Value& v) noexcept {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "encode/scalar.h"
 
-#include <array>
 #include <charconv>
 #include <limits>
 
@@ -10,42 +9,6 @@ namespace {
 
 template <class T>
 constexpr IntegerRange whole_range{std::numeric_limits<T>::min(), std::numeric_limits<T>::max()};
-
-/// Value of a letter, 64 for all others.
-constexpr std::array<std::uint8_t, 256> letters(char c62, char c63) {
-  std::array<std::uint8_t, 256> table{};
-  for (auto& v : table) v = 64;
-  for (int i = 0; i < 26; ++i) {
-    table[static_cast<std::size_t>('A' + i)] = static_cast<std::uint8_t>(i);
-    table[static_cast<std::size_t>('a' + i)] = static_cast<std::uint8_t>(26 + i);
-  }
-  for (int i = 0; i < 10; ++i) table[static_cast<std::size_t>('0' + i)] = static_cast<std::uint8_t>(52 + i);
-  table[static_cast<std::size_t>(c62)] = 62;
-  table[static_cast<std::size_t>(c63)] = 63;
-  return table;
-}
-constexpr auto standard_letters = letters('+', '/'), url_letters = letters('-', '_');
-
-/// `text` without padding.
-bool decode(std::string_view text, const std::array<std::uint8_t, 256>& table, std::uint8_t* to) noexcept {
-  std::uint32_t bits = 0, wrong = 0;
-  std::size_t n = 0;
-  for (const char c : text) {
-    const std::uint8_t v = table[static_cast<std::uint8_t>(c)];
-    wrong |= v & 64u;
-    bits = bits << 6 | (v & 63u);
-    if (n % 4 == 1) *to++ = static_cast<std::uint8_t>(bits >> 4);
-    if (n % 4 == 2) *to++ = static_cast<std::uint8_t>(bits >> 2);
-    if (n % 4 == 3) *to++ = static_cast<std::uint8_t>(bits);
-    ++n;
-  }
-  return wrong == 0;
-}
-
-std::string_view without_padding(std::string_view text) noexcept {
-  for (int i = 0; i < 2 && text.ends_with('='); ++i) text.remove_suffix(1);
-  return text;
-}
 
 std::optional<std::int64_t> decode_integer(std::string_view text) noexcept {
   const bool negative = text.starts_with('-');
@@ -107,20 +70,6 @@ std::optional<double> float_of(const Value& v) noexcept {
   if (t == "Infinity") return std::numeric_limits<double>::infinity();
   if (t == "-Infinity") return -std::numeric_limits<double>::infinity();
   return std::nullopt;
-}
-
-std::optional<std::size_t> base64_size(std::string_view t) noexcept {
-  if (t.size() % 4 != 0) return std::nullopt;
-  return t.size() / 4 * 3 - (t.size() - without_padding(t).size());
-}
-
-bool base64_decode(std::string_view t, std::uint8_t* to) noexcept {
-  return decode(without_padding(t), standard_letters, to);
-}
-
-bool uuid_decode(std::string_view t, std::uint8_t to[16]) noexcept {
-  if (t.size() == 24) t = without_padding(t);
-  return t.size() == 22 && decode(t, url_letters, to);
 }
 
 }  // namespace kparse

@@ -23,11 +23,4 @@ struct IntegerRange {
 /// A number, or "NaN", "Infinity", "-Infinity".
 [[nodiscard]] std::optional<double> float_of(const Value&) noexcept;
 
-/// Decoded size; nothing where `text` can't be base64 (standard letters, padded).
-[[nodiscard]] std::optional<std::size_t> base64_size(std::string_view text) noexcept;
-/// False: other letters. `to` has room for base64_size() bytes.
-[[nodiscard]] bool base64_decode(std::string_view text, std::uint8_t* to) noexcept;
-/// base64url of 16 bytes, with or without padding, as Kafka's Uuid.fromString takes it.
-[[nodiscard]] bool uuid_decode(std::string_view text, std::uint8_t to[16]) noexcept;
-
 }  // namespace kparse

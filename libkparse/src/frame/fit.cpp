@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/node.h"
 
@@ -113,7 +114,7 @@ Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_
   if (e || sink.surplus > tolerated) return Fit::bad;
   sink.odd |= sink.odd_error;
   // A Produce request without any record is what answers look like when taken for requests.
-  const bool pointless = m.kind == Kind::request && m.api_key == 0 && !sink.has_records;
+  const bool pointless = m.kind == Kind::request && m.api_key == api_key::produce && !sink.has_records;
   // One oddity is a client's habit; two in one request are other bytes.
   if (m.kind == Kind::request && sink.surplus > 0 && (sink.nulls || sink.odd || pointless)) return Fit::bad;
   return sink.surplus > 0 || sink.odd || sink.nulls || pointless ? Fit::surplus : Fit::exact;
@@ -136,7 +137,7 @@ Fit fit_response(const Api& api, int request_version, Bytes after_id, std::size_
   };
   layout = request_version;
   const Fit asked = as(request_version);
-  if (asked == Fit::exact || api.key != 18 || request_version == 0) return asked;
+  if (asked == Fit::exact || api.key != api_key::api_versions || request_version == 0) return asked;
   const Fit fallback = as(0);
   // A broker that refuses the version answers in layout 0. The mock broker of librdkafka breaks that layout: what doesn't
   // fit the version asked for to the last byte is not to be read by it (it has a throttle time of 20 minutes then).
@@ -169,7 +170,8 @@ Fit fit_request(const RequestHead& h, Bytes data, std::uint32_t size, bool at_it
     const Fit f = textual(h.client_id) ? fit(*h.api->request, h.version, data.subspan(h.length), size - h.length) : Fit::bad;
     return f == Fit::exact || f == Fit::so_far ? f : Fit::bad;
   }
-  const bool newer = h.api && h.key == 18 && h.version > h.api->request->versions.hi && h.version <= 32;
+  const bool newer =
+      h.api && h.key == api_key::api_versions && h.version > h.api->request->versions.hi && h.version <= 32;
   if ((!h.known && !newer) || !printable(h.client_id)) return Fit::bad;
   if (h.state == RequestHead::State::cut) return data.size() < size ? Fit::so_far : Fit::bad;
   const Bytes body = data.subspan(h.length);

@@ -2,6 +2,7 @@
 #include "frame/guess.h"
 
 #include "frame/fit.h"
+#include "kparse/api_key.h"
 #include "kparse/crc.h"
 #include "kparse/decode.h"
 #include "kparse/varint.h"
@@ -9,8 +10,6 @@
 namespace kparse::frame {
 
 namespace {
-
-constexpr std::int16_t fetch = 1, api_versions = 18;
 
 /// Triples of key, lowest and highest version, ascending by key.
 bool ascending_triples(const std::uint8_t* at, const std::uint8_t* end, std::uint32_t count,
@@ -30,7 +29,7 @@ bool is_api_versions(Bytes b) noexcept {
   const auto error = load_be<std::int16_t>(b.data());
   if (error != 0 && error != 35) return false;
   const std::uint8_t* const end = b.data() + b.size();
-  const Api& api = *find_api(api_versions);
+  const Api& api = *find_api(api_key::api_versions);
   int layout = 0;
   if (ascending_triples(b.data() + 6, end, load_be<std::uint32_t>(b.data() + 2), 6))
     for (const int version : {0, 1})
@@ -58,7 +57,7 @@ struct Batches : Sink {
 };
 
 bool is_fetch(Bytes b) noexcept {
-  const Message& m = *find_api(fetch)->response;
+  const Message& m = *find_api(api_key::fetch)->response;
   thread_local ProgramSet programs(Interest::everything());
   if (b.size() < 26) return false;
   for (int version = m.versions.hi; version >= m.versions.lo; --version) {
@@ -73,8 +72,8 @@ bool is_fetch(Bytes b) noexcept {
 }  // namespace
 
 std::int16_t guess_response(Bytes b) noexcept {
-  if (is_api_versions(b)) return api_versions;
-  if (is_fetch(b)) return fetch;
+  if (is_api_versions(b)) return api_key::api_versions;
+  if (is_fetch(b)) return api_key::fetch;
   return -1;
 }
 

@@ -5,6 +5,7 @@
 
 #include "frame/fit.h"
 #include "frame/seek.h"
+#include "kparse/api_key.h"
 
 namespace kparse::frame {
 
@@ -38,7 +39,7 @@ bool looks_like_token(Side from, Bytes b) noexcept {
 
 bool is_handshake_answer(Bytes frame) noexcept {
   if (frame.size() < 12 || load_be<std::int16_t>(frame.data() + 4) != 0) return false;
-  const Message& m = *find_api(17)->response;
+  const Message& m = *find_api(api_key::sasl_handshake)->response;
   if (fit(m, 0, frame.subspan(4), frame.size() - 4) != Fit::exact) return false;
   const auto name = load_be<std::uint16_t>(frame.data() + 10);
   return load_be<std::uint32_t>(frame.data() + 6) > 0 && name >= 3 && frame[12] >= 'A' && frame[12] <= 'Z';
@@ -70,9 +71,10 @@ bool SaslPhase::judge_client(const Frame& f, const RequestHead& h, bool early, s
   if (state_ == State::none && !gssapi && !(early && f.whole() && looks_like_token(Side::client, f.data))) return false;
   const Fit fits = fit_request(h, f.data, f.size);
   const bool same_client = h.client_id_whole && !h.client_id.empty() && h.client_id == client_id;
-  const bool request = h.state != RequestHead::State::bad &&
-                       (fits == Fit::exact || fits == Fit::surplus || (same_client && (h.known || h.key == 18)) ||
-                        (fits == Fit::so_far && h.client_id_whole));
+  const bool request =
+      h.state != RequestHead::State::bad &&
+      (fits == Fit::exact || fits == Fit::surplus || (same_client && (h.known || h.key == api_key::api_versions)) ||
+       (fits == Fit::so_far && h.client_id_whole));
   if (request && !gssapi) {
     state_ = State::none;
     return false;

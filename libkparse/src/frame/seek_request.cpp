@@ -4,6 +4,7 @@
 #include "frame/fit.h"
 #include "frame/head.h"
 #include "frame/seek.h"
+#include "kparse/api_key.h"
 
 namespace kparse::frame {
 
@@ -19,7 +20,7 @@ bool begins_request(const std::uint8_t* p) noexcept {
   const Api* api = find_api(load_be<std::int16_t>(p + 4));
   if (!api) return false;
   const int version = load_be<std::int16_t>(p + 6);
-  return api->request->versions.has(version) || (api->key == 18 && version <= 32);
+  return api->request->versions.has(version) || (api->key == api_key::api_versions && version <= 32);
 }
 
 /// Does a whole request for sure begin anywhere in `b`?

@@ -8,6 +8,7 @@
 #include "frame/head.h"
 #include "frame/pending.h"
 #include "frame/sasl.h"
+#include "kparse/api_key.h"
 #include "kparse/same.h"
 #include "kparse/varint.h"
 
@@ -21,8 +22,6 @@ using frame::SaslPhase;
 
 namespace {
 
-constexpr std::int16_t produce = 0, api_versions = 18, sasl_handshake = 17;
-constexpr std::int16_t sasl_authenticate = 36;
 constexpr std::int16_t unsupported_version = 35;
 constexpr std::uint32_t largest_received_token = 1u << 20;  // sasl.server.max.receive.size is 512 KiB
 
@@ -46,9 +45,10 @@ constexpr std::uint32_t largest_received_token = 1u << 20;  // sasl.server.max.r
 
 /// Beyond this a size found in a search is taken for something else.
 std::size_t largest_answer(std::int16_t key) noexcept {
-  constexpr std::int16_t fetch = 1, fetch_snapshot = 59, share_fetch = 78;
-  if (key == fetch || key == fetch_snapshot || key == share_fetch) return 256u << 20;
-  return key == api_versions || key == sasl_handshake || key == sasl_authenticate ? 64u << 10 : 64u << 20;
+  if (key == api_key::fetch || key == api_key::fetch_snapshot || key == api_key::share_fetch) return 256u << 20;
+  return key == api_key::api_versions || key == api_key::sasl_handshake || key == api_key::sasl_authenticate
+             ? 64u << 10
+             : 64u << 20;
 }
 
 /// librdkafka's mock broker writes this answer in a layout of its own: no error, then a list of triples.
@@ -144,7 +144,7 @@ struct Tracker::State {
     if (!same) client_id.assign(h.client_id);
   }
   if (r.header_whole) r.body = f.data.subspan(h.length);
-  if (h.key == produce && h.api && r.header_whole && h.version >= 0)
+  if (h.key == api_key::produce && h.api && r.header_whole && h.version >= 0)
     r.answer_expected = acks_of(h.version, request_header_version(*h.api, h.version) == 2, r.body) != 0;
 
   repeats = repeats || (r.serial > 0 && h.correlation_id == last_id);
@@ -198,8 +198,10 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
     return Got::token;
   }
   s.fill(f, h, r);
-  if (r.api_key != api_versions && r.api_key != sasl_handshake && r.api_key != sasl_authenticate) s.early = false;
-  if (r.api_key == sasl_handshake && r.version == 0 && r.header_whole) s.sasl.asked(r.body, r.serial);
+  if (r.api_key != api_key::api_versions && r.api_key != api_key::sasl_handshake &&
+      r.api_key != api_key::sasl_authenticate)
+    s.early = false;
+  if (r.api_key == api_key::sasl_handshake && r.version == 0 && r.header_whole) s.sasl.asked(r.body, r.serial);
   s.routine = s.routine_of(h);
   return Got::message;
 }
@@ -208,7 +210,8 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   r.api = p.api();
   const Bytes after_id = f.data.subspan(std::min<std::size_t>(f.data.size(), 4));
   if (!r.api) return;
-  if (p.key == api_versions && after_id.size() >= 2 && load_be<std::int16_t>(after_id.data()) == unsupported_version) {
+  if (p.key == api_key::api_versions && after_id.size() >= 2 &&
+      load_be<std::int16_t>(after_id.data()) == unsupported_version) {
     int layout = 0;
     const bool has = r.api->request->versions.has(p.version);
     const Fit fits = has ? frame::fit_response(*r.api, p.version, after_id, f.size - 4, layout) : Fit::bad;
@@ -260,7 +263,7 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   s.pending.match(at, r);
   s.answered(f, p, r);
   s.pending.answer(at);
-  if (p.key == sasl_handshake && p.version == 0) {
+  if (p.key == api_key::sasl_handshake && p.version == 0) {
     const bool refused = r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) != 0;
     s.sasl.answered(r.serial, !refused);
     s.routine = {};
@@ -271,7 +274,7 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
 Tracker::State::Routine Tracker::State::routine_of(const RequestHead& h) const noexcept {
   const bool flexible = h.header_version == 2;
   if (!last_named || !h.known || h.length != 10 + h.client_id.size() + flexible || early ||
-      sasl.client_may_send_token() || h.key == api_versions || h.key == sasl_handshake)
+      sasl.client_may_send_token() || h.key == api_key::api_versions || h.key == api_key::sasl_handshake)
     return {};
   return {.api = h.api,
           .key = h.key,
@@ -308,7 +311,7 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
     r.correlation_id = load_be<std::int32_t>(b.data() + 4);
     r.client_id = text({b.data() + 10, last_null ? 0 : client_id.size()});
     r.body = b.subspan(routine.length);
-    r.answer_expected = r.api_key != produce || acks_of(r.version, routine.flexible, r.body) != 0;
+    r.answer_expected = r.api_key != api_key::produce || acks_of(r.version, routine.flexible, r.body) != 0;
     if (r.correlation_id == last_id) [[unlikely]]
       repeats = true;
     last_id = r.correlation_id;
@@ -438,7 +441,7 @@ Tracker::Fits Tracker::fits(std::int32_t id, Bytes after_id, std::size_t total, 
         best = Fits::roughly;
         break;
       case Fit::bad:
-        if (p.key == api_versions && broken_api_versions(after_id, total)) best = Fits::roughly;
+        if (p.key == api_key::api_versions && broken_api_versions(after_id, total)) best = Fits::roughly;
         break;
     }
   }

@@ -8,6 +8,7 @@
 #include "headers/plain_text.h"
 #include "headers/trace_context.h"
 #include "kparse/carriers.h"
+#include "kparse/convert.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
 
@@ -27,39 +28,20 @@ void raw(CarrierFields& out, std::string_view name, Bytes v) noexcept {
 }
 
 void uuid(CarrierFields& out, std::string_view name, const std::array<std::uint8_t, 16>& v) noexcept {
-  char t[36];
-  std::size_t n = 0;
-  for (std::size_t i = 0; i < v.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) t[n++] = '-';
-    t[n++] = "0123456789abcdef"[v[i] >> 4];
-    t[n++] = "0123456789abcdef"[v[i] & 15];
-  }
-  out.text(name, {t, n});
+  char t[dashed_uuid_size];
+  out.text(name, {t, write_dashed_uuid(v.data(), t)});
 }
 
 void hex(CarrierFields& out, std::string_view name, Bytes v) noexcept {
   char t[32];
-  std::size_t n = 0;
-  for (const std::uint8_t b : v.first(std::min<std::size_t>(v.size(), 16))) {
-    t[n++] = "0123456789abcdef"[b >> 4];
-    t[n++] = "0123456789abcdef"[b & 15];
-  }
-  out.text(name, {t, n});
+  out.text(name, {t, write_hex(v.first(std::min<std::size_t>(v.size(), 16)), t)});
 }
 
 /// Base64 of at most `size` bytes; "" when it is none.
 std::string_view base64(std::string_view s, std::span<char> to) noexcept {
-  std::size_t n = 0;
-  std::uint32_t bits = 0;
-  int have = 0;
-  for (const char c : s) {
-    if (c == '=') break;
-    const auto v = std::string_view("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/").find(c);
-    if (v == std::string_view::npos || n == to.size()) return {};
-    bits = bits << 6 | static_cast<std::uint32_t>(v);
-    if ((have += 6) >= 8) to[n++] = static_cast<char>(bits >> (have -= 8));
-  }
-  return {to.data(), n};
+  s = s.substr(0, s.find('='));
+  if (s.empty() || (s.size() - 1) * 3 / 4 >= to.size()) return {};
+  return {to.data(), read_base64(s, reinterpret_cast<std::uint8_t*>(to.data())) ? s.size() * 3 / 4 : 0};
 }
 
 void parts(CarrierFields& out, const TraceParts& p) noexcept {

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstring>
 
+#include "kparse/convert.h"
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
@@ -41,12 +42,6 @@ bool avro_block(Bytes& rest, std::int64_t& left) noexcept {
   return true;
 }
 
-int hex(char c) noexcept {
-  if (c >= '0' && c <= '9') return c - '0';
-  c = static_cast<char>(c | 32);
-  return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 void json_text(std::string_view s, Writer& out) noexcept {
   out.be(std::uint8_t{'"'});
   for (const char c : s) {
@@ -54,8 +49,7 @@ void json_text(std::string_view s, Writer& out) noexcept {
       out.be(std::uint8_t{'\\'});
       out.be(static_cast<std::uint8_t>(c));
     } else if (static_cast<unsigned char>(c) < 0x20) {
-      static constexpr char digits[] = "0123456789abcdef";
-      const char escaped[6] = {'\\', 'u', '0', '0', digits[c >> 4 & 15], digits[c & 15]};
+      const char escaped[6] = {'\\', 'u', '0', '0', hex_digit(c >> 4), hex_digit(c)};
       out.text({escaped, sizeof escaped});
     } else {
       out.be(static_cast<std::uint8_t>(c));
@@ -167,8 +161,9 @@ void unescape(std::string_view s, MapForm form, Writer& out) noexcept {
   if (form == MapForm::json) return unescape_json(s, out);
   for (std::size_t i = 0; i < s.size(); ++i) {
     const char c = s[i];
-    if (form == MapForm::pairs && c == '%' && i + 2 < s.size() && hex(s[i + 1]) >= 0 && hex(s[i + 2]) >= 0) {
-      out.be(static_cast<std::uint8_t>(hex(s[i + 1]) << 4 | hex(s[i + 2])));
+    if (form == MapForm::pairs && c == '%' && i + 2 < s.size() && hex_digit_value(s[i + 1]) >= 0 &&
+        hex_digit_value(s[i + 2]) >= 0) {
+      out.be(static_cast<std::uint8_t>(hex_digit_value(s[i + 1]) << 4 | hex_digit_value(s[i + 2])));
       i += 2;
     } else {
       out.be(static_cast<std::uint8_t>(c));

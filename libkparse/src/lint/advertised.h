@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "lint/rule.h"
 
 namespace kparse::lint {
@@ -28,7 +29,8 @@ class AdvertisedRule : public Rule {
   void end_response(const Conn& c, const Response& r, const Error& e) override {
     if (told_.empty()) return;
     // The error code is the first field of every version.
-    const bool fine = r.api_key == 18 && !e && r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) == 0;
+    const bool fine =
+        r.api_key == api_key::api_versions && !e && r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) == 0;
     if (fine) advertised(c, told_);
     told_.clear();
   }

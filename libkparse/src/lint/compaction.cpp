@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/compaction.h"
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
 
@@ -10,7 +11,6 @@ namespace {
 namespace create = node::create_topics_request::topics;
 namespace config = node::describe_configs_response::results;
 
-constexpr std::int16_t key_create_topics = 19, key_describe_configs = 32;
 constexpr std::int64_t resource_topic = 2;
 
 template <class Add>
@@ -52,13 +52,13 @@ Interest described() {
 Compaction::Compaction(Desk& d) : room_(d, "compacted topics"), created_(created()), described_(described()) {}
 
 void Compaction::request(const Request& r) {
-  if (r.api_key != key_create_topics || !r.known) return;
+  if (r.api_key != api_key::create_topics || !r.known) return;
   PolicySink sink([this](std::string_view t) { add(t); });
   (void)walk(created_.get(*r.api->request, r.version), r.body, sink);
 }
 
 void Compaction::response(const Response& r) {
-  if (r.api_key != key_describe_configs || !r.known || !r.matched) return;
+  if (r.api_key != api_key::describe_configs || !r.known || !r.matched) return;
   PolicySink sink([this](std::string_view t) { add(t); });
   (void)walk(described_.get(*r.api->response, r.version), r.body, sink);
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
 #include "kparse/node.h"
 #include "kparse/prefetch.h"
@@ -14,17 +15,15 @@ namespace {
 
 namespace fetch = node::fetch_request;
 
-constexpr std::int16_t key_fetch = 1, key_sasl_handshake = 17, key_sasl_authenticate = 36;
-
 /// Of a Request or Response: API and version in the low 24 bits, or 0 where it can't be routine.
 template <class M>
 std::uint32_t likeness(const M& m) noexcept {
-  if (m.api_key < 0 || m.api_key > key_fetch || !m.known || !m.header_whole || !m.frame.whole() ||
+  if (m.api_key < 0 || m.api_key > api_key::fetch || !m.known || !m.header_whole || !m.frame.whole() ||
       m.frame.size > routine_frame)
     return 0;
   return static_cast<std::uint32_t>(m.api_key + 1) << 16 | static_cast<std::uint16_t>(m.version);
 }
-Routine routine_of_api(std::int16_t key) noexcept { return key == key_fetch ? Routine::fetch : Routine::produce; }
+Routine routine_of_api(std::int16_t key) noexcept { return key == api_key::fetch ? Routine::fetch : Routine::produce; }
 
 struct ReplicaSink : Sink {
   std::int64_t replica = -1;
@@ -148,9 +147,9 @@ Routine Conversations::request(Held& h, const Request& r) {
     like |= std::uint32_t{r.answer_expected} << 24 | std::uint32_t{r.client_id_null} << 25;
   } else {
     c.inter_broker = c.inter_broker || between_brokers(r);
-    c.sasl_seen = c.sasl_seen || r.api_key == key_sasl_handshake || r.api_key == key_sasl_authenticate;
+    c.sasl_seen = c.sasl_seen || r.api_key == api_key::sasl_handshake || r.api_key == api_key::sasl_authenticate;
   }
-  if (r.api_key == key_fetch && !c.inter_broker && r.known) learn_replica(c, r);
+  if (r.api_key == api_key::fetch && !c.inter_broker && r.known) learn_replica(c, r);
   const bool usual = std::exchange(h.usual_request, like) == like && like != 0;
   const Routine routine = usual && (c.highest_id || !r.answer_expected) ? routine_of_api(r.api_key) : Routine::no;
   if (!r.answer_expected) return routine;

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "lint/error_severity.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -63,7 +64,7 @@ class ErrorRule : public Rule {
     const std::string name = has_topic ? topic(e.topic) : std::string();
     const std::string cause = api + ' ' + std::to_string(e.code);
     const bool about_nothing = !has_topic && e.group.empty();
-    LookedFor key = r->api_key == key_find_coordinator ? key_of(e.code) : LookedFor{};
+    LookedFor key = r->api_key == api_key::find_coordinator ? key_of(e.code) : LookedFor{};
     if (about_nothing && txn_serial_ == r->serial && txn_conn_ == conn().number && !of_transaction_.empty())
       key = {CoordinatorTold::Of::transaction, e.code, of_transaction_};
     const bool of_group = key.of == CoordinatorTold::Of::group && !key.key.empty();
@@ -83,7 +84,6 @@ class ErrorRule : public Rule {
   }
 
  private:
-  static constexpr std::int16_t key_find_coordinator = 10;
   struct LookedFor {
     CoordinatorTold::Of of = CoordinatorTold::Of::group;
     std::int16_t error = 0;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <unordered_map>
 
+#include "kparse/api_key.h"
 #include "lint/family.h"
 #include "lint/waits.h"
 
@@ -30,9 +31,10 @@ class LatencyRule : public Rule {
   virtual void answered(const Conn&, const Response&, const Latency&) = 0;
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key != 11 && r.api_key != 14) return;   // a Fetch's is told with its answer
+    if (r.api_key != api_key::join_group && r.api_key != api_key::sync_group)
+      return;  // a Fetch's is told with its answer
     State& s = state_[c];
-    if (r.api_key == 11) s.rebalance_ms = std::max(s.rebalance_ms, waits_.of(r));
+    if (r.api_key == api_key::join_group) s.rebalance_ms = std::max(s.rebalance_ms, waits_.of(r));
   }
   void on_long_poll(std::int32_t max_wait_ms, bool) override { wait_ms_ = std::max(0, max_wait_ms); }
   void on_throttle(std::int32_t ms) override { throttle_ms_ = std::max(throttle_ms_, ms); }
@@ -53,10 +55,10 @@ class LatencyRule : public Rule {
       if (before > r.request_completed.time_ns)
         l.behind_ms = static_cast<double>(before - r.request_completed.time_ns) / 1e6;
       l.wait_ms = static_cast<double>(wait_ms_) + throttle_ms_;
-      if (r.api_key == 11 || r.api_key == 14)
+      if (r.api_key == api_key::join_group || r.api_key == api_key::sync_group)
         l.wait_ms += static_cast<double>(s.rebalance_ms != 0 ? s.rebalance_ms : Waits::default_rebalance_ms);
       // The request is gone; brokers time out at the producer's request.timeout.ms, by default 30 s.
-      if (r.api_key == 0 && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
+      if (r.api_key == api_key::produce && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
       for (LatencyRule* rule : family_) rule->answered(c, r, l);
     }
     wait_ms_ = throttle_ms_ = 0;

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "lint/body_pass.h"
 #include "lint/compaction.h"
 #include "lint/conversations.h"
@@ -24,12 +25,6 @@ using lint::Next;
 using lint::Place;
 using lint::Routine;
 using lint::Rule;
-
-namespace {
-
-constexpr std::int16_t key_produce = 0;
-
-}  // namespace
 
 struct Linter::Impl final : lint::Desk {
   /// A rule's values live here, since rules only see a pointer.
@@ -301,7 +296,8 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   Impl& i = *impl_;
   Held& h = i.enter(c);
   if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
-    i.frames_.body = i.body_pass_.body(*r.api->request, r.version, r.body);
+    if (const RoutineBody* body = i.body_pass_.body(*r.api->request, r.version, r.body))
+      i.frames_.parts = body->parts();
   i.each(Hook::end_request, e ? Routine::no : i.routine_, &Rule::end_request, *i.conn_, r, e);
   if (i.here_tells_ && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();
@@ -327,7 +323,8 @@ void Linter::end_response(const ConversationInfo& c, const Response& r, const Er
   Impl& i = *impl_;
   i.enter(c);
   if (i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
-    i.frames_.body = i.body_pass_.body(*r.api->response, r.version, r.body);
+    if (const RoutineBody* body = i.body_pass_.body(*r.api->response, r.version, r.body))
+      i.frames_.parts = body->parts();
   if (!i.errors_.empty() || i.throttle_ms_) i.tell_answered(r, e);
   i.each(Hook::end_response, e ? Routine::no : i.routine_, &Rule::end_response, *i.conn_, r, e);
   i.leave();
@@ -340,7 +337,7 @@ void Linter::on_error(const ErrorSeen& e) {
 
 void Linter::on_acks(std::int16_t acks) {
   auto& waiting = impl_->held_->conn.outstanding;
-  if (!waiting.empty() && waiting.back().api_key == key_produce) waiting.back().acks = acks;
+  if (!waiting.empty() && waiting.back().api_key == api_key::produce) waiting.back().acks = acks;
   if (acks != 1 && acks != -1) impl_->not_routine();
   impl_->each(Hook::on_acks, impl_->routine_, &Rule::on_acks, acks);
 }
@@ -462,10 +459,10 @@ void Linter::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
 
 namespace kparse::lint {
 
-Room::Room(Rule& r, std::string_view what, std::size_t most) : rule_(r.info_.id), what_(what), most_(most) {
+Room::Room(Rule& r, std::string_view what, std::size_t most) : rule_(r.info_.id), what_(what), quota_(most) {
   r.desk_.rooms_.push_back(this);
 }
-Room::Room(Desk& d, std::string_view what, std::size_t most) : what_(what), most_(most) { d.rooms_.push_back(this); }
+Room::Room(Desk& d, std::string_view what, std::size_t most) : what_(what), quota_(most) { d.rooms_.push_back(this); }
 
 Witness witness_of(const Conn& c, const Stamp& at) {
   return {.conversation = c.number,

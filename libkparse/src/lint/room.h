@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "kparse/quota.h"
+
 namespace kparse::lint {
 
 class Desk;
@@ -24,24 +26,20 @@ class Room {
 
   /// Is there a place beside so many? Where not, that is counted if it `matters`.
   [[nodiscard]] bool beside(std::size_t so_many, bool matters = true) noexcept {
-    if (so_many < most_) [[likely]]
-      return true;
-    left_out_ += matters;
-    return false;
+    return matters ? quota_.has_room(so_many) : so_many < most();
   }
   /// The table is kept by another rule, for this one too.
   void same_as(const Room& other) noexcept { counted_ = &other; }
-  void leave_out(std::uint64_t n) noexcept { left_out_ += n; }
+  void leave_out(std::uint64_t n) noexcept { quota_.leave_out(n); }
 
   [[nodiscard]] std::string_view rule() const noexcept { return rule_; }   ///< "" shared
   [[nodiscard]] std::string_view what() const noexcept { return what_; }
-  [[nodiscard]] std::size_t most() const noexcept { return most_; }
-  [[nodiscard]] std::uint64_t left_out() const noexcept { return counted_->left_out_; }
+  [[nodiscard]] std::size_t most() const noexcept { return quota_.limit(); }
+  [[nodiscard]] std::uint64_t left_out() const noexcept { return counted_->quota_.left_out(); }
 
  private:
   std::string_view rule_, what_;
-  std::size_t most_;
-  std::uint64_t left_out_ = 0;
+  Quota quota_;
   const Room* counted_ = this;
 };
 

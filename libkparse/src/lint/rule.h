@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -24,7 +25,6 @@
 #include "lint/routine.h"
 #include "lint/text.h"
 #include "lint/witness.h"
-#include "session/routine_body.h"
 
 namespace kparse::lint {
 
@@ -33,7 +33,7 @@ struct Frames {
   const Request* request = nullptr;     ///< one of these two
   const Response* response = nullptr;
   const Asked* asked = nullptr;         ///< of a response: its request, if it was seen
-  const RoutineBody* body = nullptr;    ///< in end_*, where it is known to be routine: saves a walk
+  std::span<const PartitionData> parts; ///< in end_*, where the fast path has read them (else null): saves a walk
   std::uint32_t partitions = 0;         ///< on_partition so far
   bool has_records = false;             ///< on_records came for the partition at hand
   bool transactional = false;           ///< it has named a transactional id

@@ -7,6 +7,7 @@
 #include <array>
 #include <string>
 
+#include "kparse/api_key.h"
 #include "kparse/request_map.h"
 #include "kparse/schema.h"
 #include "lint/family.h"
@@ -139,7 +140,7 @@ class SequenceRule : public Rule {
   }
 
   void end_request(const Conn&, const Request& r, const Error& e) override {
-    if (r.api_key == 0 && (e || !r.frame.whole())) ++losses();
+    if (r.api_key == api_key::produce && (e || !r.frame.whole())) ++losses();
   }
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (auto* const waiting = waiting_.find(c)) waiting->erase(r.serial);

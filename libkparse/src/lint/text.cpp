@@ -3,12 +3,9 @@
 
 #include <cstdio>
 
+#include "kparse/convert.h"
+
 namespace kparse::lint {
-namespace {
-
-constexpr char digits[] = "0123456789abcdef";
-
-}  // namespace
 
 Text& Text::operator<<(const Quoted& q) {
   const std::string_view shown = q.text.substr(0, q.most);
@@ -18,8 +15,8 @@ Text& Text::operator<<(const Quoted& q) {
       text_ += c;
     } else {
       text_ += "\\x";
-      text_ += digits[byte >> 4];
-      text_ += digits[byte & 15];
+      text_ += hex_digit(byte >> 4);
+      text_ += hex_digit(byte);
     }
   }
   if (shown.size() < q.text.size()) text_ += "...";
@@ -30,8 +27,8 @@ Text& Text::operator<<(const Hex& h) {
   const Bytes shown = h.bytes.first(h.bytes.size() < h.most ? h.bytes.size() : h.most);
   for (std::size_t i = 0; i < shown.size(); ++i) {
     if (i > 0) text_ += ' ';
-    text_ += digits[shown[i] >> 4];
-    text_ += digits[shown[i] & 15];
+    text_ += hex_digit(shown[i] >> 4);
+    text_ += hex_digit(shown[i]);
   }
   if (shown.size() < h.bytes.size()) text_ += " ...";
   return *this;

@@ -22,9 +22,7 @@ class TopicNames {
     if (!t.name.empty()) return std::string(kept_name(t.name));
     if (!t.id) return "?";
     if (const std::string_view name = cluster_.topic_name(t.id); !name.empty()) return std::string(name);
-    char letters[uuid_text_size];
-    uuid_text(t.id, letters);
-    std::string id(letters, uuid_text_size);
+    std::string id = uuid_text(t.id);
     if (ids_.size() < most_ids) std::copy_n(t.id, 16, ids_[id].begin());
     return id;
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
 
@@ -22,17 +23,17 @@ class Waits {
   [[nodiscard]] std::int64_t of(const Request& r) {
     if (!r.known || !r.header_whole) return 0;
     switch (r.api_key) {
-      case 1: {
+      case api_key::fetch: {
         const std::size_t at = r.version >= 15 ? 0 : 4;   // before version 15 the replica id is first
         return r.body.size() >= at + 4 ? std::max(0, load_be<std::int32_t>(r.body.data() + at)) : 0;
       }
-      case 11:
-      case 78: {
+      case api_key::join_group:
+      case api_key::share_fetch: {
         Longest sink;
         (void)walk(programs_.get(*r.api->request, r.version), r.body, sink);
         return sink.ms;
       }
-      case 14:
+      case api_key::sync_group:
         return default_rebalance_ms;
       default:
         return 0;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "kparse/schema.h"
 
 namespace kparse {
 namespace {
 
 constexpr int controlled_shutdown = 7;
-constexpr int api_versions = 18;
 
 /// Flexible versions are open: one newer than the tables is flexible when the newest known one is.
 bool flexible(const Message& m, int version) noexcept { return !m.flexible.empty() && version >= m.flexible.lo; }
@@ -19,7 +19,7 @@ int request_header_version(const Api& api, int version) noexcept {
 
 int response_header_version(const Api& api, int version) noexcept {
   // A client can't know yet whether the broker speaks flexible versions.
-  if (api.key == api_versions) return 0;
+  if (api.key == api_key::api_versions) return 0;
   return flexible(*api.response, version) ? 1 : 0;
 }
 

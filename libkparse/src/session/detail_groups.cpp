@@ -2,6 +2,7 @@
 // DetailReader: calls of the group protocols and their answers.
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "session/detail_walk.h"
 
 namespace kparse {
@@ -9,11 +10,11 @@ namespace {
 
 GroupCall::Kind call_kind(int api_key) noexcept {
   switch (api_key) {
-    case 11:
+    case api_key::join_group:
       return GroupCall::Kind::join;
-    case 13:
+    case api_key::leave_group:
       return GroupCall::Kind::leave;
-    case 14:
+    case api_key::sync_group:
       return GroupCall::Kind::sync;
     default:
       return GroupCall::Kind::heartbeat;
@@ -22,11 +23,11 @@ GroupCall::Kind call_kind(int api_key) noexcept {
 
 GroupKind group_kind(int api_key) noexcept {
   switch (api_key) {
-    case 68:
+    case api_key::consumer_group_heartbeat:
       return GroupKind::consumer;
-    case 76:
+    case api_key::share_group_heartbeat:
       return GroupKind::share;
-    case 88:
+    case api_key::streams_group_heartbeat:
       return GroupKind::streams;
     default:
       return GroupKind::classic;

@@ -3,6 +3,7 @@
 
 #include <new>
 
+#include "kparse/api_key.h"
 #include "session/cluster_sink.h"
 #include "session/detail_walk.h"
 
@@ -36,37 +37,37 @@ std::uint64_t DetailPrograms::left_out() const noexcept {
 DetailReader::Kind DetailReader::kind_of(int api_key) const noexcept {
   const auto if_wanted = [this](Wants w, Kind k) { return wants_ & w ? k : Kind::none; };
   switch (api_key) {
-    case 0:
-    case 3:
-    case 18:
+    case api_key::produce:
+    case api_key::metadata:
+    case api_key::api_versions:
       return if_wanted(Wants::cluster, Kind::cluster);
-    case key_fetch:
+    case api_key::fetch:
       return if_wanted(Wants::fetches | Wants::offsets | Wants::cluster, Kind::fetch);
-    case 2:
-    case 9:
+    case api_key::list_offsets:
+    case api_key::offset_fetch:
       return if_wanted(Wants::offsets, Kind::rows);
-    case 8:
+    case api_key::offset_commit:
       return if_wanted(Wants::offsets, Kind::commit);
-    case 28:
+    case api_key::txn_offset_commit:
       return if_wanted(Wants::offsets | Wants::transactions, Kind::commit);
-    case 10:
+    case api_key::find_coordinator:
       return if_wanted(Wants::cluster, Kind::coordinator);
-    case key_join_group:
-    case 12:
-    case 13:
-    case 14:
-    case 68:
-    case 76:
-    case 88:
+    case api_key::join_group:
+    case api_key::heartbeat:
+    case api_key::leave_group:
+    case api_key::sync_group:
+    case api_key::consumer_group_heartbeat:
+    case api_key::share_group_heartbeat:
+    case api_key::streams_group_heartbeat:
       return if_wanted(Wants::groups, Kind::group);
-    case 22:
-    case 24:
-    case 25:
-    case 26:
-    case 27:
+    case api_key::init_producer_id:
+    case api_key::add_partitions_to_txn:
+    case api_key::add_offsets_to_txn:
+    case api_key::end_txn:
+    case api_key::write_txn_markers:
       return if_wanted(Wants::transactions, Kind::txn);
-    case 78:
-    case 79:
+    case api_key::share_fetch:
+    case api_key::share_acknowledge:
       return if_wanted(Wants::share | Wants::cluster, Kind::share);
     default:
       return Kind::none;
@@ -82,7 +83,7 @@ void DetailReader::request(const Request& r) noexcept {
 }
 
 void DetailReader::response(const Response& r, bool errors) noexcept {
-  if (r.api_key == key_produce && !errors) return;  // leaders are told beside an error only (KIP-951)
+  if (r.api_key == api_key::produce && !errors) return;  // leaders are told beside an error only (KIP-951)
   try {
     answer(r, requests_.find(r.serial));
   } catch (const std::bad_alloc&) {
@@ -104,7 +105,7 @@ void DetailReader::ask(const Request& r) {
       break;
     case Kind::txn:
     case Kind::commit:
-      if (!(wants_ & Wants::transactions) || r.api_key == 8) break;
+      if (!(wants_ & Wants::transactions) || r.api_key == api_key::offset_commit) break;
       {
         RowSink sink(p_.parts.data(), cluster_, p_.asked_rows);
         const Error error = walk_body(m, r.version, r.body, sink);
@@ -139,7 +140,7 @@ void DetailReader::answer(const Response& r, const KeptRequest* asked) {
     case Kind::coordinator:
     case Kind::cluster: {
       CoordinatorRequestSink question;
-      if (asked && r.api_key == 10) (void)walk_request(*asked, question);
+      if (asked && r.api_key == api_key::find_coordinator) (void)walk_request(*asked, question);
       ClusterSink sink(cluster_, observer_, info_.server, question.asked);
       (void)walk_body(*r.api->response, r.version, r.body, sink);
       return;

@@ -5,7 +5,6 @@
 #include <string>
 
 #include "kparse/events.h"
-#include "session/api_keys.h"
 #include "session/batch_pass.h"
 #include "session/cluster_state.h"
 #include "session/detail_programs.h"

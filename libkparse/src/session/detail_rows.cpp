@@ -2,6 +2,7 @@
 // DetailReader: offsets, and the calls of transactions.
 #include <cstring>
 
+#include "kparse/api_key.h"
 #include "session/detail_walk.h"
 
 namespace kparse {
@@ -51,19 +52,19 @@ std::string_view name_of(Sequence s) noexcept {
 TxnCall DetailReader::txn_call(int api_key, const Section& s) {
   TxnCall call;
   switch (api_key) {
-    case 24:
+    case api_key::add_partitions_to_txn:
       call.kind = TxnCall::Kind::add_partitions;
       break;
-    case 25:
+    case api_key::add_offsets_to_txn:
       call.kind = TxnCall::Kind::add_offsets;
       break;
-    case 26:
+    case api_key::end_txn:
       call.kind = TxnCall::Kind::end;
       break;
-    case 27:
+    case api_key::write_txn_markers:
       call.kind = TxnCall::Kind::write_markers;
       break;
-    case 28:
+    case api_key::txn_offset_commit:
       call.kind = TxnCall::Kind::commit_offsets;
       break;
     default:
@@ -170,7 +171,7 @@ void DetailReader::commits(const KeptRequest& asked, bool answered) {
                                   .member = s.member,
                                   .instance = s.instance,
                                   .generation = s.generation,
-                                  .transactional = asked.api_key == 28,
+                                  .transactional = asked.api_key == api_key::txn_offset_commit,
                                   .transactional_id = s.transactional_id,
                                   .producer_id = s.producer_id,
                                   .producer_epoch = s.producer_epoch,
@@ -186,7 +187,7 @@ void DetailReader::commits(const KeptRequest& asked, bool answered) {
 }
 
 void DetailReader::rows_answer(const Response& r, const KeptRequest* asked) {
-  if (r.api_key == 28 && (wants_ & Wants::transactions)) txn_answer(r, asked);
+  if (r.api_key == api_key::txn_offset_commit && (wants_ & Wants::transactions)) txn_answer(r, asked);
   if (!(wants_ & Wants::offsets)) return;
   {
     RowSink sink(p_.parts.data(), cluster_, p_.answered_rows);
@@ -198,12 +199,12 @@ void DetailReader::rows_answer(const Response& r, const KeptRequest* asked) {
     if (asked) (void)walk_request(*asked, sink);
     sink.finish();
   }
-  if (r.api_key == 8 || r.api_key == 28) {
+  if (r.api_key == api_key::offset_commit || r.api_key == api_key::txn_offset_commit) {
     if (asked) commits(*asked, true);
     return;
   }
   const Section question = p_.asked_rows.sections.size() > 0 ? p_.asked_rows.sections.view()[0] : Section{};
-  if (r.api_key == 9) {
+  if (r.api_key == api_key::offset_fetch) {
     for (const Section& s : p_.answered_rows.sections.view()) {
       for (const Row& row : p_.answered_rows.rows_of(s)) {
         observer_.on_offset_fetched({.group = s.group.empty() ? question.group : s.group,

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/payload.h"
 #include "session/body_sink.h"
@@ -21,11 +22,11 @@ namespace {
 
 Via via_of(int api_key) noexcept {
   switch (api_key) {
-    case key_produce:
+    case api_key::produce:
       return Via::produce;
-    case key_share_fetch:
+    case api_key::share_fetch:
       return Via::share_fetch;
-    case key_fetch_snapshot:
+    case api_key::fetch_snapshot:
       return Via::snapshot;
     default:
       return Via::fetch;
@@ -172,7 +173,7 @@ template <bool produce, bool response>
   found.data = data;
   found.has_wait = !response;
   found.max_wait_ms = body.max_wait_ms;
-  response ? answered(key_fetch, state_->requests.find(serial), found) : asked(key_fetch, serial, found);
+  response ? answered(api_key::fetch, state_->requests.find(serial), found) : asked(api_key::fetch, serial, found);
 }
 
 bool Interpreter::tell_routine_metadata(const Message& message, int version, Bytes bytes) {
@@ -225,10 +226,10 @@ template <bool response, class R>
 [[gnu::always_inline]] inline void Interpreter::read_body(const Message& message, const R& r, Error& error) {
   if (!options_.bodies) return;
   if (options_.short_cut) [[likely]] {
-    if (response && r.api_key == key_metadata) {
+    if (response && r.api_key == api_key::metadata) {
       if (tell_routine_metadata(message, r.version, r.body)) return;
     } else if (programs_.routine.read(message, r.version, r.body)) {
-      if (r.api_key == key_produce) return tell_routine<true, response>(r.serial);
+      if (r.api_key == api_key::produce) return tell_routine<true, response>(r.serial);
       return tell_routine<false, response>(r.serial);
     }
   }
@@ -253,17 +254,18 @@ void Interpreter::asked(int api_key, std::uint64_t serial, const BodyFindings& f
   if (!found.software_name.empty()) {
     observer_.on_client_software({.name = found.software_name, .version = found.software_version});
   }
-  if (api_key == key_sasl_authenticate && found.has_auth && s.mechanism.empty()) {  // the handshake wasn't captured
+  if (api_key == api_key::sasl_authenticate && found.has_auth &&
+      s.mechanism.empty()) {  // the handshake wasn't captured
     // It may be a later token: those of GSSAPI are binary.
     const std::string_view guess = mechanism_of(found.auth_bytes);
     if (guess != "PLAIN" || std::ranges::count_if(found.auth_bytes, [](std::uint8_t b) { return b < ' '; }) == 2)
       s.mechanism = guess;
     s.token_awaited = !s.mechanism.empty();
   }
-  if (api_key == key_sasl_handshake) {
+  if (api_key == api_key::sasl_handshake) {
     s.mechanism = found.mechanism;
     s.token_awaited = true;
-  } else if (api_key == key_sasl_authenticate && found.has_auth && s.token_awaited) {
+  } else if (api_key == api_key::sasl_authenticate && found.has_auth && s.token_awaited) {
     s.token_awaited = false;
     const std::string user = sasl_user(s.mechanism, found.auth_bytes);
     observer_.on_principal({.mechanism = s.mechanism, .user = user});
@@ -271,14 +273,14 @@ void Interpreter::asked(int api_key, std::uint64_t serial, const BodyFindings& f
 }
 
 void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFindings& found) {
-  if (facts && facts->has_wait && (api_key == key_fetch || api_key == key_share_fetch)) {
+  if (facts && facts->has_wait && (api_key == api_key::fetch || api_key == api_key::share_fetch)) {
     observer_.on_long_poll(facts->max_wait_ms, found.data);
   }
 }
 
 template <bool response, class R>
 [[gnu::always_inline]] inline bool Interpreter::read_produce(const R& r) noexcept {
-  return routine_observer_ && r.api_key == key_produce && r.known && r.header_whole && r.frame.whole() &&
+  return routine_observer_ && r.api_key == api_key::produce && r.known && r.header_whole && r.frame.whole() &&
          programs_.routine.read_produce<response>(r.version, r.body);
 }
 
@@ -306,7 +308,8 @@ void Interpreter::tell_request(const Request& r) {
   }
   Error error = r.frame.error;
   if (r.known && r.header_whole && r.api && r.api->request) [[likely]] {
-    if (BatchPass* const batches = state_->details && r.api_key == key_produce ? state_->details->batches() : nullptr)
+    if (BatchPass* const batches =
+            state_->details && r.api_key == api_key::produce ? state_->details->batches() : nullptr)
       batches->produced_by(info_, r);
     read_body<false>(*r.api->request, r, error);
     if (state_->details) state_->details->request(r);
@@ -328,7 +331,7 @@ void Interpreter::tell_response(const Response& r) {
     } else if (!error) {
       error = unread(r.api, r.api_key, r.version, r.known);
     }
-    if (r.api_key != key_produce) state_->requests.forget(r.serial);
+    if (r.api_key != api_key::produce) state_->requests.forget(r.serial);
   }
   observer_.end_response(info_, r, error);
 }

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "decode/fixed_size.h"
+#include "kparse/api_key.h"
 #include "kparse/varint.h"
 #include "schema/rows.h"
-#include "session/api_keys.h"
 #include "session/roles.h"
 
 namespace kparse {
@@ -210,22 +210,22 @@ template <int api_key, Kind kind>
 template <bool response>
 bool RoutineBody::read_produce(int version, Bytes body) noexcept {
   constexpr Kind kind = response ? Kind::response : Kind::request;
-  return read_routine<key_produce, kind>(version, body, *this);
+  return read_routine<api_key::produce, kind>(version, body, *this);
 }
 template bool RoutineBody::read_produce<false>(int, Bytes) noexcept;
 template bool RoutineBody::read_produce<true>(int, Bytes) noexcept;
 
 bool RoutineBody::read(const Message& m, int version, Bytes body) noexcept {
-  if (m.api_key == key_produce && m.kind == Kind::request)
-    return read_routine<key_produce, Kind::request>(version, body, *this);
-  if (m.api_key == key_produce && m.kind == Kind::response)
-    return read_routine<key_produce, Kind::response>(version, body, *this);
-  if (m.api_key == key_fetch && m.kind == Kind::request)
-    return read_routine<key_fetch, Kind::request>(version, body, *this);
-  if (m.api_key == key_fetch && m.kind == Kind::response)
-    return read_routine<key_fetch, Kind::response>(version, body, *this);
-  if (m.api_key == key_metadata && m.kind == Kind::response)
-    return read_routine<key_metadata, Kind::response>(version, body, *this);
+  if (m.api_key == api_key::produce && m.kind == Kind::request)
+    return read_routine<api_key::produce, Kind::request>(version, body, *this);
+  if (m.api_key == api_key::produce && m.kind == Kind::response)
+    return read_routine<api_key::produce, Kind::response>(version, body, *this);
+  if (m.api_key == api_key::fetch && m.kind == Kind::request)
+    return read_routine<api_key::fetch, Kind::request>(version, body, *this);
+  if (m.api_key == api_key::fetch && m.kind == Kind::response)
+    return read_routine<api_key::fetch, Kind::response>(version, body, *this);
+  if (m.api_key == api_key::metadata && m.kind == Kind::response)
+    return read_routine<api_key::metadata, Kind::response>(version, body, *this);
   return false;
 }
 

@@ -7,6 +7,8 @@
 
 #include <cstring>
 
+#include "kparse/convert.h"
+
 namespace kparse::tls {
 namespace {
 
@@ -85,12 +87,7 @@ std::string md5_hex(std::string_view s) {
   unsigned n = 0;
   const EVP_MD* md = algorithms().md5;
   if (md == nullptr || EVP_Digest(s.data(), s.size(), out, &n, md, nullptr) <= 0) return {};
-  std::string hex;
-  for (unsigned i = 0; i < n; ++i) {
-    hex += "0123456789abcdef"[out[i] >> 4];
-    hex += "0123456789abcdef"[out[i] & 15];
-  }
-  return hex;
+  return to_hex({out, n});
 }
 
 }  // namespace kparse::tls

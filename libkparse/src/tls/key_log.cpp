@@ -7,6 +7,8 @@
 #include <random>
 #include <utility>
 
+#include "kparse/convert.h"
+
 namespace kparse {
 namespace {
 
@@ -14,21 +16,9 @@ constexpr std::size_t max_line = 8192;      // an encrypted premaster is 512 byt
 constexpr std::size_t max_premaster = 512;  // a DH group of 4,096 bits
 constexpr std::size_t max_sessions = 65'536;
 
-constexpr int digit(char c) noexcept {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
-
 /// False: not an even number of hex digits, or more than `most` bytes.
 bool read_hex(std::string_view text, std::uint8_t* out, std::size_t most) noexcept {
-  if (text.size() % 2 != 0 || text.size() / 2 > most) return false;
-  for (std::size_t i = 0; i < text.size(); i += 2) {
-    const int a = digit(text[i]), b = digit(text[i + 1]);
-    if (a < 0 || b < 0) return false;
-    out[i / 2] = static_cast<std::uint8_t>(a << 4 | b);
-  }
-  return true;
+  return text.size() / 2 <= most && kparse::read_hex(text, out);
 }
 
 constexpr bool blank(char c) noexcept { return c == ' ' || c == '\t'; }

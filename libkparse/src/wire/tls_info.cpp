@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "kparse/convert.h"
+
 namespace kparse {
 namespace {
 
@@ -118,8 +120,7 @@ static_assert(std::is_sorted(std::begin(suites), std::end(suites),
                              [](const Suite& a, const Suite& b) { return a.id < b.id; }));
 
 std::string hex16(std::uint16_t v) {
-  constexpr char digits[] = "0123456789abcdef";
-  return {'0', 'x', digits[v >> 12], digits[v >> 8 & 15], digits[v >> 4 & 15], digits[v & 15]};
+  return {'0', 'x', hex_digit(v >> 12), hex_digit(v >> 8), hex_digit(v >> 4), hex_digit(v)};
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <array>
 #include <set>
 
+#include "kparse/api_key.h"
 #include "kparse/convert.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -30,7 +31,9 @@ class Advertised final : public Rule {
 
   void on_broker(const BrokerSeen& b) override {
     const Response* const r = frames().response;
-    if (!r || (r->api_key != 3 && r->api_key != 10 && r->api_key != 60)) return;
+    if (!r || (r->api_key != api_key::metadata && r->api_key != api_key::find_coordinator &&
+               r->api_key != api_key::describe_cluster))
+      return;
     if (b.id < 0 || b.port <= 0) return;   // FindCoordinator: there is none
     const Conn& c = conn();
     const std::string_view server = without_port(c.server());

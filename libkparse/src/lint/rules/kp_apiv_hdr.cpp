@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/header_tags.h"
 
 namespace kparse::lint::kp_apiv_hdr {
@@ -11,7 +12,9 @@ class ApiVersionsHeader final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_response(const Conn& c, const Response& r) override {
-    if (r.api_key != 18 || !r.matched || r.request_version < 3 || !r.frame.whole() || r.frame.data.size() < 6) return;
+    if (r.api_key != api_key::api_versions || !r.matched || r.request_version < 3 || !r.frame.whole() ||
+        r.frame.data.size() < 6)
+      return;
     const Message& m = *r.api->response;
     const Bytes rest = r.frame.data.subspan(4);
     if (exactly(m, r.version, rest) || exactly(m, r.request_version, rest)) return;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_apiv_noreply {
 namespace {
 
-constexpr std::int16_t key_api_versions = 18;
 constexpr RuleOption options[] = {{"apiv-noreply-seconds", 10, "s", "how long an answer may take"}};
 constexpr std::string_view instead[] = {"KP-FRAME-HTTP", "KP-FRAME-TLS"};
 
@@ -15,7 +15,7 @@ class NoReply final : public Rule {
   using Rule::Rule;
 
   void on_unanswered(const Conn& c, const Asked& a) override {
-    if (a.api_key == key_api_versions && !waiting_.find(c)) waiting_[c] = {a, c.responses, false};
+    if (a.api_key == api_key::api_versions && !waiting_.find(c)) waiting_[c] = {a, c.responses, false};
   }
 
   // The rest of the connection tells why. The last packet of a connection still open is when its silence was last seen.
@@ -28,7 +28,7 @@ class NoReply final : public Rule {
   void on_other(const Conn& c, Side from, std::string_view what, const Stamp&) override {
     if (from != Side::server || !silence_counts(c)) return;
     for (const Asked& a : c.outstanding)
-      if (a.api_key == key_api_versions) {
+      if (a.api_key == api_key::api_versions) {
         waiting_[c].told = true;
         return say(c, a, "what came is " + std::string(what));
       }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "kparse/releases.h"
 #include "lint/advertised.h"
 #include "lint/keys.h"
@@ -7,7 +8,6 @@ namespace kparse::lint::kp_broker_floor {
 namespace {
 
 /// What every answer of a broker lists, and what tells releases apart best.
-constexpr std::int16_t key_produce = 0, key_fetch = 1, key_metadata = 3;
 
 /// "4.1" of "4.1.1", "0.10.2" of "0.10.2.2".
 std::string_view line_of(std::string_view release) {
@@ -30,7 +30,7 @@ int differences(const Ranges& told, std::size_t release) {
       continue;
     }
     const Versions s = support(*api, release).stable;
-    n += s.empty() || s.hi != v.highest || (s.lo != v.lowest && v.api_key != key_produce);
+    n += s.empty() || s.hi != v.highest || (s.lo != v.lowest && v.api_key != api_key::produce);
   }
   return n;
 }
@@ -40,8 +40,8 @@ class BrokerFloor final : public AdvertisedRule {
   using AdvertisedRule::AdvertisedRule;
 
   void advertised(const Conn& c, const Ranges& told) override {
-    const VersionsTold* const fetch = find_range(told, key_fetch);
-    if (!fetch || !find_range(told, key_produce) || !find_range(told, key_metadata)) return;
+    const VersionsTold* const fetch = find_range(told, api_key::fetch);
+    if (!fetch || !find_range(told, api_key::produce) || !find_range(told, api_key::metadata)) return;
     const std::string cause = joined({c.server(), std::to_string(fetch->lowest), std::to_string(fetch->highest)});
     hit({.cause = cause, .any_client = true},
         [&](Text& t) { t << c.server() << " looks like Kafka " << generation(told, *fetch) << "."; });

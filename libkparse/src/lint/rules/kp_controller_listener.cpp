@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "lint/advertised.h"
 #include "lint/keys.h"
 #include "lint/telling.h"
@@ -8,12 +9,9 @@
 namespace kparse::lint::kp_controller_listener {
 namespace {
 
-constexpr std::int16_t key_produce = 0, key_metadata = 3, key_sasl_handshake = 17, key_sasl_authenticate = 36,
-                       key_api_versions = 18, key_vote = 52, key_broker_registration = 62;
-
 bool of_controller(const Ranges& r) {
-  return (find_range(r, key_vote) || find_range(r, key_broker_registration)) && !find_range(r, key_produce) &&
-         !find_range(r, key_metadata);
+  return (find_range(r, api_key::vote) || find_range(r, api_key::broker_registration)) &&
+         !find_range(r, api_key::produce) && !find_range(r, api_key::metadata);
 }
 
 /// Ids that brokers and controllers have among themselves: a node's number, or their own names.
@@ -33,12 +31,12 @@ class ControllerListener final : public AdvertisedRule {
   }
 
   void begin_request(const Conn& c, const Request& r) override {
-    Listed* const l = r.api_key == key_api_versions ? nullptr : listed_.find(c);
+    Listed* const l = r.api_key == api_key::api_versions ? nullptr : listed_.find(c);
     if (!l) return;
     attend(c, Next::request);
     if (!find_range(l->ranges, r.api_key)) {
       hit({.cause = c.server()}, [&](Text& t) { say(t, who(c), c.server()); });
-    } else if (r.api_key == key_sasl_handshake || r.api_key == key_sasl_authenticate) {
+    } else if (r.api_key == api_key::sasl_handshake || r.api_key == api_key::sasl_authenticate) {
       ++l->requests;
     } else {
       users_.get(client_key(c), room_);

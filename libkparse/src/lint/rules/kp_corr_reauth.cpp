@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
 
@@ -6,7 +7,6 @@ namespace kparse::lint::kp_corr_reauth {
 namespace {
 
 namespace answer = node::sasl_authenticate_response;
-constexpr std::int16_t key_handshake = 17, key_versions = 18, key_authenticate = 36;
 
 struct LifetimeSink : Sink {
   std::int64_t ms = -1;
@@ -25,9 +25,9 @@ class Reauth final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key == key_versions || (!c.sasl_seen && c.from_syn)) return;
+    if (r.api_key == api_key::api_versions || (!c.sasl_seen && c.from_syn)) return;
     State& s = state_[c];
-    if (r.api_key != key_handshake && r.api_key != key_authenticate) {
+    if (r.api_key != api_key::sasl_handshake && r.api_key != api_key::sasl_authenticate) {
       s.busy = s.busy || s.authenticated || !c.sasl_seen;  // or before the capture began
       s.again = false;
       return;
@@ -42,7 +42,7 @@ class Reauth final : public Rule {
   }
 
   void end_response(const Conn& c, const Response& r, const Error& e) override {
-    if (r.api_key != key_authenticate || !r.matched || !r.known || e || r.body.size() < 2) return;
+    if (r.api_key != api_key::sasl_authenticate || !r.matched || !r.known || e || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != 0) return;
     State& s = state_[c];
     s.authenticated = true;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/out_of_turn.h"
 
 namespace kparse::lint::kp_corr_skip {
@@ -9,7 +10,7 @@ class Skip final : public OutOfTurnRule {
   using OutOfTurnRule::OutOfTurnRule;
 
   void never(const Conn& c, const PassedOver& p) override {
-    if (p.asked.api_key == 18 || !p.asked.whole) return;
+    if (p.asked.api_key == api_key::api_versions || !p.asked.whole) return;
     const std::string what = api_text(p.asked.api, p.asked.api_key);
     hit({.api = what, .cause = what, .conn = &c, .at = &p.asked.first}, [&](Text& t) {
       t << "Request " << what << " with correlation id " << p.asked.correlation_id

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
 
@@ -50,12 +51,12 @@ class DupTopic final : public Rule {
   // Topics come with their partitions: one partition can't be of two topics, and that is nearly every frame.
   void end_request(const Conn&, const Request& r, const Error&) override {
     if (frames().partitions < 2) return;
-    if (r.api_key > 1 || r.api_key < 0 || !r.known || !r.header_whole) return;
+    if (r.api_key > api_key::fetch || r.api_key < 0 || !r.known || !r.header_whole) return;
     look(*r.api->request, r.version, r.body, *r.api, "request");
   }
   void end_response(const Conn&, const Response& r, const Error&) override {
     if (frames().partitions < 2) return;
-    if (r.api_key > 1 || r.api_key < 0 || !r.matched || !r.known || !r.header_whole) return;
+    if (r.api_key > api_key::fetch || r.api_key < 0 || !r.matched || !r.known || !r.header_whole) return;
     look(*r.api->response, r.version, r.body, *r.api, "response");
   }
 
@@ -63,8 +64,8 @@ class DupTopic final : public Rule {
   [[gnu::noinline]] void look(const Message& m, int version, Bytes body, const Api& api, std::string_view kind) {
     topics_.clear();
     TopicsSink sink(topics_);
-    if (frames().body) {
-      for (const PartitionData& p : frames().body->parts()) {
+    if (frames().parts.data()) {
+      for (const PartitionData& p : frames().parts) {
         const std::string_view which = wire_form(p.topic);
         if (topics_.empty() || text(topics_.back()).data() != which.data()) sink.string(no_node, which, {});
       }

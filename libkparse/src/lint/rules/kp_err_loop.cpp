@@ -3,6 +3,7 @@
 #include <deque>
 #include <iterator>
 
+#include "kparse/api_key.h"
 #include "lint/error_severity.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
@@ -15,7 +16,7 @@ namespace {
 constexpr RuleOption options[] = {{"err-loop-min", 10, "times", "the same error so often is a loop"},
                                   {"err-loop-seconds", 30, "s", "within this time"}};
 constexpr std::string_view instead[] = {"KP-COORD-LOOP", "KP-NOTLEADER-LOOP", "KP-JOIN-LOOP", "KP-META-STORM"};
-constexpr std::int16_t key_heartbeat = 12, rebalance_in_progress = 27, not_attempted = 55, member_id_required = 79,
+constexpr std::int16_t rebalance_in_progress = 27, not_attempted = 55, member_id_required = 79,
                        election_not_needed = 84;
 constexpr std::size_t most_kept = 1000;
 
@@ -43,7 +44,7 @@ class ErrLoop final : public Rule {
   void on_error(const ErrorSeen& e) override {
     const Response* const r = frames().response;
     if (!r || !r->matched || !r->api || !by_client(r->api_key) || conn().inter_broker) return;
-    if (e.code == rebalance_in_progress && r->api_key == key_heartbeat) return;  // on_group_answer
+    if (e.code == rebalance_in_progress && r->api_key == api_key::heartbeat) return;  // on_group_answer
     const bool has_topic = !e.topic.name.empty() || e.topic.id;
     count(e.code, has_topic ? topic(e.topic) : std::string(), e.group, *r);
   }
@@ -51,7 +52,7 @@ class ErrLoop final : public Rule {
   // A member hears of a rebalance with each Heartbeat until it joins: one for each generation counts.
   void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
     const Response* const r = frames().response;
-    if (!r || a.error != rebalance_in_progress || r->api_key != key_heartbeat || !r->api) return;
+    if (!r || a.error != rebalance_in_progress || r->api_key != api_key::heartbeat || !r->api) return;
     std::int32_t* const told = generations_[conn()].get(joined({asked.group, asked.member}), room_for_members_);
     if (!told || *told == asked.generation) return;
     *told = asked.generation;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/fetched_batches.h"
 #include "lint/flat_table.h"
 #include "lint/per_client.h"
@@ -9,7 +10,6 @@
 namespace kparse::lint::kp_fetch_stuck {
 namespace {
 
-constexpr std::int16_t key_list_offsets = 2;
 constexpr RuleOption options[] = {
     {"fetch-stuck-min", 3, "times", "the same offset in a row, with records in each answer"}};
 
@@ -21,7 +21,7 @@ class FetchStuck final : public Rule {
 
   // Who looks for an offset anew on a new connection begins anew.
   void end_request(const Conn& c, const Request& r, const Error&) override {
-    if (r.api_key == key_list_offsets && !partitions_.find(c)) partitions_[c] = {};
+    if (r.api_key == api_key::list_offsets && !partitions_.find(c)) partitions_[c] = {};
   }
 
   // A client that seeks back has asked for what comes next in between.

@@ -3,14 +3,13 @@
 #include <map>
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "lint/fetch_limits.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 
 namespace kparse::lint::kp_fetch_too_small {
 namespace {
-
-constexpr std::int16_t key_fetch = 1;
 
 class FetchTooSmall final : public Rule {
  public:
@@ -19,7 +18,7 @@ class FetchTooSmall final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::end_records); }
 
   void begin_request(const Conn& c, const Request& r) override {
-    const FetchLimits* const limits = r.api_key == key_fetch ? reader_.of(c, r) : nullptr;
+    const FetchLimits* const limits = r.api_key == api_key::fetch ? reader_.of(c, r) : nullptr;
     if (!limits) return;
     State& s = states_[c];
     for (const FetchLimit& l : limits->partitions) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "lint/fetch_limits.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -9,8 +10,6 @@
 namespace kparse::lint::kp_fetch_unsatisfiable {
 namespace {
 
-constexpr std::int16_t key_fetch = 1;
-
 class FetchUnsatisfiable final : public Rule {
  public:
   using Rule::Rule;
@@ -18,7 +17,7 @@ class FetchUnsatisfiable final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key != key_fetch) return;
+    if (r.api_key != api_key::fetch) return;
     const FetchLimits* const limits = reader_.of(c, r);
     if (!limits) return sessions_.erase(c);
     if (limits->session_epoch < 0 && each_is_enough(*limits)) return;

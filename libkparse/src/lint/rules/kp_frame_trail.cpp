@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "lint/rule.h"
 #include "lint/telling.h"
 
@@ -18,7 +19,7 @@ class Trail final : public Rule {
     const Bytes rest = body.last(static_cast<std::size_t>(n.have));
     const Subject s = subject(frames());
     const bool zeros = rest.size() == 4 && std::all_of(rest.begin(), rest.end(), [](std::uint8_t b) { return b == 0; });
-    if (s.api_key == 18 && s.version == 0 && !s.answer && zeros) return;   // librdkafka 0.11
+    if (s.api_key == api_key::api_versions && s.version == 0 && !s.answer && zeros) return;   // librdkafka 0.11
     const std::string what = s.text(), cause = what + (s.answer ? " answer" : "");
     hit({.cause = cause}, [&](Text& t) {
       t << what << (s.answer ? " answer" : "") << " has " << rest.size() << " bytes left over after its last field: "

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -46,7 +47,7 @@ class LsoStuck final : public Rule {
   }
   // An incremental answer leaves out what hasn't changed (KIP-227).
   void end_response(const Conn& c, const Response& r, const Error& e) override {
-    Session* const session = r.api_key == 1 ? sessions_.find(c) : nullptr;
+    Session* const session = r.api_key == api_key::fetch ? sessions_.find(c) : nullptr;
     if (!session) return;
     if (e || of_session_ != desk_.responses() || c.lost[0] || c.lost[1]) return sessions_.erase(c);
     // At most once a second, and 16 partitions for each answer.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -11,7 +12,6 @@ namespace {
 
 constexpr RuleOption options[] = {{"meta-rate", 5, "requests a second", "more are a storm"},
                                   {"meta-seconds", 5, "s", "if it goes on for longer than this"}};
-constexpr std::int16_t key_metadata = 3;
 constexpr std::int64_t second = 1'000'000'000, longest_lull = 2 * second;
 
 class MetaStorm final : public Rule {
@@ -21,12 +21,12 @@ class MetaStorm final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn&, const Request& r) override {
-    if (r.api_key == key_metadata) topics_.clear(), more_ = 0;
+    if (r.api_key == api_key::metadata) topics_.clear(), more_ = 0;
   }
 
   void on_partition(const PartitionSeen& p) override {
     const Request* const r = frames().request;
-    if (!r || r->api_key != key_metadata) return;
+    if (!r || r->api_key != api_key::metadata) return;
     if (topics_.empty()) {
       topics_ = topic(p.topic);
     } else {
@@ -35,7 +35,7 @@ class MetaStorm final : public Rule {
   }
 
   void end_request(const Conn& c, const Request& r, const Error&) override {
-    if (r.api_key != key_metadata) return;
+    if (r.api_key != api_key::metadata) return;
     Run& s = runs_[c];
     const double rate = storm(s, r.frame.first.time_ns);
     if (rate == 0) return;

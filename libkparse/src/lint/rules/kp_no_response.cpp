@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "lint/keys.h"
 #include "lint/telling.h"
 #include "lint/waits.h"
@@ -12,9 +13,8 @@ constexpr RuleOption options[] = {{"no-response-seconds", 30, "s", "beside what 
 constexpr std::string_view instead[] = {"KP-VER-DROPPED",   "KP-SASL-MISSING", "KP-APIV-NOREPLY",
                                         "KP-FRAME-BIG-REQ", "KP-IDLE-DROP",    "KP-CORR-SKIP",
                                         "KP-FRAME-HTTP",    "KP-FRAME-TLS"};
-constexpr std::int16_t key_controlled_shutdown = 7;
 
-bool of_group(std::int16_t key) noexcept { return key == 11 || key == 14; }  // JoinGroup, SyncGroup
+bool of_group(std::int16_t key) noexcept { return key == api_key::join_group || key == api_key::sync_group; }
 
 class NoResponse final : public Rule {
  public:
@@ -34,7 +34,7 @@ class NoResponse final : public Rule {
     if (r.matched && of_group(r.api_key)) state_[c].joined = r.frame.completed;
   }
   void on_unanswered(const Conn& c, const Asked& a) override {
-    if (a.api_key < 0 || a.api_key == key_controlled_shutdown || !a.whole) return;
+    if (a.api_key < 0 || a.api_key == api_key::controlled_shutdown || !a.whole) return;
     State& s = state_[c];
     if (room_.beside(s.open.size(), false)) {
       s.open.push_back(a);
@@ -48,7 +48,7 @@ class NoResponse final : public Rule {
       std::int64_t wait_ms = 0;  // answers come in order: who stands behind one that may wait waits too
       for (const Asked& a : s->open) {
         if (of_group(a.api_key)) wait_ms = std::max(wait_ms, s->group_ms);
-        if (a.api_key == 1 || a.api_key == 78) wait_ms = std::max(wait_ms, s->fetch_ms);
+        if (a.api_key == api_key::fetch || a.api_key == api_key::share_fetch) wait_ms = std::max(wait_ms, s->fetch_ms);
         judge(c, wait_ms, a, at);
       }
       room_.leave_out(s->more);

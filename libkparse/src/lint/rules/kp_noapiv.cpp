@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_noapiv {
@@ -15,7 +16,7 @@ class NoApiVersions final : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     if (!r.header_whole) return;
     bool& asked = asked_[c];
-    if (r.api_key == 18 && !asked) {
+    if (r.api_key == api_key::api_versions && !asked) {
       asked = true;
       if (Client* const k = clients_.get(key_of(c), room_)) k->asked = true;
     }

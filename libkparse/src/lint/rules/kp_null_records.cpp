@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
 
@@ -60,9 +61,9 @@ class NullRecords final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void end_response(const Conn&, const Response& r, const Error& e) override {
-    if ((r.api_key != 1 && r.api_key != 78) || !r.matched || !r.known || e) return;
-    if (frames().body &&
-        std::ranges::all_of(frames().body->parts(), [](const auto& p) { return p.records.data() != nullptr; }))
+    if ((r.api_key != api_key::fetch && r.api_key != api_key::share_fetch) || !r.matched || !r.known || e) return;
+    if (frames().parts.data() &&
+        std::ranges::all_of(frames().parts, [](const auto& p) { return p.records.data() != nullptr; }))
       return;
     NullSink sink([&](const TopicRef& of, std::int32_t partition) {
       const std::string name = topic(of);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "lint/batch_rule.h"
 
 namespace kparse::lint::kp_produce_multi {
@@ -35,7 +36,7 @@ class ProduceMulti final : public BatchRule {
  private:
   [[nodiscard]] bool looked_at() const noexcept {
     const Request* const r = frames().request;
-    return r && r->api_key == 0 && r->version >= 3 && r->frame.whole();
+    return r && r->api_key == api_key::produce && r->version >= 3 && r->frame.whole();
   }
   void told(const RecordsSeen& r, std::int32_t batches) {
     found(r, [&](Text& t, const Partition& at) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/one_field.h"
 #include "lint/rule.h"
@@ -6,7 +7,7 @@
 namespace kparse::lint::kp_sasl_fail {
 namespace {
 
-constexpr std::int16_t key_sasl_authenticate = 36, authentication_failed = 58;
+constexpr std::int16_t authentication_failed = 58;
 
 class SaslFail final : public Rule {
  public:
@@ -15,7 +16,7 @@ class SaslFail final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (r.api_key != key_sasl_authenticate || !r.matched || !r.known || r.body.size() < 2) return;
+    if (r.api_key != api_key::sasl_authenticate || !r.matched || !r.known || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != authentication_failed) return;
     const std::string cause = c.mechanism + ' ' + c.user;
     hit({.cause = cause}, [&](Text& t) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_gssapi_raw {
@@ -25,7 +26,7 @@ class GssapiRaw final : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     // Read as a request its API key is unknown.
     if (r.api) {
-      if (r.api_key != 18) later_[c] = true;
+      if (r.api_key != api_key::api_versions) later_[c] = true;
     } else {
       look(c, r.frame);
     }

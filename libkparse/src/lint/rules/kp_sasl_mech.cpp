@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/one_field.h"
 #include "lint/rule.h"
@@ -6,7 +7,7 @@
 namespace kparse::lint::kp_sasl_mech {
 namespace {
 
-constexpr std::int16_t key_sasl_handshake = 17, unsupported_mechanism = 33;
+constexpr std::int16_t unsupported_mechanism = 33;
 
 class SaslMechanism final : public Rule {
  public:
@@ -15,12 +16,12 @@ class SaslMechanism final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key == key_sasl_handshake && r.known && r.header_whole)
+    if (r.api_key == api_key::sasl_handshake && r.known && r.header_whole)
       asked_[c] = request_.read(*r.api->request, r.version, r.body, 64);
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (r.api_key != key_sasl_handshake || !r.matched || !r.known || r.body.size() < 2) return;
+    if (r.api_key != api_key::sasl_handshake || !r.matched || !r.known || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != unsupported_mechanism) return;
     const std::string* const asked = asked_.find(c);
     const std::string mechanism = asked ? *asked : std::string("?");

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: MIT
 
+#include "kparse/api_key.h"
 #include "lint/refusal.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_missing {
 namespace {
 
-constexpr std::int16_t key_sasl_handshake = 17, key_api_versions = 18, key_sasl_authenticate = 36;
 constexpr std::string_view instead[] = {"KP-VER-RANGE", "KP-VER-DROPPED"};
 
 bool before_login(std::int16_t key) {
-  return key == key_sasl_handshake || key == key_api_versions || key == key_sasl_authenticate;
+  return key == api_key::sasl_handshake || key == api_key::api_versions || key == api_key::sasl_authenticate;
 }
 
 class SaslMissing final : public AdvertisedRule {
@@ -64,7 +64,7 @@ class SaslMissing final : public AdvertisedRule {
     for (auto& [key, k] : suspects_) {
       // Who lacks SASL tries again and again; one close may have any cause.
       if (const bool* const sure = open_.find(k.witness.server); sure && (*sure || k.connections < 2)) continue;
-      if (!refusals_.servers().find(k.witness.server, key_sasl_handshake)) continue;
+      if (!refusals_.servers().find(k.witness.server, api_key::sasl_handshake)) continue;
       hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections}, [&, &k = k](Text& t) {
         t << k.witness.server << " closed the connection on " << k.api << " from " << who(k.witness)
           << ": this listener wants SASL and the client didn't start it.";

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "kparse/payload.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_plaintext {
 namespace {
-
-constexpr std::int16_t key_sasl_authenticate = 36;
 
 bool readable(std::string_view mechanism) { return mechanism == "PLAIN" || mechanism == "OAUTHBEARER"; }
 
@@ -30,7 +29,8 @@ class SaslPlaintext final : public Rule {
   // Of a raw token it comes too, with the request after it.
   void on_principal(const PrincipalSeen& p) override {
     const Request* const r = frames().request;
-    if (r && r->api_key == key_sasl_authenticate && readable(p.mechanism)) say(conn(), p.mechanism, p.user, r->frame.first);
+    if (r && r->api_key == api_key::sasl_authenticate && readable(p.mechanism))
+      say(conn(), p.mechanism, p.user, r->frame.first);
   }
 
  private:

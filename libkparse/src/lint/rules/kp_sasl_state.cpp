@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_state {
 namespace {
 
-constexpr std::int16_t key_sasl_handshake = 17, key_sasl_authenticate = 36, illegal_sasl_state = 34;
+constexpr std::int16_t illegal_sasl_state = 34;
 
 class SaslState final : public Rule {
  public:
@@ -15,9 +16,9 @@ class SaslState final : public Rule {
     const Subject s = subject(frames());
     hit({.cause = s.text()}, [&](Text& t) {
       t << conn().server() << " says ILLEGAL_SASL_STATE to " << who(conn()) << ": ";
-      if (s.api_key == key_sasl_handshake) {
+      if (s.api_key == api_key::sasl_handshake) {
         t << "it wants no SASL on this listener, or not at this point.";
-      } else if (s.api_key == key_sasl_authenticate) {
+      } else if (s.api_key == api_key::sasl_authenticate) {
         t << "SaslAuthenticate without a handshake, or on a listener without SASL.";
       } else {
         t << "answer to " << s.text() << ".";

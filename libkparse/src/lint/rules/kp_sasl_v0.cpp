@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_v0 {
@@ -11,7 +12,7 @@ class SaslV0 final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (r.api_key != 17 || !r.matched || r.version != 0 || r.body.size() < 2) return;
+    if (r.api_key != api_key::sasl_handshake || !r.matched || r.version != 0 || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != 0) return;
     hit({}, [&](Text& t) { t << who(c) << " uses SaslHandshake v0: raw tokens follow."; });
   }

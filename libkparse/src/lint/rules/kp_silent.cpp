@@ -4,6 +4,7 @@
 #include <set>
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/telling.h"
@@ -16,7 +17,11 @@ constexpr RuleOption options[] = {{"silent-factor", 2, "times", "its heartbeat i
 constexpr std::size_t pace = 10;
 
 /// What a client sends over and over while it lives: Fetch, ShareFetch, and the heartbeats of all kinds of groups.
-bool steady(std::int16_t key) noexcept { return key == 1 || key == 12 || key == 68 || key == 76 || key == 78 || key == 88; }
+bool steady(std::int16_t key) noexcept {
+  return key == api_key::fetch || key == api_key::heartbeat || key == api_key::consumer_group_heartbeat ||
+         key == api_key::share_group_heartbeat || key == api_key::share_fetch ||
+         key == api_key::streams_group_heartbeat;
+}
 
 /// Of requests, ns: the newest, and the newest pause before it.
 struct Activity {
@@ -40,7 +45,7 @@ class Silent final : public Rule {
     State* const s = steady(r.api_key) ? &state_[c] : state_.find(c);
     if (!s) return;
     if (s->requests + 1 == c.requests && s->idle) judge(c, *s, s->asked, r.frame.first);
-    s->requests = r.api_key == 0 ? 0 : c.requests;  // not every Produce is shown
+    s->requests = r.api_key == api_key::produce ? 0 : c.requests;  // not every Produce is shown
     s->asked = r.frame.first;
     s->idle = false;
     if (!steady(r.api_key)) return;
@@ -49,7 +54,7 @@ class Silent final : public Rule {
     s->at[s->count++ % pace] = r.frame.completed.time_ns;
   }
   void begin_response(const Conn& c, const Response& r) override {
-    State* const s = r.api_key == 0 ? nullptr : state_.find(c);
+    State* const s = r.api_key == api_key::produce ? nullptr : state_.find(c);
     if (!s) return;
     s->idle = !c.waits;
     s->answered = r.frame.completed;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <span>
 
+#include "kparse/convert.h"
 #include "lint/batch_rule.h"
 #include "lint/schema_headers.h"
 
@@ -54,12 +54,8 @@ class SrHeader final : public BatchRule {
         t << load_be<std::int32_t>(bytes.data() + 1);
         return;
       }
-      char s[3];
-      for (std::size_t i = 1; i < size; ++i) {
-        if (i == 5 || i == 7 || i == 9 || i == 11) t << "-";
-        std::snprintf(s, sizeof s, "%02x", bytes[i]);
-        t << s;
-      }
+      char id[dashed_uuid_size];
+      t << std::string_view(id, write_dashed_uuid(bytes.data() + 1, id));
     }
   };
   struct Topic {

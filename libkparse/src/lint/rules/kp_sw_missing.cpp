@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sw_missing {
@@ -14,7 +15,7 @@ class SoftwareMissing final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key != 18 || !r.header_whole || c.inter_broker) return;
+    if (r.api_key != api_key::api_versions || !r.header_whole || c.inter_broker) return;
     if (r.version == 0 && r.correlation_id >= reserved_ids) return;
     Client* const k = clients_.get(std::string(c.client_host()) + '\n' + std::string(kept_name(r.client_id)), room_);
     if (!k || k->told) return;

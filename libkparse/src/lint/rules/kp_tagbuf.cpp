@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "lint/header_tags.h"
 #include "lint/telling.h"
 
@@ -60,7 +61,8 @@ class TagBuffer final : public Rule {
     if (at > 0) judge(r.frame.data.subspan(at), *r.api->request, r.version, r.header_version >= 2);
   }
   void judge(const Response& r) {
-    if (!r.matched || !r.known || !r.frame.whole() || !r.api || !r.api->response || r.api_key == 18) return;
+    if (!r.matched || !r.known || !r.frame.whole() || !r.api || !r.api->response || r.api_key == api_key::api_versions)
+      return;
     if (r.frame.data.size() >= 4) judge(r.frame.data.subspan(4), *r.api->response, r.version, r.header_version >= 1);
   }
 

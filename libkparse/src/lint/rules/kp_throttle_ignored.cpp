@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -9,19 +10,25 @@
 namespace kparse::lint::kp_throttle_ignored {
 namespace {
 
-constexpr std::int16_t key_heartbeat = 12, key_api_versions = 18;
 constexpr double in_flight_ms = 10;
 
 /// First versions whose answers come at once and leave it to the client to wait (KIP-219). Newer APIs were made so.
 constexpr std::pair<std::int16_t, std::int16_t> first_versions[] = {
-    {0, 6},  {1, 8},  {2, 3},  {3, 6},  {8, 4},  {9, 4},  {10, 2}, {11, 3}, {13, 2}, {14, 2}, {15, 2},
-    {16, 2}, {19, 3}, {20, 2}, {21, 1}, {22, 1}, {24, 1}, {25, 1}, {26, 1}, {28, 1}, {29, 1}, {30, 1},
-    {31, 1}, {32, 2}, {33, 1}, {34, 1}, {35, 1}, {37, 1}, {38, 1}, {39, 1}, {40, 1}, {41, 1}, {42, 1}};
+    {api_key::produce, 6}, {api_key::fetch, 8}, {api_key::list_offsets, 3}, {api_key::metadata, 6},
+    {api_key::offset_commit, 4}, {api_key::offset_fetch, 4}, {api_key::find_coordinator, 2}, {api_key::join_group, 3},
+    {api_key::leave_group, 2}, {api_key::sync_group, 2}, {api_key::describe_groups, 2}, {api_key::list_groups, 2},
+    {api_key::create_topics, 3}, {api_key::delete_topics, 2}, {api_key::delete_records, 1},
+    {api_key::init_producer_id, 1}, {api_key::add_partitions_to_txn, 1}, {api_key::add_offsets_to_txn, 1},
+    {api_key::end_txn, 1}, {api_key::txn_offset_commit, 1}, {api_key::describe_acls, 1}, {api_key::create_acls, 1},
+    {api_key::delete_acls, 1}, {api_key::describe_configs, 2}, {api_key::alter_configs, 1},
+    {api_key::alter_replica_log_dirs, 1}, {api_key::describe_log_dirs, 1}, {api_key::create_partitions, 1},
+    {api_key::create_delegation_token, 1}, {api_key::renew_delegation_token, 1},
+    {api_key::expire_delegation_token, 1}, {api_key::describe_delegation_token, 1}, {api_key::delete_groups, 1}};
 
 bool client_waits(std::int16_t api, std::int16_t version) noexcept {
   for (const auto& [key, first] : first_versions)
     if (key == api) return version >= first;
-  return api > 42;
+  return api > api_key::delete_groups;
 }
 
 class ThrottleIgnored final : public Rule {
@@ -44,7 +51,7 @@ class ThrottleIgnored final : public Rule {
 
   void begin_request(const Conn& c, const Request& r) override {
     State* const s = states_.find(c);
-    if (!s || r.api_key == key_heartbeat || r.api_key == key_api_versions) return;
+    if (!s || r.api_key == api_key::heartbeat || r.api_key == api_key::api_versions) return;
     const Stamp& now = r.frame.first;
     if (now.time_ns >= s->until) return states_.erase(c);
     attend(c, Next::request);

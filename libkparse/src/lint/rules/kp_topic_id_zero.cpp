@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/telling.h"
 
@@ -31,7 +32,7 @@ class TopicIdZero final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key < 0 || r.api_key > 1 || r.version < 13 || !r.known || !r.header_whole) return;
+    if (r.api_key < 0 || r.api_key > api_key::fetch || r.version < 13 || !r.known || !r.header_whole) return;
     attend(c, Next::request);
     ZeroSink sink;
     (void)walk(programs_.get(*r.api->request, r.version), r.body, sink);

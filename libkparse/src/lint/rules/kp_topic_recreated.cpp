@@ -3,6 +3,7 @@
 #include <cstring>
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/text.h"
 #include "lint/one_field.h"
@@ -11,15 +12,9 @@
 namespace kparse::lint::kp_topic_recreated {
 namespace {
 
-constexpr std::int16_t key_metadata = 3, key_create_topics = 19, key_describe_topic_partitions = 75;
-
 using Id = std::array<std::uint8_t, 16>;
 
-std::string text_of(const Id& id) {
-  char out[uuid_text_size];
-  uuid_text(id.data(), out);
-  return {out, uuid_text_size};
-}
+std::string text_of(const Id& id) { return uuid_text(id.data()); }
 
 class TopicRecreated final : public Rule {
  public:
@@ -29,19 +24,20 @@ class TopicRecreated final : public Rule {
 
   // What a dry run is told never came to be. validateOnly is the last field, before the count of tags.
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key == key_create_topics && text(r.body).ends_with(std::string_view("\1\0", 2))) dry_run_[c] = r.serial;
+    if (r.api_key == api_key::create_topics && text(r.body).ends_with(std::string_view("\1\0", 2)))
+      dry_run_[c] = r.serial;
   }
   void on_close(const Conn& c, const Stamp&) override { dry_run_.erase(c); }
   void begin_response(const Conn& c, const Response& r) override {
-    const bool tells = r.matched && (r.api_key == key_metadata || r.api_key == key_create_topics ||
-                                     r.api_key == key_describe_topic_partitions);
+    const bool tells = r.matched && (r.api_key == api_key::metadata || r.api_key == api_key::create_topics ||
+                                     r.api_key == api_key::describe_topic_partitions);
     cluster_.clear();
     response_ = desk_.responses();
     if (const std::uint64_t* const dry = dry_run_.find(c); !tells || (dry && *dry == r.serial)) return;
     // Topics of the same name in two clusters aren't one. Whose this is the server's Metadata answers tell.
     cluster_ = c.server();
     if (std::string* const of = clusters_.get(cluster_, room_for_servers_)) {
-      if (of->empty() && r.api_key == key_metadata && r.known && r.header_whole)
+      if (of->empty() && r.api_key == api_key::metadata && r.known && r.header_whole)
         *of = cluster_id_.read(*r.api->response, r.version, r.body, 64);
       if (!of->empty()) cluster_ = *of;
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/refusal.h"
 #include "lint/telling.h"
 
@@ -22,7 +23,7 @@ class Dropped final : public AdvertisedRule {
 
   // A broker takes one request after the other: the first that has no answer is the one it closed on.
   void on_unanswered(const Conn& c, const Asked& a) override {
-    if (a.api_key != 18 && !first_.find(c)) first_[c] = {a, c.responses};
+    if (a.api_key != api_key::api_versions && !first_.find(c)) first_[c] = {a, c.responses};
   }
 
   void on_close(const Conn& c, const Stamp&) override {

@@ -3,17 +3,16 @@
 #include <set>
 #include <utility>
 
+#include "kparse/api_key.h"
 #include "lint/advertised.h"
 
 namespace kparse::lint::kp_ver_mixed {
 namespace {
 
-constexpr std::int16_t key_produce = 0, key_metadata = 3, key_api_versions = 18;
-
 using Endpoint = std::pair<std::string, std::int32_t>;
 
 /// On clients' listeners, not on controllers'.
-bool for_clients(const Ranges& r) { return find_range(r, key_produce) && find_range(r, key_metadata); }
+bool for_clients(const Ranges& r) { return find_range(r, api_key::produce) && find_range(r, api_key::metadata); }
 
 std::string_view port_of(std::string_view server) { return server.substr(server.rfind(':') + 1); }
 
@@ -24,7 +23,7 @@ class Mixed final : public AdvertisedRule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_response(const Conn&, const Response& r) override {
-    if (r.matched && r.api_key == key_metadata) metadata_ = desk_.responses();
+    if (r.matched && r.api_key == api_key::metadata) metadata_ = desk_.responses();
     brokers_.clear();
   }
   void on_broker(const BrokerSeen& b) override {
@@ -93,7 +92,7 @@ class Mixed final : public AdvertisedRule {
     const auto& [first, expected] = *found.begin();
     for (const auto& [server, ranges] : found) {
       for (const VersionsTold& v : *ranges) {
-        const VersionsTold* const w = v.api_key == key_api_versions ? nullptr : find_range(*expected, v.api_key);
+        const VersionsTold* const w = v.api_key == api_key::api_versions ? nullptr : find_range(*expected, v.api_key);
         if (!w || (w->lowest == v.lowest && w->highest == v.highest)) continue;
         say(first, *w, server, v, named.at);
         return true;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/advertised.h"
 #include "lint/telling.h"
 
@@ -21,7 +22,7 @@ class VersionRange final : public AdvertisedRule {
   }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key == 18 || !r.api || !r.header_whole) return;
+    if (r.api_key == api_key::api_versions || !r.api || !r.header_whole) return;
     const VersionsTold* const told = servers_.find(c.server(), r.api_key);
     if (!told || (r.version >= told->lowest && r.version <= told->highest)) return;
     attend(c, Next::request);

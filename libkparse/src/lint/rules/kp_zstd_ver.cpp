@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "kparse/api_key.h"
 #include "lint/batch_rule.h"
 
 namespace kparse::lint::kp_zstd_ver {
@@ -17,7 +18,7 @@ class ZstdVer final : public BatchRule {
   void on_error(const ErrorSeen& e) override {
     constexpr std::int16_t unsupported_compression = 76;
     const Response* const r = frames().response;
-    if (e.code != unsupported_compression || !r || r->api_key != 1 || r->request_version >= 10) return;
+    if (e.code != unsupported_compression || !r || r->api_key != api_key::fetch || r->request_version >= 10) return;
     const std::string name = topic(e.topic);
     hit({.topic = name, .partition = e.partition}, [&](Text& t) {
       t << "Fetch v" << r->request_version << " and zstd on " << Partition{name, e.partition}
