@@ -50,8 +50,7 @@ TEST(Layouts, OlderReleasesOfTheSameVersion) {
 }
 
 TEST(Layouts, EveryOldVectorFitsOne) {
-  const auto files = shared_messages();
-  if (files.empty()) GTEST_SKIP() << "no golden vectors";
+  const auto files = golden_messages();
   ProgramSet programs(Interest::everything());
   std::size_t old = 0, unread = 0;
   for (const auto& file : files) {

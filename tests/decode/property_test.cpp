@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-// What must hold for every body: a small selection of Kafka's vectors, and all of them where they are at hand.
+// What must hold for every body: a small selection of Kafka's vectors, and all of them.
 #include <gtest/gtest.h>
+
+#include <set>
 
 #include "kparse/tree.h"
 #include "support.h"
 
 namespace kparse::test {
 namespace {
-
-std::vector<Vector> small() { return vectors_of(data_file("decode/data/messages.jsonl")); }
 
 std::string name(const Vector& v) { return std::string(v.message->name) + " v" + std::to_string(v.version); }
 
@@ -39,21 +39,29 @@ void tile(const std::vector<Vector>& vectors) {
 }
 
 TEST(Properties, LeavesTileTheBody) {
-  const auto vectors = small();
+  const auto vectors = sample_vectors();
   ASSERT_GT(vectors.size(), 300u);
   tile(vectors);
 }
 
 TEST(Properties, LeavesTileEveryVector) {
-  const auto files = shared_messages();
-  if (files.empty()) GTEST_SKIP() << "no golden vectors";
+  const auto files = golden_messages();
   for (const auto& file : files) tile(vectors_of(file));
+}
+
+TEST(Properties, TheVectorsCoverEveryMessageVersion) {
+  std::set<std::pair<const Message*, int>> covered;
+  for (const auto& file : golden_messages())
+    for (const Vector& v : vectors_of(file)) covered.emplace(v.message, v.version);
+  for (const Message& m : messages())
+    for (int version = m.versions.lo; version <= m.versions.hi; ++version)
+      EXPECT_TRUE(covered.contains({&m, version})) << m.name << " v" << version;
 }
 
 TEST(Properties, LeavesTileDamagedBodies) {
   ProgramSet programs(Interest::everything());
   Tree tree;
-  for (const Vector& v : small()) {
+  for (const Vector& v : sample_vectors()) {
     if (v.body.size() > 200) continue;
     for (std::size_t at = 0; at < v.body.size(); ++at) {
       for (const std::uint8_t flip : {0x01, 0x02, 0x04, 0x08, 0x10, 0x20, 0x40, 0x80, 0xff}) {
@@ -74,7 +82,7 @@ TEST(Properties, LeavesTileBodiesWithExtremeLengths) {
                          {0xff, 0xff, 0xff, 0xff, 0x0f}, {0x80, 0x80, 0x80, 0x80, 0x80, 0}};
   ProgramSet programs(Interest::everything());
   Tree tree;
-  for (const Vector& v : small()) {
+  for (const Vector& v : sample_vectors()) {
     if (v.body.size() > 200) continue;
     for (const Blob& claim : claims) {
       for (std::size_t at = 0; at + claim.size() <= v.body.size(); ++at) {
@@ -88,7 +96,7 @@ TEST(Properties, LeavesTileBodiesWithExtremeLengths) {
 }
 
 TEST(Properties, EveryPrefixIsAnErrorInsideThePrefix) {
-  for (const Vector& v : small()) {
+  for (const Vector& v : sample_vectors()) {
     if (v.body.size() > 400) continue;
     for (std::size_t size = 0; size < v.body.size(); ++size) {
       const Blob prefix(v.body.begin(),
@@ -105,7 +113,7 @@ TEST(Properties, EveryPrefixIsAnErrorInsideThePrefix) {
 /// An interest in a few fields hears exactly what the full walk says of these and of what is around them.
 TEST(Properties, PrunedEventsAreFilteredFullEvents) {
   int round = 0;
-  for (const Vector& v : small()) {
+  for (const Vector& v : sample_vectors()) {
     const NodeId root = v.message->root;
     const int below = field(root).below;
     if (below == 0) continue;
@@ -137,7 +145,7 @@ TEST(Properties, PrunedEventsAreFilteredFullEvents) {
 /// Skipping finds the same end, and the same errors at the same field.
 TEST(Properties, SkippingFindsTheSameErrors) {
   ProgramSet silent(Interest::nothing());
-  for (const Vector& v : small()) {
+  for (const Vector& v : sample_vectors()) {
     for (std::size_t size = 0; size <= v.body.size(); size += 1 + v.body.size() / 40) {
       const Blob prefix(v.body.begin(), v.body.begin() + static_cast<std::ptrdiff_t>(size));
       const Walked full = walk_all(v.message->name, v.version, prefix);

@@ -4,8 +4,8 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <fstream>
+#include <map>
 #include <sstream>
 
 #include "kparse/compress.h"
@@ -41,33 +41,38 @@ std::vector<std::string> lines_of(const std::filesystem::path& path) {
   return lines;
 }
 
-std::filesystem::path data_file(std::string_view name) {
-  return std::filesystem::path(KPARSE_SOURCE_DIR) / "tests" / name;
+std::filesystem::path golden_file(std::string_view name) {
+  return std::filesystem::path(KPARSE_SOURCE_DIR) / "tests/data/golden" / name;
 }
 
-std::filesystem::path shared_folder() {
-  const char* folder = std::getenv("KPARSE_SHARED");
-  return folder ? std::filesystem::path(folder) : std::filesystem::path(KPARSE_SOURCE_DIR) / ".." / "shared";
-}
-
-std::vector<std::filesystem::path> shared_messages() {
+std::vector<std::filesystem::path> golden_messages() {
   std::vector<std::filesystem::path> out;
-  std::error_code none;
-  for (const auto& entry : std::filesystem::directory_iterator(shared_folder() / "golden", none))
+  for (const auto& entry : std::filesystem::directory_iterator(golden_file("")))
     if (entry.path().filename().string().starts_with("messages-")) out.push_back(entry.path());
   std::sort(out.begin(), out.end());
   return out;
 }
 
+static void add_vector(const std::string& line, std::vector<Vector>& out) {
+  rapidjson::Document d;
+  d.Parse(line.c_str());
+  const Message* m = find_message(d["message"].GetString());
+  if (m) out.push_back({m, d["version"].GetInt(), from_hex(d["hex"].GetString()), d.HasMember("layout")});
+}
+
 std::vector<Vector> vectors_of(const std::filesystem::path& path) {
   std::vector<Vector> out;
-  for (const std::string& line : lines_of(path)) {
-    rapidjson::Document d;
-    d.Parse(line.c_str());
-    const Message* m = find_message(d["message"].GetString());
-    if (!m) continue;
-    out.push_back({m, d["version"].GetInt(), from_hex(d["hex"].GetString()), d.HasMember("layout")});
-  }
+  for (const std::string& line : lines_of(path)) add_vector(line, out);
+  return out;
+}
+
+std::vector<Vector> sample_vectors() {
+  std::map<std::string, std::vector<std::string>> files;
+  for (const auto& path : golden_messages()) files[path.filename().string()] = lines_of(path);
+  std::vector<Vector> out;
+  std::ifstream sample(golden_file("sample.txt"));
+  std::string file;
+  for (std::size_t line = 0; sample >> file >> line;) add_vector(files.at(file).at(line - 1), out);
   return out;
 }
 

@@ -16,11 +16,10 @@ using Blob = std::vector<std::uint8_t>;
 
 [[nodiscard]] Blob from_hex(std::string_view hex);  ///< blanks are skipped
 
-/// Lines of a file beside the tests, or (gzip) in the folder of facts; empty when it isn't there.
+/// Lines of a text file, plain or gzipped; empty when it isn't there.
 [[nodiscard]] std::vector<std::string> lines_of(const std::filesystem::path&);
-[[nodiscard]] std::filesystem::path data_file(std::string_view name);  ///< tests/NAME
-[[nodiscard]] std::filesystem::path shared_folder();                   ///< KPARSE_SHARED
-[[nodiscard]] std::vector<std::filesystem::path> shared_messages();    ///< its golden message files
+[[nodiscard]] std::filesystem::path golden_file(std::string_view name);  ///< tests/data/golden/NAME
+[[nodiscard]] std::vector<std::filesystem::path> golden_messages();      ///< the message files in that folder
 
 struct Vector {
   const Message* message = nullptr;
@@ -30,6 +29,8 @@ struct Vector {
 };
 /// Of message files.
 [[nodiscard]] std::vector<Vector> vectors_of(const std::filesystem::path&);
+/// The few hundred small vectors that tests/data/golden/sample.txt names.
+[[nodiscard]] std::vector<Vector> sample_vectors();
 
 /// One line for each event: what, field, value, place.
 class Log : public Sink {

@@ -15,7 +15,7 @@ TEST(Damage, EveryPrefixIsJson) {
   options.unknown_tags = true;
   JsonDump dumper(options);
   JsonWriter out;
-  for (const Vector& v : vectors_of(data_file("decode/data/messages.jsonl"))) {
+  for (const Vector& v : sample_vectors()) {
     for (std::size_t size = 0; size < v.body.size(); size += 1 + v.body.size() / 60) {
       const Blob prefix(v.body.begin(), v.body.begin() + static_cast<std::ptrdiff_t>(size));
       out.clear();
@@ -29,7 +29,7 @@ TEST(Damage, EveryPrefixIsJson) {
 TEST(Damage, EveryFlippedByteIsJson) {
   JsonDump dumper{JsonOptions{}};
   JsonWriter out;
-  for (const Vector& v : vectors_of(data_file("decode/data/messages.jsonl"))) {
+  for (const Vector& v : sample_vectors()) {
     if (v.body.size() > 150) continue;
     for (std::size_t at = 0; at < v.body.size(); ++at) {
       for (const std::uint8_t flip : {0x01, 0x7f, 0xff}) {
@@ -53,7 +53,7 @@ TEST(Damage, WhatWasReadStays) {
 }
 
 TEST(Damage, EveryPrefixOfAPayloadIsJson) {
-  for (const std::string& line : lines_of(data_file("dump/data/embedded.jsonl"))) {
+  for (const std::string& line : lines_of(golden_file("embedded.jsonl.gz"))) {
     rapidjson::Document row;
     row.Parse(line.c_str());
     const Blob whole = from_hex(row["hex"].GetString());
@@ -67,7 +67,7 @@ TEST(Damage, EveryPrefixOfAPayloadIsJson) {
 }
 
 TEST(Damage, EveryFlippedByteOfAPayloadIsJson) {
-  for (const std::string& line : lines_of(data_file("dump/data/embedded.jsonl"))) {
+  for (const std::string& line : lines_of(golden_file("embedded.jsonl.gz"))) {
     rapidjson::Document row;
     row.Parse(line.c_str());
     const Blob whole = from_hex(row["hex"].GetString());

@@ -107,33 +107,14 @@ void payloads(const std::filesystem::path& path, std::size_t& count) {
   }
 }
 
-TEST(Golden, Messages) {
-  Checker check;
-  check.messages(data_file("decode/data/messages.jsonl"));
-  EXPECT_GT(check.count, 300u);
-}
-
-TEST(Golden, DamagedMessages) {
-  Checker check;
-  check.damaged(data_file("decode/data/badmessages.jsonl"));
-  EXPECT_GT(check.count, 100u);
-}
-
-TEST(Golden, Payloads) {
-  std::size_t count = 0;
-  payloads(data_file("dump/data/embedded.jsonl"), count);
-  EXPECT_GT(count, 100u);
-}
-
 TEST(Golden, Everything) {
-  const auto files = shared_messages();
-  if (files.empty()) GTEST_SKIP() << "no golden vectors";
+  const auto files = golden_messages();
   Checker check;
   for (const auto& file : files) check.messages(file);
-  check.damaged(shared_folder() / "golden/badmessages.jsonl.gz");
+  check.damaged(golden_file("badmessages.jsonl.gz"));
   EXPECT_GT(check.count, 10000u);
   std::size_t count = 0;
-  payloads(shared_folder() / "golden/embedded.jsonl.gz", count);
+  payloads(golden_file("embedded.jsonl.gz"), count);
   EXPECT_GT(count, 300u);
 }
 

@@ -6,9 +6,9 @@
 namespace kparse::test {
 namespace {
 
-// Kafka's vector: one record, key "k", value "v", no headers, CreateTime (records/data has many more).
+// Kafka's vector: one record, key "k", value "v", no headers, CreateTime (tests/data/golden has many more).
 Blob some_set() {
-  for (const std::string& line : lines_of(data_file("records/data/records.jsonl"))) {
+  for (const std::string& line : lines_of(golden_file("records.jsonl.gz"))) {
     rapidjson::Document row;
     row.Parse(line.c_str());
     const auto batches = row["batches"].GetArray();

@@ -88,26 +88,15 @@ std::size_t check(const std::filesystem::path& path) {
   return checked;
 }
 
-TEST(EncodeGolden, MessagesOfEveryApi) { EXPECT_GE(check(data_file("decode/data/messages.jsonl")), 370u); }
-
-TEST(EncodeGolden, UnknownTaggedFields) { EXPECT_EQ(check(data_file("encode/data/tags.jsonl")), 60u); }
-
-TEST(EncodeGolden, DecodedAndEncodedAgain) {
-  EXPECT_GE(check_both_ways(data_file("decode/data/messages.jsonl")), 370u);
-  EXPECT_GE(check_both_ways(data_file("encode/data/tags.jsonl")), 60u);
-}
-
 TEST(EncodeGolden, AllVectorsDecodedAndEncodedAgain) {
-  const auto files = shared_messages();
-  if (files.empty()) GTEST_SKIP() << "no golden vectors here";
+  const auto files = golden_messages();
   std::size_t checked = 0;
   for (const auto& file : files) checked += check_both_ways(file);
   EXPECT_GT(checked, 9000u);
 }
 
 TEST(EncodeGolden, AllVectors) {
-  const auto files = shared_messages();
-  if (files.empty()) GTEST_SKIP() << "no golden vectors here";
+  const auto files = golden_messages();
   std::size_t checked = 0;
   for (const auto& file : files) checked += check(file);
   EXPECT_GT(checked, 9000u);

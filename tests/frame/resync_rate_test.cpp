@@ -37,7 +37,7 @@ class World {
  public:
   World() {
     std::map<std::pair<int, int>, std::pair<std::vector<Blob>, std::vector<Blob>>> pairs;
-    for (Vector& v : vectors_of(data_file("decode/data/messages.jsonl"))) {
+    for (Vector& v : sample_vectors()) {
       if (v.old_layout || v.body.size() > 3000 || v.message->api_key < 0) continue;
       auto& p = pairs[{v.message->api_key, v.version}];
       if (v.message->kind == kparse::Kind::request)

@@ -16,12 +16,13 @@ namespace {
 std::vector<Blob> good_sets() {
   std::vector<Blob> out;
   std::vector<int> taken(16, 0);
-  for (const std::string& line : lines_of(data_file("records.jsonl"))) {
+  for (const std::string& line : lines_of(golden_file("records.jsonl.gz"))) {
     rapidjson::Document row;
     row.Parse(line.c_str());
     const auto batches = row["batches"].GetArray();
     if (std::string_view(row["outcome"].GetString()) != "ok" || batches.Empty()) continue;
     const Blob set = from_hex(row["hex"].GetString());
+    if (set.size() > 600) continue;  // every prefix of each is read
     int& n =
         taken[static_cast<std::size_t>(batches[0]["magic"].GetInt() * 5 + (batches[0]["attributes"].GetInt() & 7)) &
               15];

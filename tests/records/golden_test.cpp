@@ -162,16 +162,8 @@ void run(const std::vector<std::string>& lines) {
   EXPECT_GT(records, lines.size() / 2);
 }
 
-TEST(Golden, RecordSetsBesideTheTest) {
-  const auto lines = lines_of(data_file("records.jsonl"));
-  ASSERT_GT(lines.size(), 100u);
-  run(lines);
-}
-
 TEST(Golden, AllRecordSets) {
-  const auto path = shared_file("golden/records.jsonl.gz");
-  if (!std::filesystem::exists(path)) GTEST_SKIP() << path << " isn't there";
-  const auto lines = lines_of(path);
+  const auto lines = lines_of(golden_file("records.jsonl.gz"));
   ASSERT_GT(lines.size(), 600u);
   run(lines);
 }

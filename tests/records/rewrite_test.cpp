@@ -147,11 +147,8 @@ std::size_t check(const std::vector<std::string>& lines) {
   return compared;
 }
 
-TEST(Rewrite, SetsOfEveryKind) { EXPECT_GT(check(lines_of(data_file("records.jsonl"))), 100u); }
-
 TEST(Rewrite, AllVectors) {
-  const auto lines = lines_of(shared_file("golden/records.jsonl.gz"));
-  if (lines.empty()) GTEST_SKIP() << "no golden vectors here";
+  const auto lines = lines_of(golden_file("records.jsonl.gz"));
   EXPECT_GT(check(lines), 300u);
 }
 

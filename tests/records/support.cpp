@@ -94,13 +94,8 @@ std::vector<std::string> lines_of(const std::filesystem::path& path) {
   return lines;
 }
 
-std::filesystem::path data_file(std::string_view name) {
-  return std::filesystem::path(KPARSE_SOURCE_DIR) / "tests/records/data" / name;
-}
-
-std::filesystem::path shared_file(std::string_view name) {
-  const char* folder = std::getenv("KPARSE_SHARED");
-  return (folder ? std::filesystem::path(folder) : std::filesystem::path(KPARSE_SOURCE_DIR) / "../shared") / name;
+std::filesystem::path golden_file(std::string_view name) {
+  return std::filesystem::path(KPARSE_SOURCE_DIR) / "tests/data/golden" / name;
 }
 
 void put(Blob& to, std::uint64_t value, int bytes) {

@@ -44,10 +44,9 @@ struct Keeper : RecordSink {
 [[nodiscard]] Blob from_hex(std::string_view hex);  ///< blanks are skipped
 [[nodiscard]] std::string base64(Bytes);
 
-/// Lines of a file beside the tests, or (gzip) in the folder of facts; empty when it isn't there.
+/// Lines of a text file, plain or gzipped; empty when it isn't there.
 [[nodiscard]] std::vector<std::string> lines_of(const std::filesystem::path&);
-[[nodiscard]] std::filesystem::path data_file(std::string_view name);    ///< tests/records/data/NAME
-[[nodiscard]] std::filesystem::path shared_file(std::string_view name);  ///< KPARSE_SHARED/NAME
+[[nodiscard]] std::filesystem::path golden_file(std::string_view name);  ///< tests/data/golden/NAME
 
 /// A batch of magic 2 with lengths and CRC made right.
 struct BatchMaker {

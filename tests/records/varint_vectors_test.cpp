@@ -93,16 +93,8 @@ void run_vectors(const std::vector<std::string>& lines) {
   }
 }
 
-TEST(Varints, BesideTheTest) {
-  const auto lines = lines_of(data_file("varints.jsonl"));
-  ASSERT_GT(lines.size(), 300u);
-  run_vectors(lines);
-}
-
 TEST(Varints, All) {
-  const auto path = shared_file("golden/varints.jsonl.gz");
-  if (!std::filesystem::exists(path)) GTEST_SKIP() << path << " isn't there";
-  const auto lines = lines_of(path);
+  const auto lines = lines_of(golden_file("varints.jsonl.gz"));
   ASSERT_GT(lines.size(), 1300u);
   run_vectors(lines);
 }
