@@ -76,7 +76,7 @@ def cases(folders, every):
     # Three captures as one input cover merging, and the file names in the output.
     for captures in [[file] for file in files] + [group[:3] for group in by_folder.values() if len(group) > 1]:
         yield from command_lines(captures)
-    for before, after in zip(files, files[1:]):
+    for before, after in zip(files, files[1:], strict=False):
         for options in (["--format", "json"], ["--color", "always"]):
             yield ["diff", *options, before, after]
 

@@ -20,7 +20,8 @@ from packets import Packet, read_pcap, replace, segment_of, write_pcap
 
 KPARSE = sys.argv.pop(1)
 SAMPLES = TESTS.parent / "samples" / "captures"
-# According to tshark: 5 connections to 10.66.2.1:9092, clients checkout-lz4 and billing-1, topic orders.lz4, group billing.
+# According to tshark: 5 connections to 10.66.2.1:9092, clients checkout-lz4 and billing-1, topic orders.lz4,
+# group billing.
 CLEAN = SAMPLES / "java-4.3-headers-lz4.pcap"
 DRAFT = SAMPLES / "drafts" / "kip82-varint.pcap"
 TLS = SAMPLES.parent / "tls" / "tls13.pcap"
