@@ -7,6 +7,35 @@ if(KPARSE_FUZZ)  # both for RapidJSON 1.1
   add_compile_options(-Wno-ambiguous-reversed-operator -fsanitize-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/fuzz/sanitizer-ignore.txt)
 endif()
 
+# kparse_unoptimised(TARGET): optimising most tests takes longer than running them. Sanitizer reports need the line numbers.
+function(kparse_unoptimised name)
+  target_compile_options(${name} PRIVATE -O0 "SHELL:-U _FORTIFY_SOURCE" $<$<CONFIG:Release,RelWithDebInfo>:-g0>)
+  if(KPARSE_FUZZ)
+    target_compile_options(${name} PRIVATE -fno-sanitize=fuzzer-no-link)
+  endif()
+endfunction()
+
+# GoogleTest and the standard library are parsed once for all test programs. Only with gcc, which accepts a precompiled
+# header under other macros and include paths. Without unity builds each file has to bring its own includes.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND KPARSE_UNITY)
+  if(CCACHE)  # it caches what uses a precompiled header only with these
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    add_compile_options(-fpch-preprocess)
+  endif()
+  add_compile_options(-Wno-error=invalid-pch)  # a program with other flags parses the headers itself
+  file(CONFIGURE OUTPUT test_headers.cpp CONTENT "")
+  add_executable(test_headers EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/test_headers.cpp)  # for a program's -fPIE
+  set_target_properties(test_headers PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+  target_link_libraries(test_headers PRIVATE GTest::gtest_main)
+  target_precompile_headers(test_headers PRIVATE
+    <gtest/gtest.h> <algorithm> <chrono> <filesystem> <fstream> <functional> <map> <random> <span> <thread> <unordered_map>)
+  kparse_unoptimised(test_headers)
+endif()
+
+# These loop over much data in their own code, and would lose more time at -O0 than the compiler saves.
+set(busy_tests capture_hostile_test compress_test decode_test dump_test encode_test headers_test lint_fixtures_test
+               records_test report_test session_test)
+
 function(kparse_test name)
   cmake_parse_arguments(arg "" "" "SOURCES;USES" ${ARGN})
   list(TRANSFORM arg_SOURCES PREPEND ${CMAKE_CURRENT_LIST_DIR}/)  # in an include(): the folder of the caller
@@ -14,9 +43,13 @@ function(kparse_test name)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${arg_USES} GTest::gtest_main)
   target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
-  target_compile_options(${name} PRIVATE -Og)  # optimising a test takes longer than running it
-  if(KPARSE_FUZZ)
-    target_compile_options(${name} PRIVATE -O0 -fno-sanitize=fuzzer-no-link)
+  if(name IN_LIST busy_tests AND NOT KPARSE_FUZZ AND NOT KPARSE_SANITIZE_THREADS)
+    target_compile_options(${name} PRIVATE -Og)
+  else()
+    kparse_unoptimised(${name})
+    if(TARGET test_headers)
+      target_precompile_headers(${name} REUSE_FROM test_headers)
+    endif()
   endif()
   gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600)
 endfunction()
@@ -41,4 +74,21 @@ list(TRANSFORM KPARSE_TEST_PARTS REPLACE "(.+)" "${CMAKE_CURRENT_SOURCE_DIR}/\\1
 file(GLOB parts CONFIGURE_DEPENDS ${patterns})
 foreach(part ${parts})
   include(${part})
+endforeach()
+
+foreach(target interop kparse_fuzz_targets)
+  if(TARGET ${target} AND NOT KPARSE_SANITIZE)
+    kparse_unoptimised(${target})
+  endif()
+endforeach()
+if(KPARSE_FUZZ AND TARGET kparse_fuzz_targets)
+  include(fuzz/byte_readers.cmake)
+endif()
+
+# tests/run.sh leaves these to --full: each takes over ten seconds, or needs Java.
+foreach(test craft_round_trip extract_real hostile_limits interop_kafka_clients networks_copies wireshark_big_batches
+             wireshark_comparison_can_fail wireshark_damaged_copies wireshark_expert_list wireshark_lint wireshark_odd_captures)
+  if(TEST ${test})
+    set_property(TEST ${test} APPEND PROPERTY LABELS slow)
+  endif()
 endforeach()

@@ -6,6 +6,8 @@ build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 valgrind"
 static_packages="clang-tidy"
+style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/style/requirements.txt
+interop_packages="default-jdk-headless maven"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
 check_packages="python3 jq zstd"  # for the checks in ../shared only
 
