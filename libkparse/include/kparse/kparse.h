@@ -5,6 +5,7 @@
 
 #include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
+#include "kparse/builder.h"
 #include "kparse/bytes.h"
 #include "kparse/carriers.h"
 #include "kparse/cluster.h"
