@@ -15,12 +15,12 @@ namespace {
 using What = TreeNode::What;
 
 /// Never destroyed: Wireshark may still be dissecting while the process ends.
-Tree& tree_at(int depth) noexcept {
+Tree& tree_at(int depth) {
   static std::array<Tree, max_depth>& trees = *new std::array<Tree, max_depth>;
   return trees[static_cast<std::size_t>(depth)];
 }
 
-ProgramSet& programs() noexcept {
+ProgramSet& programs() {
   static ProgramSet& all = *new ProgramSet(Interest::everything());
   return all;
 }
@@ -117,7 +117,7 @@ const char* topic_of(const Reading::Meaning& m, packet_info* pinfo) {
 
 }  // namespace
 
-Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pdu, int depth) noexcept {
+Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pdu, int depth) {
   Body body;
   body.message = &message;
   body.version = version;
@@ -130,6 +130,7 @@ Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pd
   const Layout layout = layout_for(message, version, bytes);
   body.version = layout.version;
   body.error = tree.fill(programs(), layout, bytes);
+  throw_if_no_memory(body.error);
   body.tree = &tree;
   return body;
 }
@@ -170,9 +171,9 @@ void visit(const Body& body, packet_info* pinfo, void* with, ErrorVisitor error,
   }
 }
 
-bool wants_body(proto_tree* tree) noexcept { return visible(tree) || (tree && any_asked_for()) || experts_wanted(); }
+bool wants_body(proto_tree* tree) { return visible(tree) || (tree && any_asked_for()) || experts_wanted(); }
 
-bool wants_body(proto_tree* tree, const Message& message) noexcept {
+bool wants_body(proto_tree* tree, const Message& message) {
   if (visible(tree) || experts_wanted()) return true;
   return tree && any_asked_for() && wanted_below(message);
 }

@@ -41,7 +41,7 @@ struct Body {
 inline constexpr int max_depth = 4;
 
 /// Calls nothing of Wireshark's.
-[[nodiscard]] Body decode_body(const Message&, int version, Bytes, const Pdu&, int depth) noexcept;
+[[nodiscard]] Body decode_body(const Message&, int version, Bytes, const Pdu&, int depth);
 
 [[nodiscard]] BodySummary summarise(const Body&, packet_info*);
 
@@ -55,8 +55,8 @@ void add_body(const Body&, tvbuff_t*, int at, packet_info*, proto_tree*, proto_i
 
 /// A body is wanted: a tree is being built that shows it or that a filter looks into, or somebody wants expert items
 /// (then without a tree, too).
-[[nodiscard]] bool wants_body(proto_tree*) noexcept;
+[[nodiscard]] bool wants_body(proto_tree*);
 /// This message's body is.
-[[nodiscard]] bool wants_body(proto_tree*, const Message&) noexcept;
+[[nodiscard]] bool wants_body(proto_tree*, const Message&);
 
 }  // namespace kparse::dissector

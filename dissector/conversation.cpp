@@ -9,6 +9,7 @@
 
 #include "facts.h"
 #include "kparse/decode.h"
+#include "no_memory.h"
 #include "open_capture.h"
 #include "topics.h"
 
@@ -52,13 +53,12 @@ Conversation& new_conversation() {
   return *capture()->conversations.emplace_back(std::make_unique<Conversation>());
 }
 
-void forget_conversations() noexcept {
-  delete capture();
+void forget_conversations() {
+  close_capture();
   forget_lint();
-  capture() = new Capture;
 }
 
-void settle_lint() noexcept {
+void settle_lint() {
   Lint* const l = lint();
   if (!l || l->finished() || !is_over(l->last())) return;
   for (const auto& c : capture()->conversations) {
@@ -113,13 +113,15 @@ void Conversation::tell_begin(int client, Stamp at) noexcept try {
   s.flags = SegmentSeen::syn | SegmentSeen::ack;
   lint_->observer().on_segment(info_, s);
 } catch (const std::exception&) {
+  note_no_memory();
 }
 
-void Conversation::set_inside_tls() noexcept { info_.tls = &opened_tls(); }
+void Conversation::set_inside_tls() { info_.tls = &opened_tls(); }
 
 void Conversation::close() noexcept try {
   interpreter_.on_close(last_);
 } catch (const std::exception&) {
+  note_no_memory();
 }
 
 void Conversation::begin(int direction, Bytes bytes, std::int64_t offset, std::uint32_t key, Stamp at) {
@@ -145,7 +147,7 @@ const Shown* Conversation::end() {
   Shown& s = *now_;
   now_ = nullptr;
   any_ = any_ || s.first != nullptr;
-  s.foreign = foreign_ && !s.first;
+  s.foreign = failed_ || (foreign_ && !s.first);
   if (d.fed > d.done && !foreign_ && s.rest == Shown::Rest::none) {
     s.rest = Shown::Rest::waiting;
     s.rest_bytes = static_cast<std::uint32_t>(std::min<std::uint64_t>(d.fed - d.done, bytes_.size()));
@@ -160,6 +162,7 @@ const Shown* Conversation::end() {
 
 const Shown* Conversation::tcp(int direction, const SegmentOrder::Segment& s, std::uint32_t key,
                                const Acks& acks) noexcept try {
+  if (failed_) throw_no_memory();
   begin(direction, s.bytes, order_.offset_of(direction, s.seq), key, s.stamp);
   for (int d : {0, 1})
     if (acks.ended[d]) order_.ends_at(d, acks.fin[d]);
@@ -171,16 +174,19 @@ const Shown* Conversation::tcp(int direction, const SegmentOrder::Segment& s, st
   order_.check(s.stamp, acks.known, acks.acked);
   return end();
 } catch (const std::exception&) {  // no memory
+  on_failure({.code = Code::noMemory});
   now_ = nullptr;
   return nullptr;
 }
 
 const Shown* Conversation::tls(int direction, Bytes bytes, std::uint32_t key, Stamp at) noexcept try {
+  if (failed_) throw_no_memory();
   const std::uint64_t offset = directions_[direction].fed;
   begin(direction, bytes, static_cast<std::int64_t>(offset), key, at);
   on_bytes(direction, offset, bytes, at, at);
   return end();
 } catch (const std::exception&) {
+  on_failure({.code = Code::noMemory});
   now_ = nullptr;
   return nullptr;
 }
@@ -194,7 +200,7 @@ const Shown* Conversation::find(std::uint32_t packet, std::uint32_t key) const n
 }
 
 const Shown* Conversation::settle(std::uint32_t packet) noexcept try {
-  if (!settled_) {
+  if (!settled_ && !failed_) {
     settled_ = true;
     order_.finish(last_);
     if (is_over(last_)) {
@@ -207,19 +213,34 @@ const Shown* Conversation::settle(std::uint32_t packet) noexcept try {
   const auto it = late_.find(packet);
   return it == late_.end() ? nullptr : &it->second;
 } catch (const std::exception&) {
+  on_failure({.code = Code::noMemory});
   return nullptr;
 }
 
-void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, Stamp carried, Stamp now) noexcept {
+void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, Stamp carried, Stamp now) noexcept try {
+  if (failed_) return;
   Direction& d = directions_[direction];
   d.fed = offset + bytes.size();
   d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), static_cast<std::uint32_t>(carried.packet)});
   connection_->data(direction, offset, bytes, carried, now);
   if (foreign_) d.arrived.clear();
+} catch (const std::bad_alloc&) {
+  on_failure({.code = Code::noMemory});
+}
+
+/// The frames of the packet at hand may be half filled in, so none of them is shown.
+void Conversation::on_failure(const Error& e) noexcept {
+  note_no_memory();
+  if (std::exchange(failed_, true)) return;
+  if (now_) *now_ = {.packet = now_->packet, .key = now_->key, .foreign = true};
+  last_pdu_ = nullptr;
+  late_.clear();
+  interpreter_.on_failure(e);
 }
 
 void Conversation::on_missing(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown,
                               Stamp now) noexcept {
+  if (failed_) return;
   directions_[direction].fed = offset + bytes;
   connection_->gap(direction, offset, bytes, cut, shown, now);
 }

@@ -53,7 +53,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   /// Lint shall know that both directions are here from their first byte. Of TCP's own packets it is told nothing else.
   void tell_begin(int client, Stamp) noexcept;
   /// Its bytes come out of TLS.
-  void set_inside_tls() noexcept;
+  void set_inside_tls();
 
   /// Who sent the SYN, and the direction that comes from the higher port: before the first bytes.
   void syn_from(int direction) noexcept { connection_->syn_from(direction); }
@@ -93,6 +93,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   void on_not_a_frame(const NotAFrame&) override;
   void on_unanswered(std::uint64_t serial) override;
   void on_resync(Side, std::uint64_t skipped, Stamp) override;
+  void on_failure(const Error&) noexcept override;
 
  private:
   struct Arrived {  // bytes of a packet that no frame has claimed yet
@@ -135,6 +136,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
 
   bool foreign_ = false;
   const char* foreign_name_ = "";
+  bool failed_ = false;  // memory ran out: nothing more of it is shown
   bool any_ = false;  // something was shown
   bool settled_ = false, finished_ = false;
   Stamp last_;
@@ -166,7 +168,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
 /// All conversations of the capture that is open; they live as long as it.
 [[nodiscard]] Conversation& new_conversation();
 /// The first pass is over: lint says its last words. Cheap when it has.
-void settle_lint() noexcept;
-void forget_conversations() noexcept;
+void settle_lint();
+void forget_conversations();
 
 }  // namespace kparse::dissector

@@ -6,6 +6,7 @@
 #include "frame_tree.h"
 #include "lint.h"
 #include "lint_items.h"
+#include "no_memory.h"
 #include "preferences.h"
 #include "protocol.h"
 #include "recognise.h"
@@ -96,6 +97,7 @@ Conversation* find_or_open(conversation_t* c, packet_info* pinfo) noexcept try {
   }
   return &made;
 } catch (const std::exception&) {
+  note_no_memory();
   return nullptr;
 }
 
@@ -214,10 +216,12 @@ int look_at_packet(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
     else l->now(stamp_of(pinfo));
     add_packet_lint(tvb, pinfo, tree);
   }
+  show_no_memory(tvb, pinfo, tree);
   return 0;
 }
 
 void open_capture() {
+  forget_no_memory();
   forget_conversations();
   give_back_segments();
 }
@@ -225,11 +229,11 @@ void open_capture() {
 }  // namespace
 
 void register_dissectors(int proto) {
-  tcp_handle = register_dissector("kparse", dissect_tcp, proto);
-  tls_handle = register_dissector("kparse.tls", dissect_tls, proto);
-  register_postdissector(create_dissector_handle(look_at_packet, proto));
-  register_init_routine(open_capture);
-  register_cleanup_routine(open_capture);
+  tcp_handle = register_dissector("kparse", guarded<dissect_tcp>, proto);
+  tls_handle = register_dissector("kparse.tls", guarded<dissect_tls>, proto);
+  register_postdissector(create_dissector_handle(guarded<look_at_packet>, proto));
+  register_init_routine(guarded<open_capture>);
+  register_cleanup_routine(guarded<open_capture>);
 }
 
 void hand_off() {
@@ -238,8 +242,10 @@ void hand_off() {
   tcp_analyses = prefs_find_preference(tcp, "analyze_sequence_numbers");
   builtin = find_dissector("kafka");
   dissector_add_uint_range_with_preference("tcp.port", "9092", tcp_handle);
-  heur_dissector_add("tcp", recognise_tcp, "Kafka (kparse) on any TCP port", "kparse_tcp", proto_kparse, HEURISTIC_ENABLE);
-  heur_dissector_add("tls", recognise_tls, "Kafka (kparse) inside TLS", "kparse_tls", proto_kparse, HEURISTIC_ENABLE);
+  heur_dissector_add("tcp", guarded<recognise_tcp>, "Kafka (kparse) on any TCP port", "kparse_tcp", proto_kparse,
+                     HEURISTIC_ENABLE);
+  heur_dissector_add("tls", guarded<recognise_tls>, "Kafka (kparse) inside TLS", "kparse_tls", proto_kparse,
+                     HEURISTIC_ENABLE);
   ssl_dissector_add(0, tls_handle);
   set_builtin_protocol(proto_get_id_by_filter_name("kafka"));
 }

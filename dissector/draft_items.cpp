@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "draft_items.h"
 
-#include <new>
+#include <utility>
 
 #include <wsutil/report_message.h>
 
@@ -89,13 +89,13 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at) {
 
 }  // namespace
 
-DraftReader* draft_reader() noexcept {
+DraftReader* draft_reader() {
   static DraftReader* kept = nullptr;
   if (preferences.draft_headers < 0) return nullptr;
   const auto profile = static_cast<DraftProfile>(preferences.draft_headers);
   if (!kept || kept->profile() != profile) {
-    delete kept;
-    kept = new (std::nothrow) DraftReader(profile, &names());
+    delete std::exchange(kept, nullptr);
+    kept = new DraftReader(profile, &names());
   }
   return kept;
 }

@@ -8,7 +8,7 @@
 namespace kparse::dissector {
 
 /// Of the profile that the preference names; nullptr: none, nothing looks for drafts.
-[[nodiscard]] DraftReader* draft_reader() noexcept;
+[[nodiscard]] DraftReader* draft_reader();
 
 /// The user's names of header keys; "": the drafts' own sample alone. Tells the user what is wrong with the file.
 void load_header_register(const char* path);

@@ -5,6 +5,7 @@
 
 #include "fields.h"
 #include "legacy.h"
+#include "no_memory.h"
 #include "schema_fields.h"
 
 namespace kparse::dissector {
@@ -221,6 +222,7 @@ const char* text_of(const Note& n, packet_info* pinfo) {
 
 void add_error(const Error& e, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at, int length) {
   if (!e) return;
+  if (e.code == Code::noMemory) return note_no_memory();
   expert_add_info_format(pinfo, item, expert_of(e), "%s", text_of(e, pinfo));
   if (!item) return;
   add_rule(name_of(e.code), item, tvb, at, length);
@@ -268,6 +270,7 @@ void register_experts(int proto) {
       {&e.no_response,
        {"kparse.responseMissing", PI_SEQUENCE, PI_NOTE, "The response is not in this capture", EXPFILL}},
       {&e.limit, {"kparse.limit", PI_UNDECODED, PI_NOTE, "Not all of it is shown", EXPFILL}},
+      {&e.no_memory, {"kparse.noMemory", PI_UNDECODED, PI_ERROR, "Out of memory: Kafka traffic is not shown", EXPFILL}},
   };
   expert_register_field_array(expert_register_protocol(proto), rows, array_length(rows));
 

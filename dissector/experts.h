@@ -24,6 +24,7 @@ struct Experts {
   expert_field no_request = EI_INIT;       ///< kafka.request_missing                                 note
   expert_field no_response = EI_INIT;      ///< kparse.responseMissing                                note
   expert_field limit = EI_INIT;            ///< kparse.limit: not all of it is shown                  note
+  expert_field no_memory = EI_INIT;        ///< kparse.noMemory: memory ran out                       error
 };
 extern Experts experts;
 

@@ -7,6 +7,7 @@
 #include "kparse/record_walk.h"
 #include "kparse/text.h"
 #include "listeners.h"
+#include "no_memory.h"
 #include "topics.h"
 #include "value_kind.h"
 
@@ -33,11 +34,11 @@ struct Exporter : RecordSink {
   bool produced;
   std::uint64_t index = 0;  // in the record set
 
-  void record(const Batch&, const Record&) noexcept;
-  void add(char* file, const char* type, Bytes value) noexcept;
+  void record(const Batch&, const Record&);
+  void add(char* file, const char* type, Bytes value);
 };
 
-void Exporter::add(char* file, const char* type, Bytes value) noexcept {
+void Exporter::add(char* file, const char* type, Bytes value) {
   auto* const entry = g_new0(export_object_entry_t, 1);
   entry->pkt_num = packet;
   entry->hostname = g_strdup_printf("%s-%d", topic, partition);
@@ -49,7 +50,7 @@ void Exporter::add(char* file, const char* type, Bytes value) noexcept {
   list->add_entry(list->gui_data, entry);
 }
 
-void Exporter::record(const Batch& batch, const Record& r) noexcept {
+void Exporter::record(const Batch& batch, const Record& r) {
   const std::uint64_t place = index++;
   if (batch.control || !r.value.data() || progress.full) return;
   progress.bytes += r.value.size() + entry_cost;
@@ -82,7 +83,7 @@ void set_topic(Exporter& e, std::string_view name) noexcept {
   e.topic[n] = '\0';
 }
 
-void set_topic_id(Exporter& e, const std::uint8_t* id) noexcept {
+void set_topic_id(Exporter& e, const std::uint8_t* id) {
   const std::string_view name = cluster().topic_name(id);
   if (!name.empty()) return set_topic(e, name);
   char text[uuid_text_size];
@@ -90,7 +91,7 @@ void set_topic_id(Exporter& e, const std::uint8_t* id) noexcept {
   set_topic(e, {text, sizeof text});
 }
 
-void export_records(Exporter& e, const Body& b) noexcept {
+void export_records(Exporter& e, const Body& b) {
   using What = TreeNode::What;
   set_topic(e, "unknown");
   for (const TreeNode& n : b.tree->nodes()) {
@@ -106,7 +107,7 @@ void export_records(Exporter& e, const Body& b) noexcept {
   }
 }
 
-tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) noexcept {
+tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {
   const auto& tap = *static_cast<const FrameTap*>(data);
   if (!tap.body.message || !carries_record_sets(tap.pdu->api_key)) return TAP_PACKET_DONT_REDRAW;
   const Body body = decoded(tap);
@@ -122,6 +123,6 @@ tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const 
 
 }  // namespace
 
-void register_export(int proto) { object_tap = register_export_object(proto, packet, reset); }
+void register_export(int proto) { object_tap = register_export_object(proto, guarded<packet>, reset); }
 
 }  // namespace kparse::dissector

@@ -43,9 +43,9 @@ bool tells_facts(int api_key) noexcept {
          api_key == api_key::envelope;
 }
 
-Facts facts_of(const Message& message, int version, Bytes body) noexcept {
+Facts facts_of(const Message& message, int version, Bytes body) {
   FactSink sink;
-  (void)walk(programs(), layout_for(message, version, body), body, sink);
+  throw_if_no_memory(walk(programs(), layout_for(message, version, body), body, sink));
   return sink.facts;
 }
 

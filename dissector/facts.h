@@ -16,6 +16,6 @@ struct Facts {
 /// Bodies of other APIs tell nothing.
 [[nodiscard]] bool tells_facts(int api_key) noexcept;
 /// Views point into the body.
-[[nodiscard]] Facts facts_of(const Message&, int version, Bytes body) noexcept;
+[[nodiscard]] Facts facts_of(const Message&, int version, Bytes body);
 
 }  // namespace kparse::dissector

@@ -8,13 +8,14 @@
 
 #include "draft_items.h"
 #include "listeners.h"
+#include "no_memory.h"
 #include "preferences.h"
 
 namespace kparse::dissector {
 
 namespace {
 
-std::unique_ptr<Lint>& open() noexcept {
+std::unique_ptr<Lint>& open() {
   static auto& lint = *new std::unique_ptr<Lint>;  // never destroyed, as all that packets are shown from
   return lint;
 }
@@ -41,14 +42,14 @@ std::span<const LintHit> at(const std::unordered_map<Key, std::vector<LintHit>>&
 
 }  // namespace
 
-Lint* lint() noexcept { return open().get(); }
+Lint* lint() { return open().get(); }
 
 Lint* open_lint(const Cluster& cluster) {
   if (!open() && preferences.lint) open() = std::make_unique<Lint>(cluster);
   return open().get();
 }
 
-void forget_lint() noexcept { open().reset(); }
+void forget_lint() { open().reset(); }
 
 Lint::Lint(const Cluster& cluster) : linter_(options(), cluster, this) {}
 
@@ -78,6 +79,7 @@ void Lint::on_finding(const Finding& f, const Stamp& at) noexcept try {
   add(about_, hit.packet, hit);
   if (now_.packet > at.packet) add(told_, static_cast<std::uint32_t>(now_.packet), hit);
 } catch (const std::bad_alloc&) {
+  note_no_memory();
 }
 
 void Lint::begin_frame(Stamp first) noexcept {
@@ -90,6 +92,7 @@ void Lint::end_frame(const Pdu* p) noexcept try {
   in_frame_ = false;
   for (const LintHit& h : frame_hits_) add(of_frames_, p, h);
 } catch (const std::bad_alloc&) {
+  note_no_memory();
 }
 
 void Lint::finish() noexcept try {
@@ -102,6 +105,7 @@ void Lint::finish() noexcept try {
   finished_ = true;
   for (std::size_t i = 0; i < findings_.size(); ++i) findings_[i].dropped = i >= stays.size() || !stays[i];
 } catch (const std::bad_alloc&) {
+  note_no_memory();
   finished_ = true;
 }
 

@@ -71,9 +71,9 @@ class Lint final : private FindingListener {
 };
 
 /// Of the open capture; nullptr: nobody asked.
-[[nodiscard]] Lint* lint() noexcept;
+[[nodiscard]] Lint* lint();
 /// Makes it, if the preference asks for it.
 Lint* open_lint(const Cluster&);
-void forget_lint() noexcept;
+void forget_lint();
 
 }  // namespace kparse::dissector

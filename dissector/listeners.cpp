@@ -6,7 +6,7 @@
 
 namespace kparse::dissector {
 
-Body decoded(const FrameTap& tap) noexcept {
+Body decoded(const FrameTap& tap) {
   const Body& b = tap.body;
   return b.message ? decode_body(*b.message, b.version, b.bytes, *tap.pdu, 0) : b;
 }
@@ -29,7 +29,7 @@ unsigned stream_of(packet_info* pinfo) {
   return tcp ? tcp->stream : 0;
 }
 
-RecordOptions record_options() noexcept {
+RecordOptions record_options() {
   RecordOptions options;
   options.max_batch = std::uint64_t{preferences.max_uncompressed} << 20;
   options.verify_crc = preferences.verify_crc;
@@ -37,7 +37,7 @@ RecordOptions record_options() noexcept {
   return options;
 }
 
-Scratch& listener_scratch() noexcept {
+Scratch& listener_scratch() {
   static Scratch* const scratch = new Scratch;
   return *scratch;
 }

@@ -18,7 +18,7 @@ void register_follow(int proto);         // -z follow,kparse,...
 void register_conversation_filters();
 
 /// Decodes the frame's body; without one, `message` stays nullptr. Valid until the next call of any listener.
-[[nodiscard]] Body decoded(const FrameTap&) noexcept;
+[[nodiscard]] Body decoded(const FrameTap&);
 
 /// Nothing more than the header is known of it.
 [[nodiscard]] bool unknown_layout(const Pdu&) noexcept;
@@ -32,9 +32,9 @@ void register_conversation_filters();
 [[nodiscard]] unsigned stream_of(packet_info*);
 
 /// As the preferences say.
-[[nodiscard]] RecordOptions record_options() noexcept;
+[[nodiscard]] RecordOptions record_options();
 /// For read_records() of listeners.
-[[nodiscard]] Scratch& listener_scratch() noexcept;
+[[nodiscard]] Scratch& listener_scratch();
 
 /// Produce, Fetch and ShareFetch carry whole record sets; FetchSnapshot carries slices that may be cut anywhere.
 [[nodiscard]] inline bool carries_record_sets(int api_key) noexcept {
@@ -46,9 +46,9 @@ void register_conversation_filters();
   return api_key == api_key::fetch || api_key == api_key::share_fetch;
 }
 /// Keeps how long the request lets the broker wait (Exchange::max_wait_ms).
-void note_wait(const Pdu&, Bytes body) noexcept;
+void note_wait(const Pdu&, Bytes body);
 /// A response to a request that may wait: it came without records after nearly all the time allowed. Source: the same
 /// rule as `kparse report`'s.
-[[nodiscard]] bool waited_in_vain(const Pdu&, const Body&) noexcept;
+[[nodiscard]] bool waited_in_vain(const Pdu&, const Body&);
 
 }  // namespace kparse::dissector

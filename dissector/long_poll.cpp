@@ -20,7 +20,7 @@ struct Data : Sink {
   void records(NodeId, Bytes v, Bytes) noexcept { came = came || !v.empty(); }
 };
 
-ProgramSet& wait_programs() noexcept {
+ProgramSet& wait_programs() {
   static ProgramSet* const programs = [] {
     Interest wait = Interest::nothing();
     wait.add(Mark::max_wait);
@@ -29,7 +29,7 @@ ProgramSet& wait_programs() noexcept {
   return *programs;
 }
 
-ProgramSet& data_programs() noexcept {
+ProgramSet& data_programs() {
   static ProgramSet* const programs = [] {
     Interest records = Interest::nothing();
     for (std::size_t n = 0; n < fields().size(); ++n)
@@ -41,18 +41,18 @@ ProgramSet& data_programs() noexcept {
 
 }  // namespace
 
-void note_wait(const Pdu& p, Bytes body) noexcept {
+void note_wait(const Pdu& p, Bytes body) {
   if (p.kind != Pdu::Kind::request || !may_wait(p.api_key) || !p.exchange || p.exchange->max_wait_ms >= 0) return;
   Wait wait;
-  (void)walk(wait_programs().get(*p.api()->request, p.version), body, wait);
+  (void)walk(wait_programs().require(*p.api()->request, p.version), body, wait);
   p.exchange->max_wait_ms = wait.max_ms;
 }
 
-bool waited_in_vain(const Pdu& p, const Body& body) noexcept {
+bool waited_in_vain(const Pdu& p, const Body& body) {
   if (!body.message || !may_wait(p.api_key) || !p.exchange) return false;
   if (!is_empty_long_poll(p.exchange->max_wait_ms, p.latency_ns, false)) return false;  // saves walking the body
   Data data;
-  (void)walk(data_programs().get(layout_for(*body.message, body.version, body.bytes)), body.bytes, data);
+  (void)walk(data_programs().require(layout_for(*body.message, body.version, body.bytes)), body.bytes, data);
   return !data.came;
 }
 

@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "open_capture.h"
 
+#include <utility>
+
 namespace kparse::dissector {
 
-Capture*& capture() noexcept {
-  static Capture* open = new Capture;  // never destroyed: Wireshark may still show packets while the program ends
-  return open;
+namespace {
+Capture* current_capture = nullptr;  // not destroyed at exit: Wireshark may still show packets while the program ends
+}  // namespace
+
+Capture* capture() {
+  if (!current_capture) current_capture = new Capture;
+  return current_capture;
 }
+
+void close_capture() noexcept { delete std::exchange(current_capture, nullptr); }
 
 const char* keep(std::string_view word) { return capture()->words.emplace(word).first->c_str(); }
 

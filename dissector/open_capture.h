@@ -34,7 +34,9 @@ struct Capture {
   std::uint8_t* spare = nullptr;  ///< for small things: file scope takes 16 to 32 bytes more for each call
   std::size_t spare_bytes = 0;
 };
-Capture*& capture() noexcept;
+/// Made when it is first needed, which is before any packet is shown.
+Capture* capture();
+void close_capture() noexcept;
 
 /// Of equal words the same, until the capture is closed.
 const char* keep(std::string_view word);

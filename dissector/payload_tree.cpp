@@ -96,14 +96,14 @@ bool add_schema_message(const Inside& in, const Payload& p, const PayloadGuide& 
   }
 }
 
-JsonWriter& writer() noexcept {
+JsonWriter& writer() {
   static JsonWriter& json = *new JsonWriter;
   return json;
 }
 
 }  // namespace
 
-PayloadWriter payload_writer() noexcept {
+PayloadWriter payload_writer() {
   static std::array<JsonDump*, 2> dumps{};
   JsonDump*& dump = dumps[preferences.show_secrets ? 1 : 0];
   if (!dump) dump = new JsonDump({.show_secrets = preferences.show_secrets != 0});
@@ -111,11 +111,12 @@ PayloadWriter payload_writer() noexcept {
   return {*dump, writer()};
 }
 
-Payload look(PayloadGuide& guide, const Field& f, Bytes value) noexcept {
+Payload look(PayloadGuide& guide, const Field& f, Bytes value) {
   const PayloadWriter w = payload_writer();
   Payload p;
   p.kind = guide.kind_of(f);
   p.decoded = decode_payload(w.dump, w.json, guide, f, value);
+  if (!w.json.ok()) throw_no_memory();
   p.json = w.json.view();
   return p;
 }

@@ -6,6 +6,7 @@
 
 #include "kparse/decode.h"
 #include "kparse/detect.h"
+#include "no_memory.h"
 
 namespace kparse::dissector {
 
@@ -41,10 +42,12 @@ bool begins_request(Bytes b) noexcept try {
   Sink nothing;
   const Layout layout = layout_for(*h.api->request, h.version, body);
   const Error error = walk(no_programs(), layout, body, nothing);
+  throw_if_no_memory(error);
   if (frame.size() == size) return !error;
   // The rest is in later segments: then the client id must speak for it, and what is there must not speak against it.
   return !h.client_id.empty() && (!error || error.code == Code::truncated || error.code == Code::badCount);
 } catch (const std::bad_alloc&) {
+  note_no_memory();
   return false;
 }
 

@@ -43,18 +43,20 @@ struct Decoded {
   bool key_secret = false, value_secret = false;
 };
 
-Decoded decode(const Batch& b, const Record& r, std::string_view topic) noexcept {
+Decoded decode(const Batch& b, const Record& r, std::string_view topic) {
   Decoded d;
   if (!b.control && topic.empty()) return d;
   const PayloadWriter w = payload_writer();
   if (b.control) {
     Error error;
     if (w.dump.payload(w.json, "control-value", 0, r.control_type, r.value, error)) d.value = w.json.view();
+    throw_if_no_memory(error);
     return d;
   }
   const InternalDecoded value = decode_internal_value(w.dump, w.json, topic, r.key, r.value);
   const std::size_t value_size = w.json.size();
   const InternalDecoded key = decode_internal_key(w.dump, w.json, topic, r.key);
+  if (!w.json.ok()) throw_no_memory();
   const std::string_view all = w.json.view();
   if (value.done) d.value = all.substr(0, value_size);
   if (key.done) d.key = all.substr(value_size);

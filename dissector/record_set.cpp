@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "kparse/record_walk.h"
+#include "no_memory.h"
 
 namespace kparse::dissector {
 namespace {
@@ -14,10 +15,11 @@ bool push(std::vector<T>& all, const T& one) noexcept try {
   all.push_back(one);
   return true;
 } catch (const std::exception&) {
+  note_no_memory();
   return false;
 }
 
-Scratch& scratch() noexcept {
+Scratch& scratch() {
   static Scratch& kept = *new Scratch;
   return kept;
 }
@@ -73,7 +75,7 @@ struct Rows : RecordSink {
 
 }  // namespace
 
-BatchPlaces find_batches(Bytes set) noexcept {
+BatchPlaces find_batches(Bytes set) {
   static std::vector<BatchPlace>& kept = *new std::vector<BatchPlace>;
   kept.clear();
   Places sink(kept, set.size());
@@ -85,7 +87,7 @@ BatchPlaces find_batches(Bytes set) noexcept {
   return sink.found;
 }
 
-OpenedBatch read_batch(Bytes entry, const RecordOptions& options, unsigned max_records) noexcept {
+OpenedBatch read_batch(Bytes entry, const RecordOptions& options, unsigned max_records) {
   static std::vector<RecordRow>& kept = *new std::vector<RecordRow>;
   kept.clear();
   Rows sink(kept, max_records);

@@ -23,7 +23,7 @@ struct BatchPlaces {
   bool complete = true;    ///< false: no memory for all
 };
 /// Opens nothing, checks no CRC.
-[[nodiscard]] BatchPlaces find_batches(Bytes set) noexcept;
+[[nodiscard]] BatchPlaces find_batches(Bytes set);
 
 struct RecordRow {
   Record record;
@@ -38,6 +38,6 @@ struct OpenedBatch {
   std::uint64_t left_out = 0;  ///< records past the limit, or that there was no memory for
 };
 /// `entry`: the bytes of one place. `open`: its records, too, at most `max_records` of them (0: all).
-[[nodiscard]] OpenedBatch read_batch(Bytes entry, const RecordOptions&, unsigned max_records) noexcept;
+[[nodiscard]] OpenedBatch read_batch(Bytes entry, const RecordOptions&, unsigned max_records);
 
 }  // namespace kparse::dissector

@@ -167,7 +167,7 @@ void add_partial(const SetItems& s, const BatchPlaces& p) {
 
 }  // namespace
 
-std::int64_t count_records(Bytes set) noexcept {
+std::int64_t count_records(Bytes set) {
   static Scratch& unused = *new Scratch;
   RecordOptions options;
   options.open = options.verify_crc = false;

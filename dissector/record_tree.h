@@ -10,7 +10,7 @@
 namespace kparse::dissector {
 
 /// Records that batch headers announce in a record set. Opens nothing.
-[[nodiscard]] std::int64_t count_records(Bytes set) noexcept;
+[[nodiscard]] std::int64_t count_records(Bytes set);
 
 /// Any field of batches or records is asked for, under a new or an old name.
 [[nodiscard]] bool records_asked_for();

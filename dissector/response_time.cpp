@@ -6,6 +6,7 @@
 
 #include "kparse/api_key.h"
 #include "listeners.h"
+#include "no_memory.h"
 
 namespace kparse::dissector {
 
@@ -41,13 +42,13 @@ void init(register_srt*, GArray* tables) noexcept {
   init_srt_table_row(table, others(), "unknown APIs");
 }
 
-int row_of(const Pdu& p, const Body& body) noexcept {
+int row_of(const Pdu& p, const Body& body) {
   if (!p.api()) return others();
   if (waited_in_vain(p, body)) return p.api_key == api_key::fetch ? fetch_in_vain() : share_fetch_in_vain();
   return p.api_key;
 }
 
-tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) noexcept {
+tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {
   const auto& tap = *static_cast<const FrameTap*>(data);
   const Pdu& p = *tap.pdu;
   // Capture order can be such that an answer seems to come first: no time can be told.
@@ -64,6 +65,6 @@ tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const 
 
 }  // namespace
 
-void register_response_time(int proto) { register_srt_table(proto, "kparse", 1, packet, init, nullptr); }
+void register_response_time(int proto) { register_srt_table(proto, "kparse", 1, guarded<packet>, init, nullptr); }
 
 }  // namespace kparse::dissector

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "listeners.h"
+#include "no_memory.h"
 
 namespace kparse::dissector {
 
@@ -20,7 +21,7 @@ struct Found {
   std::vector<std::int16_t> errors;
 };
 
-Found& found() noexcept {
+Found& found() {
   static Found* const f = new Found;
   return *f;
 }
@@ -80,7 +81,7 @@ void count_frame(stats_tree* st, const FrameTap& tap, packet_info* pinfo) {
   count_topics(st, p);
 }
 
-tap_packet_status packet(stats_tree* st, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) noexcept {
+tap_packet_status packet(stats_tree* st, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {
   const auto& tap = *static_cast<const FrameTap*>(data);
   switch (tap.pdu->kind) {
     case Pdu::Kind::request:
@@ -108,7 +109,7 @@ void cleanup(stats_tree*) noexcept {}
 
 void register_statistics_tree() {
   constexpr guint most_first = (ST_SORT_COL_COUNT << ST_FLG_SRTCOL_SHIFT) | ST_FLG_SORT_DESC;
-  stats_tree_register_plugin("kparse", "kparse", "Kafka (kparse)", most_first, packet, init, cleanup);
+  stats_tree_register_plugin("kparse", "kparse", "Kafka (kparse)", most_first, guarded<packet>, init, cleanup);
 }
 
 }  // namespace kparse::dissector

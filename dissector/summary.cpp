@@ -84,7 +84,7 @@ void Summary::response(const Pdu& p, const Body& b, packet_info* pinfo) {
   }
 }
 
-void Summary::records(const Body& b, bool produced) noexcept {
+void Summary::records(const Body& b, bool produced) {
   RecordCounter counter(counts_, produced);
   for (const TreeNode& n : b.tree->nodes()) {
     if (n.what != TreeNode::What::records || n.value_length == 0) continue;

@@ -43,7 +43,7 @@ class Summary {
   void request(const Pdu&, packet_info*);
   void response(const Pdu&, const Body&, packet_info*);
   void body(const FrameTap&, packet_info*);
-  void records(const Body&, bool produced) noexcept;
+  void records(const Body&, bool produced);
   ApiRow& row(const Pdu&, packet_info*);
   [[nodiscard]] std::map<int, std::uint64_t> unanswered() const;
   void print_totals(std::uint64_t unanswered) const;

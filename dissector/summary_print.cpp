@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "no_memory.h"
 #include "summary.h"
 
 namespace kparse::dissector {
@@ -21,19 +22,19 @@ void line_if(const char* what, std::uint64_t n) {
 }
 
 void reset(void* with) noexcept { static_cast<Summary*>(with)->clear(); }
-void draw(void* with) noexcept { static_cast<Summary*>(with)->print(); }
+void draw(void* with) { static_cast<Summary*>(with)->print(); }
 
-tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) noexcept {
+tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {
   static_cast<Summary*>(with)->frame(*static_cast<const FrameTap*>(data), pinfo);
   return TAP_PACKET_REDRAW;
 }
 
-bool listen(const char* argument) noexcept {
+bool listen(const char* argument) {
   const char* const rest = argument + std::strlen(command);
   const char* const filter = *rest == ',' && rest[1] ? rest + 1 : nullptr;
   auto* const summary = new Summary(filter ? filter : "");
-  GString* const error =
-      register_tap_listener("kparse", summary, filter, TL_REQUIRES_NOTHING, reset, packet, draw, nullptr);
+  GString* const error = register_tap_listener("kparse", summary, filter, TL_REQUIRES_NOTHING, reset, guarded<packet>,
+                                               guarded<draw>, nullptr);
   if (!error) return true;
   std::fprintf(stderr, "%s: %s\n", command, error->str);
   g_string_free(error, TRUE);
@@ -44,7 +45,7 @@ bool listen(const char* argument) noexcept {
 #if KPARSE_WIRESHARK_AT_LEAST(4, 6)
 bool init(const char* argument, void*) noexcept { return listen(argument); }
 #else
-void init(const char* argument, void*) noexcept {
+void init(const char* argument, void*) {
   if (!listen(argument)) std::exit(1);
 }
 #endif
@@ -131,7 +132,7 @@ void Summary::print() const {
 }
 
 void register_summary() {
-  static stat_tap_ui ui = {REGISTER_STAT_GROUP_GENERIC, "Kafka (kparse)", command, init, 0, nullptr};
+  static stat_tap_ui ui = {REGISTER_STAT_GROUP_GENERIC, "Kafka (kparse)", command, guarded<init>, 0, nullptr};
   register_stat_tap_ui(&ui, nullptr);
 }
 

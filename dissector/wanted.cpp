@@ -112,7 +112,7 @@ bool is_time(const Field& f) noexcept {
                                    f.name == "transactionStartTimeMs" || f.name == "logAppendTimeMs");
 }
 
-bool may_hold_secrets(NodeId root) noexcept {
+bool may_hold_secrets(NodeId root) {
   static std::vector<std::int8_t>& known = *new std::vector<std::int8_t>(kparse::fields().size(), -1);
   std::int8_t& answer = known[root];
   if (answer < 0) {

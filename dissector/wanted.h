@@ -27,6 +27,6 @@ struct Want {
 [[nodiscard]] bool is_time(const Field&) noexcept;
 
 /// The message has fields whose values may be secrets.
-[[nodiscard]] bool may_hold_secrets(NodeId root) noexcept;
+[[nodiscard]] bool may_hold_secrets(NodeId root);
 
 }  // namespace kparse::dissector

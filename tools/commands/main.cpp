@@ -18,6 +18,7 @@
 #include "commands/command.h"
 #include "commands/own_input.h"
 #include "commands/usage.h"
+#include "kparse/cpu.h"
 #include "render/interrupt.h"
 #include "render/text.h"
 #include "render/version.h"
@@ -96,6 +97,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const CommandInfo info = command->info();
   CommonOptions options;
   if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
+  if (const char* cpu = std::getenv("KPARSE_CPU"); cpu && std::string_view(cpu) == "baseline") use_baseline_cpu();
   CLI::App app(std::string(info.summary), "kparse " + name);
   app.get_formatter()->column_width(34);
   app.set_help_flag("--help,-h", "This text");

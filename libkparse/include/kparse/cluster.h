@@ -9,7 +9,9 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 
+#include "kparse/error.h"
 #include "kparse/topic_ref.h"
 
 namespace kparse {
@@ -64,6 +66,11 @@ class Cluster {
   [[nodiscard]] std::size_t limit() const noexcept { return limit_; }
   /// Pairings that found the table full: not 0 means that some topics stay without their name.
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
+  /// Code::noMemory if a learn_* function has run out of memory since the last call. Interpreter calls this after each
+  /// frame; other callers of learn_* do so themselves.
+  [[nodiscard]] Error take_error() noexcept {
+    return {.code = std::exchange(no_memory_, false) ? Code::noMemory : Code::none};
+  }
   /// kept_name(), counted where that is less than the whole.
   [[nodiscard]] std::string_view cut_name(std::string_view name) noexcept {
     if (name.size() <= max_name) [[likely]]
@@ -83,6 +90,7 @@ class Cluster {
 
   std::size_t limit_;
   std::uint64_t left_out_ = 0, names_cut_ = 0;
+  bool no_memory_ = false;
   std::unordered_map<Id, std::string, Hash> topics_;
   std::unordered_map<std::int32_t, Endpoint> brokers_;
   std::unique_ptr<ClusterState> state_;

@@ -135,6 +135,9 @@ class ConnectionHandler {
   virtual void on_unanswered(std::uint64_t /*serial*/) {}
   /// Bytes were skipped to find the next frame.
   virtual void on_resync(Side, std::uint64_t /*skipped*/, Stamp) {}
+  /// Memory ran out (Code::noMemory), in the Connection or in one of the callbacks above, which was left unfinished.
+  /// This is the last event: see Connection::error().
+  virtual void on_failure(const Error&) noexcept {}
 };
 
 struct ConnectionOptions {
@@ -191,6 +194,9 @@ class Connection {
   void stop_waiting(Stamp now) noexcept;
   /// After finish(): bytes at the end of a Kafka connection's streams in which no frame boundary was found.
   [[nodiscard]] std::uint64_t unplaced_bytes() const noexcept;
+  /// Code::noMemory once an allocation has failed, here or in the handler. The connection has then released its
+  /// buffers, and it ignores all further input.
+  [[nodiscard]] Error error() const noexcept;
   /// Bytes of this direction will probably come soon: see prefetch.h.
   void prefetch(int direction, int step) const noexcept;
 

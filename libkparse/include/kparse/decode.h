@@ -88,6 +88,7 @@ struct Layout {
   const AltLayout* alt = nullptr;  ///< instead of the newest one of that version
   bool differs = false;            ///< not what the header says: `note` tells
   Note note{};
+  bool no_memory = false;  ///< the layouts could not be compared: its program fails with noMemory
 };
 
 /// Programs for one interest, compiled when first asked for and kept: at most one for each version of each message
@@ -99,15 +100,21 @@ class ProgramSet {
   ProgramSet& operator=(const ProgramSet&) = delete;
 
   /// A version that the tables don't have gives a program that fails with unknownVersion; that one stays valid only
-  /// until the next such call.
+  /// until the next such call. Without memory, the program fails with noMemory.
   [[nodiscard]] const Program& get(const Message& m, int version) noexcept {
     const Recent& r = recent(m.root, version);
     return r.program && r.root == m.root && r.version == version ? *r.program : look_up(m, version);
   }
   [[nodiscard]] const Program& get_alt(const AltLayout&) noexcept;
   [[nodiscard]] const Program& get(const Layout& l) noexcept {
+    if (l.no_memory) [[unlikely]]
+      return out_of_memory();
     return l.alt ? get_alt(*l.alt) : get(*l.message, l.version);
   }
+
+  /// Like get(), but throws std::bad_alloc without memory. For callbacks that do not look at the error of their walk.
+  [[nodiscard]] const Program& require(const Message& m, int version) { return checked(get(m, version)); }
+  [[nodiscard]] const Program& require(const Layout& l) { return checked(get(l)); }
 
  private:
   /// A connection uses a handful of programs over and over.
@@ -117,6 +124,11 @@ class ProgramSet {
     NodeId root = no_node;
   };
   Recent& recent(NodeId root, int version) noexcept { return recent_[(root + static_cast<unsigned>(version)) % 32]; }
+  static const Program& out_of_memory() noexcept;
+  static const Program& checked(const Program& p) {
+    throw_if_no_memory(p.error());
+    return p;
+  }
   const Program& look_up(const Message& m, int version) noexcept;
   const Program& compiled(NodeId root, int version, bool flexible) noexcept;
 

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: MIT
-// What went wrong, where, and which length set the limit. The library is noexcept and never prints: it returns these.
+// What went wrong, where, and which length set the limit. The library never prints: it returns these.
+//
+// Running out of memory never ends the program. A noexcept function reports it as Code::noMemory, in its result or in
+// error() or ok() of its object. Any other function may throw std::bad_alloc, and lets it pass from a callback.
+// Connection and TlsDecryptor catch it, so their handlers and observers need not.
 #pragma once
 
 #include <cstdint>
@@ -48,5 +52,13 @@ struct Error {
 
   explicit operator bool() const noexcept { return code != Code::none; }
 };
+
+/// Throws std::bad_alloc: for a callback that was told of a failed allocation by a return value.
+[[noreturn, gnu::cold]] void throw_no_memory();
+/// Keeps Code::noMemory from being mistaken for an error in the data.
+inline void throw_if_no_memory(const Error& e) {
+  if (e.code == Code::noMemory) [[unlikely]]
+    throw_no_memory();
+}
 
 }  // namespace kparse

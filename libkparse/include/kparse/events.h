@@ -166,6 +166,9 @@ class Observer {
   virtual void on_not_a_frame(const ConversationInfo&, const NotAFrame&) {}   ///< also before on_conversation
   virtual void on_limit(const LimitReached&) {}
   virtual void on_close(const ConversationInfo&, Stamp) {}      ///< of every TCP connection, Kafka or not
+  /// Memory ran out (Code::noMemory) while this connection was read. The frame at hand gets no end_*, and of this
+  /// connection only on_segment and on_close may follow. Must not throw.
+  virtual void on_failure(const ConversationInfo&, const Error&) {}
 
   /// Always the same, and lives as long; nullptr: all comes event by event, as it does where more than the basics is
   /// wanted.

@@ -38,23 +38,24 @@ class FramerHost {
   /// Can a frame begin like this? `begin`: the size field and up to 32 bytes after it, fewer only where the frame is
   /// shorter, the rest is lost, or the size is suspiciously large. False ends the framer's trust in its place.
   /// It may be asked more than once of the same bytes.
-  virtual bool plausible(Side, Bytes begin) noexcept = 0;
+  virtual bool plausible(Side, Bytes begin) = 0;
   /// The rest of a frame is lost, and it is long. Is `begin`, its size field and what is there after it, the beginning of a
   /// frame of that size? False where the size field must be wrong.
-  virtual bool begins_frame(Side, Bytes begin) noexcept = 0;
+  virtual bool begins_frame(Side, Bytes begin) = 0;
   /// The place is unknown: look for a frame in `window`, which begins where the last answer left off (drop) and grows.
   /// `last`: no more bytes will follow these without a gap.
-  virtual Sought seek(Side, Bytes window, bool last) noexcept = 0;
+  virtual Sought seek(Side, Bytes window, bool last) = 0;
   /// A short cut: takes whole frames from the front, in place of plausible() and on_frame(). Returns their bytes.
-  virtual std::size_t take_routine(const FrameRun&) noexcept { return 0; }
+  virtual std::size_t take_routine(const FrameRun&) { return 0; }
   /// False: the frame, which is whole, is none, since another begins inside it for sure.
-  virtual bool on_frame(const Frame&) noexcept = 0;
+  virtual bool on_frame(const Frame&) = 0;
   /// The frame at this place is none (plausible, begins_frame or on_frame said so); `rest` begins with its size field.
-  virtual void on_lost_place(Side, Bytes rest, Stamp) noexcept = 0;
+  virtual void on_lost_place(Side, Bytes rest, Stamp) = 0;
   /// A frame was found after `skipped` bytes of no use; 0 after a gap that ended where a frame begins.
-  virtual void on_found_place(Side, std::uint64_t skipped, Stamp) noexcept = 0;
+  virtual void on_found_place(Side, std::uint64_t skipped, Stamp) = 0;
 };
 
+/// Functions that are not noexcept pass on std::bad_alloc, also from the host; after that it may only be destroyed.
 /// Not thread-safe. Memory: the frame that is not yet whole (as many bytes as came), or the window of a search, which
 /// the host bounds by what it drops. Whole frames inside one piece are not copied; others are copied once.
 class Framer {
@@ -66,16 +67,16 @@ class Framer {
   Framer& operator=(Framer&&) noexcept;
 
   /// Bytes of the stream, in order. What was given before is left out; what is missing between counts as a gap.
-  void data(std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now) noexcept;
-  void gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent = Extent::exact) noexcept;
+  void data(std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now);
+  void gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent = Extent::exact);
   /// No more bytes: what is there of the last frame is handed on with error `cut`.
-  void end(Stamp now) noexcept;
+  void end(Stamp now);
   /// A search is to end with what is there, though more bytes may come.
-  void settle(Stamp now) noexcept;
+  void settle(Stamp now);
   /// A search may succeed now, since the host has learnt something.
-  void search_again(Stamp now) noexcept;
+  void search_again(Stamp now);
   /// Like settle(), but what the search leaves undecided is kept, and no longer counts for held_since().
-  void stop_waiting(Stamp now) noexcept;
+  void stop_waiting(Stamp now);
   /// See prefetch.h; two steps.
   void prefetch(int step) const noexcept;
 

@@ -39,6 +39,8 @@ struct InterpreterOptions {
 /// snapshot that is being fetched, at most 16 MiB. Allocates nothing per frame after warm-up. For what an observer wants
 /// beside the basics: copies of requests that wait for their answer (at most 512, together 4 MiB), and what Cluster keeps.
 /// A body that can't be read to its end gives the events up to there; end_* has the error.
+/// std::bad_alloc, its own or the observer's, passes to the caller. If that is not a Connection, call on_failure() then,
+/// and nothing else but on_close(). The Cluster and the programs stay usable for other connections.
 class Interpreter final : public ConnectionHandler {
  public:
   Interpreter(const ConversationInfo&, Cluster&, InterpreterPrograms&, Observer&, const InterpreterOptions&);
@@ -52,6 +54,7 @@ class Interpreter final : public ConnectionHandler {
   void on_not_a_frame(const NotAFrame&) override;
   void on_unanswered(std::uint64_t serial) override;
   void on_resync(Side, std::uint64_t skipped, Stamp) override;
+  void on_failure(const Error&) noexcept override;
   /// The connection is over: call once, after the last event.
   void on_close(Stamp);
   /// Its own memory and the observer's: see prefetch.h.
@@ -76,8 +79,8 @@ class Interpreter final : public ConnectionHandler {
   void tell_routine(std::uint64_t serial);
   /// False: it isn't routine, and nothing was told.
   [[nodiscard, gnu::noinline]] bool tell_routine_metadata(const Message&, int version, Bytes body);
-  void tell_records(RecordsSeen&) noexcept;
-  void learn(const RecordsSeen&) noexcept;
+  void tell_records(RecordsSeen&);
+  void learn(const RecordsSeen&);
   void asked(int api_key, std::uint64_t serial, const BodyFindings&);
   void answered(int api_key, const RequestFacts*, const BodyFindings&);
 

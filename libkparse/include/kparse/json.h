@@ -33,6 +33,8 @@ class JsonWriter {
   [[nodiscard]] std::string_view view() const noexcept { return {data_, size_}; }
   [[nodiscard]] std::size_t size() const noexcept { return size_; }
   [[nodiscard]] bool ok() const noexcept { return !failed_; }
+  /// Marks the text as incomplete for lack of memory: ok() is false until clear().
+  void fail() noexcept { failed_ = true; }
   void clear() noexcept {
     size_ = 0;
     failed_ = false;
@@ -202,7 +204,8 @@ void write_error(JsonWriter&, const Error&) noexcept;
 void write_note(JsonWriter&, const Note&) noexcept;
 
 /// Writes bodies and record sets. Keeps programs and buffers: one per thread, reused. Allocates nothing per body after
-/// warm-up but for decompression.
+/// warm-up but for decompression. Without memory the error is Code::noMemory, the writer is not ok(), and its text is
+/// not valid JSON.
 class JsonDump {
  public:
   explicit JsonDump(const JsonOptions&);

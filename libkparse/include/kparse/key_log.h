@@ -13,6 +13,7 @@
 #include <unordered_map>
 
 #include "kparse/bytes.h"
+#include "kparse/error.h"
 
 namespace kparse {
 
@@ -43,10 +44,11 @@ class KeyLog {
     unused,  ///< blank, comment, or a secret that isn't needed
     other,   ///< this connection has another secret under that label: the first one stays
     broken,
-    full,  ///< left out: the table is full
+    full,  ///< left out: the table is full, or memory ran out (see error())
   };
   struct Counts {
     std::uint64_t secrets = 0, known = 0, unused = 0, other = 0, broken = 0, left_out = 0;
+    std::uint64_t no_memory = 0;  ///< secrets that could not be stored; they are not counted in `left_out`
   };
 
   explicit KeyLog(std::size_t max_connections = 1u << 20);
@@ -59,6 +61,8 @@ class KeyLog {
   /// Of the last line that was broken.
   [[nodiscard]] std::string_view what_is_wrong() const noexcept { return wrong_; }
   [[nodiscard]] const Counts& counts() const noexcept { return counts_; }
+  /// Code::noMemory if any secret could not be stored.
+  [[nodiscard]] Error error() const noexcept { return {.code = counts_.no_memory > 0 ? Code::noMemory : Code::none}; }
   [[nodiscard]] bool empty() const noexcept { return connections_.empty() && premasters_.empty() && sessions_.empty(); }
 
   /// nullptr: unknown. The pointer stays as long as the log.
@@ -79,6 +83,14 @@ class KeyLog {
     std::uint64_t seed;
     std::size_t operator()(const TlsRandom&) const noexcept;
   };
+  /// Lets a lookup do without a copy of its key.
+  struct TextHash : std::hash<std::string_view> {
+    using is_transparent = void;
+  };
+  template <class T>
+  using ByText = std::unordered_map<std::string, T, TextHash, std::equal_to<>>;
+
+  Line no_memory() noexcept;
   Line broken(std::string_view why) noexcept;
   Line put(const TlsRandom&, TlsSecret TlsSecrets::*, const TlsSecret&) noexcept;
   Line put_premaster(std::string key, std::string secret) noexcept;
@@ -87,8 +99,8 @@ class KeyLog {
 
   std::size_t limit_;
   std::unordered_map<TlsRandom, TlsSecrets, Hash> connections_;
-  std::unordered_map<std::string, std::string> premasters_;  ///< by 32 bytes of random or 8 of the encrypted one
-  std::unordered_map<std::string, TlsSecret> sessions_;
+  ByText<std::string> premasters_;  ///< by 32 bytes of random or 8 of the encrypted one
+  ByText<TlsSecret> sessions_;
   std::deque<std::string> session_order_;
   Counts counts_;
   std::string_view wrong_;

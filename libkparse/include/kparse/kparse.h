@@ -14,6 +14,7 @@
 #include "kparse/connection.h"
 #include "kparse/connection_map.h"
 #include "kparse/convert.h"
+#include "kparse/cpu.h"
 #include "kparse/crc.h"
 #include "kparse/decimal.h"
 #include "kparse/decode.h"

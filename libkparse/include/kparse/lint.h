@@ -129,6 +129,9 @@ class Linter final : public Observer {
 
   /// After the last event, `end` being the last packet of the capture: findings, worst first, then by place. Once.
   [[nodiscard]] std::vector<Finding> finish(Stamp end);
+  /// Code::noMemory after on_failure(), or once memory has run out in on_segment(), on_close() or finish(), which also
+  /// throw std::bad_alloc. From then on no rule runs, and finish() returns nothing.
+  [[nodiscard]] Error error() const noexcept;
   [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
   /// Topics that were met by name, and also by their id before the Cluster knew its name: shares and rates are those of
   /// either part. None where the Cluster has the names from the start.
@@ -163,6 +166,7 @@ class Linter final : public Observer {
   void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
   void on_not_a_frame(const ConversationInfo&, const NotAFrame&) override;
   void on_close(const ConversationInfo&, Stamp) override;
+  void on_failure(const ConversationInfo&, const Error&) override;
   void on_group_call(const GroupCall&) override;
   void on_group_answer(const GroupCall&, const GroupAnswer&) override;
   void on_offset_commit(const OffsetCommit&) override;

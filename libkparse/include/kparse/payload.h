@@ -98,6 +98,8 @@ class PayloadGuide {
   int inner_api_key_ = -1, inner_version_ = -1;
 };
 
+// Without memory, the functions below that take a JsonWriter leave it not ok(), and treat the bytes as secret.
+
 struct PayloadDecoded {
   bool done = false;    ///< a JSON value was written
   bool secret = false;  ///< it holds a secret, or can't be read and may hold one: its raw bytes are not to be shown

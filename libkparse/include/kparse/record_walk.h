@@ -176,7 +176,7 @@ template <bool check = true>
 template <class S>
 [[nodiscard, gnu::always_inline]] inline Error walk_batch(Batch& batch, std::uint64_t payload_at,
                                                           const RecordOptions& options, Scratch& scratch,
-                                                          S& sink) noexcept {
+                                                          S& sink) {
   if (batch.count == 0) return {};  // emptied by compaction: whatever follows isn't even decompressed
   Error codec_error;
   Bytes data = batch.payload;
@@ -227,7 +227,7 @@ template <class S>
 
 template <class S>
 [[nodiscard]] Error walk_message(Bytes set, Batch& batch, Bytes key, std::uint64_t payload_at,
-                                 const RecordOptions& options, Scratch& scratch, S& sink) noexcept {
+                                 const RecordOptions& options, Scratch& scratch, S& sink) {
   Record record;
   if (batch.codec == Codec::none) {
     batch.count = 1;
@@ -250,7 +250,7 @@ template <class S>
 
 template <class S>
 [[gnu::always_inline]] inline void tell_batch(Batch& batch, const RecordOptions& options, Scratch& scratch,
-                                              S& sink) noexcept {
+                                              S& sink) {
   const Error error = sink.begin_batch(static_cast<const Batch&>(batch)) && options.open
                           ? walk_batch(batch, batch.position + batch_header, options, scratch, sink)
                           : Error{};
@@ -260,7 +260,7 @@ template <class S>
 /// An entry that is no batch to be opened: a message, or one with an error.
 template <class S>
 [[gnu::noinline]] void walk_other(Bytes set, Batch& batch, const Entry& entry, const RecordOptions& options,
-                                  Scratch& scratch, S& sink) noexcept {
+                                  Scratch& scratch, S& sink) {
   Error error = entry.error;
   if (sink.begin_batch(static_cast<const Batch&>(batch)) && !error && options.open) {
     const std::uint64_t payload_at =
@@ -277,7 +277,7 @@ template <class S>
 /// write it who don't linger: without loops, so that a sink whose events are inlined stays in registers. The CRC is
 /// verified and the record opened. False: it is another set, and nothing was told.
 template <detail::ChecksHeaders S>
-[[nodiscard, gnu::always_inline]] inline bool read_lone_record(Bytes set, S& sink) noexcept {
+[[nodiscard, gnu::always_inline]] inline bool read_lone_record(Bytes set, S& sink) {
   constexpr int transactional = 16;
   if (set.size() < detail::batch_header || load_be<std::int32_t>(&set[57]) != 1 ||
       load_be<std::int32_t>(&set[8]) != std::ssize(set) - 12 || set[16] != 2 ||
@@ -308,9 +308,10 @@ template <detail::ChecksHeaders S>
 /// Reads all of a record set (the bytes of a `records` field, a log segment, a snapshot) into a sink (see RecordSink).
 /// What Kafka's readers refuse gives an error on its batch, with the records before it; the next batch is read all the
 /// same where its place is known. Records of a batch with a wrong CRC are given: the batch says so.
+/// Without memory to decompress, the error of the batch is noMemory. An exception from the sink passes through.
 /// The sink may not use `scratch` while it is called. Cost: about 40 clock ticks a small record, besides CRC and codec.
 template <class S>
-void read_records(Bytes record_set, const RecordOptions& options, Scratch& scratch, S& sink) noexcept {
+void read_records(Bytes record_set, const RecordOptions& options, Scratch& scratch, S& sink) {
   for (std::uint64_t at = 0; at < record_set.size();) {
     const std::uint64_t size = detail::sound_size(record_set.subspan(at), options);
     if constexpr (detail::IsInlined<S>) {

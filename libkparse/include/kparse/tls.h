@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "kparse/bytes.h"
+#include "kparse/error.h"
 #include "kparse/extent.h"
 #include "kparse/key_log.h"
 #include "kparse/stamp.h"
@@ -48,6 +49,8 @@ class TlsHandler {
   virtual void on_tls_gap(const TlsGap&, Stamp /*now*/) {}
   /// Nothing was opened, and nothing will be: info() says why.
   virtual void on_tls_sealed(Stamp) {}
+  /// Memory ran out (Code::noMemory), in the decryptor, its key log or one of the callbacks above. This is the last event.
+  virtual void on_tls_failure(const Error&) noexcept {}
 };
 
 /// Where records are opened; one for all decryptors of a thread. 20 KiB.
@@ -81,6 +84,8 @@ class TlsDecryptor {
   void end(int direction, Stamp now) noexcept;
   void finish(Stamp now) noexcept;
 
+  /// Code::noMemory once an allocation has failed. All further input is ignored.
+  [[nodiscard]] Error error() const noexcept;
   /// What is known so far.
   [[nodiscard]] const TlsInfo& info() const noexcept;
   /// nullptr: no ClientHello was seen.

@@ -23,6 +23,7 @@ enum class TlsSealed : std::uint8_t {
   lost,           ///< bytes are missing, and where to go on was not found
   renegotiation,  ///< new keys in mid-stream, TLS 1.2: not supported
   refused,        ///< the handshake ended in an alert: there is no inside
+  noMemory,       ///< memory ran out: see TlsDecryptor::error()
 };
 
 /// camelCase, as printed in JSON.

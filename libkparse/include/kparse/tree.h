@@ -54,7 +54,7 @@ class Tree {
   /// A body with more rows than `limit` has the bytes of the others in one `rest`; left_out() counts them.
   explicit Tree(std::size_t limit = default_limit) : limit_(limit) {}
 
-  /// `programs`: for Interest::everything(). Bodies are below 4 GiB.
+  /// `programs`: for Interest::everything(). Bodies are below 4 GiB. After noMemory, rows or notes are missing.
   Error fill(ProgramSet& programs, const Layout&, Bytes body) noexcept;
 
   [[nodiscard]] std::span<const TreeNode> nodes() const noexcept { return nodes_; }

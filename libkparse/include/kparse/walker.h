@@ -25,7 +25,7 @@ class Walker {
   Walker(const Program& program, Bytes body, S& sink, Limit limit) noexcept
       : program_(program), reader_(body, limit), begin_(body.data()), sink_(sink) {}
 
-  Error run() noexcept {
+  Error run() {
     const Program::Block& root = program_.block(0);
     if (!structs(root, 1, true)) return reader_.error();
     if (reader_.left() > 0) note(Note::Rule::surplusBytes, root.node, reader_.left(), 0);
@@ -38,7 +38,7 @@ class Walker {
 
   // Recursion is as deep as the schema nests: at most 12. Only this function calls itself, through what is inlined
   // below: a call for each field would cost more than reading it.
-  [[gnu::noinline]] bool structs(const Program::Block& block, std::uint32_t count, bool told) noexcept {
+  [[gnu::noinline]] bool structs(const Program::Block& block, std::uint32_t count, bool told) {
     const std::span<const Op> ops = program_.ops(block);
     for (; count > 0; --count) {
       if (told) sink_.begin_struct(block.node, reader_.at());
@@ -50,7 +50,7 @@ class Walker {
     return true;
   }
 
-  KPARSE_INLINE bool fields(std::span<const Op> ops) noexcept {
+  KPARSE_INLINE bool fields(std::span<const Op> ops) {
     for (const Op& op : ops)
       if (!step(op)) [[unlikely]]
         return false;
@@ -58,7 +58,7 @@ class Walker {
   }
 
   // Compares, the most frequent first: a jump by a table is foreseen badly.
-  KPARSE_INLINE bool step(const Op& op) noexcept {
+  KPARSE_INLINE bool step(const Op& op) {
     if (op.kind <= Kind::fixed) [[likely]]
       return op.kind == Kind::fixed ? fixed(op) : run(op);
     if (op.kind <= Kind::blob) return counted(op, op.nullable);
@@ -74,7 +74,7 @@ class Walker {
     }
   }
 
-  KPARSE_INLINE bool fixed(const Op& op) noexcept {
+  KPARSE_INLINE bool fixed(const Op& op) {
     // An integer of any size, without a jump for each: from eight bytes that begin with it.
     if (!reader_.need(op.size, op.node)) return false;
     const bool eight = reader_.left() >= 8;
@@ -87,7 +87,7 @@ class Walker {
     return true;
   }
 
-  [[gnu::noinline]] void value(const Op& op, Bytes span) noexcept {
+  [[gnu::noinline]] void value(const Op& op, Bytes span) {
     const std::uint8_t* at = span.data();
     switch (op.type) {
       case Type::boolean:
@@ -128,13 +128,13 @@ class Walker {
     return is_short ? reader_.be<std::int16_t>(op.node) : reader_.be<std::int32_t>(op.node);
   }
 
-  KPARSE_INLINE void null(const Op& op, const std::uint8_t* start, bool allowed) noexcept {
+  KPARSE_INLINE void null(const Op& op, const std::uint8_t* start, bool allowed) {
     if (!op.wanted) return;
     if (!allowed) note(Note::Rule::nullNotAllowed, op.node, 0, 0, start);
     sink_.null(op.node, reader_.since(start));
   }
 
-  KPARSE_INLINE bool counted(const Op& op, bool nullable) noexcept {
+  KPARSE_INLINE bool counted(const Op& op, bool nullable) {
     const bool is_text = op.type == Type::string;
     const std::uint8_t* start = reader_.at();
     const std::int32_t size = length(op, is_text);
@@ -159,7 +159,7 @@ class Walker {
     return true;
   }
 
-  [[gnu::noinline]] bool structure(const Op& op) noexcept {
+  [[gnu::noinline]] bool structure(const Op& op) {
     if (op.nullable) {
       const std::uint8_t* start = reader_.at();
       const bool absent = op.tagged ? reader_.uvarint(op.node) == 0 : reader_.be<std::int8_t>(op.node) < 0;
@@ -173,7 +173,7 @@ class Walker {
     return structs(program_.block(op.block), 1, op.wanted);
   }
 
-  KPARSE_INLINE bool array(const Op& op) noexcept {
+  KPARSE_INLINE bool array(const Op& op) {
     const std::uint8_t* start = reader_.at();
     const std::int32_t count = length(op, false);
     if (!reader_.ok()) return false;
@@ -193,11 +193,11 @@ class Walker {
     return whole;
   }
 
-  KPARSE_INLINE bool elements(const Op& op, std::uint32_t n) noexcept {
+  KPARSE_INLINE bool elements(const Op& op, std::uint32_t n) {
     return op.kind == Kind::structure_array ? structs(program_.block(op.block), n, op.wanted) : values(op, n);
   }
 
-  [[gnu::noinline]] bool values(const Op& op, std::uint32_t n) noexcept {
+  [[gnu::noinline]] bool values(const Op& op, std::uint32_t n) {
     for (; n > 0; --n)  // an array may be null, its elements never
       if (!(op.kind == Kind::fixed_array ? fixed(op) : counted(op, false))) return false;
     return true;
@@ -217,7 +217,7 @@ class Walker {
     return reader_.need(out.size, block.node);
   }
 
-  KPARSE_INLINE bool tags(const Program::Block& block) noexcept {
+  KPARSE_INLINE bool tags(const Program::Block& block) {
     const std::uint8_t* start = reader_.at();
     const std::uint32_t count = reader_.uvarint(block.node);
     if (!reader_.ok()) return false;
@@ -228,7 +228,7 @@ class Walker {
   }
 
   [[gnu::noinline]] bool tags_after(const Program::Block& block, std::uint32_t count,
-                                    const std::uint8_t* start) noexcept {
+                                    const std::uint8_t* start) {
     const std::uint8_t* last[max_known_tags] = {};
     const bool ordered = count < 2 || !(block.wanted || block.tags > 0) || survey(block, count, last);
     if (!ordered && block.wanted) note(Note::Rule::tagOrder, block.node, 0, 0, start);
@@ -281,10 +281,10 @@ class Walker {
     return ordered;
   }
 
-  bool alone(const Op& op) noexcept { return step(op); }
+  bool alone(const Op& op) { return step(op); }
 
   /// A known tag's value. It must use `size` bytes exactly; whatever happens inside, reading goes on behind them.
-  void tagged(const Op& op, std::uint32_t size) noexcept {
+  void tagged(const Op& op, std::uint32_t size) {
     const std::uint8_t* start = reader_.at();
     if (!op.wanted) {
       (void)reader_.skip(size);
@@ -303,7 +303,7 @@ class Walker {
   }
 
   KPARSE_INLINE void note(Note::Rule rule, NodeId node, std::uint64_t have, std::uint64_t need,
-                          const std::uint8_t* at = nullptr) noexcept {
+                          const std::uint8_t* at = nullptr) {
     const auto offset = at ? static_cast<std::uint64_t>(at - begin_) : reader_.offset();
     sink_.note(Note{.rule = rule, .node = node, .offset = offset, .have = have, .need = need});
   }
@@ -320,16 +320,16 @@ class Walker {
 
 /// Walks `body` and tells `sink` of everything that the program's interest names. An error ends the walk: it is
 /// returned, offsets count from the start of the body, and every struct and array begun is ended all the same. Notes
-/// don't end it. `limit`: what errors name as the length they ran into.
+/// don't end it. `limit`: what errors name as the length they ran into. An exception from the sink passes through.
 template <class S>
-Error walk(const Program& program, Bytes body, S& sink, Limit limit = Limit::frame) noexcept {
+Error walk(const Program& program, Bytes body, S& sink, Limit limit = Limit::frame) {
   if (program.error()) return program.error();
   return detail::Walker<S>(program, body, sink, limit).run();
 }
 
 /// The same, with Layout::note first.
 template <class S>
-Error walk(ProgramSet& programs, const Layout& layout, Bytes body, S& sink, Limit limit = Limit::frame) noexcept {
+Error walk(ProgramSet& programs, const Layout& layout, Bytes body, S& sink, Limit limit = Limit::frame) {
   if (layout.differs) sink.note(layout.note);
   return walk(programs.get(layout), body, sink, limit);
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <new>
 
 #include "compress/codecs.h"
 
@@ -13,7 +14,7 @@ constexpr std::string_view xerial_magic("\x82SNAPPY\0", 8);
 constexpr std::uint32_t largest_block = std::numeric_limits<std::int32_t>::max();
 
 /// False: no memory.
-bool write_block(Bytes in, Writer& out) noexcept {
+bool write_block(Bytes in, Writer& out) noexcept try {
   const std::size_t before = out.size();
   auto* to = reinterpret_cast<char*>(out.extend(snappy::MaxCompressedLength(in.size())));
   if (!to) return false;
@@ -21,6 +22,8 @@ bool write_block(Bytes in, Writer& out) noexcept {
   snappy::RawCompress(reinterpret_cast<const char*>(in.data()), in.size(), to, &size);
   out.truncate(before + size);
   return true;
+} catch (const std::bad_alloc&) {
+  return false;
 }
 
 }  // namespace

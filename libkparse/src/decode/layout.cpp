@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Which layout a body has, where one version number had several.
+#include <bitset>
 #include <new>
 
 #include "kparse/api_key.h"
@@ -19,7 +20,8 @@ ProgramSet& silent_programs() {
   return programs;
 }
 
-bool fits(const Program& program, Bytes body) noexcept {
+bool fits(const Program& program, Bytes body) {
+  throw_if_no_memory(program.error());
   Fit fit;
   return !walk(program, body, fit) && !fit.surplus;
 }
@@ -31,17 +33,17 @@ bool answered_as_version_0(const Message& m, int version) noexcept {
 
 /// Looked up by the root row: most messages have none.
 bool has_alternatives(const Message& m) noexcept {
-  static const auto* const known = []() __attribute__((noinline)) {
-    auto* bits = new (std::nothrow) bool[fields().size()]();
+  static const auto known = []() __attribute__((noinline)) {
+    std::bitset<no_node> bits;
     for (const AltLayout& alt : alt_layouts())
-      if (const Message* of = find_message(alt.message); of && bits) bits[of->root] = true;
+      if (const Message* of = find_message(alt.message); of) bits[of->root] = true;
     return bits;
   }
   ();
-  return known && known[m.root];
+  return known[m.root];
 }
 
-[[gnu::noinline]] Layout layout_that_fits(const Message& m, int version, Bytes body) noexcept {
+[[gnu::noinline]] Layout layout_that_fits(const Message& m, int version, Bytes body) noexcept try {
   Layout newest{.message = &m, .version = version};
   const bool old_broker = answered_as_version_0(m, version);
   ProgramSet& programs = silent_programs();
@@ -62,6 +64,8 @@ bool has_alternatives(const Message& m) noexcept {
             .note = {.rule = Note::Rule::altLayout, .node = m.root}};
   }
   return newest;
+} catch (const std::bad_alloc&) {
+  return {.message = &m, .version = version, .no_memory = true};
 }
 
 }  // namespace

@@ -4,14 +4,11 @@
 #include "kparse/decode.h"
 
 namespace kparse {
-namespace {
 
-const Program& out_of_memory() noexcept {
+const Program& ProgramSet::out_of_memory() noexcept {
   static const Program p(Error{.code = Code::noMemory});
   return p;
 }
-
-}  // namespace
 
 const Program& ProgramSet::compiled(NodeId root, int version, bool flexible) noexcept {
   try {
@@ -26,7 +23,7 @@ const Program& ProgramSet::compiled(NodeId root, int version, bool flexible) noe
 const Program& ProgramSet::look_up(const Message& m, int version) noexcept {
   if (m.versions.has(version)) {
     const Program& p = compiled(m.root, version, m.flexible.has(version));
-    recent(m.root, version) = {.program = &p, .version = version, .root = m.root};
+    if (&p != &out_of_memory()) recent(m.root, version) = {.program = &p, .version = version, .root = m.root};
     return p;
   }
   try {

@@ -41,8 +41,11 @@ class TreeSink : public Sink {
     try {
       if (tree_.notes_.size() < Tree::max_notes) tree_.notes_.push_back(n);
     } catch (const std::bad_alloc&) {
+      no_memory = true;
     }
   }
+
+  bool no_memory = false;
 
   /// What nobody read.
   void finish() noexcept {
@@ -81,6 +84,7 @@ class TreeSink : public Sink {
       nodes.back().end = static_cast<std::uint32_t>(nodes.size());
       return &nodes.back();
     } catch (const std::bad_alloc&) {
+      no_memory = true;
       ++tree_.left_out_;
       return nullptr;
     }
@@ -164,7 +168,7 @@ Error Tree::fill(ProgramSet& programs, const Layout& layout, Bytes body) noexcep
   TreeSink sink(*this, body);
   const Error error = walk(programs, layout, body, sink);
   sink.finish();
-  return error;
+  return sink.no_memory ? Error{.code = Code::noMemory} : error;
 }
 
 }  // namespace kparse

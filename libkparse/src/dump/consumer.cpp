@@ -8,7 +8,7 @@
 namespace kparse {
 
 PayloadResult consumer_payload(const PayloadOut& to, bool assignment, Bytes b,
-                               std::string_view protocol_name) noexcept {
+                               std::string_view protocol_name) {
   Reader in(b, Limit::payload);
   const auto version = in.be<std::int16_t>();
   if (!in.ok()) return {.error = in.error()};

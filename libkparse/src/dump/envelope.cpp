@@ -9,7 +9,7 @@ namespace {
 
 /// The body inside, or why it can't be read.
 void inner_body(const PayloadOut& to, const Message* m, int version, Bytes body, const Error& unknown,
-                PayloadResult& result) noexcept {
+                PayloadResult& result) {
   if (!m || !m->versions.has(version)) {
     result.error = unknown;
   } else {
@@ -67,7 +67,7 @@ const Message* principal_message() noexcept { return find_message("DefaultPrinci
 
 }  // namespace
 
-PayloadResult principal_payload(const PayloadOut& to, Bytes b) noexcept {
+PayloadResult principal_payload(const PayloadOut& to, Bytes b) {
   Reader in(b, Limit::payload);
   const auto version = in.be<std::int16_t>();
   const Message* m = principal_message();
@@ -75,7 +75,7 @@ PayloadResult principal_payload(const PayloadOut& to, Bytes b) noexcept {
   return message_payload(to, *m, version, b.subspan(2));
 }
 
-PayloadResult inner_request(const PayloadOut& to, Bytes b, InnerRequest& inner) noexcept {
+PayloadResult inner_request(const PayloadOut& to, Bytes b, InnerRequest& inner) {
   const RequestHeader h = decode_request_header(b);
   if (h.error) return {.error = h.error};
   inner = {h.api_key, h.version};
@@ -89,7 +89,7 @@ PayloadResult inner_request(const PayloadOut& to, Bytes b, InnerRequest& inner) 
   return result;
 }
 
-PayloadResult inner_response(const PayloadOut& to, Bytes b, InnerRequest inner) noexcept {
+PayloadResult inner_response(const PayloadOut& to, Bytes b, InnerRequest inner) {
   const Api* api = inner.api_key < 0 ? nullptr : find_api(inner.api_key);
   if (!api) return {};
   const ResponseHeader h = decode_response_header(b, response_header_version(*api, inner.version));
@@ -107,7 +107,7 @@ PayloadResult inner_response(const PayloadOut& to, Bytes b, InnerRequest inner) 
   return result;
 }
 
-PayloadResult envelope_request(const PayloadOut& to, Bytes b) noexcept {
+PayloadResult envelope_request(const PayloadOut& to, Bytes b) {
   const Api* api = find_api(api_key::envelope);
   if (!api || !api->request) return {};
   JsonWriter& out = to.json;
@@ -115,7 +115,7 @@ PayloadResult envelope_request(const PayloadOut& to, Bytes b) noexcept {
   out.key("envelope");
   PayloadResult result = message_payload(to, *api->request, 0, b);
   Fields found;
-  (void)walk(to.shared.programs.get(*api->request, 0), b, found);
+  (void)walk(to.shared.programs.require(*api->request, 0), b, found);
   const RequestHeader h = decode_request_header(found.data);
   if (!h.error && found.data.data()) {
     write_header(out, h);
@@ -125,7 +125,7 @@ PayloadResult envelope_request(const PayloadOut& to, Bytes b) noexcept {
   const Message* principal = principal_message();
   if (principal && found.principal.size() > 2) {
     Name name;
-    (void)walk(to.shared.programs.get(*principal, load_be<std::int16_t>(found.principal.data())),
+    (void)walk(to.shared.programs.require(*principal, load_be<std::int16_t>(found.principal.data())),
                found.principal.subspan(2), name);
     member(out, "principalName", name.name);
   }

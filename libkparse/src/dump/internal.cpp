@@ -37,7 +37,7 @@ bool may_hold_secrets(const PayloadOut& to, const Message& m) noexcept {
 }
 
 /// {"message","apiKey","messageVersion","json"}
-PayloadResult named(const PayloadOut& to, const Message& m, int version, Bytes b) noexcept {
+PayloadResult named(const PayloadOut& to, const Message& m, int version, Bytes b) {
   JsonWriter& out = to.json;
   out.begin_object();
   member(out, "message", m.name);
@@ -56,7 +56,7 @@ PayloadResult named(const PayloadOut& to, const Message& m, int version, Bytes b
 }
 
 /// Keeps the first of `areas` whose message fits exactly, else the first that has one at all.
-PayloadResult by_area(const PayloadOut& to, Kind kind, std::string_view area, int type, int version, Bytes b) noexcept {
+PayloadResult by_area(const PayloadOut& to, Kind kind, std::string_view area, int type, int version, Bytes b) {
   const std::size_t before = to.json.size();
   const Message* first = nullptr;
   for (const Topic& t : internal_topics) {
@@ -77,21 +77,21 @@ PayloadResult by_area(const PayloadOut& to, Kind kind, std::string_view area, in
 
 bool is_internal_topic(std::string_view topic) noexcept { return find_topic(topic) != nullptr; }
 
-PayloadResult coordinator_key(const PayloadOut& to, std::string_view area, Bytes b) noexcept {
+PayloadResult coordinator_key(const PayloadOut& to, std::string_view area, Bytes b) {
   Reader in(b, Limit::payload);
   const auto type = in.be<std::int16_t>();
   if (!in.ok()) return {.error = in.error()};
   return by_area(to, Kind::coordinator_key, area, type, 0, b.subspan(2));
 }
 
-PayloadResult coordinator_value(const PayloadOut& to, std::string_view area, int type, Bytes b) noexcept {
+PayloadResult coordinator_value(const PayloadOut& to, std::string_view area, int type, Bytes b) {
   Reader in(b, Limit::payload);
   const auto version = in.be<std::int16_t>();
   if (!in.ok()) return {.error = in.error()};
   return by_area(to, Kind::coordinator_value, area, type, version, b.subspan(2));
 }
 
-PayloadResult framed_record(const PayloadOut& to, std::string_view area, Bytes b) noexcept {
+PayloadResult framed_record(const PayloadOut& to, std::string_view area, Bytes b) {
   Reader in(b, Limit::payload);
   const std::uint32_t frame = in.uvarint(), type = in.uvarint(), version = in.uvarint();
   if (!in.ok()) return {.error = in.error()};
@@ -105,7 +105,7 @@ PayloadResult framed_record(const PayloadOut& to, std::string_view area, Bytes b
   return named(to, *m, static_cast<int>(version), Bytes(in.at(), static_cast<std::size_t>(in.left())));
 }
 
-PayloadResult control_value(const PayloadOut& to, int control_type, Bytes b) noexcept {
+PayloadResult control_value(const PayloadOut& to, int control_type, Bytes b) {
   // By control record type. Types 0 and 1 have a version before the message; in the others it is the message's own
   // first field.
   static constexpr std::array<std::string_view, 7> names{
@@ -130,13 +130,13 @@ PayloadResult control_value(const PayloadOut& to, int control_type, Bytes b) noe
   return result;
 }
 
-PayloadResult internal_key(const PayloadOut& to, std::string_view topic, Bytes key) noexcept {
+PayloadResult internal_key(const PayloadOut& to, std::string_view topic, Bytes key) {
   const Topic* t = find_topic(topic);
   if (!t || t->framed || key.empty()) return {};
   return coordinator_key(to, t->area, key);
 }
 
-PayloadResult internal_value(const PayloadOut& to, std::string_view topic, Bytes key, Bytes value) noexcept {
+PayloadResult internal_value(const PayloadOut& to, std::string_view topic, Bytes key, Bytes value) {
   const Topic* t = find_topic(topic);
   if (!t || value.empty()) return {};
   if (t->framed) return framed_record(to, t->area, value);

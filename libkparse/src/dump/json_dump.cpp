@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <new>
 
 #include "dump/json_sink.h"
 #include "dump/records_json.h"
@@ -19,14 +20,14 @@ std::span<const Note> JsonDump::notes() const noexcept {
 std::uint64_t JsonDump::all_notes() const noexcept { return impl_->note_count; }
 BodyFacts JsonDump::facts() const noexcept { return impl_->facts; }
 
-Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body, const BodyContext& context) noexcept {
+Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body, const BodyContext& context) noexcept try {
   Impl& shared = *impl_;
   shared.note_count = 0;
   shared.facts = {};
   shared.begun_at = out.size();
   shared.tags.clear();
   const Layout layout = layout_for(m, version, body);
-  const Program& program = shared.programs.get(layout);
+  const Program& program = shared.programs.require(layout);
   if (program.error()) {
     out.begin_object();
     out.end_object();
@@ -36,21 +37,29 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
   JsonSink sink(to, {.message = m, .version = layout.version, .body = body, .context = context, .top = true});
   const Error error = walk(shared.programs, layout, body, sink);
   sink.finish();
+  if (!out.ok() || !shared.tags.ok()) throw_no_memory();
   return error;
+} catch (const std::bad_alloc&) {
+  out.fail();
+  return {.code = Code::noMemory};
 }
 
-Error JsonDump::records(JsonWriter& out, Bytes record_set, std::string_view topic) noexcept {
+Error JsonDump::records(JsonWriter& out, Bytes record_set, std::string_view topic) noexcept try {
   impl_->begun_at = out.size();
   out.begin_object();
   const Error first = write_record_set(*impl_, out, record_set, topic);
   out.end_object();
+  if (!out.ok()) throw_no_memory();
   return first;
+} catch (const std::bad_alloc&) {
+  out.fail();
+  return {.code = Code::noMemory};
 }
 
 PayloadResult message_payload(const PayloadOut& to, const Message& m, int version, Bytes b,
-                              std::string_view protocol_name) noexcept {
+                              std::string_view protocol_name) {
   const Layout layout = layout_for(m, version, b);
-  if (to.shared.programs.get(layout).error()) return {.error = to.shared.programs.get(layout).error()};
+  if (to.shared.programs.require(layout).error()) return {.error = to.shared.programs.require(layout).error()};
   JsonSink sink(to, {.message = m, .version = layout.version, .body = b, .context = {.protocol_name = protocol_name}});
   const Error error = walk(to.shared.programs, layout, b, sink, Limit::payload);
   return {.any = !error || sink.leaves() > 0, .secret = sink.secret(), .rest = sink.surplus(), .error = error};

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // NAME.decoded: which payload a bytes field holds.
+#include <new>
+
 #include "dump/json_sink.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
@@ -40,7 +42,7 @@ bool holds_message(PayloadKind k) noexcept {
 
 }  // namespace
 
-PayloadResult guided_payload(const PayloadOut& out, PayloadGuide& guide, const Field& f, Bytes v) noexcept {
+PayloadResult guided_payload(const PayloadOut& out, PayloadGuide& guide, const Field& f, Bytes v) {
   switch (const PayloadKind kind = guide.kind_of(f)) {
     case PayloadKind::consumer_subscription:
     case PayloadKind::consumer_assignment: {
@@ -90,16 +92,19 @@ bool may_hide_secret(PayloadKind kind, const PayloadResult& result, bool show_se
   return result.secret || (holds_message(kind) && (!result.any || result.error) && !show_secrets);
 }
 
-PayloadDecoded decode_payload(JsonDump& dump, JsonWriter& out, PayloadGuide& guide, const Field& f, Bytes v) noexcept {
+PayloadDecoded decode_payload(JsonDump& dump, JsonWriter& out, PayloadGuide& guide, const Field& f, Bytes v) noexcept try {
   const std::size_t before = out.size();
   const PayloadKind kind = guide.kind_of(f);
   const PayloadResult result = guided_payload({dump.impl(), out, true, 1}, guide, f, v);
   if (!result.any) out.truncate(before);
   return {
       .done = result.any, .secret = may_hide_secret(kind, result, dump.options().show_secrets), .error = result.error};
+} catch (const std::bad_alloc&) {
+  out.fail();
+  return {.secret = true, .error = {.code = Code::noMemory}};
 }
 
-void JsonSink::sibling(const Field& f, Bytes v, std::size_t from, std::size_t to) noexcept {
+void JsonSink::sibling(const Field& f, Bytes v, std::size_t from, std::size_t to) {
   const PayloadKind kind = guide_.kind_of(f);
   if (kind == PayloadKind::none || (!to_.siblings && !holds_message(kind))) return;
   const std::size_t before = out_.size();

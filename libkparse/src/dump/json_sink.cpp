@@ -116,7 +116,7 @@ void JsonSink::string(NodeId n, std::string_view v, Bytes span) noexcept {
   }
 }
 
-void JsonSink::bytes(NodeId n, Bytes v, Bytes) noexcept {
+void JsonSink::bytes(NodeId n, Bytes v, Bytes) {
   const Field& f = field(n);
   leaf(n, v.empty() && f.default_value != "null");
   if (secret_bytes(f, v)) return;
@@ -125,7 +125,7 @@ void JsonSink::bytes(NodeId n, Bytes v, Bytes) noexcept {
   if (!v.empty()) sibling(f, v, from, out_.size());
 }
 
-void JsonSink::records(NodeId n, Bytes v, Bytes) noexcept {
+void JsonSink::records(NodeId n, Bytes v, Bytes) {
   leaf(n, false);
   if (shared_.options.records == RecordsAs::base64) return out_.base64(v);
   write_records_field(shared_, out_, v, guide_.topic(), guide_.whole_records());

@@ -38,8 +38,8 @@ class JsonSink : public Sink {
   void float64(NodeId, double, Bytes) noexcept;
   void uuid(NodeId, Bytes) noexcept;
   void string(NodeId, std::string_view, Bytes) noexcept;
-  void bytes(NodeId, Bytes, Bytes) noexcept;
-  void records(NodeId, Bytes, Bytes) noexcept;
+  void bytes(NodeId, Bytes, Bytes);
+  void records(NodeId, Bytes, Bytes);
   void begin_tag(NodeId, Bytes) noexcept;
   void end_tag(NodeId) noexcept;
   void unknown_tag(NodeId, std::uint32_t, Bytes) noexcept;
@@ -68,7 +68,7 @@ class JsonSink : public Sink {
   void redact_config() noexcept;
   [[nodiscard]] bool expects_sensitive(NodeId) const noexcept;
   bool secret_bytes(const Field&, Bytes) noexcept;
-  void sibling(const Field&, Bytes, std::size_t from, std::size_t to) noexcept;
+  void sibling(const Field&, Bytes, std::size_t from, std::size_t to);
 
   JsonDump::Impl& shared_;
   JsonWriter& out_;

@@ -36,7 +36,7 @@ class RecordsSink : public RecordSink {
     return listed_ && has_room();
   }
 
-  void record(const Batch& b, const Record& r) noexcept {
+  void record(const Batch& b, const Record& r) {
     if (!has_room()) return;
     out_.begin_object();
     integer("offset", r.offset);
@@ -58,7 +58,8 @@ class RecordsSink : public RecordSink {
     out_.end_object();
   }
 
-  void end_batch(const Batch& b, Error error) noexcept {
+  void end_batch(const Batch& b, Error error) {
+    throw_if_no_memory(error);
     if (unlisted_)
       error = {.code = Code::tooLarge, .limit = Limit::frame, .offset = b.position, .need = shared_.options.max_listed};
     if (listed_) out_.end_array();
@@ -152,7 +153,7 @@ class RecordsSink : public RecordSink {
     return from;
   }
 
-  void decoded(const Batch& b, const Record& r, Span key, Span value) noexcept {
+  void decoded(const Batch& b, const Record& r, Span key, Span value) {
     const PayloadOut to{shared_, out_, true, 1};
     if (b.control) {
       (void)member("valueDecoded", [&] { return control_value(to, r.control_type, r.value); });
@@ -167,7 +168,7 @@ class RecordsSink : public RecordSink {
   }
 
   template <class F>
-  bool member(std::string_view name, F write) noexcept {
+  bool member(std::string_view name, F write) {
     const std::size_t before = out_.size();
     out_.key(name);
     const PayloadResult result = write();
@@ -232,7 +233,7 @@ void write_headers(JsonWriter& out, const Batch& b, const Record& r, BytesAs as,
   out.end_array();
 }
 
-Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic) noexcept {
+Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic) {
   RecordsSink sink(shared, out, topic);
   RecordOptions options = shared.options.record_limits;
   options.open = shared.options.records == RecordsAs::full;
@@ -245,7 +246,7 @@ Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, s
 }
 
 void write_records_field(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic,
-                         bool whole) noexcept {
+                         bool whole) {
   out.begin_object();
   out.key("sizeInBytes");
   out.unsigned_integer(records.size());

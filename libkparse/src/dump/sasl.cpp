@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What SASL tokens say. Source: RFC 4616 (PLAIN), RFC 5802 (SCRAM), RFC 7628 (OAUTHBEARER), KIP-48 (tokenauth).
+#include <new>
 #include <optional>
 
 #include "dump/shared.h"
@@ -199,7 +200,7 @@ std::string sasl_user(Text mechanism, Bytes bytes) {
   return "";
 }
 
-bool write_sasl_token(JsonWriter& out, Text mechanism, Bytes bytes, bool from_client, bool show) noexcept {
+bool write_sasl_token(JsonWriter& out, Text mechanism, Bytes bytes, bool from_client, bool show) noexcept try {
   const Text token = text(bytes);
   if (token.empty()) return false;
   if (mechanism == "PLAIN") {
@@ -220,6 +221,9 @@ bool write_sasl_token(JsonWriter& out, Text mechanism, Bytes bytes, bool from_cl
     TokenWriter w(out, mechanism, initial ? "context" : "security-layer", show);
     return true;
   }
+  return false;
+} catch (const std::bad_alloc&) {
+  out.fail();
   return false;
 }
 

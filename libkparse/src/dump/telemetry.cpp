@@ -198,7 +198,7 @@ class MetricsWriter {
 
 }  // namespace
 
-PayloadResult telemetry_payload(const PayloadOut& to, int compression_type, Bytes b) noexcept {
+PayloadResult telemetry_payload(const PayloadOut& to, int compression_type, Bytes b) {
   if (compression_type < 0 || compression_type > static_cast<int>(Codec::zstd))
     return {.error = {.code = Code::unknownCodec,
                       .limit = Limit::payload,
@@ -207,6 +207,7 @@ PayloadResult telemetry_payload(const PayloadOut& to, int compression_type, Byte
   const RecordOptions& limits = to.shared.options.record_limits;
   const Decompressed open =
       decompress(codec, b, to.shared.payload_scratch, {.max_out = limits.max_batch, .max_ratio = limits.max_ratio});
+  throw_if_no_memory(open.error);
   JsonWriter& out = to.json;
   out.begin_object();
   member(out, "codec", name_of(codec));

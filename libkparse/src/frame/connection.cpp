@@ -2,6 +2,7 @@
 #include "kparse/connection.h"
 
 #include <algorithm>
+#include <new>
 #include <optional>
 #include <utility>
 
@@ -16,7 +17,7 @@ using frame::Dialogue;
 using frame::Prelude;
 
 struct Connection::Impl {
-  enum class Phase : std::uint8_t { undecided, kafka, other };
+  enum class Phase : std::uint8_t { undecided, kafka, other, failed };
 
   Impl(const ConnectionOptions& o, ConnectionHandler& h) : options(o), handler(h) {}
 
@@ -45,13 +46,20 @@ struct Connection::Impl {
 
   [[nodiscard]] Side side(int direction) const noexcept { return direction == client ? Side::client : Side::server; }
 
-  void decide(bool last, Stamp now) noexcept {
+  [[gnu::cold]] void fail() noexcept {
+    phase = Phase::failed;
+    prelude.reset();
+    dialogue.reset();
+    handler.on_failure({.code = Code::noMemory});
+  }
+
+  void decide(bool last, Stamp now) {
     const Prelude::Decision d = undecided().decide(last);
     if (d.what != Prelude::Decision::What::wait) apply(d, now);
   }
 
   /// Takes what finish() would decide now, provided that is Kafka and the ports agree on who the client is.
-  void decide_early(Stamp now) noexcept {
+  void decide_early(Stamp now) {
     undecided_since.reset();
     --waits_left;
     Prelude trial = undecided();
@@ -62,7 +70,7 @@ struct Connection::Impl {
     apply(d, now);
   }
 
-  void apply(const Prelude::Decision& d, Stamp now) noexcept {
+  void apply(const Prelude::Decision& d, Stamp now) {
     client = d.client;
     handler.on_oriented(client, d.guessed);
     if (d.what == Prelude::Decision::What::other) {
@@ -87,8 +95,8 @@ struct Connection::Impl {
   }
 
   [[gnu::noinline]] void unknown_data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried,
-                                      const Stamp& now) noexcept {
-    if (ended[direction] || b.empty()) return;
+                                      const Stamp& now) {
+    if (ended[direction] || b.empty() || phase == Phase::failed) return;
     if (phase == Phase::undecided) {
       if (!undecided_since && waits_left > 0) undecided_since = now;
       undecided().data(direction, offset, b, carried, now);
@@ -98,7 +106,7 @@ struct Connection::Impl {
     }
   }
 
-  void begins(int direction, std::uint64_t offset, Bytes b, bool first, Stamp now) noexcept {
+  void begins(int direction, std::uint64_t offset, Bytes b, bool first, Stamp now) {
     if (b.empty()) return;
     told[direction] = true;
     handler.on_not_a_frame({.from = side(direction),
@@ -109,7 +117,7 @@ struct Connection::Impl {
                             .at = now});
   }
 
-  void replay(const Prelude& p, const Prelude::Piece& x) noexcept {
+  void replay(const Prelude& p, const Prelude::Piece& x) {
     switch (x.kind) {
       case Prelude::Piece::Kind::data:
         dialogue->data(side(x.direction), x.offset, p.bytes(x), x.carried, x.now);
@@ -136,10 +144,12 @@ Connection::Connection(Connection&&) noexcept = default;
 
 void Connection::syn_from(int direction) noexcept { impl_->syn_from = direction; }
 
-void Connection::begin_missed(int direction) noexcept {
+void Connection::begin_missed(int direction) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::undecided) i.undecided().begin_missed(direction);
   if (i.phase == Impl::Phase::kafka) i.dialogue->begin_missed(i.side(direction));
+} catch (const std::bad_alloc&) {
+  impl_->fail();
 }
 
 void Connection::set_higher_port(int direction) noexcept { impl_->higher_port = direction; }
@@ -153,21 +163,29 @@ const Stamp* Connection::held_since() const noexcept {
   return i.phase == Impl::Phase::undecided && i.undecided_since ? &*i.undecided_since : nullptr;
 }
 
-void Connection::stop_waiting(Stamp now) noexcept {
+void Connection::stop_waiting(Stamp now) noexcept try {
   Impl& i = *impl_;
   if (held_since() == nullptr) return;
   i.phase == Impl::Phase::kafka ? i.dialogue->stop_waiting(now) : i.decide_early(now);
+} catch (const std::bad_alloc&) {
+  impl_->fail();
+}
+
+Error Connection::error() const noexcept {
+  return {.code = impl_->phase == Impl::Phase::failed ? Code::noMemory : Code::none};
 }
 
 std::uint64_t Connection::unplaced_bytes() const noexcept {
   return impl_->dialogue ? impl_->dialogue->unplaced_bytes() : 0;
 }
 
-void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept try {
   Impl& i = *impl_;
   if (i.phase != Impl::Phase::kafka) [[unlikely]]
     return i.unknown_data(direction, offset, b, carried, now);
   i.dialogue->data(i.side(direction), offset, b, carried, now);
+} catch (const std::bad_alloc&) {
+  impl_->fail();
 }
 
 [[gnu::flatten]] void Connection::prefetch(int direction, int step) const noexcept {
@@ -181,7 +199,7 @@ void Connection::gap(int direction, std::uint64_t offset, std::uint64_t bytes, b
   if (bytes > 0) missing(direction, {offset, bytes, Extent::exact, bytes, cut, shown}, now);
 }
 
-void Connection::missing(int direction, const Missing& m, Stamp now) noexcept {
+void Connection::missing(int direction, const Missing& m, Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::kafka) {
     i.dialogue->missing(i.side(direction), m, now);
@@ -189,9 +207,11 @@ void Connection::missing(int direction, const Missing& m, Stamp now) noexcept {
     i.undecided().missing(direction, m, now);
     i.decide(false, now);
   }
+} catch (const std::bad_alloc&) {
+  impl_->fail();
 }
 
-void Connection::end(int direction, Stamp now) noexcept {
+void Connection::end(int direction, Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::kafka) {
     i.dialogue->end(i.side(direction), now);
@@ -200,19 +220,25 @@ void Connection::end(int direction, Stamp now) noexcept {
     i.undecided().end(direction, now);
     i.decide(false, now);
   }
+} catch (const std::bad_alloc&) {
+  impl_->fail();
 }
 
-void Connection::settle(Stamp now) noexcept {
+void Connection::settle(Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::undecided) i.decide(true, now);
   if (i.phase == Impl::Phase::kafka) i.dialogue->settle(now);
+} catch (const std::bad_alloc&) {
+  impl_->fail();
 }
 
-void Connection::finish(Stamp now) noexcept {
+void Connection::finish(Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::undecided) i.decide(true, now);
   if (i.phase == Impl::Phase::kafka) i.dialogue->finish(now);
-  i.phase = Impl::Phase::other;
+  if (i.phase != Impl::Phase::failed) i.phase = Impl::Phase::other;
+} catch (const std::bad_alloc&) {
+  impl_->fail();
 }
 
 }  // namespace kparse

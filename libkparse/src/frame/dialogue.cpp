@@ -24,7 +24,7 @@ Dialogue::Dialogue(const ConnectionOptions& o, ConnectionHandler& handler, Start
       start_{client, server},
       edge_{client.known ? Edge::none : Edge::first, server.known ? Edge::none : Edge::first} {}
 
-void Dialogue::begin_missed(Side side) noexcept {
+void Dialogue::begin_missed(Side side) {
   Framer& framer = side == Side::client ? client_ : server_;
   const auto n = static_cast<int>(side);
   if (!start_[n].known || framer.next_offset() != start_[n].offset) return;  // its data has come
@@ -34,7 +34,7 @@ void Dialogue::begin_missed(Side side) noexcept {
   may_seek_ = true;
 }
 
-void Dialogue::data(Side side, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+void Dialogue::data(Side side, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
   if (ended_[static_cast<int>(side)]) return;
   catch_up(now);
   if (side == Side::client) {
@@ -50,7 +50,7 @@ void Dialogue::prefetch(Side side, int step) const noexcept {
   (side == Side::client ? client_ : server_).prefetch(step);
 }
 
-void Dialogue::missing(Side side, const Missing& m, Stamp now) noexcept {
+void Dialogue::missing(Side side, const Missing& m, Stamp now) {
   if (ended_[static_cast<int>(side)]) return;
   catch_up(now);
   if (side == Side::client) client_heard_ = true;
@@ -62,7 +62,7 @@ void Dialogue::missing(Side side, const Missing& m, Stamp now) noexcept {
   may_seek_ = true;
 }
 
-void Dialogue::end(Side side, Stamp now) noexcept {
+void Dialogue::end(Side side, Stamp now) {
   if (ended_[static_cast<int>(side)]) return;
   catch_up(now);
   ended_[static_cast<int>(side)] = true;
@@ -70,7 +70,7 @@ void Dialogue::end(Side side, Stamp now) noexcept {
   may_seek_ = true;
 }
 
-void Dialogue::settle(Stamp now) noexcept {
+void Dialogue::settle(Stamp now) {
   client_.settle(now);
   server_.settle(now);
   release_held(false);
@@ -88,7 +88,7 @@ const Stamp* Dialogue::oldest_held() const noexcept {
   return oldest;
 }
 
-void Dialogue::stop_waiting(Stamp now) noexcept {
+void Dialogue::stop_waiting(Stamp now) {
   const Stamp* const oldest = held_since();
   for (Framer* framer : {&client_, &server_}) {
     if (oldest == nullptr || oldest != framer->held_since()) continue;
@@ -103,7 +103,7 @@ void Dialogue::stop_waiting(Stamp now) noexcept {
   release_held(true);
 }
 
-void Dialogue::finish(Stamp now) noexcept {
+void Dialogue::finish(Stamp now) {
   if (last_ != Stamp{}) now = last_;
   end(Side::client, now);
   end(Side::server, now);
@@ -113,13 +113,13 @@ void Dialogue::finish(Stamp now) noexcept {
 }
 
 /// Answers that were passed over may belong to requests that have come since.
-inline void Dialogue::catch_up(const Stamp& now) noexcept {
+inline void Dialogue::catch_up(const Stamp& now) {
   last_ = now;
   if (!held_.empty() || may_seek_) [[unlikely]]
     look_again(now);
 }
 
-void Dialogue::look_again(const Stamp& now) noexcept {
+void Dialogue::look_again(const Stamp& now) {
   while (held_.full(now.time_ns, client_heard_ || start_[static_cast<int>(Side::client)].known)) {
     (void)server_frame(held_.front(), false);
     held_.pop();
@@ -131,16 +131,16 @@ void Dialogue::look_again(const Stamp& now) noexcept {
   server_.search_again(now);
 }
 
-bool Dialogue::plausible(Side side, Bytes begin) noexcept {
+bool Dialogue::plausible(Side side, Bytes begin) {
   const auto size = load_be<std::uint32_t>(begin.data());
   return tracker_.plausible(side, size, begin.subspan(4)) && (begin[0] == 0 || !name_foreign(begin).sure);
 }
 
-bool Dialogue::begins_frame(Side side, Bytes begin) noexcept {
+bool Dialogue::begins_frame(Side side, Bytes begin) {
   return tracker_.continues(side, load_be<std::uint32_t>(begin.data()), begin.subspan(4));
 }
 
-Sought Dialogue::seek(Side side, Bytes window, bool last) noexcept {
+Sought Dialogue::seek(Side side, Bytes window, bool last) {
   const auto before = std::tuple(request_seeker_, response_seeker_, edge_[static_cast<int>(side)]);
   const Sought r = seek_now(side, window, last);
   if (side == Side::client) client_seeks_ = !r.found;
@@ -149,7 +149,7 @@ Sought Dialogue::seek(Side side, Bytes window, bool last) noexcept {
   return {};
 }
 
-Sought Dialogue::seek_now(Side side, Bytes window, bool last) noexcept {
+Sought Dialogue::seek_now(Side side, Bytes window, bool last) {
   const auto n = static_cast<int>(side);
   if (edge_[n] == Edge::gap && window.size() >= 4) {
     const auto size = load_be<std::uint32_t>(window.data());
@@ -162,7 +162,7 @@ Sought Dialogue::seek_now(Side side, Bytes window, bool last) noexcept {
   return r;
 }
 
-void Dialogue::on_lost_place(Side side, Bytes rest, Stamp now) noexcept {
+void Dialogue::on_lost_place(Side side, Bytes rest, Stamp now) {
   tracker_.lost(side);
   const Start& start = start_[static_cast<int>(side)];
   const std::uint64_t at = (side == Side::client ? client_ : server_).lost_at();
@@ -179,16 +179,16 @@ void Dialogue::on_lost_place(Side side, Bytes rest, Stamp now) noexcept {
   }
 }
 
-void Dialogue::on_found_place(Side side, std::uint64_t skipped, Stamp now) noexcept {
+void Dialogue::on_found_place(Side side, std::uint64_t skipped, Stamp now) {
   tracker_.lost(side);
   handler_.on_resync(side, skipped, now);
 }
 
-std::size_t Dialogue::take_routine(const FrameRun& run) noexcept {
+std::size_t Dialogue::take_routine(const FrameRun& run) {
   return held_.empty() && short_cut_ ? tracker_.take_routine(run, handler_) : 0;
 }
 
-bool Dialogue::on_frame(const Frame& f) noexcept {
+bool Dialogue::on_frame(const Frame& f) {
   if (f.from == Side::client) {
     client_frame(f);
     return true;
@@ -198,7 +198,7 @@ bool Dialogue::on_frame(const Frame& f) noexcept {
   return taken != Taken::denied;
 }
 
-void Dialogue::client_frame(const Frame& f) noexcept {
+void Dialogue::client_frame(const Frame& f) {
   Request r;
   SaslToken& t = token_;
   if (tracker_.client(f, r, t) == Tracker::Got::token) {
@@ -230,7 +230,7 @@ void Dialogue::client_frame(const Frame& f) noexcept {
 }
 
 // What nobody asked for is an answer whose request is late or lost, or no answer but what a wrong size led to.
-Dialogue::Taken Dialogue::server_frame(const Frame& f, bool may_wait, bool may_deny) noexcept {
+Dialogue::Taken Dialogue::server_frame(const Frame& f, bool may_wait, bool may_deny) {
   Response r;
   SaslToken& t = token_;
   const auto denied = [&] {
@@ -252,14 +252,14 @@ Dialogue::Taken Dialogue::server_frame(const Frame& f, bool may_wait, bool may_d
   return Taken::yes;
 }
 
-void Dialogue::release_held(bool may_wait) noexcept {
+void Dialogue::release_held(bool may_wait) {
   while (!held_.empty()) {
     if (server_frame(held_.front(), may_wait) != Taken::yes) return;
     held_.pop();
   }
 }
 
-[[gnu::always_inline]] inline void Dialogue::tell_unanswered() noexcept {
+[[gnu::always_inline]] inline void Dialogue::tell_unanswered() {
   std::uint64_t serial = 0;
   while (tracker_.take_unanswered(serial)) handler_.on_unanswered(serial);
 }

@@ -22,42 +22,42 @@ class Dialogue final : public FramerHost {
   Dialogue(const ConnectionOptions&, ConnectionHandler&, Start client, Start server);
 
   /// See Connection::begin_missed.
-  void begin_missed(Side) noexcept;
-  void data(Side, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now) noexcept;
-  void missing(Side, const Missing&, Stamp now) noexcept;
-  void end(Side, Stamp now) noexcept;
+  void begin_missed(Side);
+  void data(Side, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now);
+  void missing(Side, const Missing&, Stamp now);
+  void end(Side, Stamp now);
   /// What stays incomplete was so with the last packet that brought something.
-  void settle(Stamp now) noexcept;
-  void finish(Stamp now) noexcept;
+  void settle(Stamp now);
+  void finish(Stamp now);
   /// See Connection.
   [[nodiscard]] const Stamp* held_since() const noexcept {
     return held_.empty() && !may_seek_ && !client_seeks_ ? nullptr : oldest_held();
   }
-  void stop_waiting(Stamp now) noexcept;
+  void stop_waiting(Stamp now);
   [[nodiscard]] std::uint64_t unplaced_bytes() const noexcept { return client_.passed() + server_.passed(); }
   void prefetch(Side, int step) const noexcept;
   /// No on_other any more.
   void set_named() noexcept { named_ = true; }
 
-  bool plausible(Side, Bytes begin) noexcept override;
-  bool begins_frame(Side, Bytes begin) noexcept override;
-  Sought seek(Side, Bytes window, bool last) noexcept override;
-  std::size_t take_routine(const FrameRun&) noexcept override;
-  bool on_frame(const Frame&) noexcept override;
-  void on_lost_place(Side, Bytes rest, Stamp) noexcept override;
-  void on_found_place(Side, std::uint64_t skipped, Stamp) noexcept override;
+  bool plausible(Side, Bytes begin) override;
+  bool begins_frame(Side, Bytes begin) override;
+  Sought seek(Side, Bytes window, bool last) override;
+  std::size_t take_routine(const FrameRun&) override;
+  bool on_frame(const Frame&) override;
+  void on_lost_place(Side, Bytes rest, Stamp) override;
+  void on_found_place(Side, std::uint64_t skipped, Stamp) override;
 
  private:
   [[nodiscard, gnu::noinline]] const Stamp* oldest_held() const noexcept;
-  Sought seek_now(Side, Bytes window, bool last) noexcept;
-  void client_frame(const Frame&) noexcept;
+  Sought seek_now(Side, Bytes window, bool last);
+  void client_frame(const Frame&);
   /// False: it waits for its request.
   enum class Taken : std::uint8_t { yes, waits, denied };
-  [[nodiscard]] Taken server_frame(const Frame&, bool may_wait, bool may_deny = false) noexcept;
-  void release_held(bool may_wait) noexcept;
-  void tell_unanswered() noexcept;
-  void catch_up(const Stamp& now) noexcept;
-  [[gnu::noinline]] void look_again(const Stamp& now) noexcept;
+  [[nodiscard]] Taken server_frame(const Frame&, bool may_wait, bool may_deny = false);
+  void release_held(bool may_wait);
+  void tell_unanswered();
+  void catch_up(const Stamp& now);
+  [[gnu::noinline]] void look_again(const Stamp& now);
 
   ConnectionHandler& handler_;
   Tracker tracker_;

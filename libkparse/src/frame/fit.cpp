@@ -97,10 +97,10 @@ bool open_ended(const Error& e, Bytes body, std::size_t missing) noexcept {
 
 }  // namespace
 
-Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_t* sound) noexcept {
+Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_t* sound) {
   if (body.size() < total) {
     Strict sink;
-    const Error e = walk(programs().get(m, version), body, sink, Limit::frame);
+    const Error e = walk(programs().require(m, version), body, sink, Limit::frame);
     if (sink.odd || sink.nulls) return Fit::bad;  // of what isn't whole nothing odd is believed
     if (sink.odd_error && m.kind == Kind::request) return Fit::bad;
     const std::size_t missing = total - body.size();
@@ -110,7 +110,7 @@ Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_
     return open_ended(e, body, missing) ? Fit::so_far : Fit::bad;
   }
   Strict sink;
-  const Error e = walk(programs().get(layout_for(m, version, body)), body, sink, Limit::frame);
+  const Error e = walk(programs().require(layout_for(m, version, body)), body, sink, Limit::frame);
   if (e || sink.surplus > tolerated) return Fit::bad;
   sink.odd |= sink.odd_error;
   // A Produce request without any record is what answers look like when taken for requests.
@@ -121,7 +121,7 @@ Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_
 }
 
 Fit fit_response(const Api& api, int request_version, Bytes after_id, std::size_t total, int& layout,
-                 std::size_t* sound) noexcept {
+                 std::size_t* sound) {
   const auto as = [&](int version) {
     if (!api.response || !api.response->versions.has(version)) return Fit::bad;
     Bytes body = after_id;
@@ -150,7 +150,7 @@ Fit fit_response(const Api& api, int request_version, Bytes after_id, std::size_
   return asked;
 }
 
-bool fits_some_response(Bytes after_id) noexcept {
+bool fits_some_response(Bytes after_id) {
   for (const Api& api : apis()) {
     if (!api.response) continue;
     for (int version = api.response->versions.lo; version <= api.response->versions.hi; ++version) {
@@ -164,7 +164,7 @@ bool fits_some_response(Bytes after_id) noexcept {
   return false;
 }
 
-Fit fit_request(const RequestHead& h, Bytes data, std::uint32_t size, bool at_its_place) noexcept {
+Fit fit_request(const RequestHead& h, Bytes data, std::uint32_t size, bool at_its_place) {
   if (h.state == RequestHead::State::bad || !h.fixed_part) return Fit::bad;
   if (at_its_place && h.known && h.state == RequestHead::State::whole && !printable(h.client_id)) {
     const Fit f = textual(h.client_id) ? fit(*h.api->request, h.version, data.subspan(h.length), size - h.length) : Fit::bad;

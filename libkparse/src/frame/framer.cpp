@@ -41,7 +41,7 @@ struct Framer::State {
 
   bool size_ok(std::uint32_t size) const noexcept { return size <= max_frame; }
 
-  void lose_place(std::uint64_t offset, Bytes rest, Stamp now) noexcept {
+  void lose_place(std::uint64_t offset, Bytes rest, Stamp now) {
     lost_at = offset;
     phase = Phase::seeking;
     passed = 0;
@@ -52,7 +52,7 @@ struct Framer::State {
   /// Hands on the whole frames that `b` begins with; returns the bytes used. Stops at a frame that isn't whole, and
   /// where the place turns out to be wrong. `one_piece`: all bytes have the same stamps.
   template <bool one_piece, class StampsAt>
-  std::size_t parse(Bytes b, std::uint64_t offset, const Stamp& now, const StampsAt& stamps_at) noexcept {
+  std::size_t parse(Bytes b, std::uint64_t offset, const Stamp& now, const StampsAt& stamps_at) {
     std::size_t at = 0;
     while (phase == Phase::collecting && b.size() - at >= 4) {
       const Bytes rest = b.subspan(at);
@@ -112,12 +112,12 @@ struct Framer::State {
     return (b.size() < head ? head : 4 + static_cast<std::size_t>(size)) - b.size();
   }
 
-  void parse_buffer(const Stamp& now) noexcept {
+  void parse_buffer(const Stamp& now) {
     buffer.drop(parse<false>(buffer.view(), buffer.offset(), now,
                              [this](std::uint64_t o) -> const Stamps& { return buffer.stamps(o); }));
   }
 
-  void search(Stamp now, bool last) noexcept {
+  void search(Stamp now, bool last) {
     while (phase == Phase::seeking && !buffer.empty()) {
       const Sought r = host.seek(side, buffer.view(), last);
       buffer.drop(r.drop);
@@ -128,7 +128,7 @@ struct Framer::State {
   }
 
   /// The host has found a frame at the front of the buffer.
-  void take_place(Stamp now) noexcept {
+  void take_place(Stamp now) {
     // Whoever seeks judges by what Kafka takes, not by this framer's limit.
     if (const Bytes b = buffer.view(); b.size() >= 4 && !size_ok(load_be<std::uint32_t>(b.data()))) {
       buffer.drop(1);
@@ -144,15 +144,12 @@ struct Framer::State {
     parse_buffer(now);
   }
 
-  void keep(std::uint64_t offset, Bytes b, const Stamps& stamps, bool one_frame) noexcept {
-    if (buffer.append(offset, b, stamps, one_frame)) return;
-    // No memory: what was there can't be finished. The rest of the frame is skipped like lost bytes.
-    give_up(Code::noMemory, stamps.now);
-    if (phase == Phase::skipping) advance(b.size());
+  void keep(std::uint64_t offset, Bytes b, const Stamps& stamps, bool one_frame) {
+    if (!buffer.append(offset, b, stamps, one_frame)) throw_no_memory();
   }
 
   /// The frame in the buffer, with its last bytes.
-  [[gnu::always_inline]] bool take_routine(Bytes last, const Stamp& carried, const Stamp& now) noexcept {
+  [[gnu::always_inline]] bool take_routine(Bytes last, const Stamp& carried, const Stamp& now) {
     const FrameRun run{side,    exact, max_frame, buffer.offset(), buffer.with(last), buffer.first().carried,
                        carried, now};
     if (run.bytes.size() < StreamBuffer::Offer::worth_from) return host.take_routine(run) > 0;
@@ -161,7 +158,7 @@ struct Framer::State {
   }
 
   /// More of the frame in the buffer: no more than wanted().
-  void collect(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
+  void collect(std::uint64_t offset, Bytes b, const Stamps& stamps) {
     if (checked && b.size() == wanted() && take_routine(b, stamps.carried, stamps.now)) {
       checked = false;
       return buffer.clear();
@@ -169,14 +166,14 @@ struct Framer::State {
     add_and_parse(offset, b, stamps);
   }
 
-  [[gnu::noinline]] void add_and_parse(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
+  [[gnu::noinline]] void add_and_parse(std::uint64_t offset, Bytes b, const Stamps& stamps) {
     keep(offset, b, stamps, true);
     if (phase == Phase::collecting) parse_buffer(stamps.now);
     if (phase == Phase::seeking) search(stamps.now, false);
   }
 
   /// The next bytes, in any phase.
-  [[gnu::noinline]] void take(std::uint64_t offset, Bytes b, const Stamps& stamps) noexcept {
+  [[gnu::noinline]] void take(std::uint64_t offset, Bytes b, const Stamps& stamps) {
     const Stamp& now = stamps.now;
     const auto same = [&stamps](std::uint64_t) -> const Stamps& { return stamps; };
     while (!b.empty()) {
@@ -205,14 +202,14 @@ struct Framer::State {
 
   /// The routine frames that `b` begins with, if it begins with a whole one; returns the bytes used.
   [[gnu::always_inline]] std::size_t take_whole(std::uint64_t offset, Bytes b, const Stamp& carried,
-                                                const Stamp& now) noexcept {
+                                                const Stamp& now) {
     if (b.size() < 4 || load_be<std::uint32_t>(b.data()) > b.size() - 4) return 0;
     return host.take_routine({side, exact, max_frame, offset, b, carried, carried, now});
   }
 
   /// take() after the frame in the buffer was routine. Mostly more such follow, and then the beginning of one, which
   /// gets the buffer.
-  void go_on(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+  void go_on(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
     const auto size = [&b] { return load_be<std::uint32_t>(b.data()); };
     const std::size_t taken = take_whole(offset, b, carried, now);
     b = b.subspan(taken);
@@ -228,7 +225,7 @@ struct Framer::State {
 
   /// The rest of a long frame is lost. A size field that is wrong (TCP's checksum doesn't find every damage) would swallow
   /// all that comes after: true where what is there denies it. If another frame is among that, it takes this one's place.
-  bool size_denied(Stamp now) noexcept {
+  bool size_denied(Stamp now) {
     const Bytes b = buffer.view();
     if (phase != Phase::collecting || b.size() < 4) return false;
     if (load_be<std::uint32_t>(b.data()) < b.size() + far || host.begins_frame(side, b)) return false;
@@ -243,7 +240,7 @@ struct Framer::State {
   }
 
   /// The frame in the buffer will never be whole: hands on what is there.
-  void give_up(Code code, Stamp now) noexcept {
+  void give_up(Code code, Stamp now) {
     const bool denied = size_denied(now);
     const Bytes b = buffer.view();
     if (phase != Phase::collecting || b.empty()) {
@@ -318,7 +315,7 @@ void Framer::prefetch(int step) const noexcept {
   s_->buffer.prefetch();
 }
 
-void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept {
+void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
   State& s = *s_;
   if (offset != s.next) [[unlikely]] {
     if (offset > s.next) gap(s.next, offset - s.next, false, now);
@@ -348,7 +345,7 @@ void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Sta
   s.take(offset, b, {carried, now});
 }
 
-void Framer::gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent extent) noexcept {
+void Framer::gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent extent) {
   State& s = *s_;
   if (offset < s.next) {
     if (s.next - offset >= bytes) return;
@@ -371,14 +368,14 @@ void Framer::gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now,
   s.fresh = false;
 }
 
-void Framer::end(Stamp now) noexcept {
+void Framer::end(Stamp now) {
   s_->search(now, true);
   s_->give_up(Code::cut, now);
 }
 
-void Framer::settle(Stamp now) noexcept { s_->search(now, true); }
+void Framer::settle(Stamp now) { s_->search(now, true); }
 
-void Framer::stop_waiting(Stamp now) noexcept {
+void Framer::stop_waiting(Stamp now) {
   s_->search(now, true);
   s_->waited_until = s_->next;
 }
@@ -389,6 +386,6 @@ const Stamp* Framer::held_since() const noexcept {
   return seeking() && from < buffer.offset() + buffer.size() ? &buffer.stamps(from).now : nullptr;
 }
 
-void Framer::search_again(Stamp now) noexcept { s_->search(now, false); }
+void Framer::search_again(Stamp now) { s_->search(now, false); }
 
 }  // namespace kparse

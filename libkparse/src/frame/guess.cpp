@@ -24,7 +24,7 @@ bool ascending_triples(const std::uint8_t* at, const std::uint8_t* end, std::uin
   return true;
 }
 
-bool is_api_versions(Bytes b) noexcept {
+bool is_api_versions(Bytes b) {
   if (b.size() < 9) return false;
   const auto error = load_be<std::int16_t>(b.data());
   if (error != 0 && error != 35) return false;
@@ -56,7 +56,7 @@ struct Batches : Sink {
   }
 };
 
-bool is_fetch(Bytes b) noexcept {
+bool is_fetch(Bytes b) {
   const Message& m = *find_api(api_key::fetch)->response;
   thread_local ProgramSet programs(Interest::everything());
   if (b.size() < 26) return false;
@@ -64,14 +64,14 @@ bool is_fetch(Bytes b) noexcept {
     const bool flexible = m.flexible.has(version);
     if (flexible && b[0] != 0) continue;
     Batches sink;
-    if (!walk(programs.get(m, version), flexible ? b.subspan(1) : b, sink) && sink.found) return true;
+    if (!walk(programs.require(m, version), flexible ? b.subspan(1) : b, sink) && sink.found) return true;
   }
   return false;
 }
 
 }  // namespace
 
-std::int16_t guess_response(Bytes b) noexcept {
+std::int16_t guess_response(Bytes b) {
   if (is_api_versions(b)) return api_key::api_versions;
   if (is_fetch(b)) return api_key::fetch;
   return -1;

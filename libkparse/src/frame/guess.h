@@ -9,6 +9,6 @@
 namespace kparse::frame {
 
 /// `after_id`: a whole response frame behind its correlation id. -1: can't be told.
-[[nodiscard]] std::int16_t guess_response(Bytes after_id) noexcept;
+[[nodiscard]] std::int16_t guess_response(Bytes after_id);
 
 }  // namespace kparse::frame

@@ -12,7 +12,7 @@ constexpr std::uint32_t patience = 32;    // answers after which a request that 
 constexpr std::size_t silent_limit = 64;  // acks=0 requests whose ids are remembered
 }  // namespace
 
-inline void PendingTable::close(std::size_t place, State state) noexcept {
+inline void PendingTable::close(std::size_t place, State state) {
   Entry& e = entries_[head_ + place];
   if (e.state == State::waits) --waiting_;
   if (e.state == State::silent) --silent_;
@@ -24,7 +24,7 @@ inline void PendingTable::close(std::size_t place, State state) noexcept {
   e.state = state;
 }
 
-void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
+void PendingTable::keep_ends(const Frame& f, Entry& e) {
   std::uint32_t ns = 0, packets = 0;
   if (began_before(f, ns, packets)) {
     e.began_ns = ns;
@@ -39,19 +39,19 @@ void PendingTable::keep_ends(const Frame& f, Entry& e) noexcept {
   }
 }
 
-[[gnu::always_inline]] inline PendingTable::Entry& PendingTable::enter(const Asked& a, bool silent) noexcept {
+[[gnu::always_inline]] inline PendingTable::Entry& PendingTable::enter(const Asked& a, bool silent) {
   if (silent || entries_.size() - head_ >= limit_ || entries_.size() == entries_.capacity()) make_room(silent);
   if (index_) index_->add(a.id);
   ++(silent ? silent_ : waiting_);
   return entries_.emplace_back() = {a, silent ? State::silent : State::waits, silent};
 }
 
-void PendingTable::enter_newest() noexcept {
+void PendingTable::enter_newest() {
   for (; newest_.size() > 0; newest_.pop()) enter(newest_.front(), false);
   if (newest_.large()) newest_ = {};  // else both keep memory for so many
 }
 
-void PendingTable::push(const Request& r) noexcept {
+void PendingTable::push(const Request& r) {
   if (!r.frame.whole() && r.answer_expected && !full() && newest_.push_cut(r)) return;
   enter_newest();
   const Stamp& at = r.frame.completed;
@@ -73,7 +73,7 @@ void PendingTable::match(std::size_t place, Response& r) const noexcept {
   r.request_last = ends_[e.ends].last;
 }
 
-bool PendingTable::answer_first_entry(Response& r) noexcept {
+bool PendingTable::answer_first_entry(Response& r) {
   if (waiting_ == 0 || entries_[head_].state != State::waits || !is_for(entries_[head_], r)) return false;
   match(0, r);
   const Entry* const e = &entries_[head_];
@@ -106,7 +106,7 @@ void PendingTable::drop_front() noexcept {
 }
 
 // The oldest makes room, whatever it is.
-void PendingTable::make_room(bool silent) noexcept {
+void PendingTable::make_room(bool silent) {
   const auto oldest = [this](State wanted) {
     for (std::size_t i = 0; head_ + i < entries_.size(); ++i)
       if (entries_[head_ + i].state == wanted) return i;
@@ -129,14 +129,13 @@ void PendingTable::make_room(bool silent) noexcept {
   head_ = 0;
 }
 
-void PendingTable::Index::add(std::int32_t id) noexcept {
+void PendingTable::Index::add(std::int32_t id) {
   ids.push_back(id);
   ++open[bucket(id)];
 }
 
-void PendingTable::make_index() noexcept {
-  index_.reset(new (std::nothrow) Index);
-  if (!index_) return;  // it only saves time
+void PendingTable::make_index() {
+  index_ = std::make_unique<Index>();
   index_->ids.resize(entries_.size());
   for (std::size_t i = head_; i < entries_.size(); ++i) {
     index_->ids[i] = entries_[i].id;
@@ -144,7 +143,7 @@ void PendingTable::make_index() noexcept {
   }
 }
 
-std::size_t PendingTable::search(std::int32_t id, std::size_t from) noexcept {
+std::size_t PendingTable::search(std::int32_t id, std::size_t from) {
   if (!index_ && entries_.size() - head_ > index_from) make_index();
   if (index_ && index_->open[bucket(id)] == (from > 0 && due(id) ? 1 : 0)) return none;
   const auto next = [&](std::size_t i) -> std::size_t {
@@ -160,14 +159,14 @@ std::size_t PendingTable::search(std::int32_t id, std::size_t from) noexcept {
   return second;
 }
 
-std::size_t PendingTable::oldest() noexcept {
+std::size_t PendingTable::oldest() {
   enter_newest();
   for (std::size_t i = std::max(first_waiting_, head_); i < entries_.size(); ++i)
     if (entries_[i].state == State::waits) return i - head_;
   return none;
 }
 
-void PendingTable::answer(std::size_t place) noexcept {
+void PendingTable::answer(std::size_t place) {
   ++answers_;
   close(place, State::done);
   for (std::size_t i = first_waiting_; i < head_ + place; ++i) {
@@ -188,7 +187,7 @@ void PendingTable::answer(std::size_t place) noexcept {
   }
 }
 
-void PendingTable::give_up_all() noexcept {
+void PendingTable::give_up_all() {
   given_up_.reserve(given_up_.size() + entries_.size() - head_ + newest_.size());
   for (; head_ < entries_.size(); ++head_)
     if (const Entry& e = entries_[head_]; e.state == State::waits || e.state == State::passed)

@@ -29,14 +29,14 @@ class PendingTable {
 
   explicit PendingTable(std::uint32_t limit) noexcept : limit_(limit) {}
 
-  [[gnu::noinline]] void push(const Request&) noexcept;
+  [[gnu::noinline]] void push(const Request&);
   /// push() of a whole request that is of the kind of the one before. `one_packet`: its three stamps are the same.
-  [[gnu::always_inline]] void push_like(const Request& r, bool one_packet) noexcept {
+  [[gnu::always_inline]] void push_like(const Request& r, bool one_packet) {
     if (!r.answer_expected || full() || !newest_.push(r, one_packet)) [[unlikely]]
       push(r);
   }
   /// match() and answer() of the very first, if it waits and has this response's id, key and version.
-  [[nodiscard, gnu::always_inline]] bool answer_first(Response& r) noexcept {
+  [[nodiscard, gnu::always_inline]] bool answer_first(Response& r) {
     if (!entries_.empty() || newest_.size() == 0) [[unlikely]]
       return answer_first_entry(r);
     const Asked first = newest_.front();
@@ -47,17 +47,17 @@ class PendingTable {
     return true;
   }
   /// Is it the id of the very first, which waits? All have places afterwards.
-  [[nodiscard]] bool due(std::int32_t id) noexcept {
+  [[nodiscard]] bool due(std::int32_t id) {
     enter_newest();
     return waiting_ > 0 && entries_[head_].id == id && entries_[head_].state == State::waits;
   }
   /// The first with this id at or after place `from` that waits for an answer; failing that, a silent one.
-  [[nodiscard]] std::size_t find(std::int32_t id, std::size_t from) noexcept {
+  [[nodiscard]] std::size_t find(std::int32_t id, std::size_t from) {
     return due(id) && from == 0 ? 0 : search(id, from);
   }
-  [[nodiscard]] bool has(std::int32_t id) noexcept { return find(id, 0) != none; }
+  [[nodiscard]] bool has(std::int32_t id) { return find(id, 0) != none; }
   /// The first that waits for an answer.
-  [[nodiscard]] std::size_t oldest() noexcept;
+  [[nodiscard]] std::size_t oldest();
   [[nodiscard]] std::int32_t id(std::size_t place) const noexcept { return entries_[head_ + place].id; }
   /// Was this one passed over by later answers?
   [[nodiscard]] bool passed(std::size_t place) const noexcept { return entries_[head_ + place].state == State::passed; }
@@ -68,13 +68,13 @@ class PendingTable {
   /// What a response, which has its frame, takes over from this request.
   void match(std::size_t place, Response&) const noexcept;
   /// Takes it out. What was sent before it and waits still has been passed over, and is given up some answers later.
-  void answer(std::size_t place) noexcept;
+  void answer(std::size_t place);
   /// Is there one that waits and hasn't been passed over, and no other?
   [[nodiscard]] bool one_waits() const noexcept { return waiting_ + newest_.size() == 1; }
   /// Does any wait that hasn't been passed over?
   [[nodiscard]] bool waiting() const noexcept { return waiting_ + newest_.size() > 0; }
 
-  void give_up_all() noexcept;
+  void give_up_all();
   [[nodiscard]] bool any_given_up() const noexcept { return !given_up_.empty(); }
   [[nodiscard]] bool take_given_up(std::uint64_t& serial) noexcept;
   void prefetch(Side side) const noexcept {
@@ -100,7 +100,7 @@ class PendingTable {
   struct Index {
     std::array<std::uint16_t, 1024> open{};  ///< how many entries that aren't done have an id of each bucket
     std::vector<std::int32_t> ids;           ///< beside entries_
-    [[gnu::noinline]] void add(std::int32_t id) noexcept;
+    [[gnu::noinline]] void add(std::int32_t id);
   };
   static constexpr std::size_t index_from = 64;  ///< entries
   static std::size_t bucket(std::int32_t id) noexcept { return static_cast<std::uint32_t>(id) % 1024; }
@@ -120,14 +120,14 @@ class PendingTable {
     r.request_last = {a.completed_ns, a.completed_packet, a.completed_file};
     r.request_completed = {a.completed_ns, a.completed_packet, a.completed_file};
   }
-  [[gnu::noinline]] bool answer_first_entry(Response&) noexcept;
-  Entry& enter(const Asked&, bool silent) noexcept;
-  void enter_newest() noexcept;
-  [[nodiscard]] std::size_t search(std::int32_t id, std::size_t from) noexcept;
-  void make_index() noexcept;
-  void make_room(bool silent) noexcept;
-  void keep_ends(const Frame&, Entry&) noexcept;
-  void close(std::size_t place, State) noexcept;
+  [[gnu::noinline]] bool answer_first_entry(Response&);
+  Entry& enter(const Asked&, bool silent);
+  void enter_newest();
+  [[nodiscard]] std::size_t search(std::int32_t id, std::size_t from);
+  void make_index();
+  void make_room(bool silent);
+  void keep_ends(const Frame&, Entry&);
+  void close(std::size_t place, State);
   void drop_front() noexcept;
 
   std::uint32_t limit_;

@@ -49,7 +49,7 @@ class Pipelined {
 
   /// Of a whole request that expects an answer, and has the next serial, the key and the version of those that are
   /// here. `one_packet`: its three stamps are the same. False: it doesn't fit.
-  [[nodiscard, gnu::always_inline]] bool push(const Request& r, bool one_packet) noexcept {
+  [[nodiscard, gnu::always_inline]] bool push(const Request& r, bool one_packet) {
     const Frame& f = r.frame;
     if (size_ == 0) [[unlikely]]
       begin(r);
@@ -73,7 +73,7 @@ class Pipelined {
     return true;
   }
   /// Of one that lacks bytes, as the last of a capture mostly does. None fits after it.
-  [[nodiscard]] bool push_cut(const Request& r) noexcept {
+  [[nodiscard]] bool push_cut(const Request& r) {
     if (size_ == 0 || r.serial != serial_ + size_ || r.api_key != key_ || r.version != version_ || !push(r, false))
       return false;
     end_offset_ = cut;
@@ -144,7 +144,7 @@ class Pipelined {
     key_ = r.api_key;
     version_ = r.version;
   }
-  [[gnu::noinline]] void make_room() noexcept {
+  [[gnu::noinline]] void make_room() {
     if (head_ <= groups_.size() / 4) return groups_.reserve(grown(groups_.size()));
     groups_.erase(groups_.begin(), groups_.begin() + head_);  // three are moved for each that goes, at most
     head_ = 0;

@@ -103,7 +103,7 @@ bool Prelude::read_proxy(int direction, bool last) {
 }
 
 /// The first request of a connection whose SYN was seen stands at a known place: less is needed to believe in it.
-Prelude::Start Prelude::starts_request(SideState& s, bool last) const noexcept {
+Prelude::Start Prelude::starts_request(SideState& s, bool last) const {
   if (!s.from_syn) return Start::no;
   const bool final = last || s.broken;
   if (s.front().size() < s.proxy) return Start::no;
@@ -224,7 +224,7 @@ bool Prelude::answers(int direction) const noexcept {
 }
 
 /// Is the first frame an answer whose bytes tell its kind; where less is known, one of any kind?
-bool Prelude::known_answer(int direction) const noexcept {
+bool Prelude::known_answer(int direction) const {
   const Bytes b = side_[direction].front();
   if (b.size() < 8 || !response_header(b)) return false;
   const auto size = load_be<std::uint32_t>(b.data());

@@ -96,7 +96,7 @@ class Prelude {
   };
 
   void try_requests(SideState&, bool last);
-  [[nodiscard]] Start starts_request(SideState&, bool last) const noexcept;
+  [[nodiscard]] Start starts_request(SideState&, bool last) const;
   SideState& touch(int direction, std::uint64_t offset, std::uint64_t bytes);
   [[nodiscard]] bool read_proxy(int direction, bool last);
   /// Headers that stand where the sizes of those before say, from the first byte on; none where one doesn't.
@@ -115,7 +115,7 @@ class Prelude {
   [[nodiscard]] bool requests(int direction) const noexcept;
   [[nodiscard]] bool malformed_request(int direction) const noexcept;
   [[nodiscard]] bool answers(int direction) const noexcept;
-  [[nodiscard]] bool known_answer(int direction) const noexcept;
+  [[nodiscard]] bool known_answer(int direction) const;
   [[nodiscard]] Decision oriented(int client, bool last);
   [[nodiscard]] Decision unoriented(bool last);
   [[nodiscard]] Decision named(bool last) const noexcept;

@@ -37,7 +37,7 @@ bool looks_like_token(Side from, Bytes b) noexcept {
          printable(s.substr(second + 1));
 }
 
-bool is_handshake_answer(Bytes frame) noexcept {
+bool is_handshake_answer(Bytes frame) {
   if (frame.size() < 12 || load_be<std::int16_t>(frame.data() + 4) != 0) return false;
   const Message& m = *find_api(api_key::sasl_handshake)->response;
   if (fit(m, 0, frame.subspan(4), frame.size() - 4) != Fit::exact) return false;
@@ -45,7 +45,7 @@ bool is_handshake_answer(Bytes frame) noexcept {
   return load_be<std::uint32_t>(frame.data() + 6) > 0 && name >= 3 && frame[12] >= 'A' && frame[12] <= 'Z';
 }
 
-void SaslPhase::asked(Bytes body, std::uint64_t serial) noexcept {
+void SaslPhase::asked(Bytes body, std::uint64_t serial) {
   mechanism_.clear();
   if (body.size() >= 2) {
     const auto n = load_be<std::uint16_t>(body.data());
@@ -65,7 +65,7 @@ void SaslPhase::answered(std::uint64_t serial, bool accepted) noexcept {
     state_ = State::tokens;
 }
 
-bool SaslPhase::judge_client(const Frame& f, const RequestHead& h, bool early, std::string_view client_id) noexcept {
+bool SaslPhase::judge_client(const Frame& f, const RequestHead& h, bool early, std::string_view client_id) {
   const bool gssapi = early && state_ == State::none && is_gssapi_token(f.data, f.size);
   if (gssapi) mechanism_ = "GSSAPI";
   if (state_ == State::none && !gssapi && !(early && f.whole() && looks_like_token(Side::client, f.data))) return false;

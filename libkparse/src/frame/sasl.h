@@ -20,17 +20,17 @@ namespace kparse::frame {
 [[nodiscard]] bool looks_like_token(Side from, Bytes) noexcept;
 
 /// A whole response frame: SaslHandshake's answer of any version, without error and with names of mechanisms.
-[[nodiscard]] bool is_handshake_answer(Bytes frame) noexcept;
+[[nodiscard]] bool is_handshake_answer(Bytes frame);
 
 class SaslPhase {
  public:
   /// A SaslHandshake v0 request, its body, and later its answer.
-  void asked(Bytes body, std::uint64_t serial) noexcept;
+  void asked(Bytes body, std::uint64_t serial);
   void answered(std::uint64_t serial, bool accepted) noexcept;
 
   /// Counts it as a token if it is one. `client_id`: of the last request. `early`: no ordinary request was seen so far.
   [[nodiscard]] bool client_token(const Frame& f, const RequestHead& h, bool early,
-                                  std::string_view client_id) noexcept {
+                                  std::string_view client_id) {
     return (early || state_ != State::none) && judge_client(f, h, early, client_id);
   }
 
@@ -53,7 +53,7 @@ class SaslPhase {
   [[nodiscard]] std::string_view mechanism() const noexcept { return mechanism_; }
 
  private:
-  [[nodiscard]] bool judge_client(const Frame&, const RequestHead&, bool early, std::string_view client_id) noexcept;
+  [[nodiscard]] bool judge_client(const Frame&, const RequestHead&, bool early, std::string_view client_id);
   [[nodiscard]] bool counts_on(Bytes) const noexcept;
 
   enum class State : std::uint8_t { none, asked, tokens };

@@ -45,13 +45,13 @@ class RequestSeeker {
  public:
   /// `client_id`: known from before, "" none. Answers as FramerHost::seek does. What can't begin a frame is dropped; a
   /// candidate that isn't whole yet stays at the front of the window.
-  Sought seek(Bytes window, bool last, std::string_view client_id) noexcept;
+  Sought seek(Bytes window, bool last, std::string_view client_id);
   /// Of what was found last.
   [[nodiscard]] Evidence evidence() const noexcept { return evidence_; }
   [[nodiscard]] bool waiting() const noexcept { return need_ > 0; }
 
  private:
-  Verdict judge(Bytes from, bool last, std::string_view client_id) noexcept;
+  Verdict judge(Bytes from, bool last, std::string_view client_id);
 
   std::size_t need_ = 0;  ///< bytes that the candidate at the front of the window waits for
   std::size_t seen_ = 0;  ///< window size at the last call
@@ -67,15 +67,15 @@ class ResponseSeeker {
   /// Packets mostly begin with a frame, so that one right there needs less.
   enum class Edge : std::uint8_t { none, first, gap };
   /// `alone`: no client has been heard, so that three frames in a row must do.
-  Sought seek(Bytes window, bool last, const Tracker&, bool alone, Edge) noexcept;
+  Sought seek(Bytes window, bool last, const Tracker&, bool alone, Edge);
   /// Does a whole answer to an awaited request begin inside a frame that nobody asked for?
-  [[nodiscard]] bool holds_answer(Bytes frame, const Tracker&) noexcept;
+  [[nodiscard]] bool holds_answer(Bytes frame, const Tracker&);
 
  private:
-  Verdict judge(Bytes from, bool last, const Tracker&, Edge) noexcept;
+  Verdict judge(Bytes from, bool last, const Tracker&, Edge);
   Verdict chain(Bytes from, bool last) noexcept;
   [[nodiscard]] bool tiled(Bytes window, std::int32_t newest_id) const noexcept;
-  [[nodiscard]] bool unrequested_responses(Bytes window) const noexcept;
+  [[nodiscard]] bool unrequested_responses(Bytes window) const;
   Sought found(Bytes window, std::size_t at) noexcept;
 
   std::size_t scanned_ = 0;  ///< bytes at the front of the window at which no frame begins, as far as is known

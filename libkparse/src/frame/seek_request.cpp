@@ -24,7 +24,7 @@ bool begins_request(const std::uint8_t* p) noexcept {
 }
 
 /// Does a whole request for sure begin anywhere in `b`?
-bool holds_request(Bytes b, Budget& budget) noexcept {
+bool holds_request(Bytes b, Budget& budget) {
   for (std::size_t at = 0; at + least <= b.size(); ++at) {
     if (!begins_request(b.data() + at)) continue;
     const auto size = load_be<std::uint32_t>(b.data() + at);
@@ -38,7 +38,7 @@ bool holds_request(Bytes b, Budget& budget) noexcept {
 
 }  // namespace
 
-Verdict RequestSeeker::judge(Bytes b, bool last, std::string_view client_id) noexcept {
+Verdict RequestSeeker::judge(Bytes b, bool last, std::string_view client_id) {
   const auto size = load_be<std::uint32_t>(b.data());
   const std::size_t full = 4 + static_cast<std::size_t>(size);
   const bool whole = b.size() >= full;
@@ -71,7 +71,7 @@ Verdict RequestSeeker::judge(Bytes b, bool last, std::string_view client_id) noe
   return Verdict::wait;
 }
 
-Sought RequestSeeker::seek(Bytes window, bool last, std::string_view client_id) noexcept {
+Sought RequestSeeker::seek(Bytes window, bool last, std::string_view client_id) {
   budget_.earn(window.size() > seen_ ? window.size() - seen_ : 0);
   const auto answer = [&](std::size_t drop, bool found) {
     seen_ = window.size() - drop;

@@ -37,7 +37,7 @@ bool is_record_data(Bytes from) noexcept {
 }
 
 /// Does a whole answer to an awaited request begin anywhere in `b`?
-bool holds_response(Bytes b, const Tracker& tracker, Budget& budget) noexcept {
+bool holds_response(Bytes b, const Tracker& tracker, Budget& budget) {
   for (std::size_t at = 0; at + least_response <= b.size(); ++at) {
     const Bytes from = b.subspan(at);
     if (!begins_response(from.data()) || !tracker.awaits(id_of(from))) continue;
@@ -76,7 +76,7 @@ bool plausible_beginning(Bytes rest, std::int32_t id) noexcept {
 
 }  // namespace
 
-Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge edge) noexcept {
+Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge edge) {
   const auto size = load_be<std::uint32_t>(b.data());
   const std::size_t full = 4 + static_cast<std::size_t>(size);
   const std::int32_t id = id_of(b);
@@ -126,7 +126,7 @@ Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge e
              : Verdict::no;
 }
 
-bool ResponseSeeker::holds_answer(Bytes frame, const Tracker& tracker) noexcept {
+bool ResponseSeeker::holds_answer(Bytes frame, const Tracker& tracker) {
   budget_.earn(frame.size());
   return holds_response(frame, tracker, budget_);
 }
@@ -180,7 +180,7 @@ bool ResponseSeeker::tiled(Bytes window, std::int32_t id) const noexcept {
 }
 
 /// Is all that was seen of the direction responses to requests from before the capture?
-bool ResponseSeeker::unrequested_responses(Bytes window) const noexcept {
+bool ResponseSeeker::unrequested_responses(Bytes window) const {
   if (!response_header(window) || !tiled(window, id_of(window))) return false;
   return fits_some_response(window.subspan(least_response, load_be<std::uint32_t>(window.data()) - 4));
 }
@@ -196,7 +196,7 @@ Sought ResponseSeeker::found(Bytes window, std::size_t at) noexcept {
   return {begin, true};
 }
 
-Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, bool alone, Edge edge) noexcept {
+Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, bool alone, Edge edge) {
   budget_.earn(window.size() > seen_ ? window.size() - seen_ : 0);
   seen_ = window.size();
   if (requests_ != tracker.requests()) {

@@ -3,9 +3,10 @@
 
 #include <algorithm>
 #include <cstring>
-#include <exception>
+#include <new>
 
 #include "frame/spare_buffers.h"
+#include "kparse/error.h"
 
 namespace kparse::frame {
 
@@ -27,7 +28,7 @@ struct FromSpare {
   T* allocate(std::size_t n) {
     SpareBuffers::Piece p = spare.take_exactly(SpareBuffers::capacity_for(n * sizeof(T)));
     if (!p.data) p = spare.grow({}, n * sizeof(T));
-    if (!p.data) std::terminate();  // as where new fails in code that doesn't throw
+    if (!p.data) throw_no_memory();
     return reinterpret_cast<T*>(p.data);
   }
   void deallocate(T* p, std::size_t n) noexcept {
@@ -74,14 +75,16 @@ StreamBuffer::Offer::~Offer() {
   buffer_.clear();
 }
 
-FrameMemory StreamBuffer::Offer::keep(Bytes part) noexcept {
+FrameMemory StreamBuffer::Offer::keep(Bytes part) noexcept try {
   const auto at = reinterpret_cast<std::uintptr_t>(part.data()) - reinterpret_cast<std::uintptr_t>(buffer_.data_);
   if (at >= buffer_.capacity_) return {};
   if (!kept_) (kept_ = std::allocate_shared<Kept>(FromSpare<Kept>()))->piece = {buffer_.data_, buffer_.capacity_};
   return {kept_, buffer_.capacity_};
+} catch (const std::bad_alloc&) {
+  return {};  // the caller copies the bytes instead
 }
 
-void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool one_frame) noexcept {
+void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool one_frame) {
   const std::size_t n = later_.size() - next_mark_;
   const Stamps& last = n > 0 ? later_.back().stamps : first_;
   if (last.carried == stamps.carried && last.now == stamps.now) return;
@@ -91,7 +94,7 @@ void StreamBuffer::mark(std::uint64_t offset, const Stamps& stamps, bool one_fra
   m.stamps.now = stamps.now;
 }
 
-bool StreamBuffer::append(std::uint64_t offset, Bytes b, const Stamps& stamps, bool one_frame) noexcept {
+bool StreamBuffer::append(std::uint64_t offset, Bytes b, const Stamps& stamps, bool one_frame) {
   if (b.empty()) return true;
   if (b.size() > capacity_ - end_) {
     const Bytes begin = empty() ? b : view();

@@ -53,7 +53,7 @@ class StreamBuffer {
 
   /// False: no memory, nothing was added. `one_frame`: all bytes are of one, from its size field on; only the stamps of
   /// the first and the last piece matter.
-  [[nodiscard]] bool append(std::uint64_t offset, Bytes, const Stamps&, bool one_frame) noexcept;
+  [[nodiscard]] bool append(std::uint64_t offset, Bytes, const Stamps&, bool one_frame);
   /// append() with `one_frame` of a third or later piece for which there is room. False: nothing was added.
   [[nodiscard]] bool extend(Bytes b, const Stamp& carried, const Stamp& now) noexcept {
     if (b.empty() || b.size() > capacity_ - end_ || later_.empty()) return false;
@@ -111,7 +111,7 @@ class StreamBuffer {
 #endif
     }
   }
-  void mark(std::uint64_t offset, const Stamps&, bool one_frame) noexcept;
+  void mark(std::uint64_t offset, const Stamps&, bool one_frame);
   [[nodiscard]] bool make_room(std::size_t more, std::size_t expected) noexcept;
 
   std::uint8_t* data_ = nullptr;

@@ -104,22 +104,22 @@ struct Tracker::State {
   SaslPhase sasl;
   RequestHead head;  // the one read last, for plausible(): nearly always its frame is the next to come
 
-  void fill(const Frame& f, const RequestHead& h, Request& r) noexcept;
-  void answered(const Frame& f, const Pending& p, Response& r) noexcept;
-  [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&) noexcept;
-  [[nodiscard]] std::size_t due(Bytes id_begin) noexcept;
+  void fill(const Frame& f, const RequestHead& h, Request& r);
+  void answered(const Frame& f, const Pending& p, Response& r);
+  [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&);
+  [[nodiscard]] std::size_t due(Bytes id_begin);
   [[nodiscard, gnu::noinline]] bool plausible_request(std::uint32_t size, Bytes begin) noexcept;
-  [[nodiscard, gnu::noinline]] bool plausible_response(std::uint32_t size, Bytes begin) noexcept;
+  [[nodiscard, gnu::noinline]] bool plausible_response(std::uint32_t size, Bytes begin);
   [[nodiscard]] Routine routine_of(const RequestHead&) const noexcept;
   [[nodiscard]] bool has_routine_header(Bytes) const noexcept;
-  [[gnu::noinline, gnu::flatten]] std::size_t routine_requests(const FrameRun&, ConnectionHandler&) noexcept;
-  [[gnu::noinline]] std::size_t routine_responses(const FrameRun&, ConnectionHandler&) noexcept;
-  [[gnu::noinline]] void tell_unanswered(ConnectionHandler& handler) noexcept {
+  [[gnu::noinline, gnu::flatten]] std::size_t routine_requests(const FrameRun&, ConnectionHandler&);
+  [[gnu::noinline]] std::size_t routine_responses(const FrameRun&, ConnectionHandler&);
+  [[gnu::noinline]] void tell_unanswered(ConnectionHandler& handler) {
     for (std::uint64_t given_up = 0; pending.take_given_up(given_up);) handler.on_unanswered(given_up);
   }
 };
 
-[[gnu::always_inline]] inline void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) noexcept {
+[[gnu::always_inline]] inline void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) {
   r.frame = f;
   r.header_whole = h.state == RequestHead::State::whole;
   r.serial = serial++;
@@ -152,7 +152,7 @@ struct Tracker::State {
   pending.push(r);
 }
 
-std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) noexcept {
+std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) {
   const Bytes after_id = f.data.subspan(4);
   const std::size_t total = f.size - 4;
   const std::size_t first = pending.find(id, 0);
@@ -172,7 +172,7 @@ std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) noe
 }
 
 /// The oldest request without an answer, if its id begins like this.
-std::size_t Tracker::State::due(Bytes id_begin) noexcept {
+std::size_t Tracker::State::due(Bytes id_begin) {
   const std::size_t at = pending.oldest();
   if (at == PendingTable::none) return at;
   const auto id = static_cast<std::uint32_t>(pending.id(at));
@@ -185,7 +185,7 @@ Tracker::Tracker(std::uint32_t max_pending) : s_(new State(max_pending)) {}
 Tracker::~Tracker() = default;
 Tracker::Tracker(Tracker&&) noexcept = default;
 
-Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept {
+Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) {
   State& s = *s_;
   const bool read = s.head_of && s.head_of == f.data.data() && s.head.state == RequestHead::State::whole;
   s.head_of = nullptr;
@@ -206,7 +206,7 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   return Got::message;
 }
 
-[[gnu::always_inline]] inline void Tracker::State::answered(const Frame& f, const Pending& p, Response& r) noexcept {
+[[gnu::always_inline]] inline void Tracker::State::answered(const Frame& f, const Pending& p, Response& r) {
   r.api = p.api();
   const Bytes after_id = f.data.subspan(std::min<std::size_t>(f.data.size(), 4));
   if (!r.api) return;
@@ -229,7 +229,7 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) noexcept 
   }
 }
 
-Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may_wait) noexcept {
+Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may_wait) {
   State& s = *s_;
   const bool has_id = f.data.size() >= 4;
   const std::int32_t id = has_id ? load_be<std::int32_t>(f.data.data()) : 0;
@@ -294,7 +294,7 @@ Tracker::State::Routine Tracker::State::routine_of(const RequestHead& h) const n
   return !routine.flexible || b[routine.length - 1] == 0;
 }
 
-std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHandler& handler) noexcept {
+std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHandler& handler) {
   Request r;
   begin_run(run, r.frame);
   r.api = routine.api;
@@ -323,7 +323,7 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
   return at;
 }
 
-std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHandler& handler) noexcept {
+std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHandler& handler) {
   Response r;
   begin_run(run, r.frame);
   r.api = routine.api;
@@ -348,7 +348,7 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
   return at;
 }
 
-std::size_t Tracker::take_routine(const FrameRun& run, ConnectionHandler& handler) noexcept {
+std::size_t Tracker::take_routine(const FrameRun& run, ConnectionHandler& handler) {
   if (!s_->routine.api) return 0;
   if (run.from == Side::server) return s_->routine_responses(run, handler);
   s_->head_of = nullptr;
@@ -361,13 +361,13 @@ void Tracker::prefetch(Side side, int step) const noexcept {
   if (side == Side::client) prefetch_bytes<1>(s_->client_id.data());
 }
 
-bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) noexcept {
+bool Tracker::plausible(Side side, std::uint32_t size, Bytes head) {
   if (side == Side::server) return s_->plausible_response(size, head);
   s_->head_of = nullptr;
   return (s_->routine.api && s_->has_routine_header(head)) || s_->plausible_request(size, head);
 }
 
-bool Tracker::State::plausible_response(std::uint32_t size, Bytes begin) noexcept {
+bool Tracker::State::plausible_response(std::uint32_t size, Bytes begin) {
   constexpr std::uint32_t largest_stray = 256u << 20;
   if (size < 4) return sasl.server_may_send_token();
   return begin.size() < 4 || size <= largest_stray || pending.has(load_be<std::int32_t>(begin.data()));
@@ -388,7 +388,7 @@ bool Tracker::State::plausible_request(std::uint32_t size, Bytes begin) noexcept
   return named || begin.size() < 10;
 }
 
-bool Tracker::continues(Side side, std::uint32_t size, Bytes begin) const noexcept {
+bool Tracker::continues(Side side, std::uint32_t size, Bytes begin) const {
   if (side == Side::client) {
     const RequestHead h = frame::read_request_head(begin, size);
     return !h.known || h.state != RequestHead::State::whole || frame::fit_request(h, begin, size, true) != Fit::bad;
@@ -409,9 +409,9 @@ void Tracker::lost(Side) noexcept {
   s_->lossy = true;
   s_->head_of = nullptr;
 }
-void Tracker::finish() noexcept { s_->pending.give_up_all(); }
+void Tracker::finish() { s_->pending.give_up_all(); }
 bool Tracker::take_unanswered(std::uint64_t& serial) noexcept { return s_->pending.take_given_up(serial); }
-bool Tracker::awaits(std::int32_t id) const noexcept {
+bool Tracker::awaits(std::int32_t id) const {
   const std::size_t at = s_->pending.find(id, 0);
   return at != PendingTable::none && !s_->pending.passed(at);
 }
@@ -419,7 +419,7 @@ std::int32_t Tracker::newest_id() const noexcept { return s_->last_id; }
 std::uint64_t Tracker::requests() const noexcept { return s_->serial; }
 std::string_view Tracker::client_id() const noexcept { return s_->client_id; }
 
-Tracker::Fits Tracker::fits(std::int32_t id, Bytes after_id, std::size_t total, std::size_t* sound) const noexcept {
+Tracker::Fits Tracker::fits(std::int32_t id, Bytes after_id, std::size_t total, std::size_t* sound) const {
   PendingTable& pending = s_->pending;
   Fits best = Fits::no;
   std::size_t at = pending.find(id, 0);

@@ -42,24 +42,24 @@ struct CheckSink : Sink {
   const BodyRules& rules;
   Bytes all;
 
-  void note(const Note& n) noexcept {
+  void note(const Note& n) {
     for (Rule* r : rules.note) r->on_note(n, all);
   }
-  void unknown_tag(NodeId n, std::uint32_t tag, Bytes value) noexcept {
+  void unknown_tag(NodeId n, std::uint32_t tag, Bytes value) {
     for (Rule* r : rules.unknown_tag) r->on_unknown_tag(n, tag, value, all);
   }
-  void string(NodeId n, std::string_view v, Bytes span) noexcept {
+  void string(NodeId n, std::string_view v, Bytes span) {
     if (!valid_utf8(v)) note({.rule = Note::Rule::badUtf8, .node = n, .offset = at(span), .have = v.size()});
     length(n, span, v.size());
   }
-  void bytes(NodeId n, Bytes v, Bytes span) noexcept { length(n, span, v.size()); }
-  void records(NodeId n, Bytes v, Bytes span) noexcept { length(n, span, v.size()); }
-  void null(NodeId n, Bytes span) noexcept { length(n, span, 0); }
-  void framing(NodeId n, Bytes span) noexcept { length(n, span, 0); }
+  void bytes(NodeId n, Bytes v, Bytes span) { length(n, span, v.size()); }
+  void records(NodeId n, Bytes v, Bytes span) { length(n, span, v.size()); }
+  void null(NodeId n, Bytes span) { length(n, span, 0); }
+  void framing(NodeId n, Bytes span) { length(n, span, 0); }
 
   std::uint64_t at(Bytes span) const noexcept { return static_cast<std::uint64_t>(span.data() - all.data()); }
   /// What stands before the value: a varint (whose last byte alone has no high bit), or a number of fixed size.
-  void length(NodeId n, Bytes span, std::size_t value) noexcept {
+  void length(NodeId n, Bytes span, std::size_t value) {
     const Bytes prefix = span.first(span.size() - value);
     const bool too_big = prefix.size() == 5 && prefix.back() > 0x0f;   // bits that 32 don't hold
     if (prefix.size() < 2 || (prefix.back() != 0 && !too_big)) [[likely]]
@@ -91,7 +91,7 @@ const RoutineBody* BodyPass::body(const Message& m, int version, Bytes bytes) {
   const Layout layout = layout_for(m, version, bytes);
   CheckSink sink(rules_, bytes);
   if (layout.differs) sink.note(layout.note);
-  (void)walk(programs_.get(layout), bytes, sink);
+  (void)walk(programs_.require(layout), bytes, sink);
   return nullptr;
 }
 

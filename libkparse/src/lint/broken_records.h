@@ -104,8 +104,8 @@ namespace broken {
 
 [[nodiscard]] inline Broken in_batch(const BatchFacts& f, const Error& e) noexcept {
   const Batch& b = f.batch;
-  if (e.limit == Limit::payload || e.code == Code::unknownCodec || e.code == Code::noMemory ||
-      e.code == Code::tooLarge || e.code == Code::tooDense)
+  if (e.limit == Limit::payload || e.code == Code::unknownCodec || e.code == Code::tooLarge ||
+      e.code == Code::tooDense)
     return {};
   if (b.count < 0) return {.fault = Broken::Fault::count, .value = b.count, .have = b.payload.size()};
   const std::uint8_t* at = b.opened.data();

@@ -23,7 +23,7 @@ struct PolicySink : Sink {
   void integer(NodeId n, std::int64_t v, Bytes) noexcept {
     if (n == config::resource_type) type = v;
   }
-  void string(NodeId n, std::string_view v, Bytes) noexcept {
+  void string(NodeId n, std::string_view v, Bytes) {
     if (n == create::name || n == config::resource_name) {
       topic = kept_name(v);
     } else if (n == create::configs::name || n == config::configs::name) {
@@ -54,13 +54,13 @@ Compaction::Compaction(Desk& d) : room_(d, "compacted topics"), created_(created
 void Compaction::request(const Request& r) {
   if (r.api_key != api_key::create_topics || !r.known) return;
   PolicySink sink([this](std::string_view t) { add(t); });
-  (void)walk(created_.get(*r.api->request, r.version), r.body, sink);
+  (void)walk(created_.require(*r.api->request, r.version), r.body, sink);
 }
 
 void Compaction::response(const Response& r) {
   if (r.api_key != api_key::describe_configs || !r.known || !r.matched) return;
   PolicySink sink([this](std::string_view t) { add(t); });
-  (void)walk(described_.get(*r.api->response, r.version), r.body, sink);
+  (void)walk(described_.require(*r.api->response, r.version), r.body, sink);
 }
 
 }  // namespace kparse::lint

@@ -115,7 +115,7 @@ Routine Conversations::segment(Held& h, const SegmentSeen& s) {
 void Conversations::learn_replica(Conn& c, const Request& r) {
   if (r.version < 15 && !r.body.empty() && r.body[0] >= 0x80) return;  // it stands first, and is negative
   ReplicaSink sink;
-  (void)walk(fetch_replica_.get(*r.api->request, r.version), r.body, sink);
+  (void)walk(fetch_replica_.require(*r.api->request, r.version), r.body, sink);
   c.inter_broker = sink.replica >= 0;
 }
 

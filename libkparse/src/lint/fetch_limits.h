@@ -31,7 +31,7 @@ class FetchLimitsSink : public Sink {
  public:
   explicit FetchLimitsSink(FetchLimits& l) : l_(l) {}
 
-  [[gnu::always_inline]] void integer(NodeId n, std::int64_t v, Bytes) noexcept {
+  [[gnu::always_inline]] void integer(NodeId n, std::int64_t v, Bytes) {
     namespace ask = node::fetch_request;
     const auto i = static_cast<std::int32_t>(v);
     switch (n) {
@@ -65,7 +65,7 @@ class FetchLimitsSink : public Sink {
   }
   void string(NodeId, std::string_view v, Bytes) noexcept { topic_ = topic_key({.name = kept_name(v)}); }
   void uuid(NodeId, Bytes id) noexcept { topic_ = topic_key({{}, id.data()}); }
-  void end_struct(NodeId n, const std::uint8_t*) noexcept {
+  void end_struct(NodeId n, const std::uint8_t*) {
     if (n == node::fetch_request::topics::partitions::self) l_.partitions.push_back(at_);
   }
 
@@ -108,7 +108,7 @@ class FetchLimitsReader {
     out.max_bytes = out.session_epoch = -1;
     if (!r.known || !r.api || !r.header_whole || !r.frame.whole()) return false;
     FetchLimitsSink sink(out);
-    return !walk(programs_.get(*r.api->request, r.version), r.body, sink);
+    return !walk(programs_.require(*r.api->request, r.version), r.body, sink);
   }
 
   ProgramSet programs_;

@@ -34,7 +34,7 @@ bool each_tag(Bytes tags, F&& f) {
 }
 
 /// Is this the message's body to the last byte?
-[[nodiscard]] inline bool exactly(const Message& m, int version, Bytes body) noexcept {
+[[nodiscard]] inline bool exactly(const Message& m, int version, Bytes body) {
   return m.versions.has(version) && frame::fit(m, version, body, body.size()) == frame::Fit::exact;
 }
 

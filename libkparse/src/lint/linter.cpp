@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <bitset>
+#include <new>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -113,6 +114,22 @@ struct Linter::Impl final : lint::Desk {
     asked_said_ = nullptr;
   }
 
+  /// Any rule may have been interrupted halfway, so none is called again.
+  [[gnu::cold]] void fail() noexcept {
+    failed_ = true;
+    rules_.clear();
+    body_rules_ = {};
+    record_pass_.fail();
+    errors_.clear();
+    leave();
+  }
+  void pass_on_failure_of_records() {
+    if (!record_pass_.failed() || failed_) [[likely]]
+      return;
+    fail();
+    throw_no_memory();
+  }
+
   // Desk.
   bool found(const RuleInfo& rule, int n, const Place& p) override {
     if (p.instead) {
@@ -181,6 +198,7 @@ struct Linter::Impl final : lint::Desk {
   lint::Roster rules_;
   lint::BodyPass body_pass_;
   lint::RecordPass record_pass_;
+  bool failed_ = false;
   bool records_lent_ = false;   ///< somebody else opens them
   std::array<Loaded, lint::max_rules> loaded_;
 
@@ -241,8 +259,13 @@ std::vector<LintLimit> Linter::limits() const {
   return all;
 }
 
-std::vector<Finding> Linter::finish(Stamp end) {
+Error Linter::error() const noexcept { return {.code = impl_->record_pass_.failed() ? Code::noMemory : Code::none}; }
+
+void Linter::on_failure(const ConversationInfo&, const Error&) { impl_->fail(); }
+
+std::vector<Finding> Linter::finish(Stamp end) try {
   Impl& i = *impl_;
+  if (error()) return {};
   i.end_ = end;
   i.held_ = nullptr;
   i.conn_ = nullptr;
@@ -250,6 +273,9 @@ std::vector<Finding> Linter::finish(Stamp end) {
   i.each(Hook::on_finish, &Rule::on_finish, end);
   if (!i.listener_) i.findings_.name_topics(i.names_);  // who has heard of each must find it again
   return i.findings_.take();
+} catch (const std::bad_alloc&) {
+  impl_->fail();
+  throw_no_memory();
 }
 
 Wants Linter::wants() const noexcept {
@@ -294,6 +320,7 @@ void Linter::begin_request(const ConversationInfo& c, const Request& r) {
 
 void Linter::end_request(const ConversationInfo& c, const Request& r, const Error& e) {
   Impl& i = *impl_;
+  i.pass_on_failure_of_records();
   Held& h = i.enter(c);
   if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
     if (const RoutineBody* body = i.body_pass_.body(*r.api->request, r.version, r.body))
@@ -321,6 +348,7 @@ void Linter::begin_response(const ConversationInfo& c, const Response& r) {
 
 void Linter::end_response(const ConversationInfo& c, const Response& r, const Error& e) {
   Impl& i = *impl_;
+  i.pass_on_failure_of_records();
   i.enter(c);
   if (i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
     if (const RoutineBody* body = i.body_pass_.body(*r.api->response, r.version, r.body))
@@ -417,7 +445,7 @@ void Linter::on_not_a_frame(const ConversationInfo& c, const NotAFrame& n) {
   impl_->each(Hook::on_not_a_frame, &Rule::on_not_a_frame, h.conn, n);
 }
 
-void Linter::on_close(const ConversationInfo& c, Stamp at) {
+void Linter::on_close(const ConversationInfo& c, Stamp at) try {
   Impl& i = *impl_;
   Held& h = i.enter(c);
   i.each(Hook::on_close, &Rule::on_close, h.conn, at);
@@ -425,6 +453,9 @@ void Linter::on_close(const ConversationInfo& c, Stamp at) {
   i.conn_ = nullptr;
   i.here_.reset();
   i.conversations_.drop(c.number);
+} catch (const std::bad_alloc&) {
+  impl_->fail();
+  throw_no_memory();
 }
 
 void Linter::on_group_call(const GroupCall& g) { impl_->each(Hook::on_group_call, &Rule::on_group_call, g); }
@@ -449,10 +480,13 @@ void Linter::on_versions(const VersionsTold& v) { impl_->each(Hook::on_versions,
 
 void Linter::prefetch(const ConversationInfo& c, int step) const noexcept { impl_->conversations_.prefetch(c, step); }
 
-void Linter::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
+void Linter::on_segment(const ConversationInfo& c, const SegmentSeen& s) try {
   Impl& i = *impl_;
   Held& h = i.enter(c);
   i.each_of(Next::segment, Hook::on_segment, i.conversations_.segment(h, s), &Rule::on_segment, s);
+} catch (const std::bad_alloc&) {
+  impl_->fail();
+  throw_no_memory();
 }
 
 }  // namespace kparse

@@ -19,7 +19,7 @@ class TextFields {
   [[nodiscard]] std::string read(const Message& m, int version, Bytes body, std::size_t most = 500) {
     if (!m.versions.has(version)) return {};
     Found found(most);
-    (void)walk(programs_.get(m, version), body, found);
+    (void)walk(programs_.require(m, version), body, found);
     return std::move(found.text);
   }
 
@@ -28,7 +28,7 @@ class TextFields {
     std::string text{};
     std::size_t most = 0;
     explicit Found(std::size_t n) : most(n) {}
-    void string(NodeId, std::string_view v, Bytes) noexcept {
+    void string(NodeId, std::string_view v, Bytes) {
       if (text.size() + v.size() + 2 > most) return;
       if (!text.empty()) text += ", ";
       text += v;

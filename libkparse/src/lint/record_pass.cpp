@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <new>
 
 #include "kparse/carriers.h"
 #include "kparse/record_walk.h"
@@ -49,9 +50,10 @@ void RecordPass::read() {
   end_records();
 }
 
-void RecordPass::begin_batch(const Batch& b) noexcept {
+void RecordPass::begin_batch(const Batch& b) noexcept try {
   batch_ = &b;
   begin_sums(b);
+  if (failed_) return;
   odd_delta_at_ = unordered_at_ = -1;
   odd_delta_ = largest_headers_ = 0;
   highest_ = std::numeric_limits<std::int64_t>::min();
@@ -59,6 +61,8 @@ void RecordPass::begin_batch(const Batch& b) noexcept {
   value_ids_.clear();
   if (!b.readable || b.magic != 2 || b.draft || (batches_ > 0 && routine_ == Routine::produce)) routine_ = Routine::no;
   for (Rule* r : rules_.of(Hook::begin_batch, routine_)) r->begin_batch(*field_, b);
+} catch (const std::bad_alloc&) {
+  fail();
 }
 
 void RecordPass::out_of_step(std::int64_t offset) noexcept {
@@ -73,12 +77,13 @@ void RecordPass::out_of_step(std::int64_t offset) noexcept {
   highest_ = std::max(highest_, offset_);
 }
 
-inline void RecordPass::tell_alike() noexcept {
+inline void RecordPass::tell_alike() {
   if (alike_ > 0) headers_.on_alike(*field_, std::exchange(alike_, 0));
   counting_ = false;
 }
 
-void RecordPass::headers(const Record& r) noexcept {
+void RecordPass::headers(const Record& r) noexcept try {
+  if (failed_) return;
   largest_headers_ = std::max(largest_headers_, static_cast<std::int32_t>(r.headers.size()));
   if (!rules_.any(header_hooks)) return;
   const bool usual = short_cuts_ && headers_.read_usual(r);
@@ -91,6 +96,8 @@ void RecordPass::headers(const Record& r) noexcept {
   if (records_ >= batch_->count || !headers_.counts_alike(*field_)) return;
   counting_ = true;
   traceparent_valid_ = valid_traceparent(headers_.traceparent());
+} catch (const std::bad_alloc&) {
+  fail();
 }
 
 // Who writes odd ones always does: of much traffic a share tells.
@@ -99,7 +106,9 @@ inline bool RecordPass::look_at_numbers() noexcept {
   return ++looked_at_ <= all || looked_at_ % then_one_of == 0;
 }
 
-void RecordPass::end_batch(const Batch& b, const Error& e) noexcept {
+void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
+  if (failed_) return;
+  if (e.code == Code::noMemory) return fail();
   tell_alike();
   ++batches_;
   const RecordsSeen& field = *field_;
@@ -134,16 +143,24 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept {
     for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
   if (bad) [[unlikely]]
     for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
+} catch (const std::bad_alloc&) {
+  fail();
 }
 
-void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
+  if (failed_) return;
   routine_ = Routine::no;
   for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
+} catch (const std::bad_alloc&) {
+  fail();
 }
 
-void RecordPass::end_records() noexcept {
+void RecordPass::end_records() noexcept try {
+  if (failed_) return;
   if (batches_ == 0 && routine_ == Routine::produce) routine_ = Routine::no;
   for (Rule* r : rules_.of(Hook::end_records, routine_)) r->end_records(*field_, batches_);
+} catch (const std::bad_alloc&) {
+  fail();
 }
 
 }  // namespace kparse::lint

@@ -37,12 +37,16 @@ class RecordPass final : public RecordListener, public RecordSummary {
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept override;
   void end_records() noexcept override;
 
+  /// Memory has run out, so no rule is called any more. A RecordListener cannot throw: the linter asks after each frame.
+  void fail() noexcept { failed_ = true; }
+  [[nodiscard]] bool failed() const noexcept { return failed_; }
+
  private:
   void out_of_step(std::int64_t offset) noexcept override;
   void key_begins_with_zero(Bytes b) noexcept override { key_ids_.add(b); }
   void value_begins_with_zero(Bytes b) noexcept override { value_ids_.add(b); }
   void headers(const Record&) noexcept override;
-  void tell_alike() noexcept;
+  void tell_alike();
   bool look_at_numbers() noexcept;
 
   Roster& rules_;
@@ -58,6 +62,7 @@ class RecordPass final : public RecordListener, public RecordSummary {
   std::int32_t odd_delta_at_ = -1, unordered_at_ = -1, largest_headers_ = 0;
   std::int64_t odd_delta_ = 0;
   std::int64_t highest_ = 0;  ///< of the offsets that came before one out of step
+  bool failed_ = false;
   bool traceparent_valid_ = false;  ///< of the records that are alike
   SchemaIds key_ids_, value_ids_;
   HeaderPass headers_;

@@ -2,6 +2,7 @@
 #include "lint/registry.h"
 
 #include <algorithm>
+#include <array>
 
 namespace kparse::lint {
 
@@ -26,13 +27,14 @@ bool matches(std::string_view pattern, std::string_view id) noexcept {
   return same(pattern, id.substr(0, pattern.size()));
 }
 
-const std::vector<const RuleEntry*>& all() {
-  static const std::vector<const RuleEntry*> rules = [] {
-    std::vector<const RuleEntry*> r{
+std::span<const RuleEntry* const> all() noexcept {
+  static const auto rules = [] {
+    std::array r{
 #define KPARSE_RULE_NAME(name) &name::rule_entry,
 #include "lint_rules.inc"
 #undef KPARSE_RULE_NAME
     };
+    static_assert(r.size() <= max_rules);
     std::ranges::sort(r, {}, [](const RuleEntry* e) { return e->info.id; });
     return r;
   }();
@@ -72,7 +74,7 @@ void visit(int n, std::vector<char>& seen, std::vector<int>& order) {
 std::span<const RuleEntry* const> entries() noexcept { return all(); }
 
 int rule_number(std::string_view id) noexcept {
-  const auto& rules = all();
+  const auto rules = all();
   const auto at = std::ranges::lower_bound(rules, id, {}, [](const RuleEntry* e) { return e->info.id; });
   return at != rules.end() && (*at)->info.id == id ? static_cast<int>(at - rules.begin()) : -1;
 }
@@ -106,12 +108,12 @@ std::vector<double> values_of(const LintOptions& options, const RuleInfo& rule) 
 namespace kparse {
 
 std::span<const RuleInfo* const> rule_catalogue() noexcept {
-  static const std::vector<const RuleInfo*> infos = [] {
-    std::vector<const RuleInfo*> r;
-    for (const lint::RuleEntry* e : lint::entries()) r.push_back(&e->info);
+  static const auto infos = [] {
+    std::array<const RuleInfo*, lint::max_rules> r{};
+    std::ranges::transform(lint::entries(), r.begin(), [](const lint::RuleEntry* e) { return &e->info; });
     return r;
   }();
-  return infos;
+  return std::span(infos).first(lint::entries().size());
 }
 
 const RuleInfo* find_rule(std::string_view id) noexcept {

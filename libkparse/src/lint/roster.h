@@ -13,6 +13,8 @@ class Roster {
  public:
   /// In calling order. `hooks`: those that it overrides. Without `short_cuts` it skips nothing.
   void add(Rule&, Hooks hooks, bool short_cuts);
+  /// No rule is called any more.
+  void clear() noexcept { *this = Roster(); }
 
   [[nodiscard]] const std::vector<Rule*>& of(Hook h, Routine r = Routine::no) const noexcept { return at(h, r).rules; }
   /// With those `attending`, though they skip it. Until the next call for the hook.

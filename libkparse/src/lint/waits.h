@@ -30,7 +30,7 @@ class Waits {
       case api_key::join_group:
       case api_key::share_fetch: {
         Longest sink;
-        (void)walk(programs_.get(*r.api->request, r.version), r.body, sink);
+        (void)walk(programs_.require(*r.api->request, r.version), r.body, sink);
         return sink.ms;
       }
       case api_key::sync_group:

@@ -29,26 +29,22 @@ void BatchPass::begin(const RecordsSeen& seen) noexcept {
   records_ = 0;
 }
 
-void BatchPass::end() noexcept {
-  if (heard_) return;
-  OwnPass own(*this);
-  read_records(seen_->records, RecordOptions{.verify_crc = false}, scratch_, own);
+void BatchPass::end() {
+  if (!heard_) {
+    OwnPass own(*this);
+    read_records(seen_->records, RecordOptions{.verify_crc = false}, scratch_, own);
+  }
+  if (no_memory_) throw_no_memory();
 }
 
 void BatchPass::record(const Batch&, const Record& r) noexcept {
   if (control_type_ == -1) control_type_ = r.control_type;
 }
 
-void BatchPass::end_batch(const Batch& b, const Error&) noexcept {
-  if (!b.readable || heard_) return;
+void BatchPass::end_batch(const Batch& b, const Error&) noexcept try {
+  if (!b.readable || heard_ || no_memory_) return;
   Sequence sequence = Sequence::none;
-  if (seen_->via == Via::produce) {
-    try {
-      sequence = producers_.follow(seen_->topic, seen_->partition, b, client_);
-    } catch (const std::bad_alloc&) {
-      ++failed_;
-    }
-  }
+  if (seen_->via == Via::produce) sequence = producers_.follow(seen_->topic, seen_->partition, b, client_);
   observer_.on_batch({.via = seen_->via,
                       .topic = seen_->topic,
                       .partition = seen_->partition,
@@ -57,6 +53,8 @@ void BatchPass::end_batch(const Batch& b, const Error&) noexcept {
                       .sequence = sequence,
                       .control_type = control_type_});
   if (b.count > 0) records_ += static_cast<std::uint64_t>(b.count);
+} catch (const std::bad_alloc&) {
+  no_memory_ = true;
 }
 
 }  // namespace kparse

@@ -21,16 +21,13 @@ class BatchPass final : public RecordListener {
   void produced_by(const ConversationInfo& c, const Request& r) noexcept { client_ = Producers::client_of(c, r); }
   /// What follows is about this field, which must last until end().
   void begin(const RecordsSeen&) noexcept;
-  void end() noexcept;
+  void end();
 
   void begin_batch(const Batch&) noexcept override { control_type_ = -1; }
   void record(const Batch&, const Record&) noexcept override;
   void end_batch(const Batch&, const Error&) noexcept override;
   void partial(std::uint64_t, std::uint64_t) noexcept override {}
   void end_records() noexcept override { heard_ = true; }
-
-  /// Events that no memory was left for.
-  [[nodiscard]] std::uint64_t failed() const noexcept { return failed_; }
 
  private:
   Observer& observer_;
@@ -41,7 +38,7 @@ class BatchPass final : public RecordListener {
   bool heard_ = false;
   std::int16_t control_type_ = -1;  ///< of the first record
   std::uint64_t records_ = 0;       ///< of the batches before
-  std::uint64_t failed_ = 0;
+  bool no_memory_ = false;          ///< a RecordListener cannot throw: end() does
 };
 
 }  // namespace kparse

@@ -15,12 +15,12 @@ bool is_zero(const std::uint8_t* id) noexcept {
 // Level 0 is the request's; the message itself is level 1.
 [[gnu::always_inline]] inline void BodySink::begin_struct(NodeId, const std::uint8_t*) noexcept { levels_.enter(); }
 
-[[gnu::always_inline]] inline void BodySink::end_struct(NodeId, const std::uint8_t*) noexcept {
+[[gnu::always_inline]] inline void BodySink::end_struct(NodeId, const std::uint8_t*) {
   if (Level& l = top(); l.has_news()) leave(l);
   levels_.leave();
 }
 
-void BodySink::leave(Level& l) noexcept {
+void BodySink::leave(Level& l) {
   if (l.has & Level::own_partition) {
     if (l.has_topic()) tell_partition(l.topic, l.partition);
   } else if (l.own_topic() && !(l.has & Level::told_partition) && l.has_topic()) {
@@ -44,7 +44,7 @@ void BodySink::leave(Level& l) noexcept {
   }
 }
 
-inline void BodySink::tell_partition(const TopicRef& topic, std::int32_t partition) noexcept {
+inline void BodySink::tell_partition(const TopicRef& topic, std::int32_t partition) {
   for (Level* l = &top(); l != &levels_.outermost(); --l) {
     l->has |= Level::told_partition;
     if (l->own_topic()) break;
@@ -52,7 +52,7 @@ inline void BodySink::tell_partition(const TopicRef& topic, std::int32_t partiti
   c_.observer.on_partition({.topic = topic, .partition = partition});
 }
 
-void BodySink::error(NodeId node, std::int16_t code) noexcept {
+void BodySink::error(NodeId node, std::int16_t code) {
   Level& l = top();
   l.last_error = code;
   if (code == 0) return;
@@ -61,7 +61,7 @@ void BodySink::error(NodeId node, std::int16_t code) noexcept {
   l.pending[l.pending_count++] = {code, node};
 }
 
-[[gnu::noinline]] void BodySink::tell_errors(Level& l) noexcept {
+[[gnu::noinline]] void BodySink::tell_errors(Level& l) {
   for (int i = 0; i < l.pending_count; ++i) {
     c_.observer.on_error({.code = l.pending[i].code,
                           .node = l.pending[i].node,
@@ -73,7 +73,7 @@ void BodySink::error(NodeId node, std::int16_t code) noexcept {
 }
 
 // A name and an id in one struct belong together, whatever the message.
-[[gnu::noinline]] void BodySink::pair(Level& l) noexcept {
+[[gnu::noinline]] void BodySink::pair(Level& l) {
   constexpr auto both = Level::own_name | Level::own_id;
   if ((l.has & both) != both) return;
   c_.cluster.learn_topic(l.topic.id, l.topic.name);
@@ -81,7 +81,7 @@ void BodySink::error(NodeId node, std::int16_t code) noexcept {
 }
 
 // Those that each partition of Produce and Fetch has.
-[[gnu::always_inline]] inline void BodySink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+[[gnu::always_inline]] inline void BodySink::integer(NodeId node, std::int64_t v, Bytes) {
   Level& l = top();
   const Role role = c_.roles[node];
   if (role == Role::partition) {
@@ -100,7 +100,7 @@ void BodySink::error(NodeId node, std::int16_t code) noexcept {
   }
 }
 
-void BodySink::other_integer(NodeId node, std::int64_t v) noexcept {
+void BodySink::other_integer(NodeId node, std::int64_t v) {
   Level& l = top();
   switch (c_.roles[node]) {
     case Role::error:
@@ -135,7 +135,7 @@ void BodySink::other_integer(NodeId node, std::int64_t v) noexcept {
   }
 }
 
-void BodySink::uuid(NodeId node, Bytes id) noexcept {
+void BodySink::uuid(NodeId node, Bytes id) {
   if (is_zero(id.data())) return;
   const Role role = c_.roles[node];
   if (role == Role::topic_ids) {
@@ -149,7 +149,7 @@ void BodySink::uuid(NodeId node, Bytes id) noexcept {
   }
 }
 
-[[gnu::always_inline]] inline void BodySink::string(NodeId node, std::string_view v, Bytes) noexcept {
+[[gnu::always_inline]] inline void BodySink::string(NodeId node, std::string_view v, Bytes) {
   v = c_.cluster.cut_name(v);
   if (c_.roles[node] != Role::topic) return other_string(node, v);
   if (v.empty()) return;  // clients that ask by id send "" as well as null
@@ -160,7 +160,7 @@ void BodySink::uuid(NodeId node, Bytes id) noexcept {
   l.topic.id = nullptr;
 }
 
-void BodySink::other_string(NodeId node, std::string_view v) noexcept {
+void BodySink::other_string(NodeId node, std::string_view v) {
   Level& l = top();
   switch (c_.roles[node]) {
     case Role::topics:
@@ -196,7 +196,7 @@ void BodySink::bytes(NodeId node, Bytes v, Bytes) noexcept {
   found_.has_auth = true;
 }
 
-void BodySink::records(NodeId node, Bytes v, Bytes) noexcept {
+void BodySink::records(NodeId node, Bytes v, Bytes) {
   if (c_.roles[node] != Role::records) return;
   if (!v.empty()) found_.data = true;
   if (c_.via == Via::snapshot) return snapshot(v);
@@ -204,14 +204,14 @@ void BodySink::records(NodeId node, Bytes v, Bytes) noexcept {
   tell_records({.via = c_.via, .topic = l.topic, .partition = l.partition, .records = v, .position = 0, .unread = 0});
 }
 
-[[gnu::noinline]] void BodySink::snapshot(Bytes v) noexcept {
+[[gnu::noinline]] void BodySink::snapshot(Bytes v) {
   const Level& l = top();
   slice().topic = l.topic.name;
   slice().partition = l.partition;
   slice().bytes = v;
   if (v.empty()) return;
   RecordsSeen seen{.via = Via::snapshot, .topic = l.topic, .partition = l.partition, .records = {}, .position = 0, .unread = 0};
-  const std::uint64_t unread = c_.snapshots.add(slice(), [&](std::uint64_t position, Bytes batches) noexcept {
+  const std::uint64_t unread = c_.snapshots.add(slice(), [&](std::uint64_t position, Bytes batches) {
     seen.position = position;
     seen.records = batches;
     tell_records(seen);
@@ -224,6 +224,6 @@ void BodySink::records(NodeId node, Bytes v, Bytes) noexcept {
 }
 
 // Here, where the events' bodies can be put into the walk.
-Error BodySink::read(const Program& program, Bytes body) noexcept { return walk(program, body, *this); }
+Error BodySink::read(const Program& program, Bytes body) { return walk(program, body, *this); }
 
 }  // namespace kparse

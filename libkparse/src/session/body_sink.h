@@ -40,7 +40,7 @@ class BodySink : public Sink {
     bool response;
     std::uint64_t serial;
     std::string_view group;        ///< of the request, for a response
-    void (*tell_records)(void* with, RecordsSeen&) noexcept;
+    void (*tell_records)(void* with, RecordsSeen&);
     void* with;
   };
 
@@ -48,29 +48,29 @@ class BodySink : public Sink {
   explicit BodySink(const Context& c) noexcept : c_(c) { top().group = c.group; }
 
   /// Walks it and tells all; what open structs hold back too where it breaks off.
-  Error read(const Program&, Bytes body) noexcept;
+  Error read(const Program&, Bytes body);
   [[nodiscard]] const BodyFindings& findings() const noexcept { return found_; }
 
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
-  void integer(NodeId, std::int64_t, Bytes) noexcept;
-  void uuid(NodeId, Bytes) noexcept;
-  void string(NodeId, std::string_view, Bytes) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
+  void integer(NodeId, std::int64_t, Bytes);
+  void uuid(NodeId, Bytes);
+  void string(NodeId, std::string_view, Bytes);
   void bytes(NodeId, Bytes, Bytes) noexcept;
-  void records(NodeId, Bytes, Bytes) noexcept;
+  void records(NodeId, Bytes, Bytes);
 
  private:
   Level& top() noexcept { return levels_.top(); }
   SnapshotSlice& slice() noexcept { return slice_ ? *slice_ : slice_.emplace(); }
-  void other_integer(NodeId, std::int64_t) noexcept;
-  void other_string(NodeId, std::string_view) noexcept;
-  void error(NodeId, std::int16_t) noexcept;
-  void tell_errors(Level&) noexcept;
-  void tell_partition(const TopicRef&, std::int32_t) noexcept;
-  void pair(Level&) noexcept;
-  void leave(Level&) noexcept;
-  void snapshot(Bytes) noexcept;
-  void tell_records(RecordsSeen seen) noexcept { c_.tell_records(c_.with, seen); }
+  void other_integer(NodeId, std::int64_t);
+  void other_string(NodeId, std::string_view);
+  void error(NodeId, std::int16_t);
+  void tell_errors(Level&);
+  void tell_partition(const TopicRef&, std::int32_t);
+  void pair(Level&);
+  void leave(Level&);
+  void snapshot(Bytes);
+  void tell_records(RecordsSeen seen) { c_.tell_records(c_.with, seen); }
 
   const Context& c_;
   BodyFindings found_;

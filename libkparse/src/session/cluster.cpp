@@ -30,6 +30,7 @@ Cluster::Cluster(std::size_t limit)
     : limit_(limit), topics_(0, Hash{mix(reinterpret_cast<std::uintptr_t>(this), 0xd1342543de82ef95u)}),
       state_(std::make_unique<ClusterState>()) {
   learn_topic(metadata_id.data(), "__cluster_metadata");
+  throw_if_no_memory(take_error());
 }
 
 Cluster::~Cluster() = default;
@@ -55,7 +56,7 @@ bool Cluster::learn_topic(const std::uint8_t* id, std::string_view name) noexcep
     topics_.emplace(key, name);
     return true;
   } catch (const std::bad_alloc&) {
-    ++left_out_;
+    no_memory_ = true;
     return false;
   }
 }
@@ -79,7 +80,7 @@ void Cluster::learn_broker(std::int32_t id, std::string_view host, std::int32_t 
     if (it->second.host != host) it->second.host = host;
     it->second.port = port;
   } catch (const std::bad_alloc&) {
-    ++left_out_;
+    no_memory_ = true;
   }
 }
 
@@ -94,7 +95,7 @@ void Cluster::learn_leader(const TopicRef& topic, std::int32_t partition, const 
     const TopicRef named{.name = topic.name, .id = nullptr};
     if (!topic.name.empty() && !state_->by_name_.learn(named, partition, told, most)) ++left_out_;
   } catch (const std::bad_alloc&) {
-    ++left_out_;
+    no_memory_ = true;
   }
 }
 
@@ -122,7 +123,7 @@ void Cluster::learn_advertised(std::string_view server, std::int16_t api_key, co
     }
     it->second[api_key] = told;
   } catch (const std::bad_alloc&) {
-    ++left_out_;
+    no_memory_ = true;
   }
 }
 

@@ -80,7 +80,7 @@ void ClusterSink::begin_struct(NodeId node, const std::uint8_t*) noexcept {
   }
 }
 
-void ClusterSink::leader(LeaderTold::Source source) noexcept {
+void ClusterSink::leader(LeaderTold::Source source) {
   if (!leader_told_ || (topic_.name.empty() && !topic_.id)) return;
   cluster_.learn_leader(topic_, partition_, leader_);
   observer_.on_leader({.source = source,
@@ -91,7 +91,7 @@ void ClusterSink::leader(LeaderTold::Source source) noexcept {
                        .error = error_});
 }
 
-void ClusterSink::coordinator() noexcept {
+void ClusterSink::coordinator() {
   if (!coordinator_told_) return;
   coordinator_told_ = false;
   if (coordinator_.key.empty()) coordinator_.key = asked_.key;
@@ -100,7 +100,7 @@ void ClusterSink::coordinator() noexcept {
   observer_.on_coordinator(coordinator_);
 }
 
-void ClusterSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
+void ClusterSink::end_struct(NodeId node, const std::uint8_t*) {
   switch (node) {
     case meta::partitions::self:
       leader(LeaderTold::Source::metadata);

@@ -27,14 +27,14 @@ class ClusterSink : public Sink {
       : cluster_(cluster), observer_(observer), server_(server), asked_(asked) {}
 
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
   void integer(NodeId, std::int64_t, Bytes) noexcept;
   void uuid(NodeId, Bytes) noexcept;
   void string(NodeId, std::string_view, Bytes) noexcept;
 
  private:
-  void leader(LeaderTold::Source) noexcept;
-  void coordinator() noexcept;
+  void leader(LeaderTold::Source);
+  void coordinator();
 
   Cluster& cluster_;
   Observer& observer_;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // DetailReader: fetches, sessions, share groups.
-#include <new>
 #include <optional>
 
 #include "kparse/same.h"
@@ -17,20 +16,16 @@ class Offsets final : public AskedOffsets {
   Offsets(std::span<const FetchTarget> named, const FetchSession* session) noexcept
       : named_(named), session_(session) {}
 
-  std::int64_t of(const TopicRef& topic, std::int32_t partition) noexcept override {
-    try {
-      if (session_) return session_->offset(topic, partition);
-      if (next_ >= named_.size()) next_ = 0;
-      if (next_ < named_.size() && named_[next_].partition == partition && same_topic(named_[next_].topic, topic))
-        return named_[next_++].offset;
-      if (!sorted_) {
-        sorted_.emplace();
-        for (const FetchTarget& t : named_) sorted_->put(t);
-      }
-      return sorted_->offset(topic, partition);
-    } catch (const std::bad_alloc&) {
-      return -1;
+  std::int64_t of(const TopicRef& topic, std::int32_t partition) override {
+    if (session_) return session_->offset(topic, partition);
+    if (next_ >= named_.size()) next_ = 0;
+    if (next_ < named_.size() && named_[next_].partition == partition && same_topic(named_[next_].topic, topic))
+      return named_[next_++].offset;
+    if (!sorted_) {
+      sorted_.emplace();
+      for (const FetchTarget& t : named_) sorted_->put(t);
     }
+    return sorted_->offset(topic, partition);
   }
 
  private:
@@ -157,14 +152,7 @@ void DetailReader::fetch_answer(const Response& r, const KeptRequest* asked) {
                           .wants = wants_,
                           .offsets = offsets,
                           .aborted = p_.aborted,
-                          .head =
-                              [](void* self, FetchAnswered& a) noexcept {
-                                try {
-                                  static_cast<DetailReader*>(self)->fetch_head(a);
-                                } catch (const std::bad_alloc&) {
-                                  ++static_cast<DetailReader*>(self)->failed_;
-                                }
-                              },
+                          .head = [](void* self, FetchAnswered& a) { static_cast<DetailReader*>(self)->fetch_head(a); },
                           .with = this},
                          known);
   (void)walk_body(*r.api->response, r.version, r.body, sink);

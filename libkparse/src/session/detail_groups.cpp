@@ -41,7 +41,7 @@ struct AssignmentSink : Sink {
 
   explicit AssignmentSink(Listing<PartitionRef>& p) noexcept : partitions(p) {}
   void string(NodeId, std::string_view v, Bytes) noexcept { topic = kept_name(v); }
-  void integer(NodeId, std::int64_t v, Bytes) noexcept {
+  void integer(NodeId, std::int64_t v, Bytes) {
     partitions.push({.topic = {.name = topic, .id = nullptr}, .partition = static_cast<std::int32_t>(v)});
   }
 };
@@ -90,7 +90,7 @@ void DetailReader::assigned(GroupAnswer& a, std::string_view protocol_type) {
   if (version < 0) return;
   AssignmentSink sink(p_.partitions);
   const int known = std::min<int>(version, p_.assignment->versions.hi);
-  const Error error = walk(p_.assignments.get(*p_.assignment, known), a.assignment.subspan(2), sink);
+  const Error error = walk(p_.assignments.require(*p_.assignment, known), a.assignment.subspan(2), sink);
   // Where nothing says that it is one, only what reads as one to its last byte is taken for it.
   if (error && protocol_type.empty()) p_.partitions.clear();
   a.assigned = p_.partitions.view();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "session/detail_reader.h"
 
-#include <new>
-
 #include "kparse/api_key.h"
 #include "session/cluster_sink.h"
 #include "session/detail_walk.h"
@@ -74,21 +72,13 @@ DetailReader::Kind DetailReader::kind_of(int api_key) const noexcept {
   }
 }
 
-void DetailReader::request(const Request& r) noexcept {
-  try {
-    ask(r);
-  } catch (const std::bad_alloc&) {
-    ++failed_;
-  }
+void DetailReader::request(const Request& r) {
+  ask(r);
 }
 
-void DetailReader::response(const Response& r, bool errors) noexcept {
+void DetailReader::response(const Response& r, bool errors) {
   if (r.api_key == api_key::produce && !errors) return;  // leaders are told beside an error only (KIP-951)
-  try {
-    answer(r, requests_.find(r.serial));
-  } catch (const std::bad_alloc&) {
-    ++failed_;
-  }
+  answer(r, requests_.find(r.serial));
   requests_.forget(r.serial);
 }
 
@@ -148,21 +138,17 @@ void DetailReader::answer(const Response& r, const KeptRequest* asked) {
   }
 }
 
-void DetailReader::unanswered(std::uint64_t serial) noexcept {
-  try {
-    if (const KeptRequest* asked = requests_.find(serial)) {
-      const Kind kind = kind_of(asked->api_key);
-      if (kind == Kind::commit) {
-        RowSink sink(p_.parts.data(), cluster_, p_.asked_rows);
-        (void)walk_request(*asked, sink);
-        sink.finish();
-        commits(*asked, false);
-      } else if (kind == Kind::share) {
-        share_acknowledged(*asked, false, 0);
-      }
+void DetailReader::unanswered(std::uint64_t serial) {
+  if (const KeptRequest* asked = requests_.find(serial)) {
+    const Kind kind = kind_of(asked->api_key);
+    if (kind == Kind::commit) {
+      RowSink sink(p_.parts.data(), cluster_, p_.asked_rows);
+      (void)walk_request(*asked, sink);
+      sink.finish();
+      commits(*asked, false);
+    } else if (kind == Kind::share) {
+      share_acknowledged(*asked, false, 0);
     }
-  } catch (const std::bad_alloc&) {
-    ++failed_;
   }
   requests_.forget(serial);
 }
@@ -175,8 +161,6 @@ void DetailReader::tell_limits() {
   std::uint64_t nothing_told = 0;
   ClusterState& shared = cluster_.state();
   tell("requests kept for their answer", KeptRequests::max_requests, requests_.left_out(), nothing_told);
-  nothing_told = 0;
-  tell("events without memory", 0, failed_ + batches_.failed(), nothing_told);
   tell("list of one message", 1u << 16, p_.left_out(), p_.told);
   tell("fetch sessions", FetchSessions::max_sessions, shared.sessions.left_out(), shared.told_sessions);
   tell("producers by partition", Producers::limit, shared.producers.left_out(), shared.told_producers);

@@ -20,10 +20,10 @@ class DetailReader {
       : info_(info), cluster_(cluster), p_(programs), observer_(observer), wants_(wants),
         batches_(observer, cluster.state().producers, programs.scratch) {}
 
-  void request(const Request&) noexcept;
+  void request(const Request&);
   /// `errors`: it tells of any.
-  void response(const Response&, bool errors) noexcept;
-  void unanswered(std::uint64_t serial) noexcept;
+  void response(const Response&, bool errors);
+  void unanswered(std::uint64_t serial);
   /// Hears of each records field. nullptr: nobody wants batches.
   [[nodiscard]] BatchPass* batches() noexcept { return wants_ & Wants::batches ? &batches_ : nullptr; }
   /// At the end.
@@ -37,7 +37,7 @@ class DetailReader {
   void answer(const Response&, const KeptRequest*);
   Error walk_request(const KeptRequest& r, auto& sink);
   template <class S>
-  Error walk_body(const Message&, int version, Bytes, S& sink) noexcept;
+  Error walk_body(const Message&, int version, Bytes, S& sink);
 
   void group_call(const Message&, int version, Bytes, const Stamp& first, const Stamp& at, std::uint64_t serial,
                   bool whole);
@@ -67,7 +67,6 @@ class DetailReader {
   BatchPass batches_;
   KeptRequests requests_;
   std::string group_, protocol_type_;  ///< of the last JoinGroup: SyncGroup before version 5 doesn't say
-  std::uint64_t failed_ = 0;           ///< without memory
 };
 
 }  // namespace kparse

@@ -7,8 +7,8 @@
 namespace kparse {
 
 template <class S>
-Error DetailReader::walk_body(const Message& m, int version, Bytes body, S& sink) noexcept {
-  const Program& program = p_.programs.get(layout_for(m, version, body));
+Error DetailReader::walk_body(const Message& m, int version, Bytes body, S& sink) {
+  const Program& program = p_.programs.require(layout_for(m, version, body));
   if constexpr (requires { sink.read(program, body); }) {
     return sink.read(program, body);
   } else {

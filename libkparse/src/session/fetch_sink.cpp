@@ -64,11 +64,11 @@ void FetchRequestSink::finish(int version) noexcept {
   a.forgotten = f_.forgotten.view();
 }
 
-void FetchRequestSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
+void FetchRequestSink::end_struct(NodeId node, const std::uint8_t*) {
   if (node == ask::topics::partitions::self) f_.named.push(target_);
 }
 
-[[gnu::always_inline]] inline void FetchRequestSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+[[gnu::always_inline]] inline void FetchRequestSink::integer(NodeId node, std::int64_t v, Bytes) {
   const auto i = static_cast<std::int32_t>(v);
   switch (node) {
     case ask::replica_state::replica_id:
@@ -121,13 +121,13 @@ void FetchRequestSink::string(NodeId node, std::string_view v, Bytes) noexcept {
   if (node == ask::rack_id) f_.asked.rack = v;
 }
 
-void FetchResponseSink::head() noexcept {
+void FetchResponseSink::head() {
   if (head_told_) return;
   head_told_ = true;
   c_.head(c_.with, answered_);
 }
 
-void FetchResponseSink::begin_array(NodeId node, std::int32_t, const std::uint8_t*) noexcept {
+void FetchResponseSink::begin_array(NodeId node, std::int32_t, const std::uint8_t*) {
   if (node == got::responses::self) head();
 }
 
@@ -139,7 +139,7 @@ void FetchResponseSink::begin_struct(NodeId node, const std::uint8_t*) noexcept 
   c_.aborted.clear();
 }
 
-void FetchResponseSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
+void FetchResponseSink::end_struct(NodeId node, const std::uint8_t*) {
   if (node == part::aborted_transactions::self) c_.aborted.push(aborted_);
   if (node != part::self) return;
   partition_.topic = topic_;
@@ -217,7 +217,7 @@ void FetchResponseSink::records(NodeId node, Bytes v, Bytes) noexcept {
 }
 
 // Here, where the events' bodies can be put into the walk.
-Error FetchRequestSink::read(const Program& program, Bytes body) noexcept { return walk(program, body, *this); }
-Error FetchResponseSink::read(const Program& program, Bytes body) noexcept { return walk(program, body, *this); }
+Error FetchRequestSink::read(const Program& program, Bytes body) { return walk(program, body, *this); }
+Error FetchResponseSink::read(const Program& program, Bytes body) { return walk(program, body, *this); }
 
 }  // namespace kparse

@@ -28,11 +28,11 @@ class FetchRequestSink : public Sink {
     f_.forgotten.clear();
   }
   /// Walks it.
-  Error read(const Program&, Bytes body) noexcept;
+  Error read(const Program&, Bytes body);
   void finish(int version) noexcept;
 
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
-  void integer(NodeId, std::int64_t, Bytes) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
+  void integer(NodeId, std::int64_t, Bytes);
   void uuid(NodeId, Bytes) noexcept;
   void string(NodeId, std::string_view, Bytes) noexcept;
 
@@ -46,7 +46,7 @@ class FetchRequestSink : public Sink {
 class AskedOffsets {
  public:
   virtual ~AskedOffsets() = default;
-  [[nodiscard]] virtual std::int64_t of(const TopicRef&, std::int32_t partition) noexcept = 0;
+  [[nodiscard]] virtual std::int64_t of(const TopicRef&, std::int32_t partition) = 0;
 };
 
 /// Tells what it finds as it goes.
@@ -64,19 +64,19 @@ class FetchResponseSink : public Sink {
   };
   FetchResponseSink(const Context& c, const FetchAnswered& known) noexcept : c_(c), answered_(known) {}
   /// Walks it.
-  Error read(const Program&, Bytes body) noexcept;
-  void finish() noexcept { head(); }
+  Error read(const Program&, Bytes body);
+  void finish() { head(); }
 
-  void begin_array(NodeId, std::int32_t, const std::uint8_t*) noexcept;
+  void begin_array(NodeId, std::int32_t, const std::uint8_t*);
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
   void integer(NodeId, std::int64_t, Bytes) noexcept;
   void uuid(NodeId, Bytes) noexcept;
   void string(NodeId, std::string_view, Bytes) noexcept;
   void records(NodeId, Bytes, Bytes) noexcept;
 
  private:
-  void head() noexcept;
+  void head();
 
   Context c_;
   FetchAnswered answered_;

@@ -19,7 +19,7 @@ std::uint64_t GroupFacts::left_out() const noexcept {
          tasks.left_out();
 }
 
-void GroupSink::finish() noexcept {
+void GroupSink::finish() {
   if (response_) {
     f_.answer.members = f_.members.view();
     f_.answer.assigned = f_.partitions.view();
@@ -38,7 +38,7 @@ void GroupSink::finish() noexcept {
   c.tasks = f_.tasks.view();
 }
 
-void GroupSink::begin_struct(NodeId node, const std::uint8_t*) noexcept {
+void GroupSink::begin_struct(NodeId node, const std::uint8_t*) {
   switch (parts_[node]) {
     case Part::members:
       f_.members.push({});
@@ -74,7 +74,7 @@ void GroupSink::begin_array(NodeId node, std::int32_t, const std::uint8_t*) noex
   }
 }
 
-void GroupSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+void GroupSink::integer(NodeId node, std::int64_t v, Bytes) {
   const auto i = static_cast<std::int32_t>(v);
   switch (parts_[node]) {
     case Part::generation:
@@ -110,7 +110,7 @@ void GroupSink::uuid(NodeId node, Bytes id) noexcept {
   if (parts_[node] == Part::row_topic_id) topic_ = {.name = cluster_.topic_name(id.data()), .id = id.data()};
 }
 
-void GroupSink::string(NodeId node, std::string_view v, Bytes) noexcept {
+void GroupSink::string(NodeId node, std::string_view v, Bytes) {
   v = kept_name(v);
   switch (parts_[node]) {
     case Part::group:

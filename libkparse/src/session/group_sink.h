@@ -32,13 +32,13 @@ class GroupSink : public Sink {
     f_.clear();
   }
   /// After the walk: sets the lists.
-  void finish() noexcept;
+  void finish();
 
-  void begin_struct(NodeId, const std::uint8_t*) noexcept;
+  void begin_struct(NodeId, const std::uint8_t*);
   void begin_array(NodeId, std::int32_t, const std::uint8_t*) noexcept;
-  void integer(NodeId, std::int64_t, Bytes) noexcept;
+  void integer(NodeId, std::int64_t, Bytes);
   void uuid(NodeId, Bytes) noexcept;
-  void string(NodeId, std::string_view, Bytes) noexcept;
+  void string(NodeId, std::string_view, Bytes);
   void bytes(NodeId, Bytes, Bytes) noexcept;
 
  private:

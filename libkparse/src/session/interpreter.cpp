@@ -118,7 +118,7 @@ void Interpreter::speaks_kafka() {
   observer_.on_conversation(info_);
 }
 
-[[gnu::always_inline]] inline void Interpreter::tell_records(RecordsSeen& seen) noexcept {
+[[gnu::always_inline]] inline void Interpreter::tell_records(RecordsSeen& seen) {
   if (seen.via != Via::produce && seen.topic.name.starts_with('_')) learn(seen);
   BatchPass* const batches = state_->details ? state_->details->batches() : nullptr;
   if (!batches) return observer_.on_records(seen);
@@ -208,11 +208,11 @@ bool Interpreter::tell_routine_metadata(const Message& message, int version, Byt
       .response = response,
       .serial = serial,
       .group = facts ? std::string_view(facts->group) : std::string_view{},
-      .tell_records = [](void* self, RecordsSeen& r) noexcept { static_cast<Interpreter*>(self)->tell_records(r); },
+      .tell_records = [](void* self, RecordsSeen& r) { static_cast<Interpreter*>(self)->tell_records(r); },
       .with = this};
   BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
-  const Error error = sink.read(programs_.programs.get(layout), body);
+  const Error error = sink.read(programs_.programs.require(layout), body);
   if (response) {
     answered(message.api_key, facts, sink.findings());
     state_->errors = sink.findings().errors;
@@ -236,7 +236,7 @@ template <bool response, class R>
   error = both(error, walk_body(message, r.version, r.body, r.serial, response));
 }
 
-void Interpreter::learn(const RecordsSeen& r) noexcept {
+void Interpreter::learn(const RecordsSeen& r) {
   if (r.records.empty()) return;
   const std::string_view area = MetadataTopics::area_of(r.topic.name);
   if (!area.empty()) programs_.metadata.learn(r.records, area, cluster_, observer_);
@@ -316,6 +316,7 @@ void Interpreter::tell_request(const Request& r) {
   } else if (!error) {
     error = unread(r.api, r.api_key, r.version, r.known);
   }
+  throw_if_no_memory(cluster_.take_error());
   observer_.end_request(info_, r, error);
 }
 
@@ -333,6 +334,7 @@ void Interpreter::tell_response(const Response& r) {
     }
     if (r.api_key != api_key::produce) state_->requests.forget(r.serial);
   }
+  throw_if_no_memory(cluster_.take_error());
   observer_.end_response(info_, r, error);
 }
 
@@ -366,6 +368,8 @@ void Interpreter::on_unanswered(std::uint64_t serial) {
 }
 
 void Interpreter::on_resync(Side side, std::uint64_t skipped, Stamp) { observer_.on_resync(info_, side, skipped); }
+
+void Interpreter::on_failure(const Error& e) noexcept { observer_.on_failure(info_, e); }
 
 void Interpreter::on_close(Stamp at) {
   if (state_ && state_->requests.left_out() > 0) {

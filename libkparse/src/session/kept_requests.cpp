@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "session/kept_requests.h"
 
-#include <new>
-
 namespace kparse {
 namespace {
 
@@ -27,7 +25,7 @@ void KeptRequests::forget(std::uint64_t serial) noexcept {
   if (KeptRequest* k = find(serial)) release(*k);
 }
 
-KeptRequest* KeptRequests::put(const Request& r) noexcept {
+KeptRequest* KeptRequests::put(const Request& r) {
   if (r.body.size() > max_body) {
     ++left_out_;
     return nullptr;
@@ -48,13 +46,8 @@ KeptRequest* KeptRequests::put(const Request& r) noexcept {
     release(*oldest);
     ++left_out_;
   } while (true);
-  try {
-    if (!free) free = &kept_.emplace_back();
-    free->body.assign(r.body.begin(), r.body.end());
-  } catch (const std::bad_alloc&) {
-    ++left_out_;
-    return nullptr;
-  }
+  if (!free) free = &kept_.emplace_back();
+  free->body.assign(r.body.begin(), r.body.end());
   bytes_ += r.body.size();
   free->serial = r.serial;
   free->api_key = r.api_key;

@@ -31,7 +31,7 @@ class KeptRequests {
   static constexpr std::size_t max_body = 1u << 20;
 
   /// nullptr: too large, or without memory. Valid until the next put().
-  KeptRequest* put(const Request&) noexcept;
+  KeptRequest* put(const Request&);
   /// nullptr: it was not kept.
   [[nodiscard]] KeptRequest* find(std::uint64_t serial) noexcept;
   void forget(std::uint64_t serial) noexcept;

@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <new>
 #include <span>
 #include <vector>
 
@@ -16,17 +15,12 @@ template <class T, std::size_t limit = 1u << 16>
 class Listing {
  public:
   void clear() noexcept { items_.clear(); }
-  T* push(const T& v) noexcept {
+  T* push(const T& v) {
     if (items_.size() >= limit) {
       ++left_out_;
       return nullptr;
     }
-    try {
-      return &items_.emplace_back(v);
-    } catch (const std::bad_alloc&) {
-      ++left_out_;
-      return nullptr;
-    }
+    return &items_.emplace_back(v);
   }
   [[nodiscard]] std::span<const T> view() const noexcept { return items_; }
   [[nodiscard]] std::vector<T>& items() noexcept { return items_; }

@@ -17,11 +17,11 @@ struct Pairs : Sink {
 
   void begin_struct(NodeId, const std::uint8_t*) noexcept { forget(); }
   void end_struct(NodeId, const std::uint8_t*) noexcept { forget(); }
-  void string(NodeId, std::string_view v, Bytes) noexcept {
+  void string(NodeId, std::string_view v, Bytes) {
     name = kept_name(v);
     pair();
   }
-  void uuid(NodeId, Bytes v) noexcept {
+  void uuid(NodeId, Bytes v) {
     id = v.data();
     pair();
   }
@@ -31,7 +31,7 @@ struct Pairs : Sink {
     name = {};
     id = nullptr;
   }
-  void pair() noexcept {
+  void pair() {
     if (name.empty() || !id) return;
     cluster.learn_topic(id, name);
     observer.on_topic_id({.name = name, .id = id});
@@ -47,7 +47,8 @@ struct Values : RecordSink {
   Values(ProgramSet& p, std::string_view a, Cluster& c, Observer& o) noexcept : programs(p), area(a), cluster(c), observer(o) {}
 
   bool begin_batch(const Batch& b) noexcept { return !b.control; }
-  void record(const Batch&, const Record& r) noexcept {
+  void end_batch(const Batch&, const Error& e) { throw_if_no_memory(e); }
+  void record(const Batch&, const Record& r) {
     const std::uint8_t* at = r.value.data();
     const std::uint8_t* end = at + r.value.size();
     std::uint32_t frame = 0, type = 0, version = 0;
@@ -59,7 +60,7 @@ struct Values : RecordSink {
     const Message* message = find_message(Kind::metadata, static_cast<int>(type), area);
     if (!message || !message->versions.has(static_cast<int>(version))) return;
     Pairs pairs(cluster, observer);
-    (void)walk(programs.get(*message, static_cast<int>(version)), Bytes(at, static_cast<std::size_t>(end - at)), pairs);
+    (void)walk(programs.require(*message, static_cast<int>(version)), Bytes(at, static_cast<std::size_t>(end - at)), pairs);
   }
 };
 
@@ -86,7 +87,7 @@ std::string_view MetadataTopics::area_of(std::string_view topic) noexcept {
   return {};
 }
 
-void MetadataTopics::learn(Bytes records, std::string_view area, Cluster& cluster, Observer& observer) noexcept {
+void MetadataTopics::learn(Bytes records, std::string_view area, Cluster& cluster, Observer& observer) {
   Values values(programs_, area, cluster, observer);
   read_records(records, RecordOptions{.verify_crc = false}, scratch_, values);
 }

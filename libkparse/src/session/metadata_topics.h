@@ -19,7 +19,7 @@ class MetadataTopics {
   /// Kafka's module that describes the topic's records, "" when they tell no topic ids.
   [[nodiscard]] static std::string_view area_of(std::string_view topic) noexcept;
   /// Reads the records and gives what they pair to both. `area`: as area_of() says. Batches that can't be read tell nothing.
-  void learn(Bytes records, std::string_view area, Cluster&, Observer&) noexcept;
+  void learn(Bytes records, std::string_view area, Cluster&, Observer&);
 
  private:
   ProgramSet programs_;

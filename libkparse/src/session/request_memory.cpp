@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "session/request_memory.h"
 
-#include <new>
 #include <utility>
 
 namespace kparse {
 
-RequestFacts* RequestMemory::put(std::uint64_t serial) noexcept {
+RequestFacts* RequestMemory::put(std::uint64_t serial) {
   if (ring_.empty() && !grow()) return nullptr;
   // Serials are dense: two live ones share a place only if more requests are open than the ring has places.
   while (ring_[serial & (ring_.size() - 1)].live && grow()) {
@@ -30,17 +29,13 @@ void RequestMemory::forget(std::uint64_t serial) noexcept {
   if (RequestFacts* facts = find(serial)) facts->live = false;
 }
 
-bool RequestMemory::grow() noexcept {
+bool RequestMemory::grow() {
   if (ring_.size() >= max_requests) return false;
-  try {
-    std::vector<RequestFacts> larger(ring_.empty() ? 8 : ring_.size() * 2);
-    for (RequestFacts& facts : ring_)
-      if (facts.live) larger[facts.serial & (larger.size() - 1)] = std::move(facts);
-    ring_ = std::move(larger);
-    return true;
-  } catch (const std::bad_alloc&) {
-    return false;
-  }
+  std::vector<RequestFacts> larger(ring_.empty() ? 8 : ring_.size() * 2);
+  for (RequestFacts& facts : ring_)
+    if (facts.live) larger[facts.serial & (larger.size() - 1)] = std::move(facts);
+  ring_ = std::move(larger);
+  return true;
 }
 
 }  // namespace kparse

@@ -25,14 +25,14 @@ class RequestMemory {
   static constexpr std::size_t max_group = 1024;
 
   /// A place for facts about `serial`, nullptr without memory. Valid until the next put().
-  RequestFacts* put(std::uint64_t serial) noexcept;
+  RequestFacts* put(std::uint64_t serial);
   /// nullptr: nothing is known.
   [[nodiscard]] RequestFacts* find(std::uint64_t serial) noexcept;
   void forget(std::uint64_t serial) noexcept;
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
 
  private:
-  bool grow() noexcept;
+  bool grow();
 
   std::vector<RequestFacts> ring_;
   std::uint64_t left_out_ = 0;

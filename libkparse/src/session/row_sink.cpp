@@ -13,7 +13,7 @@ void RowSink::begin_struct(NodeId node, const std::uint8_t*) noexcept {
   row_open_ = false;
 }
 
-void RowSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
+void RowSink::end_struct(NodeId node, const std::uint8_t*) {
   if (row_open_) {
     f_.rows.push(row_);
     row_open_ = false;
@@ -24,7 +24,7 @@ void RowSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
   inner_ = false;
 }
 
-void RowSink::finish() noexcept {
+void RowSink::finish() {
   if (f_.sections.size() > 0) {
     for (Section& s : f_.sections.items())
       if (s.error == 0) s.error = whole_.error;
@@ -47,7 +47,7 @@ void RowSink::boolean(NodeId node, bool v, Bytes) noexcept {
   }
 }
 
-void RowSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+void RowSink::integer(NodeId node, std::int64_t v, Bytes) {
   switch (parts_[node]) {
     case Part::generation:
       section().generation = static_cast<std::int32_t>(v);

@@ -48,12 +48,12 @@ class RowSink : public Sink {
     f_.sections.clear();
   }
   /// After the walk.
-  void finish() noexcept;
+  void finish();
 
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
   void boolean(NodeId, bool, Bytes) noexcept;
-  void integer(NodeId, std::int64_t, Bytes) noexcept;
+  void integer(NodeId, std::int64_t, Bytes);
   void uuid(NodeId, Bytes) noexcept;
   void string(NodeId, std::string_view, Bytes) noexcept;
 

@@ -65,7 +65,7 @@ void ShareSink::begin_struct(NodeId node, const std::uint8_t*) noexcept {
 }
 
 // One type stands for the whole range, else there is one for each offset (KIP-932).
-void ShareSink::acknowledge(std::int64_t type) noexcept {
+void ShareSink::acknowledge(std::int64_t type) {
   const auto t = static_cast<std::int16_t>(type);
   if (types_ > 0 && t != run_type_) {
     ShareRange run = range_;
@@ -79,7 +79,7 @@ void ShareSink::acknowledge(std::int64_t type) noexcept {
   ++types_;
 }
 
-void ShareSink::end_batch() noexcept {
+void ShareSink::end_batch() {
   if (types_ == 0) return;
   ShareRange run = range_;
   run.first = saturated_sum(range_.first, run_from_);
@@ -88,7 +88,7 @@ void ShareSink::end_batch() noexcept {
   f_.ranges.push(run);
 }
 
-void ShareSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
+void ShareSink::end_struct(NodeId node, const std::uint8_t*) {
   switch (node) {
     case fetch_batch::self:
     case ack_batch::self:
@@ -115,7 +115,7 @@ void ShareSink::end_struct(NodeId node, const std::uint8_t*) noexcept {
   }
 }
 
-void ShareSink::integer(NodeId node, std::int64_t v, Bytes) noexcept {
+void ShareSink::integer(NodeId node, std::int64_t v, Bytes) {
   const auto i = static_cast<std::int32_t>(v);
   switch (node) {
     case fetched::error_code:

@@ -35,14 +35,14 @@ class ShareSink : public Sink {
   }
 
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
-  void integer(NodeId, std::int64_t, Bytes) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
+  void integer(NodeId, std::int64_t, Bytes);
   void uuid(NodeId, Bytes) noexcept;
   void string(NodeId, std::string_view, Bytes) noexcept;
 
  private:
-  void acknowledge(std::int64_t type) noexcept;
-  void end_batch() noexcept;
+  void acknowledge(std::int64_t type);
+  void end_batch();
 
   Cluster& cluster_;
   ShareFacts& f_;

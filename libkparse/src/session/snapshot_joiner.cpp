@@ -2,7 +2,6 @@
 #include "session/snapshot_joiner.h"
 
 #include <algorithm>
-#include <new>
 
 namespace kparse {
 namespace {
@@ -18,18 +17,14 @@ std::size_t batch_size(const std::uint8_t* at) noexcept {
 
 }  // namespace
 
-bool SnapshotJoiner::follows(const SnapshotSlice& s) noexcept {
+bool SnapshotJoiner::follows(const SnapshotSlice& s) {
   if (s.position < 0) return false;
   const auto position = static_cast<std::uint64_t>(s.position);
   const bool same = s.topic == topic_ && s.partition == partition_ && s.end_offset == end_offset_ && s.epoch == epoch_;
   if (!same || position == 0) {
     tail_.clear();
     joined_ = position == 0;
-    try {
-      topic_ = s.topic;
-    } catch (const std::bad_alloc&) {
-      joined_ = false;
-    }
+    topic_ = s.topic;
     partition_ = s.partition;
     end_offset_ = s.end_offset;
     epoch_ = s.epoch;
@@ -40,25 +35,20 @@ bool SnapshotJoiner::follows(const SnapshotSlice& s) noexcept {
   return joined_;
 }
 
-SnapshotJoiner::Step SnapshotJoiner::complete_tail(Bytes& rest) noexcept {
-  try {
-    auto take = [&](std::size_t up_to) {
-      const std::size_t n = std::min(up_to - tail_.size(), rest.size());
-      tail_.insert(tail_.end(), rest.begin(), rest.begin() + static_cast<std::ptrdiff_t>(n));
-      rest = rest.subspan(n);
-      return tail_.size() == up_to;
-    };
-    if (tail_.size() < prefix && !take(prefix)) return Step::wanting;
-    const std::size_t size = batch_size(tail_.data());
-    if (size == 0 || size > max_batch) {
-      lose();
-      return Step::broken;
-    }
-    return take(size) ? Step::whole : Step::wanting;
-  } catch (const std::bad_alloc&) {
+SnapshotJoiner::Step SnapshotJoiner::complete_tail(Bytes& rest) {
+  auto take = [&](std::size_t up_to) {
+    const std::size_t n = std::min(up_to - tail_.size(), rest.size());
+    tail_.insert(tail_.end(), rest.begin(), rest.begin() + static_cast<std::ptrdiff_t>(n));
+    rest = rest.subspan(n);
+    return tail_.size() == up_to;
+  };
+  if (tail_.size() < prefix && !take(prefix)) return Step::wanting;
+  const std::size_t size = batch_size(tail_.data());
+  if (size == 0 || size > max_batch) {
     lose();
     return Step::broken;
   }
+  return take(size) ? Step::whole : Step::wanting;
 }
 
 std::size_t SnapshotJoiner::whole_batches(Bytes b) noexcept {
@@ -71,19 +61,14 @@ std::size_t SnapshotJoiner::whole_batches(Bytes b) noexcept {
   return at;
 }
 
-bool SnapshotJoiner::keep(Bytes rest) noexcept {
+bool SnapshotJoiner::keep(Bytes rest) {
   const std::size_t size = rest.size() >= prefix ? batch_size(rest.data()) : prefix;
   if (size == 0 || size > max_batch) {
     lose();
     return false;
   }
-  try {
-    tail_.assign(rest.begin(), rest.end());
-    return true;
-  } catch (const std::bad_alloc&) {
-    lose();
-    return false;
-  }
+  tail_.assign(rest.begin(), rest.end());
+  return true;
 }
 
 void SnapshotJoiner::lose() noexcept {

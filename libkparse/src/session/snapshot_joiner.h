@@ -30,7 +30,7 @@ class SnapshotJoiner {
   /// Calls `give(position, batches)` for runs of whole batches, in order: at most twice. Returns how many bytes of the
   /// slice can't be read.
   template <class Give>
-  std::uint64_t add(const SnapshotSlice& slice, Give&& give) noexcept {
+  std::uint64_t add(const SnapshotSlice& slice, Give&& give) {
     if (!follows(slice)) return slice.bytes.size();
     Bytes rest = slice.bytes;
     if (!tail_.empty()) {
@@ -49,11 +49,11 @@ class SnapshotJoiner {
   enum class Step : std::uint8_t { whole, wanting, broken };
 
   /// Is the slice the next one of the snapshot, or the first of another? Moves `next_` to its end.
-  bool follows(const SnapshotSlice&) noexcept;
+  bool follows(const SnapshotSlice&);
   /// Takes from `rest` what the batch in the tail lacks.
-  Step complete_tail(Bytes& rest) noexcept;
+  Step complete_tail(Bytes& rest);
   [[nodiscard]] static std::size_t whole_batches(Bytes) noexcept;
-  bool keep(Bytes) noexcept;
+  bool keep(Bytes);
   void lose() noexcept;
 
   std::string topic_;

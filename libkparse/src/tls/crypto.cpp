@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "kparse/convert.h"
+#include "kparse/error.h"
 
 namespace kparse::tls {
 namespace {
@@ -16,6 +17,13 @@ struct KdfFreed {
   void operator()(EVP_KDF_CTX* p) const noexcept { EVP_KDF_CTX_free(p); }
 };
 using KdfContext = std::unique_ptr<EVP_KDF_CTX, KdfFreed>;
+
+bool derive(EVP_KDF* kdf, const OSSL_PARAM* params, std::uint8_t* out, std::size_t n) {
+  if (kdf == nullptr) return false;
+  const KdfContext c(EVP_KDF_CTX_new(kdf));
+  if (!c) throw_no_memory();
+  return EVP_KDF_derive(c.get(), out, n, params) > 0;
+}
 
 OSSL_PARAM octets(const char* name, Bytes b) noexcept {
   return OSSL_PARAM_construct_octet_string(name, const_cast<std::uint8_t*>(b.data()), b.size());
@@ -42,7 +50,7 @@ const Algorithms& algorithms() noexcept {
 
 const char* name_of(Hash h) noexcept { return h == Hash::sha1 ? "SHA1" : h == Hash::sha256 ? "SHA256" : "SHA384"; }
 
-bool expand_label(Hash hash, Bytes secret, std::string_view label, std::uint8_t* out, std::size_t n) noexcept {
+bool expand_label(Hash hash, Bytes secret, std::string_view label, std::uint8_t* out, std::size_t n) {
   std::uint8_t info[64];
   const std::size_t label_size = 6 + label.size();
   if (label_size + 4 > sizeof info) return false;
@@ -60,11 +68,10 @@ bool expand_label(Hash hash, Bytes secret, std::string_view label, std::uint8_t*
       octets(OSSL_KDF_PARAM_INFO, {info, label_size + 4}),
       OSSL_PARAM_construct_end(),
   };
-  const KdfContext c(algorithms().hkdf != nullptr ? EVP_KDF_CTX_new(algorithms().hkdf) : nullptr);
-  return c && EVP_KDF_derive(c.get(), out, n, params) > 0;
+  return derive(algorithms().hkdf, params, out, n);
 }
 
-bool prf(Hash hash, Bytes secret, std::string_view label, Bytes seed, std::uint8_t* out, std::size_t n) noexcept {
+bool prf(Hash hash, Bytes secret, std::string_view label, Bytes seed, std::uint8_t* out, std::size_t n) {
   const OSSL_PARAM params[] = {
       OSSL_PARAM_construct_utf8_string(OSSL_KDF_PARAM_DIGEST, const_cast<char*>(name_of(hash)), 0),
       octets(OSSL_KDF_PARAM_SECRET, secret),
@@ -72,8 +79,7 @@ bool prf(Hash hash, Bytes secret, std::string_view label, Bytes seed, std::uint8
       octets(OSSL_KDF_PARAM_SEED, seed),
       OSSL_PARAM_construct_end(),
   };
-  const KdfContext c(algorithms().prf != nullptr ? EVP_KDF_CTX_new(algorithms().prf) : nullptr);
-  return c && EVP_KDF_derive(c.get(), out, n, params) > 0;
+  return derive(algorithms().prf, params, out, n);
 }
 
 std::size_t digest(Hash hash, Bytes b, std::uint8_t* out) noexcept {

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include <new>
+
 #include "kparse/tls.h"
 #include "tls/engine.h"
 
@@ -8,6 +10,25 @@ using namespace tls;
 
 struct TlsDecryptor::Impl {
   Engine engine;
+  const KeyLog& log;
+  TlsHandler& handler;
+  Error error{};
+
+  template <class F>
+  void run(F step) noexcept {
+    if (error) return;
+    const std::uint64_t before = log.counts().no_memory;
+    try {
+      step(engine);
+      if (log.counts().no_memory == before) return;
+    } catch (const std::bad_alloc&) {
+    } catch (...) {  // of the handler
+      return engine.abandon(TlsSealed::lost);
+    }
+    error = {.code = Code::noMemory};
+    engine.abandon(TlsSealed::noMemory);
+    handler.on_tls_failure(error);
+  }
 };
 
 TlsScratch::TlsScratch() : data_(std::make_unique<std::uint8_t[]>(max_record + 64)) {}
@@ -28,27 +49,23 @@ TlsStart tls_start(Bytes b) noexcept {
 }
 
 TlsDecryptor::TlsDecryptor(KeyLog& log, TlsScratch& scratch, TlsHandler& handler)
-    : impl_(new Impl{Engine(log, scratch, handler)}) {}
+    : impl_(new Impl{Engine(log, scratch, handler), log, handler}) {}
 TlsDecryptor::~TlsDecryptor() = default;
 
-// Out of memory is the only thing that throws here: the conversation stays closed then.
-void TlsDecryptor::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) noexcept try {
-  impl_->engine.data(direction, offset, b, carried, now);
-} catch (...) {
-  impl_->engine.abandon();
+void TlsDecryptor::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) noexcept {
+  impl_->run([&](Engine& e) { e.data(direction, offset, b, carried, now); });
 }
 void TlsDecryptor::gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown,
-                       Stamp now) noexcept try {
-  impl_->engine.gap(direction, offset, bytes, cut, shown, now);
-} catch (...) {
-  impl_->engine.abandon();
+                       Stamp now) noexcept {
+  impl_->run([&](Engine& e) { e.gap(direction, offset, bytes, cut, shown, now); });
 }
-void TlsDecryptor::end(int direction, Stamp now) noexcept try { impl_->engine.end(direction, now); } catch (...) {
-  impl_->engine.abandon();
+void TlsDecryptor::end(int direction, Stamp now) noexcept {
+  impl_->run([&](Engine& e) { e.end(direction, now); });
 }
-void TlsDecryptor::finish(Stamp now) noexcept try { impl_->engine.finish(now); } catch (...) {
-  impl_->engine.abandon();
+void TlsDecryptor::finish(Stamp now) noexcept {
+  impl_->run([&](Engine& e) { e.finish(now); });
 }
+Error TlsDecryptor::error() const noexcept { return impl_->error; }
 const TlsInfo& TlsDecryptor::info() const noexcept { return impl_->engine.info(); }
 const TlsRandom* TlsDecryptor::client_random() const noexcept { return impl_->engine.client_random(); }
 

@@ -62,10 +62,10 @@ void Engine::finish(Stamp now) {
   if (!info_.opened()) tell_sealed(now);
 }
 
-void Engine::abandon() noexcept {
+void Engine::abandon(TlsSealed why) noexcept {
   for (const int d : {0, 1}) {
     flow(d).sealed = true;
-    facts(d).why = TlsSealed::lost;
+    facts(d).why = why;
   }
 }
 

@@ -72,7 +72,7 @@ class Engine final : public RecordHost {
   void end(int direction, Stamp now);
   void finish(Stamp now);
   /// No more: there is no memory.
-  void abandon() noexcept;
+  void abandon(TlsSealed why) noexcept;
   [[nodiscard]] const TlsInfo& info() const noexcept { return info_; }
   [[nodiscard]] const TlsRandom* client_random() const noexcept { return hello_seen_ ? &client_random_ : nullptr; }
 

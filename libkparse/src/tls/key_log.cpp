@@ -90,6 +90,11 @@ std::size_t KeyLog::Hash::operator()(const TlsRandom& r) const noexcept {
   return static_cast<std::size_t>(h);
 }
 
+KeyLog::Line KeyLog::no_memory() noexcept {
+  ++counts_.no_memory;
+  return Line::full;
+}
+
 KeyLog::Line KeyLog::broken(std::string_view why) noexcept {
   wrong_ = why;
   return Line::broken;
@@ -106,7 +111,7 @@ KeyLog::Line KeyLog::put(const TlsRandom& random, TlsSecret TlsSecrets::*place, 
   if (result == Line::secret) s = secret;
   return result;
 } catch (const std::bad_alloc&) {
-  return Line::full;
+  return no_memory();
 }
 
 KeyLog::Line KeyLog::put_premaster(std::string key, std::string secret) noexcept try {
@@ -116,7 +121,7 @@ KeyLog::Line KeyLog::put_premaster(std::string key, std::string secret) noexcept
   if (result == Line::secret) stored = std::move(secret);
   return result;
 } catch (const std::bad_alloc&) {
-  return Line::full;
+  return no_memory();
 }
 
 /// "Session-ID:<hex> Master-Key:<hex>", after "RSA": OpenSSL's s_client, jSSLKeyLog.
@@ -161,7 +166,7 @@ KeyLog::Line KeyLog::read(std::string_view line) noexcept {
     try {
       return put_premaster(std::string(as_text(key, n)), std::string(as_text(bytes, secret.size() / 2)));
     } catch (const std::bad_alloc&) {
-      return Line::full;
+      return no_memory();
     }
   }
   for (const Label& l : labels) {
@@ -179,7 +184,9 @@ KeyLog::Line KeyLog::read(std::string_view line) noexcept {
 }
 
 KeyLog::Line KeyLog::add_line(std::string_view text) noexcept {
+  const std::uint64_t failures = counts_.no_memory;
   const Line l = read(text);
+  if (counts_.no_memory != failures) return Line::full;
   std::uint64_t* const counts[] = {&counts_.secrets, &counts_.known,  &counts_.unused,
                                    &counts_.other,   &counts_.broken, &counts_.left_out};
   ++*counts[static_cast<std::size_t>(l)];
@@ -199,12 +206,10 @@ const TlsSecrets* KeyLog::find(const TlsRandom& random) const noexcept {
 
 Bytes KeyLog::premaster(const TlsRandom& random) const noexcept { return premaster_encrypted(random); }
 
-Bytes KeyLog::premaster_encrypted(Bytes name) const noexcept try {
-  const auto found = premasters_.find(std::string(text(name)));
+Bytes KeyLog::premaster_encrypted(Bytes name) const noexcept {
+  const auto found = premasters_.find(text(name));
   if (found == premasters_.end()) return {};
   return {reinterpret_cast<const std::uint8_t*>(found->second.data()), found->second.size()};
-} catch (const std::bad_alloc&) {
-  return {};
 }
 
 void KeyLog::remember_master(const TlsRandom& random, const TlsSecret& master) noexcept {
@@ -220,13 +225,12 @@ void KeyLog::remember_session(Bytes id, const TlsSecret& master) noexcept try {
   sessions_.erase(session_order_.front());
   session_order_.pop_front();
 } catch (const std::bad_alloc&) {
+  (void)no_memory();
 }
 
-const TlsSecret* KeyLog::session(Bytes id) const noexcept try {
-  const auto found = sessions_.find(std::string(text(id)));
+const TlsSecret* KeyLog::session(Bytes id) const noexcept {
+  const auto found = sessions_.find(text(id));
   return found == sessions_.end() ? nullptr : &found->second;
-} catch (const std::bad_alloc&) {
-  return nullptr;
 }
 
 KeyLogParser::KeyLogParser(KeyLog& log, OnBrokenLine on_broken_line)

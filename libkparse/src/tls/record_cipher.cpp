@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "kparse/error.h"
+
 namespace kparse::tls {
 namespace {
 
@@ -31,7 +33,7 @@ const EVP_CIPHER* cipher_of(const Suite& s) noexcept {
 
 }  // namespace
 
-bool KeyBlock::derive(const Suite& s, Bytes master, Bytes client_random, Bytes server_random) noexcept {
+bool KeyBlock::derive(const Suite& s, Bytes master, Bytes client_random, Bytes server_random) {
   const bool cbc = s.kind == Suite::Kind::cbc;
   const std::size_t mac = cbc ? size_of(s.mac) : 0, iv = s.kind == Suite::Kind::chacha ? 12 : cbc ? 0 : 4;
   std::uint8_t seed[64], out[2 * (48 + 32 + 12)];
@@ -53,17 +55,18 @@ bool KeyBlock::derive(const Suite& s, Bytes master, Bytes client_random, Bytes s
   return true;
 }
 
-bool RecordCipher::set_cipher(const Suite& s, const std::uint8_t* key) noexcept {
+bool RecordCipher::set_cipher(const Suite& s, const std::uint8_t* key) {
   suite_ = nullptr;
   const EVP_CIPHER* c = cipher_of(s);
   if (c == nullptr) return false;
   if (!cipher_) cipher_.reset(EVP_CIPHER_CTX_new());
-  if (!cipher_ || EVP_DecryptInit_ex2(cipher_.get(), c, key, nullptr, nullptr) <= 0) return false;
+  if (!cipher_) throw_no_memory();
+  if (EVP_DecryptInit_ex2(cipher_.get(), c, key, nullptr, nullptr) <= 0) return false;
   if (s.kind == Suite::Kind::cbc) EVP_CIPHER_CTX_set_padding(cipher_.get(), 0);
   return true;
 }
 
-bool RecordCipher::set(const Suite& s, Bytes secret) noexcept {
+bool RecordCipher::set(const Suite& s, Bytes secret) {
   std::uint8_t key[32];
   suite_ = nullptr;
   if (!s.tls13 || secret.size() != size_of(s.hash) || !expand_label(s.hash, secret, "key", key, s.key) ||
@@ -73,7 +76,7 @@ bool RecordCipher::set(const Suite& s, Bytes secret) noexcept {
   return true;
 }
 
-bool RecordCipher::set(const Suite& s, const KeyBlock::Part& k, bool encrypt_then_mac) noexcept {
+bool RecordCipher::set(const Suite& s, const KeyBlock::Part& k, bool encrypt_then_mac) {
   suite_ = nullptr;
   if (s.tls13 || !set_cipher(s, k.key.data())) return false;
   encrypt_then_mac_ = encrypt_then_mac;
@@ -84,7 +87,8 @@ bool RecordCipher::set(const Suite& s, const KeyBlock::Part& k, bool encrypt_the
     const OSSL_PARAM params[] = {
         OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, const_cast<char*>(name_of(s.mac)), 0),
         OSSL_PARAM_construct_end()};
-    if (!mac_ || EVP_MAC_init(mac_.get(), k.mac.data(), size_of(s.mac), params) <= 0) return false;
+    if (!mac_) throw_no_memory();
+    if (EVP_MAC_init(mac_.get(), k.mac.data(), size_of(s.mac), params) <= 0) return false;
   }
   suite_ = &s;
   return true;

@@ -35,15 +35,15 @@ struct KeyBlock {
     std::array<std::uint8_t, 16> iv{};
   };
   Part client, server;
-  [[nodiscard]] bool derive(const Suite&, Bytes master, Bytes client_random, Bytes server_random) noexcept;
+  [[nodiscard]] bool derive(const Suite&, Bytes master, Bytes client_random, Bytes server_random);
 };
 
 class RecordCipher {
  public:
   /// TLS 1.3: of a traffic secret. False: the secret's length doesn't fit, or OpenSSL refuses.
-  [[nodiscard]] bool set(const Suite&, Bytes traffic_secret) noexcept;
+  [[nodiscard]] bool set(const Suite&, Bytes traffic_secret);
   /// TLS 1.2. `encrypt_then_mac`: RFC 7366, for CBC.
-  [[nodiscard]] bool set(const Suite&, const KeyBlock::Part&, bool encrypt_then_mac) noexcept;
+  [[nodiscard]] bool set(const Suite&, const KeyBlock::Part&, bool encrypt_then_mac);
   [[nodiscard]] bool ready() const noexcept { return suite_ != nullptr; }
   void clear() noexcept { suite_ = nullptr; }
 
@@ -55,7 +55,7 @@ class RecordCipher {
   [[nodiscard]] std::size_t overhead() const noexcept;
 
  private:
-  [[nodiscard]] bool set_cipher(const Suite&, const std::uint8_t* key) noexcept;
+  [[nodiscard]] bool set_cipher(const Suite&, const std::uint8_t* key);
   [[nodiscard]] Opened open_aead(std::uint64_t number, Bytes record, std::uint8_t* out) noexcept;
   [[nodiscard]] Opened open_cbc(std::uint64_t number, Bytes record, std::uint8_t* out) noexcept;
   [[nodiscard]] bool mac_fits(std::uint64_t number, Bytes header, std::size_t length, Bytes content,

@@ -2,8 +2,11 @@
 #include "kparse/error.h"
 
 #include <array>
+#include <new>
 
 namespace kparse {
+
+void throw_no_memory() { throw std::bad_alloc(); }
 
 std::string_view name_of(Code c) noexcept {
   static constexpr std::array<std::string_view, 17> names{

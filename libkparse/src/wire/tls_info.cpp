@@ -25,8 +25,9 @@ constexpr Reason reasons[] = {
     {"lost", "not understood any more after lost bytes"},
     {"renegotiation", "renegotiation is not supported"},
     {"refused", "the handshake failed"},
+    {"noMemory", "out of memory"},
 };
-static_assert(std::size(reasons) == static_cast<std::size_t>(TlsSealed::refused) + 1);
+static_assert(std::size(reasons) == static_cast<std::size_t>(TlsSealed::noMemory) + 1);
 
 struct Suite {
   std::uint16_t id;

@@ -48,7 +48,9 @@ class CodecMismatch final : public BatchRule {
     if (is_plain(b)) return "plain records";
     if (b.codec != Codec::snappy) {
       Scratch scratch;
-      if (!decompress(Codec::snappy, p, scratch, {.max_out = 16u << 20}).error) return "raw snappy";
+      const Error as_snappy = decompress(Codec::snappy, p, scratch, {.max_out = 16u << 20}).error;
+      throw_if_no_memory(as_snappy);
+      if (!as_snappy) return "raw snappy";
     }
     return "no " + name + " stream";
   }

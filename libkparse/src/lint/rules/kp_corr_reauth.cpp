@@ -47,7 +47,7 @@ class Reauth final : public Rule {
     State& s = state_[c];
     s.authenticated = true;
     LifetimeSink sink;
-    (void)walk(lifetime_.get(*r.api->response, r.version), r.body, sink);
+    (void)walk(lifetime_.require(*r.api->response, r.version), r.body, sink);
     if (sink.ms > 0) s.lifetime_ms = sink.ms;
   }
   void on_sasl(const Conn& c, const SaslToken& t) override {

@@ -64,7 +64,7 @@ struct SecretSink : Sink {
   void bytes(NodeId n, Bytes v, Bytes) noexcept {
     if (!v.empty()) keep(n, {});
   }
-  void string(NodeId n, std::string_view v, Bytes) noexcept {
+  void string(NodeId n, std::string_view v, Bytes) {
     if (field(n).mark == Mark::config_name) {
       flush();
       name = v;
@@ -73,13 +73,13 @@ struct SecretSink : Sink {
     }
   }
   // A broker that says it is none knows better.
-  void boolean(NodeId, bool sensitive, Bytes) noexcept {
+  void boolean(NodeId, bool sensitive, Bytes) {
     if (!sensitive) value = no_node;
     flush();
   }
-  void end_struct(NodeId, const std::uint8_t*) noexcept { flush(); }
+  void end_struct(NodeId, const std::uint8_t*) { flush(); }
 
-  void flush() noexcept {
+  void flush() {
     if (value != no_node && secret_name(name)) keep(value, name);
     value = no_node;
   }
@@ -112,7 +112,7 @@ class CredInClear final : public Rule {
   void look(const Message& m, int version, Bytes body, const Api& api) {
     if (!carriers_[m.root]) return;
     SecretSink sink;
-    (void)walk(programs_.get(m, version), body, sink);
+    (void)walk(programs_.require(m, version), body, sink);
     if (sink.found == no_node) return;
     const std::string what = sink.config.empty() ? path(sink.found) : std::string(sink.config);
     const std::string cause = std::string(api.name) + ' ' + what;

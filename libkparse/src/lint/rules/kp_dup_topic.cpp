@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 #include <cstring>
-#include <new>
 #include <utility>
 #include <vector>
 
@@ -27,15 +26,12 @@ Interest interest() {
 struct TopicsSink : Sink {
   std::vector<Bytes>& topics;
   explicit TopicsSink(std::vector<Bytes>& t) : topics(t) {}
-  void string(NodeId, std::string_view v, Bytes) noexcept {
+  void string(NodeId, std::string_view v, Bytes) {
     add({reinterpret_cast<const std::uint8_t*>(v.data()), v.size()});
   }
-  void uuid(NodeId, Bytes id) noexcept { add(id); }
-  void add(Bytes b) noexcept {
-    try {
-      topics.push_back(b);
-    } catch (const std::bad_alloc&) {
-    }
+  void uuid(NodeId, Bytes id) { add(id); }
+  void add(Bytes b) {
+    topics.push_back(b);
   }
 };
 
@@ -70,7 +66,7 @@ class DupTopic final : public Rule {
         if (topics_.empty() || text(topics_.back()).data() != which.data()) sink.string(no_node, which, {});
       }
     } else {
-      (void)walk(programs_.get(m, version), body, sink);
+      (void)walk(programs_.require(m, version), body, sink);
     }
     if (topics_.size() < 2) return;
     std::ranges::sort(topics_, [](Bytes a, Bytes b) { return compare(a, b) < 0; });

@@ -47,7 +47,7 @@ struct NullSink : Sink {
   void null(NodeId n, Bytes) noexcept {
     if (n == fetched::partitions::records || n == shared::partitions::records) null_records = true;
   }
-  void end_struct(NodeId n, const std::uint8_t*) noexcept {
+  void end_struct(NodeId n, const std::uint8_t*) {
     // A ShareFetch may only acknowledge: then no records are acquired, and none are due.
     const bool due = n == fetched::partitions::self || (n == shared::partitions::self && acquired);
     if (due && null_records && !error) found(topic, partition);
@@ -72,7 +72,7 @@ class NullRecords final : public Rule {
           << ": records are null without an error.";
       });
     });
-    (void)walk(programs_, layout_for(*r.api->response, r.version, r.body), r.body, sink);
+    throw_if_no_memory(walk(programs_, layout_for(*r.api->response, r.version, r.body), r.body, sink));
   }
 
  private:

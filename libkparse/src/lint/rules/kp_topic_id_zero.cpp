@@ -35,7 +35,7 @@ class TopicIdZero final : public Rule {
     if (r.api_key < 0 || r.api_key > api_key::fetch || r.version < 13 || !r.known || !r.header_whole) return;
     attend(c, Next::request);
     ZeroSink sink;
-    (void)walk(programs_.get(*r.api->request, r.version), r.body, sink);
+    (void)walk(programs_.require(*r.api->request, r.version), r.body, sink);
     if (sink.zeros == 0) return;
     const std::string what = subject(frames()).text(), where = path(sink.first), cause = what + ' ' + where;
     hit({.cause = cause},

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: MIT
+#include "kparse/cpu.h"
+
+#include "wire/cpu.h"
+
+namespace kparse {
+
+void use_baseline_cpu() noexcept {
+#if defined(__x86_64__)
+  cpu::has_crc = cpu::has_avx2 = false;
+#endif
+}
+
+}  // namespace kparse

@@ -1,0 +1,3 @@
+# SPDX-License-Identifier: MIT
+# A program of its own, because it replaces operator new.
+kparse_test(no_memory_test SOURCES failing_new.cpp core_test.cpp USES kparse kparse_tls kparse_capture)
