@@ -490,25 +490,3 @@ void Linter::on_segment(const ConversationInfo& c, const SegmentSeen& s) try {
 }
 
 }  // namespace kparse
-
-namespace kparse::lint {
-
-Room::Room(Rule& r, std::string_view what, std::size_t most) : rule_(r.info_.id), what_(what), quota_(most) {
-  r.desk_.rooms_.push_back(this);
-}
-Room::Room(Desk& d, std::string_view what, std::size_t most) : what_(what), quota_(most) { d.rooms_.push_back(this); }
-
-Witness witness_of(const Conn& c, const Stamp& at) {
-  return {.conversation = c.number,
-          .client = std::string(c.client()),
-          .proxy = std::string(c.proxy()),
-          .server = std::string(c.server()),
-          .client_id = c.client_id,
-          .at = at};
-}
-
-std::string api_text(const Api* api, std::int16_t key) {
-  return api ? std::string(api->name) : "API " + std::to_string(key);
-}
-
-}  // namespace kparse::lint
