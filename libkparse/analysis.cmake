@@ -8,7 +8,7 @@ find_package(fmt REQUIRED GLOBAL)
 find_package(RapidJSON REQUIRED)
 find_package(Threads REQUIRED GLOBAL)
 find_package(ZLIB REQUIRED GLOBAL)
-kparse_link_archives(absl::btree absl::flat_hash_map absl::flat_hash_set ZLIB::ZLIB)
+kparse_link_archives(absl::flat_hash_map absl::flat_hash_set ZLIB::ZLIB)
 set(analysis_sources ${CMAKE_CURRENT_SOURCE_DIR}/src)
 
 # Capture files to TCP streams. It needs nothing of Kafka, so tests can link it alone.
@@ -34,14 +34,14 @@ set_target_properties(kparse_analysis PROPERTIES
   EXPORT_NAME analysis ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
 target_link_libraries(kparse_analysis
   PUBLIC kparse
-  PRIVATE kparse_tls absl::btree absl::flat_hash_map absl::flat_hash_set PkgConfig::ZSTD ZLIB::ZLIB Threads::Threads
+  PRIVATE kparse_tls absl::flat_hash_map absl::flat_hash_set PkgConfig::ZSTD ZLIB::ZLIB Threads::Threads
           ${CMAKE_DL_LIBS})
 
 # What it takes to include the private headers.
 add_library(kparse_analysis_headers INTERFACE)
 target_include_directories(kparse_analysis_headers INTERFACE ${analysis_sources})
 target_include_directories(kparse_analysis_headers SYSTEM INTERFACE ${RAPIDJSON_INCLUDE_DIRS})
-target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::btree absl::flat_hash_map fmt::fmt-header-only)
+target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::flat_hash_map fmt::fmt-header-only)
 
 # For the command and the tests: the library with its private headers.
 add_library(kparse_analysis_private INTERFACE)
@@ -56,4 +56,3 @@ foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders
   target_link_libraries(kparse_analysis_${name} PRIVATE kparse_analysis_headers)
   target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
 endforeach()
-set_source_files_properties(src/render/version.cpp PROPERTIES COMPILE_DEFINITIONS KPARSE_VERSION="${PROJECT_VERSION}")

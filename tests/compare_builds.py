@@ -51,7 +51,7 @@ VARIANTS = [
     "lint --all --color always",
     "audit --target 4.0 --color always",
 ]
-# These take one capture and write another.
+# These write to the last name on their command line, so they get one capture and "-".
 WRITERS = ["decrypt", "extract --conversation 0", "extract --conversation 1 --redact-names"]
 
 
@@ -105,7 +105,8 @@ def main():
     known = dict(map(json.loads, cache.read_text().splitlines())) if cache.exists() else {}
 
     def compare(arguments):
-        key = shlex.join(arguments)
+        sizes = [os.path.getsize(word) for word in arguments if os.path.isfile(word)]
+        key = f"{shlex.join(arguments)} {sizes}"
         if key not in known:
             known[key] = checksum(options.before, [*arguments, "--threads", "1"])
             with cache.open("a") as file:

@@ -2,7 +2,7 @@
 #include "kparse/lint.h"
 
 #include "lint/baseline.h"
-#include "lint/findings_out.h"
+#include "analysis/findings/findings_out.h"
 #include "observed.h"
 #include "paper.h"
 

@@ -7,8 +7,8 @@
 
 #include <string_view>
 
-#include "render/diagnostics.h"
-#include "render/output.h"
+#include "cli/diagnostics.h"
+#include "cli/file_output.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

@@ -24,6 +24,7 @@ allowed() {
   local target=$3 layer
   [[ ${also[$2]:-} == *" $target "* ]] && return
   case $target in
+    kparse/analysis/*) layer=results ;;
     kparse/*)
       layer=${layer_of[${target%.*}.h]:-}  # events.def counts as events.h
       [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/layers/layers.txt"; return; }
@@ -55,6 +56,7 @@ for folder in tools/*/; do
   check_includes "${folder%/}" "$layer"
 done
 check_includes dissector dissector
+check_includes libkparse/include/kparse/analysis results
 for header in libkparse/include/kparse/*.h; do
   name=kparse/$(basename "$header")
   [ -n "${layer_of[$name]:-}" ] || { fault "$header stands in no layer of tests/layers/layers.txt"; continue; }
@@ -69,7 +71,10 @@ while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls"; done < <(
   grep -rnE '^ *# *include +[<"]openssl/' --include='*.h' --include='*.cpp' libkparse dissector tools | grep -v '^libkparse/src/tls/')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
-    grep -vE 'throw std::bad_alloc|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
+    grep -vE 'wire/error.cpp:.*throw std::bad_alloc|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
+while read -r hit; do fault "$hit: settings of the process belong to the command"; done < <(
+  grep -rnE '\b(getenv|setenv|mallopt|malloc_trim|madvise|sigaction|signal|pthread_sigmask|sigprocmask|set_terminate|set_new_handler|setlocale|atexit) *\(' \
+    --include='*.h' --include='*.cpp' libkparse/src libkparse/include)
 while read -r hit; do fault "$hit: nothing includes tests"; done < <(
   grep -rnE '^ *# *include +"(\.\./)*tests/' --include='*.h' --include='*.cpp' libkparse tools dissector samples)
 

@@ -6,7 +6,7 @@
 #include "analysis/audit/audit_observer.h"
 #include "kparse/releases.h"
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 namespace {
 
 std::size_t release(std::string_view name) { return find_release(name).value_or(999); }
@@ -274,4 +274,4 @@ TEST(Observer, SomeLibrariesAskOnOneConnectionOnly) {
 }
 
 }  // namespace
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

@@ -170,7 +170,7 @@ std::string unreachable(int others, std::size_t findings) {
 }
 
 // "None succeeds" can't be said where those that did may have found no place.
-TEST(LintLimits, WhatAFullTableLacksIsNoProof) {
+TEST(LintLimits, WhatATableLimitLacksIsNoProof) {
   EXPECT_EQ(unreachable(9'999, 1), "");   // and their server
   EXPECT_EQ(unreachable(10'001, 0), "KP-ADVERTISED/servers that answer 10000 2\n");
 }

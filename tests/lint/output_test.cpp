@@ -9,9 +9,9 @@
 
 #include "lint/baseline.h"
 #include "lint/catalogue.h"
-#include "lint/findings_out.h"
+#include "analysis/findings/findings_out.h"
 #include "render/wrap.h"
-#include "render/diagnostics.h"
+#include "cli/diagnostics.h"
 
 namespace kparse::findings {
 namespace {

@@ -14,8 +14,8 @@
 #include "craft/script.h"
 #include "craft/timeline.h"
 #include "craft/yaml.h"
-#include "render/diagnostics.h"
-#include "pipeline/pipeline.h"
+#include "cli/diagnostics.h"
+#include "pipeline/event_source.h"
 
 namespace kparse::test {
 namespace {

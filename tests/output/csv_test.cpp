@@ -7,8 +7,8 @@
 #include <limits>
 #include <string>
 
-#include "render/diagnostics.h"
-#include "render/output.h"
+#include "cli/diagnostics.h"
+#include "cli/file_output.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/output.h"
+#include "cli/file_output.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@
 #include <sstream>
 #include <string>
 
-#include "render/diagnostics.h"
+#include "cli/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

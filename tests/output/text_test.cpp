@@ -6,8 +6,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "render/diagnostics.h"
-#include "render/output.h"
+#include "cli/diagnostics.h"
+#include "cli/file_output.h"
 #include "render/table.h"
 
 namespace kparse::cli {

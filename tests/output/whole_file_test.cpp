@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/whole_file.h"
+#include "cli/whole_file.h"
 
 #include <gtest/gtest.h>
 

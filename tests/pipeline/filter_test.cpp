@@ -174,7 +174,7 @@ TEST_F(FilterTest, TimesCountForFramesNotForPairing) {
   EXPECT_EQ(heard.lines, (Lines{"< 0", "<."}));
 }
 
-TEST_F(FilterTest, FullTablesAreAlwaysTold) {
+TEST_F(FilterTest, TableLimitsAreAlwaysTold) {
   options.filter.apis = {"Fetch"};
   Filter f(options, cluster, heard);
   f.on_limit({});

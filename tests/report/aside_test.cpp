@@ -6,7 +6,7 @@
 
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 std::string report_of(unsigned threads, int topics, int names) {
@@ -47,11 +47,11 @@ TEST(RecordsAside, CountLikeOneThread) {
   for (const unsigned threads : {2u, 3u, 8u}) EXPECT_EQ(report_of(threads, 600, 40), one) << threads;
 }
 
-TEST(RecordsAside, KeepTheSameRowsOfFullTables) {
+TEST(RecordsAside, KeepTheSameRowsOfTableLimits) {
   const std::string one = report_of(1, 12'000, 9'000);
   EXPECT_NE(one.find("\"leftOut\""), one.npos);
   EXPECT_EQ(report_of(5, 12'000, 9'000), one);
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

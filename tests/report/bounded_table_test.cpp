@@ -10,7 +10,7 @@
 
 #include "analysis/report/topics.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 struct Count {
@@ -126,4 +126,4 @@ TEST(TopicFinder, TellsApartWhatDiffersInOneByte) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/carrier_tally.h"
+#include "kparse/analysis/carrier_tally.h"
 
 #include <string>
 
 #include <gtest/gtest.h>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 std::string confluent(std::uint32_t id, std::string payload = "payload") {
@@ -120,4 +120,4 @@ TEST(CarrierTally, MergedInAnyOrder) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

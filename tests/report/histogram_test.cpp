@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/common/histogram.h"
+#include "kparse/analysis/histogram.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 std::int64_t nearest_rank(std::vector<std::int64_t> values, unsigned percent) {
@@ -101,4 +101,4 @@ TEST(Histogram, KeepsItsMeanAndBucketsAtEverySize) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

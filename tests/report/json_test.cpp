@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The members that COMMAND's users rely on.
+// The members that docs/output-formats.md promises.
 #include <string>
 
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include "analysis/report/report.h"
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 rapidjson::Document document(const ReportData& data, const Cluster& cluster = Cluster(), const cli::Summary& summary = {}) {
@@ -106,7 +106,7 @@ TEST(ReportJson, TopicsHeadersErrorsAndClients) {
   EXPECT_TRUE(d["clients"][0]["principal"].IsNull());
 }
 
-TEST(ReportJson, FullTablesAreSaid) {
+TEST(ReportJson, TableLimitsAreSaid) {
   ReportObserver observer({});
   Script script(observer);
   auto t = script.talk(1);
@@ -140,4 +140,4 @@ TEST(ReportJson, ATableThatTakesNoLongNamesIsNotFull) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

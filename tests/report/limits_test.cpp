@@ -9,7 +9,7 @@
 
 #include "analysis/report/report.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 void add(SmallSet<std::string>& list, int n) { list.add(std::to_string(n)); }
@@ -55,14 +55,14 @@ TEST(ReportLimits, EachKindOfListIsSaidWhenItIsCutAndNotBefore) {
     EXPECT_TRUE(Report(d, cluster, summary).full.empty());
 
     kind.add(d, kind.limit);
-    const std::vector<FullTable> said = Report(d, cluster, summary).full;
+    const std::vector<TableLimit> said = Report(d, cluster, summary).full;
     ASSERT_EQ(said.size(), 1u);
     EXPECT_EQ(said[0].name, kind.name);
     EXPECT_EQ(said[0].limit, static_cast<std::uint64_t>(kind.limit));
     EXPECT_EQ(said[0].left_out, 1u);
-    EXPECT_EQ(said[0].why, FullTable::Why::list);
+    EXPECT_EQ(said[0].why, TableLimit::Why::list);
   }
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -7,7 +7,7 @@
 
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 constexpr std::int16_t produce = 0, fetch = 1, metadata = 3, join_group = 11, api_versions = 18;
@@ -381,4 +381,4 @@ TEST(Calls, AFullOneTakesTheSmallestOfAnother) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -9,7 +9,7 @@
 #include "kparse/record_walk.h"
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 const std::string trace = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
@@ -250,4 +250,4 @@ TEST(RecordCounter, ABadTraceparentAmongGoodOnesOfItsLength) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -8,7 +8,7 @@
 #include "kparse/interpreter.h"
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 using Octets = std::vector<std::uint8_t>;
@@ -111,7 +111,7 @@ TEST(ShortCut, TheUserOfARawTokenComesWithTheNextRequest) {
   EXPECT_NE(json.find(R"("eve")"), json.npos);
 }
 
-TEST(ShortCut, AFullTableLeavesOutTheSame) {
+TEST(ShortCut, ATableLimitLeavesOutTheSame) {
   const auto left_out = [](bool short_cut) {
     Producer p(short_cut);
     const Octets sets[] = {batch({{}}), {}};
@@ -126,4 +126,4 @@ TEST(ShortCut, AFullTableLeavesOutTheSame) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -4,7 +4,7 @@
 #include "kparse/json.h"
 #include "analysis/report/report.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 using Out = std::vector<std::uint8_t>;
@@ -102,4 +102,4 @@ std::string finish_as_json(ReportObserver& observer) {
   return std::string(json.view());
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

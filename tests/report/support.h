@@ -12,7 +12,7 @@
 #include "kparse/events.h"
 #include "analysis/report/report_observer.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 inline constexpr std::int64_t ms = 1'000'000;
 /// 2026-11-30 02:41:07 UTC.
@@ -100,4 +100,4 @@ class Script {
 
 inline Bytes bytes(const std::vector<std::uint8_t>& v) { return {v.data(), v.size()}; }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

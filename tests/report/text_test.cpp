@@ -8,13 +8,13 @@
 
 #include <gtest/gtest.h>
 
-#include "render/diagnostics.h"
+#include "cli/diagnostics.h"
 #include "pipeline/not_seen.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 std::string text_of(const ReportData& data, cli::Summary summary, const Cluster& cluster = Cluster()) {
@@ -287,4 +287,4 @@ TEST(ReportText, TlsThatStayedClosedIsSaid) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -4,7 +4,7 @@
 #include "analysis/report/report.h"
 #include "support.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 TlsInfo info(std::uint16_t version, std::uint16_t suite, std::uint64_t opened, TlsSealed why) {
@@ -65,4 +65,4 @@ TEST(ReportTls, json) {
 }
 
 }  // namespace
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -174,7 +174,7 @@ TEST(ClusterLeaders, OlderEpochsDontCount) {
   EXPECT_EQ(c.leader(t, 0)->node, 3);
 }
 
-TEST(ClusterLeaders, AFullTableIsCounted) {
+TEST(ClusterLeaders, ATableLimitIsCounted) {
   Cluster c(2);
   const std::uint8_t id[16] = {7};
   for (int p = 0; p < 3; ++p) c.learn_leader({.name = "t", .id = id}, p, {.node = p, .epoch = 1});

@@ -11,7 +11,7 @@
 
 #include "build.h"
 #include "kparse/record_walk.h"
-#include "render/diagnostics.h"
+#include "cli/diagnostics.h"
 #include "analysis/records/client_ids.h"
 #include "analysis/frames/frame_summary.h"
 #include "analysis/records/record_json.h"

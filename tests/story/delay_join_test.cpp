@@ -5,7 +5,7 @@
 
 #include <array>
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 namespace {
 
 constexpr std::array<std::uint8_t, 16> topic_id{1, 2, 3};
@@ -13,7 +13,7 @@ constexpr std::array<std::uint32_t, 2> actors{0, 1};
 
 /// A topic that is produced to by name and fetched by id.
 struct Join {
-  story::TopicIndex topics;
+  analysis::TopicIndex topics;
   PartitionKey by_name{topics.of({.name = "orders", .id = nullptr}), 0};
   PartitionKey by_id{topics.of({.name = "", .id = topic_id.data()}), 0};
   DelayJoin join;
@@ -43,7 +43,7 @@ struct Join {
   }
   [[nodiscard]] std::uint64_t left_out() const {
     std::uint64_t sum = 0;
-    for (const story::Limit& l : join.limits()) sum += l.left_out;
+    for (const analysis::TableLimit& l : join.limits()) sum += l.left_out;
     return sum;
   }
 };
@@ -133,4 +133,4 @@ TEST(DelayJoin, RowsAreBounded) {
 }
 
 }  // namespace
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -3,7 +3,7 @@
 
 #include "analysis/diff/compare.h"
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 namespace {
 
 Side side(const char* json) {
@@ -67,4 +67,4 @@ TEST(Diff, RequestFieldsAndFirstCalls) {
 }
 
 }  // namespace
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

@@ -5,7 +5,7 @@
 #include "analysis/groups/group_out.h"
 #include "support.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 namespace {
 
 using test::Talk;
@@ -305,7 +305,7 @@ TEST(Groups, LagIsTheEndLessWhatIsCommitted) {
   EXPECT_EQ(rows[0].failed, 1u);
 }
 
-TEST(Groups, FullTablesAreSaid) {
+TEST(Groups, TableLimitsAreSaid) {
   Budget small;
   small.events = 2;
   small.members = 1;
@@ -326,7 +326,7 @@ TEST(Groups, FullTablesAreSaid) {
   EXPECT_EQ(seen.groups[0].commits.size(), 1u);
   EXPECT_EQ(seen.groups[0].progress.begin()->second.committed, 2);  // the newest all the same
   std::map<std::string, std::uint64_t> out;
-  for (const story::Limit& l : seen.limits) out[l.table] = l.left_out;
+  for (const analysis::TableLimit& l : seen.limits) out[l.table] = l.left_out;
   EXPECT_GT(out["events of groups"], 0u);
   EXPECT_GT(out["members of groups"], 0u);
   EXPECT_EQ(out["commits"], 2u);
@@ -350,4 +350,4 @@ TEST(Groups, MoreGroupsThanTheBound) {
 }
 
 }  // namespace
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

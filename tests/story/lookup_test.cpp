@@ -9,7 +9,7 @@
 #include "analysis/common/following_map.h"
 #include "analysis/common/topic_index.h"
 
-namespace kparse::story {
+namespace kparse::analysis {
 namespace {
 
 TEST(FollowingMap, is_a_map_whatever_the_order) {
@@ -64,4 +64,4 @@ TEST(TopicIndex, an_empty_name_and_a_longer_one_at_the_same_place) {
 }
 
 }  // namespace
-}  // namespace kparse::story
+}  // namespace kparse::analysis

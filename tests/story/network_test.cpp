@@ -3,7 +3,7 @@
 
 #include "analysis/details/network_observer.h"
 
-namespace kparse::details {
+namespace kparse::analysis::details {
 namespace {
 
 constexpr std::int64_t s = 1'000'000'000, ms = 1'000'000;
@@ -198,4 +198,4 @@ TEST(Network, bounded) {
 }
 
 }  // namespace
-}  // namespace kparse::details
+}  // namespace kparse::analysis::details

@@ -6,7 +6,7 @@
 #include "analysis/trace/context.h"
 #include "analysis/trace/trace_observer.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 namespace {
 
 /// A batch of magic 2 whose records have one header each, "" none.
@@ -210,7 +210,7 @@ TEST(Trace, AReaderHasTheGroupOfItsOwnTime) {
   EXPECT_EQ(seen.delays.size(), 2u);
 }
 
-TEST(Trace, FullTablesAreSaid) {
+TEST(Trace, TableLimitsAreSaid) {
   Options small;
   small.max_written = 2;
   small.max_read = 1;
@@ -225,4 +225,4 @@ TEST(Trace, FullTablesAreSaid) {
 }
 
 }  // namespace
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -4,7 +4,7 @@
 #include "support.h"
 #include "analysis/transactions/txn_observer.h"
 
-namespace kparse::txns {
+namespace kparse::analysis::txns {
 namespace {
 
 using test::Talk;
@@ -207,7 +207,7 @@ TEST(Txns, WhoHoldsTheLastStableOffsetBack) {
   EXPECT_EQ(by.transaction, 0);
 }
 
-TEST(Txns, FullTablesAreSaid) {
+TEST(Txns, TableLimitsAreSaid) {
   TxnObserver observer({.producers = 1, .transactions = 2, .rows = 1, .faults = 0, .markers = 0});
   Talk talk(observer);
   Client c{talk};
@@ -220,7 +220,7 @@ TEST(Txns, FullTablesAreSaid) {
   EXPECT_EQ(seen.producers[0].transactions.size(), 2u);
   EXPECT_EQ(seen.producers[0].committed, 5u);  // counted all the same
   std::map<std::string, std::uint64_t> out;
-  for (const story::Limit& l : seen.limits) out[l.table] = l.left_out;
+  for (const analysis::TableLimit& l : seen.limits) out[l.table] = l.left_out;
   EXPECT_GT(out["transactions"], 0u);
   EXPECT_GT(out["partitions and offsets of transactions"], 0u);
 }
@@ -465,4 +465,4 @@ TEST(Txns, what_a_broker_does_for_a_producer_is_no_begin) {
 }
 
 }  // namespace
-}  // namespace kparse::txns
+}  // namespace kparse::analysis::txns

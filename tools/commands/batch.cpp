@@ -122,7 +122,7 @@ void say_error(JsonWriter& out, std::string_view error) {
   (void)out.string(error);
 }
 
-void for_each_line(std::FILE* in, std::string_view input, Output& to,
+void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
                    const std::function<void(const Json&, JsonWriter&)>& answer) {
   char* line = nullptr;
   std::size_t capacity = 0;

@@ -10,7 +10,7 @@
 #include <rapidjson/document.h>
 
 #include "kparse/json.h"
-#include "render/output.h"
+#include "cli/file_output.h"
 
 namespace kparse::cli {
 
@@ -30,7 +30,7 @@ void say_error(JsonWriter& out, std::string_view error);
 
 /// For each line: its members but `input` to the answer, then what `answer` adds, which is called with the line only
 /// if that is an object. Blank lines are skipped. Ends early when nobody reads any more.
-void for_each_line(std::FILE* in, std::string_view input, Output& to,
+void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
                    const std::function<void(const Json& line, JsonWriter& out)>& answer);
 
 }  // namespace kparse::cli

@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "commands/options.h"
-#include "render/diagnostics.h"
-#include "render/output.h"
+#include "cli/diagnostics.h"
+#include "cli/file_output.h"
 
 namespace kparse::cli {
 
-/// The process's exit status (COMMAND: "Exit status").
-enum Status : int { status_done = 0, status_findings = 1, status_usage = 2, status_input = 3 };
+/// The process's exit status (docs/output-formats.md).
+enum ExitStatus : int { status_done = 0, status_findings = 1, status_usage = 2, status_input = 3 };
 
 /// What every command says of itself.
 struct CommandInfo {
@@ -26,9 +26,17 @@ struct CommandInfo {
 
 struct Context {
   const CommonOptions& options;
-  Output& out;  ///< committed after run(), unless run() discarded it or returned status_usage
+  FileOutput& out;  ///< committed after run(), unless run() discarded it or returned status_usage
   Diagnostics& diagnostics;
+
+  [[nodiscard]] bool color() const noexcept { return wants_color(options.color, out.is_terminal()); }
+  /// Renders a view in the format and colour of the options.
+  void show(const Summary&, RenderOptions) const;
 };
+
+/// The exit status for the result of a library call, whose diagnostics have already named an unreadable input or a bad
+/// filter. Throws std::bad_alloc for out_of_memory, which main() reports.
+[[nodiscard]] int exit_status(const Status&);
 
 class Command {
  public:
@@ -37,7 +45,7 @@ class Command {
   /// The command's own options; values go to members. Options that take a list need `allow_extra_args(false)`, else
   /// they swallow the captures.
   virtual void add_options(CLI::App&) {}
-  /// Returns a Status. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should
+  /// Returns a ExitStatus. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should
   /// end early when `out.wanted()` is false (closed pipe, full disk).
   virtual int run(Context&) = 0;
 };

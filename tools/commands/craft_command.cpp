@@ -16,7 +16,7 @@
 #include "craft/script.h"
 #include "craft/timeline.h"
 #include "render/human.h"
-#include "render/version.h"
+#include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {
@@ -45,7 +45,7 @@ class CraftCommand final : public Command {
                 "            partitionData:\n"
                 "              - records: [{codec: lz4, records: [{key: k, value: v, headers: [[trace, '42']]}]}]\n"
                 "      answer: {responses: [{name: orders, partitionResponses: [{index: 0, baseOffset: 7}]}]}\n"
-                "  tools/craft/README.md has all of it: several connections, old record formats, loss, SASL, raw bytes.\n",
+                "  docs/commands/craft.md has all of it: several connections, old record formats, loss, SASL, raw bytes.\n",
             .formats = {},
             .takes = Takes::nothing};
   }
@@ -57,7 +57,7 @@ class CraftCommand final : public Command {
 
   int run(Context& context) override {
     if (script_.empty()) return usage_error(context, "craft", "it takes a script and the name of the capture");
-    const bool named = !context.options.output.empty();
+    const bool named = !context.options.output_file.empty();
     if (named == !to_.empty())
       return usage_error(context, "craft", named ? "the capture is named twice" : "the name of the capture is missing (- is standard output)");
     const std::string name = script_ == "-" ? "standard input" : script_;
@@ -76,8 +76,8 @@ class CraftCommand final : public Command {
       return status_findings;
     }
 
-    std::optional<Output> own;
-    Output* out = &context.out;
+    std::optional<FileOutput> own;
+    FileOutput* out = &context.out;
     if (!named && to_ != "-") {
       own.emplace(context.diagnostics);
       if (is_own_input(to_, {script_}, context.diagnostics)) return status_usage;
@@ -85,7 +85,7 @@ class CraftCommand final : public Command {
       out = &*own;
     }
     capture::PcapngWriter blocks([out](std::string_view block) { out->write(block); });
-    const craft::Written w = craft::write_packets(script, fmt::format("kparse {}", version()), blocks);
+    const craft::Written w = craft::write_packets(script, fmt::format("kparse {}", KPARSE_VERSION_STRING), blocks);
     context.diagnostics.detail(name, fmt::format("{} packets, {} left out", human_count(w.packets), human_count(w.left_out)));
     return !own || own->commit() ? status_done : status_input;
   }

@@ -41,7 +41,7 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, JsonWrite
 
 }  // namespace
 
-void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, Output& to) {
+void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, FileOutput& to) {
   for_each_line(in, "hex", to, [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, out); });
 }
 

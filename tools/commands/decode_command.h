@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "kparse/json.h"
-#include "render/output.h"
+#include "cli/file_output.h"
 
 namespace kparse::cli {
 
@@ -50,6 +50,6 @@ class JobDecoder {
 };
 
 /// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid.
-void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, Output&);
+void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, FileOutput&);
 
 }  // namespace kparse::cli

@@ -18,9 +18,8 @@
 #include "decrypt/packets.h"
 #include "decrypt/stream_files.h"
 #include "render/human.h"
-#include "render/version.h"
-#include "pipeline/capture_notes.h"
-#include "pipeline/pipeline.h"
+#include "kparse/version.h"
+#include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
 
 namespace kparse::cli {
@@ -58,10 +57,19 @@ std::string names_of(const std::vector<std::string>& captures) {
   return names;
 }
 
-void warn_of_unread(Summary summary, InnerCapture& streams, const CommonOptions& options, Diagnostics& diagnostics) {
+RunStats read_captures(PipelineOptions options, const std::vector<std::string>& captures, InnerCapture& streams,
+                       ReadingTls& tls, const Output* out) {
+  options.output = out;
+  Reading reading(options, captures, streams, tls);
+  reading.read_files(true);
+  RunStats stats = reading.finish(true);
+  tls.met = nullptr;
+  return stats;
+}
+
+void warn_of_unread(RunStats summary, InnerCapture& streams, Diagnostics& diagnostics) {
   summary.connections = streams.counts().unread;
-  summary.not_seen = list_not_seen(summary, options);
-  summary.notes = list_capture_notes(summary);
+  explain(summary);
   if (summary.unmatched.empty()) summary.unmatched = streams.unmatched();
   warn_of_not_seen(summary, false, diagnostics);
 }
@@ -104,7 +112,7 @@ class DecryptCommand final : public Command {
     CommonOptions options = context.options;
     const FilterOptions& f = options.filter;
     if (!(f.apis.empty() && f.topics.empty() && f.groups.empty() && f.clients.empty() && f.hosts.empty()) ||
-        options.from_ns || options.to_ns || options.names == NamesMode::all || !options.topic_ids.empty())
+        options.from_ns || options.to_ns || options.names_first || !options.topic_ids.empty())
       return usage_error(context, "decrypt",
                          "of what narrows it down only --conversation, --port and --filter go with it");
     if (embed_ && !streams_.empty())
@@ -113,7 +121,7 @@ class DecryptCommand final : public Command {
       return usage_error(context, "decrypt", "--embed-secrets copies the whole capture");
 
     std::string to;
-    const bool named = !options.output.empty() || (!streams_.empty() && options.captures.size() == 1);
+    const bool named = !options.output_file.empty() || (!streams_.empty() && options.captures.size() == 1);
     if (!named) {
       if (options.captures.size() < 2)
         return usage_error(context, "decrypt", "it takes a capture and the name of the result");
@@ -125,9 +133,9 @@ class DecryptCommand final : public Command {
     if (embed_ && options.captures[0] == "-")
       return usage_error(context, "decrypt", "--embed-secrets reads the capture twice, which standard input can't be");
 
-    const bool packets = !named || !options.output.empty();
-    std::optional<Output> own;
-    Output* out = &context.out;
+    const bool packets = !named || !options.output_file.empty();
+    std::optional<FileOutput> own;
+    FileOutput* out = &context.out;
     if (!named && to != "-") {
       own.emplace(context.diagnostics);
       if (is_own_input(to, options.captures, context.diagnostics) ||
@@ -136,14 +144,16 @@ class DecryptCommand final : public Command {
       if (!own->open(to)) return status_input;
       out = &*own;
     }
-    const int status = embed_ ? embed(context, options, *out) : write(context, options, packets ? out : nullptr);
+    SecretStore secrets(options, options.captures);
+    const int status =
+        embed_ ? embed(context, options, secrets, *out) : write(context, options, secrets, packets ? out : nullptr);
+    secrets.finish();
     if (!own || !written_) return status;
     return own->commit() ? status : status_input;
   }
 
  private:
-  int write(Context& context, const CommonOptions& options, Output* out) {
-    SecretStore secrets(options.key_logs, options.captures, context.diagnostics);
+  int write(Context& context, const CommonOptions& options, SecretStore& secrets, FileOutput* out) {
     ReadingTls tls(secrets);
     capture::PcapngWriter blocks([out](std::string_view block) { out->write(block); });
     PacketWriter packets(blocks);
@@ -155,7 +165,7 @@ class DecryptCommand final : public Command {
               "Written by kparse decrypt: what was inside TLS in {}. Plain text. Addresses, ports and times are those "
               "of the capture; IP and TCP headers are made up.",
               names_of(options.captures)),
-          fmt::format("kparse {}", version()));
+          fmt::format("kparse {}", KPARSE_VERSION_STRING));
       blocks.interface(capture::raw_ip, 0);
       both.all.push_back(&packets);
     }
@@ -164,24 +174,23 @@ class DecryptCommand final : public Command {
       both.all.push_back(&files);
     }
     InnerCapture streams(options, tls, both);
-    const Summary summary = read_captures(options, options.captures, streams, tls, context.diagnostics, true, out);
+    const RunStats summary = read_captures(options, options.captures, streams, tls, out);
     if (summary.bad_filter) return status_usage;
     if (out != nullptr) packets.flush();
     written_ = true;
-    warn_of_unread(summary, streams, options, context.diagnostics);
+    warn_of_unread(summary, streams, context.diagnostics);
     tell(streams.counts(), context.diagnostics);
-    const bool failed = !files.finish() || secrets.unreadable();
-    return failed ? status_input : status_of(summary);
+    const bool failed = !files.finish() || !secrets.error().empty() || summary.unreadable;
+    return failed ? status_input : status_done;
   }
 
-  int embed(Context& context, const CommonOptions& options, Output& out) {
-    SecretStore secrets(options.key_logs, options.captures, context.diagnostics);
+  int embed(Context& context, const CommonOptions& options, SecretStore& secrets, FileOutput& out) {
     ReadingTls tls(secrets);
     Nobody nobody;
     InnerCapture streams(options, tls, nobody);
-    const Summary summary = read_captures(options, options.captures, streams, tls, context.diagnostics, true, &out);
-    if (summary.unreadable) return status_of(summary);
-    warn_of_unread(summary, streams, options, context.diagnostics);
+    const RunStats summary = read_captures(options, options.captures, streams, tls, &out);
+    if (summary.unreadable) return status_input;
+    warn_of_unread(summary, streams, context.diagnostics);
     KeyLog inside;
     for (const capture::Secret& s : capture::read_secrets(options.captures[0]))
       if (s.type == capture::tls_key_log) inside.add_text(s.data);
@@ -197,7 +206,7 @@ class DecryptCommand final : public Command {
       return status_input;
     }
     written_ = true;
-    return secrets.unreadable() ? status_input : status_of(summary);
+    return secrets.error().empty() ? status_done : status_input;
   }
 
   std::string streams_;

@@ -54,7 +54,7 @@ void encode_line(const Json& line, EncodeJob job, JobEncoder& encoder, Writer& b
 
 }  // namespace
 
-void encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder& encoder, Output& to) {
+void encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder& encoder, FileOutput& to) {
   Writer bytes;
   for_each_line(in, "json", to,
                 [&](const Json& line, JsonWriter& out) { encode_line(line, base, encoder, bytes, out); });

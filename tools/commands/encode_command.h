@@ -12,7 +12,7 @@
 #include "commands/json_source.h"
 #include "kparse/encode.h"
 #include "kparse/json.h"
-#include "render/output.h"
+#include "cli/file_output.h"
 
 namespace kparse::cli {
 
@@ -53,6 +53,6 @@ class JobEncoder {
 };
 
 /// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid.
-void encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder&, Output&);
+void encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder&, FileOutput&);
 
 }  // namespace kparse::cli

@@ -20,8 +20,8 @@
 #include "extract/selection.h"
 #include "kparse/draft_headers.h"
 #include "render/human.h"
-#include "render/version.h"
-#include "pipeline/pipeline.h"
+#include "kparse/version.h"
+#include "pipeline/event_source.h"
 
 namespace kparse::cli {
 namespace {
@@ -102,7 +102,7 @@ class ExtractCommand final : public Command {
   int run(Context& context) override {
     CommonOptions options = context.options;
     std::string to;
-    const bool named = !options.output.empty();
+    const bool named = !options.output_file.empty();
     if (!named) {
       if (options.captures.size() < 2) return usage_error(context, "extract", "it takes a capture and the name of the result");
       to = options.captures.back();
@@ -125,8 +125,8 @@ class ExtractCommand final : public Command {
     if (!ranges.empty() && !options.packet_filter.empty())
       return usage_error(context, "extract", "--packet and --filter do not go together");
 
-    std::optional<Output> own;
-    Output* out = &context.out;
+    std::optional<FileOutput> own;
+    FileOutput* out = &context.out;
     if (!named && to != "-") {
       own.emplace(context.diagnostics);
       if (is_own_input(to, options.captures, context.diagnostics) ||
@@ -149,20 +149,20 @@ class ExtractCommand final : public Command {
   static CommonOptions everything(CommonOptions o) {
     o.filter = {};
     o.from_ns = o.to_ns = std::nullopt;
-    o.names = NamesMode::first;
+    o.names_first = false;
     return o;
   }
 
   /// One of several readings: what there is to say of the captures is said by another.
-  static Summary run_quietly(Context& context, CommonOptions options, Cluster& cluster, Observer& observer, Output* out = nullptr) {
-    const bool quiet = std::exchange(options.quiet, true);
+  static RunStats run_quietly(Context& context, CommonOptions options, Cluster& cluster, Observer& observer, FileOutput* out = nullptr) {
+    options.output = out;
     context.diagnostics.set_quiet(true);
-    const Summary s = run_pipeline(options, options.captures, cluster, observer, Names::at_the_end, context.diagnostics, out);
-    context.diagnostics.set_quiet(quiet);
+    const RunStats s = read_events(options, options.captures, cluster, observer);
+    context.diagnostics.set_quiet(context.options.quiet);
     return s;
   }
 
-  int extract(Context& context, const CommonOptions& options, const std::vector<PacketRange>& ranges, Output& out) {
+  int extract(Context& context, const CommonOptions& options, const std::vector<PacketRange>& ranges, FileOutput& out) {
     const Redact how = redact_names_ ? Redact::names : redact_ ? Redact::content : Redact::nothing;
     const CommonOptions all = everything(options);
     Cluster cluster;
@@ -176,10 +176,10 @@ class ExtractCommand final : public Command {
       return status_findings;
     }
     Selection selection(options, packets, cluster, how == Redact::nothing);
-    CommonOptions checked = all;
-    checked.as_given = &options;
-    const Summary summary = run_pipeline(checked, all.captures, cluster, selection, Names::at_the_end, context.diagnostics);
-    if (const int status = status_of(summary); status != status_done) return status;
+    Status status;
+    const RunStats summary = read_events(all, all.captures, cluster, selection,
+                                         {.as_given = &options, .reads_drafts = !options.draft_headers.empty()}, &status);
+    if (!status.ok()) return exit_status(status);
     if (summary.stopped) return status_input;
     if (selection.asked() == 0) {
       context.diagnostics.error("", nothing_there(selection));
@@ -193,11 +193,11 @@ class ExtractCommand final : public Command {
       out.write(block);
       copy.write(block);
     });
-    blocks.section(comment(how), fmt::format("kparse {}", version()));
+    blocks.section(comment(how), fmt::format("kparse {}", KPARSE_VERSION_STRING));
     blocks.interface(capture::raw_ip, 0);
     Copier copier(selection, how == Redact::nothing ? nullptr : &redactor, blocks);
     Cluster again;
-    const Summary second = run_quietly(context, all, again, copier, &out);
+    const RunStats second = run_quietly(context, all, again, copier, &out);
     if (second.stopped || second.unreadable) return status_input;
     copier.finish();
     written_ = true;
@@ -242,8 +242,6 @@ class ExtractCommand final : public Command {
     Cluster cluster;
     CommonOptions plain;
     plain.captures = {copy.name()};
-    plain.quiet = context.options.quiet;
-    plain.progress = When::never;
     (void)run_quietly(context, plain, cluster, taken);
     const std::uint64_t wrong = differing(copier.prints(), taken.prints());
     if (wrong == 0) return status_done;

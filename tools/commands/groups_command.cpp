@@ -5,10 +5,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
-#include "commands/json_document.h"
-#include "analysis/groups/group_observer.h"
-#include "analysis/groups/group_out.h"
-#include "pipeline/pipeline.h"
+#include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
 namespace {
@@ -30,25 +27,10 @@ class GroupsCommand final : public Command {
   }
 
   int run(Context& context) override {
-    // A group's offsets and ends come in frames that don't name it: the observer chooses, not the filter.
-    CommonOptions options = context.options;
-    groups::GroupObserver observer(std::move(options.filter.groups));
-    options.filter.groups.clear();
-    options.as_given = &context.options;
-    Cluster cluster;
-    const Summary summary =
-        run_pipeline(options, options.captures, cluster, observer, Names::at_the_end, context.diagnostics);
-    if (summary.bad_filter) return status_of(summary);
-    const groups::GroupsSeen seen = observer.finish(cluster);
-    if (context.options.format == Format::json) {
-      write_document(context.out, [&](JsonWriter& json) { groups::write_groups(json, seen, options.captures); });
-    } else if (summary.analysed_nothing() && seen.groups.empty()) {
-      context.out.write(nothing_analysed_line(summary));
-    } else {
-      const Painter paint(context.options.color, context.out.is_terminal());
-      groups::print_groups(context.out, paint, seen, options.captures, all_);
-    }
-    return status_of(summary);
+    Summary summary;
+    const Status status = Pipeline(context.options, {.report = false, .groups = true}).run(context.options.captures, summary);
+    if (exit_status(status) != status_usage) context.show(summary, {.view = View::groups, .all = all_});
+    return exit_status(status);
   }
 
  private:

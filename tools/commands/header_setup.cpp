@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "render/whole_file.h"
+#include "cli/whole_file.h"
 
 namespace kparse::cli {
 
@@ -26,6 +26,19 @@ int HeaderSetup::load(Context& context) {
   }
   if (const auto profile = find_draft_profile(o.draft_headers)) draft.emplace(*profile, &names);
   return status_done;
+}
+
+int run_listing(Context& context, ListingOptions listing) {
+  const CommonOptions& o = context.options;
+  HeaderSetup headers;
+  if (const int wrong = headers.load(context)) return wrong;
+  listing.format = o.format;
+  listing.color = context.color();
+  listing.show_secrets = o.show_secrets;
+  listing.bytes = o.bytes;
+  listing.records = o.record_options(headers.decoder());
+  listing.records_as = o.records;
+  return exit_status(list(o.captures, o, listing, context.out));
 }
 
 }  // namespace kparse::cli

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "commands/command.h"
+#include "kparse/analysis/listing.h"
 #include "kparse/draft_headers.h"
 #include "kparse/header_register.h"
 
@@ -23,5 +24,8 @@ struct HeaderSetup {
   /// For RecordOptions::draft. One thread at a time.
   [[nodiscard]] DraftDecoder* decoder() noexcept { return draft ? &*draft : nullptr; }
 };
+
+/// Completes the options from the command line, writes the listing and returns the exit status.
+[[nodiscard]] int run_listing(Context&, ListingOptions);
 
 }  // namespace kparse::cli

@@ -9,7 +9,7 @@
 #include "kparse/json.h"
 #include "render/table.h"
 #include "render/text.h"
-#include "render/version.h"
+#include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {
@@ -64,7 +64,7 @@ class HeadersCommand final : public Command {
       context.out.write(w.view());
       return status_done;
     }
-    const Painter paint(context.options.color, context.out.is_terminal());
+    const Painter paint(wants_color(context.options.color, context.out.is_terminal()));
     register_ ? print_register(context.out, paint, headers.names)
               : print_conventions(context.out, paint, headers.names);
     return status_done;
@@ -151,7 +151,7 @@ class HeadersCommand final : public Command {
     w.end_array();
   }
 
-  static void print_conventions(Output& out, const Painter& paint, const HeaderRegister& names) {
+  static void print_conventions(FileOutput& out, const Painter& paint, const HeaderRegister& names) {
     out.print("{}\n", paint(Style::bold, "Header names"));
     Table headers({{"name"}, {"kind"}, {"what"}});
     for (const auto& h : names.headers()) headers.row({printable(h.pattern), printable(h.kind), printable(h.about)});
@@ -169,7 +169,7 @@ class HeadersCommand final : public Command {
     profiles.print(out, paint);
   }
 
-  static void print_register(Output& out, const Painter& paint, const HeaderRegister& names) {
+  static void print_register(FileOutput& out, const Painter& paint, const HeaderRegister& names) {
     for (const KeyScheme scheme : {KeyScheme::signs, KeyScheme::classes}) {
       out.print("{}\n",
                 paint(Style::bold, scheme == KeyScheme::signs ? "Ranges of integer keys, to version 29 of KIP-82"

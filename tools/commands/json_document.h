@@ -4,9 +4,10 @@
 
 #include <utility>
 
+#include "kparse/analysis/render.h"
 #include "kparse/json.h"
-#include "render/output.h"
-#include "render/version.h"
+#include "cli/file_output.h"
+#include "kparse/version.h"
 
 namespace kparse::cli {
 
@@ -15,10 +16,10 @@ inline void begin_document(JsonWriter& json) {
   json.key("schemaVersion");
   json.integer(schema_version);
   json.key("kparse");
-  json.string(version());
+  json.string(KPARSE_VERSION_STRING);
 }
 
-inline void end_document(JsonWriter& json, Output& out) {
+inline void end_document(JsonWriter& json, FileOutput& out) {
   json.end_object();
   json.newline();
   out.write(json.view());
@@ -26,7 +27,7 @@ inline void end_document(JsonWriter& json, Output& out) {
 
 /// `members(JsonWriter&)` writes what is between.
 template <class F>
-void write_document(Output& out, F&& members) {
+void write_document(FileOutput& out, F&& members) {
   JsonWriter json;
   begin_document(json);
   std::forward<F>(members)(json);

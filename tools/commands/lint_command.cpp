@@ -7,20 +7,16 @@
 #include <CLI/App.hpp>
 #include <fmt/format.h>
 
+#include "analysis/findings/findings_out.h"
 #include "commands/command.h"
-#include "commands/json_document.h"
 #include "commands/header_setup.h"
 #include "commands/lint_setup.h"
 #include "commands/own_input.h"
+#include "kparse/analysis/pipeline.h"
 #include "lint/baseline.h"
-#include "lint/findings_out.h"
-#include "render/human.h"
-#include "pipeline/pipeline.h"
 
 namespace kparse::cli {
 namespace {
-
-using findings::Found;
 
 class LintCommand final : public Command {
  public:
@@ -81,63 +77,35 @@ class LintCommand final : public Command {
     if (is_own_input(write_baseline_, context.options.captures, context.diagnostics)) return status_usage;
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
-    options.records = {.max_batch = context.options.max_batch, .max_ratio = context.options.max_ratio, .draft = headers.decoder()};
 
-    Cluster cluster;
-    Linter linter(options, cluster);
-    const Summary summary = run_pipeline(context.options, context.options.captures, cluster, linter, Names::while_reading,
-                                         context.diagnostics);
-    if (summary.bad_filter) return status_of(summary);
-    warn_of_late_names(linter, context.diagnostics);
-    Found found{.findings = linter.finish(end_of(summary)), .known = 0, .left_out = linter.findings_left_out(),
-                .limits = linter.limits(), .captures = context.options.captures};
+    Summary summary;
+    const AnalyzerOptions analyzers{.report = false, .lint = options, .records = context.options.record_options(headers.decoder())};
+    const int status = exit_status(Pipeline(context.options, analyzers).run(context.options.captures, summary));
+    if (status == status_usage) return status;
+    Findings& found = *summary.shards.front().findings;
     const auto old = std::stable_partition(found.findings.begin(), found.findings.end(),
                                            [&](const Finding& f) { return !known.has(f); });
     found.known = static_cast<std::uint64_t>(found.findings.end() - old);
     found.findings.erase(old, found.findings.end());
 
-    if (read_nothing(summary)) return status_of(summary);  // "nothing found" would be said of nothing
-    if (context.options.format == Format::text && summary.analysed_nothing() && found.findings.empty()) {
-      context.out.write(nothing_analysed_line(summary));
-    } else {
-      write(context, found);
-    }
+    if (read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
+    if (context.options.format == Format::ndjson)
+      for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
+    context.show(summary, {.view = View::findings, .all = all_});
     if (!write_baseline_.empty()) {
-      Output file(context.diagnostics);
+      FileOutput file(context.diagnostics);
       if (!file.open(write_baseline_)) return status_input;
       file.write(findings::baseline_text(found.findings));
       if (!file.commit()) return status_input;
     }
-    if (const int status = status_of(summary)) return status;
+    if (status != status_done) return status;
     const bool fails = fail_on.at_least && std::any_of(found.findings.begin(), found.findings.end(), [&](const Finding& f) {
       return f.rule->severity >= *fail_on.at_least;
     });
-    return fail_on.at_least ? fail_on_status(context, summary, fails) : status_done;
+    return fail_on.at_least ? fail_on_status(context, summary.run, fails) : status_done;
   }
 
  private:
-  void write(Context& context, const Found& found) const {
-    switch (context.options.format) {
-      case Format::ndjson:
-        for (const std::string& what : findings::unsaid(found)) context.diagnostics.warning("", what);
-        return findings::write_ndjson(context.out, found);
-      case Format::sarif: return findings::write_sarif(context.out, found);
-      case Format::json:
-        return write_document(context.out, [&](JsonWriter& json) {
-          findings::write_findings(json, found);
-          json.key("known");
-          json.unsigned_integer(found.known);
-          json.key("leftOut");
-          json.unsigned_integer(found.left_out);
-          findings::write_limits(json, found);
-        });
-      default: {
-        const Painter paint(context.options.color, context.out.is_terminal());
-        return findings::print_findings(context.out, paint, found, all_);
-      }
-    }
-  }
-
   RuleOptions rules_;
   ConfigOptions config_;
   std::string baseline_, write_baseline_;

@@ -54,25 +54,7 @@ int RuleOptions::load(Context& context, std::string_view command, const findings
   return status_done;
 }
 
-void warn_of_late_names(const Linter& linter, Diagnostics& diagnostics) {
-  if (const std::uint64_t n = linter.topics_in_two_parts())
-    diagnostics.warning(
-        "", fmt::format(
-                "{} named late: shares and rates in findings may be of a part of a topic; --names all has the whole",
-                n == 1 ? "1 topic id is" : fmt::format("{} topic ids are", n)));
-}
-
-Stamp end_of(const Summary& summary) noexcept {
-  Stamp end;
-  for (std::size_t i = 0; i < summary.inputs.size(); ++i) {
-    const capture::FileInfo& file = summary.inputs[i];
-    if (file.last_time && (end.packet == 0 || *file.last_time >= end.time_ns))
-      end = {.time_ns = *file.last_time, .packet = file.packets, .file = static_cast<std::uint32_t>(i)};
-  }
-  return end;
-}
-
-int fail_on_status(Context& context, const Summary& summary, bool fails) {
+int fail_on_status(Context& context, const RunStats& summary, bool fails) {
   if (fails) return status_findings;
   if (!summary.analysed_nothing() && summary.connections.with_requests > 0) return status_done;
   context.diagnostics.error("", summary.analysed_nothing() ? "--fail-on: there is no Kafka traffic to check"

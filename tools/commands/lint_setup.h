@@ -8,9 +8,8 @@
 #include "commands/command.h"
 #include "kparse/lint.h"
 #include "lint/baseline.h"
-#include "lint/findings_out.h"
 #include "lint/settings.h"
-#include "pipeline/summary.h"
+#include "kparse/analysis/run_stats.h"
 
 namespace kparse::cli {
 
@@ -39,14 +38,8 @@ class RuleOptions {
   std::vector<std::string> select_, ignore_, set_, compacted_;
 };
 
-/// Says so where numbers would be better with --names all.
-void warn_of_late_names(const Linter&, Diagnostics&);
-
-/// The last packet of what was read.
-[[nodiscard]] Stamp end_of(const Summary&) noexcept;
-
 /// The exit status under --fail-on. `fails`: a finding is at or above the threshold. Without one, a check that read no
 /// Kafka traffic must not pass either; that error is printed also with --quiet.
-[[nodiscard]] int fail_on_status(Context&, const Summary&, bool fails);
+[[nodiscard]] int fail_on_status(Context&, const RunStats&, bool fails);
 
 }  // namespace kparse::cli

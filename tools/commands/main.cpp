@@ -19,9 +19,10 @@
 #include "commands/own_input.h"
 #include "commands/usage.h"
 #include "kparse/cpu.h"
-#include "render/interrupt.h"
+#include "cli/interrupt.h"
+#include "cli/large_heap.h"
 #include "render/text.h"
-#include "render/version.h"
+#include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {
@@ -48,7 +49,7 @@ std::string general_help() {
 /// Prints a text that isn't a command's result.
 int say(std::string_view text) {
   Diagnostics diagnostics;
-  Output out(diagnostics);
+  FileOutput out(diagnostics);
   if (!out.open("")) return status_input;
   out.write(text);
   return out.commit() ? status_done : status_input;
@@ -67,9 +68,9 @@ int say_version(const std::vector<std::string>& args) {
     }
   }
   if (format == "json")
-    return say(fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\"}}\n", schema_version, version()));
+    return say(fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\"}}\n", schema_version, KPARSE_VERSION_STRING));
   if (format != "text") return usage("", fmt::format("--format: '{}' is none of text|json", format));
-  return say(fmt::format("kparse {}\n", version()));
+  return say(fmt::format("kparse {}\n", KPARSE_VERSION_STRING));
 }
 
 /// Each line of `text` after two blanks.
@@ -89,7 +90,7 @@ std::string indented(std::string_view text) {
 /// Usage errors of CLI11 in one line.
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-Output* unfinished = nullptr;  ///< for an end without destructors
+FileOutput* unfinished = nullptr;  ///< for an end without destructors
 
 int run_command(const CommandRow& row, std::vector<std::string> args) {
   const std::string name(row.name);
@@ -123,15 +124,20 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   Diagnostics diagnostics;
   diagnostics.set_quiet(options.quiet);
   diagnostics.set_verbose(options.verbose);
-  Output out(diagnostics);
-  if (is_own_input(options.output, options.captures, diagnostics) ||
-      is_own_input(options.output, options.key_logs, diagnostics))
+  diagnostics.set_progress(options.progress);
+  options.diagnostics = &diagnostics;
+  options.stop = &stop_flag();
+  options.memory_hook = tune_heap;
+  if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = key_log;
+  FileOutput out(diagnostics);
+  if (is_own_input(options.output_file, options.captures, diagnostics) ||
+      is_own_input(options.output_file, options.key_logs, diagnostics))
     return status_usage;
-  if (!out.open(options.output)) return status_input;
+  if (!out.open(options.output_file)) return status_input;
   handle_interrupts();
   Context context{options, out, diagnostics};
   unfinished = &out;
-  const std::unique_ptr<Output, void (*)(Output*)> until_here(&out, [](Output*) { unfinished = nullptr; });
+  const std::unique_ptr<FileOutput, void (*)(FileOutput*)> until_here(&out, [](FileOutput*) { unfinished = nullptr; });
   const int status = command->run(context);
   if (status == status_usage) {
     out.discard();

@@ -32,9 +32,9 @@ constexpr Choice<Format> formats_all[] = {
     {"sarif", Format::sarif}, {"markdown", Format::markdown}};
 constexpr Choice<BytesAs> bytes_modes[] = {
     {"auto", BytesAs::text}, {"base64", BytesAs::base64}, {"hex", BytesAs::hex}, {"none", BytesAs::nothing}};
-constexpr Choice<NamesMode> names_modes[] = {{"first", NamesMode::first}, {"all", NamesMode::all}};
-constexpr Choice<RecordsMode> records_modes[] = {
-    {"none", RecordsMode::none}, {"batches", RecordsMode::batches}, {"full", RecordsMode::full}};
+constexpr Choice<bool> names_modes[] = {{"first", false}, {"all", true}};
+constexpr Choice<RecordsAs> records_modes[] = {
+    {"none", RecordsAs::nothing}, {"batches", RecordsAs::batches}, {"full", RecordsAs::full}};
 constexpr Choice<When> whens[] = {{"auto", When::automatic}, {"always", When::always}, {"never", When::never}};
 
 template <class T>
@@ -134,7 +134,7 @@ void add_output_options(CLI::App& app, CommonOptions& o, const std::vector<Forma
     add_choice(app, "--format", o.format, choices,
                fmt::format("How the result is written (default {})", name_of(formats.front())), results);
   }
-  app.add_option("--output,-o", o.output, "Write to FILE instead of standard output: whole, or not at all")
+  app.add_option("--output,-o", o.output_file, "Write to FILE instead of standard output: whole, or not at all")
       ->type_name("FILE")
       ->group(results);
   add_choice(app, "--color", o.color, {std::begin(whens), std::end(whens)}, "Colours in text (NO_COLOR is heeded)",
@@ -154,7 +154,7 @@ void add_capture_options(CLI::App& app, CommonOptions& o) {
   auto* only =
       app.add_flag("--port-only", o.port_only, "What is on --port is Kafka, whatever it looks like")->group(reading);
   only->needs(app.get_option("--port"));
-  add_choice(app, "--names", o.names, {std::begin(names_modes), std::end(names_modes)},
+  add_choice(app, "--names", o.names_first, {std::begin(names_modes), std::end(names_modes)},
              "all: read the captures twice, so that topic ids have their names from the start", reading);
   add_list(
       app, "--topic-id", "ID=NAME", "a topic id, '=' and a name",

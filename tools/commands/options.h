@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The common options on the command line (COMMAND: "Common options").
+// The common options on the command line (docs/commands/README.md).
 #pragma once
 
 #include <cstdint>
@@ -7,13 +7,42 @@
 #include <string_view>
 #include <vector>
 
-#include "pipeline/options.h"
+#include "cli/color.h"
+#include "cli/library.h"
+#include "kparse/analysis/options.h"
+#include "kparse/analysis/render.h"
+#include "kparse/json.h"
 
 namespace CLI {
 class App;
 }
 
 namespace kparse::cli {
+
+/// The common options, parsed and checked.
+struct CommonOptions : PipelineOptions {
+  CommonOptions() { threads = 0; }
+
+  std::vector<std::string> captures;  ///< as given; "-" is standard input
+  Format format = Format::text;
+  std::string output_file;  ///< "" = standard output
+  BytesAs bytes = BytesAs::text;
+  RecordsAs records = RecordsAs::full;
+  bool show_secrets = false;
+  std::uint64_t max_batch = 256u << 20;  ///< largest uncompressed batch, bytes
+  std::uint32_t max_ratio = 2000;
+  std::string draft_headers;    ///< profile of --draft-headers, one that there is; "" = none
+  std::string header_register;  ///< file of --header-register
+  bool separate = false;        ///< each capture is an observation of its own
+  When color = When::automatic;
+  When progress = When::automatic;
+  bool quiet = false;
+  bool verbose = false;
+
+  [[nodiscard]] RecordOptions record_options(DraftDecoder* draft = nullptr) const noexcept {
+    return {.max_batch = max_batch, .max_ratio = max_ratio, .draft = draft};
+  }
+};
 
 /// Groups of common options that a command takes. An option outside of them is unknown to it: nothing is ignored.
 enum class Takes : std::uint8_t {

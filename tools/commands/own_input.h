@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "render/diagnostics.h"
+#include "cli/diagnostics.h"
 
 namespace kparse::cli {
 

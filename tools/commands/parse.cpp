@@ -5,6 +5,8 @@
 #include <chrono>
 #include <limits>
 
+#include "kparse/convert.h"
+
 namespace kparse::cli {
 namespace {
 
@@ -141,21 +143,9 @@ bool parse_ports(std::string_view text, PortSet& ports) {
 
 std::optional<std::array<std::uint8_t, 16>> parse_topic_id(std::string_view text) noexcept {
   std::array<std::uint8_t, 16> id{};
-  if (text.size() == 22) {
-    constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    std::uint32_t bits = 0;
-    std::size_t have = 0, at = 0;
-    for (const char c : text) {
-      const auto value = alphabet.find(c);
-      if (value == std::string_view::npos) return std::nullopt;
-      bits = bits << 6 | static_cast<std::uint32_t>(value);
-      have += 6;
-      if (have >= 8 && at < id.size()) {
-        have -= 8;
-        id[at++] = static_cast<std::uint8_t>(bits >> have);
-      }
-    }
-    return (bits & 0xf) == 0 ? std::optional(id) : std::nullopt;
+  if (text.size() == uuid_text_size) {
+    const bool no_spare_bits = std::string_view("AQgw").find(text.back()) != std::string_view::npos;
+    return no_spare_bits ? uuid_from_text(text) : std::nullopt;
   }
   std::size_t digits = 0;
   for (const char c : text) {

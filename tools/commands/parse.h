@@ -7,7 +7,8 @@
 #include <optional>
 #include <string_view>
 
-#include "pipeline/options.h"
+#include "cli/library.h"
+#include "kparse/analysis/options.h"
 
 namespace kparse::cli {
 

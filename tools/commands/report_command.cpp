@@ -9,19 +9,11 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
-#include "analysis/details/details_out.h"
 #include "commands/header_setup.h"
-#include "commands/json_document.h"
 #include "commands/lint_setup.h"
-#include "kparse/cluster.h"
-#include "kparse/json.h"
-#include "kparse/lint.h"
-#include "kparse/tee.h"
-#include "lint/findings_out.h"
-#include "render/text.h"
-#include "pipeline/pipeline.h"
+#include "kparse/analysis/pipeline.h"
 #include "pipeline/reading.h"
-#include "analysis/report/report.h"
+#include "render/json_renderer.h"
 
 namespace kparse::cli {
 namespace {
@@ -31,62 +23,6 @@ bool is_small(const std::vector<std::string>& captures) {
   const std::uint64_t size = size_of(captures);
   return size > 0 && size <= 16u << 20;
 }
-
-/// Reads captures as one observation.
-struct Run {
-  Cluster cluster;
-  Summary summary;
-  report::ReportData data;
-  std::optional<details::Everything> more;
-  std::optional<findings::Found> found;
-
-  /// `rules`: nullptr: no findings.
-  Run(Context& context, const std::vector<std::string>& captures, HeaderSetup& headers,
-      bool detailed, const LintOptions* rules) {
-    const RecordOptions limits{.max_batch = context.options.max_batch,
-                               .max_ratio = context.options.max_ratio,
-                               .draft = headers.decoder()};
-    report::ReportObserver observer(limits, headers.names, context.options.short_cuts);
-    CommonOptions common = context.options;
-    common.warns_of_not_seen = false;
-    common.last_reading = !common.separate;
-    // Lint needs all records in order, and a draft's decoder is of one thread.
-    if (!rules && !limits.draft && threads_of(common) > 1) common.side_work = &observer.put_records_aside();
-    std::optional<details::Reader> reader;
-    if (detailed) reader.emplace(observer, cluster, limits, rules);
-    Observer& reports = reader ? reader->observer() : observer;
-    std::optional<Linter> linter;
-    std::optional<Tee> both;
-    if (rules) {
-      LintOptions options = *rules;
-      options.records = limits;
-      linter.emplace(options, cluster);
-      // The linter first: it has to know which field the records are of that the report hands on.
-      both.emplace(std::vector<Observer*>{&*linter, &reports});
-      if (RecordListener* const listener = linter->record_listener()) observer.share_records(*listener);
-    }
-    Observer& hears = both ? static_cast<Observer&>(*both) : reports;
-    summary = run_pipeline(common, captures, cluster, hears, rules ? Names::while_reading : Names::at_the_end,
-                           context.diagnostics);
-    if (common.format != Format::text)
-      for (const std::string& sentence : summary.unmatched) context.diagnostics.warning("", sentence);
-    if (linter) warn_of_late_names(*linter, context.diagnostics);
-    if (linter)
-      found.emplace(findings::Found{.findings = linter->finish(end_of(summary)), .known = 0,
-                                    .left_out = linter->findings_left_out(),
-                                    .limits = linter->limits(), .captures = captures});
-    data = observer.finish();
-    if (reader) more.emplace(reader->finish(cluster, summary.tcp));
-  }
-
-  [[nodiscard]] report::Report report() const {
-    report::Report r(data, cluster, summary);
-    if (!found) return r;
-    if (found->left_out > 0) r.full.push_back({"findings", LintOptions{}.max_findings, found->left_out});
-    for (const LintLimit& l : found->limits) r.full.push_back({findings::table_of(l), l.limit, l.left_out});
-    return r;
-  }
-};
 
 class ReportCommand final : public Command {
  public:
@@ -125,24 +61,14 @@ class ReportCommand final : public Command {
       if (!config_.load(context, config)) return status_usage;
       if (const int wrong = rules_.load(context, "report", config, rules)) return wrong;
     }
-    const LintOptions* const asked = lint_ ? &rules : nullptr;
-    if (!context.options.separate) {
-      const Run run(context, context.options.captures, headers, detailed_, asked);
-      if (run.summary.bad_filter) return status_of(run.summary);
-      const report::Report report = run.report();
-      if (context.options.format == Format::json) {
-        JsonWriter json;
-        begin_document(json);
-        report::write_report(json, report);
-        if (run.found) findings::write_findings(json, *run.found);
-        if (run.more) details::write_details(json, *run.more);
-        end_document(json, context.out);
-      } else {
-        print(context, report, run);
-      }
-      return status_of(run.summary);
-    }
-    return run_separately(context, headers, asked);
+    AnalyzerOptions analyzers{
+        .details = detailed_, .records = context.options.record_options(headers.decoder()), .headers = &headers.names};
+    if (lint_) analyzers.lint = rules;
+    if (context.options.separate) return run_separately(context, analyzers);
+    Summary summary;
+    const int status = analyze(context, analyzers, context.options.captures, summary);
+    if (status != status_usage) context.show(summary, view());
+    return status;
   }
 
  private:
@@ -152,52 +78,53 @@ class ReportCommand final : public Command {
   RuleOptions rules_;
   ConfigOptions config_;
 
-  int run_separately(Context& context, HeaderSetup& headers, const LintOptions* rules) {
+  [[nodiscard]] RenderOptions view() const {
+    return {.without_findings =
+                unlinted_ ? "Findings were not looked for (in more than 16 MiB, or a stream, that is --lint)" : ""};
+  }
+
+  static int analyze(Context& context, const AnalyzerOptions& analyzers, const std::vector<std::string>& captures,
+                     Summary& summary) {
+    PipelineOptions options = context.options;
+    options.warns_of_not_seen = false;  // the report has it
+    const int status = exit_status(Pipeline(options, analyzers).run(captures, summary));
+    if (context.options.format != Format::text)
+      for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
+    return status;
+  }
+
+  int run_separately(Context& context, const AnalyzerOptions& analyzers) {
     int status = status_done;
-    JsonWriter json;
+    JsonRenderer json(context.out);
     const bool as_json = context.options.format == Format::json;
     if (as_json) {
-      begin_document(json);
-      json.key("reports");
-      json.begin_array();
+      json.begin_document();
+      json.begin("reports", Nesting::list);
     }
     bool first = true;
     for (const std::string& capture : context.options.captures) {
       if (!context.out.wanted()) break;
-      const std::vector<std::string> alone = {capture};
-      const Run run(context, alone, headers, detailed_, rules);
-      if (run.summary.bad_filter) return status_of(run.summary);
-      status = std::max(status, status_of(run.summary));
-      const report::Report report = run.report();
+      Summary summary;
+      const int of_capture = analyze(context, analyzers, {capture}, summary);
+      if (of_capture == status_usage) return status_usage;
+      status = std::max(status, of_capture);
       if (as_json) {
-        json.begin_object();
-        report::write_report(json, report);
-        if (run.found) findings::write_findings(json, *run.found);
-        if (run.more) details::write_details(json, *run.more);
-        json.end_object();
+        json.begin({}, Nesting::object);
+        (void)exit_status(describe(summary, view(), json));
+        json.end(Nesting::object);
       } else {
         if (!first) context.out.write("\n────────\n\n");
-        print(context, report, run);
-        context.out.flush();
+        context.show(summary, view());
       }
       first = false;
-      if (run.summary.stopped) break;
+      if (summary.run.stopped) break;
     }
     if (as_json) {
-      json.end_array();
-      end_document(json, context.out);
+      json.end(Nesting::list);
+      json.end(Nesting::object);
     }
     return status;
   }
-
-  void print(Context& context, const report::Report& report, const Run& run) const {
-    print_report(context.out, painter(context), report);
-    if (run.found) findings::print_top(context.out, painter(context), *run.found);
-    if (unlinted_) context.out.write("\nFindings were not looked for (in more than 16 MiB, or a stream, that is --lint)\n");
-    if (run.more) details::print_details(context.out, painter(context), *run.more);
-  }
-
-  static Painter painter(const Context& context) { return {context.options.color, context.out.is_terminal()}; }
 };
 
 }  // namespace

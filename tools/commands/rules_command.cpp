@@ -8,7 +8,7 @@
 
 #include "commands/arguments.h"
 #include "commands/command.h"
-#include "commands/json_document.h"
+#include "render/json_renderer.h"
 #include "lint/catalogue.h"
 
 namespace kparse::cli {
@@ -42,11 +42,15 @@ class RulesCommand final : public Command {
       rules = {rule};
     }
     if (context.options.format == Format::json) {
-      write_document(context.out, [&](JsonWriter& json) { findings::write_rules(json, rules); });
+      JsonRenderer json(context.out);
+      Fields fields(json, context.options.captures);
+      json.begin_document();
+      findings::describe_rules(fields, rules);
+      json.end(Nesting::object);
     } else if (context.options.format == Format::markdown) {
       context.out.write(findings::rules_page(rules));
     } else {
-      const Painter paint(context.options.color, context.out.is_terminal());
+      const Painter paint(wants_color(context.options.color, context.out.is_terminal()));
       if (rule_.empty())
         findings::print_rules(context.out, paint, rules);
       else

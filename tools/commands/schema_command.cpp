@@ -33,7 +33,7 @@ class SchemaCommand final : public Command {
 
   int run(Context& context) override {
     const bool json = context.options.format == Format::json;
-    const Painter paint(context.options.color, context.out.is_terminal());
+    const Painter paint(wants_color(context.options.color, context.out.is_terminal()));
     if (name_.empty()) {
       if (json)
         context.out.write(api_table_json());

@@ -8,7 +8,7 @@
 #include "kparse/enums.h"
 #include "kparse/json.h"
 #include "kparse/releases.h"
-#include "render/version.h"
+#include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {

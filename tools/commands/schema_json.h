@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The schema as JSON documents (COMMAND: "schema --format json").
+// The schema as JSON documents (docs/output-formats.md).
 #pragma once
 
 #include <optional>

@@ -7,7 +7,7 @@
 #include "commands/schema_json.h"
 #include "kparse/enums.h"
 #include "kparse/releases.h"
-#include "render/output.h"
+#include "cli/file_output.h"
 #include "render/table.h"
 
 namespace kparse::cli {
@@ -52,8 +52,8 @@ void rows(Table& table, NodeId parent, std::optional<int> version, std::size_t d
   }
 }
 
-void print_fields(Output& out, const Painter& paint, NodeId root, std::optional<int> version) {
-  std::vector<Table::Column> columns{{"field"}, {"type"}};
+void print_fields(FileOutput& out, const Painter& paint, NodeId root, std::optional<int> version) {
+  std::vector<Column> columns{{"field"}, {"type"}};
   if (!version) columns.push_back({"versions"});
   columns.push_back({""});
   columns.push_back({"meaning"});
@@ -79,7 +79,7 @@ std::string releases_with(const Api& api, int version) {
 
 }  // namespace
 
-void print_api_table(Output& out, const Painter& paint) {
+void print_api_table(FileOutput& out, const Painter& paint) {
   const std::string now(releases()[current_release()]);
   Table table(
       {{"key", Align::right}, {"API"}, {"Kafka " + now}, {"ever"}, {"flexible"}, {"since"}, {"until"}, {"listeners"}});
@@ -104,7 +104,7 @@ void print_api_table(Output& out, const Painter& paint) {
   table.print(out, paint, 0);
 }
 
-void print_message(Output& out, const Painter& paint, const Message& m, std::optional<int> version) {
+void print_message(FileOutput& out, const Painter& paint, const Message& m, std::optional<int> version) {
   const Api* api = m.kind == Kind::request || m.kind == Kind::response ? find_api(m.api_key) : nullptr;
   std::string head(m.name);
   if (version) head += " version " + std::to_string(*version);

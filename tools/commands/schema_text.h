@@ -9,10 +9,10 @@
 
 namespace kparse::cli {
 
-class Output;
+class FileOutput;
 
-void print_api_table(Output&, const Painter&);
+void print_api_table(FileOutput&, const Painter&);
 /// With a version the layout of just that one.
-void print_message(Output&, const Painter&, const Message&, std::optional<int> version);
+void print_message(FileOutput&, const Painter&, const Message&, std::optional<int> version);
 
 }  // namespace kparse::cli

@@ -7,10 +7,7 @@
 
 #include "commands/command.h"
 #include "commands/parse.h"
-#include "render/version.h"
-#include "pipeline/pipeline.h"
-#include "analysis/trace/trace_observer.h"
-#include "analysis/trace/trace_out.h"
+#include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
 namespace {
@@ -45,9 +42,8 @@ class TraceCommand final : public Command {
   }
 
   int run(Context& context) override {
-    CommonOptions options = context.options;
+    const CommonOptions& options = context.options;
     trace::Options what;
-    what.records = {.max_batch = options.max_batch, .max_ratio = options.max_ratio};
     if (!key_.empty() && !trace_id_.empty())
       return usage_error(context, "trace", "--key and --trace-id don't go together");
     if (by_ == "key" || !key_.empty()) {
@@ -60,33 +56,13 @@ class TraceCommand final : public Command {
     if ((by_ == "key" && !trace_id_.empty()) || (by_ == "trace" && !key_.empty()))
       return usage_error(context, "trace", "--by says one thing, --key or --trace-id another");
     what.only = key_.empty() ? trace_id_ : key_;
-    // Groups are told by frames that name no topic: the observer chooses, not the filter.
-    what.topics = std::move(options.filter.topics);
-    options.filter.topics.clear();
-    options.as_given = &context.options;
 
-    trace::TraceObserver observer(what);
-    Cluster cluster;
-    const Summary summary =
-        run_pipeline(options, options.captures, cluster, observer, Names::at_the_end, context.diagnostics);
-    if (summary.bad_filter) return status_of(summary);
-    const trace::TraceSeen seen = observer.finish(cluster);
-    const trace::Show show{.captures = options.captures,
-                           .grouped = what.by != trace::Options::By::offset,
-                           .offset = offset_,
-                           .partition = partition_,
-                           .most = limit_};
-    if (context.options.format == Format::json) {
-      context.out.print("{{\"schemaVersion\":{},\"kparse\":\"{}\"", schema_version, version());
-      trace::write_trace(context.out, seen, show);
-      context.out.write("\n");
-    } else if (summary.analysed_nothing()) {
-      context.out.write(nothing_analysed_line(summary));
-    } else {
-      const Painter paint(context.options.color, context.out.is_terminal());
-      trace::print_trace(context.out, paint, seen, show, list_ || show.grouped || offset_ >= 0);
-    }
-    return status_of(summary);
+    Summary summary;
+    const Status status = Pipeline(options, {.report = false, .trace = what, .records = options.record_options()})
+                              .run(options.captures, summary);
+    if (exit_status(status) != status_usage)
+      context.show(summary, {.view = View::trace, .all = list_, .trace = {offset_, partition_, limit_}});
+    return exit_status(status);
   }
 
  private:

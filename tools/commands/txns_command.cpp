@@ -5,10 +5,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
-#include "commands/json_document.h"
-#include "pipeline/pipeline.h"
-#include "analysis/transactions/txn_observer.h"
-#include "analysis/transactions/txn_out.h"
+#include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
 namespace {
@@ -30,22 +27,11 @@ class TxnsCommand final : public Command {
   }
 
   int run(Context& context) override {
-    const CommonOptions& options = context.options;
-    txns::TxnObserver observer;
-    Cluster cluster;
-    const Summary summary =
-        run_pipeline(options, options.captures, cluster, observer, Names::at_the_end, context.diagnostics);
-    if (summary.bad_filter) return status_of(summary);
-    const txns::TxnsSeen seen = observer.finish(cluster);
-    if (context.options.format == Format::json) {
-      write_document(context.out, [&](JsonWriter& json) { txns::write_txns(json, seen, options.captures); });
-    } else if (summary.analysed_nothing()) {
-      context.out.write(nothing_analysed_line(summary));
-    } else {
-      const Painter paint(context.options.color, context.out.is_terminal());
-      txns::print_txns(context.out, paint, seen, all_);
-    }
-    return status_of(summary);
+    Summary summary;
+    const Status status =
+        Pipeline(context.options, {.report = false, .transactions = true}).run(context.options.captures, summary);
+    if (exit_status(status) != status_usage) context.show(summary, {.view = View::transactions, .all = all_});
+    return exit_status(status);
   }
 
  private:

@@ -7,21 +7,13 @@
 #include "capture/file/secrets.h"
 #include "capture/file/source.h"
 #include "capture/file/window.h"
-#include "render/version.h"
+#include "kparse/convert.h"
+#include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {
 
 using Sink = std::function<void(std::string_view)>;
-
-std::string hex(Bytes b) {
-  std::string out;
-  for (const std::uint8_t v : b) {
-    out += "0123456789abcdef"[v >> 4];
-    out += "0123456789abcdef"[v & 15];
-  }
-  return out;
-}
 
 /// Blocks as they are. Whoever calls has seen that it is pcapng.
 std::string copy_blocks(capture::Window& w, std::string_view lines, const Sink& sink) {
@@ -47,7 +39,7 @@ std::string copy_blocks(capture::Window& w, std::string_view lines, const Sink& 
 
 std::string copy_packets(capture::Source& source, std::string_view lines, const Sink& sink) {
   capture::PcapngWriter to(sink);
-  to.section("", std::string("kparse ") + std::string(version()));
+  to.section("", std::string("kparse ") + std::string(KPARSE_VERSION_STRING));
   capture::Packet p;
   bool more = source.next(p);
   const std::uint16_t link_type = more ? p.link_type : 1;
@@ -77,7 +69,7 @@ std::string key_log_lines(const KeyLog& log, const std::set<TlsRandom>& randoms,
     if (s == nullptr) continue;
     for (const auto& k : kinds) {
       if (const TlsSecret& secret = s->*k.secret; secret.known() && (there == nullptr || there->*k.secret != secret))
-        lines += std::string(k.label) + ' ' + hex(r) + ' ' + hex(secret.view()) + '\n';
+        lines += std::string(k.label) + ' ' + to_hex(r) + ' ' + to_hex(secret.view()) + '\n';
     }
   }
   return lines;

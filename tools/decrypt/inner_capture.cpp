@@ -18,7 +18,7 @@ class InnerCapture::Talk final : InnerStreams {
       return;
     }
     if (const TlsRandom* r = gate.client_random()) counts_.randoms.insert(*r);
-    counts_.unread.count_directions(tcp, client_);
+    counts_.unread.count_directions(tcp.packets(1) == 0, client_);
     if (!begun_ || info->why() != TlsSealed::no) ++counts_.unread.encrypted[info->why()];
     if (!begun_) return;
     to_.close(connection_, at);

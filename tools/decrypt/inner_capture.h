@@ -6,11 +6,12 @@
 #include <memory>
 #include <set>
 
+#include "cli/library.h"
 #include "capture/tcp/tcp.h"
 #include "kparse/tls.h"
-#include "pipeline/options.h"
+#include "kparse/analysis/options.h"
 #include "pipeline/selection_check.h"
-#include "pipeline/summary.h"
+#include "kparse/analysis/run_stats.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::cli {
@@ -43,7 +44,7 @@ struct OpenedCounts {
 
 class InnerCapture final : public capture::StreamHandler {
  public:
-  InnerCapture(const CommonOptions& options, TlsShared& tls, InnerWriter& to)
+  InnerCapture(const PipelineOptions& options, TlsShared& tls, InnerWriter& to)
       : selection_(options, no_topics_), tls_(tls), to_(to) {}
 
   [[nodiscard]] const OpenedCounts& counts() const noexcept { return counts_; }

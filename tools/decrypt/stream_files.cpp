@@ -11,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "render/diagnostics.h"
+#include "cli/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

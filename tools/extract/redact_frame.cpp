@@ -115,7 +115,7 @@ class FrameRedactor::Keeper : public Sink {
     const Bytes inner = v.subspan(2);
     std::uint8_t* const to = at(v) + 2;
     PayloadGuide guide(*m, {});
-    if (of_.part(of_.programs_.get(*m, version), inner, to, guide, m->flexible.has(version), nullptr, 0)) {
+    if (of_.part(of_.programs_.require(*m, version), inner, to, guide, m->flexible.has(version), nullptr, 0)) {
       std::fill(to, to + inner.size(), filling);
       return;
     }
@@ -149,7 +149,7 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
   context.protocol_type = protocol;
   PayloadGuide guide(*m, context);
   const bool compact = layout.alt != nullptr ? layout.alt->flexible : layout.message->flexible.has(layout.version);
-  (void)part(programs_.get(layout), body, to, guide, compact, &replacements, base, cut);
+  (void)part(programs_.require(layout), body, to, guide, compact, &replacements, base, cut);
   if (!guide.protocol_type().empty() && guide.protocol_type() != protocol) protocol = std::string(guide.protocol_type());
 }
 
@@ -180,7 +180,7 @@ void FrameRedactor::request(std::uint64_t conversation, const Request& r, Writer
   if (r.header_whole && header.versions.has(r.header_version)) {
     PayloadGuide guide(header, {});
     const std::size_t size = r.frame.data.size() - r.body.size();
-    (void)part(programs_.get(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
+    (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
     body(conversation, r.api != nullptr ? r.api->request : nullptr, r.version, r.known, r.body, copy_.data() + size, size,
          !r.frame.whole(), replacements);
   } else {  // API, version, correlation id
@@ -196,7 +196,7 @@ void FrameRedactor::response(std::uint64_t conversation, const Response& r, Writ
   if (r.matched && r.header_whole && header.versions.has(r.header_version)) {
     PayloadGuide guide(header, {});
     const std::size_t size = r.frame.data.size() - r.body.size();
-    (void)part(programs_.get(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
+    (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
     body(conversation, r.api != nullptr ? r.api->response : nullptr, r.version, r.known, r.body, copy_.data() + size, size,
          !r.frame.whole(), replacements);
   } else {

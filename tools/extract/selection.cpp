@@ -7,10 +7,12 @@
 #include "capture/net/decoder.h"
 #include "capture/file/source.h"
 
+#include "kparse/api_key.h"
+
 namespace kparse::cli {
 namespace {
 
-constexpr std::int16_t join_group = 11, sync_group = 14, sasl_handshake = 17, sasl_authenticate = 36;
+using api_key::join_group, api_key::sasl_authenticate, api_key::sasl_handshake, api_key::sync_group;
 constexpr std::size_t max_named = Cluster::default_limit;
 
 std::optional<std::uint64_t> number(std::string_view t) {

@@ -11,10 +11,11 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/library.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "pipeline/filter.h"
-#include "pipeline/options.h"
+#include "kparse/analysis/options.h"
 
 namespace kparse::cli {
 
@@ -50,7 +51,7 @@ struct AskedPacket {
 /// Memory: a set of numbers for each selected frame, for what each conversation may need later, and for each topic id.
 class Selection final : public Observer {
  public:
-  Selection(const CommonOptions& options, std::vector<AskedPacket> packets, const Cluster& cluster, bool names_of_ids)
+  Selection(const PipelineOptions& options, std::vector<AskedPacket> packets, const Cluster& cluster, bool names_of_ids)
       : packets_(std::move(packets)), names_of_ids_(names_of_ids), asked_(*this), filter_(options, cluster, asked_) {}
 
   [[nodiscard]] bool has(const FrameKey& k) const { return frames_.contains(k); }

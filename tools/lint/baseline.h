@@ -7,13 +7,10 @@
 #include <string>
 #include <string_view>
 
-#include "kparse/lint.h"
+#include "cli/library.h"
+#include "kparse/analysis/findings.h"
 
 namespace kparse::findings {
-
-/// What tells a finding from others, in this capture and in the next one: rule, client id (its host where it has none),
-/// API, topic, group, and the message but for its numbers.
-[[nodiscard]] std::string fingerprint(const Finding&);
 
 class Baseline {
  public:

@@ -7,24 +7,13 @@
 
 #include "render/wrap.h"
 #include "render/table.h"
-#include "analysis/common/json.h"
 
 namespace kparse::findings {
 namespace {
 
-using cli::Style;
+using analysis::Style;
 
 }  // namespace
-
-Style style_of(Severity s) {
-  switch (s) {
-    case Severity::error: return Style::red;
-    case Severity::warning: return Style::yellow;
-    case Severity::notice: return Style::cyan;
-    case Severity::info: break;
-  }
-  return Style::dim;
-}
 
 std::vector<std::string_view> sources_of(const RuleInfo& rule) {
   std::vector<std::string_view> sources;
@@ -44,21 +33,21 @@ std::string value_text(const RuleOption& option) {
   return option.unit.empty() ? text : fmt::format("{} {}", text, option.unit);
 }
 
-void print_rules(cli::Output& out, const cli::Painter& paint, Rules rules) {
+void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rules) {
   std::size_t id = 0;
   for (const RuleInfo* r : rules) id = std::max(id, r->id.size());
   for (const RuleInfo* r : rules)
-    out.write(cli::wrapped(r->condition, id + 11,
+    out.write(analysis::wrapped(r->condition, id + 11,
                       fmt::format("{}{}  {}{}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
                                   paint(style_of(r->severity), name_of(r->severity)),
                                   std::string(9 - name_of(r->severity).size(), ' '))));
   out.print("\n{} rules. kparse rules RULE explains one: why, what to do, an example, its thresholds and sources.\n", rules.size());
 }
 
-void print_rule(cli::Output& out, const cli::Painter& paint, const RuleInfo& rule) {
+void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const RuleInfo& rule) {
   const auto part = [&](std::string_view name, std::string_view text) {
     if (text.empty()) return;
-    out.write(cli::wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' '))));
+    out.write(analysis::wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' '))));
   };
   out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));
   part("when", rule.condition);
@@ -77,43 +66,25 @@ void print_rule(cli::Output& out, const cli::Painter& paint, const RuleInfo& rul
   part("sources", rule.sources);
 }
 
-void write_rules(JsonWriter& json, Rules rules) {
-  json.key("rules");
-  json.begin_array();
-  for (const RuleInfo* r : rules) {
-    json.begin_object();
-    story::text(json, "id", r->id);
-    story::text(json, "severity", name_of(r->severity));
-    story::text(json, "scope", name_of(r->scope));
-    story::text(json, "condition", r->condition);
-    story::text(json, "why", r->why);
-    story::text(json, "fix", r->fix);
-    story::text(json, "example", r->example);
-    json.key("sources");
-    json.begin_array();
-    for (const std::string_view source : sources_of(*r)) json.string(source);
-    json.end_array();
-    json.key("healthy");
-    json.boolean(r->healthy);
-    json.key("options");
-    json.begin_array();
-    for (const RuleOption& option : r->options) {
-      json.begin_object();
-      story::text(json, "name", option.name);
-      json.key("value");
-      json.float64(option.value);
-      story::text_or_null(json, "unit", option.unit);
-      story::text(json, "meaning", option.meaning);
-      json.end_object();
-    }
-    json.end_array();
-    json.key("instead");
-    json.begin_array();
-    for (const std::string_view id : r->instead) json.string(id);
-    json.end_array();
-    json.end_object();
-  }
-  json.end_array();
+void describe_rules(Fields& f, Rules rules) {
+  f.rows("rules", rules, [&](const RuleInfo* r) {
+    f.text("id", r->id);
+    f.text("severity", name_of(r->severity));
+    f.text("scope", name_of(r->scope));
+    f.text("condition", r->condition);
+    f.text("why", r->why);
+    f.text("fix", r->fix);
+    f.text("example", r->example);
+    f.texts("sources", sources_of(*r));
+    f.flag("healthy", r->healthy);
+    f.rows("options", r->options, [&](const RuleOption& option) {
+      f.text("name", option.name);
+      f.add("value", FieldType::number, option.value);
+      f.text_or_null("unit", option.unit);
+      f.text("meaning", option.meaning);
+    });
+    f.texts("instead", r->instead);
+  });
 }
 
 }  // namespace kparse::findings

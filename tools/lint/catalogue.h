@@ -7,26 +7,26 @@
 #include <string_view>
 #include <vector>
 
-#include "kparse/json.h"
+#include "cli/library.h"
+#include "analysis/findings/findings_out.h"
 #include "kparse/lint.h"
-#include "render/output.h"
+#include "cli/file_output.h"
 #include "render/text.h"
 
 namespace kparse::findings {
 
 using Rules = std::span<const RuleInfo* const>;
 
-[[nodiscard]] cli::Style style_of(Severity);
 /// What stands between "; " in RuleInfo::sources.
 [[nodiscard]] std::vector<std::string_view> sources_of(const RuleInfo&);
 /// "500 ms", "0.05", "104857600 bytes".
 [[nodiscard]] std::string value_text(const RuleOption&);
 
 /// One line each.
-void print_rules(cli::Output&, const cli::Painter&, Rules);
-void print_rule(cli::Output&, const cli::Painter&, const RuleInfo&);
-/// "rules":[...], of an open object.
-void write_rules(JsonWriter&, Rules);
+void print_rules(cli::FileOutput&, const analysis::Painter&, Rules);
+void print_rule(cli::FileOutput&, const analysis::Painter&, const RuleInfo&);
+/// The member "rules".
+void describe_rules(Fields&, Rules);
 /// The page docs/rules.md.
 [[nodiscard]] std::string rules_page(Rules);
 

@@ -43,15 +43,15 @@ std::string rules_page(Rules rules) {
     std::string list;
     for (const RuleInfo* r : rules)
       if (r->severity == severity) list += fmt::format("{}[{}](#{})", list.empty() ? "" : ", ", r->id.substr(3), anchor(r->id));
-    if (!list.empty()) page += cli::wrapped(list, 0, fmt::format("**{}** ", name_of(severity)), 120) + "\n";
+    if (!list.empty()) page += analysis::wrapped(list, 0, fmt::format("**{}** ", name_of(severity)), 120) + "\n";
   }
   for (const RuleInfo* r : rules) {
     page += fmt::format("## {}\n\n**{}**, of a {}{}. ", r->id, name_of(r->severity), name_of(r->scope),
                         r->healthy ? "; traffic with nothing wrong may have it" : "");
-    page += cli::wrapped(escaped(r->condition), 0, " ", 120).substr(1);
+    page += analysis::wrapped(escaped(r->condition), 0, " ", 120).substr(1);
     page += fmt::format("\n> {}\n\n", escaped(r->example));
-    page += cli::wrapped(escaped(r->why), 0, "**Why:** ", 120) + "\n";
-    page += cli::wrapped(escaped(r->fix), 0, "**To do:** ", 120);
+    page += analysis::wrapped(escaped(r->why), 0, "**Why:** ", 120) + "\n";
+    page += analysis::wrapped(escaped(r->fix), 0, "**To do:** ", 120);
     if (!r->options.empty()) {
       page += "\n| option | default | |\n|---|---|---|\n";
       for (const RuleOption& o : r->options)
@@ -60,9 +60,9 @@ std::string rules_page(Rules rules) {
     if (!r->instead.empty()) {
       std::string ids;
       for (const std::string_view id : r->instead) ids += fmt::format("{}[{}](#{})", ids.empty() ? "" : ", ", id, anchor(id));
-      page += "\n" + cli::wrapped(fmt::format("Silent where the same is said more exactly: {}.", ids), 0, {}, 120);
+      page += "\n" + analysis::wrapped(fmt::format("Silent where the same is said more exactly: {}.", ids), 0, {}, 120);
     }
-    page += "\n" + cli::wrapped(escaped(r->sources), 0, "Sources: ", 120) + "\n";
+    page += "\n" + analysis::wrapped(escaped(r->sources), 0, "Sources: ", 120) + "\n";
   }
   page.pop_back();
   return page;

@@ -19,7 +19,7 @@
 
 #include "kparse/releases.h"
 #include "lint/settings.h"
-#include "render/whole_file.h"
+#include "cli/whole_file.h"
 
 namespace kparse::findings {
 namespace {

@@ -62,6 +62,11 @@ class Cluster {
   /// For interpreters: what several connections know together, of fetch sessions and producers.
   [[nodiscard]] ClusterState& state() noexcept { return *state_; }
 
+  /// Calls f(id, name) for each topic id that has a name, in no particular order. `id` is a std::array of 16 bytes.
+  template <class F>
+  void each_topic(F&& f) const {
+    for (const auto& [id, name] : topics_) f(id, name);
+  }
   [[nodiscard]] std::size_t topics() const noexcept { return topics_.size(); }
   [[nodiscard]] std::size_t limit() const noexcept { return limit_; }
   /// Pairings that found the table full: not 0 means that some topics stay without their name.

@@ -33,6 +33,18 @@ class ConnectionMap {
  public:
   static constexpr std::size_t max_overflow = std::size_t{1} << 16;
 
+  ConnectionMap() = default;
+  /// Copies the values.
+  ConnectionMap(const ConnectionMap& other) : dropped_(other.dropped_) {
+    slots_.reserve(other.slots_.size());
+    for (const Slot& slot : other.slots_)
+      slots_.push_back({slot.number, slot.value ? std::make_unique<T>(*slot.value) : nullptr});
+    for (const auto& [number, value] : other.overflow_) overflow_.emplace(number, std::make_unique<T>(*value));
+  }
+  ConnectionMap(ConnectionMap&&) noexcept = default;
+  ConnectionMap& operator=(ConnectionMap&&) noexcept = default;
+  ~ConnectionMap() = default;
+
   /// The connection's value. If it has none, one is constructed from `arguments`.
   template <ConnectionKey C, class... Arguments>
   T& get(const C& c, Arguments&&... arguments) {

@@ -132,6 +132,9 @@ class Linter final : public Observer {
   /// Code::noMemory after on_failure(), or once memory has run out in on_segment(), on_close() or finish(), which also
   /// throw std::bad_alloc. From then on no rule runs, and finish() returns nothing.
   [[nodiscard]] Error error() const noexcept;
+  /// Before finish(): a copy of the findings so far, in the same order. Rules that judge a whole connection or capture
+  /// add theirs only at its end.
+  [[nodiscard]] std::vector<Finding> findings_so_far() const;
   [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
   /// Topics that were met by name, and also by their id before the Cluster knew its name: shares and rates are those of
   /// either part. None where the Cluster has the names from the start.

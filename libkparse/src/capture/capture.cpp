@@ -5,18 +5,15 @@
 
 namespace kparse::capture {
 
-const Packet* Capture::step() {
-  Flow* const guess = tcp_.live() >= look_ahead_from_ ? lookahead_.step() : nullptr;
-  const Packet* p = timeline_.next();
-  if (p == nullptr) return nullptr;
+[[gnu::always_inline]] inline void Capture::process(const Packet& p, Flow* guess) {
   ++stats_.packets;
-  switch (decoder_.decode(*p, segment_)) {
+  switch (decoder_.decode(p, segment_)) {
     case Decoded::tcp:
       ++stats_.tcp;
-      segment_.stored = static_cast<std::uint32_t>(p->data.size());
-      segment_.missing = p->wire_length - std::min(p->wire_length, segment_.stored);
-      segment_.view = p->view;
-      tcp_.add(segment_, p->stamp, guess);
+      segment_.stored = static_cast<std::uint32_t>(p.data.size());
+      segment_.missing = p.wire_length - std::min(p.wire_length, segment_.stored);
+      segment_.view = p.view;
+      tcp_.add(segment_, p.stamp, guess);
       break;
     case Decoded::other:
       ++stats_.other;
@@ -28,6 +25,17 @@ const Packet* Capture::step() {
       ++stats_.undecodable;
       break;
   }
+}
+
+void Capture::add(const Packet& p) {
+  if (timeline_.passes(p)) process(p, nullptr);
+}
+
+const Packet* Capture::step() {
+  Flow* const guess = tcp_.live() >= look_ahead_from_ ? lookahead_.step() : nullptr;
+  const Packet* p = timeline_.next();
+  if (p == nullptr) return nullptr;
+  process(*p, guess);
   return p;
 }
 

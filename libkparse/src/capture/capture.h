@@ -37,6 +37,10 @@ class Capture {
   void open() { timeline_.open(); }
   /// One packet. Null: that was the last; finish() is next.
   const Packet* step();
+  /// In place of step(): a packet that is not from the files.
+  void add(const Packet&);
+  /// See TcpTable.
+  void advance(std::int64_t time_ns) { tcp_.advance(time_ns); }
   void finish() { tcp_.finish(); }
 
   [[nodiscard]] const CaptureStats& stats() const noexcept { return stats_; }
@@ -48,6 +52,8 @@ class Capture {
   [[nodiscard]] Timeline& timeline() noexcept { return timeline_; }
 
  private:
+  void process(const Packet&, Flow* guess);
+
   Timeline timeline_;
   Decoder decoder_;
   TcpTable tcp_;

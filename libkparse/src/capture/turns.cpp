@@ -6,11 +6,9 @@
 #include <sys/resource.h>
 
 #include <algorithm>
-#include <csignal>
 #include <exception>
 #include <system_error>
 
-#include "capture/large_heap.h"
 #include "capture/staffing.h"
 #include "capture/turnstile.h"
 
@@ -44,18 +42,11 @@ void send_away([[maybe_unused]] std::thread& t) noexcept {
 class Turns {
  public:
   Turns(Capture& capture, SideWork& side, unsigned threads, const GoOn& go_on)
-      : capture_(capture), side_(side), go_on_(go_on), most_(std::min(threads, SideWork::most_threads)) {
-    sigemptyset(&interrupts_);
-    sigaddset(&interrupts_, SIGINT);
-    sigaddset(&interrupts_, SIGTERM);
-  }
+      : capture_(capture), side_(side), go_on_(go_on), most_(std::min(threads, SideWork::most_threads)) {}
 
   void run() {
-    prepare_heap_for_threads();
-    pthread_sigmask(SIG_BLOCK, nullptr, &usual_mask_);
     take_part(0);
     for (std::thread& t : threads_) t.join();
-    hear_interrupts(true);
     if (failure_) std::rethrow_exception(failure_);
   }
 
@@ -91,12 +82,6 @@ class Turns {
     }
   }
 
-  /// An interrupt has to reach the thread that waits for a pipe.
-  void hear_interrupts(bool on) const noexcept {
-    if (capture_.timeline().has_pipe())
-      pthread_sigmask(on ? SIG_SETMASK : SIG_BLOCK, on ? &usual_mask_ : &interrupts_, nullptr);
-  }
-
   void attempt(const auto& what) {
     try {
       what();
@@ -119,9 +104,7 @@ class Turns {
     const bool borrowed = file && file->window().borrow(seat.turn, seat.buffer);
     const std::uint64_t before = bytes_;
     side_.begin_turn(seat.thread);
-    hear_interrupts(true);
     const bool more = step(wanted_ > 1);
-    hear_interrupts(false);
     const std::size_t aside = side_.end_turn();
     if (!more || !go_on_(bytes_)) return want(0);
 
@@ -161,7 +144,6 @@ class Turns {
   Capture& capture_;
   SideWork& side_;
   const GoOn& go_on_;
-  sigset_t interrupts_, usual_mask_;
   std::atomic<std::uint64_t> drawn_ = 0;
   Turnstile reading_, stepping_;
 

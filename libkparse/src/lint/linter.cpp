@@ -278,6 +278,12 @@ std::vector<Finding> Linter::finish(Stamp end) try {
   throw_no_memory();
 }
 
+std::vector<Finding> Linter::findings_so_far() const {
+  const auto copy = std::make_unique<lint::FindingTable>(impl_->findings_);
+  copy->name_topics(impl_->names_);
+  return copy->take();
+}
+
 Wants Linter::wants() const noexcept {
   const Impl& i = *impl_;
   Wants w = Wants::segments;

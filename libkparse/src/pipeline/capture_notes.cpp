@@ -7,10 +7,11 @@
 #include <fmt/format.h>
 
 #include "capture/elapsed.h"
+#include "pipeline/event_queue.h"
 #include "render/human.h"
 #include "render/text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t examples_shown = 3;
@@ -50,7 +51,7 @@ std::string proxy_note(const Paths& paths) {
       plural(paths.repeated.requests, "request"), first.front == first.server ? first.source : first.front);
 }
 
-std::string clock_note(const Summary& s, const std::vector<capture::ClockOffset>& offsets) {
+std::string clock_note(const RunStats& s, const std::vector<capture::ClockOffset>& offsets) {
   const auto name = [&s](capture::CapturePoint point, capture::CapturePoint other) {
     const std::string file = printable(s.inputs[point.file].name);
     if (point.file == other.file) return fmt::format("interface {}", point.interface);
@@ -66,7 +67,7 @@ std::string clock_note(const Summary& s, const std::vector<capture::ClockOffset>
 
 }  // namespace
 
-std::vector<CaptureNote> list_capture_notes(const Summary& summary) {
+std::vector<CaptureNote> list_capture_notes(const RunStats& summary) {
   std::vector<CaptureNote> notes;
   const Paths& paths = summary.streams.paths;
   if (paths.translated_connections > 0) notes.push_back({translation_note(paths), false});
@@ -98,4 +99,4 @@ std::vector<CaptureNote> list_capture_notes(const Summary& summary) {
   return notes;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "pipeline/summary.h"
+#include "kparse/analysis/run_stats.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
-/// The entries for Summary::notes, from the summary's other members.
-[[nodiscard]] std::vector<CaptureNote> list_capture_notes(const Summary& summary);
+/// The entries for RunStats::notes, from the summary's other members.
+[[nodiscard]] std::vector<CaptureNote> list_capture_notes(const RunStats& summary);
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "pipeline/coverage.h"
 
+#include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 // Not every command reads record batches, so KIP-82 draft messages are looked for here, in a sample of the Produce
@@ -13,8 +14,6 @@ constexpr std::uint64_t first_samples = 128;
 constexpr std::uint64_t first_samples_if_newer = 16;
 constexpr int newest_draft_version = 3;
 constexpr std::int32_t sample_distance = 1000;
-constexpr std::int16_t produce_key = 0;
-constexpr std::int16_t fetch_key = 1;
 
 Interest record_fields() {
   Interest interest = Interest::nothing();
@@ -41,14 +40,14 @@ struct RecordSets : Sink {
 
 void Coverage::inspect(const ConversationInfo& connection, const Request& request) {
   selection_.request(request);
-  const bool sampled = request.known && request.api_key == produce_key;
+  const bool sampled = request.known && request.api_key == api_key::produce;
   if (sampled) look_for_drafts(connection, *request.api->request, request.version, request.body);
   schedule(sampled, request.version);
 }
 
 void Coverage::inspect(const ConversationInfo& connection, const Response& response) {
   selection_.response(response);
-  const bool sampled = response.matched && response.known && response.api_key == fetch_key;
+  const bool sampled = response.matched && response.known && response.api_key == api_key::fetch;
   if (sampled) look_for_drafts(connection, *response.api->response, response.version, response.body);
   schedule(sampled, response.version);
 }
@@ -63,7 +62,7 @@ void Coverage::look_for_drafts(const ConversationInfo& connection, const Message
   if (counts_.draft_messages || !selection_.criteria().connection(connection)) return;
   if (!record_programs_) record_programs_.emplace(record_fields());
   RecordSets sets;
-  (void)walk(record_programs_->get(layout_for(message, version, body)), body, sets);
+  (void)walk(record_programs_->require(layout_for(message, version, body)), body, sets);
   counts_.draft_messages = sets.drafts.found;
 }
 
@@ -81,15 +80,19 @@ void ConnectionCoverage::close(const ConversationInfo& connection, const capture
                                std::uint64_t unplaced_bytes) {
   totals_.selection_.close(connection);
   totals_.kafka_read_ = totals_.kafka_read_ || kafka_;
+  count(connection, tcp, unplaced_bytes, totals_.counts_);
+}
+
+void ConnectionCoverage::count(const ConversationInfo& connection, const capture::Conn& tcp,
+                               std::uint64_t unplaced_bytes, ConnectionCounts& counts) const {
   if (!totals_.selection_.criteria().connection(connection)) return;
-  ConnectionCounts& counts = totals_.counts_;
   ++counts.all;
   if (connection.tls != nullptr && connection.tls->why() != TlsSealed::no) ++counts.encrypted[connection.tls->why()];
   if (!kafka_ && connection.tls == nullptr) {
     if (tcp.packets(1) == 0) ++counts.other_one_way;
     return;
   }
-  counts.count_directions(tcp, connection.client_direction);
+  counts.count_directions(tcp.packets(1) == 0, connection.client_direction);
   if (!kafka_) return;
   ++counts.kafka;
   if (requests_) ++counts.with_requests;
@@ -99,4 +102,4 @@ void ConnectionCoverage::close(const ConversationInfo& connection, const capture
   if (lost_bytes_ > 0) ++counts.lossy;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -11,17 +11,17 @@
 #include <vector>
 
 #include "capture/tcp/conn.h"
+#include "kparse/analysis/run_stats.h"
 #include "kparse/decode.h"
 #include "pipeline/selection_check.h"
-#include "pipeline/summary.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// The totals of one reading. They cover the connections that --port, --host and --conversation select.
 class Coverage {
  public:
   /// `options`, as the user gave them, and `cluster` must outlive this object.
-  Coverage(const CommonOptions& options, const Cluster& cluster) : selection_(options, cluster) {}
+  Coverage(const PipelineOptions& options, const Cluster& cluster) : selection_(options, cluster) {}
 
   [[nodiscard]] SelectionCheck& selection() noexcept { return selection_; }
   [[nodiscard]] const ConnectionCounts& counts() const noexcept { return counts_; }
@@ -62,6 +62,9 @@ class ConnectionCoverage {
   void other_protocol(const ConversationInfo& connection, std::string_view name);
   /// After the connection's last event.
   void close(const ConversationInfo& connection, const capture::Conn& tcp, std::uint64_t unplaced_bytes);
+  /// Adds the connection to `counts`, as close() adds it to the totals.
+  void count(const ConversationInfo& connection, const capture::Conn& tcp, std::uint64_t unplaced_bytes,
+             ConnectionCounts& counts) const;
 
  private:
   Coverage& totals_;
@@ -69,4 +72,4 @@ class ConnectionCoverage {
   std::uint64_t lost_bytes_ = 0, cut_bytes_ = 0;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

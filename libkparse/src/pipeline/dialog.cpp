@@ -6,7 +6,7 @@
 
 #include "capture/elapsed.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1,
                const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
@@ -87,7 +87,9 @@ void Dialog::end(int direction, const Stamp& at) {
 bool Dialog::close(const Closed& closed, const capture::Conn& tcp) {
   order_.set_ending(true);
   if (gate_) gate_->finish(closed.at);
+  check_memory();
   connection_.finish(closed.at);
+  check_memory();
   coverage_.close(info_, tcp, connection_.unplaced_bytes());
   shared_.waits->release(wait_);
   emit(closed);
@@ -206,9 +208,16 @@ void Dialog::inner_sealed(Stamp) { name_tls(); }
 void Dialog::inner_data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) {
   if (gate_->info() != nullptr) name_tls();
   connection_.data(direction, offset, b, carried, now);
+  check_memory();
 }
 
-void Dialog::inner_missing(int direction, const Missing& m, Stamp now) { connection_.missing(direction, m, now); }
-void Dialog::inner_end(int direction, Stamp at) { connection_.end(direction, at); }
+void Dialog::inner_missing(int direction, const Missing& m, Stamp now) {
+  connection_.missing(direction, m, now);
+  check_memory();
+}
+void Dialog::inner_end(int direction, Stamp at) {
+  connection_.end(direction, at);
+  check_memory();
+}
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -16,7 +16,7 @@
 #include "pipeline/event_order.h"
 #include "pipeline/tls_gate.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Owns what a connection needs: what opens its TLS, its framer and tracker, its interpreter, and its name. Sits
 /// between them so that the interpreter's observer sees client and server already told apart. While any connection holds
@@ -58,6 +58,8 @@ class Dialog final : ConnectionHandler, InnerStreams {
   }
   /// The connection is over. False: its Closed event is in the queue, and it must live until that is delivered.
   [[nodiscard]] bool close(const Closed&, const capture::Conn&);
+  /// Adds the connection, which is still open, to a snapshot.
+  void count(const capture::Conn& tcp, ConnectionCounts& counts) const { coverage_.count(info_, tcp, 0, counts); }
   /// See capture::Waits::Owner.
   void end_wait();
   /// Hands an event from the queue to the interpreter.
@@ -87,7 +89,13 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void deliver(const Closed&);
   void note_time(const Frame&) noexcept;
 
+  /// After each call into connection_, which cannot throw. Observers may be half updated, so the whole run must end.
+  void check_memory() const {
+    if (out_of_memory_) [[unlikely]]
+      throw_no_memory();
+  }
   void update_wait() {
+    check_memory();
     if (const Stamp* since = connection_.held_since(); since != nullptr || wait_) [[unlikely]]
       move_wait(since);
   }
@@ -100,6 +108,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   }
   void name_tls();
 
+  void on_failure(const Error&) noexcept override { out_of_memory_ = true; }
   void on_oriented(int client_direction, bool guessed) override;
   void on_proxied(std::string_view client, Stamp) override;
   void on_request(const Request&) override;
@@ -123,6 +132,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   Interpreter interpreter_;
   Connection connection_;
   bool plain_ = false;  ///< what comes needs no gate
+  bool out_of_memory_ = false;
   bool tls_named_ = false, heard_client_ = false;
   ConnectionCoverage coverage_;
   bool named_ = false;  ///< observers have seen a message, so the addresses stay as they are
@@ -143,4 +153,4 @@ class Dialog final : ConnectionHandler, InnerStreams {
   std::string proxied_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

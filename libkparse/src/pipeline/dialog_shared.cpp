@@ -5,7 +5,7 @@
 
 #include "pipeline/dialog.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 void DialogShared::enqueue(std::uint64_t position, Dialog& dialog, const Event& event) {
   // Before the push: a dialog's own Closed event must not be delivered while the dialog is still at work.
@@ -23,4 +23,4 @@ bool DialogShared::deliver_next(std::uint64_t horizon) {
   return true;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

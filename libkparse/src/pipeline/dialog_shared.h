@@ -9,12 +9,12 @@
 #include <absl/container/flat_hash_set.h>
 
 #include "capture/tcp/waits.h"
+#include "kparse/analysis/run_stats.h"
 #include "pipeline/coverage.h"
 #include "pipeline/event_queue.h"
 #include "pipeline/path_finder.h"
-#include "pipeline/summary.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 struct DialogShared {
   static constexpr std::size_t most_listeners = 4096;
@@ -38,4 +38,4 @@ struct DialogShared {
   absl::flat_hash_set<std::string> listeners;  ///< "ip:port" of the servers that have answered a Kafka request
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

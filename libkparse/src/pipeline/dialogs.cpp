@@ -5,14 +5,8 @@
 
 #include "pipeline/dialog.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
-
-/// For a leak checker it stays reachable.
-void leave_to_exit(std::unique_ptr<Dialog> d) {
-  static auto& left = *new std::vector<std::unique_ptr<Dialog>>;
-  left.push_back(std::move(d));
-}
 
 /// The default listener, and the ports that Kafka's own examples and container set-ups use beside it.
 bool is_usual_port(std::uint16_t port) noexcept {
@@ -20,17 +14,11 @@ bool is_usual_port(std::uint16_t port) noexcept {
 }
 
 /// TCP streams to dialogs.
-class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
+class DialogTable final : public Dialogs, capture::Waits::Owner {
  public:
-  /// `last`: see CommonOptions::last_reading.
-  Dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
-          StreamFacts& facts, bool last)
-      : ports_(options.ports),
-        tls_(tls),
-        cluster_(cluster),
-        observer_(observer),
-        last_(last),
-        shared_(coverage, facts) {
+  DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
+              StreamFacts& facts)
+      : ports_(options.ports), tls_(tls), cluster_(cluster), observer_(observer), shared_(coverage, facts) {
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
@@ -43,7 +31,7 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
   void on_start(capture::Waits& waits) override {
     shared_.waits = &waits;
     shared_.owner = this;
-    shared_.on_closed = [this](Dialog* d, const Closed& closed) { dispose(d, closed); };
+    shared_.on_closed = [this](Dialog* d, const Closed&) { dispose(d); };
   }
   bool on_horizon(std::uint64_t position) override {
     while (shared_.deliver_next(position)) {
@@ -54,15 +42,18 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
 
   void on_open(capture::Conn& c, const Stamp&) override {
     if (!shared_.coverage.selection().admits(c)) return;
-    std::uint32_t slot = slots_;
+    auto slot = static_cast<std::uint32_t>(slots_.size());
     if (free_slots_.empty()) {
-      ++slots_;
+      slots_.emplace_back();
     } else {
       slot = free_slots_.back();
       free_slots_.pop_back();
     }
-    auto* d = new Dialog(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_, cluster_,
-                         programs_, observer_, interpreter_options_, shared_);
+    slots_[slot] = {
+        std::make_unique<Dialog>(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_,
+                                 cluster_, programs_, observer_, interpreter_options_, shared_),
+        &c};
+    Dialog* const d = slots_[slot].dialog.get();
     c.user = reinterpret_cast<std::uintptr_t>(d);
     if (c.sender(0).port != c.sender(1).port) d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
   }
@@ -105,7 +96,12 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
     c.user = 0;
     if (d == nullptr) return;
     const Closed closed{at, reason == capture::CloseReason::capture_end};
-    if (d->close(closed, c)) dispose(d, closed);
+    slots_[d->info().slot].open = nullptr;
+    if (d->close(closed, c)) dispose(d);
+  }
+  void count_open(ConnectionCounts& counts) const override {
+    for (const Slot& slot : slots_)
+      if (slot.open != nullptr) slot.dialog->count(*slot.open, counts);
   }
   void prefetch(std::span<const capture::Flow, prefetch_steps> soon) const noexcept override {
 #pragma GCC unroll 8
@@ -116,10 +112,14 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
   }
 
  private:
-  void dispose(Dialog* finished, const Closed& closed) {
-    std::unique_ptr<Dialog> d(finished);
-    if (closed.capture_end && last_) return leave_to_exit(std::move(d));
-    free_slots_.push_back(d->info().slot);
+  struct Slot {
+    std::unique_ptr<Dialog> dialog;
+    const capture::Conn* open = nullptr;  ///< null once it has closed; the dialog lives until its last event
+  };
+
+  void dispose(const Dialog* finished) {
+    free_slots_.push_back(finished->info().slot);
+    slots_[free_slots_.back()].dialog.reset();
   }
   /// For a connection whose SYN was seen.
   void mark_kafka_port(const capture::Conn& c, Dialog& d) const {
@@ -138,21 +138,19 @@ class Dialogs final : public capture::StreamHandler, capture::Waits::Owner {
   TlsShared& tls_;
   Cluster& cluster_;
   Observer& observer_;
-  const bool last_;
   DialogShared shared_;
   InterpreterOptions interpreter_options_;
   ConnectionOptions connection_options_;
   InterpreterPrograms programs_;
-  std::uint32_t slots_ = 0;  ///< of connections that were open together
+  std::vector<Slot> slots_;  ///< by ConversationInfo::slot
   std::vector<std::uint32_t> free_slots_;
 };
 
 }  // namespace
 
-std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions& options, TlsShared& tls, Cluster& cluster,
-                                                     Coverage& coverage, Observer& observer, StreamFacts& facts,
-                                                     bool last) {
-  return std::make_unique<Dialogs>(options, tls, cluster, coverage, observer, facts, last);
+std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Cluster& cluster,
+                                      Coverage& coverage, Observer& observer, StreamFacts& facts) {
+  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts);
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -5,19 +5,24 @@
 #include <memory>
 
 #include "capture/tcp/tcp.h"
+#include "kparse/analysis/options.h"
+#include "kparse/analysis/run_stats.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "pipeline/coverage.h"
-#include "pipeline/options.h"
-#include "pipeline/summary.h"
 #include "pipeline/tls_gate.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
-/// A stream handler that emits the events of all connections to `observer`, in capture order. The arguments must
-/// outlive it. `last`: see CommonOptions::last_reading.
-[[nodiscard]] std::unique_ptr<capture::StreamHandler> make_dialogs(const CommonOptions&, TlsShared&, Cluster&,
-                                                                   Coverage&, Observer& observer, StreamFacts&,
-                                                                   bool last);
+/// A stream handler that emits the events of all connections to an observer, in capture order.
+class Dialogs : public capture::StreamHandler {
+ public:
+  /// Adds the open connections, which Coverage counts only when they close.
+  virtual void count_open(ConnectionCounts& counts) const = 0;
+};
 
-}  // namespace kparse::cli
+/// The arguments must outlive the result.
+[[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Cluster&, Coverage&, Observer&,
+                                                    StreamFacts&);
+
+}  // namespace kparse::analysis

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 struct EventOrder::Placer {
   EventOrder& order;
@@ -58,4 +58,4 @@ std::uint64_t EventOrder::place(const Event& event, const capture::Waits& waits)
   return position;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

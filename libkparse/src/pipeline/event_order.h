@@ -7,7 +7,7 @@
 #include "capture/tcp/waits.h"
 #include "pipeline/event_queue.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// An event belongs at the packet that completed it, but never before what it depends on: the earlier events of its
 /// side, or the request of a response.
@@ -31,4 +31,4 @@ class EventOrder {
   bool ending_ = false;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

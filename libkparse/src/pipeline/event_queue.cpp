@@ -5,9 +5,9 @@
 #include <functional>
 #include <tuple>
 
-#include "pipeline/summary.h"
+#include "kparse/analysis/run_stats.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 /// Copies what an event's views refer to, and points them at the copy.
@@ -88,4 +88,4 @@ bool EventQueue::full() noexcept {
   return full_;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -12,7 +12,12 @@
 #include "kparse/connection.h"
 #include "kparse/transport_events.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
+
+/// Messages that wait for another connection's earlier ones may take this much memory. Past it, waits are ended.
+inline constexpr std::size_t most_queued_bytes = 8u << 20;
+/// Ending waits turns held segments into further messages. Past this size they are emitted without regard to order.
+inline constexpr std::size_t most_queued_bytes_ever = 96u << 20;
 
 class Dialog;
 
@@ -69,4 +74,4 @@ class EventQueue {
   bool full_ = false;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

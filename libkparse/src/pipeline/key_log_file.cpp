@@ -12,16 +12,15 @@
 #include <cstring>
 #include <utility>
 
-#include "render/interrupt.h"
-
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 constexpr std::size_t tail_size = 256;  // more than a line, so it includes a client random
 constexpr int signal_check_ms = 100;
 }  // namespace
 
-KeyLogFile::KeyLogFile(std::string path, KeyLog& log, KeyLogParser::OnBrokenLine on_broken_line)
-    : path_(std::move(path)), parser_(log, std::move(on_broken_line)) {}
+KeyLogFile::KeyLogFile(std::string path, KeyLog& log, KeyLogParser::OnBrokenLine on_broken_line,
+                       const std::atomic<bool>* stop)
+    : path_(std::move(path)), parser_(log, std::move(on_broken_line)), stop_(stop) {}
 
 KeyLogFile::~KeyLogFile() {
   if (descriptor_ >= 0) ::close(descriptor_);
@@ -112,4 +111,4 @@ bool KeyLogFile::read_available() {
   return true;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -4,19 +4,20 @@
 
 #include <sys/types.h>
 
+#include <atomic>
 #include <chrono>
 #include <optional>
 #include <string>
 
 #include "kparse/key_log.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Every byte is parsed once, unless the file is truncated or replaced by different text. Not thread-safe.
 class KeyLogFile {
  public:
-  /// `log` must outlive the object.
-  KeyLogFile(std::string path, KeyLog& log, KeyLogParser::OnBrokenLine);
+  /// `log` must outlive the object. Reading ends when `stop`, which may be null, is set.
+  KeyLogFile(std::string path, KeyLog& log, KeyLogParser::OnBrokenLine, const std::atomic<bool>* stop = nullptr);
   ~KeyLogFile();
   KeyLogFile(const KeyLogFile&) = delete;
   KeyLogFile& operator=(const KeyLogFile&) = delete;
@@ -37,6 +38,7 @@ class KeyLogFile {
   void finish();
 
  private:
+  [[nodiscard]] bool stop_requested() const noexcept { return stop_ != nullptr && *stop_; }
   [[nodiscard]] bool open();
   [[nodiscard]] bool open_new_file();
   [[nodiscard]] bool continues() const;
@@ -44,6 +46,7 @@ class KeyLogFile {
 
   std::string path_, error_;
   KeyLogParser parser_;
+  const std::atomic<bool>* stop_;
   int descriptor_ = -1;
   dev_t device_ = 0;
   ino_t inode_ = 0;
@@ -54,4 +57,4 @@ class KeyLogFile {
   std::string tail_;     ///< the last of those bytes
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

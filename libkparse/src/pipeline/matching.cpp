@@ -4,36 +4,18 @@
 #include <algorithm>
 #include <limits>
 
-namespace kparse::cli {
+#include "kparse/convert.h"
+
+namespace kparse::analysis {
 namespace {
 
 bool lists(const std::vector<std::string>& list, std::string_view what) {
   return std::ranges::find(list, kept_name(what), kept_name) != list.end();
 }
 
-/// 22 characters of base64url, as Kafka prints an id. A topic may have such a name as well: it is taken for both.
-bool read_id(std::string_view text, std::array<std::uint8_t, 16>& id) {
-  constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-  if (text.size() != 22) return false;
-  std::uint32_t bits = 0;
-  int have = 0;
-  std::size_t at = 0;
-  for (char c : text) {
-    const std::size_t digit = digits.find(c);
-    if (digit == digits.npos) return false;
-    bits = bits << 6 | static_cast<std::uint32_t>(digit);
-    have += 6;
-    if (have >= 8 && at < id.size()) id[at++] = static_cast<std::uint8_t>(bits >> (have -= 8));
-  }
-  return at == id.size();
-}
-
 /// "10.0.0.1" fits "10.0.0.1:9092"; "[::1]" and "::1" fit "[::1]:9092".
 bool host_fits(std::string_view wanted, std::string_view address) {
-  if (wanted == address) return true;
-  std::string_view host = address.substr(0, address.rfind(':'));
-  if (wanted == host) return true;
-  return host.size() > 2 && host.front() == '[' && wanted == host.substr(1, host.size() - 2);
+  return wanted == address || wanted == without_port(address) || wanted == host_of(address);
 }
 
 Interest content_interest() {
@@ -50,14 +32,14 @@ bool has(const std::vector<std::array<std::uint8_t, 16>>& ids, const std::uint8_
 
 }  // namespace
 
-Criteria::Criteria(const CommonOptions& options, const Cluster& cluster)
+Criteria::Criteria(const PipelineOptions& options, const Cluster& cluster)
     : options_(options.filter),
       from_ns_(options.from_ns.value_or(std::numeric_limits<std::int64_t>::min())),
       to_ns_(options.to_ns.value_or(std::numeric_limits<std::int64_t>::max())),
       cluster_(cluster) {
-  std::array<std::uint8_t, 16> id{};
   for (const std::string& t : options_.topics)
-    if (read_id(t, id)) topic_ids_.push_back(id);
+    // A topic may have a name that looks like an id: it is taken for both.
+    if (const auto id = uuid_from_text(t)) topic_ids_.push_back(*id);
 }
 
 bool Criteria::number(std::uint64_t conversation) const {
@@ -90,4 +72,4 @@ bool Criteria::group(std::string_view group) const { return options_.groups.empt
 
 NameWalker::NameWalker() : programs_(content_interest()) {}
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

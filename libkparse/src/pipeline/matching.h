@@ -8,18 +8,18 @@
 #include <string_view>
 #include <vector>
 
+#include "kparse/analysis/options.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "pipeline/options.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Each test is true when its option was not given.
 class Criteria {
  public:
   /// `cluster` gives names to topic ids and must outlive this object.
-  Criteria(const CommonOptions& options, const Cluster& cluster);
+  Criteria(const PipelineOptions& options, const Cluster& cluster);
 
   [[nodiscard]] bool time(const Stamp& at) const noexcept { return from_ns_ <= at.time_ns && at.time_ns <= to_ns_; }
   [[nodiscard]] bool number(std::uint64_t conversation) const;
@@ -48,19 +48,19 @@ class NameWalker {
     struct NameSink : Sink {
       OnTopic& topic;
       OnGroup& group;
-      void string(NodeId node, std::string_view value, Bytes /*span*/) noexcept {
+      void string(NodeId node, std::string_view value, Bytes /*span*/) {
         if (field(node).mark == Mark::topic) topic(TopicRef{.name = value});
         if (field(node).mark == Mark::group) group(value);
       }
-      void uuid(NodeId node, Bytes id) noexcept {
+      void uuid(NodeId node, Bytes id) {
         if (field(node).mark == Mark::topic_id) topic(TopicRef{.name = {}, .id = id.data()});
       }
     } names{{}, on_topic, on_group};
-    (void)walk(programs_.get(layout_for(message, version, body)), body, names);
+    (void)walk(programs_.require(layout_for(message, version, body)), body, names);
   }
 
  private:
   ProgramSet programs_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -7,16 +7,16 @@
 
 #include <fmt/format.h>
 
-#include "render/diagnostics.h"
+#include "pipeline/capture_notes.h"
 #include "render/human.h"
 #include "render/text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t encapsulations_named = 8;
 
-void add_packets(const Summary& s, std::vector<NotSeen>& list) {
+void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
   std::vector<std::pair<capture::Encapsulation, std::uint64_t>> unread(s.unread.begin(), s.unread.end());
   std::stable_sort(unread.begin(), unread.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
   std::uint64_t malformed = s.undecodable;
@@ -42,7 +42,7 @@ void add_packets(const Summary& s, std::vector<NotSeen>& list) {
     list.push_back({"fragments", n, plural(n, "IP datagram") + " with missing fragments"});
 }
 
-void add_files(const Summary& s, std::vector<NotSeen>& list) {
+void add_files(const RunStats& s, std::vector<NotSeen>& list) {
   std::uint64_t cut = 0;
   std::vector<std::string> cut_files;
   for (const capture::FileInfo& f : s.inputs) {
@@ -67,7 +67,7 @@ std::string_view remedy(TlsSealed reason) noexcept {
   return reason == TlsSealed::noHandshake ? " (--keylog needs it)" : "";
 }
 
-void add_connections(const ConnectionCounts& c, const CommonOptions& options, std::vector<NotSeen>& list) {
+void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   if (c.lost_bytes > 0) {
     std::string text = fmt::format("{} lost in {}", plural(c.lost_bytes, "byte"), plural(c.lossy, "connection"));
     if (c.cut_bytes > 0) text += fmt::format(", {} of them cut by the snapshot length", human_count(c.cut_bytes));
@@ -75,7 +75,7 @@ void add_connections(const ConnectionCounts& c, const CommonOptions& options, st
   }
   if (const std::uint64_t n = c.unplaced_bytes; n > 0)
     list.push_back({"unreadBytes", n, plural(n, "byte") + " of Kafka connections in which no valid message begins"});
-  const auto one_direction = [&list](std::string_view what, std::uint64_t n, std::string_view missing) {
+  const auto one_direction = [&list](const char* what, std::uint64_t n, std::string_view missing) {
     if (n > 0)
       list.push_back(
           {what, n, fmt::format("the {} of {}: only one direction was captured", missing, plural(n, "connection"))});
@@ -90,14 +90,14 @@ void add_connections(const ConnectionCounts& c, const CommonOptions& options, st
                       fmt::format("the encrypted content of {}: {}{}", plural(n, "TLS connection"), reason_of(reason),
                                   remedy(reason))});
   }
-  if (c.draft_messages && options.draft_headers.empty())
+  if (c.draft_messages)
     list.push_back({"draftMessages", 0,
                     "records in the format of a KIP-82 draft (report, records, dump and lint read them with "
                     "--draft-headers PROFILE)"});
 }
 
 /// What there was instead of Kafka traffic.
-std::string found_instead(const Summary& s) {
+std::string found_instead(const RunStats& s) {
   if (s.packets == 0) return "there are no packets";
   if (s.connections.all == 0) return "no TCP connection was found in " + plural(s.packets, "packet");
   std::string protocols;
@@ -114,15 +114,16 @@ bool hides_data(TlsSealed reason) noexcept {
          reason != TlsSealed::refused;
 }
 
-std::vector<NotSeen> list_not_seen(const Summary& summary, const CommonOptions& options) {
-  std::vector<NotSeen> list;
-  add_connections(summary.connections, options, list);
-  add_packets(summary, list);
-  add_files(summary, list);
-  return list;
+void explain(RunStats& stats) {
+  stats.not_seen.clear();
+  add_connections(stats.connections, stats.not_seen);
+  add_packets(stats, stats.not_seen);
+  add_files(stats, stats.not_seen);
+  stats.notes = list_capture_notes(stats);
+  for (const std::string& sentence : stats.unmatched_names) stats.notes.push_back({sentence, true});
 }
 
-void warn_of_not_seen(const Summary& summary, bool expects_kafka, Diagnostics& diagnostics) {
+void warn_of_not_seen(const RunStats& summary, bool expects_kafka, DiagnosticHandler& diagnostics) {
   const std::string file = summary.inputs.size() == 1 ? summary.inputs[0].name : "";
   for (const NotSeen& entry : summary.not_seen) {
     const bool reported_while_reading = entry.what == "unreadableFile" || entry.what == "damagedFile";
@@ -135,9 +136,9 @@ void warn_of_not_seen(const Summary& summary, bool expects_kafka, Diagnostics& d
     diagnostics.warning(file, "No Kafka traffic was read: " + found_instead(summary));
 }
 
-std::string_view nothing_analysed_line(const Summary& summary) noexcept {
-  return summary.unmatched.empty() ? "Nothing was analysed: no Kafka traffic was read.\n"
-                                   : "Nothing was analysed: the selection matches no Kafka traffic.\n";
+std::string_view nothing_analysed_line(const RunStats& summary) noexcept {
+  return summary.unmatched.empty() ? "Nothing was analysed: no Kafka traffic was read."
+                                   : "Nothing was analysed: the selection matches no Kafka traffic.";
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

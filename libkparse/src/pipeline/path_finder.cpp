@@ -6,13 +6,12 @@
 
 #include "capture/elapsed.h"
 #include "capture/net/fingerprint.h"
+#include "kparse/convert.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::int64_t forwarded_within_ns = 1'000'000'000;
-
-std::string_view without_port(std::string_view address) noexcept { return address.substr(0, address.rfind(':')); }
 
 bool on_loopback(std::string_view address) noexcept {
   return address.starts_with("127.") || address.starts_with("[::1]") || address.starts_with("[::6]");
@@ -96,4 +95,4 @@ void PathFinder::count_translations(const ConversationInfo& c) {
   count(true, c.server, c.translated_server);
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

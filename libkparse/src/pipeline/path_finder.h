@@ -7,11 +7,11 @@
 #include <memory>
 #include <vector>
 
+#include "kparse/analysis/paths.h"
 #include "kparse/events.h"
 #include "pipeline/matching.h"
-#include "pipeline/paths.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// A proxy's request has the bytes of its client's, is sent after it, and is answered before it. Only the first few
 /// requests of each connection are compared, so a long connection costs nothing. Needs events in capture order. Not
@@ -65,4 +65,4 @@ class PathFinder {
   std::vector<Pending> pending_ = std::vector<Pending>(1024);
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

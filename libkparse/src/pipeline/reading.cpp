@@ -5,18 +5,16 @@
 #include <filesystem>
 #include <thread>
 
-#include "capture/large_heap.h"
 #include "capture/turns.h"
-#include "render/diagnostics.h"
-#include "render/interrupt.h"
-#include "render/output.h"
-#include "render/progress.h"
+#include "kparse/analysis/output.h"
 #include "pipeline/selection_check.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
-void tell(const capture::FileInfo& f, Diagnostics& diagnostics) {
+constexpr std::uint64_t large_input_bytes = 16u << 20;  // see MemoryHint
+
+void tell(const capture::FileInfo& f, DiagnosticHandler& diagnostics) {
   if (!f.error.empty()) {
     diagnostics.error(f.name, f.error);
   } else if (f.damage) {
@@ -25,7 +23,7 @@ void tell(const capture::FileInfo& f, Diagnostics& diagnostics) {
 }
 
 /// Several captures are one observation: a limit that they reach together is of none of them.
-void tell_limits(const Summary& s, Diagnostics& diagnostics) {
+void tell_limits(const RunStats& s, DiagnosticHandler& diagnostics) {
   const std::string file = s.inputs.size() == 1 ? s.inputs[0].name : "";
   if (s.tcp.maybe_old > 0)
     diagnostics.warning(file,
@@ -38,7 +36,7 @@ void tell_limits(const Summary& s, Diagnostics& diagnostics) {
 
 }  // namespace
 
-unsigned threads_of(const CommonOptions& options) {
+unsigned threads_of(const PipelineOptions& options) {
   return options.threads > 0 ? options.threads : std::max(1u, std::thread::hardware_concurrency());
 }
 
@@ -53,62 +51,97 @@ std::uint64_t size_of(const std::vector<std::string>& captures) {
   return total;
 }
 
-bool ReadingTls::look_for_more() { return timeline_ != nullptr && store_.look_for_more(timeline_->secrets()); }
+DiagnosticHandler& diagnostics_of(const PipelineOptions& options) noexcept {
+  static DiagnosticHandler nobody;
+  return options.diagnostics != nullptr ? *options.diagnostics : nobody;
+}
 
-Summary read_captures(const CommonOptions& options, const std::vector<std::string>& captures,
-                      capture::StreamHandler& streams, ReadingTls& tls, Diagnostics& diagnostics, bool loud,
-                      const Output* out) {
-  Summary s;
-  const std::uint64_t size = size_of(captures);
-  if (size >= capture::large_heap_from_bytes) capture::use_large_heap(capture::HeapFor::buffers);
-  const unsigned threads = threads_of(options);
-  capture::Capture reader(captures, streams, {.stop = &stop_flag(), .read_ahead = threads > 1 && !options.side_work},
-                          {.short_cut = options.short_cuts});
-  if (std::string why = reader.filter(options.packet_filter); !why.empty()) {
-    diagnostics.error("", "--filter: " + why);
-    s.bad_filter = true;
-    return s;
-  }
-  tls.timeline_ = &reader.timeline();
-  reader.open();
+Reading::Reading(const PipelineOptions& options, const std::vector<std::string>& files, capture::StreamHandler& streams,
+                 ReadingTls& tls, capture::SideWork* side_work)
+    : options_(options),
+      size_(size_of(files)),
+      side_work_(side_work),
+      reader_(files, streams, {.stop = options.stop, .read_ahead = threads_of(options) > 1 && !side_work},
+              {.short_cut = options.short_cuts,
+               .idle_timeout_ns = options.idle_timeout_ns,
+               .memory_hook = options.memory_hook}),
+      syntax_error_(reader_.filter(options.packet_filter)) {
+  if (!files.empty()) tls.met = [this] { return std::span(reader_.timeline().secrets()); };
+}
 
-  Progress progress(loud ? options.progress : When::never, options.quiet, size, diagnostics);
+std::string Reading::filter_error() const {
+  if (!syntax_error_.empty()) return "--filter: " + syntax_error_;
+  const std::string& why = reader_.timeline().packet_filter().error();
+  return why.empty() ? why : "--filter " + why;
+}
+
+void Reading::read_files(bool loud) {
+  if (!syntax_error_.empty()) return;
+  if (options_.memory_hook && size_ >= large_input_bytes) options_.memory_hook(capture::MemoryHint::large_input);
+  reader_.open();
+  DiagnosticHandler& diagnostics = diagnostics_of(options_);
+  if ((started_ = loud)) diagnostics.on_start(size_);
   const auto go_on = [&](std::uint64_t bytes) {
-    progress.update(bytes, reader.stats().packets);
-    return !out || out->wanted();  // a signal ends the reading itself
+    if (loud) diagnostics.on_progress(bytes, reader_.stats().packets);
+    return !loud || !options_.output || options_.output->wanted();  // `stop` ends the reading itself
   };
-  if (options.side_work) {
-    read_in_turns(reader, *options.side_work, threads, go_on);
-  } else {
-    read_alone(reader, go_on);
-  }
-  reader.finish();
-  progress.finish();
-  tls.timeline_ = nullptr;
+  if (!side_work_) return read_alone(reader_, go_on);
+  if (options_.memory_hook) options_.memory_hook(capture::MemoryHint::threads);
+  read_in_turns(reader_, *side_work_, threads_of(options_), go_on);
+}
 
-  if (const std::string& why = reader.timeline().packet_filter().error(); !why.empty()) {
-    diagnostics.error("", "--filter " + why);
-    s.bad_filter = true;
-    return s;
+void Reading::feed(Packet packet) {
+  while (packet.stamp.file >= fed_.size()) {
+    std::string name = fed_.empty() ? "packets" : "packets " + std::to_string(fed_.size());
+    fed_.emplace_back().name = std::move(name);
   }
-  s.stopped = stop_requested();
-  s.inputs = reader.timeline().files();
-  s.tcp = reader.tcp_stats();
-  s.clocks = reader.timeline().clocks();
-  s.not_tcp = reader.stats().other;
-  s.undecodable = reader.stats().undecodable;
-  s.unread = reader.unread();
-  s.incomplete_datagrams = reader.fragments().incomplete();
+  capture::FileInfo& input = fed_[packet.stamp.file];
+  ++input.packets;
+  if (packet.stamp.packet == 0) packet.stamp.packet = input.packets;
+  if (packet.wire_length == 0) packet.wire_length = static_cast<std::uint32_t>(packet.data.size());
+  count_bytes(packet, input);
+  reader_.add(packet);
+}
+
+RunStats Reading::stats(const PacketSource* source) const {
+  RunStats s;
+  s.stopped = options_.stop != nullptr && *options_.stop;
+  s.inputs = fed_.empty() ? reader_.timeline().files_so_far() : fed_;
+  s.clocks = reader_.timeline().clocks();
+  if (source != nullptr && !source->inputs().empty()) {
+    s.inputs.assign(source->inputs().begin(), source->inputs().end());
+    s.clocks.assign(source->clocks().begin(), source->clocks().end());
+  }
+  s.tcp = reader_.tcp_stats();
+  s.not_tcp = reader_.stats().other;
+  s.undecodable = reader_.stats().undecodable;
+  s.unread = reader_.unread();
+  s.incomplete_datagrams = reader_.fragments().incomplete();
   for (const capture::FileInfo& f : s.inputs) {
     s.packets += f.packets;
     s.unreadable = s.unreadable || !f.error.empty();
-    if (loud) tell(f, diagnostics);
   }
-  if (!options.packet_filter.empty() && s.packets > 0 && reader.stats().packets == 0)
-    s.unmatched.push_back(unmatched_packet_filter(options.packet_filter, s.packets,
-                                                  reader.timeline().packet_filter().rejected_servers()));
-  if (loud) tell_limits(s, diagnostics);
   return s;
 }
 
-}  // namespace kparse::cli
+RunStats Reading::finish(bool loud, const PacketSource* source) {
+  DiagnosticHandler& diagnostics = diagnostics_of(options_);
+  reader_.finish();
+  if (started_) diagnostics.on_end();
+  if (const std::string why = filter_error(); !why.empty()) {
+    diagnostics.error("", why);
+    RunStats nothing;
+    nothing.bad_filter = true;
+    return nothing;
+  }
+  RunStats s = stats(source);
+  if (!options_.packet_filter.empty() && s.packets > 0 && reader_.stats().packets == 0)
+    s.unmatched.push_back(unmatched_packet_filter(options_.packet_filter, s.packets,
+                                                  reader_.timeline().packet_filter().rejected_servers()));
+  if (!loud) return s;
+  for (const capture::FileInfo& f : s.inputs) tell(f, diagnostics);
+  tell_limits(s, diagnostics);
+  return s;
+}
+
+}  // namespace kparse::analysis

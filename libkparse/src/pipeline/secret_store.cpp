@@ -3,8 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
-#include <exception>
 #include <filesystem>
 #include <optional>
 #include <utility>
@@ -12,10 +10,9 @@
 #include <fmt/format.h>
 
 #include "capture/file/secrets.h"
-#include "render/diagnostics.h"
-#include "render/interrupt.h"
+#include "pipeline/reading.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::uint64_t most_told = 5;  // broken lines of one source
@@ -31,37 +28,34 @@ std::string read_error(const KeyLogFile& file) { return "the key log can't be re
 
 }  // namespace
 
-SecretStore::SecretStore(const std::vector<std::string>& key_logs, std::vector<std::string> captures,
-                         Diagnostics& diagnostics)
-    : captures_(std::move(captures)), diagnostics_(diagnostics) {
+SecretStore::SecretStore(const PipelineOptions& options, std::vector<std::string> captures)
+    : options_(options), captures_(std::move(captures)), diagnostics_(diagnostics_of(options)) {
   const bool live = std::ranges::any_of(captures_, is_stream);
-  for (const std::string& name : key_logs) {
+  for (const std::string& name : options.key_logs) {
     KeyLogFile& file = add_file(name);
     file.read_first(live ? std::optional(live_key_log_wait) : std::nullopt);
     end_of(name);
     if (file.error().empty()) continue;
     diagnostics_.error(name, read_error(file));
-    unreadable_ = true;
+    error_ = name + ": " + read_error(file);
   }
 }
 
-SecretStore::~SecretStore() {
-  try {
-    for (KeyLogFile& file : files_) {
-      (void)file.read_more();  // the last line may have been completed since it was last needed
-      file.finish();
-      if (file.empty()) diagnostics_.warning(file.path(), "the key log is empty");
-      end_of(file.path());
-    }
-    if (from_environment_ != nullptr && !from_environment_->error().empty())
-      diagnostics_.warning(from_environment_->path(), read_error(*from_environment_) + " (SSLKEYLOGFILE)");
-  } catch (const std::exception&) {  // out of memory: the warnings are lost, the result is not
+void SecretStore::finish() {
+  for (KeyLogFile& file : files_) {
+    (void)file.read_more();  // the last line may have been completed since it was last needed
+    file.finish();
+    if (file.empty()) diagnostics_.warning(file.path(), "the key log is empty");
+    end_of(file.path());
   }
+  if (from_environment_ != nullptr && !from_environment_->error().empty())
+    diagnostics_.warning(from_environment_->path(), read_error(*from_environment_) + " (SSLKEYLOGFILE)");
 }
 
 KeyLogFile& SecretStore::add_file(const std::string& name) {
   return files_.emplace_back(name, log_,
-                             [this, name](std::uint64_t line, std::string_view what) { tell(name, line, what); });
+                             [this, name](std::uint64_t line, std::string_view what) { tell(name, line, what); },
+                             options_.stop);
 }
 
 void SecretStore::tell(std::string_view source, std::uint64_t line, std::string_view what) {
@@ -70,6 +64,7 @@ void SecretStore::tell(std::string_view source, std::uint64_t line, std::string_
 }
 
 void SecretStore::end_of(std::string_view source) {
+  throw_if_no_memory(log_.error());
   if (broken_ > most_told)
     diagnostics_.warning(source, fmt::format("{} more lines of the key log are left out", broken_ - most_told));
   broken_ = 0;
@@ -86,12 +81,11 @@ void SecretStore::add_block(std::string_view source, const capture::Secret& s) {
   end_of(source);
 }
 
-bool SecretStore::look_for_more(const std::vector<capture::Secret>& met) {
+bool SecretStore::look_for_more(std::span<const capture::Secret> met) {
   bool more = met.size() > met_;
   for (; met_ < met.size(); ++met_) add_block("", met[met_]);
   const bool first = !std::exchange(looked_, true);
-  if (const char* name = first ? std::getenv("SSLKEYLOGFILE") : nullptr; name != nullptr && *name != '\0')
-    from_environment_ = &add_file(name);
+  if (first && !options_.fallback_key_log.empty()) from_environment_ = &add_file(options_.fallback_key_log);
   for (KeyLogFile& file : files_) {
     if (!file.read_more()) continue;
     end_of(file.path());
@@ -99,8 +93,8 @@ bool SecretStore::look_for_more(const std::vector<capture::Secret>& met) {
   }
   if (!first) return more;
   for (const std::string& name : captures_)
-    for (const capture::Secret& s : capture::read_secrets(name, &stop_flag())) add_block(name, s);
+    for (const capture::Secret& s : capture::read_secrets(name, options_.stop)) add_block(name, s);
   return true;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

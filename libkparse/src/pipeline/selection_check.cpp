@@ -5,15 +5,15 @@
 
 #include <fmt/format.h>
 
+#include "kparse/convert.h"
 #include "render/human.h"
 #include "render/text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t values_kept = 1000;
 constexpr std::size_t values_shown = 10;
-constexpr std::size_t topic_id_length = 22;
 constexpr std::size_t longest_value = 249;  // the longest name of a topic
 
 std::vector<std::string> as_texts(const std::vector<std::uint64_t>& numbers) {
@@ -75,7 +75,7 @@ std::string SelectionCheck::Option::values_seen() const {
   return fmt::format("{} seen: {}", noun, first_few(values, more));
 }
 
-SelectionCheck::SelectionCheck(const CommonOptions& options, const Cluster& cluster)
+SelectionCheck::SelectionCheck(const PipelineOptions& options, const Cluster& cluster)
     : options_(options),
       cluster_(cluster),
       criteria_(options, cluster),
@@ -90,7 +90,7 @@ SelectionCheck::SelectionCheck(const CommonOptions& options, const Cluster& clus
   if (topic_.open || group_.open) names_.emplace();
   for (Option* option : {&client_, &topic_, &group_})
     if (option->given.size() > 1) option->absent.insert(option->given.begin(), option->given.end());
-  std::erase_if(topic_.absent, [](const std::string& name) { return name.size() == topic_id_length; });
+  std::erase_if(topic_.absent, [](const std::string& name) { return name.size() == uuid_text_size; });
 }
 
 bool SelectionCheck::admits(const capture::Conn& connection) {
@@ -135,7 +135,7 @@ void SelectionCheck::close(const ConversationInfo& connection) {
   note_number(connection.number);
   if (!host_.open) return;
   host_.note(connection.server, criteria_.host(connection));
-  host_.note(connection.client.substr(0, connection.client.rfind(':')), false);
+  host_.note(without_port(connection.client), false);
 }
 
 void SelectionCheck::note_time(const Stamp& at) {
@@ -167,9 +167,7 @@ void SelectionCheck::note_topic(const TopicRef& topic) {
 void SelectionCheck::name_topic_ids() {
   for (const auto& id : topic_ids_) {
     const std::string_view name = cluster_.topic_name(id.data());
-    JsonWriter text;
-    text.uuid(id.data());
-    const std::string nameless = fmt::format("id {} (--topic-id names it)", text.view().substr(1, text.size() - 2));
+    const std::string nameless = fmt::format("id {} (--topic-id names it)", uuid_text(id.data()));
     topic_.note(name.empty() ? nameless : name, criteria_.topic({.name = {}, .id = id.data()}));
   }
 }
@@ -228,4 +226,4 @@ std::string unmatched_packet_filter(std::string_view expression, std::uint64_t p
       printable(expression), human_count(packets), first_few({servers.begin(), servers.end()}, false));
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

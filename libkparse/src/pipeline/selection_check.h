@@ -13,13 +13,13 @@
 #include "capture/tcp/conn.h"
 #include "pipeline/matching.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Collects values for each option until one matches, so a selection that matches early costs next to nothing.
 class SelectionCheck {
  public:
   /// `options` and `cluster` must outlive this object.
-  SelectionCheck(const CommonOptions& options, const Cluster& cluster);
+  SelectionCheck(const PipelineOptions& options, const Cluster& cluster);
 
   [[nodiscard]] const Criteria& criteria() const noexcept { return criteria_; }
   /// Whether a new connection is on one of the ports of --port.
@@ -61,7 +61,7 @@ class SelectionCheck {
   void name_topic_ids();
   [[nodiscard]] std::string time_as_typed() const;
 
-  const CommonOptions& options_;
+  const PipelineOptions& options_;
   const Cluster& cluster_;
   Criteria criteria_;
   std::optional<NameWalker> names_;
@@ -76,4 +76,4 @@ class SelectionCheck {
 [[nodiscard]] std::string unmatched_packet_filter(std::string_view expression, std::uint64_t packets,
                                                   const std::set<std::string>& servers);
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -6,7 +6,7 @@
 
 #include "kparse/detect.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 constexpr std::size_t most_held = 70u << 10, most_pieces = 4096;
 }
@@ -22,6 +22,7 @@ void TlsGate::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, 
     }
     if (b.empty()) return;
     tls_->data(direction, offset - proxy, b, carried, now);
+    check_memory();
     const bool first = offset == proxy;
     if (first && tls_start(b) == TlsStart::no && name_foreign(b).sure) inner_.inner_foreign(direction, b, carried);
     return;
@@ -90,7 +91,10 @@ void TlsGate::pass(const Piece& p) {
 void TlsGate::missing(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) {
   if (bytes == 0) return;
   if (plain_) return inner_.inner_missing(direction, {offset, bytes, Extent::exact, bytes, cut, shown}, now);
-  if (tls_) return tls_->gap(direction, offset - std::min(offset, proxy_[direction]), bytes, cut, shown, now);
+  if (tls_) {
+    tls_->gap(direction, offset - std::min(offset, proxy_[direction]), bytes, cut, shown, now);
+    return check_memory();
+  }
   held_.push_back({Piece::Kind::missing, direction, offset, bytes, cut, {}, shown, now});
   if (!first_[direction].empty() || held_.size() >= most_pieces) {  // too little was seen of its beginning
     plain_ = true;
@@ -109,6 +113,7 @@ void TlsGate::end(int direction, Stamp now) {
     replay();
   }
   if (tls_) tls_->end(direction, now);
+  check_memory();
   inner_.inner_end(direction, now);
 }
 
@@ -118,6 +123,7 @@ void TlsGate::finish(Stamp now) {
     replay();
   }
   if (tls_) tls_->finish(now);
+  check_memory();
 }
 
 void TlsGate::on_tls_client(int direction) { inner_.inner_client(direction, begun_); }
@@ -130,4 +136,4 @@ void TlsGate::on_tls_gap(const TlsGap& g, Stamp now) {
 }
 void TlsGate::on_tls_sealed(Stamp now) { inner_.inner_sealed(now); }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -10,7 +10,7 @@
 #include "kparse/connection.h"
 #include "kparse/tls.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// What all gates of a run share.
 struct TlsShared {
@@ -70,6 +70,10 @@ class TlsGate final : TlsHandler {
   void open();
   void replay();
   void pass(const Piece&);
+  /// The decryptor cannot throw.
+  void check_memory() const {
+    if (tls_) throw_if_no_memory(tls_->error());
+  }
   void on_tls_client(int direction) override;
   bool on_tls_secret_missing(const TlsRandom&) override;
   void on_tls_data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) override;
@@ -86,4 +90,4 @@ class TlsGate final : TlsHandler {
   std::unique_ptr<TlsDecryptor> tls_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "render/output.h"
+#include "kparse/analysis/output.h"
 #include "render/text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 Csv::Csv(Output& out) : out_(out), terminal_(out.is_terminal()) {}
 
@@ -43,4 +43,4 @@ void Csv::end_row() {
   first_ = true;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

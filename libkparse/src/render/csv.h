@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 class Output;
 
@@ -36,4 +36,4 @@ class Csv {
   bool first_ = true;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

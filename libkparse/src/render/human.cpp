@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::int64_t second_ns = 1'000'000'000;
@@ -114,4 +114,4 @@ std::string_view rfc3339(std::int64_t ns, std::span<char, rfc3339_size> out) noe
   return {out.data(), out.size()};
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// "17 B", "1.4 KiB", "256 MiB": powers of 1024, three significant digits.
 [[nodiscard]] std::string human_bytes(std::uint64_t bytes);
@@ -28,4 +28,4 @@ inline constexpr std::size_t rfc3339_size = 30;
 /// The same in `out`, for a line a record.
 [[nodiscard]] std::string_view rfc3339(std::int64_t ns, std::span<char, rfc3339_size> out) noexcept;
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -4,13 +4,15 @@
 #include <rapidjson/memorystream.h>
 #include <rapidjson/reader.h>
 
+#include "render/json_dom.h"
+
 #include <charconv>
 #include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 using rapidjson::SizeType;
@@ -125,7 +127,7 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
 // Iterative: the nesting of record sets inside payloads inside bodies is bounded, but costs no trust this way.
 bool read_json(std::string_view json, auto& handler) {
   rapidjson::MemoryStream in(json.data(), json.size());
-  return !rapidjson::Reader().Parse<rapidjson::kParseIterativeFlag>(in, handler).IsError();
+  return !JsonReader().Parse<rapidjson::kParseIterativeFlag>(in, handler).IsError();
 }
 
 }  // namespace
@@ -142,4 +144,4 @@ void write_json_as_text(Output& out, std::string_view json, int indent, const Pa
   read_json(json, lines);
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

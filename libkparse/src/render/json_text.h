@@ -4,14 +4,14 @@
 
 #include <string_view>
 
-#include "render/output.h"
+#include "kparse/analysis/output.h"
 #include "render/text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Writes the members of the object `json` as indented lines ("name  value"; short arrays of numbers on one line).
 /// Text from captures is made printable. What is no JSON object is written as it is. Memory: four bytes an
 /// array, and the longest string.
 void write_json_as_text(Output&, std::string_view json, int indent, const Painter&);
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

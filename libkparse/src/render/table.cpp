@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "render/output.h"
+#include "kparse/analysis/output.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 /// Cuts to `width` columns, the last one "…", never inside a UTF-8 sequence.
@@ -21,13 +21,15 @@ std::string shorten(std::string cell, std::size_t width) {
 
 void Table::row(std::vector<std::string> cells) {
   cells.resize(columns_.size());
-  for (std::size_t i = 0; i < cells.size(); ++i)
-    if (columns_[i].max_width > 0 && width_of(cells[i]) > columns_[i].max_width)
-      cells[i] = shorten(std::move(cells[i]), columns_[i].max_width);
   rows_.push_back(std::move(cells));
 }
 
-void Table::print(Output& out, const Painter& paint, std::size_t indent) const {
+void Table::print(Output& out, const Painter& paint, std::size_t indent) {
+  for (auto& cells : rows_) {
+    for (std::size_t i = 0; i < cells.size(); ++i)
+      if (columns_[i].max_width > 0 && width_of(cells[i]) > columns_[i].max_width)
+        cells[i] = shorten(std::move(cells[i]), columns_[i].max_width);
+  }
   std::vector<std::size_t> widths(columns_.size());
   bool titles = false;
   for (std::size_t i = 0; i < columns_.size(); ++i) {
@@ -60,4 +62,4 @@ void Table::print(Output& out, const Painter& paint, std::size_t indent) const {
   }
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "render/text.h"
 
-#include <cstdlib>
 #include <iterator>
 
 #include <fmt/format.h>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
+
+/// By Style.
+constexpr std::string_view style_sequences[] = {"\x1b[0m",  "\x1b[1m",  "\x1b[2m",  "\x1b[31m",
+                                                "\x1b[32m", "\x1b[33m", "\x1b[34m", "\x1b[36m"};
 
 /// Length of the valid UTF-8 sequence at the start of `s` and its code point; 0: not valid (RFC 3629: shortest form, no
 /// surrogates).
@@ -109,18 +112,19 @@ std::size_t width_of(std::string_view text) noexcept {
   return width;
 }
 
-Painter::Painter(When color, bool terminal) {
-  const char* no_color = std::getenv("NO_COLOR");
-  const char* term = std::getenv("TERM");
-  const bool refused =
-      (no_color != nullptr && *no_color != '\0') || (term != nullptr && std::string_view(term) == "dumb");
-  on_ = color == When::always || (color == When::automatic && terminal && !refused);
+bool take_style(std::string_view& text, Style& style) noexcept {
+  for (std::size_t i = 0; i < std::size(style_sequences); ++i) {
+    if (!text.starts_with(style_sequences[i])) continue;
+    text.remove_prefix(style_sequences[i].size());
+    style = static_cast<Style>(i);
+    return true;
+  }
+  return false;
 }
 
 std::string Painter::operator()(Style style, std::string_view text) const {
-  static constexpr std::string_view codes[] = {"", "1", "2", "31", "32", "33", "34", "36"};
   if (!on_ || style == Style::plain || text.empty()) return std::string(text);
-  return fmt::format("\x1b[{}m{}\x1b[0m", codes[static_cast<unsigned>(style)], text);
+  return fmt::format("{}{}{}", style_sequences[static_cast<unsigned>(style)], text, style_sequences[0]);
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

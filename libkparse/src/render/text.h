@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "render/when.h"
+#include "kparse/analysis/document.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// `text` with control characters (C0, DEL, C1), text direction overrides and invalid UTF-8 shown as \xNN or \u{N},
 /// backslashes kept. Every name, key or value from a capture goes through this before it is printed as text.
@@ -19,13 +19,13 @@ void append_printable(std::string& to, std::string_view text);
 /// Terminal columns that printable text takes (colour sequences take none).
 [[nodiscard]] std::size_t width_of(std::string_view text) noexcept;
 
-enum class Style : std::uint8_t { plain, bold, dim, red, green, yellow, blue, cyan };
+/// If `text` begins with a sequence that a Painter writes, removes it, sets `style` and returns true.
+[[nodiscard]] bool take_style(std::string_view& text, Style& style) noexcept;
 
 /// Colours text if colours are wanted.
 class Painter {
  public:
-  /// automatic: when `terminal`, NO_COLOR is unset or empty, and TERM isn't "dumb".
-  Painter(When color, bool terminal);
+  explicit constexpr Painter(bool on) noexcept : on_(on) {}
   [[nodiscard]] bool on() const noexcept { return on_; }
   /// `text` as it is, or between the sequences for `style`.
   [[nodiscard]] std::string operator()(Style style, std::string_view text) const;
@@ -34,4 +34,4 @@ class Painter {
   bool on_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -3,7 +3,7 @@
 
 #include "render/text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 std::string wrapped(std::string_view text, std::size_t indent, std::string_view first, std::size_t width) {
   std::string out = first.empty() ? std::string(indent, ' ') : std::string(first);
@@ -14,7 +14,7 @@ std::string wrapped(std::string_view text, std::size_t indent, std::string_view 
     const std::string_view word = text.substr(0, end);
     text.remove_prefix(std::min(end + 1, text.size()));
     if (word.empty()) continue;
-    const std::size_t columns = cli::width_of(word);
+    const std::size_t columns = width_of(word);
     if (begun && column + 1 + columns > width) {
       (out += '\n').append(indent, ' ');
       column = indent;
@@ -29,4 +29,4 @@ std::string wrapped(std::string_view text, std::size_t indent, std::string_view 
   return out += '\n';
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

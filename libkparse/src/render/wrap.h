@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 inline constexpr std::size_t text_width = 110;
 
@@ -14,4 +14,4 @@ inline constexpr std::size_t text_width = 110;
 [[nodiscard]] std::string wrapped(std::string_view text, std::size_t indent, std::string_view first = {},
                                   std::size_t width = text_width);
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

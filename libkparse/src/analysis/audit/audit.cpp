@@ -8,7 +8,7 @@
 #include "kparse/releases.h"
 #include "render/human.h"
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 namespace {
 
 constexpr std::int64_t a_month = std::int64_t{31} * 24 * 3600 * 1'000'000'000;
@@ -27,10 +27,6 @@ JudgedClient judge_one(const Client& client, std::size_t target) {
   return j;
 }
 
-std::string many(std::uint64_t n, std::string_view one, std::string_view more) {
-  return fmt::format("{} {}", cli::human_count(n), n == 1 ? one : more);
-}
-
 std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_t span_ns) {
   std::vector<Blind> blind;
   const auto add = [&](std::string_view what, std::uint64_t count, std::string message) {
@@ -41,23 +37,23 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     add("span", 0,
         span_ns < 0 ? std::string("Nothing was captured.")
                     : fmt::format("The capture spans {}: what comes less often (monthly jobs, admin tools) isn't in it.",
-                                  cli::human_duration(span_ns)));
+                                  human_duration(span_ns)));
   if (u.tls)
     add("tls", u.tls, fmt::format("{}: who calls what inside can't be told without the secrets (--keylog).",
-                                  many(u.tls, "conversation is TLS", "conversations are TLS")));
+                                  plural(u.tls, "conversation is TLS", "conversations are TLS")));
   if (u.answers_only)
     add("answersOnly", u.answers_only, fmt::format("{} only answers: their requests weren't captured.",
-                                                   many(u.answers_only, "conversation has", "conversations have")));
+                                                   plural(u.answers_only, "conversation has", "conversations have")));
   if (u.requests_only)
     add("requestsOnly", u.requests_only, fmt::format("{} only requests: whether they were served can't be told.",
-                                                     many(u.requests_only, "conversation has", "conversations have")));
+                                                     plural(u.requests_only, "conversation has", "conversations have")));
   if (u.begun_before)
     add("begunBefore", u.begun_before,
         fmt::format("{} before the capture: software and SASL user, told at the start, may be missing.",
-                    many(u.begun_before, "conversation began", "conversations began")));
+                    plural(u.begun_before, "conversation began", "conversations began")));
   if (u.lost_bytes)
     add("lost", u.lost_bytes, fmt::format("{} are missing in the capture: requests may be among them.",
-                                          cli::human_bytes(u.lost_bytes)));
+                                          human_bytes(u.lost_bytes)));
   std::uint64_t nameless = 0, limited = 0, too_new = 0;
   for (const JudgedClient& j : audit.clients) {
     if (j.client->who.inter_broker) continue;
@@ -66,7 +62,7 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     for (const auto& [call, judged] : j.calls) {
       limit = limit || judged.reason == Reason::brokers_limit;
       const Api* api = find_api(call->api_key);
-      later = later || (api && api->key != key_api_versions && judged.verdict == Verdict::ok &&
+      later = later || (api && api->key != kparse::api_key::api_versions && judged.verdict == Verdict::ok &&
                         call->version > support(*api, audit.target).stable.hi);
     }
     limited += limit;
@@ -74,30 +70,52 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
   }
   if (nameless)
     add("software", nameless, fmt::format("{} what software they are: only ApiVersions 3 and later tell (KIP-511).",
-                                          many(nameless, "client doesn't say", "clients don't say")));
+                                          plural(nameless, "client doesn't say", "clients don't say")));
   if (limited)
     add("brokersLimit", limited,
         fmt::format("{} the latest version that the broker takes: with a newer broker a later one may be sent.",
-                    many(limited, "client uses", "clients use")));
+                    plural(limited, "client uses", "clients use")));
   if (too_new)
     add("negotiated", too_new,
         fmt::format("{} later versions than {} takes, but asked the brokers here for theirs, so older ones are expected there; "
                     "a feature may need the later one.",
-                    many(too_new, "client sends", "clients send"), line_of(audit.target)));
+                    plural(too_new, "client sends", "clients send"), line_of(audit.target)));
   if (line_of(audit.target) == "4.0")
     for (const JudgedClient& j : audit.clients)
       if (std::any_of(j.calls.begin(), j.calls.end(),
-                      [](const auto& c) { return c.first->api_key == 11 && c.first->version < 2; })) {
+                      [](const auto& c) { return c.first->api_key == kparse::api_key::join_group && c.first->version < 2; })) {
         add("joinGroup", 0, "4.0.0 itself refuses JoinGroup 0 and 1; 4.0.1 and later take them, and so this says.");
         break;
       }
   if (u.other_requests)
-    add("cut", u.other_requests, fmt::format("{} without a whole header.", many(u.other_requests, "request is", "requests are")));
+    add("cut", u.other_requests, fmt::format("{} without a whole header.", plural(u.other_requests, "request is", "requests are")));
   if (u.clients_left_out)
-    add("clients", u.clients_left_out, fmt::format("{} left out: the table was full.", many(u.clients_left_out, "client was", "clients were")));
+    add("clients", u.clients_left_out, fmt::format("{} left out: the table was full.", plural(u.clients_left_out, "client was", "clients were")));
   if (u.calls_left_out)
-    add("calls", u.calls_left_out, fmt::format("{} left out: more different ones than a client has.", many(u.calls_left_out, "call was", "calls were")));
+    add("calls", u.calls_left_out, fmt::format("{} left out: more different ones than a client has.", plural(u.calls_left_out, "call was", "calls were")));
   return blind;
+}
+
+std::int64_t span_of(const RunStats& summary) {
+  std::int64_t first = 0, last = -1;
+  for (const capture::FileInfo& file : summary.inputs) {
+    if (!file.first_time || !file.last_time) continue;
+    if (last < 0 || *file.first_time < first) first = *file.first_time;
+    if (last < 0 || *file.last_time > last) last = *file.last_time;
+  }
+  return last < 0 ? -1 : last - first;
+}
+
+/// Adds the shared summary, except where the audit has an entry of the same name that says what it means for clients.
+void add_not_seen(const RunStats& summary, std::vector<Blind>& blind) {
+  std::vector<Blind> more;
+  for (const NotSeen& entry : summary.not_seen) {
+    if (std::ranges::find(blind, entry.what, &Blind::what) == blind.end())
+      more.push_back({entry.what, entry.count, "Not seen: " + entry.message + "."});
+  }
+  for (const std::string& sentence : summary.unmatched) more.push_back({"selection", 0, sentence});
+  if (summary.analysed_nothing() && summary.unmatched.empty()) more.push_back({"noKafka", 0, "No Kafka traffic was read."});
+  blind.insert(blind.end(), more.begin(), more.end());
 }
 
 }  // namespace
@@ -114,6 +132,12 @@ Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns) {
   return audit;
 }
 
+Audit judge_all(const Seen& seen, std::size_t target, const RunStats& run) {
+  Audit audit = judge_all(seen, target, span_of(run));
+  add_not_seen(run, audit.blind);
+  return audit;
+}
+
 Verdict worst(const Audit& audit) noexcept {
   Verdict v = Verdict::ok;
   for (const JudgedClient& j : audit.clients)
@@ -124,4 +148,4 @@ Verdict worst(const Audit& audit) noexcept {
   return v;
 }
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

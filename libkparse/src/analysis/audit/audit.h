@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "analysis/audit/libraries.h"
-#include "analysis/audit/seen.h"
+#include "kparse/analysis/audit.h"
 #include "analysis/audit/verdict.h"
-#include "kparse/json.h"
-#include "render/output.h"
-#include "render/text.h"
+#include "kparse/analysis/run_stats.h"
+#include "analysis/common/describe.h"
+#include "render/page.h"
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 
 struct JudgedClient {
   const Client* client = nullptr;
@@ -40,17 +40,19 @@ struct Audit {
 
 /// `span_ns`: of the capture, -1 unknown. What it returns refers to `seen`.
 [[nodiscard]] Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns);
+/// The same, with what the run could not see. It refers to `run` too.
+[[nodiscard]] Audit judge_all(const Seen& seen, std::size_t target, const RunStats& run);
 
 /// The worst verdict of clients; brokers among themselves don't count. At least unknown where some can't be seen.
 [[nodiscard]] Verdict worst(const Audit&) noexcept;
 
-/// "target", "clients", "blind", of an open object.
-void write_audit(JsonWriter&, const Audit&);
-/// One line for each client, API and version.
-void write_csv(cli::Output&, const Audit&);
+/// The members "target", "clients" and "blind".
+void describe(Fields&, const Audit&);
+/// For CsvRenderer: a header, and one flat object for each client, API and version.
+void describe_lines(Fields&, const Audit&);
 /// For people.
-void print_audit(cli::Output&, const cli::Painter&, const Audit&);
-/// The last section of print_audit().
-void print_blind(cli::Output&, const cli::Painter&, const Audit&);
+void compose(Page&, const Audit&);
+/// The last section of compose().
+void compose_blind(Page&, const Audit&);
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

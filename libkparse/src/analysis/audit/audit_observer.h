@@ -6,21 +6,20 @@
 #include <optional>
 #include <string>
 
-#include "analysis/audit/seen.h"
-#include "kparse/cluster.h"
-#include "kparse/events.h"
+#include "analysis/audit/clients.h"
+#include "analysis/common/frame_context.h"
+#include "kparse/analysis/analyzer.h"
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 
-class AuditObserver final : public Observer {
+class AuditObserver final : public Analyzer {
  public:
-  static constexpr std::size_t max_clients = 20'000, max_hosts = 1024, max_ids_of_a_connection = 64, max_calls = 4096;
+  static constexpr std::size_t max_ids_of_a_connection = 64;
 
-  /// `cluster`: of the same run; it knows what brokers advertise.
-  explicit AuditObserver(const Cluster& cluster) : cluster_(cluster) {}
+  explicit AuditObserver(const FrameContext& context) : context_(context) {}
 
-  /// After the last event.
-  [[nodiscard]] Seen finish();
+  void snapshot(Summary&) const override;
+  void finish(Summary&) override;
 
   Wants wants() const noexcept override { return Wants::cluster | Wants::fetches; }
   void begin_request(const ConversationInfo&, const Request&) override;
@@ -51,15 +50,13 @@ class AuditObserver final : public Observer {
 
   Speaker* speaker(Open&, const Request&);
   void merge(const ConversationInfo&, Open&);
-  void complete_identities();
-  void join(Client& row, const Client& more);
 
-  const Cluster& cluster_;
-  std::map<std::uint64_t, Open> open_;
-  std::map<std::pair<Identity, std::string>, Client> clients_;   ///< by host too: software may be told later
+  const FrameContext& context_;
+  ConnectionMap<Open> open_;
+  ClientsByHost clients_;
   Unseen unseen_;
   Open* at_ = nullptr;
   Speaker* says_ = nullptr;
 };
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

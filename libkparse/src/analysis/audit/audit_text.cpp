@@ -6,20 +6,12 @@
 #include "analysis/audit/audit.h"
 #include "kparse/releases.h"
 #include "render/human.h"
-#include "render/table.h"
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 namespace {
 
-using cli::Align;
-using cli::human_count;
-using cli::human_time;
-using cli::printable;
-using cli::Style;
-using cli::Table;
-
 std::string api_name(std::int16_t key) {
-  const std::string_view name = name_of_api(key);
+  const std::string_view name = name_of_call(key);
   return !name.empty() ? std::string(name) : fmt::format("API {}", key);
 }
 
@@ -28,8 +20,8 @@ std::string client_name(const Identity& who) {
   return who.client_id.empty() ? "\"\"" : printable(who.client_id);
 }
 
-std::string paint_verdict(const cli::Painter& paint, Verdict v) {
-  return paint(v == Verdict::refused ? Style::red : v == Verdict::unknown ? Style::yellow : Style::green, name_of(v));
+std::string paint_verdict(Verdict v) {
+  return styled(v == Verdict::refused ? Style::red : v == Verdict::unknown ? Style::yellow : Style::green, name_of(v));
 }
 
 /// "3.0 – 3.9", "4.1 – 4.4": the releases that serve all of it.
@@ -47,7 +39,7 @@ std::string served_by(const JudgedClient& j) {
   return text.empty() ? "none of 3.0 – 4.4" : text;
 }
 
-void print_heading(cli::Output& out, const cli::Painter& paint, const JudgedClient& j) {
+void print_heading(Page& page, const JudgedClient& j) {
   const Identity& who = j.client->who;
   std::string from;
   std::size_t shown = 0;
@@ -61,11 +53,12 @@ void print_heading(cli::Output& out, const cli::Painter& paint, const JudgedClie
     software = fmt::format("  ·  {}{}{}, by its client id", j.library.library->name,
                            j.library.version.empty() ? "" : " ", printable(j.library.version));
   const std::string user = who.principal.empty() ? std::string() : fmt::format("  ·  user {}", printable(who.principal));
-  out.print("\n{}  {}  from {}{}{}\n", paint_verdict(paint, j.verdict), paint(Style::bold, client_name(who)), from, software, user);
+  page.blank();
+  page.heading(fmt::format("{}  {}  from {}{}{}", paint_verdict(j.verdict), styled(Style::bold, client_name(who)), from, software, user));
 }
 
-void print_trouble(cli::Output& out, const cli::Painter& paint, const JudgedClient& j, std::size_t target) {
-  print_heading(out, paint, j);
+void print_trouble(Page& page, const JudgedClient& j, std::size_t target) {
+  print_heading(page, j);
   Table table({{""}, {""}, {"", Align::right}, {""}, {""}});
   std::uint64_t fine = 0;
   for (const auto& [call, judged] : j.calls) {
@@ -73,16 +66,16 @@ void print_trouble(cli::Output& out, const cli::Painter& paint, const JudgedClie
       fine += call->count;
       continue;
     }
-    table.row({fmt::format("{} v{}", api_name(call->api_key), call->version), paint_verdict(paint, judged.verdict),
+    table.row({fmt::format("{} v{}", api_name(call->api_key), call->version), paint_verdict(judged.verdict),
                fmt::format("×{}", human_count(call->count)),
                call->count > 1 ? fmt::format("{} – {}", human_time(call->first.time_ns), human_time(call->last.time_ns).substr(11))
                                : human_time(call->first.time_ns),
                reason_text(*call, judged, target)});
   }
-  table.print(out, paint, 2);
-  if (fine > 0) out.print("  {}\n", paint(Style::dim, fmt::format("and {} {} that {} serves", human_count(fine), fine == 1 ? "call" : "calls", line_of(target))));
-  out.print("  served by {}\n", served_by(j));
-  if (!j.fix.empty()) out.print("  {} {}\n", paint(Style::green, "▸"), printable(j.fix));
+  page.table(table, 2);
+  if (fine > 0) page.line(2, Style::dim, fmt::format("and {} {} that {} serves", human_count(fine), fine == 1 ? "call" : "calls", line_of(target)));
+  page.line(2, "served by {}", served_by(j));
+  if (!j.fix.empty()) page.line(2, "{} {}", styled(Style::green, "▸"), printable(j.fix));
 }
 
 std::string versions(const JudgedClient& j) {
@@ -96,7 +89,7 @@ std::string versions(const JudgedClient& j) {
   return text;
 }
 
-void print_fine(cli::Output& out, const cli::Painter& paint, const std::vector<const JudgedClient*>& clients) {
+void print_fine(Page& page, const std::vector<const JudgedClient*>& clients) {
   Table table({{"client"}, {"software"}, {"from"}, {"calls", Align::right}, {"APIs and versions", Align::left, 90}});
   for (const JudgedClient* j : clients) {
     const Identity& who = j->client->who;
@@ -106,12 +99,12 @@ void print_fine(cli::Output& out, const cli::Painter& paint, const std::vector<c
                *j->client->hosts.begin() + (j->client->hosts.size() > 1 ? fmt::format(" +{}", j->client->hosts.size() - 1) : ""),
                human_count(calls), versions(*j)});
   }
-  table.print(out, paint, 2);
+  page.table(table, 2);
 }
 
 }  // namespace
 
-void print_audit(cli::Output& out, const cli::Painter& paint, const Audit& audit) {
+void compose(Page& page, const Audit& audit) {
   std::vector<const JudgedClient*> trouble, fine, brokers;
   std::size_t refused = 0;
   for (const JudgedClient& j : audit.clients) {
@@ -122,24 +115,26 @@ void print_audit(cli::Output& out, const cli::Painter& paint, const Audit& audit
     refused += !j.client->who.inter_broker && j.verdict == Verdict::refused;
   }
   const std::size_t unknown = trouble.size() - refused;
-  out.print("Kafka {} refuses {} of {} {}{}.\n", line_of(audit.target), refused, trouble.size() + fine.size(),
+  page.section("audit");
+  page.line(0, "Kafka {} refuses {} of {} {}{}.", line_of(audit.target), refused, trouble.size() + fine.size(),
             trouble.size() + fine.size() == 1 ? "client" : "clients",
             unknown ? fmt::format("; of {} more the capture can't tell", unknown) : "");
-  for (const JudgedClient* j : trouble) print_trouble(out, paint, *j, audit.target);
+  for (const JudgedClient* j : trouble) print_trouble(page, *j, audit.target);
   if (!fine.empty()) {
-    out.print("\n{}\n", paint(Style::bold, fmt::format("Served by {}", line_of(audit.target))));
-    print_fine(out, paint, fine);
+    page.title(fmt::format("Served by {}", line_of(audit.target)));
+    print_fine(page, fine);
   }
   if (!brokers.empty()) {
-    out.print("\n{}\n", paint(Style::bold, "Between brokers: they are upgraded together, by the upgrade notes"));
-    print_fine(out, paint, brokers);
+    page.title("Between brokers: they are upgraded together, by the upgrade notes");
+    print_fine(page, brokers);
   }
-  print_blind(out, paint, audit);
+  compose_blind(page, audit);
 }
 
-void print_blind(cli::Output& out, const cli::Painter& paint, const Audit& audit) {
-  if (!audit.blind.empty()) out.print("\n{}\n", paint(Style::bold, "What this capture can't tell"));
-  for (const Blind& b : audit.blind) out.print("  {}\n", b.message);
+void compose_blind(Page& page, const Audit& audit) {
+  page.section("blind");
+  if (!audit.blind.empty()) page.title("What this capture can't tell");
+  for (const Blind& b : audit.blind) page.line(2, "{}", b.message);
 }
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 namespace {
 
 // KIP-896, "Public Interfaces": the releases whose versions the floor was set by. The measured ones: releases that a
@@ -116,4 +116,4 @@ std::string fix_for(const Known& known) {
                      l.more.empty() ? "" : "; ", l.more);
 }
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 
 struct Library {
   std::string_view name;
@@ -29,4 +29,4 @@ struct Known {
 /// Negative, 0, positive: "1.9.0" is before "1.10.1".
 [[nodiscard]] int compare_versions(std::string_view a, std::string_view b) noexcept;
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

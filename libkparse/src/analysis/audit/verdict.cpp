@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/audit/verdict.h"
 
+#include "analysis/common/phrases.h"
+
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -8,12 +10,15 @@
 #include "analysis/audit/libraries.h"
 #include "kparse/releases.h"
 
-namespace kparse::audit {
+namespace kparse::analysis::audit {
 namespace {
 
 /// Clients do without these where a broker doesn't have them: DescribeCluster and DescribeTopicPartitions (Metadata in
 /// their place), GetTelemetrySubscriptions, PushTelemetry.
-constexpr bool dispensable(std::int16_t key) noexcept { return key == 60 || key == 71 || key == 72 || key == 75; }
+constexpr bool dispensable(std::int16_t key) noexcept {
+  return key == api_key::describe_cluster || key == api_key::get_telemetry_subscriptions ||
+         key == api_key::push_telemetry || key == api_key::describe_topic_partitions;
+}
 
 std::optional<std::size_t> first_from(const Api& api, std::size_t from, auto test) noexcept {
   for (std::size_t r = from; r < releases().size(); ++r)
@@ -69,7 +74,7 @@ Judged judge(const Call& call, bool negotiates, std::size_t release) noexcept {
   const Api* api = find_api(call.api_key);
   if (!api) return {.verdict = Verdict::unknown, .reason = Reason::not_known, .since = std::nullopt};
   // An ApiVersions that is too new is answered in version 0 (KIP-511); version 0 is never dropped.
-  if (call.api_key == key_api_versions) return {};
+  if (call.api_key == kparse::api_key::api_versions) return {};
   const Versions takes = support(*api, release).stable;
   const int version = call.version;
   if (takes.empty()) {
@@ -109,9 +114,8 @@ Verdict verdict_of(const Client& client, std::size_t release) noexcept {
   return v;
 }
 
-std::string_view name_of_api(std::int16_t key) noexcept {
-  const Api* const api = find_api(key);
-  return api ? api->name : key == key_raw_gssapi ? "GSSAPI without SaslHandshake" : "";
+std::string_view name_of_call(std::int16_t key) noexcept {
+  return key == key_raw_gssapi ? "GSSAPI without SaslHandshake" : name_of_api(key);
 }
 
 std::string reason_text(const Call& call, const Judged& judged, std::size_t release) {
@@ -136,4 +140,4 @@ std::string reason_text(const Call& call, const Judged& judged, std::size_t rele
   return {};
 }
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

@@ -9,12 +9,11 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/audit/seen.h"
+#include "kparse/analysis/audit.h"
+#include "kparse/api_key.h"
+#include "kparse/schema.h"
 
-namespace kparse::audit {
-
-enum class Verdict : std::uint8_t { ok, unknown, refused };   ///< ascending: the worst counts
-[[nodiscard]] std::string_view name_of(Verdict) noexcept;
+namespace kparse::analysis::audit {
 
 /// "3.9" of "3.9.2-rc0".
 [[nodiscard]] std::string_view line_of(std::size_t release) noexcept;
@@ -49,9 +48,9 @@ struct Judged {
 [[nodiscard]] Verdict verdict_of(const Client&, std::size_t release) noexcept;
 
 /// "" for one that isn't in the tables.
-[[nodiscard]] std::string_view name_of_api(std::int16_t key) noexcept;
+[[nodiscard]] std::string_view name_of_call(std::int16_t key) noexcept;
 
 /// For people: "4.0 and later take version 3 and later only".
 [[nodiscard]] std::string reason_text(const Call&, const Judged&, std::size_t release);
 
-}  // namespace kparse::audit
+}  // namespace kparse::analysis::audit

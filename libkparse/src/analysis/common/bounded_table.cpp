@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/common/bounded_table.h"
 
-namespace kparse::report {
+namespace kparse::analysis {
 
 // FNV-1a, its bits mixed once more (MurmurHash3's finalizer): keys that differ in their last byte shall differ everywhere.
 std::uint64_t stable_hash(std::string_view key) noexcept {
@@ -12,4 +12,4 @@ std::uint64_t stable_hash(std::string_view key) noexcept {
   return h ^ (h >> 33);
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis

@@ -12,38 +12,37 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "kparse/analysis/bounded.h"
 
-namespace kparse::report {
+namespace kparse::analysis {
 
 /// The same for all runs and machines (unlike absl::Hash): decides which rows stay.
 [[nodiscard]] std::uint64_t stable_hash(std::string_view) noexcept;
 
-/// What a table didn't take.
-struct FullTable {
-  enum class Why : std::uint8_t {
-    rows,       ///< it was full: `limit` rows
-    long_key,   ///< names of more than `limit` bytes
-    cut,        ///< of names what is beyond `limit` bytes
-    list,       ///< of `left_out` lists what is beyond `limit` entries
-    forgotten,  ///< `left_out` conversations may be the rest of connections that were no longer among the `limit` closed ones
-    holes,      ///< `left_out` times missing packets were given up because more than `limit` bytes waited behind them
-  };
-  std::string name;
-  std::uint64_t limit = 0;
-  std::uint64_t left_out = 0;
-  Why why = Why::rows;
-};
+/// Longer keys are left out: a key comes from the wire, and the limit is one of memory too.
+inline constexpr std::size_t max_key = 4096;
+
+/// Adds the rows of `from`, and keeps those that one BoundedTable would have kept.
+template <class Row>
+void merge_rows(Rows<Row>& to, Rows<Row>&& from, std::size_t limit = Row::max_rows) {
+  to.left_out += from.left_out;
+  to.too_long += from.too_long;
+  to.by_key.merge(from.by_key);
+  for (auto& [key, row] : from.by_key) to.by_key.at(key).merge(std::move(row));
+  if (to.by_key.size() <= limit) return;
+  std::vector<std::pair<std::uint64_t, std::string>> ranks;
+  for (const auto& [key, row] : to.by_key) ranks.emplace_back(stable_hash(key), key);
+  std::ranges::sort(ranks);
+  for (std::size_t i = limit; i < ranks.size(); ++i) to.left_out += to.by_key.extract(ranks[i].second).mapped().weight();
+}
 
 /// Rows by key, at most `limit`. When there are more keys, those with the smallest stable_hash stay. So the choice depends
 /// on nothing but the keys: tables of several threads, merged, keep the same rows as one table would, and each row that
 /// stays has been counted from its first event on.
-/// Row: default constructible, merge(Row&&), weight() (how many events it stands for).
+/// Row: default constructible, weight() (how many events it stands for).
 template <class Row>
 class BoundedTable {
  public:
-  /// Longer keys are left out: a key comes from the wire, and the limit is one of memory too.
-  static constexpr std::size_t max_key = 4096;
-
   struct Slot {
     std::string key;
     std::uint64_t rank = 0;
@@ -51,7 +50,7 @@ class BoundedTable {
     Row row;
   };
 
-  BoundedTable(std::string_view name, std::size_t limit) : name_(name), limit_(limit) {}
+  explicit BoundedTable(std::size_t limit = Row::max_rows) : limit_(limit) {}
 
   /// nullptr: the key is left out; `weight` events go with it. The pointer stays; it holds the same key until
   /// evictions() changes.
@@ -67,26 +66,22 @@ class BoundedTable {
     return slot;
   }
 
-  void merge(BoundedTable&& other) {
-    left_out_ += other.left_out_;
-    too_long_ += other.too_long_;
-    for (auto& [key, from] : other.by_key_) {
-      if (Slot* to = find_or_add(key, from->row.weight())) to->row.merge(std::move(from->row));
-    }
-  }
-
   [[nodiscard]] std::size_t size() const noexcept { return by_key_.size(); }
   /// How often a slot was given to another key.
   [[nodiscard]] std::uint64_t evictions() const noexcept { return evictions_; }
-  [[nodiscard]] FullTable full() const { return {std::string(name_), limit_, left_out_}; }
-  [[nodiscard]] FullTable long_keys() const { return {std::string(name_), max_key, too_long_, FullTable::Why::long_key}; }
-  /// Sorted by key.
-  [[nodiscard]] std::vector<const Slot*> sorted() const {
-    std::vector<const Slot*> out;
-    out.reserve(by_key_.size());
-    for (const auto& [key, slot] : by_key_) out.push_back(slot);
-    std::sort(out.begin(), out.end(), [](const Slot* a, const Slot* b) { return a->key < b->key; });
-    return out;
+  /// A copy, without what Row adds to `Plain`.
+  template <class Plain = Row>
+  [[nodiscard]] Rows<Plain> copy() const {
+    Rows<Plain> rows{{}, left_out_, too_long_};
+    for (const Slot& slot : slots_) rows.by_key.emplace(slot.key, slot.row);
+    return rows;
+  }
+  /// The same, but the rows are moved. The table must not be used afterwards.
+  template <class Plain = Row>
+  [[nodiscard]] Rows<Plain> take() {
+    Rows<Plain> rows{{}, left_out_, too_long_};
+    for (Slot& slot : slots_) rows.by_key.emplace(slot.key, std::move(slot.row));
+    return rows;
   }
 
  private:
@@ -126,7 +121,6 @@ class BoundedTable {
     return slot;
   }
 
-  std::string_view name_;
   std::size_t limit_;
   std::uint64_t left_out_ = 0, too_long_ = 0;
   std::uint64_t uids_ = 0, evictions_ = 0;
@@ -135,4 +129,4 @@ class BoundedTable {
   std::vector<Slot*> by_rank_;                           ///< heap, the largest rank first; made when the table is full
 };
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis

@@ -8,13 +8,19 @@
 
 #include "absl/container/flat_hash_map.h"
 
-namespace kparse::story {
+namespace kparse::analysis {
 
 /// Looks first where the key stood that came after the last one: then a lookup costs two comparisons, no hash.
 /// Values stay where they are until they are erased.
 template <class Key, class Value>
 class FollowingMap {
  public:
+  FollowingMap() = default;
+  FollowingMap(const FollowingMap& other) {
+    for (const auto& [key, node] : other.nodes_) add(key) = node->value;
+  }
+  FollowingMap& operator=(const FollowingMap&) = delete;
+
   /// nullptr: it isn't there.
   [[nodiscard]] Value* find(const Key& key) {
     if (last_) {
@@ -65,4 +71,4 @@ class FollowingMap {
   Node* last_ = nullptr;
 };
 
-}  // namespace kparse::story
+}  // namespace kparse::analysis

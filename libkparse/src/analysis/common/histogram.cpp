@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/common/histogram.h"
+#include "kparse/analysis/histogram.h"
 
 #include <algorithm>
 
-namespace kparse::report {
+namespace kparse::analysis {
 
 void Histogram::add_any(std::int64_t value) {
   ++count_;
@@ -76,4 +76,4 @@ std::int64_t Histogram::percentile(unsigned percent) const {
   return max_;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis

@@ -1,63 +1,44 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/common/people.h"
 
-namespace kparse::story {
+namespace kparse::analysis {
 
 std::string clipped(std::string_view text, std::size_t most) {
   return text.size() <= most ? std::string(text) : std::string(text.substr(0, most)) + "...";
 }
 
-std::string_view host_of(std::string_view endpoint) noexcept {
-  if (endpoint.starts_with('[')) {
-    const auto end = endpoint.find(']');
-    return end == endpoint.npos ? endpoint : endpoint.substr(1, end - 1);
-  }
-  return endpoint.substr(0, endpoint.rfind(':'));
-}
-
-Person& People::open(std::uint64_t conversation) {
-  if (last_ && last_number_ == conversation) return *last_;
-  std::unique_ptr<Person>& mine = open_[conversation];
-  if (!mine) mine = std::make_unique<Person>();
-  last_ = mine.get();
-  last_number_ = conversation;
-  return *last_;
-}
-
-void People::request(const ConversationInfo& c, const Request& r) {
-  if (r.same_client) return;
-  Person& p = open(c.number);
+bool People::request(const ConversationInfo& c, const Request& r) {
+  if (r.same_client) return false;
+  Person& p = open_[c];
+  const bool differs = p.client_id != r.client_id;
   if (p.address.empty()) {
     p.address = c.proxied.empty() ? c.client : c.proxied;
     p.server = c.server;
   }
-  if (!r.header_whole || (p.client_id == r.client_id && p.client_id_null == r.client_id_null)) return;
+  if (!r.header_whole || (!differs && p.client_id_null == r.client_id_null)) return differs;
   p.client_id = clipped(r.client_id);
   p.client_id_null = r.client_id_null;
+  return differs;
 }
 
 void People::software(const ConversationInfo& c, const ClientSoftwareSeen& s) {
-  Person& p = open(c.number);
+  Person& p = open_[c];
   p.software = clipped(s.name, 128);
   p.software_version = clipped(s.version, 128);
   if (software_.size() >= max_software) return;
   software_[{std::string(host_of(c.client)), p.client_id}] = {p.software, p.software_version};
 }
 
-void People::close(const ConversationInfo& c) {
-  open_.erase(c.number);
-  last_ = nullptr;
-}
+void People::close(const ConversationInfo& c) { open_.erase(c); }
 
 std::string_view People::client_id(const ConversationInfo& c) const {
-  if (last_ && last_number_ == c.number) return last_->client_id;
-  const auto it = open_.find(c.number);
-  return it == open_.end() ? std::string_view{} : std::string_view(it->second->client_id);
+  const Person* const p = open_.find(c);
+  return p ? std::string_view(p->client_id) : std::string_view{};
 }
 
 Person People::of(const ConversationInfo& c) const {
   Person p;
-  if (const auto it = open_.find(c.number); it != open_.end()) p = *it->second;
+  if (const Person* const known = open_.find(c)) p = *known;
   if (p.address.empty()) {
     p.address = c.proxied.empty() ? c.client : c.proxied;
     p.server = c.server;
@@ -70,4 +51,4 @@ Person People::of(const ConversationInfo& c) const {
   return p;
 }
 
-}  // namespace kparse::story
+}  // namespace kparse::analysis

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-namespace kparse::story {
+namespace kparse::analysis {
 
 /// True if the batch is or may be in the log: no error, UNKNOWN_SERVER_ERROR, REQUEST_TIMED_OUT, NETWORK_EXCEPTION,
 /// NOT_ENOUGH_REPLICAS_AFTER_APPEND or DUPLICATE_SEQUENCE_NUMBER.
@@ -12,4 +12,4 @@ namespace kparse::story {
   return error == 0 || error == -1 || error == 7 || error == 13 || error == 20 || error == 46;
 }
 
-}  // namespace kparse::story
+}  // namespace kparse::analysis

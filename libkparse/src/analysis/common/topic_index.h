@@ -11,35 +11,28 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/fetch_session.h"
+#include "kparse/same.h"
 
-namespace kparse::story {
+namespace kparse::analysis {
 
-using TopicNumber = std::uint32_t;
-inline constexpr TopicNumber no_topic = 0xffffffff;
+/// Keeps the id of a topic if it has one, and else its name.
+[[nodiscard]] TopicKept keep_topic(const TopicRef&);
 
-struct PartitionKey {
-  TopicNumber topic = no_topic;
-  std::int32_t partition = -1;
-  auto operator<=>(const PartitionKey&) const = default;
-  template <class H>
-  friend H AbslHashValue(H h, const PartitionKey& k) {
-    return H::combine(std::move(h), k.topic, k.partition);
-  }
-};
+[[nodiscard, gnu::always_inline]] inline bool same_topic(const TopicKept& kept, const TopicRef& t) noexcept {
+  return t.id ? kept.has_id && same_id(kept.id.data(), t.id) : !kept.has_id && same_text(kept.name, t.name);
+}
 
-/// What a topic is called. `id` as Kafka prints it, "" none; `name` "" when nothing has named the id.
-struct TopicLabel {
-  std::string name, id;
-  [[nodiscard]] const std::string& shown() const noexcept { return name.empty() ? id : name; }
-};
+[[nodiscard]] TopicLabel label_of(const TopicKept&, const TopicNames&);
 
-/// As Kafka prints ids: base64url without padding.
-[[nodiscard]] std::string uuid_text(const std::uint8_t* id);
+/// Replaces each topic by TopicLabels::same(), sorts, and removes duplicates.
+void normalize(std::vector<PartitionKey>&, const TopicLabels&);
 
 /// At most `limit` topics; others are no_topic and counted.
-class TopicIndex {
+/// The labels are complete after resolve() or link().
+class TopicIndex : public TopicLabels {
  public:
   static constexpr std::size_t limit = 100'000;
 
@@ -64,6 +57,8 @@ class TopicIndex {
   }
   /// After the last event: gives names, and makes one of topics that were called by name here and by id there.
   void resolve(const Cluster&);
+  /// The labels that resolve() would give now.
+  [[nodiscard]] TopicLabels resolved(const Cluster&) const;
   /// Keeps the name that the events have learnt for a topic id by now, for link() and alias(). `n` is of(t).
   void learn_name(TopicNumber n, const TopicRef& t) {
     if (t.id && !t.name.empty() && n < topics_.size() && topics_[n].alias == no_topic) pair_with_name(n, t.name);
@@ -75,29 +70,17 @@ class TopicIndex {
   }
   /// Does what resolve() does, before the last event, with the names given to learn_name().
   void link();
-  /// After resolve(): the newest id of the topic with this name, or "" if there is none.
-  [[nodiscard]] std::string id_of(const std::string& name) const;
-  /// After resolve(): the number that stands for the topic.
-  [[nodiscard]] TopicNumber same(TopicNumber) const;
-  [[nodiscard]] PartitionKey same(PartitionKey p) const { return {same(p.topic), p.partition}; }
-  /// After resolve(). Of no_topic: "?".
-  [[nodiscard]] const TopicLabel& label(TopicNumber) const;
-  /// Orders by what is shown, then partition.
-  [[nodiscard]] bool before(const PartitionKey&, const PartitionKey&) const;
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
 
  private:
   struct Topic {
     TopicKept kept;
-    TopicLabel label;
-    TopicNumber same = no_topic;
     TopicNumber alias = no_topic;
   };
   void pair_with_name(TopicNumber by_id, std::string_view name);
 
   std::map<TopicKept, TopicNumber> numbers_;
   std::vector<Topic> topics_;
-  std::map<std::string, TopicNumber> newest_ids_;  ///< by name
   std::array<TopicNumber, 64> recent_;   ///< by place_of()
   TopicNumber newest_ = no_topic;        ///< asked for last
   const void* last_at_ = nullptr;        ///< of the frame at hand
@@ -106,4 +89,4 @@ class TopicIndex {
   std::uint64_t left_out_ = 0;
 };
 
-}  // namespace kparse::story
+}  // namespace kparse::analysis

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
+#include "kparse/analysis/summary.h"
 #include "kparse/same.h"
 
-namespace kparse::details {
+namespace kparse::analysis::details {
 
-void DetailObserver::begin_request(const ConversationInfo& c, const Request& r) {
-  scene_.request(c, r);
+void DetailObserver::begin_request(const ConversationInfo&, const Request& r) {
   client_known_ = false;
   api_ = r.api_key;
 }
@@ -16,7 +16,7 @@ void DetailObserver::begin_request(const ConversationInfo& c, const Request& r) 
 std::uint32_t DetailObserver::client() {
   if (client_known_) return client_;
   client_known_ = true;
-  const std::string_view id = scene_->client_id();
+  const std::string_view id = context_.client_id();
   if (!names_.empty() && same_text(names_[client_], id)) return client_;
   auto it = numbers_.find(id);
   if (it == numbers_.end()) {
@@ -31,14 +31,13 @@ std::uint32_t DetailObserver::client() {
   return client_ = it->second;
 }
 
-void DetailObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  scene_.response(c, r);
+void DetailObserver::begin_response(const ConversationInfo&, const Response& r) {
   client_known_ = false;
   api_ = r.api_key;
 }
 
 void DetailObserver::on_throttle(std::int32_t ms) {
-  const std::pair key{api_, std::string(scene_->client_id())};
+  const std::pair key{api_, std::string(context_.client_id())};
   if (seen_.throttled.size() >= max_rows && !seen_.throttled.contains(key)) {
     ++left_out_;
     return;
@@ -51,7 +50,7 @@ void DetailObserver::on_throttle(std::int32_t ms) {
 
 void DetailObserver::on_leader(const LeaderTold& l) {
   if (l.leader < 0 && l.error == 0) return;
-  const PartitionKey key{scene_->topics.of_frame(l.topic), l.partition};
+  const PartitionKey key{context_.topics.of_frame(l.topic), l.partition};
   const auto it = seen_.leaders.find(key);
   if (it == seen_.leaders.end()) {
     if (seen_.leaders.size() >= max_rows) {
@@ -108,12 +107,8 @@ void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
   }
 }
 
-void DetailObserver::on_close(const ConversationInfo& c, Stamp) {
-  scene_.close(c);
-}
-
-DetailsSeen DetailObserver::finish(const Cluster& cluster) {
-  seen_.topics = scene_.resolved_topics(cluster);
+void DetailObserver::finish(Summary& summary) {
+  seen_.topics = context_.topics.resolved(context_.cluster);
   for (std::size_t i = 0; i < names_.size(); ++i) {
     const Sessions& one = sessions_[i];
     if (one.full + one.incremental + one.sessionless > 0) seen_.sessions[names_[i]] = one;
@@ -131,7 +126,14 @@ DetailsSeen DetailObserver::finish(const Cluster& cluster) {
   }
   seen_.leaders = std::move(leaders);
   seen_.limits = {{"rows of details", max_rows, left_out_}};
-  return std::move(seen_);
+  for (const StuckFetch& fetch : linter_.stuck_fetches()) {
+    TopicLabel topic = label_of(fetch.topic, summary.topic_names);
+    seen_.stuck.push_back({.fetch = fetch, .topic = std::move(topic)});
+  }
+  for (const LintLimit& l : linter_.limits()) {
+    if (!l.rule.empty()) seen_.stuck_limits.push_back({"stuck fetches: " + std::string(l.what), l.limit, l.left_out});
+  }
+  summary.shards.back().details = std::move(seen_);
 }
 
-}  // namespace kparse::details
+}  // namespace kparse::analysis::details

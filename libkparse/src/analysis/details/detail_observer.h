@@ -6,47 +6,21 @@
 #include <string>
 #include <vector>
 
-#include "kparse/events.h"
-#include "analysis/common/json.h"
-#include "analysis/common/scene.h"
-#include "analysis/common/topic_index.h"
+#include "kparse/analysis/analyzer.h"
+#include "kparse/analysis/details.h"
+#include "analysis/common/frame_context.h"
 
-namespace kparse::details {
+namespace kparse::analysis::details {
 
-using story::PartitionKey;
-
-struct Leadership {
-  std::int32_t leader = -1, epoch = -1;
-  std::uint64_t changes = 0;  ///< to another leader
-  std::uint64_t errors = 0;   ///< told with an error
-};
-
-struct Throttled {
-  std::uint64_t answers = 0;
-  std::int64_t sum_ms = 0, most_ms = 0;
-};
-
-struct Sessions {
-  std::uint64_t opened = 0, refused = 0, lost = 0, broken = 0, closed = 0;
-  std::uint64_t full = 0, incremental = 0, sessionless = 0;  ///< requests
-};
-
-struct DetailsSeen {
-  std::map<PartitionKey, Leadership> leaders;
-  std::map<std::pair<std::int16_t, std::string>, Throttled> throttled;       ///< by API and client id
-  std::map<std::string, Sessions> sessions;                                  ///< by client id
-  story::TopicIndex topics;                                                  ///< resolved
-  std::vector<story::Limit> limits;
-};
-
-class DetailObserver final : public Observer {
+class DetailObserver final : public Analyzer {
  public:
   static constexpr std::size_t max_rows = 100'000;
 
-  [[nodiscard]] DetailsSeen finish(const Cluster&);
+  /// `stuck_fetches` runs the rule KP-FETCH-STUCK on the same events.
+  DetailObserver(FrameContext& context, const Linter& stuck_fetches) : context_(context), linter_(stuck_fetches) {}
 
-  /// Whoever calls also tells `scene`.
-  void share(story::Scene& scene) noexcept { scene_.share(scene); }
+  void snapshot(Summary& summary) const override { DetailObserver(*this).finish(summary); }
+  void finish(Summary&) override;
 
   Wants wants() const noexcept override { return Wants::fetches | Wants::cluster; }
   void begin_request(const ConversationInfo&, const Request&) override;
@@ -55,14 +29,14 @@ class DetailObserver final : public Observer {
   void on_leader(const LeaderTold&) override;
   void on_fetch_asked(const FetchAsked&) override;
   void on_fetch_answered(const FetchAnswered&) override;
-  void on_close(const ConversationInfo&, Stamp) override;
 
  private:
   /// The client at hand, as a number.
   std::uint32_t client();
 
   DetailsSeen seen_;
-  story::SomeScene scene_;
+  FrameContext& context_;
+  const Linter& linter_;
   std::map<std::string, std::uint32_t, std::less<>> numbers_;    ///< of client ids
   std::vector<std::string> names_;
   std::vector<Sessions> sessions_;  ///< by number
@@ -72,4 +46,4 @@ class DetailObserver final : public Observer {
   std::int16_t api_ = -1;
 };
 
-}  // namespace kparse::details
+}  // namespace kparse::analysis::details

@@ -2,22 +2,39 @@
 #include "analysis/details/everything.h"
 
 #include <algorithm>
-#include <string>
 
-namespace kparse::details {
+#include "kparse/saturate.h"
 
-void add_stuck_fetches(Everything& all, const Linter& linter, const Cluster& cluster) {
-  for (const StuckFetch& fetch : linter.stuck_fetches()) {
-    story::TopicLabel topic{.name = fetch.topic.name, .id = {}};
-    if (fetch.topic.has_id) {
-      topic.name = cluster.topic_name(fetch.topic.id.data());
-      topic.id = story::uuid_text(fetch.topic.id.data());
-    }
-    all.stuck.push_back({.fetch = fetch, .topic = std::move(topic)});
+namespace kparse::analysis::details {
+
+TxnTotals totals_of(const txns::TxnsSeen& seen) {
+  TxnTotals totals;
+  for (const txns::Producer& p : seen.producers) {
+    totals.transactional += p.transactional ? 1 : 0;
+    totals.committed += p.committed;
+    totals.aborted += p.aborted;
+    totals.others += p.others;
+    totals.repeated += p.repeated;
+    totals.gaps += p.gaps;
+    totals.open +=
+        static_cast<std::uint64_t>(std::ranges::count(p.transactions, txns::Outcome::open, &txns::Txn::outcome));
   }
-  for (const LintLimit& l : linter.limits()) {
-    if (!l.rule.empty()) all.stuck_limits.push_back({"stuck fetches: " + std::string(l.what), l.limit, l.left_out});
-  }
+  return totals;
+}
+
+std::uint64_t count_events(const groups::Group& group, groups::What what) {
+  return static_cast<std::uint64_t>(std::ranges::count(group.events, what, &groups::Event::what));
+}
+
+std::int64_t total_lag(const groups::Group& group, const groups::GroupsSeen& seen) {
+  std::int64_t lag = -1;
+  for (const groups::Lag& l : groups::lags(group, seen))
+    if (l.lag() >= 0) lag = saturated_sum(std::max<std::int64_t>(lag, 0), l.lag());
+  return lag;
+}
+
+TableLimit limit_of(const Network& network) {
+  return {"brokers of the network section", Network::max_rows, network.left_out};
 }
 
 std::vector<const trace::Delay*> measured_delays(const Everything& all) {
@@ -28,19 +45,19 @@ std::vector<const trace::Delay*> measured_delays(const Everything& all) {
   return rows;
 }
 
-std::vector<story::Limit> limits_reached(const Everything& all) {
-  std::vector<story::Limit> reached;
+std::vector<TableLimit> limits_reached(const Everything& all) {
+  std::vector<TableLimit> reached;
   // Several analyzers report the limits of the tables that they share.
-  const auto add = [&reached](const story::Limit& l) {
-    const auto same = [&l](const story::Limit& other) { return other.table == l.table && other.limit == l.limit; };
+  const auto add = [&reached](const TableLimit& l) {
+    const auto same = [&l](const TableLimit& other) { return other.name == l.name && other.limit == l.limit; };
     if (l.left_out > 0 && std::ranges::none_of(reached, same)) reached.push_back(l);
   };
   for (const auto* limits :
-       {&all.details.limits, &all.groups.limits, &all.txns.limits, &all.trace.limits, &all.stuck_limits}) {
+       {&all.details.limits, &all.groups.limits, &all.txns.limits, &all.trace.limits, &all.details.stuck_limits}) {
     std::ranges::for_each(*limits, add);
   }
-  add({"brokers of the network section", NetworkObserver::max_rows, all.network_left_out});
+  if (all.with_network != nullptr) add(limit_of(all.with_network->network.value()));
   return reached;
 }
 
-}  // namespace kparse::details
+}  // namespace kparse::analysis::details

@@ -1,40 +1,51 @@
 // SPDX-License-Identifier: MIT
-// All that `report --details` adds: plain data.
+// All that `report --details` adds, and the figures that its text and its fields share.
 #pragma once
 
-#include "capture/tcp/tcp.h"
-#include "analysis/details/detail_observer.h"
-#include "analysis/details/network_observer.h"
-#include "analysis/groups/group_observer.h"
-#include "kparse/lint.h"
-#include "analysis/trace/trace_rows.h"
-#include "analysis/transactions/txn_observer.h"
+#include <cstdint>
+#include <vector>
 
-namespace kparse::details {
+#include "analysis/common/describe.h"
+#include "kparse/analysis/summary.h"
+#include "render/page.h"
 
-/// A result of the lint rule KP-FETCH-STUCK, with the name of its topic.
-struct Stuck {
-  StuckFetch fetch;
-  story::TopicLabel topic;
-};
+namespace kparse::analysis::details {
 
+/// A view of a shard that has details.
 struct Everything {
-  groups::GroupsSeen groups;
-  txns::TxnsSeen txns;
-  DetailsSeen details;
-  NetworkObserver::Rows network;
-  std::uint64_t network_left_out = 0;
-  capture::TcpStats tcp;
-  trace::TraceSeen trace;  ///< Only the delays, without the lists of records.
-  std::vector<Stuck> stuck;
-  std::vector<story::Limit> stuck_limits;
+  /// `whole` is given if the shard is its only one: the network is then a part of the details.
+  Everything(const Shard& shard, const Summary* whole)
+      : groups(shard.groups.value()),
+        txns(shard.transactions.value()),
+        details(shard.details.value()),
+        trace(shard.delays.value()),
+        with_network(whole != nullptr && whole->network ? whole : nullptr) {}
+
+  const groups::GroupsSeen& groups;
+  const txns::TxnsSeen& txns;
+  const DetailsSeen& details;
+  const trace::TraceSeen& trace;
+  const Summary* with_network;
 };
 
-/// Adds what the linter found, after its last event.
-void add_stuck_fetches(Everything&, const Linter&, const Cluster&);
+struct TxnTotals {
+  std::uint64_t transactional = 0, committed = 0, aborted = 0, others = 0, open = 0, repeated = 0, gaps = 0;
+};
+[[nodiscard]] TxnTotals totals_of(const txns::TxnsSeen& seen);
+[[nodiscard]] std::uint64_t count_events(const groups::Group& group, groups::What what);
+/// Over all partitions. -1 if no partition's lag is known.
+[[nodiscard]] std::int64_t total_lag(const groups::Group& group, const groups::GroupsSeen& seen);
 /// The rows of `trace` in which at least one delay was measured.
-[[nodiscard]] std::vector<const trace::Delay*> measured_delays(const Everything&);
+[[nodiscard]] std::vector<const trace::Delay*> measured_delays(const Everything& all);
 /// The tables of all sections that were full, each once.
-[[nodiscard]] std::vector<story::Limit> limits_reached(const Everything&);
+[[nodiscard]] std::vector<TableLimit> limits_reached(const Everything& all);
+[[nodiscard]] TableLimit limit_of(const Network& network);
 
-}  // namespace kparse::details
+/// The member "details".
+void describe(Fields& f, const Everything& all);
+void compose(Page& page, const Everything& all);
+/// The member "network", of a summary that has one.
+void describe_network(Fields& f, const Summary& summary);
+void compose_network(Page& page, const Summary& summary);
+
+}  // namespace kparse::analysis::details

@@ -3,9 +3,10 @@
 
 #include <algorithm>
 
+#include "kparse/analysis/summary.h"
 #include "kparse/saturate.h"
 
-namespace kparse::details {
+namespace kparse::analysis::details {
 
 namespace {
 
@@ -19,24 +20,14 @@ NetworkObserver::Rare& NetworkObserver::State::rare_of(int direction) {
   return (*rare)[static_cast<std::size_t>(direction)];
 }
 
-NetworkObserver::State& NetworkObserver::state_of(const ConversationInfo& c) {
-  if (c.slot >= states_.size()) states_.resize(c.slot + std::size_t{1});
-  State& state = states_[c.slot];
-  if (state.number != c.number) {  // nobody told the end of the one before
-    state = {};
-    state.number = c.number;
-  }
-  return state;
-}
-
 void NetworkObserver::on_conversation(const ConversationInfo& c) {
-  state_of(c).kafka = true;
-  if (kafka_ports_.size() < max_rows) kafka_ports_.emplace(port_of(c.server));
+  states_[c].kafka = true;
+  if (network_.kafka_ports.size() < Network::max_rows) network_.kafka_ports.emplace(port_of(c.server));
 }
 
 void NetworkObserver::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
   if (s.duplicate) return;
-  State& st = state_of(c);
+  State& st = states_[c];
   const int me = s.direction, peer = 1 - s.direction;
   const auto my_bit = static_cast<std::uint8_t>(1 << me), peer_bit = static_cast<std::uint8_t>(1 << peer);
   Flow& flow = st.flows[static_cast<std::size_t>(me)];
@@ -111,22 +102,13 @@ void NetworkObserver::on_segment(const ConversationInfo& c, const SegmentSeen& s
 }
 
 void NetworkObserver::on_close(const ConversationInfo& c, Stamp) {
-  if (c.slot >= states_.size() || states_[c.slot].number != c.number) return;
-  State st = std::move(states_[c.slot]);
-  states_[c.slot] = {};
-  if (st.woken_by >= 0 && st.woken_again >= 2) st.vanished = true;
+  if (const auto state = states_.take(c)) add(c, *state, network_);
+}
 
-  auto row = rows_.find(c.server);
-  if (row == rows_.end()) {
-    if (rows_.size() >= max_rows) {
-      ++left_out_;
-      return;
-    }
-    row = rows_.emplace(std::string(c.server), NetworkRow{}).first;
-  }
-  NetworkRow& r = row->second;
-  ++r.connections;
-  r.kafka = r.kafka || st.kafka;
+void NetworkObserver::add(const ConversationInfo& c, const State& st, Network& network) {
+  NetworkRow r;
+  r.connections = 1;
+  r.kafka = st.kafka;
   const int client = c.client_direction >= 0 ? c.client_direction : std::max<int>(st.syn_from, 0);
   for (const int d : {0, 1}) {
     const Flow& f = st.flows[static_cast<std::size_t>(d)];
@@ -135,27 +117,79 @@ void NetworkObserver::on_close(const ConversationInfo& c, Stamp) {
     side.again += f.again;
     side.resets += st.reset >> d & 1;
     if (!st.rare) continue;
-    const Rare& rare = st.rare_of(d);
-    side.full += rare.full;
-    side.full_ns = saturated_sum(side.full_ns, rare.full_ns);
-    side.longest_full_ns = std::max(side.longest_full_ns, rare.longest_full_ns);
+    const Rare& rare = (*st.rare)[static_cast<std::size_t>(d)];
+    side.full = rare.full;
+    side.full_ns = rare.full_ns;
+    side.longest_full_ns = rare.longest_full_ns;
     if (rare.ended_after_ns < 0) continue;
-    side.shortest_idle_ns =
-        side.idle_ends == 0 ? rare.ended_after_ns : std::min(side.shortest_idle_ns, rare.ended_after_ns);
-    side.longest_idle_ns = std::max(side.longest_idle_ns, rare.ended_after_ns);
-    ++side.idle_ends;
+    side.shortest_idle_ns = side.longest_idle_ns = rare.ended_after_ns;
+    side.idle_ends = 1;
   }
-  r.refused += st.refused;
-  r.vanished += st.vanished;
+  r.refused = st.refused;
+  r.vanished = st.vanished || (st.woken_by >= 0 && st.woken_again >= 2);
   r.unheard += (st.syn >> client & 1) && st.flows[static_cast<std::size_t>(client)].segments == 0 &&
                !(st.heard >> (1 - client) & 1) && !st.refused;
+  network.add(c.server, r);
 }
 
-NetworkObserver::Rows NetworkObserver::finish() {
-  std::erase_if(rows_, [this](const auto& row) {
-    return row.second.quiet() || (!row.second.kafka && !kafka_ports_.contains(port_of(row.first)));
+void NetworkObserver::snapshot(Summary& summary) const {
+  Network& network = summary.network.emplace(network_);
+  context_.each_open([&](const ConversationInfo& c) {
+    if (const State* const state = states_.find(c)) add(c, *state, network);
   });
-  return std::move(rows_);
 }
 
-}  // namespace kparse::details
+void NetworkObserver::finish(Summary& summary) { summary.network = std::move(network_); }
+
+bool NetworkRow::quiet() const noexcept {
+  return client.again + server.again + client.full + server.full + client.resets + server.resets + client.idle_ends +
+             server.idle_ends + refused + unheard + vanished == 0;
+}
+
+void NetworkSide::merge(const NetworkSide& o) noexcept {
+  if (o.idle_ends > 0) shortest_idle_ns = idle_ends == 0 ? o.shortest_idle_ns : std::min(shortest_idle_ns, o.shortest_idle_ns);
+  longest_idle_ns = std::max(longest_idle_ns, o.longest_idle_ns);
+  idle_ends += o.idle_ends;
+  segments += o.segments;
+  again += o.again;
+  full += o.full;
+  full_ns = saturated_sum(full_ns, o.full_ns);
+  longest_full_ns = std::max(longest_full_ns, o.longest_full_ns);
+  resets += o.resets;
+}
+
+void NetworkRow::merge(const NetworkRow& o) noexcept {
+  client.merge(o.client);
+  server.merge(o.server);
+  refused += o.refused;
+  unheard += o.unheard;
+  vanished += o.vanished;
+  connections += o.connections;
+  kafka = kafka || o.kafka;
+}
+
+void Network::add(std::string_view server, const NetworkRow& row) {
+  if (const auto known = servers.find(server); known != servers.end()) {
+    known->second.merge(row);
+  } else if (servers.size() < max_rows) {
+    servers.emplace(server, row);
+  } else {
+    left_out += row.connections;
+  }
+}
+
+void Network::merge(const Network& other) {
+  for (const auto& [server, row] : other.servers) add(server, row);
+  kafka_ports.insert(other.kafka_ports.begin(), other.kafka_ports.end());
+  left_out += other.left_out;
+}
+
+std::map<std::string, NetworkRow, std::less<>> Network::troubled_brokers() const {
+  auto rows = servers;
+  std::erase_if(rows, [this](const auto& row) {
+    return row.second.quiet() || (!row.second.kafka && !kafka_ports.contains(port_of(row.first)));
+  });
+  return rows;
+}
+
+}  // namespace kparse::analysis::details

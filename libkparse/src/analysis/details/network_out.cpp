@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/details/network_out.h"
+#include "analysis/details/everything.h"
 
 #include <algorithm>
 #include <vector>
@@ -8,30 +8,23 @@
 
 #include "render/human.h"
 
-namespace kparse::details {
+namespace kparse::analysis::details {
 namespace {
-
-using cli::human_bytes;
-using cli::human_count;
-using cli::human_duration;
-using story::number;
 
 constexpr std::size_t rows_shown = 12;
 
-void write_side(JsonWriter& json, std::string_view name, const NetworkSide& s) {
-  const auto count = [&json](std::string_view n, std::uint64_t v) { number(json, n, static_cast<std::int64_t>(v)); };
-  json.key(name);
-  json.begin_object();
-  count("segments", s.segments);
-  count("sentAgain", s.again);
-  count("zeroWindows", s.full);
-  story::milliseconds(json, "zeroWindowMs", s.full_ns);
-  story::milliseconds(json, "longestZeroWindowMs", s.longest_full_ns);
-  count("resets", s.resets);
-  count("idleEnds", s.idle_ends);
-  story::milliseconds(json, "shortestIdleMs", s.shortest_idle_ns);
-  story::milliseconds(json, "longestIdleMs", s.longest_idle_ns);
-  json.end_object();
+void describe_side(Fields& f, std::string_view name, const NetworkSide& s) {
+  f.object(name, [&] {
+    f.count("segments", s.segments);
+    f.count("sentAgain", s.again);
+    f.count("zeroWindows", s.full);
+    f.duration_or_null("zeroWindowMs", s.full_ns);
+    f.duration_or_null("longestZeroWindowMs", s.longest_full_ns);
+    f.count("resets", s.resets);
+    f.count("idleEnds", s.idle_ends);
+    f.duration_or_null("shortestIdleMs", s.shortest_idle_ns);
+    f.duration_or_null("longestIdleMs", s.longest_idle_ns);
+  });
 }
 
 std::string times(std::uint64_t n) { return n == 1 ? std::string("once") : human_count(n) + " times"; }
@@ -59,36 +52,34 @@ void tell_side(std::vector<std::string>& lines, std::string_view who, const Netw
 
 }  // namespace
 
-void write_network(JsonWriter& json, const Everything& all) {
-  const auto count = [&json](std::string_view n, std::uint64_t v) { number(json, n, static_cast<std::int64_t>(v)); };
-  json.key("network");
-  json.begin_object();
-  count("retransmittedBytes", all.tcp.retransmitted_bytes);
-  count("lateBytes", all.tcp.late_bytes);
-  count("keepalives", all.tcp.keepalives);
-  count("strayPackets", all.tcp.stray_packets);
-  json.key("brokers");
-  json.begin_array();
-  for (const auto& [address, row] : all.network) {
-    json.begin_object();
-    story::text(json, "broker", address);
-    count("connections", row.connections);
-    count("refused", row.refused);
-    count("noAnswer", row.unheard);
-    count("vanished", row.vanished);
-    write_side(json, "fromClients", row.client);
-    write_side(json, "fromBroker", row.server);
-    json.end_object();
-  }
-  json.end_array();
-  json.end_object();
+void describe_network(Fields& f, const Summary& summary) {
+  const capture::TcpStats& tcp = summary.run.tcp;
+  f.object("network", [&] {
+    f.bytes("retransmittedBytes", tcp.retransmitted_bytes);
+    f.bytes("lateBytes", tcp.late_bytes);
+    f.count("keepalives", tcp.keepalives);
+    f.count("strayPackets", tcp.stray_packets);
+    f.rows("brokers", summary.network.value().troubled_brokers(), [&](const auto& entry) {
+      const NetworkRow& row = entry.second;
+      f.text("broker", entry.first);
+      f.count("connections", row.connections);
+      f.count("refused", row.refused);
+      f.count("noAnswer", row.unheard);
+      f.count("vanished", row.vanished);
+      describe_side(f, "fromClients", row.client);
+      describe_side(f, "fromBroker", row.server);
+    });
+  });
 }
 
-void print_network(cli::Output& out, const cli::Painter& paint, const Everything& all) {
-  if (all.network.empty() && all.tcp.stray_packets == 0 && all.tcp.late_bytes == 0) return;
-  out.print("\n{}\n", paint(cli::Style::bold, "Network"));
+void compose_network(Page& page, const Summary& summary) {
+  const capture::TcpStats& tcp = summary.run.tcp;
+  const auto brokers = summary.network.value().troubled_brokers();
+  page.section("network");
+  if (brokers.empty() && tcp.stray_packets == 0 && tcp.late_bytes == 0) return;
+  page.title("Network");
   std::size_t n = 0;
-  for (const auto& [address, row] : all.network) {
+  for (const auto& [address, row] : brokers) {
     if (n++ >= rows_shown) break;
     std::vector<std::string> lines;
     if (row.refused > 0) lines.push_back(fmt::format("refused {} (RST to a SYN)", connections(row.refused)));
@@ -98,16 +89,14 @@ void print_network(cli::Output& out, const cli::Painter& paint, const Everything
                                   connections(row.vanished)));
     tell_side(lines, "the broker", row.server);
     tell_side(lines, row.connections == 1 ? "the client" : "clients", row.client);
-    out.print("  {}  {}\n", cli::printable(address), lines.front());
-    const std::string indent(2 + address.size() + 2, ' ');
-    for (std::size_t i = 1; i < lines.size(); ++i) out.print("{}{}\n", indent, lines[i]);
+    page.line(2, "{}  {}", printable(address), lines.front());
+    for (std::size_t i = 1; i < lines.size(); ++i) page.line(2 + address.size() + 2, Style::plain, lines[i]);
   }
-  if (all.network.size() > rows_shown)
-    out.print("  {}\n",
-              paint(cli::Style::dim, fmt::format("… {} more (--format json)", all.network.size() - rows_shown)));
-  if (all.tcp.late_bytes > 0)
-    out.print("  {} came after they had been given up\n", human_bytes(all.tcp.late_bytes));
-  if (all.tcp.stray_packets > 0) out.print("  {} packets fit no connection\n", human_count(all.tcp.stray_packets));
+  if (brokers.size() > rows_shown)
+    page.line(2, Style::dim, fmt::format("… {} more (--format json)", brokers.size() - rows_shown));
+  if (tcp.late_bytes > 0)
+    page.line(2, "{} came after they had been given up", human_bytes(tcp.late_bytes));
+  if (tcp.stray_packets > 0) page.line(2, "{} packets fit no connection", human_count(tcp.stray_packets));
 }
 
-}  // namespace kparse::details
+}  // namespace kparse::analysis::details

@@ -8,10 +8,10 @@
 
 #include <fmt/format.h>
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 namespace {
 
-using Json = rapidjson::Value;
+using Json = JsonValue;
 using Counts = std::map<std::string, double>;
 constexpr double enough = 30;  ///< values below which a percentile says nothing
 constexpr double slower = 2, much_slower = 5, larger = 1.5;
@@ -244,4 +244,4 @@ std::vector<Difference> compare(const Side& before, const Side& after) {
   return std::move(c.out);
 }
 
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

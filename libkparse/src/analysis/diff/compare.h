@@ -6,17 +6,12 @@
 #include <string>
 #include <vector>
 
-#include <rapidjson/document.h>
-
 #include "analysis/diff/profile.h"
+#include "kparse/analysis/diff.h"
+#include "render/json_dom.h"
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 
-enum class Significance : std::uint8_t {
-  low,  ///< may come from the work that was done
-  medium,
-  high,  ///< a client or a broker behaves differently
-};
 [[nodiscard]] std::string_view name_of(Significance) noexcept;
 
 /// Text, or a number.
@@ -40,11 +35,11 @@ struct Difference {
 
 /// `report --format json`, and how clients ask, which only captures tell.
 struct Side {
-  rapidjson::Document report;
+  JsonDocument report;
   std::optional<Profile> profile;
 };
 
 /// Sorted: the most significant first, then as they come in a report.
 [[nodiscard]] std::vector<Difference> compare(const Side& before, const Side& after);
 
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

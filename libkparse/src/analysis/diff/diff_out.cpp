@@ -3,24 +3,13 @@
 
 #include <fmt/format.h>
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 namespace {
 
-using cli::printable;
-using cli::Style;
-
-void value(JsonWriter& json, const Value& v) {
-  if (v.list) {
-    json.begin_array();
-    for (const std::string& item : v.items) json.string(item);
-    json.end_array();
-  } else if (v.items.empty()) {
-    json.null();
-  } else if (v.number) {
-    json.raw(v.items[0]);
-  } else {
-    json.string(v.items[0]);
-  }
+void describe_value(Fields& f, std::string_view name, const Value& v) {
+  if (v.list) return f.texts(name, v.items);
+  if (v.items.empty()) return f.text_or_null(name, {});
+  f.add(name, v.number ? FieldType::json : FieldType::text, std::string_view(v.items[0]));
 }
 
 std::string shown(const Value& v) {
@@ -38,37 +27,28 @@ Style style(Significance s) noexcept {
 
 }  // namespace
 
-void write_diff(JsonWriter& json, const std::vector<Difference>& all) {
-  json.key("diff");
-  json.begin_array();
-  for (const Difference& d : all) {
-    json.begin_object();
-    json.key("what");
-    json.string(d.what);
-    json.key("path");
-    json.string(d.path);
-    json.key("old");
-    value(json, d.before);
-    json.key("new");
-    value(json, d.after);
-    json.key("significance");
-    json.string(name_of(d.significance));
-    json.end_object();
-  }
-  json.end_array();
+void describe(Fields& f, const std::vector<Difference>& all) {
+  f.rows("diff", all, [&](const Difference& d) {
+    f.text("what", d.what);
+    f.text("path", d.path);
+    describe_value(f, "old", d.before);
+    describe_value(f, "new", d.after);
+    f.text("significance", name_of(d.significance));
+  });
 }
 
-void print_diff(cli::Output& out, const cli::Painter& paint, const std::vector<Difference>& all, bool profiles) {
-  if (all.empty()) out.write("No difference beyond noise.\n");
+void compose(Page& page, const std::vector<Difference>& all, bool profiles) {
+  page.section("diff");
+  if (all.empty()) page.line(0, "No difference beyond noise.");
   for (const Difference& d : all) {
-    out.print("{} {} {}\n", paint(style(d.significance), fmt::format("{:<6}", name_of(d.significance))),
-              fmt::format("{:<8}", d.what), paint(Style::bold, printable(d.path)));
-    out.print("       old  {}\n       new  {}\n", shown(d.before), shown(d.after));
+    page.heading(fmt::format("{} {:<8} {}", styled(style(d.significance), fmt::format("{:<6}", name_of(d.significance))),
+                             d.what, styled(Style::bold, printable(d.path))));
+    page.line(7, "old  {}", shown(d.before));
+    page.line(7, "new  {}", shown(d.after));
   }
-  if (!profiles)
-    out.print(
-        "\n{}\n",
-        paint(Style::dim, "Request fields and the order of calls are compared only where both sides are captures."));
+  if (profiles) return;
+  page.blank();
+  page.line(0, Style::dim, "Request fields and the order of calls are compared only where both sides are captures.");
 }
 
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

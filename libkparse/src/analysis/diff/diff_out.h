@@ -4,16 +4,15 @@
 
 #include <vector>
 
+#include "analysis/common/describe.h"
 #include "analysis/diff/compare.h"
-#include "kparse/json.h"
-#include "render/output.h"
-#include "render/text.h"
+#include "render/page.h"
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 
-/// `"diff":[...]`, of an open object.
-void write_diff(JsonWriter&, const std::vector<Difference>&);
+/// The member "diff".
+void describe(Fields&, const std::vector<Difference>&);
 /// For people.
-void print_diff(cli::Output&, const cli::Painter&, const std::vector<Difference>&, bool profiles);
+void compose(Page&, const std::vector<Difference>&, bool profiles);
 
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 namespace {
 
 /// Does the field say how a client is made or set up, and not what it works on?
@@ -84,10 +84,10 @@ struct FieldSink : Sink {
       values->values.insert(std::move(text));
     }
   }
-  void null(NodeId n, Bytes) noexcept { take(n, "null"); }
-  void boolean(NodeId n, bool v, Bytes) noexcept { take(n, v ? "true" : "false"); }
-  void integer(NodeId n, std::int64_t v, Bytes) noexcept { take(n, fmt::format("{}", v)); }
-  void string(NodeId n, std::string_view v, Bytes) noexcept { take(n, fmt::format("\"{}\"", v.substr(0, 64))); }
+  void null(NodeId n, Bytes) { take(n, "null"); }
+  void boolean(NodeId n, bool v, Bytes) { take(n, v ? "true" : "false"); }
+  void integer(NodeId n, std::int64_t v, Bytes) { take(n, fmt::format("{}", v)); }
+  void string(NodeId n, std::string_view v, Bytes) { take(n, fmt::format("\"{}\"", v.substr(0, 64))); }
 };
 
 }  // namespace
@@ -96,20 +96,17 @@ ProfileObserver::ProfileObserver() : telling_(telling_fields()), programs_(inter
 
 void ProfileObserver::begin_request(const ConversationInfo& c, const Request& r) {
   if (!r.api || !r.header_whole) return;
-  if (open_.size() < 100'000 || open_.contains(c.number)) {
-    Start& start = open_[c.number];
-    if (start.count < first_calls) {
-      std::string call = fmt::format("{} v{}", r.api->name, r.version);
-      if (call != start.last) {  // how often in a row depends on the work
-        start.calls += (start.calls.empty() ? "" : ", ") + call;
-        start.last = std::move(call);
-        ++start.count;
-      }
+  if (Start& start = open_[c]; start.count < first_calls) {
+    std::string call = fmt::format("{} v{}", r.api->name, r.version);
+    if (call != start.last) {  // how often in a row depends on the work
+      start.calls += (start.calls.empty() ? "" : ", ") + call;
+      start.last = std::move(call);
+      ++start.count;
     }
   }
   if (!r.known || !r.api->request) return;
   FieldSink sink(by_node_, profile_, *r.api);
-  (void)walk(programs_.get(layout_for(*r.api->request, r.version, r.body)), r.body, sink);
+  (void)walk(programs_.require(layout_for(*r.api->request, r.version, r.body)), r.body, sink);
 }
 
 void ProfileObserver::settle(const Start& start) {
@@ -122,16 +119,13 @@ void ProfileObserver::settle(const Start& start) {
 }
 
 void ProfileObserver::on_close(const ConversationInfo& c, Stamp) {
-  const auto it = open_.find(c.number);
-  if (it == open_.end()) return;
-  settle(it->second);
-  open_.erase(it);
+  if (const auto start = open_.take(c)) settle(*start);
 }
 
 Profile ProfileObserver::finish() {
-  for (const auto& [number, start] : open_) settle(start);
+  open_.each([this](std::uint64_t, const Start& start) { settle(start); });
   open_.clear();
   return std::move(profile_);
 }
 
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

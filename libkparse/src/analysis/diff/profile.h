@@ -8,10 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "kparse/connection_map.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
 
-namespace kparse::diff {
+namespace kparse::analysis::diff {
 
 /// Values of one field of a request.
 struct FieldValues {
@@ -52,7 +53,7 @@ class ProfileObserver final : public Observer {
   ProgramSet programs_;
   Profile profile_;
   std::map<NodeId, FieldValues*> by_node_;
-  std::map<std::uint64_t, Start> open_;
+  ConnectionMap<Start> open_;
 };
 
-}  // namespace kparse::diff
+}  // namespace kparse::analysis::diff

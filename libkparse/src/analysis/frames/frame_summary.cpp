@@ -7,7 +7,7 @@
 #include "kparse/json.h"
 #include "kparse/record_walk.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 struct Count : RecordSink {
@@ -21,6 +21,9 @@ struct Count : RecordSink {
     return false;
   }
   void record(const Batch&, const Record&) noexcept { ++records; }
+  static void end_batch(const Batch&, const Error& e) {
+    throw_if_no_memory(e);
+  }
 };
 
 }  // namespace
@@ -66,4 +69,4 @@ void FrameSummary::records(Bytes set, Scratch& scratch) {
   records_ += count.records;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

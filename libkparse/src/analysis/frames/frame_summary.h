@@ -10,7 +10,7 @@
 #include "kparse/events.h"
 #include "kparse/records.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Collects between begin_* and end_* of one frame. Reused: allocates nothing after warm-up.
 class FrameSummary {
@@ -45,4 +45,4 @@ class FrameSummary {
   std::optional<std::int16_t> acks_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

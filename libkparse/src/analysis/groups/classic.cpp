@@ -7,7 +7,7 @@
 
 #include "kparse/saturate.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 namespace {
 
 constexpr std::int16_t rebalance_in_progress = 27, member_id_required = 79;
@@ -40,8 +40,8 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
     if (Event* e = add(What::member_id, s, m, -1)) e->error = a.error;
     return;
   }
-  if (!a.protocol_type.empty()) group_.protocol_type = story::clipped(a.protocol_type, 128);
-  group_.protocol = story::clipped(a.protocol, 128);
+  if (!a.protocol_type.empty()) group_.protocol_type = clipped(a.protocol_type, 128);
+  group_.protocol = clipped(a.protocol, 128);
   if (Member* r = row(m)) {
     if (!r->gone.empty() || r->joined.packet == 0) r->joined = s.at;
     r->gone.clear();
@@ -53,20 +53,20 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
     close_generation();
     if (anew) now_ = {};
     now_.number = a.generation;
-    now_.leader = story::clipped(a.leader);
-    now_.protocol = story::clipped(a.protocol, 128);
+    now_.leader = clipped(a.leader);
+    now_.protocol = clipped(a.protocol, 128);
   }
   if (a.generation == now_.number) {
     if (c.whole) now_.joined.insert(m);
     // A static member that comes back to a generation already at work disturbs nobody. By time: behind lost bytes a
     // connection is heard later than others.
-    const bool at_work = !now_.synced.empty() && !story::earlier(c.at, now_.first_sync);
-    if (!at_work && (!now_.begin_known || story::earlier(c.at, now_.begin))) {
+    const bool at_work = !now_.synced.empty() && !earlier(c.at, now_.first_sync);
+    if (!at_work && (!now_.begin_known || earlier(c.at, now_.begin))) {
       now_.begin = c.at;
       now_.begin_known = true;
     }
     if (!at_work && before_members_.contains(m) &&
-        (!now_.begin_again_known || story::earlier(c.at, now_.begin_again))) {
+        (!now_.begin_again_known || earlier(c.at, now_.begin_again))) {
       now_.begin_again = c.at;
       now_.begin_again_known = true;
     }
@@ -80,8 +80,8 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
   }
   if (Event* e = add(What::joined, s, m, a.generation)) {
     e->reason = kept_text(c.reason);
-    e->leader = story::clipped(a.leader);
-    e->protocol = story::clipped(a.protocol, 128);
+    e->leader = clipped(a.leader);
+    e->protocol = clipped(a.protocol, 128);
   }
   if (unlisted && s.whole) gone_unsaid(a, s);
 }
@@ -98,7 +98,7 @@ void GroupState::gone_unsaid(const GroupAnswer& a, const Speaker& s) {
     const Member& was = group_.members[n - 1];
     // One that only has its id yet isn't a member; one heard in this generation or a later one is in it.
     const bool known = was.generation >= 0 || was.assigned_known || was.heartbeats > 0;
-    if (!known || !was.gone.empty() || was.generation >= a.generation || !story::earlier(was.first, s.at) ||
+    if (!known || !was.gone.empty() || was.generation >= a.generation || !earlier(was.first, s.at) ||
         ids.contains(was.member))
       continue;
     const bool again = std::any_of(now_.members.begin(), now_.members.end(),
@@ -112,7 +112,7 @@ void GroupState::gone_unsaid(const GroupAnswer& a, const Speaker& s) {
 void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {
   const std::uint32_t m = member(c.member, c.instance, &s, s.at);
   if (!a.protocol_type.empty() && group_.protocol_type.empty())
-    group_.protocol_type = story::clipped(a.protocol_type, 128);
+    group_.protocol_type = clipped(a.protocol_type, 128);
   Assignment assignment = assignment_of(a, a.protocol_type != "consumer" && a.assigned.empty());
   if (Member* r = row(m)) {
     r->generation = c.generation;
@@ -127,7 +127,7 @@ void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker&
   if (c.generation > now_.number) {  // its JoinGroup was before the capture, or lost
     close_generation();
     now_.number = c.generation;
-    now_.protocol = story::clipped(a.protocol, 128);
+    now_.protocol = clipped(a.protocol, 128);
   }
   if (c.generation != now_.number || !m) return;
   if (now_.complete) {
@@ -148,9 +148,9 @@ void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker&
     }
   }
   now_.plan[m] = std::move(assignment);
-  if (now_.synced.empty() || story::earlier(s.at, now_.first_sync)) now_.first_sync = s.at;
+  if (now_.synced.empty() || earlier(s.at, now_.first_sync)) now_.first_sync = s.at;
   now_.synced.insert(m);
-  if (story::earlier(now_.last_sync, s.at)) {
+  if (earlier(now_.last_sync, s.at)) {
     now_.last_sync = s.at;
     now_.last_sync_first = s.first;
   }
@@ -192,7 +192,7 @@ void GroupState::left(const GroupCall& c, const GroupAnswer& a, const Speaker& s
         unknown || (!who.member.empty() &&
                     (!r || r->person == 0 || r->person == person(s) ||
                      (group_.people[r->person - 1].client_id == s.person.client_id &&
-                      story::host_of(group_.people[r->person - 1].address) == story::host_of(s.person.address))));
+                      host_of(group_.people[r->person - 1].address) == host_of(s.person.address))));
     Event* e = add(error != 0 ? What::error
                    : self     ? What::leave
                               : What::removed,
@@ -228,7 +228,7 @@ void GroupState::close_generation() {
   for (const auto& [m, assignment] : now_.plan)
     for (const PartitionKey& p : assignment.partitions) owners[p] = m;
 
-  if (Budget::take(budget_.events, budget_.events_out)) {
+  if (budget_->events.take()) {
     Event& e = group_.events.emplace_back();
     e.what = What::generation;
     e.at = now_.last_sync;
@@ -243,7 +243,7 @@ void GroupState::close_generation() {
                                                           [&](std::uint32_t n) { return now_.synced.contains(n); }));
     for (const auto& [m, assignment] : now_.plan) {
       const std::size_t size = assignment.partitions.size() + assignment.tasks.size() + assignment.raw.size() / 8;
-      if (!Budget::take(budget_.partitions, budget_.partitions_out, size)) continue;
+      if (!budget_->partitions.take(size)) continue;
       e.plan.emplace_back(m, assignment);
     }
     e.moved_known = before_known_ && now_.complete && !now_.patched;
@@ -251,11 +251,11 @@ void GroupState::close_generation() {
       for (const auto& [p, m] : owners) {
         const auto it = before_.find(p);
         const std::uint32_t from = it == before_.end() ? 0 : it->second;
-        if (from != m && !same_member(from, m) && Budget::take(budget_.partitions, budget_.partitions_out))
+        if (from != m && !same_member(from, m) && budget_->partitions.take())
           e.moved.push_back({p, from, m});
       }
       for (const auto& [p, m] : before_)
-        if (!owners.contains(p) && Budget::take(budget_.partitions, budget_.partitions_out))
+        if (!owners.contains(p) && budget_->partitions.take())
           e.moved.push_back({p, m, 0});
     }
     if (measured && !cooperative()) e.standstill_ns = std::max<std::int64_t>(0, now_.last_sync.time_ns - begin.time_ns);
@@ -275,4 +275,4 @@ void GroupState::close_generation() {
   now_ = {};
 }
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

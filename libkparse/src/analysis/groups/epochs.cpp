@@ -4,7 +4,7 @@
 
 #include "analysis/groups/group_state.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 namespace {
 
 constexpr std::int32_t joins = 0, leaves = -1, leaves_for_a_while = -2;
@@ -21,7 +21,7 @@ bool GroupState::anybody() const noexcept {
 void GroupState::owner(const PartitionKey& p, std::uint32_t member, const Stamp& at) {
   auto it = owners_.find(p);
   if (it == owners_.end()) {
-    if (member == 0 || !Budget::take(budget_.rows, budget_.rows_out)) return;
+    if (member == 0 || !budget_->rows.take()) return;
     it = owners_.emplace(p, Owner{}).first;
   }
   Owner& o = it->second;
@@ -32,7 +32,7 @@ void GroupState::owner(const PartitionKey& p, std::uint32_t member, const Stamp&
     o.last = o.now;
     o.since = at.time_ns;
   } else if (o.now == 0 && o.last != 0 && o.last != member && at.time_ns > o.since) {
-    if (Budget::take(budget_.rows, budget_.rows_out)) ownerless_.emplace_back(o.since, at.time_ns);
+    if (budget_->rows.take()) ownerless_.emplace_back(o.since, at.time_ns);
   }
   o.now = member;
 }
@@ -42,11 +42,11 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
   Member* r = row(m);
   if (r) {
     ++r->heartbeats;
-    if (!c.rack.empty()) r->rack = story::clipped(c.rack, 128);
+    if (!c.rack.empty()) r->rack = clipped(c.rack, 128);
   }
   if (c.generation == joins) {
     if (Event* e = add(What::join, s, m, 0))
-      if (!c.server_assignor.empty()) e->protocol = story::clipped(c.server_assignor, 128);
+      if (!c.server_assignor.empty()) e->protocol = clipped(c.server_assignor, 128);
     if (r) {
       r->generation = -1;
       r->assigned_known = false;
@@ -54,12 +54,12 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
       r->tasks.clear();
     }
   }
-  if (!c.server_assignor.empty()) group_.protocol = story::clipped(c.server_assignor, 128);
+  if (!c.server_assignor.empty()) group_.protocol = clipped(c.server_assignor, 128);
   if (r && (c.topics_told || !c.topic_regex.empty())) {
     std::set<std::string> topics;
     for (const std::string_view t : c.topics)
-      if (topics.size() < 256) topics.insert(story::clipped(t));
-    std::string regex = c.topic_regex.empty() ? r->topic_regex : story::clipped(c.topic_regex);
+      if (topics.size() < 256) topics.insert(clipped(t));
+    std::string regex = c.topic_regex.empty() ? r->topic_regex : clipped(c.topic_regex);
     const bool news = topics != r->topics || regex != r->topic_regex;
     if (news && r->topics_known && c.generation > joins) {
       if (Event* e = add(What::subscribed, s, m, c.generation)) {
@@ -83,10 +83,10 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
     for (const PartitionKey& p : free) owner(p, 0, s.at);
     if (Event* e = add(What::owns, s, m, c.generation)) {
       e->assignment.told = true;
-      if (Budget::take(budget_.partitions, budget_.partitions_out, owned.size() + c.tasks.size())) {
+      if (budget_->partitions.take(owned.size() + c.tasks.size())) {
         e->assignment.partitions.assign(owned.begin(), owned.end());
         for (const StreamsTask& t : c.tasks)
-          e->assignment.tasks.push_back({t.role, story::clipped(t.subtopology, 128), t.partition});
+          e->assignment.tasks.push_back({t.role, clipped(t.subtopology, 128), t.partition});
       } else {
         e->assignment.cut = true;
       }
@@ -120,7 +120,7 @@ void GroupState::heartbeat_answer(const GroupCall& c, const GroupAnswer& a, cons
   std::set<std::string> status;  // comes with every answer: only news are events
   for (const std::string_view told : a.status) {
     if (status.size() >= 16) break;
-    std::string text = story::clipped(told);
+    std::string text = clipped(told);
     if ((!r || !r->status.contains(text)) && !status.contains(text))
       if (Event* e = add(What::status, s, m, a.generation)) e->reason = kept_text(told);
     status.insert(std::move(text));
@@ -128,4 +128,4 @@ void GroupState::heartbeat_answer(const GroupCall& c, const GroupAnswer& a, cons
   if (r) r->status = std::move(status);
 }
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

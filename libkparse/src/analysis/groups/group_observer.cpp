@@ -3,57 +3,55 @@
 
 #include <algorithm>
 
+#include "kparse/analysis/summary.h"
+#include "kparse/api_key.h"
 #include "kparse/saturate.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 
 namespace {
 
 /// A call that is kept while it is open: JoinGroup, LeaveGroup, SyncGroup.
-constexpr bool is_kept(std::int16_t api_key) noexcept { return api_key == 11 || api_key == 13 || api_key == 14; }
+constexpr bool is_kept(std::int16_t key) noexcept {
+  return key == api_key::join_group || key == api_key::leave_group || key == api_key::sync_group;
+}
 
 }  // namespace
 
-GroupObserver::GroupObserver(std::vector<std::string> only, const Budget& budget)
-    : only_(std::move(only)), budget_(budget) {}
+GroupObserver::GroupObserver(FrameContext& context, std::vector<std::string> only, const Budget& budget)
+    : only_(std::move(only)), budget_(budget), context_(context) {}
 
 GroupState* GroupObserver::group(std::string_view name) {
   if (name.empty()) return nullptr;
   if (!only_.empty() && std::find(only_.begin(), only_.end(), name) == only_.end()) return nullptr;
   const auto it = groups_.find(name);
-  if (it != groups_.end()) return it->second.get();
+  if (it != groups_.end()) return &it->second;
   if (groups_.size() >= max_groups || name.size() > 1024) {
     ++groups_out_;
     return nullptr;
   }
-  return groups_.emplace(std::string(name), std::make_unique<GroupState>(std::string(name), budget_, scene_->topics))
-      .first->second.get();
+  return &groups_.try_emplace(std::string(name), std::string(name), budget_, context_.topics).first->second;
 }
 
 Speaker GroupObserver::speaker(const Stamp& first, const Stamp& at) const {
   Speaker s;
-  if (scene_->conversation) s.person = scene_->person();
+  if (context_.conversation) s.person = context_.person();
   s.first = first;
   s.at = at;
-  s.whole = scene_->whole;
+  s.whole = context_.whole;
   return s;
 }
 
-void GroupObserver::begin_request(const ConversationInfo& c, const Request& r) { scene_.request(c, r); }
-
 void GroupObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  scene_.response(c, r);
-  if (r.matched && is_kept(r.api_key) && !open_.empty()) open_.erase({c.number, r.serial});
+  if (r.matched && is_kept(r.api_key) && !open_.empty()) open_.take(c, r.serial);
 }
-
-void GroupObserver::on_client_software(const ClientSoftwareSeen& s) { scene_.software(s); }
 
 void GroupObserver::on_group_call(const GroupCall& c) {
   GroupState* g = group(c.group);
   if (!g) return;
   g->call(c, speaker());
   if (c.group_kind != GroupKind::classic || c.kind == GroupCall::Kind::heartbeat || open_.size() >= 10'000) return;
-  open_[{scene_->conversation->number, c.serial}] = {.group = std::string(c.group),
+  open_.at(*context_.conversation, c.serial) = {.group = std::string(c.group),
                                               .member = std::string(c.member),
                                               .call = c.kind == GroupCall::Kind::join   ? "JoinGroup"
                                                       : c.kind == GroupCall::Kind::sync ? "SyncGroup"
@@ -80,16 +78,16 @@ constexpr auto always = [](const auto&) { return true; };
 
 template <class Past>
 void GroupObserver::end_of(const TopicRef& topic, std::int32_t partition, std::int64_t offset, Past past) {
-  const story::PartitionKey key{scene_->topics.of_frame(topic), partition};
+  const PartitionKey key{context_.topics.of_frame(topic), partition};
   End* end = ends_.find(key);
   if (!end) {
     if (ends_.size() >= max_ends) {
       ++ends_out_;
       return;
     }
-    ends_.add(key) = {offset, scene_->at};
+    ends_.add(key) = {offset, context_.at};
   } else if (past(*end)) {
-    *end = {offset, scene_->at};
+    *end = {offset, context_.at};
   }
 }
 
@@ -117,48 +115,34 @@ void GroupObserver::on_share_acknowledged(const ShareAcknowledged& a) {
 }
 
 void GroupObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  scene_.unanswered(c);
-  const auto it = open_.find({c.number, serial});
-  if (it == open_.end()) return;
-  const Open& open = it->second;
-  if (GroupState* g = group(open.group))
-    g->unanswered(std::string(open.call), open.member, speaker(open.first, open.at));
-  open_.erase(it);
+  const std::optional<Open> open = open_.take(c, serial);
+  if (GroupState* g = open ? group(open->group) : nullptr)
+    g->unanswered(std::string(open->call), open->member, speaker(open->first, open->at));
 }
 
-void GroupObserver::on_limit(const LimitReached& l) {
-  story::Limit& mine = event_limits_[std::string(l.table)];
-  mine = {std::string(l.table), l.limit, mine.left_out + l.left_out};
-}
+void GroupObserver::on_close(const ConversationInfo& c, Stamp) { open_.close(c); }
 
-void GroupObserver::on_close(const ConversationInfo& c, Stamp) {
-  scene_.close(c);
-  open_.erase(open_.lower_bound({c.number, 0}), open_.upper_bound({c.number, ~std::uint64_t{0}}));
-}
-
-GroupsSeen GroupObserver::finish(const Cluster& cluster) {
-  GroupsSeen out;
-  for (auto& [name, state] : groups_) out.groups.push_back(state->finish());
+void GroupObserver::finish(Summary& summary) {
+  GroupsSeen& out = summary.shards.back().groups.emplace();
+  for (auto& [name, state] : groups_) out.groups.push_back(state.finish(budget_));
   groups_.clear();
-  out.topics = scene_.resolved_topics(cluster);
-  ends_.each([&](const story::PartitionKey& key, const End& end) {
+  out.topics = context_.topics.resolved(context_.cluster);
+  ends_.each([&](const PartitionKey& key, const End& end) {
     End& mine = out.ends[out.topics.same(key)];
-    const bool together = !story::earlier(mine.at, end.at) && !story::earlier(end.at, mine.at);
-    if (mine.offset < 0 || story::earlier(mine.at, end.at) || (together && end.offset > mine.offset)) mine = end;
+    const bool together = !earlier(mine.at, end.at) && !earlier(end.at, mine.at);
+    if (mine.offset < 0 || earlier(mine.at, end.at) || (together && end.offset > mine.offset)) mine = end;
   });
-  const Budget whole;
   out.limits = {{"groups", max_groups, groups_out_},
-                {"members of groups", whole.members, budget_.members_out},
-                {"clients of groups", whole.people, budget_.people_out},
-                {"events of groups", whole.events, budget_.events_out},
-                {"commits", whole.commits, budget_.commits_out},
-                {"partitions in assignments", whole.partitions, budget_.partitions_out},
-                {"partitions of groups", whole.rows, budget_.rows_out},
-                {"long texts of groups", whole.bytes, budget_.bytes_out},
+                limit_of("members of groups", budget_.members),
+                limit_of("clients of groups", budget_.people),
+                limit_of("events of groups", budget_.events),
+                limit_of("commits", budget_.commits),
+                limit_of("partitions in assignments", budget_.partitions),
+                limit_of("partitions of groups", budget_.rows),
+                limit_of("long texts of groups", budget_.bytes),
                 {"ends of partitions", max_ends, ends_out_},
-                {"topics", story::TopicIndex::limit, out.topics.left_out()}};
-  for (const auto& [table, limit] : event_limits_) out.limits.push_back(limit);
-  return out;
+                {"topics", TopicIndex::limit, context_.topics.left_out()}};
+  context_.add_event_limits(out.limits);
 }
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

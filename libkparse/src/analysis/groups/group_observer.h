@@ -3,36 +3,31 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "analysis/groups/group_state.h"
-#include "kparse/events.h"
+#include "kparse/analysis/analyzer.h"
 #include "analysis/common/following_map.h"
-#include "analysis/common/scene.h"
+#include "analysis/common/frame_context.h"
+#include "analysis/common/pending_requests.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 
 /// Keeps at most `max_groups` groups (those whose first call came first), and Budget for all of them together.
-class GroupObserver final : public Observer {
+class GroupObserver final : public Analyzer {
  public:
   static constexpr std::size_t max_groups = 10'000;
   static constexpr std::size_t max_ends = 200'000;
 
   /// `only`: these groups; empty: all. `budget`: for tests.
-  explicit GroupObserver(std::vector<std::string> only = {}, const Budget& budget = {});
+  explicit GroupObserver(FrameContext&, std::vector<std::string> only = {}, const Budget& budget = {});
 
-  /// After the last event. `cluster` gives topics their names.
-  [[nodiscard]] GroupsSeen finish(const Cluster& cluster);
-
-  /// Whoever calls also tells `scene`.
-  void share(story::Scene& scene) noexcept { scene_.share(scene); }
+  void snapshot(Summary& summary) const override { GroupObserver(*this).finish(summary); }
+  void finish(Summary&) override;
 
   Wants wants() const noexcept override { return Wants::groups | Wants::offsets | Wants::share; }
-  void begin_request(const ConversationInfo&, const Request&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
-  void on_client_software(const ClientSoftwareSeen&) override;
   void on_group_call(const GroupCall&) override;
   void on_group_answer(const GroupCall&, const GroupAnswer&) override;
   void on_offset_commit(const OffsetCommit&) override;
@@ -43,13 +38,12 @@ class GroupObserver final : public Observer {
   void on_share_acquired(const ShareAcquired&) override;
   void on_share_acknowledged(const ShareAcknowledged&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
-  void on_limit(const LimitReached&) override;
   void on_close(const ConversationInfo&, Stamp) override;
 
  private:
   GroupState* group(std::string_view name);
   [[nodiscard]] Speaker speaker(const Stamp& first, const Stamp& at) const;
-  [[nodiscard]] Speaker speaker() const { return speaker(scene_->first, scene_->at); }
+  [[nodiscard]] Speaker speaker() const { return speaker(context_.first, context_.at); }
   /// `past(known end)`: the offset takes its place.
   template <class Past>
   void end_of(const TopicRef&, std::int32_t partition, std::int64_t offset, Past past);
@@ -63,12 +57,11 @@ class GroupObserver final : public Observer {
 
   const std::vector<std::string> only_;
   Budget budget_;
-  story::SomeScene scene_;
-  std::map<std::string, std::unique_ptr<GroupState>, std::less<>> groups_;
+  FrameContext& context_;
+  std::map<std::string, GroupState, std::less<>> groups_;
   std::uint64_t groups_out_ = 0, ends_out_ = 0;
-  story::FollowingMap<story::PartitionKey, End> ends_;
-  std::map<std::pair<std::uint64_t, std::uint64_t>, Open> open_;  ///< by conversation and serial
-  std::map<std::string, story::Limit> event_limits_;
+  FollowingMap<PartitionKey, End> ends_;
+  PendingRequests<Open> open_;
 };
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

@@ -6,7 +6,9 @@
 
 #include "kparse/saturate.h"
 
-namespace kparse::groups {
+#include "kparse/enums.h"
+
+namespace kparse::analysis::groups {
 
 std::string_view name_of(What w) noexcept {
   switch (w) {
@@ -71,13 +73,13 @@ constexpr bool is_fencing(std::int16_t error) noexcept {
 
 }  // namespace
 
-GroupState::GroupState(std::string name, Budget& budget, story::TopicIndex& topics) : budget_(budget), topics_(topics) {
+GroupState::GroupState(std::string name, Budget& budget, TopicIndex& topics) : budget_(&budget), topics_(topics) {
   group_.name = std::move(name);
 }
 
 std::string GroupState::kept_text(std::string_view text) {
-  std::string kept = story::clipped(text);
-  if (kept.size() > 32 && !Budget::take(budget_.bytes, budget_.bytes_out, kept.size())) return "...";
+  std::string kept = clipped(text);
+  if (kept.size() > 32 && !budget_->bytes.take(kept.size())) return "...";
   return kept;
 }
 
@@ -91,7 +93,7 @@ std::uint32_t GroupState::person(const Speaker& s) {
     }
     return it->second;
   }
-  if (!Budget::take(budget_.people, budget_.people_out)) return 0;
+  if (!budget_->people.take()) return 0;
   group_.people.push_back(s.person);
   return by_person_.emplace(key, static_cast<std::uint32_t>(group_.people.size())).first->second;
 }
@@ -100,21 +102,21 @@ std::uint32_t GroupState::member(std::string_view id, std::string_view instance,
   if (id.empty() || id.size() > 1024) return 0;
   auto it = by_id_.find(id);
   if (it == by_id_.end()) {
-    if (!Budget::take(budget_.members, budget_.members_out)) return 0;
+    if (!budget_->members.take()) return 0;
     Member& m = group_.members.emplace_back();
     m.member = id;
     m.first = at;
     it = by_id_.emplace(std::string(id), static_cast<std::uint32_t>(group_.members.size())).first;
   }
   Member& m = group_.members[it->second - 1];
-  if (!instance.empty()) m.instance = story::clipped(instance);
+  if (!instance.empty()) m.instance = clipped(instance);
   m.last = at;
   if (s) m.person = person(*s);
   return it->second;
 }
 
 Event* GroupState::add(What what, const Speaker& s, std::uint32_t member, std::int32_t generation) {
-  if (!Budget::take(budget_.events, budget_.events_out)) return nullptr;
+  if (!budget_->events.take()) return nullptr;
   Event& e = group_.events.emplace_back();
   e.what = what;
   e.first = s.first;
@@ -158,12 +160,12 @@ Assignment GroupState::assignment_of(const GroupAnswer& a, bool raw) {
   Assignment out;
   out.told = a.assignment_told;
   const std::size_t size = a.assigned.size() + a.tasks.size() + (raw ? a.assignment.size() / 8 : 0);
-  if (!Budget::take(budget_.partitions, budget_.partitions_out, size)) {
+  if (!budget_->partitions.take(size)) {
     out.cut = true;
     return out;
   }
   for (const PartitionRef& p : a.assigned) out.partitions.push_back({topics_.of(p.topic), p.partition});
-  for (const StreamsTask& t : a.tasks) out.tasks.push_back({t.role, story::clipped(t.subtopology, 128), t.partition});
+  for (const StreamsTask& t : a.tasks) out.tasks.push_back({t.role, clipped(t.subtopology, 128), t.partition});
   if (raw) out.raw.assign(a.assignment.begin(), a.assignment.end());
   return out;
 }
@@ -190,7 +192,7 @@ void GroupState::assign(std::uint32_t number, const Assignment& a, Event* event,
 void GroupState::call(const GroupCall& c, const Speaker& s) {
   kind(c.group_kind);
   coordinator(s.person.server);
-  if (!c.protocol_type.empty()) group_.protocol_type = story::clipped(c.protocol_type, 128);
+  if (!c.protocol_type.empty()) group_.protocol_type = clipped(c.protocol_type, 128);
   const std::uint32_t m = c.kind == GroupCall::Kind::leave ? 0 : member(c.member, c.instance, &s, s.at);
   if (c.group_kind != GroupKind::classic) {
     heartbeat_call(c, s);
@@ -236,7 +238,7 @@ void GroupState::fault(const GroupCall& c, const GroupAnswer& a, const Speaker& 
   e->call = call_name(c.kind);
   e->reason = kept_text(a.error_message);
   faults_[key] = group_.events.size() - 1;
-  if (is_fencing(a.error)) gone(m, "fenced", story::error_text(a.error), s.at);
+  if (is_fencing(a.error)) gone(m, "fenced", error_text(a.error), s.at);
 }
 
 void GroupState::unanswered(const std::string& call, const std::string& id, const Speaker& s) {
@@ -249,7 +251,7 @@ void GroupState::commit(const OffsetCommit& o, const Speaker& s) {
   const std::uint32_t m = member(o.member, o.instance, o.transactional ? nullptr : &s, s.at);
   const PartitionKey key{topics_.of(o.topic), o.partition};
   auto it = group_.progress.find(key);
-  if (it == group_.progress.end() && Budget::take(budget_.rows, budget_.rows_out))
+  if (it == group_.progress.end() && budget_->rows.take())
     it = group_.progress.emplace(key, Progress{}).first;
   if (it != group_.progress.end()) {
     Progress& p = it->second;
@@ -261,7 +263,7 @@ void GroupState::commit(const OffsetCommit& o, const Speaker& s) {
       ++p.failed;
     }
   }
-  if (!Budget::take(budget_.commits, budget_.commits_out)) return;
+  if (!budget_->commits.take()) return;
   group_.commits.push_back({.first = o.first,
                             .at = o.at,
                             .member = m,
@@ -280,7 +282,7 @@ void GroupState::fetched(const OffsetFetched& o, const Stamp& at) {
   const PartitionKey key{topics_.of(o.topic), o.partition};
   auto it = group_.progress.find(key);
   if (it == group_.progress.end()) {
-    if (!Budget::take(budget_.rows, budget_.rows_out)) return;
+    if (!budget_->rows.take()) return;
     it = group_.progress.emplace(key, Progress{}).first;
   }
   it->second.told_at = at;
@@ -297,7 +299,7 @@ void GroupState::acquired(const ShareAcquired& a, const Speaker& s) {
   const PartitionKey key{topics_.of(a.topic), a.partition};
   auto it = group_.deliveries.find(key);
   if (it == group_.deliveries.end()) {
-    if (!Budget::take(budget_.rows, budget_.rows_out)) return;
+    if (!budget_->rows.take()) return;
     it = group_.deliveries.emplace(key, Delivery{}).first;
   }
   Delivery& d = it->second;
@@ -315,7 +317,7 @@ void GroupState::acknowledged(const ShareAcknowledged& a, const Speaker& s) {
   const PartitionKey key{topics_.of(a.topic), a.partition};
   auto it = group_.deliveries.find(key);
   if (it == group_.deliveries.end()) {
-    if (!Budget::take(budget_.rows, budget_.rows_out)) return;
+    if (!budget_->rows.take()) return;
     it = group_.deliveries.emplace(key, Delivery{}).first;
   }
   Delivery& d = it->second;
@@ -326,7 +328,8 @@ void GroupState::acknowledged(const ShareAcknowledged& a, const Speaker& s) {
   }
 }
 
-Group GroupState::finish() {
+Group GroupState::finish(Budget& budget) {
+  budget_ = &budget;
   close_generation();
   const bool assigned =
       std::any_of(group_.members.begin(), group_.members.end(), [](const Member& m) { return m.assigned_known; });
@@ -343,10 +346,10 @@ Group GroupState::finish() {
     if (sum > 0 || owners_known) group_.standstill_ns = std::max<std::int64_t>(group_.standstill_ns, 0) + sum;
   }
   std::stable_sort(group_.events.begin(), group_.events.end(),
-                   [](const Event& a, const Event& b) { return story::earlier(a.at, b.at); });
+                   [](const Event& a, const Event& b) { return earlier(a.at, b.at); });
   std::stable_sort(group_.commits.begin(), group_.commits.end(),
-                   [](const Commit& a, const Commit& b) { return story::earlier(a.at, b.at); });
+                   [](const Commit& a, const Commit& b) { return earlier(a.at, b.at); });
   return std::move(group_);
 }
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

@@ -6,38 +6,29 @@
 #include <string>
 #include <vector>
 
-#include "analysis/groups/group_rows.h"
+#include "analysis/common/people.h"
+#include "analysis/common/topic_index.h"
+#include "kparse/analysis/groups.h"
+#include "kparse/quota.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 
 /// How much may still be kept, of all groups together.
 struct Budget {
-  std::size_t events = 100'000, members = 50'000, people = 50'000, commits = 100'000, partitions = 2'000'000,
-              rows = 200'000, bytes = 16u << 20;
-  std::uint64_t events_out = 0, members_out = 0, people_out = 0, commits_out = 0, partitions_out = 0, rows_out = 0,
-                bytes_out = 0;
-
-  /// Takes `n` of `left`, or counts them in `out`.
-  static bool take(std::size_t& left, std::uint64_t& out, std::size_t n = 1) noexcept {
-    if (n > left) {
-      out += n;
-      return false;
-    }
-    left -= n;
-    return true;
-  }
+  Quota events{100'000}, members{50'000}, people{50'000}, commits{100'000}, partitions{2'000'000}, rows{200'000},
+      bytes{16u << 20};
 };
 
 /// Who speaks, and where.
 struct Speaker {
-  story::Person person;
+  Person person;
   Stamp first, at;    ///< of the frame at hand
   bool whole = true;  ///< false: the capture lacks part of it
 };
 
 class GroupState {
  public:
-  GroupState(std::string name, Budget& budget, story::TopicIndex& topics);
+  GroupState(std::string name, Budget& budget, TopicIndex& topics);
 
   void call(const GroupCall&, const Speaker&);
   void answer(const GroupCall&, const GroupAnswer&, const Speaker&);
@@ -50,8 +41,8 @@ class GroupState {
     if (group_.coordinators.size() < 64) group_.coordinators.emplace(server);
   }
 
-  /// After the last event.
-  Group finish();
+  /// After the last event. A copy that is finished for a snapshot must not spend the budget of the original.
+  Group finish(Budget& budget);
 
  private:
   /// A generation of the classic protocol.
@@ -103,8 +94,8 @@ class GroupState {
   [[nodiscard]] bool anybody() const noexcept;
 
   Group group_;
-  Budget& budget_;
-  story::TopicIndex& topics_;
+  Budget* budget_;
+  TopicIndex& topics_;
   std::map<std::string, std::uint32_t, std::less<>> by_id_;
   std::map<std::string, std::uint32_t> by_person_;
   Generation now_;
@@ -122,4 +113,4 @@ class GroupState {
   std::map<std::tuple<std::uint32_t, std::string_view, std::int16_t>, std::size_t> faults_;  ///< event of that fault
 };
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

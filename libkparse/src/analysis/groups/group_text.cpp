@@ -5,26 +5,18 @@
 
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
+#include "analysis/common/phrases.h"
 #include "render/human.h"
-#include "render/table.h"
 
-namespace kparse::groups {
+namespace kparse::analysis::groups {
 namespace {
-
-using cli::Align;
-using cli::human_count;
-using cli::human_duration;
-using cli::printable;
-using cli::Style;
 
 constexpr std::size_t events_shown = 60, rows_shown = 24;
 
 struct Printer {
-  cli::Output& out;
-  const cli::Painter& paint;
+  Page& page;
   const GroupsSeen& seen;
   const Group& g;
-  const std::vector<std::string>& captures;
   bool all;
 
   std::string short_member(std::uint32_t m) const {
@@ -44,13 +36,12 @@ struct Printer {
     if (!a.raw.empty()) return fmt::format("{} bytes for {}", a.raw.size(), printable(g.protocol_type));
     if (!a.tasks.empty()) {
       std::string text;
-      constexpr std::string_view roles[] = {"active", "standby", "warmup"};
       for (const Task& t : a.tasks)
-        text += fmt::format("{}{} {}_{}", text.empty() ? "" : ", ", roles[static_cast<int>(t.role)],
+        text += fmt::format("{}{} {}_{}", text.empty() ? "" : ", ", role_names[static_cast<int>(t.role)],
                             printable(t.subtopology), t.partition);
       return text;
     }
-    return story::partitions_text(a.partitions, seen.topics);
+    return partitions_text(a.partitions, seen.topics);
   }
 
   std::string what(const Event& e) const {
@@ -67,7 +58,7 @@ struct Printer {
       }
       case What::assigned: {
         std::string text = "is to do " + work(e.assignment);
-        if (!e.removed.empty()) text += "; gives up " + story::partitions_text(e.removed, seen.topics);
+        if (!e.removed.empty()) text += "; gives up " + partitions_text(e.removed, seen.topics);
         return text;
       }
       case What::owns:
@@ -93,11 +84,11 @@ struct Printer {
         return fmt::format("is no longer a member: not in the list of generation {}{}", e.generation,
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")");
       case What::fenced:
-        return fmt::format("is no member any more: {} to its {}{}", story::error_text(e.error), e.call, times);
+        return fmt::format("is no member any more: {} to its {}{}", error_text(e.error), e.call, times);
       case What::status:
         return printable(e.reason);
       case What::error:
-        return fmt::format("{} to its {}{}{}", story::error_text(e.error), e.call,
+        return fmt::format("{} to its {}{}{}", error_text(e.error), e.call,
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")", times);
       case What::unanswered:
         return fmt::format("no answer to its {} in the capture", e.reason);
@@ -138,9 +129,9 @@ struct Printer {
 
   void events() const {
     if (g.events.empty()) return;
-    out.print("\n  {}\n", paint(Style::bold, "What happened"));
+    page.title("What happened", 2);
     const bool epochs = g.kind != GroupKind::classic;
-    cli::Table table({{"time"},
+    Table table({{"time"},
                       {"packet", Align::right},
                       {epochs ? "epoch" : "gen.", Align::right},
                       {"member", Align::left, 40},
@@ -148,19 +139,19 @@ struct Printer {
     const std::size_t most = all ? g.events.size() : std::min(events_shown, g.events.size());
     for (std::size_t i = 0; i < most; ++i) {
       const Event& e = g.events[i];
-      table.row({cli::human_time(e.at.time_ns).substr(11), fmt::format("{}", e.first.packet),
+      table.row({human_time(e.at.time_ns).substr(11), fmt::format("{}", e.first.packet),
                  e.generation < 0 ? std::string() : fmt::format("{}", e.generation),
-                 e.member ? short_member(e.member) : printable(e.instance), paint(style(e), what(e))});
+                 e.member ? short_member(e.member) : printable(e.instance), styled(style(e), what(e))});
     }
-    table.print(out, paint, 4);
+    page.table(table, 4);
     if (most < g.events.size())
-      out.print("    {}\n", paint(Style::dim, fmt::format("… {} more (--all)", human_count(g.events.size() - most))));
+      page.line(4, Style::dim, fmt::format("… {} more (--all)", human_count(g.events.size() - most)));
   }
 
   void members() const {
     if (g.members.empty()) return;
-    out.print("\n  {}\n", paint(Style::bold, "Members"));
-    cli::Table table({{"member", Align::left, 40},
+    page.title("Members", 2);
+    Table table({{"member", Align::left, 40},
                       {"client id", Align::left, 32},
                       {"address"},
                       {"software", Align::left, 34},
@@ -169,7 +160,7 @@ struct Printer {
     std::size_t n = 0;
     for (const Member& m : g.members) {
       if (!all && n++ >= rows_shown) break;
-      const story::Person* p = m.person ? &g.people[m.person - 1] : nullptr;
+      const Person* p = m.person ? &g.people[m.person - 1] : nullptr;
       Assignment a;
       a.told = m.assigned_known;
       a.partitions.assign(m.assigned.begin(), m.assigned.end());
@@ -182,16 +173,16 @@ struct Printer {
                  p && !p->software.empty() ? printable(p->software + " " + p->software_version) : "",
                  m.gone.empty() ? work(a) : "", state});
     }
-    table.print(out, paint, 4);
+    page.table(table, 4);
     if (!all && g.members.size() > rows_shown)
-      out.print("    {}\n", paint(Style::dim, fmt::format("… {} more (--all)", g.members.size() - rows_shown)));
+      page.line(4, Style::dim, fmt::format("… {} more (--all)", g.members.size() - rows_shown));
   }
 
   void offsets() const {
     std::vector<Lag> rows = lags(g, seen);
     if (rows.empty()) return;
-    out.print("\n  {}\n", paint(Style::bold, "Offsets"));
-    cli::Table table({{"topic", Align::left, 40},
+    page.title("Offsets", 2);
+    Table table({{"topic", Align::left, 40},
                       {"partition", Align::right},
                       {"committed", Align::right},
                       {"end", Align::right},
@@ -208,15 +199,15 @@ struct Printer {
                  l.committed < 0 && l.none ? "none" : number(l.committed), number(l.end.offset), number(l.lag()),
                  l.commits ? human_count(l.commits) : "–", l.failed ? human_count(l.failed) : "–"});
     }
-    table.print(out, paint, 4);
+    page.table(table, 4);
     if (!all && rows.size() > rows_shown)
-      out.print("    {}\n", paint(Style::dim, fmt::format("… {} more (--all)", rows.size() - rows_shown)));
+      page.line(4, Style::dim, fmt::format("… {} more (--all)", rows.size() - rows_shown));
   }
 
   void deliveries() const {
     if (g.deliveries.empty()) return;
-    out.print("\n  {}\n", paint(Style::bold, "Deliveries"));
-    cli::Table table({{"topic", Align::left, 40},
+    page.title("Deliveries", 2);
+    Table table({{"topic", Align::left, 40},
                       {"partition", Align::right},
                       {"acquired", Align::right},
                       {"again", Align::right},
@@ -234,26 +225,26 @@ struct Printer {
                  human_count(d.acquired), human_count(d.redelivered), of(1), of(2), of(3), of(4),
                  d.failed ? human_count(d.failed) : "–"});
     }
-    table.print(out, paint, 4);
+    page.table(table, 4);
   }
 
   void print() const {
-    std::string head = paint(Style::bold, printable(g.name));
+    std::string head = styled(Style::bold, printable(g.name));
     if (g.kind_known) head += fmt::format("  {} group", kparse::name_of(g.kind));
     if (!g.protocol_type.empty() && g.protocol_type != "consumer")
       head += fmt::format(", {}", printable(g.protocol_type));
     if (!g.protocol.empty()) head += fmt::format(", {}", printable(g.protocol));
     for (const std::string& c : g.coordinators)
       head += fmt::format("{}{}", &c == &*g.coordinators.begin() ? ", coordinator " : ", ", c);
-    out.print("{}\n", head);
+    page.section("group");
+    page.heading(head);
     if (g.generations > 0) {
-      out.print("  {} generation{}", g.generations, g.generations == 1 ? "" : "s");
-      if (g.standstill_ns >= 0) out.print(", stood still for {} in all", human_duration(g.standstill_ns));
-      out.write("\n");
+      page.line(2, "{} generation{}{}", g.generations, g.generations == 1 ? "" : "s",
+                g.standstill_ns < 0 ? "" : fmt::format(", stood still for {} in all", human_duration(g.standstill_ns)));
     } else if (g.kind == GroupKind::consumer && g.standstill_ns >= 0) {
-      out.print("  partitions had no owner for {} in all\n", human_duration(g.standstill_ns));
+      page.line(2, "partitions had no owner for {} in all", human_duration(g.standstill_ns));
     }
-    if (!g.kind_known) out.print("  {}\n", paint(Style::dim, "No member's calls are in the capture."));
+    if (!g.kind_known) page.line(2, Style::dim, "No member's calls are in the capture.");
     events();
     members();
     offsets();
@@ -263,19 +254,15 @@ struct Printer {
 
 }  // namespace
 
-void print_groups(cli::Output& out, const cli::Painter& paint, const GroupsSeen& seen,
-                  const std::vector<std::string>& captures, bool all) {
-  if (seen.groups.empty()) out.write("No group was seen.\n");
+void compose(Page& page, const GroupsSeen& seen, bool all) {
+  if (seen.groups.empty()) page.line(0, "No group was seen.");
   bool first = true;
   for (const Group& g : seen.groups) {
-    if (!first) out.write("\n");
+    if (!first) page.blank();
     first = false;
-    Printer{out, paint, seen, g, captures, all}.print();
+    Printer{page, seen, g, all}.print();
   }
-  for (const story::Limit& l : seen.limits)
-    if (l.left_out > 0)
-      out.print("\n{}\n", paint(Style::yellow, fmt::format("Full: {} (at most {}); {} left out.", l.table,
-                                                           human_count(l.limit), human_count(l.left_out))));
+  compose_limits(page, seen.limits);
 }
 
-}  // namespace kparse::groups
+}  // namespace kparse::analysis::groups

@@ -6,11 +6,32 @@
 
 #include <fmt/format.h>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
+/// The functions of CarrierFields cannot throw, so running out of memory is reported after them.
+class AllocatingFields : public CarrierFields {
+ public:
+  void collect(const CarrierSeen& found, const Record& r) {
+    describe(found, r, *this);
+    if (out_of_memory_) throw_no_memory();
+  }
+
+ protected:
+  void attempt(const auto& work) noexcept {
+    try {
+      work();
+    } catch (const std::bad_alloc&) {
+      out_of_memory_ = true;
+    }
+  }
+
+ private:
+  bool out_of_memory_ = false;
+};
+
 /// Keeps fields as JSON, those of one name together.
-class JsonFields final : public CarrierFields {
+class JsonFields final : public AllocatingFields {
  public:
   explicit JsonFields(BytesAs bytes) : bytes_(bytes == BytesAs::nothing ? BytesAs::text : bytes) {}
 
@@ -46,7 +67,11 @@ class JsonFields final : public CarrierFields {
   }
 
  private:
-  void add(std::string_view name) {
+  void add(std::string_view name) noexcept {
+    attempt([&] { keep(name); });
+  }
+  void keep(std::string_view name) {
+    if (!value_.ok()) throw_no_memory();
     for (auto& [known, values] : fields_) {
       if (known == name) {
         values.emplace_back(value_.view());
@@ -62,17 +87,17 @@ class JsonFields final : public CarrierFields {
 };
 
 /// The first few, for people.
-class TextFields final : public CarrierFields {
+class TextFields final : public AllocatingFields {
  public:
   explicit TextFields(std::string& out) : out_(out) {}
-  void text(std::string_view name, std::string_view v) noexcept override { add(name, v.substr(0, most)); }
-  void integer(std::string_view name, std::int64_t v) noexcept override { add(name, std::to_string(v)); }
-  void bytes(std::string_view name, Bytes v) noexcept override { add(name, fmt::format("{} bytes", v.size())); }
+  void text(std::string_view name, std::string_view v) noexcept override { add(name, v.substr(0, most), ""); }
+  void integer(std::string_view name, std::int64_t v) noexcept override { add(name, v, ""); }
+  void bytes(std::string_view name, Bytes v) noexcept override { add(name, v.size(), " bytes"); }
 
  private:
   static constexpr std::size_t most = 48, fields = 4;
-  void add(std::string_view name, std::string_view v) {
-    if (count_++ < fields) out_ += fmt::format(" {}={}", name, v);
+  void add(std::string_view name, const auto& v, std::string_view unit) noexcept {
+    if (count_++ < fields) attempt([&] { out_ += fmt::format(" {}={}{}", name, v, unit); });
   }
   std::string& out_;
   std::size_t count_ = 0;
@@ -97,7 +122,7 @@ void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes) {
     (void)w.string(name_of(f.confidence));
     w.key("fields");
     JsonFields fields(bytes);
-    describe(f, r, fields);
+    fields.collect(f, r);
     fields.write(w);
     w.end_object();
   }
@@ -109,9 +134,9 @@ std::string carriers_text(const Record& r) {
   for (const CarrierSeen& f : recognise(r)) {
     out += (out.empty() ? "" : ", ") + std::string(name_of(f.carrier));
     TextFields fields(out);
-    describe(f, r, fields);
+    fields.collect(f, r);
   }
   return out;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -8,7 +8,7 @@
 #include "kparse/json.h"
 #include "kparse/records.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 struct RecordExtras {
   bool recognise = false;
@@ -22,4 +22,4 @@ void write_carriers(JsonWriter&, const Record&, BytesAs);
 /// "confluent schemaId=42, b3 traceId=..." for people; "" where nothing was found. Not yet made printable.
 [[nodiscard]] std::string carriers_text(const Record&);
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

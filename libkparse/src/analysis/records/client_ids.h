@@ -5,15 +5,16 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
-namespace kparse::cli {
+#include "kparse/request_map.h"
+
+namespace kparse::analysis {
 
 /// Of one conversation. Remembers where the client id changed, not each request: nearly all connections have one id.
 /// At most `max_changes` are kept; for answers to requests older than these the oldest id known is given.
 class ClientIds {
  public:
-  static constexpr std::size_t max_changes = 1024;
+  static constexpr std::uint32_t max_changes = 1024;
 
   void request(std::uint64_t serial, std::string_view client_id, bool null);
   struct Found {
@@ -25,11 +26,10 @@ class ClientIds {
 
  private:
   struct Change {
-    std::uint64_t from;
-    bool null;
+    bool null = true;
     std::string client_id;
   };
-  std::vector<Change> changes_;
+  RequestMap<Change, max_changes> changes_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

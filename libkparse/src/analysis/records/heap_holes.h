@@ -8,11 +8,9 @@
 #include <bit>
 #include <cstddef>
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
+#include "kparse/analysis/memory_hint.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Counts the bytes that were freed, and not taken again by a block of about the same size.
 class HeapHoles {
@@ -29,12 +27,10 @@ class HeapHoles {
     holes -= taken;
     return taken > 0;
   }
-  /// To the system. When it does, that costs a system call for each hole of the process.
-  void give_back_if_many() noexcept {
+  /// Asks the program to return them to the system.
+  void give_back_if_many(capture::MemoryHook hook) noexcept {
     if (all_ < many) return;
-#ifdef __GLIBC__
-    malloc_trim(many);
-#endif
+    if (hook) hook(capture::MemoryHint::many_freed);
     *this = {};
   }
 
@@ -45,4 +41,4 @@ class HeapHoles {
   std::size_t all_ = 0;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

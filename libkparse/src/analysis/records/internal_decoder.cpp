@@ -3,7 +3,7 @@
 
 #include "kparse/payload.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 void InternalDecoder::set_topic(std::string_view topic) {
   internal_ = is_internal_topic(topic);
@@ -23,7 +23,9 @@ bool InternalDecoder::decode_control(const Record& r) {
   Error ignored;
   members_.begin_object();
   members_.key("valueDecoded");
-  if (!dump().payload(members_, "control-value", 0, r.control_type, r.value, ignored)) members_.clear();
+  const bool decoded = dump().payload(members_, "control-value", 0, r.control_type, r.value, ignored);
+  if (!members_.ok()) throw_no_memory();
+  if (!decoded) members_.clear();
   return false;
 }
 
@@ -38,7 +40,8 @@ bool InternalDecoder::decode_record(const Record& r) {
   w.key("valueDecoded");
   const InternalDecoded value = decode_internal_value(dump(), w, topic_, r.key, r.value);
   if (!value.done) w.truncate(before);
+  if (!w.ok()) throw_no_memory();
   return value.secret && !show_secrets_;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -9,7 +9,7 @@
 #include "kparse/json.h"
 #include "kparse/records.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 class InternalDecoder {
  public:
@@ -41,4 +41,4 @@ class InternalDecoder {
   JsonWriter members_;              ///< of an open object
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -8,7 +8,7 @@
 #include "kparse/prefetch.h"
 #include "analysis/records/record_out.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 void ProduceHold::Queue::prefetch() const noexcept {
   if (!front_) return;
@@ -33,7 +33,7 @@ void ProduceHold::add_block(Queue& q, std::size_t least) {
       spare_.pop_back();
       holes_.freed(shared_size);
     }
-    if (!holes_.fill(capacity) && held_ > limit_ / 2) holes_.give_back_if_many();
+    if (!holes_.fill(capacity) && held_ > limit_ / 2) holes_.give_back_if_many(hook_);
     q.blocks_.push_back({std::make_unique_for_overwrite<std::uint8_t[]>(capacity), capacity});
   }
   q.held_ += capacity;
@@ -104,4 +104,4 @@ ProduceHold::Queue* ProduceHold::longest_waiting() {
   return nullptr;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

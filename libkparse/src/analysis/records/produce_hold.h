@@ -12,7 +12,7 @@
 #include "kparse/prefetch.h"
 #include "analysis/records/heap_holes.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// A records field of a Produce request. Its topic, client id and records stand behind it in memory.
 struct HeldField {
@@ -81,7 +81,7 @@ class ProduceHold {
     std::optional<std::uint64_t> listed_;  ///< its key in by_age_
   };
 
-  explicit ProduceHold(std::uint64_t limit = default_limit) : limit_(limit) {}
+  explicit ProduceHold(std::uint64_t limit = default_limit, capture::MemoryHook hook = nullptr) : limit_(limit), hook_(hook) {}
 
   /// Copies the field. Serials of a queue never go down.
   void add(Queue&, const Request&, const TopicRef&, std::int32_t partition, Bytes records);
@@ -138,9 +138,10 @@ class ProduceHold {
   std::uint64_t limit_;
   std::uint64_t held_ = 0, fields_ = 0;
   HeapHoles holes_;
+  capture::MemoryHook hook_;
   std::vector<std::unique_ptr<std::uint8_t[]>> spare_;  ///< of shared_size; within the limit, too
   /// By the order of a field that is, or once was, their oldest: brought up to date only when the limit is reached.
   std::map<std::uint64_t, Queue*> by_age_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -7,7 +7,7 @@
 #include "kparse/decimal.h"
 #include "kparse/same.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t enough = 64 * 1024;
@@ -24,7 +24,7 @@ void write_text_or_null(JsonWriter& w, std::string_view text, bool null) {
 class Pen {
  public:
   [[gnu::always_inline]] Pen(JsonWriter& w, std::size_t text) : w_(w), at_(w.reserve(text + 10 * (decimal_room + 24))) {
-    if (!at_) throw std::bad_alloc();
+    if (!at_) throw_no_memory();
   }
   Pen(const Pen&) = delete;
   [[gnu::always_inline]] ~Pen() { w_.commit(at_); }
@@ -210,4 +210,4 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
   if (w.size() >= enough) flush();
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Records as JSON, one a line (COMMAND: "records --format ndjson").
+// Records as JSON, one a line (docs/output-formats.md).
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@
 #include "kparse/header_writer.h"
 #include "kparse/json.h"
 #include "render/human.h"
-#include "render/output.h"
+#include "kparse/analysis/output.h"
 #include "analysis/records/carriers_out.h"
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Allocates nothing per record: what a line shares with the one before is kept as text.
 class RecordJson final : public RecordOut {
@@ -77,4 +77,4 @@ class RecordJson final : public RecordOut {
   JsonWriter head_members_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

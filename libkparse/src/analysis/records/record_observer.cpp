@@ -9,7 +9,7 @@
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 /// `topics`: RecordObserver::answer_topics_.
@@ -27,11 +27,11 @@ struct RecordObserver::Sink : RecordSink {
 
   Sink(RecordObserver& s, const RecordsPlace& p, std::int64_t b) : self(s), place(p), base(b) {}
 
-  bool begin_batch(const Batch& b) noexcept {
+  bool begin_batch(const Batch& b) {
     self.out_.begin_batch(b);
     return true;
   }
-  void record(const Batch& b, const Record& r) noexcept {
+  void record(const Batch& b, const Record& r) {
     std::optional<std::int64_t> offset;
     if (place.via != Via::produce) {
       offset = r.offset;
@@ -42,19 +42,20 @@ struct RecordObserver::Sink : RecordSink {
     ++self.records_;
     self.out_.record(b, r, offset);
   }
-  [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) noexcept {
+  [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) {
     if (e) return unreadable(e);
     if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
       self.unread_.wrong_crc_at = place.at;
   }
-  void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+  void partial(std::uint64_t bytes, std::uint64_t need) {
     // Only a Fetch may be cut at its size limit.
     if (place.via != Via::fetch && place.via != Via::share_fetch)
       unreadable({.code = Code::truncated, .limit = Limit::batch, .need = need, .have = bytes});
   }
 
  private:
-  void unreadable(const Error& e) noexcept {
+  void unreadable(const Error& e) {
+    throw_if_no_memory(e);
     if (self.unread_.batches++ > 0) return;
     self.unread_.error = e;
     self.unread_.at = place.at;
@@ -63,7 +64,7 @@ struct RecordObserver::Sink : RecordSink {
 
 struct RecordObserver::LoneSink : Sink {
   static constexpr bool checks_headers = true;
-  bool record(const Batch& b, const Record& r) noexcept {
+  bool record(const Batch& b, const Record& r) {
     if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
     Sink::record(b, r);
     return true;
@@ -71,29 +72,15 @@ struct RecordObserver::LoneSink : Sink {
 };
 
 RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out, bool short_cuts,
-                               std::uint64_t hold_limit)
+                               std::uint64_t hold_limit, capture::MemoryHook memory_hook)
     : cluster_(cluster),
       options_(options),
       lone_(short_cuts && options.open && options.verify_crc),
       out_(out),
-      hold_(hold_limit) {}
-
-inline RecordObserver::Conversation& RecordObserver::state_of(const ConversationInfo& c) {
-  Conversation* const state = c.slot < by_slot_.size() ? by_slot_[c.slot] : nullptr;
-  return state && state->number == c.number ? *state : look_up(c);
-}
-
-RecordObserver::Conversation& RecordObserver::look_up(const ConversationInfo& c) {
-  Conversation& state =
-      conversations_.try_emplace(c.number, Conversation{c.number, ProduceHold::Queue(c), {}}).first->second;
-  if (c.slot >= by_slot_.size()) by_slot_.resize(std::size_t{c.slot} + 1);
-  return *(by_slot_[c.slot] = &state);
-}
+      hold_(hold_limit, memory_hook) {}
 
 void RecordObserver::prefetch(const ConversationInfo& c, int step) const noexcept {
-  if (c.slot >= by_slot_.size()) return;
-  Conversation* const& state = by_slot_[c.slot];
-  if (step == 0) return prefetch_object(&state);
+  const Conversation* const state = conversations_.prefetch(c, step);
   if (state) step == 1 ? prefetch_object(state) : state->waiting.prefetch();
 }
 
@@ -187,8 +174,7 @@ void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
   ProduceHold::Queue& q = state_of(c).waiting;
   while (q.oldest()) give_held(q, q.oldest()->serial);
   hold_.forget(q);
-  by_slot_[c.slot] = nullptr;
-  conversations_.erase(c.number);
+  conversations_.erase(c);
 }
 
 void RecordObserver::sort_answers() {
@@ -218,4 +204,4 @@ void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t
   if (!lone_ || !read_lone_record(records, sink)) read_records(records, options_, scratch_, static_cast<Sink&>(sink));
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

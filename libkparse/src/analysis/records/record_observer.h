@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "absl/container/node_hash_map.h"
 #include "kparse/cluster.h"
+#include "kparse/connection_map.h"
 #include "kparse/events.h"
 #include "analysis/records/client_ids.h"
 #include "analysis/records/produce_hold.h"
 #include "analysis/records/record_out.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Fetched records are given at once, produced ones when their answer tells their offsets: or without, when there is none,
 /// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
@@ -23,7 +23,7 @@ class RecordObserver final : public Observer, RoutineObserver {
  public:
   /// Without `short_cuts`, for tests, a lone record has no way of its own.
   RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, bool short_cuts = true,
-                 std::uint64_t hold_limit = ProduceHold::default_limit);
+                 std::uint64_t hold_limit = ProduceHold::default_limit, capture::MemoryHook = nullptr);
 
   /// What could not be read or trusted, and where it was first.
   struct Unread {
@@ -57,7 +57,7 @@ class RecordObserver final : public Observer, RoutineObserver {
     std::size_t place;         ///< in the response: of two for a partition the first counts
   };
   struct Conversation {
-    std::uint64_t number;
+    explicit Conversation(const ConversationInfo& c) : waiting(c) {}
     ProduceHold::Queue waiting;
     ClientIds clients;
   };
@@ -68,8 +68,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
   void on_fetch_partitions(std::span<const PartitionData>) override;
 
-  Conversation& state_of(const ConversationInfo&);
-  [[gnu::noinline]] Conversation& look_up(const ConversationInfo&);
+  Conversation& state_of(const ConversationInfo& c) { return conversations_.get(c, c); }
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
@@ -85,8 +84,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   RecordOut& out_;
   Scratch scratch_;
   ProduceHold hold_;
-  absl::node_hash_map<std::uint64_t, Conversation> conversations_;
-  std::vector<Conversation*> by_slot_;   ///< short cut
+  ConnectionMap<Conversation> conversations_;
   std::vector<Answer> answers_;          ///< of the response at hand
   std::string answer_topics_;            ///< their ids or names; once for those of a topic
   const HeldField* sole_ = nullptr;          ///< all that waits for that response: then no answers are kept,
@@ -99,4 +97,4 @@ class RecordObserver final : public Observer, RoutineObserver {
   std::uint64_t records_ = 0;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -9,7 +9,7 @@
 #include "kparse/events.h"
 #include "kparse/records.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// What a line tells of its frame: the packet that it begins in, and the time when it was complete.
 [[nodiscard]] inline Stamp stamp_of(const Frame& f) noexcept {
@@ -38,4 +38,4 @@ class RecordOut {
   virtual void record(const Batch&, const Record&, std::optional<std::int64_t> offset) = 0;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -6,8 +6,9 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
+#include "render/print.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t key_width = 32, value_width = 80;
@@ -58,25 +59,25 @@ std::string RecordText::shown(Bytes bytes, std::size_t width) {
 void RecordText::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
   const bool secret = internal_.decode(b, r);
   const std::string at = offset ? fmt::format("{}@{}", topic_, *offset) : topic_ + "@?";
-  out_.print("{}  {:<28}  ", place_, at);
+  print_to(out_, "{}  {:<28}  ", place_, at);
   if (b.control) {
-    out_.print("{}\n", paint_(Style::dim, control_type_name(r.control_type)));
+    print_to(out_, "{}\n", paint_(Style::dim, control_type_name(r.control_type)));
     return;
   }
   if (bytes_ == BytesAs::nothing) {
-    out_.print("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
+    print_to(out_, "key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
                r.value.data() ? static_cast<std::int64_t>(r.value.size()) : -1);
   } else {
-    out_.print("{} = {}", paint_(Style::cyan, shown(r.key, key_width)), secret ? "(redacted)" : shown(r.value, value_width));
+    print_to(out_, "{} = {}", paint_(Style::cyan, shown(r.key, key_width)), secret ? "(redacted)" : shown(r.value, value_width));
   }
   HeaderReader headers(r);
   for (RecordHeader h; headers.next(h);) {
     const std::string_view name = b.draft && extras_.draft ? extras_.draft->key_name(h.name) : std::string_view{};
-    out_.print("  {}", paint_(Style::dim, printable(name.empty() ? std::string(h.name) : fmt::format("{}({})", h.name, name))));
-    if (bytes_ != BytesAs::nothing) out_.print("={}", shown(h.value, key_width));
+    print_to(out_, "  {}", paint_(Style::dim, printable(name.empty() ? std::string(h.name) : fmt::format("{}({})", h.name, name))));
+    if (bytes_ != BytesAs::nothing) print_to(out_, "={}", shown(h.value, key_width));
   }
   if (extras_.recognise && !internal_.internal()) {
-    if (const std::string found = carriers_text(r); !found.empty()) out_.print("  [{}]", printable(found));
+    if (const std::string found = carriers_text(r); !found.empty()) print_to(out_, "  [{}]", printable(found));
   }
   out_.write('\n');
 }
@@ -176,4 +177,4 @@ void RecordCsv::record(const Batch& b, const Record& r, std::optional<std::int64
   csv_.end_row();
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -7,13 +7,13 @@
 
 #include "kparse/json.h"
 #include "render/csv.h"
-#include "render/output.h"
+#include "kparse/analysis/output.h"
 #include "render/text.h"
 #include "analysis/records/carriers_out.h"
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// One aligned line a record; keys and values are cut.
 class RecordText final : public RecordOut {
@@ -65,4 +65,4 @@ class RecordCsv final : public RecordOut {
   JsonWriter scratch_;
 };
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

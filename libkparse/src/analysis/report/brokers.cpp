@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/brokers.h"
+#include "analysis/report/report.h"
 
 #include <algorithm>
 #include <set>
 
-namespace kparse::report {
+#include "kparse/convert.h"
+
+namespace kparse::analysis::report {
 namespace {
 
 bool loopback(std::string_view host) noexcept { return host.starts_with("127.") || host == "::1"; }
@@ -38,26 +40,24 @@ void EndpointRow::merge(EndpointRow&& o) {
   mentions += o.mentions;
 }
 
-std::vector<NamedBroker> named_brokers(const ServerTable& servers, const EndpointTable& endpoints) {
+std::vector<NamedBroker> named_brokers(const Rows<ServerRow>& servers, const Rows<EndpointRow>& endpoints) {
   std::vector<NamedBroker> out;
   std::set<const ServerRow*> named;
-  const auto server_slots = servers.sorted();
-  for (const EndpointTable::Slot* slot : endpoints.sorted()) {
-    const EndpointRow& e = slot->row;
+  for (const auto& [endpoint_key, e] : endpoints.by_key) {
     NamedBroker broker{.id = e.id, .host = e.host, .port = e.port, .server = nullptr};
-    for (const ServerTable::Slot* s : server_slots) {
-      if (!same_place(e, s->row)) continue;
-      broker.server = &s->row;
-      named.insert(&s->row);
+    for (const auto& [key, server] : servers.by_key) {
+      if (!same_place(e, server)) continue;
+      broker.server = &server;
+      named.insert(&server);
       out.push_back(broker);
     }
     if (!broker.server) out.push_back(broker);
   }
   std::stable_sort(out.begin(), out.end(), [](const NamedBroker& a, const NamedBroker& b) { return a.id < b.id; });
-  for (const ServerTable::Slot* s : server_slots) {
-    if (!named.contains(&s->row)) out.push_back({.id = {}, .host = {}, .port = -1, .server = &s->row});
+  for (const auto& [key, server] : servers.by_key) {
+    if (!named.contains(&server)) out.push_back({.id = {}, .host = {}, .port = -1, .server = &server});
   }
   return out;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

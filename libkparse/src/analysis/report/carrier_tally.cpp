@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/carrier_tally.h"
+#include "kparse/analysis/carrier_tally.h"
 
 #include <algorithm>
 #include <bit>
 #include <tuple>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 std::uint64_t bit(Carrier c) noexcept { return std::uint64_t{1} << static_cast<unsigned>(c); }
@@ -76,4 +76,4 @@ std::vector<CarrierTally::Agreed> CarrierTally::agreed(std::uint64_t records, st
   return out;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

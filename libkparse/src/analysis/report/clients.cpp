@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/clients.h"
+#include "analysis/report/tables.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 void Calls::add(std::uint32_t api, std::uint64_t times) {
   total_ += times;
@@ -25,8 +25,8 @@ bool Calls::cut() const noexcept {
   return listed < total_;
 }
 
-absl::btree_map<std::int16_t, absl::btree_map<std::int16_t, std::uint64_t>> Calls::by_api() const {
-  absl::btree_map<std::int16_t, absl::btree_map<std::int16_t, std::uint64_t>> out;
+std::map<std::int16_t, std::map<std::int16_t, std::uint64_t>> Calls::by_api() const {
+  std::map<std::int16_t, std::map<std::int16_t, std::uint64_t>> out;
   for (const auto& [api, times] : counts_) out[key_of(api)][version_of(api)] += times;
   return out;
 }
@@ -51,4 +51,4 @@ ClientRow* find_client_row(ClientTable& table, const ClientIdentity& who, std::u
   return slot ? &slot->row : nullptr;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 void ConversationState::Client::settle(std::uint32_t next) {
   const std::uint32_t api = std::exchange(last_api, next);
@@ -36,17 +36,15 @@ ConversationState::Client& ConversationState::find_client(const Request& r, Clie
     current_ = &clients_.emplace_back();
     current_->name = {r.client_id_null, std::string(id)};
   }
-  changes_.emplace_back(r.serial, current_);
+  changes_.add(r.serial, current_);
   current_from_ = r.serial;
-  if (changes_.size() >= 2 * max_changes) changes_.erase(changes_.begin(), changes_.end() - max_changes);
   return *current_;
 }
 
 ConversationState::Client* ConversationState::earlier_client(std::uint64_t serial) const noexcept {
   if (changes_.empty()) return nullptr;
-  auto after = std::upper_bound(changes_.begin(), changes_.end(), serial,
-                                [](std::uint64_t s, const auto& change) { return s < change.first; });
-  return after == changes_.begin() ? after->second : std::prev(after)->second;
+  Client* const* const client = changes_.find_at_or_before(serial);
+  return client ? *client : *changes_.oldest();
 }
 
 bool ConversationState::first_meeting(std::uint64_t uid, bool way, Client& client) {
@@ -95,9 +93,9 @@ void ConversationState::close(std::string_view proxied, ClientTable& table, KeyB
 
 void ConversationState::forget() {
   clients_.clear();
-  changes_.clear();
+  changes_ = {};
   met_.clear();
   current_ = nullptr;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -9,25 +9,24 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "absl/container/flat_hash_set.h"
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
-#include "analysis/report/clients.h"
+#include "kparse/request_map.h"
+#include "analysis/report/tables.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 /// Memory: the client ids it uses, nearly always one; at most `max_clients` at a time.
 class ConversationState {
  public:
   static constexpr std::size_t max_clients = 1024;
-  /// Where the client id changed from one request to the next, so that an answer finds the client of its request:
-  /// so many are kept at least, twice as many at most.
-  static constexpr std::size_t max_changes = 1024;
+  /// Where the client id changed from one request to the next, so that an answer finds the client of its request.
+  static constexpr std::uint32_t max_changes = 2048;
 
   explicit ConversationState(const ConversationInfo& info)
-      : number(info.number), server(info.server), host(host_of(info.client)), role_guessed(info.role_guessed) {}
+      : connection(&info), server(info.server), host(host_of(info.client)), role_guessed(info.role_guessed) {}
 
   struct Client {
     ClientName name;
@@ -67,7 +66,7 @@ class ConversationState {
   /// True the first time that this client meets this row (by its uid) of a table.
   [[nodiscard]] bool first_meeting(std::uint64_t uid, bool way, Client&);
   void prefetch(int step) const noexcept {
-    if (step == 0) return prefetch_bytes<72>(this);
+    if (step == 0) return prefetch_bytes<64>(this);
     if (current_) prefetch_bytes<32>(&current_->last_api);
   }
 
@@ -77,11 +76,11 @@ class ConversationState {
   std::uint64_t current_from_ = 0;  ///< serial of its first request
 
  public:
-  const std::uint64_t number;
   std::uint64_t requests = 0, responses = 0;
   std::uint64_t from_client = 0, from_server = 0;  ///< frames and tokens
   std::uint64_t request_bytes = 0, response_bytes = 0;
   std::uint64_t tokens = 0, lost_bytes = 0, cut_bytes = 0, gaps = 0, resyncs = 0;
+  const ConversationInfo* connection;  ///< valid while the connection is open
   std::string server;
   std::string host;  ///< of the client
   bool role_guessed;
@@ -95,8 +94,8 @@ class ConversationState {
   void forget();
 
   std::list<Client> clients_;                               ///< addresses stay
-  std::vector<std::pair<std::uint64_t, Client*>> changes_;  ///< first serial, from there on this client
+  RequestMap<Client*, max_changes> changes_;                ///< first serial, from there on this client
   absl::flat_hash_set<std::pair<std::uint64_t, const Client*>> met_;
 };
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/errors_table.h"
+#include "analysis/report/report.h"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
-namespace kparse::report {
+#include "analysis/common/people.h"
+#include "analysis/common/topic_index.h"
+
+namespace kparse::analysis::report {
 
 void ErrorRow::merge(ErrorRow&& o) {
   if (count == 0) {
@@ -19,11 +22,10 @@ void ErrorRow::merge(ErrorRow&& o) {
   first_client = std::move(o.first_client);
 }
 
-std::vector<NamedError> named_errors(const ErrorTable& table, const Cluster& cluster) {
+std::vector<NamedError> named_errors(const Rows<ErrorRow>& table, const TopicNames& names) {
   std::map<std::tuple<std::int16_t, std::int16_t, std::string, std::int32_t, std::string>, NamedError> together;
-  for (const ErrorTable::Slot* slot : table.sorted()) {
-    const ErrorRow& row = slot->row;
-    TopicLabel label = label_of(row.topic, cluster);
+  for (const auto& [key, row] : table.by_key) {
+    TopicLabel label = label_of(row.topic, names);
     NamedError& error = together[{row.api_key, row.code, label.shown(), row.partition, row.group}];
     if (error.topic.shown().empty()) error.topic = std::move(label);
     error.row.merge(ErrorRow(row));
@@ -35,4 +37,4 @@ std::vector<NamedError> named_errors(const ErrorTable& table, const Cluster& clu
   return out;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

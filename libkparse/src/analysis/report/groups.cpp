@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/groups.h"
+#include "analysis/report/tables.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 void GroupRow::merge(GroupRow&& o) {
   if (mentions == 0) {
@@ -16,4 +16,4 @@ void GroupRow::merge(GroupRow&& o) {
   coordinators.merge(o.coordinators);
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

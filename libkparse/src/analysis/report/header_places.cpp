@@ -5,7 +5,7 @@
 
 #include "kparse/same.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 bool HeaderPlaces::measure(Bytes headers) {
   settle();
@@ -46,7 +46,7 @@ HeaderSums HeaderPlaces::count(HeaderReader headers, const HeaderMeaning& meanin
   bool usual = !meaning.draft;
   std::size_t i = 0;
   for (RecordHeader h; headers.next(h); ++i) {
-    HeaderRow* row = i < places_.size() ? places_[i].row : nullptr;
+    LiveHeader* row = i < places_.size() ? places_[i].row : nullptr;
     if (!row || !same_text(row->name, h.name) || row->draft != meaning.draft) {
       HeaderTable::Slot* const slot = find_header(h.name, meaning, topic, table, key);
       row = slot ? &slot->row : nullptr;
@@ -75,4 +75,4 @@ HeaderSums HeaderPlaces::count(HeaderReader headers, const HeaderMeaning& meanin
   return sums_ = sums;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -12,7 +12,7 @@
 #include "kparse/records.h"
 #include "analysis/report/headers.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 /// The header rows of the record before, by place: nearly all records of a topic have the same headers in the same
 /// order, so most are found by one comparison.
@@ -56,7 +56,7 @@ class HeaderPlaces {
   static constexpr unsigned steady = 4;  ///< so many records in a row of one size: their layout is worth learning
 
   struct Place {
-    HeaderRow* row = nullptr;                    ///< nullptr: left out
+    LiveHeader* row = nullptr;                    ///< nullptr: left out
     std::uint32_t value_at = 0, value_size = 0;  ///< in the headers that were measured last
     std::uint64_t bytes = 0;                     ///< of name and value
   };
@@ -75,4 +75,4 @@ class HeaderPlaces {
   HeaderLayout layout_;
 };
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

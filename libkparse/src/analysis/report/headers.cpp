@@ -3,10 +3,11 @@
 
 #include <algorithm>
 
+#include "analysis/report/report.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meaning, const TopicRef& topic,
                                HeaderTable& table, KeyBuilder& key) {
@@ -16,7 +17,7 @@ HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meani
   if (meaning.draft) key.number(1);  // 260 as a key isn't "260" as a name
   HeaderTable::Slot* slot = table.find_or_add(key.view());
   if (slot && slot->row.count == 0 && slot->row.name.empty()) {
-    slot->row.topic = TopicKey::of(topic);
+    slot->row.topic = keep_topic(topic);
     slot->row.name = name;
     slot->row.draft = meaning.draft;
     if (meaning.draft) {
@@ -51,6 +52,7 @@ NamedHeader& entry(ByText& headers, const HeaderRow& row, JsonWriter& scratch) {
   scratch.clear();
   scratch.string(row.name);
   if (row.draft) scratch.boolean(true);
+  if (!scratch.ok()) throw_no_memory();
   const auto found = headers.find(scratch.view());
   if (found != headers.end()) return found->second;
   return headers.emplace(scratch.view(), NamedHeader{}).first->second;
@@ -79,25 +81,25 @@ std::vector<NamedHeader> values(ByText&& by_text) {
 
 }  // namespace
 
-std::vector<NamedHeader> named_headers(const HeaderTable& table, const Cluster& cluster) {
+std::vector<NamedHeader> named_headers(const Rows<HeaderRow>& table, const TopicNames& names) {
   JsonWriter scratch;
   ByText by_text;
-  for (const HeaderTable::Slot* slot : table.sorted()) {
-    add(entry(by_text, slot->row, scratch), slot->row, label_of(slot->row.topic, cluster).shown());
+  for (const auto& [key, row] : table.by_key) {
+    add(entry(by_text, row, scratch), row, label_of(row.topic, names).shown());
   }
   return values(std::move(by_text));
 }
 
-std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const HeaderTable& table, const Cluster& cluster) {
+std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>& table, const TopicNames& names) {
   JsonWriter scratch;
   std::map<std::string, ByText> by_topic;
-  for (const HeaderTable::Slot* slot : table.sorted()) {
-    const std::string topic = label_of(slot->row.topic, cluster).shown();
-    add(entry(by_topic[topic], slot->row, scratch), slot->row, topic);
+  for (const auto& [key, row] : table.by_key) {
+    const std::string topic = label_of(row.topic, names).shown();
+    add(entry(by_topic[topic], row, scratch), row, topic);
   }
   std::map<std::string, std::vector<NamedHeader>> out;
   for (auto& [topic, headers] : by_topic) out[topic] = values(std::move(headers));
   return out;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

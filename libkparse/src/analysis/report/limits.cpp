@@ -1,26 +1,28 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/limits.h"
-
+// Memory is bounded: which bounds a capture reached, and what that cost.
 #include <algorithm>
 #include <iterator>
 
 #include <fmt/format.h>
 
+#include "analysis/common/bounded_table.h"
+#include "capture/tcp/tcp.h"
+#include "pipeline/event_queue.h"
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
-using Why = FullTable::Why;
+using Why = TableLimit::Why;
 
 /// Of each kind of list in the rows of tables, how many were cut.
-std::vector<FullTable> cut_lists(const Report& r) {
-  std::vector<FullTable> out;
+std::vector<TableLimit> cut_lists(const Report& r) {
+  std::vector<TableLimit> out;
   const auto look_at = [&out](std::string_view name, const auto& list) {
     if (!list.cut()) return;
-    auto kind = std::ranges::find(out, name, &FullTable::name);
+    auto kind = std::ranges::find(out, name, &TableLimit::name);
     if (kind == out.end()) kind = out.insert(kind, {std::string(name), list.limit(), 0, Why::list});
     ++kind->left_out;
   };
@@ -29,37 +31,47 @@ std::vector<FullTable> cut_lists(const Report& r) {
     look_at("consumers of a topic", t.row.fetched.clients);
     look_at("partition numbers of a topic", t.row.partitions);
   }
-  for (const auto* c : r.data.clients.sorted()) {
-    look_at("APIs and versions of a client", c->row.calls);
-    look_at("hosts of a client", c->row.hosts);
-    look_at("proxied hosts of a client", c->row.proxied);
-    look_at("servers of a client", c->row.servers);
+  for (const auto& [key, c] : r.data.clients.by_key) {
+    look_at("APIs and versions of a client", c.calls);
+    look_at("hosts of a client", c.hosts);
+    look_at("proxied hosts of a client", c.proxied);
+    look_at("servers of a client", c.servers);
   }
-  for (const auto* g : r.data.groups.sorted()) {
-    look_at("APIs and versions of a group", g->row.calls);
-    look_at("members of a group", g->row.members);
-    look_at("clients of a group", g->row.clients);
-    look_at("coordinators of a group", g->row.coordinators);
+  for (const auto& [key, g] : r.data.groups.by_key) {
+    look_at("APIs and versions of a group", g.calls);
+    look_at("members of a group", g.members);
+    look_at("clients of a group", g.clients);
+    look_at("coordinators of a group", g.coordinators);
   }
   for (const NamedError& e : r.errors) look_at("clients with an error", e.row.clients);
-  for (const auto* t : r.data.tls.sorted()) {
-    look_at("TLS fingerprints", t->row.fingerprints);
-    look_at("server certificates", t->row.certificates);
-    look_at("client certificates", t->row.client_certificates);
+  for (const auto& [key, t] : r.data.tls.by_key) {
+    look_at("TLS fingerprints", t.fingerprints);
+    look_at("server certificates", t.certificates);
+    look_at("client certificates", t.client_certificates);
   }
   return out;
 }
 
 }  // namespace
 
-std::vector<FullTable> limits_reached(const Report& r, const Cluster& cluster) {
-  std::vector<FullTable> out;
-  const auto add = [&out](const auto&... tables) { out.insert(out.end(), {tables.full()..., tables.long_keys()...}); };
-  const ReportData& d = r.data;
-  add(d.topics, d.headers, d.clients, d.groups, d.servers, d.endpoints, d.errors, d.tls);
-  for (const auto& [name, t] : d.event_limits) out.push_back({name, t.limit, t.left_out});
-  out.push_back({"topic ids", cluster.limit(), cluster.left_out()});
-  out.push_back({"names", max_name, cluster.names_cut(), Why::cut});
+std::vector<TableLimit> limits_reached(const Report& r) {
+  std::vector<TableLimit> out;
+  const Traffic& d = r.data;
+  const auto each_table = [&d](const auto& visit) {
+    visit("topics", d.topics);
+    visit("header names by topic", d.headers);
+    visit("clients", d.clients);
+    visit("groups", d.groups);
+    visit("servers", d.servers);
+    visit("advertised brokers", d.endpoints);
+    visit("errors", d.errors);
+    visit("kinds of TLS", d.tls);
+  };
+  each_table([&out]<class Row>(const char* name, const Rows<Row>& t) { out.push_back({name, Row::max_rows, t.left_out}); });
+  each_table([&out](const char* name, const auto& t) { out.push_back({name, max_key, t.too_long, Why::long_key}); });
+  for (const auto& [name, t] : d.event_limits) out.push_back(t);
+  out.push_back(r.summary.topic_ids);
+  out.push_back({"names", max_name, r.summary.names_cut, Why::cut});
 
   constexpr capture::TcpOptions most;
   const capture::TcpStats& tcp = r.summary.tcp;
@@ -68,15 +80,15 @@ std::vector<FullTable> limits_reached(const Report& r, const Cluster& cluster) {
   out.push_back({"closed connections", most.max_closed, tcp.maybe_old, Why::forgotten});
   out.push_back({"bytes behind holes", most.max_held, tcp.held_limit, Why::holes});
   out.push_back({"bytes behind the holes of one direction", most.max_held_direction, tcp.held_direction_limit, Why::holes});
-  out.push_back({"bytes of messages behind a hole", cli::most_queued_bytes, tcp.order_limit, Why::holes});
-  out.push_back({"translations and proxies", cli::Paths::most_rows, r.summary.streams.paths.rows_left_out});
+  out.push_back({"bytes of messages behind a hole", most_queued_bytes, tcp.order_limit, Why::holes});
+  out.push_back({"translations and proxies", Paths::most_rows, r.summary.streams.paths.rows_left_out});
 
   std::ranges::move(cut_lists(r), std::back_inserter(out));
-  std::erase_if(out, [](const FullTable& t) { return t.left_out == 0; });
+  std::erase_if(out, [](const TableLimit& t) { return t.left_out == 0; });
   return out;
 }
 
-std::string_view unit_of(const FullTable& t) noexcept {
+std::string_view unit_of(const TableLimit& t) noexcept {
   switch (t.why) {
     case Why::long_key:
     case Why::cut: return "bytes of a name";
@@ -88,8 +100,7 @@ std::string_view unit_of(const FullTable& t) noexcept {
   return "rows";
 }
 
-std::string not_seen(const FullTable& t) {
-  using cli::human_bytes, cli::human_count;
+std::string not_seen(const TableLimit& t) {
   switch (t.why) {
     case Why::long_key:
       return fmt::format("{} of the table \"{}\", whose names have more than {}", human_count(t.left_out), t.name,
@@ -107,4 +118,4 @@ std::string not_seen(const FullTable& t) {
   return fmt::format("the table \"{}\" was full ({}): {} left out", t.name, human_count(t.limit), human_count(t.left_out));
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -6,7 +6,7 @@
 #include "kparse/record_summary.h"
 #include "kparse/record_walk.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 constexpr std::uint64_t offset_and_length = 12;  // of a batch or message, before its batchLength counts
@@ -19,7 +19,7 @@ struct RecordCounter::Sink : RecordSink {
   RecordCounter& counter;
   const Via via;
   const TopicRef& topic;
-  TopicRow* const row;
+  LiveTopic* const row;
   HeaderTable& table;
   Seen& seen;
   RecordListener* const also = nullptr;
@@ -27,7 +27,7 @@ struct RecordCounter::Sink : RecordSink {
   RecordSummary* const summary = shared && also ? also->summary() : nullptr;
   std::uint64_t records = 0;  // of the batch at hand
 
-  [[gnu::always_inline]] bool begin_batch(const Batch& batch) noexcept {
+  [[gnu::always_inline]] bool begin_batch(const Batch& batch) {
     if (shared && also) also->begin_batch(batch);
     if (shared && batches) batches->begin_batch(batch);
     records = 0;
@@ -36,7 +36,7 @@ struct RecordCounter::Sink : RecordSink {
 
   static constexpr bool checks_headers = true, inlined = !shared;
 
-  [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) noexcept {
+  [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) {
     HeaderSums sums;
     if (r.header_count > 0) {
       if (!row || batch.draft || (shared && !counter.short_cuts_) || !row->places.count_usual(r, table, sums))
@@ -63,7 +63,7 @@ struct RecordCounter::Sink : RecordSink {
     return true;
   }
 
-  [[gnu::always_inline]] static void add_to(TopicRow& to, const Record& r, const HeaderSums& sums) noexcept {
+  [[gnu::always_inline]] static void add_to(LiveTopic& to, const Record& r, const HeaderSums& sums) {
     if (r.header_count > 0) ++to.with_headers;
     to.carriers.headers(sums.marks);
     to.record_bytes.add(static_cast<std::int64_t>(r.key.size() + r.value.size() + sums.bytes));
@@ -79,12 +79,12 @@ struct RecordCounter::Sink : RecordSink {
     }
   }
 
-  void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+  void partial(std::uint64_t bytes, std::uint64_t need) {
     if (shared && also) also->partial(bytes, need);
     if (shared && batches) batches->partial(bytes, need);
   }
 
-  [[gnu::always_inline]] void end_batch(const Batch& batch, const Error& error) noexcept {
+  [[gnu::always_inline]] void end_batch(const Batch& batch, const Error& error) {
     if (shared && also) also->end_batch(batch, error);
     if (shared && batches) batches->end_batch(batch, error);
     const bool produced = via == Via::produce;
@@ -98,7 +98,7 @@ struct RecordCounter::Sink : RecordSink {
     if (batch.codec != Codec::none) {
       counter.largest_ = std::max(counter.largest_, batch.uncompressed);
       counter.scratch_.release();
-      seen.out_of_memory |= error.code == Code::noMemory;
+      throw_if_no_memory(error);
     }
     if (batch.codec != Codec::none && batch.readable && !error) {
       seen.compressed_bytes += batch.payload.size();
@@ -119,7 +119,7 @@ struct RecordCounter::Sink : RecordSink {
   }
 };
 
-HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, TopicRow* row, HeaderTable& table,
+HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, LiveTopic* row, HeaderTable& table,
                                         bool of_draft, HeaderReader headers) {
   const DraftDecoder* const draft = options_.draft;
   const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys()};
@@ -131,15 +131,15 @@ HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, TopicRow
 }
 
 template <bool produced>
-bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, TopicRow& row, HeaderTable& headers,
+bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, LiveTopic& row, HeaderTable& headers,
                                Seen& totals) {
   Sink<false> sink{{}, *this, produced ? Via::produce : Via::fetch, topic, &row, headers, totals};
   return lone_ && read_lone_record(records, sink);
 }
-template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
-template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
+template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
 
-void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& headers, Seen& totals,
+void RecordCounter::count(const RecordsSeen& seen, LiveTopic* row, HeaderTable& headers, Seen& totals,
                           RecordListener* also) {
   totals.unread_snapshot_bytes += seen.unread;
   if (also || seen.also || !short_cuts_) {
@@ -151,4 +151,4 @@ void RecordCounter::count(const RecordsSeen& seen, TopicRow* row, HeaderTable& h
   }
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -7,10 +7,10 @@
 #include "kparse/record_listener.h"
 #include "kparse/records.h"
 #include "analysis/report/headers.h"
-#include "analysis/report/seen.h"
+#include "kparse/analysis/totals.h"
 #include "analysis/report/topics.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 /// One per thread. Allocates nothing per record: a header name that was not in the record before costs a table lookup.
 class RecordCounter {
@@ -25,10 +25,10 @@ class RecordCounter {
 
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
-  void count(const RecordsSeen&, TopicRow* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
+  void count(const RecordsSeen&, LiveTopic* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
   /// count() of produced or fetched records that nobody else hears of. False: see read_lone_record(); count() is next.
   template <bool produced>
-  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow&, HeaderTable&, Seen&);
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
   /// Before the first count().
   void share(LargeOutputs& large) noexcept { scratch_.share(large); }
   /// Uncompressed bytes of the largest compressed batch so far.
@@ -39,7 +39,7 @@ class RecordCounter {
  private:
   template <bool shared>
   struct Sink;
-  [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, TopicRow*, HeaderTable&, bool of_draft,
+  [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, LiveTopic*, HeaderTable&, bool of_draft,
                                              HeaderReader);
 
   RecordOptions options_;
@@ -52,4 +52,4 @@ class RecordCounter {
   std::uint64_t record_ = 0;  ///< of the newest with headers
 };
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <cstring>
+#include <mutex>
 #include <utility>
 #include <vector>
 
 #include "kparse/frame_memory.h"
-#include "analysis/report/report_observer.h"
+#include "analysis/report/tables.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 constexpr std::size_t most_pack = 4u << 20;      // bytes copied; bytes kept, but for the last frame
@@ -86,7 +87,19 @@ struct RecordsAside::Pack {
 /// What one thread is to count, and has counted.
 struct alignas(64) RecordsAside::Desk {
   Desk(const RecordCounter& like, LargeOutputs& large) : counter(like.another()) { counter.share(large); }
+  void count_pack() {
+    if (std::exchange(interrupted, true)) throw_no_memory();
+    for (const Pack::Item& i : pack.items) {
+      const RecordsSeen seen = pack.seen(i);
+      TopicTable::Slot* const slot = i.via == Via::snapshot ? nullptr : topics.find(data.topics, seen.topic, 0);
+      counter.count(seen, slot ? &slot->row : nullptr, data.headers, data.seen);
+    }
+    pack.clear();
+    interrupted = false;
+  }
 
+  std::mutex mutex;  ///< between work() and a snapshot in another thread's turn
+  bool interrupted = false;  ///< a snapshot ran out of memory in the middle of a pack, so the counts are wrong
   Pack pack;
   RecordCounter counter;
   TopicFinder topics;
@@ -116,21 +129,29 @@ std::size_t RecordsAside::end_turn() {
 void RecordsAside::work(unsigned thread) {
   if (!desks_[thread]) return;
   Desk& d = *desks_[thread];
-  for (const Pack::Item& i : d.pack.items) {
-    const RecordsSeen seen = d.pack.seen(i);
-    TopicTable::Slot* const slot = i.via == Via::snapshot ? nullptr : d.topics.find(d.data.topics, seen.topic, 0);
-    d.counter.count(seen, slot ? &slot->row : nullptr, d.data.headers, d.data.seen);
-  }
-  d.pack.clear();
+  const std::lock_guard lock(d.mutex);
+  d.count_pack();
 }
 
 unsigned RecordsAside::affordable_threads() const noexcept {
   return opened_any_ ? std::max(2u, static_cast<unsigned>(most_memory / (thread_memory + dearest_))) : 2;
 }
 
-void RecordsAside::finish(ReportData& data) {
-  for (auto& d : desks_)
-    if (d) data.merge(std::move(std::exchange(d, nullptr)->data));
+void RecordsAside::snapshot(Traffic& traffic) const {
+  for (const auto& d : desks_) {
+    if (!d) continue;
+    const std::lock_guard lock(d->mutex);
+    d->count_pack();
+    traffic.merge(d->data.copy());
+  }
 }
 
-}  // namespace kparse::report
+void RecordsAside::finish(Traffic& traffic) {
+  for (auto& d : desks_) {
+    if (!d) continue;
+    d->count_pack();
+    traffic.merge(std::exchange(d, nullptr)->data.take());
+  }
+}
+
+}  // namespace kparse::analysis::report

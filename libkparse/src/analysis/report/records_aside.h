@@ -9,9 +9,7 @@
 #include "capture/side_work.h"
 #include "analysis/report/record_counter.h"
 
-namespace kparse::report {
-
-struct ReportData;
+namespace kparse::analysis::report {
 
 /// Each thread counts into tables of its own.
 class RecordsAside final : public capture::SideWork {
@@ -25,8 +23,10 @@ class RecordsAside final : public capture::SideWork {
 
   /// False: the caller is to count them: they are too few to be worth it, or too many, or it is nobody's turn.
   [[nodiscard]] bool add(const RecordsSeen&);
-  /// After all work: what was counted goes into `data`.
-  void finish(ReportData& data);
+  /// In a turn or after all work: adds what was put aside so far to `traffic`.
+  void snapshot(Traffic& traffic) const;
+  /// After all work: the same without a copy.
+  void finish(Traffic& traffic);
 
   void begin_turn(unsigned thread) override;
   std::size_t end_turn() override;
@@ -45,4 +45,4 @@ class RecordsAside final : public capture::SideWork {
   std::uint64_t dearest_ = 0;  ///< the most memory that a thread's work has taken
 };
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

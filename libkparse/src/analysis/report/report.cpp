@@ -1,45 +1,48 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/report/report.h"
 
-#include "analysis/report/limits.h"
+#include <utility>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
-Report::Report(const ReportData& d, const Cluster& cluster, const cli::Summary& s)
-    : data(d),
-      summary(s),
-      topics(named_topics(d.topics, cluster)),
-      headers(named_headers(d.headers, cluster)),
-      headers_by_topic(report::headers_by_topic(d.headers, cluster)),
-      errors(named_errors(d.errors, cluster)),
-      brokers(named_brokers(d.servers, d.endpoints)) {
-  full = limits_reached(*this, cluster);
+Report::Report(const Summary& s)
+    : data(s.traffic.value()),
+      summary(s.run),
+      topics(named_topics(data.topics, s.topic_names)),
+      headers(named_headers(data.headers, s.topic_names)),
+      headers_by_topic(report::headers_by_topic(data.headers, s.topic_names)),
+      errors(named_errors(data.errors, s.topic_names)),
+      brokers(named_brokers(data.servers, data.endpoints)) {
+  full = limits_reached(*this);
+  for (const Shard& shard : s.shards) {
+    if (!shard.findings) continue;
+    const Findings& found = *shard.findings;
+    if (found.left_out > 0) full.push_back({"findings", LintOptions{}.max_findings, found.left_out});
+    full.insert(full.end(), found.limits.begin(), found.limits.end());
+  }
 }
 
 std::string_view Report::capture(const Stamp& stamp) const {
   return stamp.file < summary.inputs.size() ? std::string_view(summary.inputs[stamp.file].name) : std::string_view();
 }
 
-void write_report(JsonWriter& json, const Report& report) {
-  static constexpr struct {
-    const char* name;
-    void (*write)(JsonWriter&, const Report&);
-  } sections[] = {
-      {"inputs", json_inputs},   {"seen", json_seen},     {"apis", json_apis},       {"topics", json_topics},   {"clients", json_clients},
-      {"brokers", json_brokers}, {"groups", json_groups}, {"headers", json_headers}, {"slowest", json_slowest}, {"errors", json_errors},
-      {"tls", json_tls},         {"translations", json_translations},             {"proxies", json_proxies}, {"clocks", json_clocks},
-  };
-  for (const auto& section : sections) {
-    json.key(section.name);
-    section.write(json, report);
+void describe(Fields& f, const Report& report) {
+  for (const auto section :
+       {describe_inputs, describe_seen, describe_apis, describe_topics, describe_clients, describe_brokers,
+        describe_groups, describe_headers, describe_slowest, describe_errors, describe_tls, describe_paths}) {
+    section(f, report);
   }
 }
 
-void print_report(cli::Output& out, const cli::Painter& paint, const Report& report) {
-  for (const auto section : {text_inputs, text_seen, text_apis, text_errors, text_topics, text_headers, text_clients,
-                             text_groups, text_brokers, text_tls, text_slowest}) {
-    section(out, paint, report);
+void compose(Page& page, const Report& report) {
+  static constexpr std::pair<std::string_view, void (*)(Page&, const Report&)> sections[] = {
+      {"inputs", text_inputs},   {"seen", text_seen},       {"apis", text_apis},       {"errors", text_errors},
+      {"topics", text_topics},   {"headers", text_headers}, {"clients", text_clients}, {"groups", text_groups},
+      {"brokers", text_brokers}, {"tls", text_tls},         {"slowest", text_slowest}};
+  for (const auto& [id, text] : sections) {
+    page.section(id);
+    text(page, report);
   }
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

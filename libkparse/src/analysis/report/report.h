@@ -1,70 +1,104 @@
 // SPDX-License-Identifier: MIT
-// A report as people and scripts read it. Each section is a file of its own: section_NAME.cpp has both forms.
+// A report as people and scripts read it. Each section is a file of its own, with its fields and its text.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "kparse/cluster.h"
-#include "kparse/json.h"
-#include "render/output.h"
-#include "render/table.h"
-#include "render/text.h"
-#include "pipeline/summary.h"
-#include "analysis/report/report_observer.h"
+#include "analysis/common/describe.h"
+#include "kparse/analysis/summary.h"
+#include "render/page.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
-/// What a report is made of, with topics by their names.
+/// A header name over all topics, or in one.
+struct NamedHeader {
+  std::string_view name, kind, registered;
+  bool draft = false;
+  std::vector<std::string> topics;       ///< sorted, once each
+  std::uint64_t count = 0, bytes = 0, nulls = 0, invalid = 0;
+  std::uint64_t records = 0;             ///< that carry it, once or more
+};
+/// Over all topics, by name.
+[[nodiscard]] std::vector<NamedHeader> named_headers(const Rows<HeaderRow>&, const TopicNames&);
+/// Topic (as shown) to its headers, by name.
+[[nodiscard]] std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>&, const TopicNames&);
+
+/// A row with its topic's name; rows that differ only in how the wire named the topic are one.
+struct NamedError {
+  TopicLabel topic;
+  ErrorRow row;
+};
+/// Most frequent first, then by place.
+[[nodiscard]] std::vector<NamedError> named_errors(const Rows<ErrorRow>&, const TopicNames&);
+
+/// An advertised broker and a server, together where one address stands for both.
+struct NamedBroker {
+  std::optional<std::int32_t> id;  ///< None if no response named it.
+  std::string host;                ///< As advertised.
+  std::int32_t port = -1;
+  const ServerRow* server = nullptr;  ///< Null if nobody connected to the advertised address.
+};
+/// By id, then by address.
+[[nodiscard]] std::vector<NamedBroker> named_brokers(const Rows<ServerRow>&, const Rows<EndpointRow>&);
+
+/// A summary that has traffic, with topics by their names. The summary must outlive it.
 struct Report {
-  Report(const ReportData&, const Cluster&, const cli::Summary&);
+  explicit Report(const Summary&);
 
-  const ReportData& data;
-  const cli::Summary& summary;
+  const Traffic& data;
+  const RunStats& summary;
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
   std::map<std::string, std::vector<NamedHeader>> headers_by_topic;
   std::vector<NamedError> errors;
   std::vector<NamedBroker> brokers;
-  std::vector<FullTable> full;          ///< tables that left something out
+  std::vector<TableLimit> full;  ///< The tables that left something out.
 
-  /// Name of the capture that a stamp means.
+  /// The name of the capture that a stamp refers to.
   [[nodiscard]] std::string_view capture(const Stamp&) const;
 };
 
-/// The members of the JSON document after `kparse`: "inputs" to "clocks".
-void write_report(JsonWriter&, const Report&);
-/// For people.
-void print_report(cli::Output&, const cli::Painter&, const Report&);
+/// For Report::full.
+[[nodiscard]] std::vector<TableLimit> limits_reached(const Report&);
+/// What TableLimit::limit counts.
+[[nodiscard]] std::string_view unit_of(const TableLimit&) noexcept;
+/// To stand after "Not seen:".
+[[nodiscard]] std::string not_seen(const TableLimit&);
 
-// Sections, in the order of the JSON document. The JSON ones write a value.
-void json_inputs(JsonWriter&, const Report&);
-void json_seen(JsonWriter&, const Report&);
-void json_apis(JsonWriter&, const Report&);
-void json_topics(JsonWriter&, const Report&);
-void json_clients(JsonWriter&, const Report&);
-void json_brokers(JsonWriter&, const Report&);
-void json_groups(JsonWriter&, const Report&);
-void json_headers(JsonWriter&, const Report&);
-void json_slowest(JsonWriter&, const Report&);
-void json_errors(JsonWriter&, const Report&);
-void json_tls(JsonWriter&, const Report&);
-void json_translations(JsonWriter&, const Report&);
-void json_proxies(JsonWriter&, const Report&);
-void json_clocks(JsonWriter&, const Report&);
+/// The members "inputs" to "clocks".
+void describe(Fields&, const Report&);
+void compose(Page&, const Report&);
 
-void text_inputs(cli::Output&, const cli::Painter&, const Report&);
-void text_seen(cli::Output&, const cli::Painter&, const Report&);
-void text_apis(cli::Output&, const cli::Painter&, const Report&);
-void text_errors(cli::Output&, const cli::Painter&, const Report&);
-void text_topics(cli::Output&, const cli::Painter&, const Report&);
-void text_headers(cli::Output&, const cli::Painter&, const Report&);
-void text_clients(cli::Output&, const cli::Painter&, const Report&);
-void text_brokers(cli::Output&, const cli::Painter&, const Report&);
-void text_groups(cli::Output&, const cli::Painter&, const Report&);
-void text_slowest(cli::Output&, const cli::Painter&, const Report&);
-void text_tls(cli::Output&, const cli::Painter&, const Report&);
+void describe_inputs(Fields&, const Report&);
+void describe_seen(Fields&, const Report&);
+void describe_apis(Fields&, const Report&);
+void describe_topics(Fields&, const Report&);
+void describe_clients(Fields&, const Report&);
+void describe_brokers(Fields&, const Report&);
+void describe_groups(Fields&, const Report&);
+void describe_headers(Fields&, const Report&);
+void describe_slowest(Fields&, const Report&);
+void describe_errors(Fields&, const Report&);
+void describe_tls(Fields&, const Report&);
+void describe_paths(Fields&, const Report&);
+/// A list of client ids, each with its addresses.
+void describe_hosts(Fields&, std::string_view name, const ClientSet&);
 
-}  // namespace kparse::report
+void text_inputs(Page&, const Report&);
+void text_seen(Page&, const Report&);
+void text_apis(Page&, const Report&);
+void text_errors(Page&, const Report&);
+void text_topics(Page&, const Report&);
+void text_headers(Page&, const Report&);
+void text_clients(Page&, const Report&);
+void text_groups(Page&, const Report&);
+void text_brokers(Page&, const Report&);
+void text_tls(Page&, const Report&);
+void text_slowest(Page&, const Report&);
+
+}  // namespace kparse::analysis::report

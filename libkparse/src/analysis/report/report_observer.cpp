@@ -4,38 +4,22 @@
 #include <algorithm>
 #include <utility>
 
-namespace kparse::report {
+#include "kparse/analysis/summary.h"
+#include "kparse/api_key.h"
+#include "kparse/long_poll.h"
+
+namespace kparse::analysis::report {
 namespace {
 
-constexpr std::int16_t key_produce = 0, key_fetch = 1, key_find_coordinator = 10, key_share_fetch = 78;
 constexpr std::int16_t sasl_authentication_failed = 58;
 constexpr std::uint64_t size_field = 4;
 constexpr std::int64_t ms = 1'000'000;
 
-bool moves_records(std::int16_t key) noexcept { return key == key_produce || key == key_fetch || key == key_share_fetch; }
+bool moves_records(std::int16_t key) noexcept { return key == api_key::produce || key == api_key::fetch || key == api_key::share_fetch; }
 
 ClientName name_of(const ConversationState::Client* client) { return client ? client->name : ClientName{}; }
 
 }  // namespace
-
-void ReportData::merge(ReportData&& o) {
-  seen.merge(o.seen);
-  apis.merge(std::move(o.apis));
-  topics.merge(std::move(o.topics));
-  headers.merge(std::move(o.headers));
-  clients.merge(std::move(o.clients));
-  groups.merge(std::move(o.groups));
-  servers.merge(std::move(o.servers));
-  endpoints.merge(std::move(o.endpoints));
-  errors.merge(std::move(o.errors));
-  slowest.merge(std::move(o.slowest));
-  tls.merge(std::move(o.tls));
-  for (auto& [name, full] : o.event_limits) {
-    FullTable& mine = event_limits[name];
-    mine.limit = std::max(mine.limit, full.limit);
-    mine.left_out += full.left_out;
-  }
-}
 
 const HeaderRegister& no_register() {
   static const HeaderRegister empty;
@@ -48,48 +32,30 @@ ReportObserver::~ReportObserver() = default;
 
 capture::SideWork& ReportObserver::put_records_aside() { return *(aside_ = std::make_unique<RecordsAside>(counter_)); }
 
-ReportData ReportObserver::finish() {
-  for (const auto& conversation : by_slot_)
-    if (conversation) close(*conversation, {});
-  for (const auto& [number, conversation] : displaced_) close(*conversation, {});
-  displaced_.clear();
-  by_slot_.clear();
-  topics_ = {};
-  brokers_ = {};
-  now_.reset();
-  if (aside_) aside_->finish(data_);
-  if (data_.seen.out_of_memory) throw std::bad_alloc();
-  ReportData out;
-  std::swap(out, data_);
-  return out;
+// Clients, servers and TLS are counted when a connection closes, so a snapshot closes copies of the open ones.
+void ReportObserver::snapshot(Summary& summary) const {
+  Traffic& traffic = summary.traffic.emplace(data_.copy());
+  if (aside_) aside_->snapshot(traffic);
+  ReportData open;
+  KeyBuilder key;
+  conversations_.each([&](std::uint64_t, ConversationState c) { close(c, c.connection->proxied, open, key); });
+  tls_.each([&](std::uint64_t, const ConversationInfo* c) { add_tls(open.tls, key, c->server, *c->tls); });
+  traffic.merge(open.take());
+}
+
+void ReportObserver::finish(Summary& summary) {
+  conversations_.each([this](std::uint64_t, ConversationState& c) { close(c, {}, data_, key_); });
+  conversations_.clear();
+  Traffic& traffic = summary.traffic.emplace(data_.take());
+  if (aside_) aside_->finish(traffic);
 }
 
 [[gnu::always_inline]] inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
-  ConversationState* const state = info.slot < by_slot_.size() ? by_slot_[info.slot].get() : nullptr;
-  return state && state->number == info.number ? *state : look_up(info);
-}
-
-ConversationState& ReportObserver::look_up(const ConversationInfo& info) {
-  std::unique_ptr<ConversationState> state = take_state(info);
-  if (info.slot >= by_slot_.size()) by_slot_.resize(std::size_t{info.slot} + 1);
-  auto& place = by_slot_[info.slot];
-  if (place) place.swap(displaced_[place->number]);
-  place = state ? std::move(state) : std::make_unique<ConversationState>(info);
-  return *place;
-}
-
-std::unique_ptr<ConversationState> ReportObserver::take_state(const ConversationInfo& info) {
-  if (info.slot < by_slot_.size() && by_slot_[info.slot] && by_slot_[info.slot]->number == info.number)
-    return std::move(by_slot_[info.slot]);
-  if (displaced_.empty()) return nullptr;
-  auto found = displaced_.extract(info.number);
-  return found ? std::move(found.mapped()) : nullptr;
+  return conversations_.get(info, info);
 }
 
 void ReportObserver::prefetch(const ConversationInfo& info, int step) const noexcept {
-  if (info.slot >= by_slot_.size()) return;
-  if (step == 0) return prefetch_object(&by_slot_[info.slot]);
-  if (const ConversationState* const state = by_slot_[info.slot].get()) state->prefetch(step - 1);
+  if (const ConversationState* const state = conversations_.prefetch(info, step)) state->prefetch(step - 1);
 }
 
 [[gnu::always_inline]] inline void ReportObserver::count_request(const ConversationInfo& info, const Request& r,
@@ -102,7 +68,7 @@ void ReportObserver::prefetch(const ConversationInfo& info, int step) const noex
   c.request_bytes += bytes;
   ConversationState::Client& client = c.request(r, data_.clients, key_);
   client.called(api_version(r.api_key, r.version));
-  ApiRow& api = data_.apis.row(r.api_key, r.api);
+  LiveApi& api = data_.apis.row(r.api_key);
   ++api.requests;
   api.request_bytes += bytes;
   if (!r.answer_expected) [[unlikely]] {
@@ -150,7 +116,7 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
   now.version = r.version;
   if (!matched) return;
   ++data_.seen.matched;
-  ApiRow& api = data_.apis.row(r.api_key, r.api);
+  LiveApi& api = data_.apis.row(r.api_key);
   ++api.responses;
   api.response_bytes += bytes;
   if (!r.expected) [[unlikely]] {  // answered all the same
@@ -177,12 +143,11 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
 
 [[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r,
                                                                const Current& now) {
-  ApiRow& api = *now.api;
+  LiveApi& api = *now.api;
   if (!r.timed()) [[unlikely]]
     return api.other_latency.add(r.latency_ns);
   const std::int64_t wait = now.max_wait_ms > 0 ? now.max_wait_ms * ms : 0;
-  // Empty after nearly all the time that the client allowed: the broker had nothing, it was not slow.
-  if (now.may_wait && !now.data_came && wait > 0 && r.latency_ns >= wait - wait / 10) {
+  if (now.may_wait && is_empty_long_poll(now.max_wait_ms, r.latency_ns, now.data_came)) {
     ++api.long_polls;
     return api.other_latency.add(r.latency_ns);
   }
@@ -199,7 +164,6 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
   if (!data_.slowest.may_enter(r.latency_ns, r.request_first)) return;
   data_.slowest.add({.api_key = r.api_key,
                      .version = r.request_version,
-                     .api = r.api,
                      .latency_ns = r.latency_ns,
                      .first_byte_ns = r.first_byte_ns,
                      .request = r.request_first,
@@ -225,7 +189,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
     if (fresh) {
       row.api_key = now_.api->key;
       row.code = e.code;
-      row.topic = TopicKey::of(e.topic);
+      row.topic = keep_topic(e.topic);
       row.partition = e.partition;
       row.group = e.group;
     }
@@ -244,7 +208,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
   }
 }
 
-[[gnu::always_inline]] inline TopicRow* ReportObserver::mention(const TopicRef& topic, std::int32_t partition,
+[[gnu::always_inline]] inline LiveTopic* ReportObserver::mention(const TopicRef& topic, std::int32_t partition,
                                                                 bool produced, const Current& now) {
   TopicTable::Slot* const slot = topics_.find(data_.topics, topic);
   if (!slot) return nullptr;
@@ -264,24 +228,24 @@ void ReportObserver::on_error(const ErrorSeen& e) {
 }
 
 template <bool produced>
-[[gnu::always_inline]] inline bool ReportObserver::count_lone(Bytes records, const TopicRef& topic, TopicRow* row) {
+[[gnu::always_inline]] inline bool ReportObserver::count_lone(Bytes records, const TopicRef& topic, LiveTopic* row) {
   return row && !listener_ && records.size() < RecordsAside::least_plain &&
          counter_.count_lone<produced>(records, topic, *row, data_.headers, data_.seen);
 }
 
 void ReportObserver::on_records(const RecordsSeen& r) {
-  TopicRow* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce, now_);
+  LiveTopic* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce, now_);
   now_.topic = r.topic.id || !r.topic.name.empty() ? row : nullptr;
   if (r.also ||
       !(r.via == Via::produce ? count_lone<true>(r.records, r.topic, row) : count_lone<false>(r.records, r.topic, row)))
     count_records(r, row);
 }
 
-void ReportObserver::count_produced(const PartitionData& p, TopicRow* row) {
+void ReportObserver::count_produced(const PartitionData& p, LiveTopic* row) {
   count_records({Via::produce, p.topic, p.partition, p.records}, row);
 }
 
-void ReportObserver::count_records(const RecordsSeen& r, TopicRow* row) {
+void ReportObserver::count_records(const RecordsSeen& r, LiveTopic* row) {
   if (aside_ && aside_->add(r)) return;
   if (!r.records.empty() || r.unread > 0) counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
@@ -299,7 +263,7 @@ void ReportObserver::on_partition(const PartitionSeen& p) {
 void ReportObserver::mention_left_out(const TopicRef& topic) { topics_.find(data_.topics, topic); }
 
 void ReportObserver::mention(const PartitionSeen& p) {
-  mention(p.topic, p.partition, now_.api->key == key_produce, now_);
+  mention(p.topic, p.partition, now_.api->key == api_key::produce, now_);
 }
 
 void ReportObserver::on_produce_request(const ConversationInfo& info, const Request& r,
@@ -307,7 +271,7 @@ void ReportObserver::on_produce_request(const ConversationInfo& info, const Requ
   Current now;
   count_request(info, r, now);
   for (const PartitionData& p : partitions) {
-    TopicRow* const row = mention(p.topic, p.partition, true, now);
+    LiveTopic* const row = mention(p.topic, p.partition, true, now);
     if (!p.records.data()) [[unlikely]]
       continue;
     if (!count_lone<true>(p.records, p.topic, row)) [[unlikely]]
@@ -329,7 +293,7 @@ void ReportObserver::on_produce_response(const ConversationInfo& info, const Res
 }
 
 void ReportObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
-  TopicRow* row = nullptr;
+  LiveTopic* row = nullptr;
   const char* topic = nullptr;  // where the row's name or id stands
   for (const PartitionData& p : partitions) {
     if (row && wire_form(p.topic).data() == topic) [[likely]] {
@@ -364,7 +328,7 @@ void ReportObserver::on_group(const GroupSeen& g) {
   now_.group_told = true;
   row.calls.add(api_version(now_.api->key, now_.version));
   if (now_.client) row.clients.add({now_.client->name, now_.conversation->host});
-  if (now_.api->key != key_find_coordinator) row.coordinators.add(now_.conversation->server);
+  if (now_.api->key != api_key::find_coordinator) row.coordinators.add(now_.conversation->server);
 }
 
 void ReportObserver::on_broker(const BrokerSeen& b) {
@@ -423,7 +387,7 @@ void ReportObserver::on_resync(const ConversationInfo& info, Side, std::uint64_t
 
 void ReportObserver::on_other(const ConversationInfo& c, Side, std::string_view what, Stamp) {
   if (c.tls != nullptr && what == "TLS") {
-    tls_.insert(c.number);
+    tls_[c] = &c;
     if (c.tls->opened()) ++data_.seen.tls_opened;
   }
   const auto found = data_.seen.others.find(what);
@@ -435,19 +399,20 @@ void ReportObserver::on_other(const ConversationInfo& c, Side, std::string_view 
 }
 
 void ReportObserver::on_limit(const LimitReached& l) {
-  FullTable& full = data_.event_limits[std::string(l.table)];
+  TableLimit& full = data_.event_limits[std::string(l.table)];
+  full.name = l.table;
   full.limit = std::max(full.limit, l.limit);
   full.left_out += l.left_out;
 }
 
 void ReportObserver::on_close(const ConversationInfo& info, Stamp) {
-  if (info.tls && tls_.erase(info.number) > 0) add_tls(data_.tls, key_, info.server, *info.tls);
-  if (const auto state = take_state(info)) return close(*state, info.proxied);
+  if (info.tls && tls_.take(info)) add_tls(data_.tls, key_, info.server, *info.tls);
+  if (const auto state = conversations_.take(info)) return close(*state, info.proxied, data_, key_);
   ++data_.seen.conversations;
 }
 
-void ReportObserver::close(ConversationState& c, std::string_view proxied) {
-  Seen& seen = data_.seen;
+void ReportObserver::close(ConversationState& c, std::string_view proxied, ReportData& data, KeyBuilder& key) {
+  Seen& seen = data.seen;
   ++seen.conversations;
   if (c.from_client + c.from_server == 0) return;
   ++seen.kafka_conversations;
@@ -458,8 +423,8 @@ void ReportObserver::close(ConversationState& c, std::string_view proxied) {
   seen.cut_bytes += c.cut_bytes;
   if (c.gaps > 0) ++seen.lossy_conversations;
   seen.resyncs += c.resyncs;
-  key_.clear().text(c.server);
-  if (ServerTable::Slot* slot = data_.servers.find_or_add(key_.view())) {
+  key.clear().text(c.server);
+  if (ServerTable::Slot* slot = data.servers.find_or_add(key.view())) {
     ServerRow& row = slot->row;
     row.address = c.server;
     ++row.connections;
@@ -468,7 +433,7 @@ void ReportObserver::close(ConversationState& c, std::string_view proxied) {
     row.request_bytes += c.request_bytes;
     row.response_bytes += c.response_bytes;
   }
-  c.close(proxied, data_.clients, key_);
+  c.close(proxied, data.clients, key);
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -4,57 +4,27 @@
 
 #include <array>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <new>
 #include <span>
 #include <string>
 
-#include "absl/container/flat_hash_map.h"
-#include "absl/container/flat_hash_set.h"
-#include "kparse/events.h"
-#include "analysis/report/apis.h"
-#include "analysis/report/brokers.h"
-#include "analysis/report/clients.h"
 #include "analysis/report/conversation.h"
-#include "analysis/report/errors_table.h"
-#include "analysis/report/groups.h"
-#include "analysis/report/headers.h"
 #include "analysis/report/record_counter.h"
 #include "analysis/report/records_aside.h"
-#include "analysis/report/seen.h"
-#include "analysis/report/slowest.h"
-#include "analysis/report/tls.h"
-#include "analysis/report/topics.h"
+#include "analysis/report/tables.h"
+#include "kparse/analysis/analyzer.h"
+#include "kparse/connection_map.h"
 
-namespace kparse::report {
-
-/// All tables of a report. Bounded: memory doesn't grow with the capture.
-struct ReportData {
-  Seen seen;
-  Apis apis;
-  TopicTable topics{"topics", 10'000};
-  HeaderTable headers{"header names by topic", 20'000};
-  ClientTable clients{"clients", 10'000};
-  GroupTable groups{"groups", 10'000};
-  ServerTable servers{"servers", 1'000};
-  EndpointTable endpoints{"advertised brokers", 1'000};
-  ErrorTable errors{"errors", 10'000};
-  Slowest slowest;
-  TlsTable tls{"kinds of TLS", 1'000};
-  std::map<std::string, FullTable, std::less<>> event_limits;  ///< what could not even be told, by table
-
-  /// Of another thread. The result doesn't depend on which conversations which thread had.
-  void merge(ReportData&&);
-};
+namespace kparse::analysis::report {
 
 /// The conventions that everybody knows, nothing of a user's.
 [[nodiscard]] const HeaderRegister& no_register();
 
 /// Counts the events of any number of conversations, on one thread at a time.
-class ReportObserver final : public Observer, RoutineObserver {
+class ReportObserver final : public Analyzer, RoutineObserver {
  public:
-  /// `names` must outlive the observer and what finish() gives. `short_cuts`: see RecordCounter.
+  /// `names` must outlive the observer. `short_cuts`: see RecordCounter.
   explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
   ~ReportObserver() override;
 
@@ -63,9 +33,8 @@ class ReportObserver final : public Observer, RoutineObserver {
   /// Before the first event: batches may be opened by several threads. The numbers don't depend on it.
   [[nodiscard]] capture::SideWork& put_records_aside();
 
-  /// After the last event. Takes the numbers; the observer is empty then. Throws std::bad_alloc, also where a batch
-  /// found no memory.
-  [[nodiscard]] ReportData finish();
+  void snapshot(Summary&) const override;
+  void finish(Summary&) override;
 
   void begin_request(const ConversationInfo&, const Request&) override;
   void end_request(const ConversationInfo&, const Request&, const Error&) override;
@@ -96,8 +65,8 @@ class ReportObserver final : public Observer, RoutineObserver {
     ConversationState* conversation = nullptr;
     ConversationState::Client* client = nullptr;
     ConversationState::Client* sender = nullptr;   ///< of a request
-    ApiRow* api = nullptr;                         ///< nullptr: an answer without its request
-    TopicRow* topic = nullptr;                     ///< of the records field that came last, until its partition is told
+    LiveApi* api = nullptr;                         ///< nullptr: an answer without its request
+    LiveTopic* topic = nullptr;                     ///< of the records field that came last, until its partition is told
     const Stamp* first = nullptr;
     std::int16_t version = -1;
     bool response = false;
@@ -116,18 +85,15 @@ class ReportObserver final : public Observer, RoutineObserver {
   void count_request(const ConversationInfo&, const Request&, Current&);
   void count_response(const ConversationInfo&, const Response&, bool matched, Current&);
   template <bool produced>
-  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, TopicRow*);
-  [[gnu::noinline]] void count_produced(const PartitionData&, TopicRow*);
-  [[gnu::noinline]] void count_records(const RecordsSeen&, TopicRow*);
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic*);
+  [[gnu::noinline]] void count_produced(const PartitionData&, LiveTopic*);
+  [[gnu::noinline]] void count_records(const RecordsSeen&, LiveTopic*);
   ConversationState& state_of(const ConversationInfo&);
-  [[gnu::cold]] ConversationState& look_up(const ConversationInfo&);
-  /// nullptr: there is none.
-  std::unique_ptr<ConversationState> take_state(const ConversationInfo&);
-  void close(ConversationState&, std::string_view proxied);
+  static void close(ConversationState&, std::string_view proxied, ReportData&, KeyBuilder&);
   void frame_error(const Frame&, const Error&, bool request);
   void add_latency(const ConversationInfo&, const Response&, const Current&);
   void add_slow(const ConversationInfo&, const Response&, const ConversationState::Client*, std::int32_t max_wait_ms);
-  TopicRow* mention(const TopicRef&, std::int32_t partition, bool produced, const Current&);
+  LiveTopic* mention(const TopicRef&, std::int32_t partition, bool produced, const Current&);
   [[gnu::noinline]] void mention(const PartitionSeen&);
   [[gnu::cold, gnu::noinline]] void mention_left_out(const TopicRef&);
   void meet(TopicTable::Slot&, bool produced, ConversationState&, ConversationState::Client&);
@@ -137,14 +103,12 @@ class ReportObserver final : public Observer, RoutineObserver {
   std::unique_ptr<RecordsAside> aside_;  ///< nullptr: one thread
   RecordListener* listener_ = nullptr;
   KeyBuilder key_;
-  absl::flat_hash_set<std::uint64_t> tls_;  ///< numbers of TLS conversations that last
-  std::vector<std::unique_ptr<ConversationState>> by_slot_;  ///< ConversationInfo::slot
-  absl::flat_hash_map<std::uint64_t, std::unique_ptr<ConversationState>>
-      displaced_;  ///< by number: another has the slot
+  ConnectionMap<const ConversationInfo*> tls_;
+  ConnectionMap<ConversationState> conversations_;
   TopicFinder topics_;
   std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
   std::string last_group_;  ///< told in this frame
   Current now_;
 };
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

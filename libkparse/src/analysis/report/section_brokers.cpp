@@ -2,41 +2,30 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
-#include "analysis/report/json_parts.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
-using cli::Align;
-using cli::human_bytes;
-using cli::human_count;
-
-void json_brokers(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const NamedBroker& b : r.brokers) {
-    json.begin_object();
-    json.key("brokerId");
-    b.id ? json.integer(*b.id) : json.null();
-    text_or_null(json, "host", b.host);
-    json.key("port");
-    b.port < 0 ? json.null() : json.integer(b.port);
-    text_or_null(json, "address", b.server ? std::string_view(b.server->address) : std::string_view());
-    const ServerRow nobody;
+void describe_brokers(Fields& f, const Report& r) {
+  const ServerRow nobody;
+  f.rows("brokers", r.brokers, [&](const NamedBroker& b) {
     const ServerRow& s = b.server ? *b.server : nobody;
-    count(json, "connections", s.connections);
-    count(json, "requests", s.requests);
-    count(json, "responses", s.responses);
-    count(json, "requestBytes", s.request_bytes);
-    count(json, "responseBytes", s.response_bytes);
-    json.end_object();
-  }
-  json.end_array();
+    f.integer("brokerId", b.id.value_or(0), b.id.has_value());
+    f.text_or_null("host", b.host);
+    f.integer_or_null("port", b.port);
+    f.text_or_null("address", s.address);
+    f.count("connections", s.connections);
+    f.count("requests", s.requests);
+    f.count("responses", s.responses);
+    f.bytes("requestBytes", s.request_bytes);
+    f.bytes("responseBytes", s.response_bytes);
+  });
 }
 
-void text_brokers(cli::Output& out, const cli::Painter& paint, const Report& r) {
+void text_brokers(Page& page, const Report& r) {
   if (r.brokers.empty()) return;
-  cli::Table table({{"Broker", Align::left, 40}, {"id", Align::right}, {"conns", Align::right}, {"requests", Align::right},
+  Table table({{"Broker", Align::left, 40}, {"id", Align::right}, {"conns", Align::right}, {"requests", Align::right},
                     {"sent to it", Align::right}, {"sent by it", Align::right}, {"advertised as"}});
   constexpr std::size_t most = 12;
   std::size_t n = 0;
@@ -51,9 +40,9 @@ void text_brokers(cli::Output& out, const cli::Painter& paint, const Report& r) 
                  human_bytes(b.server->request_bytes), human_bytes(b.server->response_bytes), advertised});
     }
   }
-  out.write('\n');
-  table.print(out, paint, 0);
-  and_more(out, paint, most, r.brokers.size(), "brokers");
+  page.blank();
+  page.table(table, 0);
+  and_more(page, most, r.brokers.size(), "brokers");
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -7,20 +7,11 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
-#include "analysis/report/json_parts.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
-
-using cli::Align;
-using cli::human_count;
-
-std::string name_or_key(std::int16_t key) {
-  const Api* api = find_api(key);
-  return api ? std::string(api->name) : std::to_string(key);
-}
 
 /// "Fetch 18, Produce 3/13, Metadata 13 and 4 more", most used first.
 std::string calls_shown(const Calls& calls, std::size_t most) {
@@ -61,14 +52,8 @@ std::string hosts_shown(const ClientRow& c) {
   return behind.empty() ? hosts : fmt::format("{} through {}", listed(behind, 1, c.proxied.cut()), hosts);
 }
 
-std::vector<const ClientRow*> rows_of(const ClientTable& table) {
-  std::vector<const ClientRow*> out;
-  for (const ClientTable::Slot* slot : table.sorted()) out.push_back(&slot->row);
-  return out;
-}
-
 /// For people a client that never said its software on one connection is the one that did on another.
-std::vector<ClientRow> folded(const ClientTable& table) {
+std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
   std::map<ClientName, std::vector<const ClientRow*>> by_name;
   for (const ClientRow* c : rows_of(table)) by_name[c->identity.name].push_back(c);
   std::vector<ClientRow> out;
@@ -105,43 +90,42 @@ std::vector<ClientRow> folded(const ClientTable& table) {
 
 }  // namespace
 
-void json_clients(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const ClientRow* c : rows_of(r.data.clients)) {
-    json.begin_object();
-    client_id(json, c->identity.name);
-    text_or_null(json, "software", c->identity.software);
-    text_or_null(json, "softwareVersion", c->identity.software_version);
-    strings(json, "addresses", c->hosts.items());
-    strings(json, "proxied", c->proxied.items());
-    strings(json, "servers", c->servers.items());
-    count(json, "connections", c->connections);
-    count(json, "requests", c->calls.total());
-    json.key("apis");
-    json.begin_object();
-    for (const auto& [key, versions] : c->calls.by_api()) {
-      json.key(name_or_key(key));
-      json.begin_object();
-      for (const auto& [version, n] : versions) count(json, std::to_string(version), n);
-      json.end_object();
-    }
-    json.end_object();
-    text_or_null(json, "principal", c->identity.principal);
-    text_or_null(json, "mechanism", c->identity.mechanism);
-    json.key("authenticated");
-    json.boolean(c->identity.authenticated && !c->identity.refused);
-    json.end_object();
-  }
-  json.end_array();
+void describe_clients(Fields& f, const Report& r) {
+  f.rows("clients", rows_of(r.data.clients), [&](const ClientRow* c) {
+    const ClientIdentity& who = c->identity;
+    f.text("clientId", who.name.id, !who.name.null);
+    f.text_or_null("software", who.software);
+    f.text_or_null("softwareVersion", who.software_version);
+    f.texts("addresses", c->hosts.items());
+    f.texts("proxied", c->proxied.items());
+    f.texts("servers", c->servers.items());
+    f.count("connections", c->connections);
+    f.count("requests", c->calls.total());
+    f.each("apis", Nesting::map, c->calls.by_api(), [&](const auto& api) {
+      f.counts(name_or_key(api.first), api.second, [](std::int16_t version) { return std::to_string(version); });
+    });
+    f.text_or_null("principal", who.principal);
+    f.text_or_null("mechanism", who.mechanism);
+    f.flag("authenticated", who.authenticated && !who.refused);
+  });
 }
 
-void text_clients(cli::Output& out, const cli::Painter& paint, const Report& r) {
+void describe_hosts(Fields& f, std::string_view name, const ClientSet& clients) {
+  std::map<ClientName, std::vector<std::string_view>> hosts;
+  for (const auto& [client, host] : clients.items()) hosts[client].push_back(host);
+  f.rows(name, hosts, [&](const auto& entry) {
+    f.text("clientId", entry.first.id, !entry.first.null);
+    f.texts("addresses", entry.second);
+  });
+}
+
+void text_clients(Page& page, const Report& r) {
   const std::vector<ClientRow> rows = folded(r.data.clients);
   if (rows.empty()) return;
   const bool principals = std::any_of(rows.begin(), rows.end(), [](const ClientRow& c) { return c.identity.authenticated; });
-  std::vector<cli::Table::Column> columns = {{"Client", Align::left, 40}, {"software"}, {"from"}, {"conns", Align::right}, {"calls", Align::right}, {"APIs and versions"}};
+  std::vector<Column> columns = {{"Client", Align::left, 40}, {"software"}, {"from"}, {"conns", Align::right}, {"calls", Align::right}, {"APIs and versions"}};
   if (principals) columns.insert(columns.begin() + 2, {"principal"});
-  cli::Table table(std::move(columns));
+  Table table(std::move(columns));
   constexpr std::size_t most = 15;
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const ClientRow& c = rows[i];
@@ -150,9 +134,9 @@ void text_clients(cli::Output& out, const cli::Painter& paint, const Report& r) 
     if (principals) cells.insert(cells.begin() + 2, principal_shown(c.identity));
     table.row(std::move(cells));
   }
-  out.write('\n');
-  table.print(out, paint, 0);
-  and_more(out, paint, most, rows.size(), "clients");
+  page.blank();
+  page.table(table, 0);
+  and_more(page, most, rows.size(), "clients");
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

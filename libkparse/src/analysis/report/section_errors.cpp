@@ -5,25 +5,18 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/people.h"
+#include "kparse/api_key.h"
 #include "render/human.h"
-#include "analysis/report/json_parts.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
-
-using cli::human_count;
-using cli::Style;
 
 std::string code_name(std::int16_t code) {
   const std::string_view name = error_name(code);
   return name.empty() ? fmt::format("error {}", code) : std::string(name);
-}
-
-std::string api_name(std::int16_t key) {
-  const Api* api = find_api(key);
-  return api ? std::string(api->name) : fmt::format("API key {}", key);
 }
 
 /// All of one code of one API.
@@ -31,7 +24,7 @@ struct Kind {
   std::int16_t api_key = -1, code = 0;
   std::uint64_t count = 0;
   std::vector<std::string> where;   ///< "orders-2", "group x"
-  absl::btree_set<ClientName> clients;
+  std::set<ClientName> clients;
   bool clients_cut = false;
   const ErrorRow* first = nullptr;
 };
@@ -44,9 +37,9 @@ std::string where(const NamedError& e) {
 
 /// What is part of a healthy protocol run.
 std::string_view normal(std::int16_t api_key, std::int16_t code) {
-  constexpr std::int16_t api_versions = 18, unsupported_version = 35, member_id_required = 79;
+  constexpr std::int16_t unsupported_version = 35, member_id_required = 79;
   if (code == member_id_required) return "a normal step of joining";
-  if (api_key == api_versions && code == unsupported_version) return "normal: the client asks again in an older version";
+  if (api_key == kparse::api_key::api_versions && code == unsupported_version) return "normal: the client asks again in an older version";
   return {};
 }
 
@@ -70,36 +63,26 @@ std::vector<Kind> kinds(const Report& r) {
 
 }  // namespace
 
-void json_errors(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const NamedError& e : r.errors) {
-    const Api* api = find_api(e.row.api_key);
-    json.begin_object();
-    text_or_null(json, "api", api ? api->name : std::string_view());
-    json.key("apiKey");
-    json.integer(e.row.api_key);
-    json.key("code");
-    json.integer(e.row.code);
-    const std::string_view name = error_name(e.row.code);
-    text(json, "name", name.empty() ? std::to_string(e.row.code) : std::string(name));
-    text_or_null(json, "topic", e.topic.name);
-    text_or_null(json, "topicId", e.topic.id);
-    json.key("partition");
-    e.row.partition < 0 ? json.null() : json.integer(e.row.partition);
-    text_or_null(json, "group", e.row.group);
-    count(json, "count", e.row.count);
-    client_id(json, e.row.first_client);
-    text(json, "firstCapture", r.capture(e.row.first));
-    count(json, "firstPacket", e.row.first.packet);
-    json.end_object();
-  }
-  json.end_array();
+void describe_errors(Fields& f, const Report& r) {
+  f.rows("errors", r.errors, [&](const NamedError& e) {
+    f.text_or_null("api", name_of_api(e.row.api_key));
+    f.integer("apiKey", e.row.api_key);
+    f.integer("code", e.row.code);
+    f.text("name", error_text(e.row.code));
+    f.topic(e.topic);
+    f.integer_or_null("partition", e.row.partition);
+    f.text_or_null("group", e.row.group);
+    f.count("count", e.row.count);
+    f.text("clientId", e.row.first_client.id, !e.row.first_client.null);
+    f.capture("firstCapture", e.row.first);
+    f.count("firstPacket", e.row.first.packet);
+  });
 }
 
-void text_errors(cli::Output& out, const cli::Painter& paint, const Report& r) {
+void text_errors(Page& page, const Report& r) {
   const std::vector<Kind> rows = kinds(r);
   if (rows.empty()) return;
-  title(out, paint, "Errors in answers");
+  title(page, "Errors in answers");
   constexpr std::size_t most = 12;
   const std::size_t n = std::min(most, rows.size());
   std::size_t name_width = 0, count_width = 0, api_width = 0;
@@ -116,12 +99,12 @@ void text_errors(cli::Output& out, const cli::Painter& paint, const Report& r) {
     if (!k.where.empty()) words.push_back(listed(k.where, 2));
     words.push_back((clients.size() > 1 ? "clients " : "client ") + listed(clients, 2, k.clients_cut));
     words.push_back("first at " + place(r, k.first->first));
-    if (!fine.empty()) words.push_back(paint(Style::dim, fine));
-    const std::string label = paint(fine.empty() ? Style::red : Style::plain, fmt::format("{:<{}}", code_name(k.code), name_width)) +
+    if (!fine.empty()) words.push_back(styled(Style::dim, fine));
+    const std::string label = styled(fine.empty() ? Style::red : Style::plain, fmt::format("{:<{}}", code_name(k.code), name_width)) +
                               fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
-    flow(out, 2, label, words);
+    page.items(2, label, words);
   }
-  and_more(out, paint, most, rows.size(), "kinds of errors");
+  and_more(page, most, rows.size(), "kinds of errors");
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

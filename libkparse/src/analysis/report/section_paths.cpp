@@ -1,51 +1,33 @@
 // SPDX-License-Identifier: MIT
 // NAT, proxies and clocks. Their text is among the summary's notes.
-#include "analysis/report/json_parts.h"
 #include "analysis/report/report.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
-void json_translations(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const auto& [translation, connections] : r.summary.streams.paths.translations) {
-    json.begin_object();
-    text(json, "side", translation.server ? "server" : "client");
-    text(json, "address", translation.address);
-    text(json, "translated", translation.translated);
-    count(json, "connections", connections);
-    json.end_object();
-  }
-  json.end_array();
+void describe_paths(Fields& f, const Report& r) {
+  const Paths& paths = r.summary.streams.paths;
+  f.rows("translations", paths.translations, [&](const auto& entry) {
+    f.text("side", entry.first.server ? "server" : "client");
+    f.text("address", entry.first.address);
+    f.text("translated", entry.first.translated);
+    f.count("connections", entry.second);
+  });
+  f.rows("proxies", paths.proxies, [&](const auto& entry) {
+    f.text("front", entry.first.front);
+    f.text("source", entry.first.source);
+    f.text("server", entry.first.server);
+    f.count("connections", entry.second.connections);
+    f.count("requests", entry.second.requests);
+  });
+  std::vector<capture::ClockOffset> clocks = r.summary.clocks;
+  std::erase_if(clocks, [](const capture::ClockOffset& clock) { return clock.series == clock.reference; });
+  f.rows("clocks", clocks, [&](const capture::ClockOffset& clock) {
+    f.capture("capture", {.file = clock.point.file});
+    f.count("interface", clock.point.interface);
+    f.capture("referenceCapture", {.file = clock.reference.file});
+    f.count("referenceInterface", clock.reference.interface);
+    f.integer("offsetNs", clock.offset_ns);
+  });
 }
 
-void json_proxies(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const auto& [route, counts] : r.summary.streams.paths.proxies) {
-    json.begin_object();
-    text(json, "front", route.front);
-    text(json, "source", route.source);
-    text(json, "server", route.server);
-    count(json, "connections", counts.connections);
-    count(json, "requests", counts.requests);
-    json.end_object();
-  }
-  json.end_array();
-}
-
-void json_clocks(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const capture::ClockOffset& clock : r.summary.clocks) {
-    if (clock.series == clock.reference) continue;
-    json.begin_object();
-    text(json, "capture", r.summary.inputs[clock.point.file].name);
-    count(json, "interface", clock.point.interface);
-    text(json, "referenceCapture", r.summary.inputs[clock.reference.file].name);
-    count(json, "referenceInterface", clock.reference.interface);
-    json.key("offsetNs");
-    json.integer(clock.offset_ns);
-    json.end_object();
-  }
-  json.end_array();
-}
-
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -6,22 +6,11 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
-#include "analysis/report/json_parts.h"
-#include "analysis/report/limits.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
-
-using cli::human_bytes;
-using cli::human_count;
-using cli::Style;
-
-void time_member(JsonWriter& json, std::string_view name, const std::optional<std::int64_t>& time) {
-  json.key(name);
-  time ? static_cast<void>(json.string(cli::rfc3339(*time))) : json.null();
-}
 
 std::uint64_t tls_conversations(const Seen& s) {
   const auto tls = s.others.find("TLS");
@@ -30,7 +19,7 @@ std::uint64_t tls_conversations(const Seen& s) {
 
 /// "02:46:31" where the day is that of `from`.
 std::string until(std::int64_t from, std::int64_t to) {
-  const std::string a = cli::human_time(from), b = cli::human_time(to);
+  const std::string a = human_time(from), b = human_time(to);
   return b.substr(0, 10) == a.substr(0, 10) ? b.substr(11, 8) : b.substr(0, 19);
 }
 
@@ -41,7 +30,7 @@ std::string span_of(const std::vector<capture::FileInfo>& inputs) {
     if (f.last_time && (!last || *f.last_time > *last)) last = f.last_time;
   }
   if (!first || !last) return {};
-  return fmt::format("{} – {} UTC ({})", cli::human_time(*first).substr(0, 19), until(*first, *last), cli::human_duration(*last - *first));
+  return fmt::format("{} – {} UTC ({})", human_time(*first).substr(0, 19), until(*first, *last), human_duration(*last - *first));
 }
 
 /// Brokers by their ids; where an id is missing, addresses, of which a broker may have several.
@@ -60,123 +49,98 @@ std::string brokers_shown(const Report& r) {
 
 }  // namespace
 
-void json_inputs(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const capture::FileInfo& f : r.summary.inputs) {
-    json.begin_object();
-    text(json, "file", f.name);
-    text_or_null(json, "format", f.format);
-    count(json, "packets", f.packets);
-    count(json, "bytes", f.bytes);
-    count(json, "wireBytes", f.wire_bytes);
-    time_member(json, "firstTime", f.first_time);
-    time_member(json, "lastTime", f.last_time);
-    count(json, "snaplenCut", f.snaplen_cut);
-    json.key("damaged");
-    f.damage ? static_cast<void>(json.string(capture::text_of(*f.damage))) : json.null();
-    if (!f.error.empty()) text(json, "error", f.error);
-    json.end_object();
-  }
-  json.end_array();
+void describe_inputs(Fields& f, const Report& r) {
+  f.rows("inputs", r.summary.inputs, [&](const capture::FileInfo& file) {
+    f.text("file", file.name);
+    f.text_or_null("format", file.format);
+    f.count("packets", file.packets);
+    f.bytes("bytes", file.bytes);
+    f.bytes("wireBytes", file.wire_bytes);
+    f.time("firstTime", file.first_time.value_or(0), file.first_time.has_value());
+    f.time("lastTime", file.last_time.value_or(0), file.last_time.has_value());
+    f.count("snaplenCut", file.snaplen_cut);
+    f.text_or_null("damaged", file.damage ? capture::text_of(*file.damage) : "");
+    if (!file.error.empty()) f.text("error", file.error);
+  });
 }
 
-void json_seen(JsonWriter& json, const Report& r) {
+void describe_seen(Fields& f, const Report& r) {
   const Seen& s = r.data.seen;
-  json.begin_object();
-  count(json, "packets", r.summary.packets);
-  count(json, "duplicatePackets", r.summary.tcp.duplicate_packets);
-  count(json, "conversations", std::max(r.summary.tcp.conversations, s.conversations));
-  count(json, "kafkaConversations", s.kafka_conversations);
-  count(json, "tlsConversations", tls_conversations(s));
-  count(json, "tlsOpened", s.tls_opened);
-  json.key("otherConversations");
-  json.begin_object();
-  for (const auto& [what, n] : s.others) {
-    json.escaped_key(what);
-    json.unsigned_integer(n);
-  }
-  json.end_object();
-  count(json, "requests", s.requests);
-  count(json, "responses", s.responses);
-  count(json, "matched", s.matched);
-  count(json, "unanswered", s.unanswered());
-  count(json, "orphanResponses", s.responses - s.matched);
-  count(json, "undecoded", s.undecoded);
-  count(json, "incomplete", s.incomplete);
-  count(json, "unknown", s.unknown);
-  count(json, "saslTokens", s.sasl_tokens);
-  count(json, "lostBytes", s.lost_bytes);
-  count(json, "cutBytes", s.cut_bytes);
-  count(json, "resyncs", s.resyncs);
-  count(json, "oneWay", s.one_way);
-  count(json, "roleGuessed", s.roles_guessed);
-  count(json, "throttled", s.throttled);
-  count(json, "batches", s.batches);
-  count(json, "batchesUnread", s.batches_unread);
-  count(json, "records", s.records);
-  count(json, "recordsProduced", s.records_produced);
-  count(json, "recordsFetched", s.records_fetched);
-  count(json, "controlRecords", s.control_records);
-  count(json, "headers", s.headers);
-  count(json, "crcBad", s.crc_bad);
-  count(json, "keyBytes", s.key_bytes);
-  count(json, "valueBytes", s.value_bytes);
-  count(json, "headerBytes", s.header_bytes);
-  count(json, "compressedBytes", s.compressed_bytes);
-  count(json, "uncompressedBytes", s.uncompressed_bytes);
-  count(json, "unreadSnapshotBytes", s.unread_snapshot_bytes);
-  count(json, "retransmittedBytes", r.summary.tcp.retransmitted_bytes);
-  count(json, "conflictingBytes", r.summary.tcp.conflicting_bytes);
-  count(json, "strayPackets", r.summary.tcp.stray_packets);
-  count(json, "ignoredResets", r.summary.tcp.ignored_resets);
-  count(json, "translatedConnections", r.summary.streams.paths.translated_connections);
-  count(json, "proxyConnections", r.summary.streams.paths.repeated.connections);
-  count(json, "proxyRequests", r.summary.streams.paths.repeated.requests);
-  count(json, "outOfOrder", r.summary.streams.steps_back);
-  count(json, "packetsNotTcp", r.summary.not_tcp);
-  count(json, "packetsUndecodable", r.summary.undecodable);
-  json.key("notes");
-  json.begin_array();
-  for (const cli::CaptureNote& note : r.summary.notes) json.string(note.message);
-  json.end_array();
-  json.key("stopped");
-  json.boolean(r.summary.stopped);
-  json.key("notSeen");
-  json.begin_array();
-  for (const cli::NotSeen& entry : r.summary.not_seen) {
-    json.begin_object();
-    text(json, "what", entry.what);
-    count(json, "count", entry.count);
-    text(json, "message", entry.message);
-    json.end_object();
-  }
-  json.end_array();
-  strings(json, "unmatched", r.summary.unmatched);
-  json.key("limits");
-  json.begin_array();
-  for (const FullTable& t : r.full) {
-    json.begin_object();
-    text(json, "name", t.name);
-    count(json, "limit", t.limit);
-    count(json, "leftOut", t.left_out);
-    text(json, "of", unit_of(t));
-    json.end_object();
-  }
-  json.end_array();
-  json.end_object();
+  f.object("seen", [&] {
+    f.count("packets", r.summary.packets);
+    f.count("duplicatePackets", r.summary.tcp.duplicate_packets);
+    f.count("conversations", std::max(r.summary.tcp.conversations, s.conversations));
+    f.count("kafkaConversations", s.kafka_conversations);
+    f.count("tlsConversations", tls_conversations(s));
+    f.count("tlsOpened", s.tls_opened);
+    f.counts("otherConversations", s.others, std::identity());
+    f.count("requests", s.requests);
+    f.count("responses", s.responses);
+    f.count("matched", s.matched);
+    f.count("unanswered", s.unanswered());
+    f.count("orphanResponses", s.responses - s.matched);
+    f.count("undecoded", s.undecoded);
+    f.count("incomplete", s.incomplete);
+    f.count("unknown", s.unknown);
+    f.count("saslTokens", s.sasl_tokens);
+    f.bytes("lostBytes", s.lost_bytes);
+    f.bytes("cutBytes", s.cut_bytes);
+    f.count("resyncs", s.resyncs);
+    f.count("oneWay", s.one_way);
+    f.count("roleGuessed", s.roles_guessed);
+    f.count("throttled", s.throttled);
+    f.count("batches", s.batches);
+    f.count("batchesUnread", s.batches_unread);
+    f.count("records", s.records);
+    f.count("recordsProduced", s.records_produced);
+    f.count("recordsFetched", s.records_fetched);
+    f.count("controlRecords", s.control_records);
+    f.count("headers", s.headers);
+    f.count("crcBad", s.crc_bad);
+    f.bytes("keyBytes", s.key_bytes);
+    f.bytes("valueBytes", s.value_bytes);
+    f.bytes("headerBytes", s.header_bytes);
+    f.bytes("compressedBytes", s.compressed_bytes);
+    f.bytes("uncompressedBytes", s.uncompressed_bytes);
+    f.bytes("unreadSnapshotBytes", s.unread_snapshot_bytes);
+    f.bytes("retransmittedBytes", r.summary.tcp.retransmitted_bytes);
+    f.bytes("conflictingBytes", r.summary.tcp.conflicting_bytes);
+    f.count("strayPackets", r.summary.tcp.stray_packets);
+    f.count("ignoredResets", r.summary.tcp.ignored_resets);
+    f.count("translatedConnections", r.summary.streams.paths.translated_connections);
+    f.count("proxyConnections", r.summary.streams.paths.repeated.connections);
+    f.count("proxyRequests", r.summary.streams.paths.repeated.requests);
+    f.count("outOfOrder", r.summary.streams.steps_back);
+    f.count("packetsNotTcp", r.summary.not_tcp);
+    f.count("packetsUndecodable", r.summary.undecodable);
+    f.each("notes", Nesting::list, r.summary.notes, [&](const CaptureNote& note) { f.text({}, note.message); });
+    f.flag("stopped", r.summary.stopped);
+    f.rows("notSeen", r.summary.not_seen, [&](const NotSeen& entry) {
+      f.text("what", entry.what);
+      f.count("count", entry.count);
+      f.text("message", entry.message);
+    });
+    f.texts("unmatched", r.summary.unmatched);
+    f.rows("limits", r.full, [&](const TableLimit& t) {
+      f.text("name", t.name);
+      f.count("limit", t.limit);
+      f.count("leftOut", t.left_out);
+      f.text("of", unit_of(t));
+    });
+  });
 }
 
-void text_inputs(cli::Output& out, const cli::Painter& paint, const Report& r) {
+void text_inputs(Page& page, const Report& r) {
   const auto& inputs = r.summary.inputs;
   std::uint64_t bytes = 0;
   for (const capture::FileInfo& f : inputs) bytes += f.bytes;
-  std::string line = paint(Style::bold, files_shown(inputs)) + ": ";
+  std::string line = styled(Style::bold, files_shown(inputs)) + ": ";
   if (inputs.size() > 1) line += fmt::format("{} files, ", inputs.size());
   line += fmt::format("{}, {}", human_bytes(bytes), plural(r.summary.packets, "packet"));
   if (const std::string span = span_of(inputs); !span.empty()) line += ", " + span;
-  out.print("{}\n", line);
+  page.line(0, "{}", line);
 
-  for (const std::string& sentence : r.summary.unmatched) out.print("{}\n", paint(Style::yellow, sentence));
+  for (const std::string& sentence : r.summary.unmatched) page.line(0, Style::yellow, sentence);
   if (!r.summary.unmatched.empty()) return;
 
   const Seen& s = r.data.seen;
@@ -190,19 +154,19 @@ void text_inputs(cli::Output& out, const cli::Painter& paint, const Report& r) {
     line += fmt::format("   ·   {}, {}", plural(s.requests, "request"), plural(s.responses, "response"));
     if (s.records > 0) line += fmt::format(", {}", plural(s.records, "record"));
   }
-  out.print("{}\n", line);
+  page.line(0, "{}", line);
   if (s.records_produced + s.records_fetched > 0) {
     line = fmt::format("Records: {} produced, {} fetched in {}", human_count(s.records_produced), human_count(s.records_fetched),
                        plural(s.batches, "batch", "batches"));
     if (s.control_records > 0) line += fmt::format(" ({})", plural(s.control_records, "control record"));
     line += fmt::format(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));
     if (s.headers > 0) line += fmt::format(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
-    out.print("{}\n", line);
+    page.line(0, "{}", line);
     if (s.compressed_bytes > 0) {
-      out.print("Compression: {} from {} ({:.1f} : 1)\n", human_bytes(s.compressed_bytes), human_bytes(s.uncompressed_bytes),
+      page.line(0, "Compression: {} from {} ({:.1f} : 1)", human_bytes(s.compressed_bytes), human_bytes(s.uncompressed_bytes),
                 static_cast<double>(s.uncompressed_bytes) / static_cast<double>(s.compressed_bytes));
     }
   }
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -4,63 +4,47 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
-#include "analysis/report/json_parts.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
-
-using cli::Align;
-using cli::human_bytes;
-using cli::human_count;
 
 std::string suite_of(const TlsRow& row) { return row.version == 0 ? std::string() : tls_suite_text(row.suite); }
 
 }  // namespace
 
-void json_tls(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const TlsTable::Slot* slot : r.data.tls.sorted()) {
-    const TlsRow& t = slot->row;
-    json.begin_object();
-    text(json, "server", t.server);
-    text_or_null(json, "version", tls_version_text(t.version));
-    text_or_null(json, "cipher", suite_of(t));
-    text_or_null(json, "alpn", t.alpn);
-    text_or_null(json, "sni", t.sni);
-    count(json, "conversations", t.conversations);
-    count(json, "opened", t.opened);
-    count(json, "resumed", t.resumed);
-    json.key("sealed");
-    json.begin_object();
-    for (const auto& [why, n] : t.sealed) count(json, name_of(why), n);
-    json.end_object();
-    count(json, "openedBytes", t.opened_bytes);
-    count(json, "sealedBytes", t.sealed_bytes);
-    count(json, "failedRecords", t.failed_records);
-    count(json, "foundAgain", t.found_again);
-    count(json, "earlyDataBytes", t.early_data);
-    count(json, "keyUpdates", t.key_updates);
-    json.key("alerts");
-    json.begin_object();
-    for (const auto& [alert, n] : t.alerts) count(json, alert, n);
-    json.end_object();
-    strings(json, "ja3", t.fingerprints.items());
-    strings(json, "certificates", t.certificates.items());
-    strings(json, "clientCertificates", t.client_certificates.items());
-    json.end_object();
-  }
-  json.end_array();
+void describe_tls(Fields& f, const Report& r) {
+  f.rows("tls", r.data.tls.by_key, [&](const auto& entry) {
+    const TlsRow& t = entry.second;
+    f.text("server", t.server);
+    f.text_or_null("version", tls_version_text(t.version));
+    f.text_or_null("cipher", suite_of(t));
+    f.text_or_null("alpn", t.alpn);
+    f.text_or_null("sni", t.sni);
+    f.count("conversations", t.conversations);
+    f.count("opened", t.opened);
+    f.count("resumed", t.resumed);
+    f.counts("sealed", t.sealed, [](TlsSealed why) { return kparse::name_of(why); });
+    f.bytes("openedBytes", t.opened_bytes);
+    f.bytes("sealedBytes", t.sealed_bytes);
+    f.count("failedRecords", t.failed_records);
+    f.count("foundAgain", t.found_again);
+    f.bytes("earlyDataBytes", t.early_data);
+    f.count("keyUpdates", t.key_updates);
+    f.counts("alerts", t.alerts, std::identity());
+    f.texts("ja3", t.fingerprints.items());
+    f.texts("certificates", t.certificates.items());
+    f.texts("clientCertificates", t.client_certificates.items());
+  });
 }
 
-void text_tls(cli::Output& out, const cli::Painter& paint, const Report& r) {
-  std::vector<const TlsRow*> rows;
-  for (const TlsTable::Slot* slot : r.data.tls.sorted()) rows.push_back(&slot->row);
+void text_tls(Page& page, const Report& r) {
+  std::vector<const TlsRow*> rows = rows_of(r.data.tls);
   if (rows.empty()) return;
   std::stable_sort(rows.begin(), rows.end(),
                    [](const TlsRow* a, const TlsRow* b) { return a->conversations > b->conversations; });
-  cli::Table table({{"TLS", Align::left, 40},
+  Table table({{"TLS", Align::left, 40},
                     {"conns", Align::right},
                     {"opened", Align::right},
                     {"inside", Align::right},
@@ -89,11 +73,11 @@ void text_tls(cli::Output& out, const cli::Painter& paint, const Report& r) {
     for (const auto& [alert, n] : t.alerts)
       remarks.push_back(fmt::format("alert {}{}", shown(alert), n == 1 ? "" : fmt::format(" ×{}", human_count(n))));
   }
-  out.write('\n');
-  table.print(out, paint, 0);
+  page.blank();
+  page.table(table, 0);
   for (std::size_t i = 0; i < of_row.size(); ++i)
-    if (!of_row[i].empty()) flow(out, 2, shown(rows[i]->server) + "  ", of_row[i]);
-  and_more(out, paint, most, rows.size(), "kinds of TLS");
+    if (!of_row[i].empty()) page.items(2, shown(rows[i]->server) + "  ", of_row[i]);
+  and_more(page, most, rows.size(), "kinds of TLS");
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

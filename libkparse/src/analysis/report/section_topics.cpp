@@ -5,30 +5,23 @@
 
 #include "kparse/payload.h"
 #include "render/human.h"
-#include "analysis/report/json_parts.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
-
-using cli::Align;
-using cli::human_bytes;
-using cli::human_count;
-using cli::Style;
 
 std::string codec_name(std::size_t i) {
   return i < 5 ? std::string(name_of(static_cast<Codec>(i))) : std::string("unknown");
 }
 
-void flow_member(JsonWriter& json, std::string_view name, const TopicFlow& f) {
-  json.key(name);
-  json.begin_object();
-  count(json, "records", f.records);
-  count(json, "bytes", f.bytes);
-  count(json, "batches", f.batches);
-  count(json, "controlRecords", f.control_records);
-  json.end_object();
+void describe_flow(Fields& f, std::string_view name, const TopicFlow& flow) {
+  f.object(name, [&] {
+    f.count("records", flow.records);
+    f.bytes("bytes", flow.bytes);
+    f.count("batches", flow.batches);
+    f.count("controlRecords", flow.control_records);
+  });
 }
 
 /// "lz4", or "none ×12 · gzip ×3" where there are several.
@@ -84,68 +77,44 @@ std::string who(const ClientSet& clients) {
 
 }  // namespace
 
-void json_topics(JsonWriter& json, const Report& r) {
-  json.begin_array();
-  for (const NamedTopic& t : r.topics) {
+void describe_topics(Fields& f, const Report& r) {
+  f.rows("topics", r.topics, [&](const NamedTopic& t) {
     const TopicRow& row = t.row;
-    json.begin_object();
-    text_or_null(json, "topic", t.label.name);
-    text_or_null(json, "topicId", t.label.id);
-    if (t.ids.size() > 1) strings(json, "topicIds", t.ids);
-    count(json, "partitions", row.partitions.count());
-    flow_member(json, "produced", row.produced);
-    flow_member(json, "fetched", row.fetched);
-    json.key("codecs");
-    json.begin_object();
-    for (std::size_t i = 0; i < row.codecs.size(); ++i) {
-      if (row.codecs[i] > 0) count(json, codec_name(i), row.codecs[i]);
-    }
-    json.end_object();
-    whole_percentiles(json, "recordBytes", row.record_bytes);
-    whole_percentiles(json, "recordsPerBatch", row.records_per_batch);
-    count(json, "nullKeys", row.null_keys);
-    count(json, "nullValues", row.null_values);
-    count(json, "recordsWithHeaders", row.with_headers);
+    f.topic(t.label);
+    if (t.ids.size() > 1) f.texts("topicIds", t.ids);
+    f.count("partitions", row.partitions.count());
+    describe_flow(f, "produced", row.produced);
+    describe_flow(f, "fetched", row.fetched);
+    f.nest("codecs", Nesting::map, [&] {
+      for (std::size_t i = 0; i < row.codecs.size(); ++i)
+        if (row.codecs[i] > 0) f.count(codec_name(i), row.codecs[i]);
+    });
+    f.percentiles("recordBytes", row.record_bytes);
+    f.percentiles("recordsPerBatch", row.records_per_batch);
+    f.count("nullKeys", row.null_keys);
+    f.count("nullValues", row.null_values);
+    f.count("recordsWithHeaders", row.with_headers);
     const bool timed = row.first_timestamp <= row.last_timestamp;
-    json.key("firstTimestamp");
-    timed ? json.integer(row.first_timestamp) : json.null();
-    json.key("lastTimestamp");
-    timed ? json.integer(row.last_timestamp) : json.null();
-    json.key("headers");
-    json.begin_object();
-    const auto headers = r.headers_by_topic.find(t.label.shown());
-    if (headers != r.headers_by_topic.end()) {
-      for (const NamedHeader& h : headers->second) {
-        json.escaped_key(h.name);
-        json.unsigned_integer(h.count);
-      }
-    }
-    json.end_object();
-    json.key("looksLike");
-    json.begin_array();
-    for (const CarrierTally::Agreed& a : looks_like(t)) {
-      json.begin_object();
-      text(json, "kind", name_of(a.carrier));
-      text(json, "where", info_of(a.carrier).in_value ? "value" : "headers");
-      count(json, "records", a.records);
-      count(json, "of", a.of);
-      if (!a.ids.empty()) {
-        json.key("schemaIds");
-        json.begin_array();
-        for (const std::uint64_t id : a.ids) json.unsigned_integer(id);
-        json.end_array();
-      }
-      json.end_object();
-    }
-    json.end_array();
-    clients_with_hosts(json, "producers", row.produced.clients);
-    clients_with_hosts(json, "consumers", row.fetched.clients);
-    json.end_object();
-  }
-  json.end_array();
+    f.integer("firstTimestamp", row.first_timestamp, timed);
+    f.integer("lastTimestamp", row.last_timestamp, timed);
+    f.nest("headers", Nesting::map, [&] {
+      const auto headers = r.headers_by_topic.find(t.label.shown());
+      if (headers == r.headers_by_topic.end()) return;
+      for (const NamedHeader& h : headers->second) f.count(h.name, h.count);
+    });
+    f.rows("looksLike", looks_like(t), [&](const CarrierTally::Agreed& a) {
+      f.text("kind", kparse::name_of(a.carrier));
+      f.text("where", info_of(a.carrier).in_value ? "value" : "headers");
+      f.count("records", a.records);
+      f.count("of", a.of);
+      if (!a.ids.empty()) f.each("schemaIds", Nesting::list, a.ids, [&](std::uint64_t id) { f.count({}, id); });
+    });
+    describe_hosts(f, "producers", row.produced.clients);
+    describe_hosts(f, "consumers", row.fetched.clients);
+  });
 }
 
-void text_topics(cli::Output& out, const cli::Painter& paint, const Report& r) {
+void text_topics(Page& page, const Report& r) {
   if (r.topics.empty()) return;
   std::vector<const NamedTopic*> rows;
   std::vector<std::string> silent;
@@ -157,15 +126,16 @@ void text_topics(cli::Output& out, const cli::Painter& paint, const Report& r) {
     }
   }
   if (rows.empty()) {
-    flow(out, 0, "\nTopics without records seen: ", first_of(std::move(silent), 12));
+    page.blank();
+    page.items(0, "Topics without records seen: ", first_of(std::move(silent), 12), 1);
     return;
   }
   std::stable_sort(rows.begin(), rows.end(), [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
   constexpr std::size_t most = 15;
-  cli::Table table({{"Topic", Align::left, 36}, {"parts", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
+  Table table({{"Topic", Align::left, 36}, {"parts", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
                     {"on the wire", Align::right}, {"codec"}, {"record p50", Align::right}, {"p99", Align::right}, {"max", Align::right},
                     {"a batch", Align::right}});
-  out.write('\n');
+  page.blank();
   std::vector<std::pair<std::string, std::vector<std::string>>> people;
   std::size_t width = 0;
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
@@ -186,16 +156,16 @@ void text_topics(cli::Output& out, const cli::Painter& paint, const Report& r) {
     for (const CarrierTally::Agreed& a : looks_like(*rows[i])) words.push_back(looks_shown(a));
     if (words.empty()) continue;
     const std::string label = shown(rows[i]->label.shown(), 36);
-    width = std::max(width, cli::width_of(label));
+    width = std::max(width, width_of(label));
     people.emplace_back(label, std::move(words));
   }
-  table.print(out, paint, 0);
-  and_more(out, paint, most, rows.size(), "topics");
+  page.table(table, 0);
+  and_more(page, most, rows.size(), "topics");
   for (auto& [label, words] : people) {
-    label.append(width - cli::width_of(label) + 2, ' ');
-    flow(out, 2, label, words);
+    label.append(width - width_of(label) + 2, ' ');
+    page.items(2, label, words);
   }
-  if (!silent.empty()) flow(out, 2, "without records: ", first_of(std::move(silent), 12));
+  if (!silent.empty()) page.items(2, "without records: ", first_of(std::move(silent), 12));
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -5,18 +5,11 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
-#include "render/wrap.h"
-#include "analysis/report/limits.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
-
-using cli::human_bytes;
-using cli::human_count;
-using cli::printable;
-using cli::Style;
 
 std::vector<std::string> of_the_streams(const Report& r) {
   const Seen& s = r.data.seen;
@@ -34,7 +27,7 @@ std::vector<std::string> of_the_streams(const Report& r) {
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
   if (nameless > 0) out.push_back(fmt::format("the names of {} (ids only)", plural(nameless, "topic")));
   if (s.roles_guessed > 0) out.push_back(fmt::format("who is the client in {} (guessed)", plural(s.roles_guessed, "conversation")));
-  for (const FullTable& t : r.full) out.push_back(not_seen(t));
+  for (const TableLimit& t : r.full) out.push_back(not_seen(t));
   return out;
 }
 
@@ -46,7 +39,9 @@ std::vector<std::string> strange(const Report& r) {
   if (s.throttled > 0) out.push_back(fmt::format("{} said that the client is throttled", plural(s.throttled, "response")));
   if (tcp.duplicate_packets > 0) out.push_back(fmt::format("{} captured twice (counted once)", plural(tcp.duplicate_packets, "packet")));
   if (tcp.conflicting_bytes > 0) out.push_back(fmt::format("{} retransmitted with other content", plural(tcp.conflicting_bytes, "byte")));
-  const auto sealed = tls_sealed(r.data.tls);
+  std::map<TlsSealed, std::uint64_t> sealed;
+  for (const auto& [key, row] : r.data.tls.by_key)
+    for (const auto& [why, n] : row.sealed) sealed[why] += n;
   if (const auto found = sealed.find(TlsSealed::plainClient); found != sealed.end())
     out.push_back(fmt::format("{} on a TLS port", plural(found->second, "plain-text client")));
   if (const auto found = sealed.find(TlsSealed::noAnswer); found != sealed.end())
@@ -59,25 +54,25 @@ std::vector<std::string> strange(const Report& r) {
 
 }  // namespace
 
-void text_seen(cli::Output& out, const cli::Painter& paint, const Report& r) {
+void text_seen(Page& page, const Report& r) {
   std::vector<std::string> others;
   for (const auto& [what, n] : r.data.seen.others) {
     const std::uint64_t opened = what == "TLS" ? std::min(n, r.data.seen.tls_opened) : 0;
     if (n > opened) others.push_back(fmt::format("{} {}", human_count(n - opened), what == "TLS" ? "TLS (encrypted)" : printable(what)));
   }
-  if (!others.empty()) flow(out, 0, "Not Kafka: ", others);
+  if (!others.empty()) page.items(0, "Not Kafka: ", others);
   const std::vector<std::string> odd = strange(r);
-  if (!odd.empty()) flow(out, 0, "Note: ", odd);
-  for (const cli::CaptureNote& note : r.summary.notes) out.write(cli::wrapped(note.message + ".", 6, "Note: "));
+  if (!odd.empty()) page.items(0, "Note: ", odd);
+  for (const CaptureNote& note : r.summary.notes) page.paragraph(note.message + ".", 6, "Note: ");
 
   std::vector<std::string> missing;
-  for (const cli::NotSeen& entry : r.summary.not_seen) missing.push_back(entry.message);
+  for (const NotSeen& entry : r.summary.not_seen) missing.push_back(entry.message);
   for (std::string& text : of_the_streams(r)) missing.push_back(std::move(text));
   if (!missing.empty()) {
-    flow(out, 0, paint(Style::yellow, "Not seen:") + " ", missing);
+    page.items(0, styled(Style::yellow, "Not seen:") + " ", missing);
   } else if (r.data.seen.kafka_conversations > 0) {
-    out.print("{}\n", paint(Style::green, "Nothing is missing: no byte was lost, every frame decoded, every request answered."));
+    page.line(0, Style::green, "Nothing is missing: no byte was lost, every frame decoded, every request answered.");
   }
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

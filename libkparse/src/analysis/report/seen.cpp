@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/seen.h"
+#include "kparse/analysis/totals.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 void Seen::merge(const Seen& o) {
-  out_of_memory |= o.out_of_memory;
   for (const auto& [what, n] : o.others) others[what] += n;
   static constexpr std::uint64_t Seen::*sums[] = {
       &Seen::conversations, &Seen::kafka_conversations, &Seen::one_way, &Seen::roles_guessed, &Seen::proxied, &Seen::tls_opened, &Seen::requests,
@@ -17,4 +16,4 @@ void Seen::merge(const Seen& o) {
   for (const auto sum : sums) this->*sum += o.*sum;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/slowest.h"
+#include "analysis/report/tables.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 namespace {
 
 bool slower(const SlowExchange& a, const SlowExchange& b) noexcept {
@@ -22,8 +22,4 @@ void Slowest::add(SlowExchange e) {
   if (rows_.size() == limit) least_ns_ = rows_.back().latency_ns;
 }
 
-void Slowest::merge(Slowest&& other) {
-  for (SlowExchange& e : other.rows_) add(std::move(e));
-}
-
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

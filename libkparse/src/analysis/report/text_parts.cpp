@@ -8,12 +8,12 @@
 
 #include "render/human.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
-using cli::human_count;
-using cli::printable;
-using cli::Style;
-using cli::width_of;
+std::string api_name(std::int16_t key) {
+  const std::string_view name = name_of_api(key);
+  return name.empty() ? fmt::format("API key {}", key) : std::string(name);
+}
 
 std::string files_shown(const std::vector<capture::FileInfo>& files) {
   if (files.empty()) return "no capture";
@@ -44,23 +44,22 @@ std::string capture_shown(const Report& r, const Stamp& stamp) {
 
 std::uint64_t distinct_clients(const Report& r) {
   std::set<ClientName> names;
-  for (const ClientTable::Slot* slot : r.data.clients.sorted()) names.insert(slot->row.identity.name);
+  for (const auto& [key, row] : r.data.clients.by_key) names.insert(row.identity.name);
   return names.size();
 }
 
-void title(cli::Output& out, const cli::Painter& paint, std::string_view name, std::string_view remark) {
-  out.print("\n{}", paint(Style::bold, name));
-  if (!remark.empty()) out.print("   {}", paint(Style::dim, remark));
-  out.write('\n');
+void title(Page& page, std::string_view name, std::string_view remark) {
+  page.blank();
+  page.heading(styled(Style::bold, name) + (remark.empty() ? "" : "   " + styled(Style::dim, remark)));
 }
 
-void and_more(cli::Output& out, const cli::Painter& paint, std::size_t shown, std::size_t all, std::string_view what) {
+void and_more(Page& page, std::size_t shown, std::size_t all, std::string_view what) {
   if (shown >= all) return;
-  out.print("  {}\n", paint(Style::dim, fmt::format("… {} more {} (--format json has all)", human_count(all - shown), what)));
+  page.line(2, Style::dim, fmt::format("… {} more {} (--format json has all)", human_count(all - shown), what));
 }
 
 std::string brief_duration(std::int64_t ns) {
-  std::string text = cli::human_duration(ns);
+  std::string text = human_duration(ns);
   const std::size_t blank = text.find(' ');
   if (blank != std::string::npos && text.find(' ', blank + 1) == std::string::npos) text.erase(blank, 1);
   return text;
@@ -96,28 +95,9 @@ std::string listed(const std::vector<std::string>& items, std::size_t limit, boo
   return cut ? out + " and perhaps more" : out;
 }
 
-void flow(cli::Output& out, std::size_t indent, std::string_view label, const std::vector<std::string>& words) {
-  constexpr std::size_t columns = 110;
-  std::string line(indent, ' ');
-  line += label;
-  const std::size_t start = width_of(line);
-  bool fresh = true;
-  for (const std::string& word : words) {
-    const std::size_t more = width_of(word) + (fresh ? 0 : 3);
-    if (!fresh && width_of(line) + more > columns) {
-      out.print("{}\n", line);
-      line.assign(start, ' ');
-      fresh = true;
-    }
-    line += fresh ? word : " · " + word;
-    fresh = false;
-  }
-  out.print("{}\n", line);
-}
-
 std::string place(const Report& r, const Stamp& stamp) {
   const std::string packet = "packet " + human_count(stamp.packet);
   return r.summary.inputs.size() > 1 ? fmt::format("{} of {}", packet, capture_shown(r, stamp)) : packet;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -8,20 +8,24 @@
 #include <string_view>
 #include <vector>
 
-#include "capture/file/file_info.h"
-#include "render/human.h"
-#include "render/output.h"
-#include "render/text.h"
-#include "analysis/common/histogram.h"
-#include "analysis/common/names.h"
+#include "analysis/common/phrases.h"
 #include "analysis/report/report.h"
+#include "render/human.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 /// Nothing was observed.
 inline constexpr std::string_view none = "–";
 
-using cli::plural;
+template <class Row>
+[[nodiscard]] std::vector<const Row*> rows_of(const Rows<Row>& table) {
+  std::vector<const Row*> rows;
+  for (const auto& [key, row] : table.by_key) rows.push_back(&row);
+  return rows;
+}
+
+/// "API key 200" for one that is not in the tables.
+[[nodiscard]] std::string api_name(std::int16_t key);
 
 /// The name of one capture; of several what they have in common: "node1-*.pcap".
 [[nodiscard]] std::string files_shown(const std::vector<capture::FileInfo>&);
@@ -33,10 +37,10 @@ using cli::plural;
 [[nodiscard]] std::uint64_t distinct_clients(const Report&);
 
 /// An empty line and the section's title, with what is worth saying of all of it.
-void title(cli::Output&, const cli::Painter&, std::string_view name, std::string_view remark = {});
+void title(Page&, std::string_view name, std::string_view remark = {});
 
 /// "… 12 more (--format json has all)" when some rows aren't shown.
-void and_more(cli::Output&, const cli::Painter&, std::size_t shown, std::size_t all, std::string_view what);
+void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what);
 
 /// Short, for columns: "850ns", "1.25ms", "2.4s".
 [[nodiscard]] std::string brief_duration(std::int64_t ns);
@@ -53,10 +57,7 @@ void and_more(cli::Output&, const cli::Painter&, std::size_t shown, std::size_t 
 /// "a, b, c and 4 more", at most `limit` of them. `cut`: the items are of a list that didn't keep all.
 [[nodiscard]] std::string listed(const std::vector<std::string>& items, std::size_t limit, bool cut = false);
 
-/// Writes `words` after `label`, separated by " · ", in lines of at most 110 columns that begin under one another.
-void flow(cli::Output&, std::size_t indent, std::string_view label, const std::vector<std::string>& words);
-
 /// "packet 10,233 of node1-2.pcap", without the file where there is just one.
 [[nodiscard]] std::string place(const Report&, const Stamp&);
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

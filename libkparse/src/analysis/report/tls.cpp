@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/tls.h"
+#include "analysis/report/tables.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 void TlsRow::merge(TlsRow&& o) {
   if (conversations == 0) {
@@ -58,11 +58,4 @@ void add_tls(TlsTable& table, KeyBuilder& key, std::string_view server, const Tl
   row.add(t);
 }
 
-std::map<TlsSealed, std::uint64_t> tls_sealed(const TlsTable& table) {
-  std::map<TlsSealed, std::uint64_t> all;
-  for (const TlsTable::Slot* slot : table.sorted())
-    for (const auto& [why, n] : slot->row.sealed) all[why] += n;
-  return all;
-}
-
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

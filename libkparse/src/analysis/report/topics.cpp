@@ -5,7 +5,7 @@
 #include <bit>
 #include <map>
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
 void PartitionSet::add_new(std::int32_t partition) {
   if (partition < 0) return;
@@ -41,7 +41,6 @@ void TopicFlow::merge(const TopicFlow& o) {
 void TopicRow::merge(TopicRow&& o) {
   if (mentions == 0) {
     *this = std::move(o);
-    places = {};  // they point into the other thread's table
     return;
   }
   mentions += o.mentions;
@@ -64,19 +63,19 @@ void TopicRow::merge(TopicRow&& o) {
 TopicTable::Slot* TopicFinder::look_up(TopicTable& table, const TopicRef& t, std::uint64_t weight) {
   add_topic(key_.clear(), t);
   TopicTable::Slot* const slot = table.find_or_add(key_.view(), weight);
-  if (slot && !slot->row.topic.is(t)) slot->row.topic = TopicKey::of(t);
+  if (slot && !same_topic(slot->row.topic, t)) slot->row.topic = keep_topic(t);
   return slot;
 }
 
-std::vector<NamedTopic> named_topics(const TopicTable& table, const Cluster& cluster) {
+std::vector<NamedTopic> named_topics(const Rows<TopicRow>& topics, const TopicNames& names) {
   std::map<std::pair<bool, std::string>, NamedTopic> by_name;
-  for (const TopicTable::Slot* slot : table.sorted()) {
-    TopicLabel label = label_of(slot->row.topic, cluster);
+  for (const auto& [key, row] : topics.by_key) {
+    TopicLabel label = label_of(row.topic, names);
     NamedTopic& topic = by_name[{label.name.empty(), label.shown()}];
     if (!label.id.empty()) topic.ids.push_back(label.id);
     if (topic.label.id.empty()) topic.label.id = label.id;
     topic.label.name = label.name;
-    topic.row.merge(TopicRow(slot->row));
+    topic.row.merge(TopicRow(row));
   }
   std::vector<NamedTopic> out;
   out.reserve(by_name.size());
@@ -84,4 +83,4 @@ std::vector<NamedTopic> named_topics(const TopicTable& table, const Cluster& clu
   return out;
 }
 
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

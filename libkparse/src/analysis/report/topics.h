@@ -6,66 +6,21 @@
 #include <cstdint>
 #include <cstring>
 #include <string>
-#include <vector>
 
 #include "kparse/compress.h"
 #include "analysis/common/bounded_table.h"
-#include "analysis/report/carrier_tally.h"
 #include "analysis/report/header_places.h"
-#include "analysis/common/histogram.h"
-#include "analysis/common/names.h"
+#include "analysis/common/topic_index.h"
+#include "analysis/report/key.h"
+#include "kparse/analysis/traffic.h"
 
-namespace kparse::report {
+namespace kparse::analysis::report {
 
-/// Partition numbers. Those past limit() are counted as one.
-class PartitionSet {
- public:
-  static constexpr std::size_t limit() noexcept { return 1 << 15; }
-  void add(std::int32_t partition) {
-    const auto n = static_cast<std::uint32_t>(partition);
-    if (n / 64 >= bits_.size() || !(bits_[n / 64] >> n % 64 & 1)) [[unlikely]]
-      add_new(partition);
-  }
-  void merge(const PartitionSet&);
-  [[nodiscard]] std::uint64_t count() const noexcept;
-  [[nodiscard]] bool cut() const noexcept { return beyond_; }
-
- private:
-  [[gnu::noinline]] void add_new(std::int32_t partition);
-
-  std::vector<std::uint64_t> bits_;
-  bool beyond_ = false;
+struct LiveTopic : TopicRow {
+  HeaderPlaces places;  ///< what the headers of the record before were called
 };
 
-/// One way of a topic: into the broker, or out of it.
-struct TopicFlow {
-  std::uint64_t records = 0;             ///< without control records
-  std::uint64_t control_records = 0;
-  std::uint64_t batches = 0;
-  std::uint64_t bytes = 0;               ///< of batches, as on the wire
-  ClientSet clients;
-  void merge(const TopicFlow&);
-};
-
-struct TopicRow {
-  TopicKey topic;
-  std::uint64_t mentions = 0;
-  TopicFlow produced, fetched;
-  std::array<std::uint64_t, 6> codecs{}; ///< batches by Codec; the last: codecs that Kafka doesn't define
-  Histogram record_bytes;                ///< keys, values and headers, uncompressed
-  Histogram records_per_batch;
-  PartitionSet partitions;
-  std::uint64_t null_keys = 0, null_values = 0, with_headers = 0;  ///< records
-  std::int64_t first_timestamp = 0, last_timestamp = -1;           ///< ms, of records; none if last < first
-  CarrierTally carriers;
-  HeaderPlaces places;                   ///< what the headers of the record before were called
-
-  [[nodiscard]] std::uint64_t weight() const noexcept { return mentions; }
-  [[nodiscard]] std::uint64_t records() const noexcept { return produced.records + fetched.records; }
-  void merge(TopicRow&&);
-};
-
-using TopicTable = BoundedTable<TopicRow>;
+using TopicTable = BoundedTable<LiveTopic>;
 
 /// Finds the rows of one table; those of lately without making a key.
 class TopicFinder {
@@ -74,7 +29,7 @@ class TopicFinder {
   [[gnu::always_inline]] TopicTable::Slot* find(TopicTable& table, const TopicRef& t, std::uint64_t weight = 1) {
     const Print print = print_of(t);
     Recent& r = recent_[((print.head * odd + print.tail) ^ print.size) * odd >> (64 - bits)];
-    if (__builtin_expect(r.print == print && r.slot->uid == r.uid, 1) && (print.size <= 16 || r.slot->row.topic.is(t)))
+    if (__builtin_expect(r.print == print && r.slot->uid == r.uid, 1) && (print.size <= 16 || same_topic(r.slot->row.topic, t)))
       return r.slot;
     TopicTable::Slot* const slot = look_up(table, t, weight);
     if (slot) r = {print, slot, slot->uid};
@@ -111,13 +66,4 @@ class TopicFinder {
   KeyBuilder key_;
 };
 
-/// A row by its name, with all ids that this name had.
-struct NamedTopic {
-  TopicLabel label;
-  std::vector<std::string> ids;          ///< as Kafka prints them; more than one: it was made again
-  TopicRow row;
-};
-/// Rows by name and by id put together. By name, those without a name last.
-[[nodiscard]] std::vector<NamedTopic> named_topics(const TopicTable&, const Cluster&);
-
-}  // namespace kparse::report
+}  // namespace kparse::analysis::report

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/trace/clients.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
-std::uint32_t Clients::actor(story::Person who) {
-  who.address = std::string(story::host_of(who.address));
+std::uint32_t Clients::actor(Person who) {
+  who.address = std::string(host_of(who.address));
   if (numbers_.size() >= max_actors_ && !numbers_.contains({who.address, who.client_id})) {
     ++left_out_;
     who = {};
@@ -17,14 +17,14 @@ std::uint32_t Clients::actor(story::Person who) {
   return it->second;
 }
 
-void Clients::note_membership(const story::Person& who, std::string_view group, const Stamp& at, bool leaves) {
-  const HostAndClientId client{story::host_of(who.address), who.client_id};
+void Clients::note_membership(const Person& who, std::string_view group, const Stamp& at, bool leaves) {
+  const HostAndClientId client{host_of(who.address), who.client_id};
   if (!memberships_.contains(client) && (leaves || memberships_.size() >= max_actors_)) return;
   std::map<std::string, Membership>& groups = memberships_[client];
-  const std::string name = story::clipped(group);
+  const std::string name = clipped(group);
   if (!groups.contains(name) && (leaves || groups.size() >= max_groups_per_client)) return;
   Membership& membership = groups.try_emplace(name, Membership{.first = at, .left = {}}).first->second;
-  if (story::earlier(at, membership.first)) membership.first = at;
+  if (earlier(at, membership.first)) membership.first = at;
   membership.left = leaves ? at : Stamp{};
 }
 
@@ -41,14 +41,14 @@ std::uint32_t Clients::add_reader(std::uint32_t actor, const Stamp& at) {
 // The membership only has to overlap the connection's lifetime: in a capture that starts in mid-stream, the first
 // heartbeat can come after the first records. A connection that ended before it belongs to another process.
 std::uint32_t Clients::actor_with_group(const Reader& reader) {
-  const story::Person& who = actors_[reader.actor].who;
+  const Person& who = actors_[reader.actor].who;
   const auto groups = memberships_.find({who.address, who.client_id});
   if (groups == memberships_.end()) return reader.actor;
   std::string group;
   std::size_t candidates = 0;
   for (const auto& [name, membership] : groups->second) {
-    if (story::earlier(reader.last, membership.first)) continue;
-    if (membership.left.packet != 0 && story::earlier(membership.left, reader.first)) continue;
+    if (earlier(reader.last, membership.first)) continue;
+    if (membership.left.packet != 0 && earlier(membership.left, reader.first)) continue;
     group = ++candidates == 1 ? name : std::string();
   }
   if (candidates == 0) return reader.actor;
@@ -65,4 +65,4 @@ std::vector<std::uint32_t> Clients::actors_of_readers() {
   return actors;
 }
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

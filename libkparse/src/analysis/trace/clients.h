@@ -11,9 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/trace/trace_rows.h"
+#include "analysis/common/people.h"
+#include "kparse/analysis/trace.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
 /// A Fetch request does not name its group, so the group comes from other connections with the same host and client id.
 /// An actor is an index into actors(). A reader is one connection on which an actor receives records.
@@ -22,14 +23,14 @@ class Clients {
   explicit Clients(std::size_t max_actors) : max_actors_(max_actors) {}
 
   /// Returns the actor for this host and client id. Clients beyond the limit share one actor named "(others)".
-  std::uint32_t actor(story::Person who);
+  std::uint32_t actor(Person who);
   /// Notes that the client acts as a member of the group, or leaves it.
-  void note_membership(const story::Person& who, std::string_view group, const Stamp& at, bool leaves);
+  void note_membership(const Person& who, std::string_view group, const Stamp& at, bool leaves);
 
   /// Returns a new reader. Beyond max_readers, all further connections of an actor share one.
   std::uint32_t add_reader(std::uint32_t actor, const Stamp& at);
   void note_activity(std::uint32_t reader, const Stamp& at) noexcept {
-    if (story::earlier(readers_[reader].last, at)) readers_[reader].last = at;
+    if (earlier(readers_[reader].last, at)) readers_[reader].last = at;
   }
   /// Returns the actor of each reader, with its group as far as that is known by now.
   [[nodiscard]] std::vector<std::uint32_t> actors_of_readers();
@@ -64,4 +65,4 @@ class Clients {
   std::map<std::uint32_t, std::uint32_t> shared_readers_;  ///< By actor.
 };
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -8,7 +8,7 @@
 
 #include "kparse/carriers.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 namespace {
 
 bool same_name(std::string_view name, std::string_view lower) noexcept {
@@ -100,4 +100,4 @@ Context context_of(const Record& r) {
   return c;
 }
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -6,7 +6,7 @@
 
 #include "kparse/records.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
 struct Context {
   bool any = false;  ///< there is a header that should hold one
@@ -17,4 +17,4 @@ struct Context {
 /// W3C traceparent (and Elastic's), B3 in one header or several, Jaeger, Datadog, X-Ray, SkyWalking 8.
 [[nodiscard]] Context context_of(const Record&);
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

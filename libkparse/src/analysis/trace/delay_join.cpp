@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "kparse/saturate.h"
 #include "analysis/trace/origin.h"
+#include "kparse/saturate.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 namespace {
 
 constexpr std::size_t ranges_kept_per_consumer = 8;
@@ -52,7 +52,7 @@ void DelayJoin::add_fetched(const PartitionKey& key, const Range& r, std::uint32
 }
 
 // A topic is often produced to by name and fetched by id.
-void DelayJoin::merge_aliases(const story::TopicIndex& topics) {
+void DelayJoin::merge_aliases(const TopicIndex& topics) {
   std::map<PartitionKey, Partition> aliases;
   partitions_.each([&](const PartitionKey& key, Partition& p) {
     if (topics.same(key) != key) aliases.emplace(key, std::move(p));
@@ -128,7 +128,7 @@ void DelayJoin::join_fetched(TopicNumber topic, Partition& p, const Entry& fetch
   });
 }
 
-void DelayJoin::join(const story::TopicIndex& topics, std::span<const std::uint32_t> actors, std::size_t keep) {
+void DelayJoin::join(const TopicIndex& topics, std::span<const std::uint32_t> actors, std::size_t keep) {
   merge_aliases(topics);
   // Hash order would make it vary from run to run which rows a full table leaves out.
   std::map<PartitionKey, Partition*> ordered;
@@ -149,7 +149,7 @@ void DelayJoin::join(const story::TopicIndex& topics, std::span<const std::uint3
 }
 
 // Afterwards the window is at most five eighths full.
-void DelayJoin::make_room(const story::TopicIndex& topics, std::span<const std::uint32_t> actors) {
+void DelayJoin::make_room(const TopicIndex& topics, std::span<const std::uint32_t> actors) {
   join(topics, actors, limits_.window / 8);
   partitions_.each([this](const PartitionKey&, Partition& p) {
     held_ -= std::erase_if(p.produced, [&](const Entry& batch) {
@@ -162,7 +162,7 @@ void DelayJoin::make_room(const story::TopicIndex& topics, std::span<const std::
   });
 }
 
-std::vector<Delay> DelayJoin::finish(const story::TopicIndex& topics, std::span<const std::uint32_t> actors) {
+std::vector<Delay> DelayJoin::finish(const TopicIndex& topics, std::span<const std::uint32_t> actors) {
   finishing_ = true;
   join(topics, actors, 0);
   partitions_.each([this](const PartitionKey&, const Partition& p) {
@@ -184,10 +184,10 @@ std::vector<Delay> DelayJoin::finish(const story::TopicIndex& topics, std::span<
   return delays;
 }
 
-std::vector<story::Limit> DelayJoin::limits() const {
+std::vector<TableLimit> DelayJoin::limits() const {
   return {{"batches that wait for a reader", limits_.window, outside_window_},
           {"partitions and their readers", limits_.partitions, without_partition_},
           {"rows of delays", limits_.rows, without_row_}};
 }
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

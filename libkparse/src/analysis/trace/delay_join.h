@@ -12,16 +12,11 @@
 #include <vector>
 
 #include "analysis/common/following_map.h"
+#include "analysis/common/topic_index.h"
 #include "analysis/trace/offset_set.h"
-#include "analysis/trace/trace_rows.h"
+#include "kparse/analysis/trace.h"
 
-namespace kparse::trace {
-
-struct DelayLimits {
-  std::size_t window = 600'000;      ///< Produced batches and fetched ranges together.
-  std::size_t partitions = 200'000;  ///< Also the limit for pairs of a partition and a consumer.
-  std::size_t rows = 10'000;         ///< Pairs of a topic and a consumer.
-};
+namespace kparse::analysis::trace {
 
 /// The join is deferred, because a Fetch response can precede the Produce response that gives the offset, and a topic
 /// id or a consumer's group can get its name much later. When the window is full, call make_room(): it joins the older
@@ -44,11 +39,11 @@ class DelayJoin {
 
   [[nodiscard]] bool full() const noexcept { return held_ >= limits_.window; }
   /// `topics` must be linked or resolved. `actors` has the actor of each reader.
-  void make_room(const story::TopicIndex& topics, std::span<const std::uint32_t> actors);
+  void make_room(const TopicIndex& topics, std::span<const std::uint32_t> actors);
   /// Joins everything that is left, and returns one row for each topic and actor.
-  [[nodiscard]] std::vector<Delay> finish(const story::TopicIndex& topics, std::span<const std::uint32_t> actors);
+  [[nodiscard]] std::vector<Delay> finish(const TopicIndex& topics, std::span<const std::uint32_t> actors);
   /// The limits, each with the number of records that it kept from being measured. Complete after finish().
-  [[nodiscard]] std::vector<story::Limit> limits() const;
+  [[nodiscard]] std::vector<TableLimit> limits() const;
 
  private:
   struct Entry {
@@ -79,15 +74,15 @@ class DelayJoin {
   };
 
   Partition* partition_of(const PartitionKey&);
-  void merge_aliases(const story::TopicIndex&);
+  void merge_aliases(const TopicIndex&);
   /// Joins all but the newest `keep` fetched ranges.
-  void join(const story::TopicIndex&, std::span<const std::uint32_t> actors, std::size_t keep);
+  void join(const TopicIndex&, std::span<const std::uint32_t> actors, std::size_t keep);
   void join_fetched(TopicNumber, Partition&, const Entry& fetched, std::uint32_t actor);
   void measure(Partition&, const Entry& fetched, Hull offsets, Delay&);
   void note_unmatched(Partition&, const Hull& offsets);
 
   DelayLimits limits_;
-  story::FollowingMap<PartitionKey, Partition> partitions_;
+  FollowingMap<PartitionKey, Partition> partitions_;
   std::map<std::pair<TopicNumber, std::uint32_t>, Delay> rows_;
   std::size_t held_ = 0;
   std::size_t offset_sets_ = 0;
@@ -99,4 +94,4 @@ class DelayJoin {
   std::uint64_t without_row_ = 0;
 };
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -10,7 +10,7 @@
 
 #include "kparse/saturate.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
 class OffsetSet {
  public:
@@ -57,4 +57,4 @@ class OffsetSet {
   std::map<std::int64_t, std::int64_t> ranges_;  ///< First offset to last offset.
 };
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

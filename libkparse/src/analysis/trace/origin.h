@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <tuple>
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
 /// How many batches with overlapping offsets are compared.
 inline constexpr std::ptrdiff_t max_origins = 64;
@@ -28,4 +28,4 @@ struct Sighting {
   return rank(a) > rank(b);
 }
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -5,12 +5,13 @@
 #include <tuple>
 #include <utility>
 
+#include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
 #include "analysis/common/produce_errors.h"
 #include "analysis/trace/context.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
 namespace {
 
@@ -23,32 +24,25 @@ bool has_consecutive_offsets(const Batch& b) noexcept {
 
 }  // namespace
 
-TraceObserver::TraceObserver(const Options& options)
-    : options_(options), clients_(options.max_actors), join_(options.delays) {
+TraceObserver::TraceObserver(const FrameContext& context, const Options& options)
+    : context_(context), options_(options), clients_(options.max_actors), join_(options.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
 }
 
-void TraceObserver::begin_frame(const ConversationInfo& c, const Frame& frame, std::uint64_t serial) {
+void TraceObserver::begin_frame(const ConversationInfo& c, std::uint64_t serial) {
   if (join_.full()) {
-    seen_.names.link();
-    join_.make_room(seen_.names, clients_.actors_of_readers());
+    names_.link();
+    join_.make_room(names_, clients_.actors_of_readers());
   }
-  seen_.names.begin_frame();
-  conversation_ = &c;
-  const auto [it, added] = connections_.try_emplace(c.number);
-  connection_ = &it->second;
-  if (added) connection_->broker = static_cast<std::uint32_t>(std::hash<std::string_view>{}(c.server));
+  names_.begin_frame();
+  connection_ = &connections_.get(c, c);
   serial_ = serial;
-  first_ = frame.first;
-  at_ = story::time_of(frame);
-  whole_ = frame.whole();
-  if (connection_->reader != none) clients_.note_activity(connection_->reader, at_);
+  if (connection_->reader != none) clients_.note_activity(connection_->reader, context_.at);
 }
 
 void TraceObserver::begin_request(const ConversationInfo& c, const Request& r) {
-  begin_frame(c, r.frame, r.serial);
-  if (!r.same_client && people_.client_id(c) != r.client_id) connection_->actor = connection_->reader = none;
-  people_.request(c, r);
+  begin_frame(c, r.serial);
+  if (context_.new_client) connection_->actor = connection_->reader = none;
   waiting_before_ = connection_->waiting.size();
 }
 
@@ -62,7 +56,7 @@ void TraceObserver::end_request(const ConversationInfo&, const Request& r, const
 }
 
 void TraceObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  begin_frame(c, r.frame, r.serial);
+  begin_frame(c, r.serial);
   fetched_.clear();
   trimmed_ = 0;
   share_group_.clear();
@@ -72,7 +66,7 @@ void TraceObserver::begin_response(const ConversationInfo& c, const Response& r)
 void TraceObserver::on_fetch_asked(const FetchAsked& f) { connection_->replica = f.replica_id >= 0; }
 
 std::uint32_t TraceObserver::actor() {
-  if (connection_->actor == none) connection_->actor = clients_.actor(people_.of(*conversation_));
+  if (connection_->actor == none) connection_->actor = clients_.actor(context_.person());
   return connection_->actor;
 }
 
@@ -82,7 +76,7 @@ bool TraceObserver::mark(const Record& r, const std::string& trace_id, std::stri
       return false;
     case Options::By::key:
       if (!r.key.data()) return false;
-      out = story::clipped(text(r.key), 256);
+      out = clipped(text(r.key), 256);
       break;
     case Options::By::trace_id:
       if (trace_id.empty()) return false;
@@ -121,13 +115,14 @@ struct RecordTaker : RecordSink {
     consecutive = !b.control && has_consecutive_offsets(b);
     return !b.control && (share || !consecutive);
   }
-  void record(const Batch&, const Record& r) noexcept {
+  void record(const Batch&, const Record& r) {
     if (index == 0) timestamp = r.timestamp;
     if (share) note_context(r);
     if (!produced && !consecutive) add_offsets(r.offset, r.offset);
     ++index;
   }
-  void end_batch(const Batch& b, const Error&) noexcept {
+  void end_batch(const Batch& b, const Error& error) {
+    throw_if_no_memory(error);
     if (!consecutive) return;
     index = batch_index + b.count;
     if (!produced) add_offsets(b.base_offset, saturated_sum(b.base_offset, b.last_offset_delta));
@@ -159,10 +154,10 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   field_waits_ = false;
   const bool produced = r.via == Via::produce;
   if (r.records.empty() || r.via == Via::snapshot || !connection_ || (!produced && connection_->replica)) return;
-  const PartitionKey key{seen_.names.of_frame(r.topic), r.partition};
-  seen_.names.learn_name(key.topic, r.topic);
+  const PartitionKey key{names_.of_frame(r.topic), r.partition};
+  names_.learn_name(key.topic, r.topic);
   RecordTaker taker(*this, key, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
-  read_records(r.records, options_.records, scratch_, taker);
+  read_records(r.records, options_.records, *scratch_, taker);
   if (produced) add_produced(key, static_cast<std::uint32_t>(taker.index), taker.timestamp);
 }
 
@@ -176,10 +171,10 @@ void TraceObserver::add_produced(const PartitionKey& key, std::uint32_t count, s
                              .count = count,
                              .actor = actor(),
                              .broker = connection_->broker,
-                             .first = first_,
-                             .at = at_,
+                             .first = context_.first,
+                             .at = context_.at,
                              .timestamp = timestamp,
-                             .whole = whole_});
+                             .whole = context_.whole});
   }
   if (waiting_ >= max_waiting) {
     ++waiting_out_;
@@ -191,8 +186,8 @@ void TraceObserver::add_produced(const PartitionKey& key, std::uint32_t count, s
                                   .partition = key,
                                   .count = count,
                                   .listed = listed,
-                                  .sent_ns = at_.time_ns,
-                                  .whole = whole_,
+                                  .sent_ns = context_.at.time_ns,
+                                  .whole = context_.whole,
                                   .batch = {}});
 }
 
@@ -206,7 +201,7 @@ void TraceObserver::follow_resends(const BatchSeen& b) {
   const auto [it, added] = unconfirmed_.try_emplace(*w.batch);
   Sent& sent = it->second;
   if (added || b.sequence != Sequence::repeated) {
-    sent = {.first = first_, .at = at_, .whole = whole_};
+    sent = {.first = context_.first, .at = context_.at, .whole = context_.whole};
     return;
   }
   w.sent_ns = sent.at.time_ns;
@@ -220,12 +215,12 @@ void TraceObserver::follow_resends(const BatchSeen& b) {
 
 void TraceObserver::on_produce_answered(const ProduceAnswered& p) {
   std::deque<Waiting>& waiting = connection_->waiting;
-  const std::pair key{p.request_serial, PartitionKey{seen_.names.of_frame(p.topic), p.partition}};
+  const std::pair key{p.request_serial, PartitionKey{names_.of_frame(p.topic), p.partition}};
   const auto key_of = [](const Waiting& w) { return std::pair{w.serial, w.partition}; };
   for (auto w = std::ranges::lower_bound(waiting, key, {}, key_of); w != waiting.end() && key_of(*w) == key; ++w) {
     const std::uint32_t count = std::exchange(w->count, 0);
     if (count == 0) continue;
-    if (w->batch && (p.error == 0 || !story::may_be_written(p.error))) unconfirmed_.erase(*w->batch);
+    if (w->batch && (p.error == 0 || !may_be_written(p.error))) unconfirmed_.erase(*w->batch);
     if (p.error != 0) {
       seen_.failed += count;
       if (w->listed != none) seen_.written[w->listed].count = 0;
@@ -238,7 +233,7 @@ void TraceObserver::on_produce_answered(const ProduceAnswered& p) {
         {.from = p.base_offset, .to = last, .time_ns = w->sent_ns, .broker = connection_->broker, .timed = w->whole});
     if (w->listed == none) continue;
     seen_.written[w->listed].base = p.base_offset;
-    seen_.written[w->listed].answered_ns = at_.time_ns;
+    seen_.written[w->listed].answered_ns = context_.at.time_ns;
   }
 }
 
@@ -254,20 +249,20 @@ void TraceObserver::on_group_call(const GroupCall& c) {
   if (c.group.empty()) return;
   // Of KIP-848, an epoch below 0 leaves.
   const bool leaves = c.kind == GroupCall::Kind::leave || (c.group_kind != GroupKind::classic && c.generation < 0);
-  clients_.note_membership(people_.of(*conversation_), c.group, at_, leaves);
+  clients_.note_membership(context_.person(), c.group, context_.at, leaves);
 }
 
 // A batch comes whole, and the client skips the records before its fetch offset. Partitions are reported in the order
 // of their records fields.
 void TraceObserver::on_partition_fetched(const PartitionFetched& p) {
   if (trimmed_ == fetched_.size()) return;
-  const PartitionKey key{seen_.names.of_frame(p.topic), p.partition};
+  const PartitionKey key{names_.of_frame(p.topic), p.partition};
   for (; trimmed_ < fetched_.size() && fetched_[trimmed_].partition == key; ++trimmed_)
     fetched_[trimmed_].from = std::max(fetched_[trimmed_].from, p.asked_offset);
 }
 
 void TraceObserver::on_share_acquired(const ShareAcquired& s) {
-  if (share_group_.empty()) share_group_ = story::clipped(s.group);
+  if (share_group_.empty()) share_group_ = clipped(s.group);
 }
 
 void TraceObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
@@ -276,14 +271,14 @@ void TraceObserver::end_response(const ConversationInfo&, const Response& r, con
 }
 
 void TraceObserver::add_fetched() {
-  if (!share_group_.empty()) clients_.note_membership(people_.of(*conversation_), share_group_, at_, false);
-  if (connection_->reader == none) connection_->reader = clients_.add_reader(actor(), at_);
+  if (!share_group_.empty()) clients_.note_membership(context_.person(), share_group_, context_.at, false);
+  if (connection_->reader == none) connection_->reader = clients_.add_reader(actor(), context_.at);
   const std::uint32_t reader = connection_->reader;
   for (const Fetched& f : fetched_) {
     if (f.from > f.to) continue;
     join_.add_fetched(
         f.partition,
-        {.from = f.from, .to = f.to, .time_ns = at_.time_ns, .broker = connection_->broker, .timed = whole_}, reader);
+        {.from = f.from, .to = f.to, .time_ns = context_.at.time_ns, .broker = connection_->broker, .timed = context_.whole}, reader);
     if (options_.delays_only) continue;
     if (seen_.read.size() >= options_.max_read) {
       ++read_out_;
@@ -294,30 +289,23 @@ void TraceObserver::add_fetched() {
                           .to = f.to,
                           .actor = reader,
                           .broker = connection_->broker,
-                          .first = first_,
-                          .at = at_,
-                          .whole = whole_});
+                          .first = context_.first,
+                          .at = context_.at,
+                          .whole = context_.whole});
   }
 }
 
 void TraceObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  if (const auto it = connections_.find(c.number); it != connections_.end()) stop_waiting(it->second, serial);
-}
-
-void TraceObserver::on_limit(const LimitReached& l) {
-  story::Limit& mine = event_limits_[std::string(l.table)];
-  mine = {std::string(l.table), l.limit, mine.left_out + l.left_out};
+  if (Connection* const known = connections_.find(c)) stop_waiting(*known, serial);
 }
 
 void TraceObserver::on_close(const ConversationInfo& c, Stamp) {
-  people_.close(c);
-  conversation_ = nullptr;
   connection_ = nullptr;
-  if (const auto node = connections_.extract(c.number)) waiting_ -= node.mapped().waiting.size();
+  if (const auto closed = connections_.take(c)) waiting_ -= closed->waiting.size();
 }
 
 bool TraceObserver::wanted(TopicNumber n) const {
-  const story::TopicLabel& label = seen_.names.label(n);
+  const TopicLabel& label = names_.label(n);
   return options_.topics.empty() || std::any_of(options_.topics.begin(), options_.topics.end(),
                                                 [&](const std::string& t) { return t == label.name || t == label.id; });
 }
@@ -346,7 +334,7 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
   });
   std::stable_sort(s.read.begin(), s.read.end(), [&](const Read& a, const Read& b) {
     if (a.partition != b.partition) return s.names.before(a.partition, b.partition);
-    return a.from != b.from ? a.from < b.from : story::earlier(a.at, b.at);
+    return a.from != b.from ? a.from < b.from : earlier(a.at, b.at);
   });
   std::map<TopicNumber, TopicShare> topics;
   for (const auto& [n, share] : s.topics) {
@@ -363,13 +351,15 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
   s.topics = std::move(topics);
 }
 
-TraceSeen TraceObserver::finish(const Cluster& cluster) {
+void TraceObserver::finish(Summary& summary) {
   TraceSeen& s = seen_;
-  s.names.resolve(cluster);
+  names_.resolve(context_.cluster);
+  s.names = names_;
+  s.grouped = options_.by != Options::By::offset;
   const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();
   s.actors = std::move(clients_.actors());
   finish_lists(actors_of_readers);
-  s.delays = join_.finish(s.names, actors_of_readers);
+  s.delays = join_.finish(names_, actors_of_readers);
   std::erase_if(s.delays, [&](const Delay& d) { return !wanted(d.topic); });
   std::ranges::stable_sort(s.delays, {}, [&](const Delay& d) {
     const Actor& a = s.actors[d.actor];
@@ -381,10 +371,11 @@ TraceSeen TraceObserver::finish(const Cluster& cluster) {
               {"clients", options_.max_actors, clients_.left_out()},
               {"batches that wait for their offset", max_waiting, waiting_out_},
               {"batches that may be resent", max_unconfirmed, unconfirmed_out_},
-              {"topics", story::TopicIndex::limit, s.names.left_out()}};
-  for (const story::Limit& limit : join_.limits()) s.limits.push_back(limit);
-  for (const auto& [table, limit] : event_limits_) s.limits.push_back(limit);
-  return std::move(seen_);
+              {"topics", TopicIndex::limit, names_.left_out()}};
+  for (const TableLimit& limit : join_.limits()) s.limits.push_back(limit);
+  context_.add_event_limits(s.limits);
+  Shard& shard = summary.shards.back();
+  (options_.delays_only ? shard.delays : shard.trace) = std::move(seen_);
 }
 
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

@@ -5,40 +5,38 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "absl/container/node_hash_map.h"
-#include "kparse/events.h"
+#include "analysis/common/frame_context.h"
+#include "kparse/analysis/analyzer.h"
 #include "kparse/saturate.h"
 #include "analysis/trace/clients.h"
 #include "analysis/trace/delay_join.h"
 #include "analysis/trace/origin.h"
-#include "analysis/trace/trace_rows.h"
+#include "kparse/analysis/trace.h"
 
-namespace kparse::trace {
+namespace kparse::analysis::trace {
 
-struct Options {
-  RecordOptions records;
-  enum class By : std::uint8_t { offset, key, trace_id };
-  By by = By::offset;               ///< what Marked are made of
-  std::string only;                 ///< this key or trace id; "" all
-  std::vector<std::string> topics;  ///< these only, by name; empty: all. Applied in finish(): names may come later
-  std::size_t max_written = 500'000, max_read = 500'000, max_marked = 200'000, max_actors = 20'000;
-  DelayLimits delays;
-  /// Computes the same delays without the lists of records, mostly from batch headers alone.
-  bool delays_only = false;
+/// What was asked for: a record's key or trace id.
+struct Marked {
+  PartitionKey partition;
+  std::int64_t offset = -1;  ///< of a record that waits for its answer: its place in `written`
+  std::size_t written = ~std::size_t{0};
+  std::uint32_t mark = 0;
 };
 
-class TraceObserver final : public Observer {
+class TraceObserver final : public Analyzer {
  public:
-  explicit TraceObserver(const Options&);
+  TraceObserver(const FrameContext&, const Options&);
 
-  [[nodiscard]] TraceSeen finish(const Cluster& cluster);
+  // With Options::delays_only the result is Shard::delays, else Shard::trace.
+  void snapshot(Summary& summary) const override { TraceObserver(*this).finish(summary); }
+  void finish(Summary&) override;
 
   Wants wants() const noexcept override { return Wants::groups | Wants::fetches | Wants::share | Wants::batches; }
   void begin_request(const ConversationInfo&, const Request&) override;
@@ -55,7 +53,6 @@ class TraceObserver final : public Observer {
   void on_partition_fetched(const PartitionFetched&) override;
   void on_share_acquired(const ShareAcquired&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
-  void on_limit(const LimitReached&) override;
   void on_close(const ConversationInfo&, Stamp) override;
 
  private:
@@ -81,6 +78,8 @@ class TraceObserver final : public Observer {
     std::optional<BatchId> batch;  ///< for an idempotent producer
   };
   struct Connection {
+    explicit Connection(const ConversationInfo& c)
+        : broker(static_cast<std::uint32_t>(std::hash<std::string_view>{}(c.server))) {}
     std::uint32_t actor = none, reader = none;
     std::uint32_t broker = 0;  ///< as in Sighting
     bool replica = false;
@@ -91,7 +90,7 @@ class TraceObserver final : public Observer {
     std::int64_t from = -1, to = -1;
   };
 
-  void begin_frame(const ConversationInfo&, const Frame&, std::uint64_t serial);
+  void begin_frame(const ConversationInfo&, std::uint64_t serial);
   std::uint32_t actor();
   void add_produced(const PartitionKey&, std::uint32_t count, std::int64_t timestamp);
   void follow_resends(const BatchSeen&);
@@ -102,27 +101,24 @@ class TraceObserver final : public Observer {
   [[nodiscard]] bool mark(const Record&, const std::string& trace_id, std::string& out) const;
   void add_mark(const PartitionKey&, std::int64_t offset, std::size_t written, std::string&& text);
 
+  const FrameContext& context_;
   Options options_;
-  Scratch scratch_;
-  story::People people_;
+  std::shared_ptr<Scratch> scratch_ = std::make_shared<Scratch>();  ///< a copy for a snapshot does not use it
+  TopicIndex names_;  ///< its own: the order of the results follows the numbers
   Clients clients_;
   DelayJoin join_;
   TraceSeen seen_;
-  absl::node_hash_map<std::uint64_t, Connection> connections_;
+  ConnectionMap<Connection> connections_;
   std::size_t waiting_ = 0;  ///< of all connections
   /// The first attempt of each batch that may be in the log although no response has given its offset.
   absl::flat_hash_map<BatchId, Sent> unconfirmed_;
   std::map<std::string, std::uint32_t> mark_numbers_;
   std::vector<Marked> marked_;
-  std::map<std::string, story::Limit> event_limits_;
   std::uint64_t written_out_ = 0, read_out_ = 0, marked_out_ = 0, waiting_out_ = 0, unconfirmed_out_ = 0;
 
   // The current frame.
-  const ConversationInfo* conversation_ = nullptr;
   Connection* connection_ = nullptr;
   std::uint64_t serial_ = 0;
-  Stamp first_, at_;
-  bool whole_ = true;
   std::size_t waiting_before_ = 0;  ///< the size of Connection::waiting before this request
   bool field_waits_ = false;        ///< the current records field is the last entry of Connection::waiting
   std::vector<Fetched> fetched_;
@@ -130,56 +126,4 @@ class TraceObserver final : public Observer {
   std::string share_group_;
 };
 
-template <class F>
-void each_way(const TraceSeen& seen, F f) {
-  auto w = seen.written.begin();
-  auto r = seen.read.begin();
-  std::vector<const Read*> open;
-  std::set<std::uint32_t> readers;
-  while (w != seen.written.end() || r != seen.read.end()) {
-    // The next partition in either list.
-    const bool written_first =
-        r == seen.read.end() || (w != seen.written.end() && !seen.names.before(r->partition, w->partition));
-    const PartitionKey key = written_first ? w->partition : r->partition;
-    auto w_end = w;
-    while (w_end != seen.written.end() && w_end->partition == key) ++w_end;
-    auto r_end = r;
-    while (r_end != seen.read.end() && r_end->partition == key) ++r_end;
-    open.clear();
-    for (std::int64_t offset = -1;;) {
-      // The next offset that anything is about.
-      while (w != w_end && saturated_sum(w->base, w->count - 1) <= offset) ++w;
-      std::erase_if(open, [&](const Read* x) { return x->to <= offset; });
-      std::int64_t next = -1;
-      const auto offer = [&](std::int64_t o) {
-        if (o > offset && (next < 0 || o < next)) next = o;
-      };
-      if (w != w_end) offer(std::max(w->base, saturated_sum(offset, 1)));
-      if (!open.empty()) offer(saturated_sum(offset, 1));
-      if (r != r_end) offer(std::max(r->from, saturated_sum(offset, 1)));
-      if (next < 0) break;
-      offset = next;
-      for (; r != r_end && r->from <= offset; ++r)
-        if (r->to >= offset) open.push_back(&*r);
-      Way way{.partition = key, .offset = offset, .written = nullptr, .read = {}};
-      std::vector<const Read*> all = open;
-      std::stable_sort(all.begin(), all.end(),
-                       [](const Read* a, const Read* b) { return story::earlier(a->at, b->at); });
-      readers.clear();
-      for (const Read* x : all)
-        if (readers.insert(x->actor).second) way.read.push_back(x);
-      const auto searched = w + std::min(w_end - w, max_origins);
-      for (auto x = w; x != searched && x->base <= offset && !(way.written && all.empty()); ++x) {
-        if (saturated_sum(x->base, x->count - 1) < offset) continue;
-        const auto sighting = [](const auto& row) { return Sighting{row.broker, row.at.time_ns}; };
-        if (!way.written || is_likelier_origin(sighting(*x), sighting(*way.written), sighting(*all.front())))
-          way.written = &*x;
-      }
-      if (!f(way)) return;
-    }
-    w = w_end;
-    r = r_end;
-  }
-}
-
-}  // namespace kparse::trace
+}  // namespace kparse::analysis::trace

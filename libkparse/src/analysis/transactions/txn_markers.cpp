@@ -5,8 +5,9 @@
 #include <tuple>
 
 #include "analysis/transactions/txn_observer.h"
+#include "kparse/analysis/summary.h"
 
-namespace kparse::txns {
+namespace kparse::analysis::txns {
 
 namespace {
 
@@ -42,8 +43,8 @@ void merge(TxnPartition& into, const TxnPartition& from) {
 }  // namespace
 
 PartitionKey TxnObserver::key_of(const TopicRef& topic, std::int32_t partition) {
-  const story::TopicNumber number = scene_->topics.of_frame(topic);
-  scene_->topics.learn_name(number, topic);
+  const TopicNumber number = context_.topics.of_frame(topic);
+  context_.topics.learn_name(number, topic);
   return {number, partition};
 }
 
@@ -51,14 +52,11 @@ PartitionKey TxnObserver::key_of(const TopicRef& topic, std::int32_t partition) 
 void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey& key,
                          std::int64_t offset, std::int64_t written_ns) {
   if (offset >= 0) {
-    if (markers_.size() >= whole_.markers) {
-      ++out_.markers;
-      return;
-    }
-    if (markers_.contains({id, scene_->topics.alias(key), offset})) return;
+    if (!budget_.markers.has_room(markers_.size())) return;
+    if (markers_.contains({id, context_.topics.alias(key), offset})) return;
     if (!markers_.emplace(std::tuple{id, key, offset}, true).second) return;
   }
-  const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = scene_->first};
+  const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = context_.first};
   Producer* p = known(id);
   if (p) {
     std::size_t patience = 10'000;
@@ -73,11 +71,11 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
         const bool known_end = t.end_known;
         close(*p, t, type == 1 ? Outcome::committed : Outcome::aborted);
         t.by_marker = true;
-        t.told = scene_->at.time_ns;
+        t.told = context_.at.time_ns;
         if (known_end) {  // when it was fenced is nearer than when the marker was written
           t.end_first = end_first;
           t.end = end;
-        } else if (written_ns >= t.begin.time_ns && written_ns <= scene_->at.time_ns) {
+        } else if (written_ns >= t.begin.time_ns && written_ns <= context_.at.time_ns) {
           t.end.time_ns = written_ns;
         } else {
           t.end_known = false;  // consumers may read a marker long after
@@ -88,7 +86,7 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
   }
   if (offset < 0) return;
   if (!p) p = producer({}, id);
-  if (!p || !take(budget_.markers, out_.markers)) return;
+  if (!p || !budget_.markers.take()) return;
   p->transactional = true;
   p->epochs.insert(epoch);
   p->markers.push_back(seen);
@@ -101,29 +99,21 @@ void TxnObserver::partition_fetched(const PartitionFetched& f) {
   const auto it = find_partition(holding_, key);
   if (it != holding_.end()) {
     if (behind && it->second.offset == f.last_stable_offset) {
-      it->second.until = scene_->at;
+      it->second.until = context_.at;
       it->second.most = std::max(it->second.most, f.high_watermark - f.last_stable_offset);
       return;
     }
     if (f.last_stable_offset < it->second.offset) return;  // an older answer over another connection
-    it->second.until = scene_->at;
-    if (held_.size() < max_held) {
-      held_.push_back(it->second);
-    } else {
-      ++out_.held;
-    }
+    it->second.until = context_.at;
+    if (held_quota_.has_room(held_.size())) held_.push_back(it->second);
     holding_.erase(it);
   }
-  if (!behind) return;
-  if (holding_.size() >= max_held) {
-    ++out_.held;
-    return;
-  }
+  if (!behind || !held_quota_.has_room(holding_.size())) return;
   holding_[key] = {.partition = key,
                    .offset = f.last_stable_offset,
-                   .since_first = scene_->first,
-                   .since = scene_->at,
-                   .until = scene_->at,
+                   .since_first = context_.first,
+                   .since = context_.at,
+                   .until = context_.at,
                    .most = f.high_watermark - f.last_stable_offset};
 }
 
@@ -134,7 +124,7 @@ Holder holder_of(const Held& h, const TxnsSeen& seen) {
 
 // A capture that starts in mid-stream has topic ids long before their names. Until then, a partition that one request
 // gives by name and another by id has two rows.
-void TxnObserver::merge_partitions(Producer& p, const story::TopicIndex& topics) {
+void TxnObserver::merge_partitions(Producer& p, const TopicLabels& topics) {
   for (Txn& t : p.transactions) {
     for (auto it = t.partitions.begin(); it != t.partitions.end();) {
       if (topics.same(it->first) == it->first) {
@@ -151,7 +141,7 @@ void TxnObserver::merge_partitions(Producer& p, const story::TopicIndex& topics)
 
 // These markers were fetched before their topic had a name, or before the Produce response gave the offsets. The first
 // marker of a producer after a transaction's records is the one that ends it.
-void TxnObserver::match_remaining_markers(Producer& p, const story::TopicIndex& topics) {
+void TxnObserver::match_remaining_markers(Producer& p, const TopicLabels& topics) {
   if (p.markers.empty()) return;
   std::map<std::pair<PartitionKey, std::int64_t>, Txn*> by_last_offset;
   for (Txn& t : p.transactions) {
@@ -180,16 +170,16 @@ void TxnObserver::match_remaining_markers(Producer& p, const story::TopicIndex& 
   });
 }
 
-TxnsSeen TxnObserver::finish(const Cluster& cluster) {
-  TxnsSeen out;
+void TxnObserver::finish(Summary& summary) {
+  TxnsSeen& out = summary.shards.back().transactions.emplace();
   for (auto& [key, h] : holding_) {
     h.at_end = true;
     held_.push_back(h);
   }
   std::stable_sort(held_.begin(), held_.end(),
-                   [](const Held& a, const Held& b) { return story::earlier(a.since, b.since); });
+                   [](const Held& a, const Held& b) { return earlier(a.since, b.since); });
   out.held = std::move(held_);
-  out.topics = scene_.resolved_topics(cluster);
+  out.topics = context_.topics.resolved(context_.cluster);
   for (Producer& p : producers_) {
     doubt(p);
     merge_partitions(p, out.topics);
@@ -207,16 +197,15 @@ TxnsSeen TxnObserver::finish(const Cluster& cluster) {
           out.first_offsets.try_emplace({out.topics.same(key), part.first_offset},
                                         Holder{static_cast<std::ptrdiff_t>(p), static_cast<std::ptrdiff_t>(t)});
   out.last = last_;
-  out.limits = {{"producers", whole_.producers, out_.producers},
-                {"transactions", whole_.transactions, out_.transactions},
-                {"partitions and offsets of transactions", whole_.rows, out_.rows},
-                {"errors of producers", whole_.faults, out_.faults},
-                {"markers", whole_.markers, out_.markers},
-                {"batches that wait for their answer", max_sent, out_.sent},
-                {"held back partitions", max_held, out_.held},
-                {"topics", story::TopicIndex::limit, out.topics.left_out()}};
-  for (const auto& [table, limit] : event_limits_) out.limits.push_back(limit);
-  return out;
+  out.limits = {limit_of("producers", budget_.producers),
+                limit_of("transactions", budget_.transactions),
+                limit_of("partitions and offsets of transactions", budget_.rows),
+                limit_of("errors of producers", budget_.faults),
+                limit_of("markers", budget_.markers),
+                limit_of("batches that wait for their answer", sent_quota_),
+                limit_of("held back partitions", held_quota_),
+                {"topics", TopicIndex::limit, context_.topics.left_out()}};
+  context_.add_event_limits(out.limits);
 }
 
-}  // namespace kparse::txns
+}  // namespace kparse::analysis::txns

@@ -7,7 +7,7 @@
 #include "kparse/saturate.h"
 #include "analysis/common/produce_errors.h"
 
-namespace kparse::txns {
+namespace kparse::analysis::txns {
 namespace {
 
 /// INVALID_PRODUCER_EPOCH, PRODUCER_FENCED: another one has taken over.
@@ -40,31 +40,18 @@ std::string_view name_of(Outcome o) noexcept {
   return "";
 }
 
-bool TxnObserver::take(std::size_t& left, std::uint64_t& out) noexcept {
-  if (left == 0) {
-    ++out;
-    return false;
-  }
-  --left;
-  return true;
-}
-
-void TxnObserver::begin_request(const ConversationInfo& c, const Request& r) {
-  scene_.request(c, r);
+void TxnObserver::begin_request(const ConversationInfo&, const Request& r) {
   serial_ = r.serial;
-  if (story::earlier(last_, scene_->at)) last_ = scene_->at;
+  if (earlier(last_, context_.at)) last_ = context_.at;
   transactional_id_.clear();
 }
 
-void TxnObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  scene_.response(c, r);
+void TxnObserver::begin_response(const ConversationInfo&, const Response& r) {
   serial_ = r.serial;
-  if (story::earlier(last_, scene_->at)) last_ = scene_->at;
+  if (earlier(last_, context_.at)) last_ = context_.at;
 }
 
-void TxnObserver::on_client_software(const ClientSoftwareSeen& s) { scene_.software(s); }
-
-void TxnObserver::on_transactional_id(std::string_view id) { transactional_id_ = story::clipped(id); }
+void TxnObserver::on_transactional_id(std::string_view id) { transactional_id_ = clipped(id); }
 
 Producer* TxnObserver::known(std::int64_t id) {
   const auto it = by_id_.find(id);
@@ -73,7 +60,7 @@ Producer* TxnObserver::known(std::int64_t id) {
 
 Producer* TxnObserver::producer(std::string_view name, std::int64_t id) {
   if (last_producer_ && last_producer_->id == id && last_producer_->transactional_id == name) return last_producer_;
-  std::string kept = story::clipped(name);
+  std::string kept = clipped(name);
   auto it = by_key_.find({kept, id});
   if (it == by_key_.end()) {
     // Consumers may have met it before its own requests were seen.
@@ -84,7 +71,7 @@ Producer* TxnObserver::producer(std::string_view name, std::int64_t id) {
       nameless->transactional = true;
       it = by_key_.emplace(std::pair{kept, id}, by_id_[id]).first;
     } else {
-      if (!take(budget_.producers, out_.producers)) return nullptr;
+      if (!budget_.producers.take()) return nullptr;
       Producer& p = producers_.emplace_back();
       p.transactional_id = kept;
       p.transactional = !kept.empty();
@@ -107,7 +94,7 @@ std::uint64_t TxnObserver::gaps_of(const Producer& p) const {
 
 void TxnObserver::idle(Producer& p) {
   p.idle = true;
-  p.idle_since = scene_->at.time_ns;
+  p.idle_since = context_.at.time_ns;
 }
 
 // The last that was seen before it in its direction is the earliest that it can have been there. What is told is in the
@@ -130,9 +117,9 @@ void TxnObserver::on_gap(const ConversationInfo& c, const Gap& g) { lost(c, g.fr
 void TxnObserver::on_resync(const ConversationInfo& c, Side side, std::uint64_t) { lost(c, side, last_.time_ns); }
 
 void TxnObserver::answered() {
-  if (!scene_->conversation) return;
-  if (const auto it = met_at_.find(scene_->conversation->number); it != met_at_.end())
-    it->second.answered = std::max(it->second.answered, scene_->at.time_ns);
+  if (!context_.conversation) return;
+  if (const auto it = met_at_.find(context_.conversation->number); it != met_at_.end())
+    it->second.answered = std::max(it->second.answered, context_.at.time_ns);
 }
 
 // Settled at the end, since what was lost on one connection may be told late. A transaction began with what was seen of
@@ -160,13 +147,13 @@ void TxnObserver::doubt(Producer& p) const {
 
 void TxnObserver::met(Producer& p) {
   p.requests_seen = true;
-  if (scene_->conversation && (met_at_.size() < max_gaps || met_at_.contains(scene_->conversation->number))) {
-    Met& met = met_at_[scene_->conversation->number];
-    met.asked = std::max(met.asked, scene_->at.time_ns);
+  if (context_.conversation && (met_at_.size() < max_gaps || met_at_.contains(context_.conversation->number))) {
+    Met& met = met_at_[context_.conversation->number];
+    met.asked = std::max(met.asked, context_.at.time_ns);
   }
-  if (!scene_->conversation || p.conversations.size() >= max_people || !p.conversations.insert(scene_->conversation->number).second)
+  if (!context_.conversation || p.conversations.size() >= max_people || !p.conversations.insert(context_.conversation->number).second)
     return;
-  story::Person who = scene_->person();
+  Person who = context_.person();
   std::pair key{who.address, who.client_id};
   p.people.insert_or_assign(std::move(key), std::move(who));
 }
@@ -183,12 +170,12 @@ Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, cons
     Txn& t = p.transactions[i - 1];
     if (t.epoch != epoch) continue;
     const bool goes_on = t.outcome == Outcome::open || t.outcome == Outcome::fenced;  // a fenced one goes on trying
-    if (!goes_on && story::earlier(t.end, at)) break;
+    if (!goes_on && earlier(t.end, at)) break;
     found = &t;
-    if (!story::earlier(at, t.begin)) break;
+    if (!earlier(at, t.begin)) break;
   }
   if (found) {
-    if (story::earlier(at, found->begin)) {
+    if (earlier(at, found->begin)) {
       found->begin = at;
       found->begin_first = first;
       found->by_broker = by_broker;
@@ -196,10 +183,10 @@ Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, cons
     return found;
   }
   if (Txn* before = current(p)) {
-    if (story::earlier(at, before->begin)) return nullptr;  // of one before it: too late to say
+    if (earlier(at, before->begin)) return nullptr;  // of one before it: too late to say
     close(p, *before, Outcome::unknown);                    // another epoch: what ended it wasn't seen
   }
-  if (!take(budget_.transactions, out_.transactions)) return nullptr;
+  if (!budget_.transactions.take()) return nullptr;
   Txn& t = p.transactions.emplace_back();
   t.begin_known = p.idle;
   t.idle_since = p.idle_since;
@@ -215,7 +202,7 @@ Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, cons
 TxnPartition* TxnObserver::part(Txn& t, const PartitionKey& key) {
   const auto it = find_partition(t.partitions, key);
   if (it != t.partitions.end()) return &it->second;
-  return take(budget_.rows, out_.rows) ? &t.partitions[key] : nullptr;
+  return budget_.rows.take() ? &t.partitions[key] : nullptr;
 }
 
 void TxnObserver::fault(Producer& p, Txn* t, std::string_view call, std::int16_t error) {
@@ -225,8 +212,8 @@ void TxnObserver::fault(Producer& p, Txn* t, std::string_view call, std::int16_t
     ++f.count;
     return;
   }
-  if (faults.size() < 256 && take(budget_.faults, out_.faults))
-    faults.push_back({.call = call, .error = error, .count = 1, .first = scene_->first, .at = scene_->at});
+  if (faults.size() < 256 && budget_.faults.take())
+    faults.push_back({.call = std::string(call), .error = error, .count = 1, .first = context_.first, .at = context_.at});
 }
 
 std::uint64_t& TxnObserver::counter(Producer& p, Outcome outcome) noexcept {
@@ -239,8 +226,8 @@ void TxnObserver::close(Producer& p, Txn& t, Outcome outcome) {
   t.outcome = outcome;
   t.whole = t.gaps == gaps_of(p);
   t.end_known = outcome != Outcome::unknown;
-  t.end_first = scene_->first;
-  t.end = scene_->at;
+  t.end_first = context_.first;
+  t.end = context_.at;
   ++counter(p, outcome);
 }
 
@@ -250,13 +237,13 @@ void TxnObserver::on_txn_call(const TxnCall& c) {
   Producer* p = producer(c.transactional_id, c.producer_id);
   if (!p) return;
   const bool by_broker = c.kind == TxnCall::Kind::add_partitions && c.version >= 4 &&
-                         scene_->client_id().starts_with("AddPartitionsManager-");
+                         context_.client_id().starts_with("AddPartitionsManager-");
   if (!by_broker) met(*p);
   if (c.producer_epoch >= 0) p->epochs.insert(c.producer_epoch);
   if (c.kind != TxnCall::Kind::end) return;
   if (Txn* t = current(*p); t && (c.producer_epoch < 0 || t->epoch == c.producer_epoch)) t->end_asked = true;
-  if (ends_.size() < max_sent)
-    ends_[{scene_->conversation->number, c.serial}] = static_cast<std::size_t>(by_id_[c.producer_id]);
+  if (ends_.size() < sent_quota_.limit())
+    ends_.at(*context_.conversation, c.serial) = static_cast<std::size_t>(by_id_[c.producer_id]);
 }
 
 void TxnObserver::init(const TxnCall& c, const TxnAnswer& a) {
@@ -280,16 +267,16 @@ void TxnObserver::init(const TxnCall& c, const TxnAnswer& a) {
 }
 
 void TxnObserver::end(Producer& p, const TxnCall& c, const TxnAnswer& a) {
-  ends_.erase({scene_->conversation->number, c.serial});
+  ends_.take(*context_.conversation, c.serial);
   Txn* t = nullptr;
   for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size() && !t; --i) {
     Txn& x = p.transactions[i - 1];
     if (c.producer_epoch >= 0 && x.epoch != c.producer_epoch) continue;
     if (x.outcome == Outcome::open) t = &x;
-    if (x.outcome == Outcome::unknown && !story::earlier(scene_->at, x.begin)) {  // its end comes late
+    if (x.outcome == Outcome::unknown && !earlier(context_.at, x.begin)) {  // its end comes late
       t = &x;
     }
-    if (x.by_marker && a.error == 0 && c.at.time_ns <= x.told && !story::earlier(scene_->at, x.begin) &&
+    if (x.by_marker && a.error == 0 && c.at.time_ns <= x.told && !earlier(context_.at, x.begin) &&
         x.outcome == (c.committed ? Outcome::committed : Outcome::aborted)) {  // a consumer's connection was told first
       t = &x;
     }
@@ -307,7 +294,7 @@ void TxnObserver::end(Producer& p, const TxnCall& c, const TxnAnswer& a) {
   }
   if (a.producer_epoch >= 0) p.epochs.insert(a.producer_epoch);
   if (!t) {
-    if (!take(budget_.transactions, out_.transactions)) {
+    if (!budget_.transactions.take()) {
       ++(c.committed ? p.committed : p.aborted);
       return;
     }
@@ -335,7 +322,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
     for (const PartitionResult& r : a.partitions)
       if (r.error == 0)
         marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_of(r.topic, r.partition), -1,
-               scene_->at.time_ns);
+               context_.at.time_ns);
     return;
   }
   if (c.producer_id < 0) return;
@@ -343,7 +330,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
   if (!p) return;
   if (c.kind == TxnCall::Kind::end) return end(*p, c, a);
   // Brokers add on behalf of producers (KIP-890), and say so by their client id.
-  const bool by_broker = c.version >= 4 && scene_->client_id().starts_with("AddPartitionsManager-");
+  const bool by_broker = c.version >= 4 && context_.client_id().starts_with("AddPartitionsManager-");
   if (c.kind != TxnCall::Kind::commit_offsets && !by_broker) p->own_adds = true;
   if (a.error != 0) fault(*p, current(*p), name_of(c.kind), a.error);
   const bool any = a.error == 0 || std::any_of(a.partitions.begin(), a.partitions.end(),
@@ -354,10 +341,10 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
   }
   Txn* t = open(*p, c.producer_epoch, c.first, c.at, by_broker);
   if (!t) return;
-  if (!c.group.empty() && t->groups.size() < 64) t->groups.insert(story::clipped(c.group));
+  if (!c.group.empty() && t->groups.size() < 64) t->groups.insert(clipped(c.group));
   if (c.kind != TxnCall::Kind::add_partitions) return;
   for (const PartitionResult& r : a.partitions) {
-    const PartitionKey key{scene_->topics.of(r.topic), r.partition};
+    const PartitionKey key{context_.topics.of(r.topic), r.partition};
     if (p->partitions.size() < max_partitions) p->partitions.insert(key);
     if (TxnPartition* row = part(*t, key)) {
       row->added = row->added || r.error == 0;
@@ -377,15 +364,15 @@ void TxnObserver::on_offset_commit(const OffsetCommit& o) {
     for (std::size_t i = p->transactions.size(); i > 0 && i + 16 > p->transactions.size(); --i) {
       Txn& later = p->transactions[i - 1];
       if (o.at.time_ns < later.idle_since) break;
-      if (story::earlier(o.at, later.begin)) later.begin_known = false;
+      if (earlier(o.at, later.begin)) later.begin_known = false;
     }
   }
   Txn* t = o.answered && o.error == 0 ? open(*p, o.producer_epoch, o.first, o.at) : current(*p);
   if (!t || t->epoch != o.producer_epoch) return;
-  if (t->groups.size() < 64) t->groups.insert(story::clipped(o.group));
-  if (!take(budget_.rows, out_.rows)) return;
-  t->offsets.push_back({.group = story::clipped(o.group),
-                        .partition = {scene_->topics.of(o.topic), o.partition},
+  if (t->groups.size() < 64) t->groups.insert(clipped(o.group));
+  if (!budget_.rows.take()) return;
+  t->offsets.push_back({.group = clipped(o.group),
+                        .partition = {context_.topics.of(o.topic), o.partition},
                         .offset = o.offset,
                         .answered = o.answered,
                         .error = o.error});
@@ -418,7 +405,7 @@ void TxnObserver::batch(const BatchSeen& b) {
             .sequence = batch.base_sequence};
   if (batch.transactional) {
     p->transactional = true;
-    if (Txn* t = open(*p, batch.producer_epoch, scene_->first, scene_->at)) {
+    if (Txn* t = open(*p, batch.producer_epoch, context_.first, context_.at)) {
       sent.transaction = t - p->transactions.data();
       if (TxnPartition* row = part(*t, key)) {
         if (!p->own_adds) p->implied_adds = true;
@@ -435,19 +422,16 @@ void TxnObserver::batch(const BatchSeen& b) {
       }
     }
   }
-  if (sent_.size() >= max_sent) {
-    ++out_.sent;
-    return;
-  }
-  sent_[{scene_->conversation->number, serial_}].emplace(sent.partition, sent);
+  if (!sent_quota_.has_room(sent_.size())) return;
+  sent_.at(*context_.conversation, serial_).emplace(sent.partition, sent);
 }
 
 void TxnObserver::produce_answered(const ProduceAnswered& a) {
-  const auto it = sent_.find({scene_->conversation->number, a.request_serial});
-  if (it == sent_.end()) return;
-  const PartitionKey key{scene_->topics.of_frame(a.topic), a.partition};
-  const auto first = it->second.lower_bound(key);
-  if (first == it->second.end() || first->first != key) return;
+  auto* const batches = sent_.find(*context_.conversation, a.request_serial);
+  if (!batches) return;
+  const PartitionKey key{context_.topics.of_frame(a.topic), a.partition};
+  const auto first = batches->lower_bound(key);
+  if (first == batches->end() || first->first != key) return;
   const Sent* const s = &first->second;
   Producer& p = producers_[s->producer];
   Txn* t = s->transaction >= 0 ? &p.transactions[static_cast<std::size_t>(s->transaction)] : nullptr;
@@ -455,7 +439,7 @@ void TxnObserver::produce_answered(const ProduceAnswered& a) {
   if (t) {
     if (TxnPartition* row = part(*t, key)) {
       row->error = a.error;
-      if (!story::may_be_written(a.error) && s->records > 0) {
+      if (!may_be_written(a.error) && s->records > 0) {
         row->records -= std::min(row->records, s->records);
         if (row->refused.size() < max_refused) row->refused.push_back(s->sequence);
       }
@@ -467,29 +451,22 @@ void TxnObserver::produce_answered(const ProduceAnswered& a) {
     }
     if (t->outcome == Outcome::open && is_fencing(a.error)) close(p, *t, Outcome::fenced);
   }
-  it->second.erase(first);
-  if (it->second.empty()) sent_.erase(it);
+  batches->erase(first);
+  if (batches->empty()) sent_.take(*context_.conversation, a.request_serial);
   answered();
 }
 
 void TxnObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  scene_.unanswered(c);
-  sent_.erase({c.number, serial});
-  const auto it = ends_.find({c.number, serial});
-  if (it == ends_.end()) return;
-  if (Txn* t = current(producers_[it->second])) close(producers_[it->second], *t, Outcome::unknown);
-  ends_.erase(it);
-}
-
-void TxnObserver::on_limit(const LimitReached& l) {
-  story::Limit& mine = event_limits_[std::string(l.table)];
-  mine = {std::string(l.table), l.limit, mine.left_out + l.left_out};
+  sent_.take(c, serial);
+  const std::optional<std::size_t> ending = ends_.take(c, serial);
+  if (!ending) return;
+  if (Txn* t = current(producers_[*ending])) close(producers_[*ending], *t, Outcome::unknown);
 }
 
 void TxnObserver::on_close(const ConversationInfo& c, Stamp) {
-  scene_.close(c);
   met_at_.erase(c.number);
-  sent_.erase(sent_.lower_bound({c.number, 0}), sent_.upper_bound({c.number, ~std::uint64_t{0}}));
+  sent_.close(c);
+  ends_.close(c);
 }
 
-}  // namespace kparse::txns
+}  // namespace kparse::analysis::txns

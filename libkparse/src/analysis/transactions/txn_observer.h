@@ -10,33 +10,30 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "kparse/events.h"
-#include "analysis/common/scene.h"
-#include "analysis/transactions/txn_rows.h"
+#include "kparse/analysis/analyzer.h"
+#include "analysis/common/frame_context.h"
+#include "analysis/common/pending_requests.h"
+#include "kparse/analysis/transactions.h"
 
-namespace kparse::txns {
+namespace kparse::analysis::txns {
 
 /// How much may still be kept, of all producers together.
 struct Budget {
-  std::size_t producers = 20'000, transactions = 100'000, rows = 300'000, faults = 50'000, markers = 50'000;
+  Quota producers{20'000}, transactions{100'000}, rows{300'000}, faults{50'000}, markers{50'000};
 };
 
-class TxnObserver final : public Observer {
+class TxnObserver final : public Analyzer {
  public:
-  explicit TxnObserver(const Budget& budget = {}) : budget_(budget), whole_(budget) {}
+  explicit TxnObserver(FrameContext& context, const Budget& budget = {}) : budget_(budget), context_(context) {}
 
-  /// After the last event. `cluster` gives topics their names.
-  [[nodiscard]] TxnsSeen finish(const Cluster& cluster);
-
-  /// Whoever calls also tells `scene`.
-  void share(story::Scene& scene) noexcept { scene_.share(scene); }
+  void snapshot(Summary& summary) const override { TxnObserver(*this).finish(summary); }
+  void finish(Summary&) override;
 
   Wants wants() const noexcept override {
     return Wants::transactions | Wants::batches | Wants::offsets | Wants::fetches;
   }
   void begin_request(const ConversationInfo&, const Request&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
-  void on_client_software(const ClientSoftwareSeen&) override;
   void on_transactional_id(std::string_view) override;
   void on_txn_call(const TxnCall&) override;
   void on_txn_answer(const TxnCall&, const TxnAnswer&) override;
@@ -54,12 +51,10 @@ class TxnObserver final : public Observer {
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_gap(const ConversationInfo&, const Gap&) override;
   void on_resync(const ConversationInfo&, Side, std::uint64_t) override;
-  void on_limit(const LimitReached&) override;
   void on_close(const ConversationInfo&, Stamp) override;
 
  private:
-  static constexpr std::size_t max_sent = 20'000, max_held = 20'000, max_people = 64, max_partitions = 4096,
-                               max_gaps = 100'000, max_refused = 16;
+  static constexpr std::size_t max_people = 64, max_partitions = 4096, max_gaps = 100'000, max_refused = 16;
   /// A produced batch that waits for its offset.
   struct Sent {
     std::size_t producer;
@@ -69,7 +64,6 @@ class TxnObserver final : public Observer {
     std::uint64_t count;
     std::int32_t sequence;
   };
-  using RequestKey = std::pair<std::uint64_t, std::uint64_t>;  ///< conversation, serial
 
   void batch(const BatchSeen&);
   void produce_answered(const ProduceAnswered&);
@@ -90,8 +84,8 @@ class TxnObserver final : public Observer {
   template <class Row>
   auto find_partition(std::map<PartitionKey, Row>& rows, const PartitionKey& key) {
     const auto it = rows.find(key);
-    const PartitionKey alias = scene_->topics.alias(key);
-    return it != rows.end() || alias.topic == story::no_topic ? it : rows.find(alias);
+    const PartitionKey alias = context_.topics.alias(key);
+    return it != rows.end() || alias.topic == no_topic ? it : rows.find(alias);
   }
   TxnPartition* part(Txn&, const PartitionKey&);
   void fault(Producer&, Txn*, std::string_view call, std::int16_t error);
@@ -102,21 +96,18 @@ class TxnObserver final : public Observer {
   /// `written_ns`: by the broker's clock; -1: not known.
   void marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey&, std::int64_t offset,
               std::int64_t written_ns);
-  static void merge_partitions(Producer&, const story::TopicIndex&);
-  static void match_remaining_markers(Producer&, const story::TopicIndex&);
-  bool take(std::size_t& left, std::uint64_t& out) noexcept;
+  static void merge_partitions(Producer&, const TopicLabels&);
+  static void match_remaining_markers(Producer&, const TopicLabels&);
 
-  Budget budget_, whole_;
-  struct {
-    std::uint64_t producers = 0, transactions = 0, rows = 0, faults = 0, markers = 0, sent = 0, held = 0;
-  } out_;
-  story::SomeScene scene_;
+  Budget budget_;
+  Quota sent_quota_{20'000}, held_quota_{20'000};
+  FrameContext& context_;
   std::deque<Producer> producers_;
   std::map<std::pair<std::string, std::int64_t>, std::size_t> by_key_;
   std::map<std::int64_t, std::size_t> by_id_;                ///< the newest with that producer id
   std::map<std::string, std::size_t, std::less<>> by_name_;  ///< the newest with that transactional id
-  std::map<RequestKey, std::multimap<PartitionKey, Sent>> sent_;
-  std::map<RequestKey, std::size_t> ends_;                                        ///< EndTxn that waits, by producer
+  PendingRequests<std::multimap<PartitionKey, Sent>> sent_;
+  PendingRequests<std::size_t> ends_;                                             ///< EndTxn that waits, by producer
   std::map<std::tuple<std::int64_t, PartitionKey, std::int64_t>, bool> markers_;  ///< already told
   /// Bytes that the capture lacks were on the wire after `from` and before `to`.
   struct Lost {
@@ -132,7 +123,6 @@ class TxnObserver final : public Observer {
   absl::flat_hash_map<std::uint64_t, Met> met_at_;  ///< by conversation
   std::map<PartitionKey, Held> holding_;
   std::vector<Held> held_;
-  std::map<std::string, story::Limit> event_limits_;
 
   Producer* last_producer_ = nullptr;  ///< the one at hand
   std::pair<Producer*, PartitionKey> last_partition_{};
@@ -141,4 +131,4 @@ class TxnObserver final : public Observer {
   std::string transactional_id_;  ///< of the Produce request at hand
 };
 
-}  // namespace kparse::txns
+}  // namespace kparse::analysis::txns

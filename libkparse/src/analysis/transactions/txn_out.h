@@ -5,15 +5,15 @@
 #include <string>
 #include <vector>
 
-#include "render/output.h"
-#include "render/text.h"
-#include "analysis/transactions/txn_rows.h"
+#include "analysis/common/describe.h"
+#include "render/page.h"
+#include "kparse/analysis/transactions.h"
 
-namespace kparse::txns {
+namespace kparse::analysis::txns {
 
-/// `"txns":[...],"heldBack":[...],"limits":[...]`, of an open object.
-void write_txns(JsonWriter&, const TxnsSeen&, const std::vector<std::string>& captures);
+/// The members "txns", "heldBack" and "limits".
+void describe(Fields&, const TxnsSeen&);
 /// For people. `all`: also what is left out when there is much of it.
-void print_txns(cli::Output&, const cli::Painter&, const TxnsSeen&, bool all);
+void compose(Page&, const TxnsSeen&, bool all);
 
-}  // namespace kparse::txns
+}  // namespace kparse::analysis::txns

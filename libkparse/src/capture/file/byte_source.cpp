@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -30,6 +31,19 @@ std::string RawSource::open() {
   return {};
 }
 
+/// False: stopped. A blocking read would notice that only if a signal happened to interrupt this very thread.
+bool RawSource::wait_for_data() const noexcept {
+  constexpr int check_ms = 50;
+  if (stop_ == nullptr) return true;
+  while (!stop_->load(std::memory_order_relaxed)) {
+    pollfd input{.fd = fd_, .events = POLLIN, .revents = 0};
+    if (regular_) return true;
+    const int ready = ::poll(&input, 1, check_ms);
+    if (ready > 0 || (ready < 0 && errno != EINTR)) return true;
+  }
+  return false;
+}
+
 std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
   if (again_at_ < again_.size()) {
     const std::size_t n = std::min(room, again_.size() - again_at_);
@@ -44,7 +58,7 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
   }
   ssize_t n = 0;
   do {
-    if (stop_ != nullptr && stop_->load(std::memory_order_relaxed)) return 0;
+    if (!wait_for_data()) return 0;
     n = ::read(fd_, to, room);
   } while (n < 0 && errno == EINTR);
   if (n < 0) {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "capture/file/file_info.h"
+#include "kparse/analysis/file_info.h"
 #include "kparse/bytes.h"
 
 namespace kparse::capture {
@@ -30,7 +30,7 @@ class ByteSource {
 /// A file as it is. Not opened before the first read.
 class RawSource : public ByteSource {
  public:
-  /// `stop`: set by a signal handler; a read that is waiting then ends as if the file did. May be null.
+  /// `stop`: when it is set, a read that is waiting ends as if the file did. May be null.
   RawSource(std::string name, const std::atomic<bool>* stop) : name_(std::move(name)), stop_(stop) {}
   ~RawSource() override;
   RawSource(const RawSource&) = delete;
@@ -47,6 +47,8 @@ class RawSource : public ByteSource {
   void close_between_reads() noexcept;
 
  private:
+  [[nodiscard]] bool wait_for_data() const noexcept;
+
   std::string name_;
   const std::atomic<bool>* stop_;
   int fd_ = -1;

@@ -10,9 +10,9 @@
 #include <absl/container/flat_hash_map.h>
 
 #include "capture/file/clock_links.h"
+#include "capture/file/source.h"
 #include "capture/net/decoder.h"
 #include "capture/net/fingerprint.h"
-#include "capture/file/source.h"
 #include "capture/tcp/tcp_options.h"
 #include "kparse/saturate.h"
 

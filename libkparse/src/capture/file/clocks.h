@@ -9,22 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "kparse/analysis/capture_stats.h"
+
 namespace kparse::capture {
-
-/// One interface of one file. A pcap file has interface 0 only.
-struct CapturePoint {
-  std::uint32_t file = 0;
-  std::uint32_t interface = 0;
-  auto operator<=>(const CapturePoint&) const = default;
-};
-
-/// A capture point that has packets in common with another.
-struct ClockOffset {
-  CapturePoint point;
-  CapturePoint series;         ///< the same for all files of a rotated capture: that of the one given first
-  CapturePoint reference;      ///< the series whose clock counts; `series` itself for that one
-  std::int64_t offset_ns = 0;  ///< how far this clock is ahead of the reference. 0 below 1 ms or the network's delay
-};
 
 struct ClockComparison {
   std::vector<ClockOffset> offsets;   ///< sorted by point

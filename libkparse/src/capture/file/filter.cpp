@@ -4,7 +4,7 @@
 #include "capture/net/decoder.h"
 #include "capture/file/libpcap.h"
 #include "capture/net/pseudo_header.h"
-#include "capture/net/unread.h"
+#include "kparse/analysis/encapsulation.h"
 
 namespace kparse::capture {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "capture/packet.h"
+#include "kparse/analysis/packet.h"
 
 namespace kparse::capture {
 

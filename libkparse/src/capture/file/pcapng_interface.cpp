@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "kparse/analysis/packet.h"
+
 namespace kparse::capture {
 
 const char* Interface::read(ByteOrder order, Bytes b) noexcept {
@@ -39,9 +41,7 @@ std::int64_t Interface::time_ns(std::uint64_t ticks) const noexcept {
     for (unsigned i = 9; i < power; ++i) ns /= 10;
   }
   ns += Wide{offset_s} * 1'000'000'000;
-  // 1823 to 2116: far enough for a clock, and the difference of two times still fits.
-  constexpr Wide most = (Wide{1} << 62) - 1;
-  return static_cast<std::int64_t>(std::clamp<Wide>(ns, -most, most));
+  return static_cast<std::int64_t>(std::clamp<Wide>(ns, -max_time_ns, max_time_ns));
 }
 
 }  // namespace kparse::capture

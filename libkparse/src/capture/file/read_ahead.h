@@ -20,22 +20,23 @@ class ReadAhead {
  public:
   /// Throws std::system_error where there is no thread to be had.
   ReadAhead(ByteSource& from, std::size_t piece_size)
-      : thread_([this, &from, piece_size] { work(from, piece_size); }) {}
+      : thread_([this, &from, piece_size] { run(from, piece_size); }) {}
   ~ReadAhead();
 
   /// It has its memory: starting takes as long as reading some megabytes.
   [[nodiscard]] bool ready() const noexcept { return ready_; }
-  /// Waits for it. The caller's until the next call; none after the end.
+  /// Waits for it. The caller's until the next call; none after the end. Throws std::bad_alloc.
   Piece& next();
 
  private:
+  void run(ByteSource&, std::size_t piece_size) noexcept;
   void work(ByteSource&, std::size_t piece_size);
 
   std::array<Piece, 8> ring_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::uint64_t filled_ = 0, asked_ = 0;  ///< pieces; guarded by mutex_, as is over_
-  bool over_ = false;
+  bool over_ = false, out_of_memory_ = false;
   std::atomic<bool> ready_ = false;
   std::thread thread_;
 };

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "capture/file/file_info.h"
-#include "capture/packet.h"
+#include "kparse/analysis/file_info.h"
+#include "kparse/analysis/packet.h"
 #include "capture/file/window.h"
 
 namespace kparse::capture {

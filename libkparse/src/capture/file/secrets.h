@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "capture/file/file_info.h"
+#include "kparse/analysis/file_info.h"
 
 namespace kparse::capture {
 

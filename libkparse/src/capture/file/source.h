@@ -7,8 +7,8 @@
 #include <string>
 
 #include "capture/file/byte_source.h"
-#include "capture/file/file_info.h"
-#include "capture/packet.h"
+#include "kparse/analysis/file_info.h"
+#include "kparse/analysis/packet.h"
 #include "capture/file/reader.h"
 #include "capture/file/window.h"
 
@@ -62,6 +62,16 @@ class Source {
   std::unique_ptr<Reader> reader_;
 };
 
+/// Adds the sizes and the time of a packet to its file's totals.
+[[gnu::always_inline]] inline void count_bytes(const Packet& p, FileInfo& info) noexcept {
+  info.bytes += p.data.size();
+  info.wire_bytes += p.wire_length;
+  info.snaplen_cut += p.data.size() < p.wire_length ? 1 : 0;
+  const std::int64_t t = p.stamp.time_ns;
+  if (!info.first_time || t < *info.first_time) info.first_time = t;
+  if (!info.last_time || t > *info.last_time) info.last_time = t;
+}
+
 [[gnu::always_inline]] inline bool Source::next(Packet& p) {
   if (!reader_->next(p)) {
     ended();
@@ -69,12 +79,7 @@ class Source {
   }
   p.stamp.packet = ++info_.packets;
   p.stamp.file = number_;
-  info_.bytes += p.data.size();
-  info_.wire_bytes += p.wire_length;
-  info_.snaplen_cut += p.data.size() < p.wire_length ? 1 : 0;
-  const std::int64_t t = p.stamp.time_ns;
-  if (!info_.first_time || t < *info_.first_time) info_.first_time = t;
-  if (!info_.last_time || t > *info_.last_time) info_.last_time = t;
+  count_bytes(p, info_);
   return true;
 }
 

@@ -60,7 +60,6 @@ void Timeline::peek(Input& in) {
       s->close_between_reads();
     } else {
       ++holding_;
-      has_pipe_ = true;
     }
     info.format = s->info().format;
     in.source = std::move(s);

@@ -39,6 +39,8 @@ class Timeline {
   [[nodiscard]] std::string filter(std::string expression) { return filter_.set(std::move(expression)); }
   /// Reading ends when its error() is set.
   [[nodiscard]] const Filter& packet_filter() const noexcept { return filter_; }
+  /// Applies the filter to a packet from elsewhere.
+  [[nodiscard]] bool passes(const Packet& p) { return filter_.empty() || filter_.passes(p); }
   /// Looks at the start of every file. Files that can't be read have `error` in files() and are left out.
   void open();
   /// Null: the end. The packet is valid until the next call.
@@ -51,10 +53,10 @@ class Timeline {
   std::size_t preview(std::span<Packet>) const noexcept;
   /// The file of the last packet, if it is a regular one that overlaps no other. Valid until the next next().
   [[nodiscard]] Source* sole_file() noexcept { return sole_; }
-  /// After open(): some input can be read only once, and may keep a reader waiting.
-  [[nodiscard]] bool has_pipe() const noexcept { return has_pipe_; }
   /// In the order given; complete when next() gave null.
   [[nodiscard]] const std::vector<FileInfo>& files() const noexcept { return files_; }
+  /// The same while files are still being read.
+  [[nodiscard]] std::vector<FileInfo> files_so_far() const;
   /// The files and interfaces that have packets in common. Pipes are never among them: they cannot be read ahead.
   [[nodiscard]] const std::vector<ClockOffset>& clocks() const noexcept { return clocks_; }
   /// Secrets blocks of all pcapng files read so far, in the order of reading. For a TLS stage: those of a file stand in
@@ -90,7 +92,8 @@ class Timeline {
   void align_clocks();
   /// For files that turn out to overlap in time after align_clocks() has read too little of them to see that.
   void align_clocks_late();
-  void store_info(const Input&);
+  [[nodiscard]] FileInfo info_of(const Input&) const;
+  void store_info(const Input& in) { files_[in.number] = info_of(in); }
   void apply_clocks(std::vector<ClockOffset>);
   [[nodiscard]] std::vector<ClockFile> clock_files() const;
   /// Corrects `head`, and skips packets while it is another Input's. False: the file has ended.
@@ -105,7 +108,6 @@ class Timeline {
   Input* current_ = nullptr;                    // gave the last packet
   Input* only_ = nullptr;                       // current_, where no other is left and no filter chooses
   Source* sole_ = nullptr;
-  bool has_pipe_ = false;
   std::vector<ClockOffset> clocks_;
   bool clocks_partial_ = false;
   std::vector<Secret> secrets_;

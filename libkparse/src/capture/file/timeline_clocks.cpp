@@ -118,14 +118,21 @@ bool Timeline::adjust(Input& in) {
   return false;
 }
 
-void Timeline::store_info(const Input& in) {
+FileInfo Timeline::info_of(const Input& in) const {
   FileInfo info = in.source->info();
   const auto corrected = [](const ClockOffset& c) { return c.offset_ns != 0; };
   if (std::ranges::any_of(clocks_of(clocks_, in.number), corrected)) {
     info.first_time = files_[in.number].first_time;
     info.last_time = files_[in.number].last_time;
   }
-  files_[in.number] = std::move(info);
+  return info;
+}
+
+std::vector<FileInfo> Timeline::files_so_far() const {
+  std::vector<FileInfo> files = files_;
+  for (const auto& in : inputs_)
+    if (in->source) files[in->number] = info_of(*in);
+  return files;
 }
 
 }  // namespace kparse::capture

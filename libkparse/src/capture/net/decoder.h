@@ -7,9 +7,9 @@
 #include <optional>
 
 #include "capture/net/fragments.h"
-#include "capture/packet.h"
+#include "kparse/analysis/packet.h"
 #include "capture/net/segment.h"
-#include "capture/net/unread.h"
+#include "kparse/analysis/encapsulation.h"
 
 namespace kparse::capture {
 

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "capture/packet.h"
+#include "kparse/analysis/packet.h"
 
 namespace kparse::capture {
 

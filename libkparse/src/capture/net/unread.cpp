@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "capture/net/unread.h"
+#include "kparse/analysis/encapsulation.h"
 
 #include <array>
 #include <cstdio>

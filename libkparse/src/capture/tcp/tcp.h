@@ -15,6 +15,8 @@
 #include "capture/net/segment.h"
 #include "capture/tcp/sequence_index.h"
 #include "capture/tcp/waits.h"
+#include "kparse/analysis/capture_stats.h"
+#include "kparse/analysis/memory_hint.h"
 #include "kparse/bytes.h"
 #include "kparse/stamp.h"
 #include "kparse/transport_events.h"
@@ -94,29 +96,8 @@ struct TcpOptions {
   /// the capture, for the same reason.
   std::uint32_t linger_packets = 1024;
   bool short_cut = true;  ///< for segments that come in turn; off to test that it changes nothing
-};
-
-struct TcpStats {
-  std::uint64_t packets = 0;
-  std::uint64_t duplicate_packets = 0;    ///< the same packet once more (seen on two interfaces or ports)
-  std::uint64_t late_copies = 0;          ///< of these: captured over 100 ms after the first copy
-  std::uint64_t retransmitted_bytes = 0;  ///< came again, those of duplicate packets too
-  std::uint64_t keepalives = 0;
-  std::uint64_t conflicting_bytes = 0;  ///< of retransmissions that differ from the first copy, where that is known
-  std::uint64_t late_bytes = 0;         ///< came after they had been given up as lost
-  std::uint64_t lost_bytes = 0;
-  std::uint64_t cut_bytes = 0;
-  std::uint64_t stray_packets = 0;  ///< fit no connection's sequence numbers; ignored
-  std::uint64_t evicted = 0;        ///< connections closed because the table was full
-  std::uint64_t silent_evicted = 0;  ///< because too many had carried no data
-  /// Conversations that began without a client's SYN after max_closed was passed: they may be late packets of a closed
-  /// connection. (A late copy of the SYN itself can't be told from a new one.)
-  std::uint64_t maybe_old = 0;
-  std::uint64_t held_limit = 0;     ///< times that a hole was given up because max_held was reached
-  std::uint64_t held_direction_limit = 0;  ///< likewise for max_held_direction
-  std::uint64_t order_limit = 0;  ///< likewise because too many events of other connections waited for it
-  std::uint64_t ignored_resets = 0;  ///< RSTs after which the connection went on
-  std::uint64_t conversations = 0;
+  std::int64_t idle_timeout_ns = 0;  ///< for advance(); 0: none
+  MemoryHook memory_hook = nullptr;
 };
 
 /// Not thread-safe. Memory: about 1 KiB a live connection, plus what is held, both bounded. In-order bytes are passed
@@ -133,6 +114,8 @@ class TcpTable final : Waits::Owner {
 
   /// `guess`: whose it probably is, which saves looking that up; put right if it isn't.
   void add(const Segment&, const Stamp&, Flow* guess = nullptr);
+  /// Time passes without a packet: ends the waits that are overdue, and closes idle connections.
+  void advance(std::int64_t time_ns);
   /// The end of the capture: closes all connections, in order of their numbers.
   void finish();
   [[nodiscard]] const TcpStats& stats() const noexcept { return stats_; }
@@ -141,6 +124,7 @@ class TcpTable final : Waits::Owner {
  private:
   static constexpr std::uint64_t far = 64u << 20;  // sequence numbers so far from all others are another connection's
 
+  static constexpr std::size_t many_connections = 64;  // see MemoryHint
   static constexpr std::int64_t late_copy_ns = 100'000'000;
 
   struct Reference {

@@ -9,9 +9,9 @@
 
 #include "capture/elapsed.h"
 #include "capture/net/fingerprint.h"
-#include "capture/packet.h"
 #include "capture/tcp/tcp.h"
 #include "capture/tcp/tcp_options.h"
+#include "kparse/analysis/packet.h"
 
 namespace kparse::capture {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "capture/elapsed.h"
 #include "capture/net/fingerprint.h"
-#include "capture/large_heap.h"
 #include "capture/tcp/tcp.h"
 #include "capture/tcp/tcp_options.h"
 
@@ -148,7 +147,8 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
 
 void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
   now_ = stamp;
-  if (++stats_.packets % 64 == 0 && live_ >= large_heap_from_connections) use_large_heap(HeapFor::connections);
+  if (++stats_.packets % 64 == 0 && live_ >= many_connections && options_.memory_hook)
+    options_.memory_hook(MemoryHint::many_connections);
   if (!stalled_.empty()) [[unlikely]]
     expire_stalled();
   if (!lingering_.empty()) [[unlikely]]

@@ -77,6 +77,8 @@ class Waits {
   bool end_oldest(bool early);
   /// Call after each packet while active().
   void finish_packet();
+  /// Call instead when only the time of now() has moved.
+  void finish_tick() noexcept { active_ = !entries_.empty(); }
 
  private:
   using PacketId = std::pair<std::uint32_t, std::uint64_t>;

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+// Everything in kparse::analysis, the library that reads captures, analyses them and renders the results.
+// CMake: find_package(kparse COMPONENTS analysis) and the target kparse::analysis. pkg-config: kparse-analysis.
+//
+// This interface is experimental until it is part of a release.
+#pragma once
+
+#include "kparse/analysis/analyzer.h"
+#include "kparse/analysis/diff.h"
+#include "kparse/analysis/listing.h"
+#include "kparse/analysis/packet_source.h"
+#include "kparse/analysis/pipeline.h"
+#include "kparse/analysis/render.h"
+#include "kparse/analysis/summary.h"
+#include "kparse/kparse.h"

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: MIT
+// A Summary as text or data: the output of the commands report, groups, txns, trace, lint and audit.
+//
+//   StreamOutput out(std::cout);
+//   Status status = render(summary, {.view = View::report, .format = Format::json}, out);
+//
+// For a format of your own, write a BlockVisitor for compose() or a FieldVisitor for describe().
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "kparse/analysis/document.h"
+#include "kparse/analysis/fields.h"
+#include "kparse/analysis/output.h"
+#include "kparse/analysis/status.h"
+#include "kparse/analysis/summary.h"
+
+namespace kparse::analysis {
+
+/// `schemaVersion` of every JSON document. Members are added within a version, but never renamed or removed.
+inline constexpr int schema_version = 1;
+
+enum class Format : std::uint8_t { text, json, ndjson, csv, sarif, markdown };
+
+/// Every view has the formats text and json. The results of several shards are shown one after the other; in JSON they
+/// are then the elements of a list `shards`.
+enum class View : std::uint8_t {
+  report,  ///< The traffic, with the findings, details and metrics that the summary has.
+  groups,
+  transactions,
+  trace,
+  findings,  ///< Also ndjson and sarif.
+  audit,     ///< Also csv.
+};
+
+struct RenderOptions {
+  View view = View::report;
+  Format format = Format::text;
+  bool color = false;  ///< Text with ANSI colour sequences.
+  bool all = false;    ///< Text that lists all groups' events, transactions and findings, or each traced record.
+  trace::Selection trace = {};
+  std::optional<std::size_t> audit_target = {};  ///< An index into releases(). Default: the newest release.
+  std::string without_findings = {};             ///< A line for the report's text when lint did not run.
+};
+
+// All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or
+// closed output is not a failure: see Output::wanted().
+
+Status render(const Summary& summary, const RenderOptions& options, Output& out) noexcept;
+
+/// Builds the document that Format::text shows. Pass a Document to keep it.
+Status compose(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) noexcept;
+Status render_text(const Document& document, bool color, Output& out) noexcept;
+
+/// Visits the members of the view's JSON document, without `schemaVersion` and `kparse`.
+Status describe(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) noexcept;
+
+/// The worst verdict that the audit has for a client, against the release `target`. It is at least Verdict::unknown if
+/// some clients could not be seen.
+Status audit_verdict(const Summary& summary, std::size_t target, audit::Verdict& verdict) noexcept;
+
+}  // namespace kparse::analysis

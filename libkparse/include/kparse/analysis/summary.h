@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+// Everything that an analysis found, as plain data. A Summary owns its contents: it can be copied, moved to another
+// thread, stored, and merged with the summaries of other captures.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kparse/analysis/audit.h"
+#include "kparse/analysis/details.h"
+#include "kparse/analysis/findings.h"
+#include "kparse/analysis/groups.h"
+#include "kparse/analysis/histogram.h"
+#include "kparse/analysis/output.h"
+#include "kparse/analysis/run_stats.h"
+#include "kparse/analysis/status.h"
+#include "kparse/analysis/topics.h"
+#include "kparse/analysis/trace.h"
+#include "kparse/analysis/traffic.h"
+#include "kparse/analysis/transactions.h"
+
+namespace kparse::analysis {
+
+/// The results of one Pipeline that correlate events across connections, and therefore cannot be added up.
+/// A member has a value if its analyzer ran. Stamps and connection numbers are those of that Pipeline.
+struct Shard {
+  std::vector<std::string> captures;  ///< By Stamp::file.
+  std::optional<groups::GroupsSeen> groups;
+  std::optional<txns::TxnsSeen> transactions;
+  std::optional<trace::TraceSeen> trace;
+  std::optional<trace::TraceSeen> delays;  ///< For `details`: a trace without its lists of records.
+  std::optional<details::DetailsSeen> details;
+  std::optional<Findings> findings;
+};
+
+/// Distributions by a key of the analyzer's choice, such as the topic.
+using Metric = std::map<std::string, Histogram>;
+
+struct Summary {
+  /// The version that serialize() writes. deserialize() reads this version and every earlier one.
+  static constexpr int format_version = 1;
+
+  RunStats run;
+  TopicNames topic_names;
+  std::optional<report::Traffic> traffic;   ///< From AnalyzerOptions::report.
+  std::optional<details::Network> network;  ///< From AnalyzerOptions::details.
+  std::optional<audit::Seen> audit;         ///< From AnalyzerOptions::audit.
+  std::map<std::string, Metric> metrics;    ///< From your own analyzers, by name. The report shows them.
+  std::vector<Shard> shards;                ///< One for each Pipeline whose results are in this summary.
+
+  /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
+  /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.
+  /// Both must come from the same analyzers, unless one is empty; otherwise the result is bad_argument and nothing
+  /// changes. After out_of_memory this summary is empty.
+  Status merge(Summary&& other) noexcept;
+
+  /// Writes the summary as one JSON document, with everything that merge() and the renderers need. It is a storage
+  /// format, not the JSON of `kparse report`.
+  Status serialize(Output& out) const noexcept;
+  /// Replaces this summary with one that serialize() wrote. Any text is safe to pass. On an error nothing changes.
+  Status deserialize(std::string_view text) noexcept;
+};
+
+}  // namespace kparse::analysis

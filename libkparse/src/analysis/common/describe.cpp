@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/common/describe.h"
+
+#include "analysis/common/topic_index.h"
+#include "kparse/enums.h"
+
+namespace kparse::analysis {
+
+void Fields::error(Name name, std::int16_t code) { text(name, error_text(code), code != 0); }
+
+void Fields::capture(Name name, const Stamp& packet, bool known) {
+  known = known && packet.file < captures_.size();
+  text(name, known ? captures_[packet.file] : std::string_view(), known);
+}
+
+void Fields::place(const Stamp& first, const Stamp& at) {
+  time("time", at.time_ns);
+  capture("capture", first);
+  count("packet", first.packet);
+}
+
+void Fields::topic(const TopicLabel& label) {
+  text_or_null("topic", label.name);
+  text_or_null("topicId", label.id);
+}
+
+void Fields::partition(const PartitionKey& key, const TopicLabels& topics) {
+  topic(topics.label(topics.same(key.topic)));
+  integer("partition", key.partition);
+}
+
+void Fields::partitions(Name name, std::vector<PartitionKey> keys, const TopicLabels& topics) {
+  normalize(keys, topics);
+  nest(name, Nesting::list, [&] {
+    for (auto key = keys.begin(); key != keys.end();) {
+      object({}, [&] {
+        const TopicNumber number = key->topic;
+        topic(topics.label(number));
+        nest("partitions", Nesting::list, [&] {
+          for (; key != keys.end() && key->topic == number; ++key) integer({}, key->partition);
+        });
+      });
+    }
+  });
+}
+
+void Fields::percentiles(Name name, const Histogram& histogram, double (*to_ms)(double)) {
+  const bool known = histogram.count() > 0;
+  const auto value = [&](Name member, std::int64_t n) {
+    to_ms != nullptr ? add(member, FieldType::milliseconds, to_ms(static_cast<double>(n)), known)
+                     : integer(member, n, known);
+  };
+  object(name, [&] {
+    value("p50", histogram.percentile(50));
+    value("p90", histogram.percentile(90));
+    value("p99", histogram.percentile(99));
+    value("max", histogram.max());
+    to_ms != nullptr ? add("mean", FieldType::milliseconds, to_ms(histogram.mean()), known)
+                     : add("mean", FieldType::number, histogram.mean(), known);
+  });
+}
+
+void Fields::limits(const std::vector<TableLimit>& limits) {
+  each("limits", Nesting::list, limits, [this](const TableLimit& limit) {
+    if (limit.left_out == 0) return;
+    object({}, [&] {
+      text("table", limit.name);
+      count("limit", limit.limit);
+      count("leftOut", limit.left_out);
+    });
+  });
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: MIT
+// Text that several analyzers write alike.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kparse/analysis/table_limit.h"
+#include "kparse/analysis/topics.h"
+#include "kparse/enums.h"
+#include "render/page.h"
+
+namespace kparse::analysis {
+
+/// "" for a key that is not in the tables.
+[[nodiscard]] std::string_view name_of_api(std::int16_t key) noexcept;
+/// The name, or else the key in digits.
+[[nodiscard]] std::string name_or_key(std::int16_t key);
+
+/// "orders 0-3,7 · payments 1", for at most `most` topics.
+[[nodiscard]] std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& topics,
+                                          std::size_t most = 8);
+
+/// A warning for each limit that was reached.
+void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::string_view lead = "Full");
+
+}  // namespace kparse::analysis

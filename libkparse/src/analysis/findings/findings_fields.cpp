@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+
+#include "analysis/findings/findings_out.h"
+
+namespace kparse::analysis {
+
+Findings findings_of(const Linter& linter, std::vector<Finding> findings) {
+  Findings found{std::move(findings), 0, linter.findings_left_out(), {}};
+  for (const LintLimit& l : linter.limits())
+    found.limits.push_back(
+        {fmt::format("{}: {}", l.rule.empty() ? "several rules" : l.rule, l.what), l.limit, l.left_out});
+  return found;
+}
+
+std::vector<Stamp> packets_of(const Finding& f) {
+  std::vector<Stamp> packets;
+  for (const Stamp& at : f.places) {
+    const bool there = std::any_of(packets.begin(), packets.end(),
+                                   [&](const Stamp& p) { return p.file == at.file && p.packet == at.packet; });
+    if (!there) packets.push_back(at);
+  }
+  return packets;
+}
+
+void describe(Fields& f, const Finding& finding) {
+  const Stamp& first = finding.places.front();
+  f.text("rule", finding.rule->id);
+  f.text("severity", kparse::name_of(finding.rule->severity));
+  f.capture("capture", first);
+  f.count("packet", first.packet);
+  f.time("time", first.time_ns);
+  f.count("conversation", finding.conversation, finding.in_conversation);
+  f.text_or_null("client", finding.client);
+  if (!finding.proxied.empty()) f.text("proxied", finding.proxied);
+  f.text_or_null("server", finding.server);
+  f.text_or_null("clientId", finding.client_id);
+  f.text_or_null("api", finding.api);
+  f.text_or_null("topic", finding.topic);
+  f.integer_or_null("partition", finding.partition);
+  f.text_or_null("group", finding.group);
+  f.text("message", finding.message);
+  f.count("count", finding.count);
+  f.rows("packets", packets_of(finding), [&](const Stamp& at) {
+    f.capture("capture", at);
+    f.count("packet", at.packet);
+  });
+}
+
+void describe_list(Fields& f, const Findings& found) {
+  f.rows("findings", found.findings, [&](const Finding& finding) { describe(f, finding); });
+}
+
+void describe(Fields& f, const Findings& found) {
+  describe_list(f, found);
+  f.count("known", found.known);
+  f.count("leftOut", found.left_out);
+  f.limits(found.limits);
+}
+
+}  // namespace kparse::analysis

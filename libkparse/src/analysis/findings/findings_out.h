@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: MIT
+// Findings, written.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "analysis/common/describe.h"
+#include "kparse/analysis/findings.h"
+#include "kparse/analysis/output.h"
+#include "render/page.h"
+
+namespace kparse::analysis {
+
+/// Findings with the names of the captures that their stamps refer to.
+struct Found {
+  const Findings& all;
+  const std::vector<std::string>& captures;
+
+  [[nodiscard]] std::string_view capture(const Stamp& at) const {
+    return at.file < captures.size() ? std::string_view(captures[at.file]) : std::string_view{};
+  }
+};
+
+/// What a linter has found. `findings` are those of Linter::finish() or Linter::findings_so_far().
+[[nodiscard]] Findings findings_of(const Linter&, std::vector<Finding> findings);
+
+[[nodiscard]] Style style_of(Severity);
+/// The first packets of a finding, each once: several frames may be in one.
+[[nodiscard]] std::vector<Stamp> packets_of(const Finding&);
+/// What is missing, a sentence each: findings that were too many, tables that were full.
+[[nodiscard]] std::vector<std::string> unsaid(const Findings&);
+
+void describe(Fields&, const Finding&);
+/// The member "findings".
+void describe_list(Fields&, const Findings&);
+/// The same, and "known", "leftOut" and "limits".
+void describe(Fields&, const Findings&);
+/// SARIF 2.1.0, with one run for each; unsaid() as notifications.
+void write_sarif(Output&, const std::vector<Found>&);
+/// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
+void compose(Page&, const Found&, bool all);
+/// Likewise, in a few lines: for a report.
+void compose_top(Page&, const Found&);
+
+}  // namespace kparse::analysis

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/findings/findings_out.h"
+#include "render/human.h"
+
+namespace kparse::analysis {
+namespace {
+
+constexpr std::size_t shown_of_a_rule = 5, shown_at_the_top = 8;
+constexpr Severity worst_first[] = {Severity::error, Severity::warning, Severity::notice, Severity::info};
+
+/// "3 errors, 1 warning".
+std::string counts(const Found& found) {
+  std::string text;
+  for (const Severity s : worst_first) {
+    const auto n = std::count_if(found.all.findings.begin(), found.all.findings.end(),
+                                 [s](const Finding& f) { return f.rule->severity == s; });
+    if (n == 0) continue;
+    text += fmt::format("{}{} {}{}", text.empty() ? "" : ", ", human_count(static_cast<std::uint64_t>(n)), name_of(s),
+                        n > 1 && s != Severity::info ? "s" : "");
+  }
+  return text;
+}
+
+/// "packet 12", "packets 12, 40, 53 and 9 more", with the file's name where there are several.
+std::string places(const Finding& f, const Found& found) {
+  const bool several = found.captures.size() > 1;
+  const std::vector<Stamp> packets = packets_of(f);
+  std::string text = packets.size() > 1 ? "packets" : "packet";
+  for (std::size_t i = 0; i < packets.size(); ++i) {
+    const Stamp& at = packets[i];
+    text += i == 0 ? " " : ", ";
+    text += std::to_string(at.packet);
+    if (several && (i + 1 == packets.size() || packets[i + 1].file != at.file))
+      text += fmt::format(" of {}", printable(found.capture(at)));
+  }
+  if (f.count > f.places.size()) text += fmt::format(" and {} more", human_count(f.count - f.places.size()));
+  return text;
+}
+
+std::string where(const Finding& f, const Found& found) {
+  std::string text = places(f, found);
+  if (!f.client.empty()) text += fmt::format("  ·  {}", printable(f.client));
+  if (!f.client_id.empty()) text += fmt::format(" \"{}\"", printable(f.client_id));
+  if (!f.server.empty()) text += fmt::format(" → {}", printable(f.server));
+  return text;
+}
+
+std::string heading(const RuleInfo& rule, std::uint64_t times) {
+  const std::string_view severity = name_of(rule.severity);
+  return fmt::format("{}{:{}}  {}{}", styled(style_of(rule.severity), severity), "", 7 - severity.size(), styled(Style::bold, rule.id),
+                     times > 1 ? styled(Style::dim, fmt::format("  ×{}", human_count(times))) : "");
+}
+
+}  // namespace
+
+Style style_of(Severity s) {
+  switch (s) {
+    case Severity::error: return Style::red;
+    case Severity::warning: return Style::yellow;
+    case Severity::notice: return Style::cyan;
+    case Severity::info: break;
+  }
+  return Style::dim;
+}
+
+std::vector<std::string> unsaid(const Findings& found) {
+  std::vector<std::string> all;
+  if (found.left_out > 0)
+    all.push_back(fmt::format("{} more different findings were left out: that many are no findings any more. --select narrows it down.",
+                              human_count(found.left_out)));
+  for (const TableLimit& l : found.limits) {
+    const std::string rule = l.name.substr(0, l.name.find(": "));
+    all.push_back(fmt::format("{} table of {} was full ({}): {} {} there was no place, and that was not looked at.",
+                              rule.starts_with("KP-") ? rule + ": its" : "Several rules: their",
+                              l.name.substr(std::min(rule.size() + 2, l.name.size())), human_count(l.limit),
+                              human_count(l.left_out), l.left_out == 1 ? "time" : "times"));
+  }
+  return all;
+}
+
+void compose(Page& page, const Found& found, bool all) {
+  page.section("findings");
+  const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} known, not shown", human_count(found.all.known));
+  page.line(0, "{}{}.", found.all.findings.empty() ? "Nothing found" : counts(found), of_baseline);
+  for (const Severity severity : worst_first) {
+    std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
+    for (const Finding& f : found.all.findings) {
+      if (f.rule->severity != severity) continue;
+      auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first == f.rule; });
+      if (at == rules.end()) at = rules.insert(rules.end(), {f.rule, {}});
+      at->second.push_back(&f);
+    }
+    for (const auto& [rule, findings] : rules) {
+      std::uint64_t times = 0;
+      for (const Finding* f : findings) times += f->count;
+      page.blank();
+      page.heading(heading(*rule, times));
+      std::size_t shown = 0;
+      for (const Finding* f : findings) {
+        if (!all && shown == shown_of_a_rule) break;
+        ++shown;
+        page.paragraph(printable(f->message), 9);
+        page.line(11, Style::dim, where(*f, found));
+      }
+      if (shown < findings.size()) {
+        const std::size_t more = findings.size() - shown;
+        page.line(9, "{} more {} it (--all shows them)", human_count(more), more == 1 ? "finding has" : "findings have");
+      }
+      if (rule->fix != "Nothing.") page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
+    }
+  }
+  const std::vector<std::string> more = unsaid(found.all);
+  if (!more.empty()) page.blank();
+  for (const std::string& what : more) page.line(0, "{}", what);
+}
+
+void compose_top(Page& page, const Found& found) {
+  std::vector<const Finding*> top;
+  for (const Finding& f : found.all.findings)
+    if (f.rule->severity >= Severity::warning) top.push_back(&f);
+  if (top.empty()) return;
+  page.section("findings");
+  page.title("Findings");
+  for (std::size_t i = 0; i < std::min(top.size(), shown_at_the_top); ++i) {
+    const Finding& f = *top[i];
+    const std::string lead = fmt::format("  {}{} ", styled(style_of(f.rule->severity), f.rule->id),
+                                         f.count > 1 ? fmt::format(" ×{}", human_count(f.count)) : "");
+    page.paragraph(printable(f.message), 4, lead);
+    page.line(6, Style::dim, where(f, found));
+  }
+  if (top.size() > shown_at_the_top)
+    page.line(2, "{} more: kparse lint", human_count(top.size() - shown_at_the_top));
+}
+
+}  // namespace kparse::analysis

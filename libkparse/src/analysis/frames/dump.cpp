@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: MIT
+// kparse dump: every frame decoded to the last field.
+#include <fmt/format.h>
+
+#include <string>
+
+#include "analysis/frames/frame_line.h"
+#include "analysis/frames/frame_rows.h"
+#include "kparse/connection_map.h"
+#include "kparse/json.h"
+#include "kparse/request_map.h"
+#include "render/human.h"
+#include "render/json_text.h"
+#include "render/text.h"
+
+namespace kparse::analysis {
+namespace {
+
+JsonOptions json_options(const ListingOptions& o) {
+  JsonOptions j;
+  j.show_secrets = o.show_secrets;
+  j.records = o.records_as;
+  j.bytes = o.bytes;
+  j.record_limits.max_batch = o.records.max_batch;
+  j.max_listed = std::max(j.max_listed, o.records.max_batch);
+  j.record_limits.max_ratio = o.records.max_ratio;
+  j.record_limits.draft = o.records.draft;
+  return j;
+}
+
+class Dump final : public Observer {
+ public:
+  Dump(const ListingSetup& options, const Cluster& cluster, Output& out)
+      : options_(options), cluster_(cluster), out_(out), json_(json_options(options)), paint_(options.color) {}
+
+  void end_request(const ConversationInfo& c, const Request& r, const Error& error) override {
+    start();
+    append_request_members(w_, options_.captures, c, r);
+    heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
+    if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
+    Context& context = contexts_[c];
+    body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.version, r.body, context, {}, error);
+    if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
+      context.inner.add(r.serial, {f.inner_api_key, f.inner_version});
+    finish();
+  }
+
+  void end_response(const ConversationInfo& c, const Response& r, const Error& error) override {
+    start();
+    append_response_members(w_, options_.captures, c, r);
+    heading(c, r.frame, "response", r.api, r.api_key, r.request_version, r.correlation_id);
+    if (options_.format == Format::text && r.matched)
+      heading_ += r.timed() ? fmt::format("  to packet {}, {:.3f} ms", r.request_first.packet,
+                                          static_cast<double>(r.latency_ns) / 1e6)
+                            : fmt::format("  to packet {}", r.request_first.packet);
+    Context& context = contexts_[c];
+    std::pair<int, int> inner{-1, -1};
+    if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
+    if (r.matched) {
+      body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
+           error);
+    } else if (r.frame.error) {
+      append_error_member(w_, r.frame.error);
+    }
+    finish();
+  }
+
+  void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override {
+    if (Context* const context = contexts_.find(c)) context->inner.erase(serial);
+  }
+
+  void on_sasl(const ConversationInfo& c, const SaslToken& t) override {
+    start();
+    append_sasl_members(w_, options_.captures, c, t, options_.show_secrets);
+    heading(c, t.frame.from, t.frame.first, t.frame.completed.time_ns,
+            fmt::format("SASL token, {} bytes", t.frame.size));
+    append_error_member(w_, t.frame.error);
+    finish();
+  }
+
+  void on_gap(const ConversationInfo& c, const Gap& g) override {
+    start();
+    append_gap_members(w_, options_.captures, c, g);
+    heading(c, g.from, g.at, g.at.time_ns,
+            fmt::format("{} bytes {} at offset {}", g.bytes, g.cut ? "cut" : "lost", g.offset));
+    finish();
+  }
+
+  void on_other(const ConversationInfo& c, Side from, std::string_view what, Stamp at) override {
+    start();
+    append_other_members(w_, options_.captures, c, from, what, at);
+    heading(c, from, at, at.time_ns, other_text(c, what));
+    finish();
+  }
+
+  void on_close(const ConversationInfo& c, Stamp) override { contexts_.erase(c); }
+
+ private:
+  /// What earlier frames of a conversation tell about later ones.
+  struct Context {
+    std::string protocol_type, protocol_name, mechanism;
+    RequestMap<std::pair<int, int>> inner;  ///< of Envelope requests without an answer yet
+  };
+
+  void start() {
+    w_.clear();
+    w_.begin_object();
+    facts_ = {};
+  }
+
+  /// For text: everything about a frame but its body, in one line.
+  void heading(const ConversationInfo& c, Side from, const Stamp& first, std::int64_t time_ns, std::string_view what) {
+    if (options_.format != Format::text) return;
+    w_.truncate(1);  // the heading stands for the members so far
+    const bool up = from == Side::client;
+    heading_ = fmt::format("packet {}  {}  conversation {}  {} > {}  ", first.packet, human_time(time_ns), c.number,
+                           up ? c.client : c.server, up ? c.server : c.client);
+    heading_ += printable(what);
+  }
+  void heading(const ConversationInfo& c, const Frame& f, std::string_view kind, const Api* api, int key, int version,
+               int id) {
+    if (options_.format != Format::text) return;
+    const std::string name = api ? std::string(api->name) : key < 0 ? "of an unknown API" : fmt::format("API {}", key);
+    heading(c, f.from, f.first, f.completed.time_ns,
+            fmt::format("{} {}{} #{}  {} bytes", name, kind, version < 0 ? "" : fmt::format(" v{}", version), id,
+                        f.size + 4ull));
+  }
+
+  void body(const Frame& frame, bool known, const Message* message, int version, Bytes bytes, Context& context,
+            std::pair<int, int> inner, Error error) {
+    if (known && message) {
+      w_.key("body");
+      const auto name = [](const void* with, const std::uint8_t* id) noexcept {
+        return static_cast<const Cluster*>(with)->topic_name(id);
+      };
+      const BodyContext given{
+          context.protocol_type, context.protocol_name, context.mechanism, inner.first, inner.second, name, &cluster_};
+      const Error stopped = json_.body(w_, *message, version, bytes, given);
+      throw_if_no_memory(stopped);
+      error = frame.error;
+      if (!error) {
+        error = stopped;
+      } else if (stopped) {
+        error.node = stopped.node;
+        error.offset = stopped.offset;
+      }
+      facts_ = json_.facts();
+      if (!facts_.protocol_type.empty()) context.protocol_type = facts_.protocol_type;
+      if (!facts_.protocol_name.empty()) context.protocol_name = facts_.protocol_name;
+      if (!facts_.mechanism.empty()) context.mechanism = facts_.mechanism;
+      notes();
+    }
+    append_error_member(w_, error);
+  }
+
+  void notes() {
+    if (json_.notes().empty()) return;
+    w_.key("notes");
+    w_.begin_array();
+    for (const Note& n : json_.notes()) write_note(w_, n);
+    w_.end_array();
+  }
+
+  void finish() {
+    w_.end_object();
+    if (options_.format != Format::text) w_.newline();
+    if (!w_.ok()) throw_no_memory();
+    if (options_.format == Format::text) {
+      out_.write(paint_(Style::bold, heading_) + '\n');
+      write_json_as_text(out_, w_.view(), 2, paint_);
+      out_.write('\n');
+    } else {
+      out_.write(w_.view());
+    }
+    w_.clear();
+    w_.shrink(1u << 20);
+  }
+
+  const ListingSetup& options_;
+  const Cluster& cluster_;
+  Output& out_;
+  JsonWriter w_;
+  JsonDump json_;
+  BodyFacts facts_;
+  Painter paint_;
+  std::string heading_;
+  ConnectionMap<Context> contexts_;
+};
+
+}  // namespace
+
+std::unique_ptr<Observer> make_dump(const ListingSetup& options, const Cluster& cluster, Output& out) {
+  return std::make_unique<Dump>(options, cluster, out);
+}
+
+}  // namespace kparse::analysis

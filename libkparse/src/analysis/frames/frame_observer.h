@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: MIT
+// Events to the lines of `kparse frames`.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "analysis/frames/frame_rows.h"
+#include "analysis/frames/frame_summary.h"
+#include "kparse/events.h"
+
+namespace kparse::analysis {
+
+class Frames final : public Observer {
+ public:
+  explicit Frames(FrameRows& rows) : rows_(rows) {}
+
+  void begin_request(const ConversationInfo&, const Request&) override { summary_.clear(); }
+  void end_request(const ConversationInfo& c, const Request& r, const Error& e) override {
+    rows_.request(c, r, summary_, e);
+  }
+  void begin_response(const ConversationInfo&, const Response&) override { summary_.clear(); }
+  void end_response(const ConversationInfo& c, const Response& r, const Error& e) override {
+    rows_.response(c, r, summary_, e);
+  }
+  void on_partition(const PartitionSeen& p) override { summary_.partition(p); }
+  void on_error(const ErrorSeen& e) override { summary_.error(e); }
+  void on_acks(std::int16_t a) override { summary_.acks(a); }
+  void on_records(const RecordsSeen& r) override { summary_.records(r.records, scratch_); }
+  void on_sasl(const ConversationInfo& c, const SaslToken& t) override { rows_.sasl(c, t); }
+  void on_gap(const ConversationInfo& c, const Gap& g) override { rows_.gap(c, g); }
+  void on_other(const ConversationInfo& c, Side from, std::string_view what, Stamp at) override {
+    rows_.other(c, from, what, at);
+  }
+
+ private:
+  FrameRows& rows_;
+  FrameSummary summary_;
+  Scratch scratch_;
+};
+
+}  // namespace kparse::analysis

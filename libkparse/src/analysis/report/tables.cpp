@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/report/tables.h"
+
+#include <algorithm>
+
+namespace kparse::analysis::report {
+namespace {
+
+template <class Data, class Extract>
+Traffic traffic_of(Data& data, const Extract& extract) {
+  Traffic traffic;
+  traffic.seen = data.seen;
+  traffic.apis = data.apis.copy();
+  traffic.slowest = data.slowest.copy();
+  traffic.event_limits = data.event_limits;
+  extract(data.topics, traffic.topics);
+  extract(data.headers, traffic.headers);
+  extract(data.clients, traffic.clients);
+  extract(data.groups, traffic.groups);
+  extract(data.servers, traffic.servers);
+  extract(data.endpoints, traffic.endpoints);
+  extract(data.errors, traffic.errors);
+  extract(data.tls, traffic.tls);
+  return traffic;
+}
+
+}  // namespace
+
+Traffic ReportData::copy() const {
+  return traffic_of(*this, []<class Row>(const auto& table, Rows<Row>& rows) { rows = table.template copy<Row>(); });
+}
+
+Traffic ReportData::take() {
+  return traffic_of(*this, []<class Row>(auto& table, Rows<Row>& rows) { rows = table.template take<Row>(); });
+}
+
+void Traffic::merge(Traffic&& other) {
+  seen.merge(other.seen);
+  apis.merge(other.apis);
+  for (auto& [key, row] : other.apis) apis.at(key).merge(std::move(row));
+  merge_rows(topics, std::move(other.topics));
+  merge_rows(headers, std::move(other.headers));
+  merge_rows(clients, std::move(other.clients));
+  merge_rows(groups, std::move(other.groups));
+  merge_rows(servers, std::move(other.servers));
+  merge_rows(endpoints, std::move(other.endpoints));
+  merge_rows(errors, std::move(other.errors));
+  merge_rows(tls, std::move(other.tls));
+  Slowest both;
+  for (SlowExchange& exchange : slowest) both.add(std::move(exchange));
+  for (SlowExchange& exchange : other.slowest) both.add(std::move(exchange));
+  slowest = both.copy();
+  for (const auto& [name, limit] : other.event_limits) {
+    TableLimit& mine = event_limits[name];
+    mine = {name, std::max(mine.limit, limit.limit), mine.left_out + limit.left_out};
+  }
+}
+
+}  // namespace kparse::analysis::report

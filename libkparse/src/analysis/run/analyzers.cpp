@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/run/analyzers.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/audit/audit_observer.h"
+#include "analysis/details/detail_observer.h"
+#include "analysis/details/network_observer.h"
+#include "analysis/findings/findings_out.h"
+#include "analysis/groups/group_observer.h"
+#include "analysis/report/report_observer.h"
+#include "analysis/trace/trace_observer.h"
+#include "analysis/transactions/txn_observer.h"
+#include "pipeline/reading.h"
+
+namespace kparse::analysis {
+namespace {
+
+int count_analyzers(const AnalyzerOptions& o) {
+  int count = 0;
+  for (const bool chosen : {o.report, o.groups, o.transactions, o.details, o.audit, o.trace.has_value(),
+                            o.lint.has_value(), !o.custom.empty(), !o.observers.empty()})
+    count += chosen ? 1 : 0;
+  return count;
+}
+
+/// Trace reads no drafts.
+trace::Options with_limits(trace::Options options, const RecordOptions& records) {
+  options.records = {.max_batch = records.max_batch, .max_ratio = records.max_ratio};
+  return options;
+}
+
+LintOptions stuck_fetches_only(const std::optional<LintOptions>& lint) {
+  LintOptions options;
+  options.select = {"KP-FETCH-STUCK"};
+  if (lint) options.set = lint->set;
+  return options;
+}
+
+Stamp last_packet(const RunStats& run) noexcept {
+  Stamp end;
+  for (std::size_t i = 0; i < run.inputs.size(); ++i) {
+    const capture::FileInfo& file = run.inputs[i];
+    if (file.last_time && (end.packet == 0 || *file.last_time >= end.time_ns))
+      end = {.time_ns = *file.last_time, .packet = file.packets, .file = static_cast<std::uint32_t>(i)};
+  }
+  return end;
+}
+
+void warn_of_late_names(const Linter& linter, DiagnosticHandler& diagnostics) {
+  const std::uint64_t n = linter.topics_in_two_parts();
+  if (n == 0) return;
+  diagnostics.warning(
+      "",
+      fmt::format("{} named late: shares and rates in findings may be of a part of a topic; --names all has the whole",
+                  n == 1 ? "1 topic id is" : fmt::format("{} topic ids are", n)));
+}
+
+}  // namespace
+
+template <class T, class... Arguments>
+T& Analyzers::add(Arguments&&... arguments) {
+  auto owned = std::make_unique<T>(std::forward<Arguments>(arguments)...);
+  T& analyzer = *owned;
+  own_.push_back(std::move(owned));
+  all_.push_back(&analyzer);
+  events_.add(analyzer);
+  return analyzer;
+}
+
+Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
+                     bool threads)
+    : reading_(pipeline), context_(cluster) {
+  event_options_.as_given = &pipeline;
+  event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
+  event_options_.reads_drafts = options.records.draft != nullptr;
+  const bool alone = count_analyzers(options) == 1;
+
+  // The order matters. Linters and trace must know which field the records are in before the report passes on its
+  // batches.
+  if (options.details) events_.add(stuck_fetches_.emplace(stuck_fetches_only(options.lint), cluster));
+  if (options.lint) {
+    LintOptions rules = *options.lint;
+    rules.records = options.records;
+    events_.add(linter_.emplace(rules, cluster));
+  }
+  if (options.groups || options.transactions || options.details || options.audit || options.trace)
+    events_.add(context_);
+  if (options.trace) {
+    // A consumer's group is in messages that name no topic, so the filter must not drop those.
+    trace::Options what = with_limits(*options.trace, options.records);
+    if (alone && what.topics.empty()) what.topics = std::exchange(reading_.filter.topics, {});
+    add<trace::TraceObserver>(context_, what);
+  }
+  if (options.details) add<trace::TraceObserver>(context_, with_limits({.delays_only = true}, options.records));
+  if (options.report) add_report(options, threads);
+  // Likewise, the ends of a group's partitions are in messages that do not name the group.
+  if (options.groups || options.details)
+    add<groups::GroupObserver>(
+        context_, alone && options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
+  if (options.transactions || options.details) add<txns::TxnObserver>(context_);
+  if (stuck_fetches_) {
+    add<details::DetailObserver>(context_, *stuck_fetches_);
+    add<details::NetworkObserver>(context_);
+  }
+  if (options.audit) add<audit::AuditObserver>(context_);
+  for (Analyzer* analyzer : options.custom) {
+    all_.push_back(analyzer);
+    events_.add(*analyzer);
+  }
+  for (Observer* observer : options.observers) events_.add(*observer);
+}
+
+void Analyzers::add_report(const AnalyzerOptions& options, bool threads) {
+  auto& report = add<report::ReportObserver>(
+      options.records, options.headers != nullptr ? *options.headers : report::no_register(), reading_.short_cuts);
+  // Lint needs all records in order, and the decoder of drafts is for one thread.
+  if (linter_) {
+    if (RecordListener* const listener = linter_->record_listener()) report.share_records(*listener);
+  } else if (threads && options.records.draft == nullptr) {
+    event_options_.side_work = &report.put_records_aside();
+  }
+}
+
+void Analyzers::tick(std::int64_t time_ns) {
+  for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
+}
+
+Summary Analyzers::begin_summary(RunStats run) const {
+  Summary summary;
+  summary.run = std::move(run);
+  context_.cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+  Shard& shard = summary.shards.emplace_back();
+  for (const capture::FileInfo& file : summary.run.inputs) shard.captures.push_back(file.name);
+  return summary;
+}
+
+Summary Analyzers::snapshot(RunStats run) const {
+  Summary summary = begin_summary(std::move(run));
+  if (linter_) summary.shards.back().findings = findings_of(*linter_, linter_->findings_so_far());
+  for (const Analyzer* analyzer : all_) analyzer->snapshot(summary);
+  return summary;
+}
+
+Summary Analyzers::finish(RunStats run) {
+  Summary summary = begin_summary(std::move(run));
+  if (linter_) {
+    warn_of_late_names(*linter_, diagnostics_of(reading_));
+    summary.shards.back().findings = findings_of(*linter_, linter_->finish(last_packet(summary.run)));
+  }
+  for (Analyzer* analyzer : all_) analyzer->finish(summary);
+  return summary;
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: MIT
+// The analyzers that AnalyzerOptions asks for, and how they are wired to each other.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "analysis/common/analyzer_set.h"
+#include "analysis/common/frame_context.h"
+#include "kparse/analysis/pipeline.h"
+#include "pipeline/event_source.h"
+
+namespace kparse::analysis {
+
+class Analyzers {
+ public:
+  /// `pipeline` and `cluster` must outlive this object. `threads`: batches may be counted by several threads.
+  Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool threads);
+  Analyzers(const Analyzers&) = delete;
+  Analyzers& operator=(const Analyzers&) = delete;
+
+  /// What the EventSource is to be constructed with.
+  [[nodiscard]] Observer& observer() noexcept { return events_.entry(); }
+  [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
+  [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
+
+  void tick(std::int64_t time_ns);
+  [[nodiscard]] Summary snapshot(RunStats run) const;
+  [[nodiscard]] Summary finish(RunStats run);
+
+ private:
+  template <class T, class... Arguments>
+  T& add(Arguments&&... arguments);
+  void add_report(const AnalyzerOptions& options, bool threads);
+  [[nodiscard]] Summary begin_summary(RunStats run) const;
+
+  PipelineOptions reading_;
+  EventOptions event_options_;
+  FrameContext context_;
+  std::optional<Linter> linter_, stuck_fetches_;
+  std::vector<std::unique_ptr<Analyzer>> own_;
+  std::vector<Analyzer*> all_;
+  AnalyzerSet events_;
+};
+
+}  // namespace kparse::analysis

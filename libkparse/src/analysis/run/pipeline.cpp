@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: MIT
+#include "kparse/analysis/pipeline.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "analysis/run/analyzers.h"
+#include "pipeline/event_source.h"
+#include "pipeline/reading.h"
+#include "render/guard.h"
+
+namespace kparse::analysis {
+
+class Pipeline::Impl {
+ public:
+  Impl(PipelineOptions options, AnalyzerOptions analyzers)
+      : options_(std::move(options)), wanted_(std::move(analyzers)) {}
+
+  /// Runs one step. An error that leaves the state unusable frees it, and is the result of all later steps.
+  template <class Step>
+  static Status attempt(Pipeline& pipeline, const Step& step) noexcept {
+    if (!pipeline.impl_) return earlier_failure(pipeline);
+    Status status = guarded([&] { return step(*pipeline.impl_); });
+    if (status.failure == Failure::out_of_memory || pipeline.impl_->over_) {
+      pipeline.impl_.reset();
+      pipeline.failure_ = status.failure;
+    }
+    return status;
+  }
+
+  static Status earlier_failure(const Pipeline& pipeline) noexcept {
+    if (pipeline.failure_ == Failure::out_of_memory) return {Failure::out_of_memory};
+    return guarded([] { return Status{Failure::bad_argument, "the pipeline has finished"}; });
+  }
+
+  Status run(const std::vector<std::string>& files, Summary& summary) {
+    if (events_) return {Failure::bad_argument, "run() cannot follow feed() or advance()"};
+    files_ = files;
+    if (Status status = start(nullptr); !status.ok()) return status;
+    events_->read_files();
+    return finish(summary);
+  }
+
+  Status run(PacketSource& source, Summary& summary) {
+    if (events_) return {Failure::bad_argument, "run() cannot follow feed() or advance()"};
+    Status status = start(&source);
+    for (Packet packet; status.ok() && goes_on() && source.next(packet);) status = feed(packet);
+    over_ = true;
+    if (!status.ok()) return status;
+    Status of_source = source.status();
+    if (!of_source.ok() && of_source.failure != Failure::unreadable_input) return of_source;
+    status = finish(summary);
+    if (!status.ok() || of_source.ok()) return status;
+    summary.run.unreadable = true;
+    return of_source;
+  }
+
+  Status feed(const Packet& packet) {
+    if (packet.stamp.file >= max_files) return {Failure::bad_argument, "a packet's stamp.file is not below 65,536"};
+    if (!capture::is_time(packet.stamp.time_ns))
+      return {Failure::bad_argument, "a packet's time is not between 1823 and 2116"};
+    if (Status status = start(nullptr); !status.ok()) return status;
+    events_->feed(packet);
+    over_ = !events_->status().ok();
+    return events_->status();
+  }
+
+  Status advance(std::int64_t time_ns) {
+    if (!capture::is_time(time_ns)) return {Failure::bad_argument, "the time is not between 1823 and 2116"};
+    if (Status status = start(nullptr); !status.ok()) return status;
+    events_->advance(time_ns);
+    analyzers_->tick(time_ns);
+    return {};
+  }
+
+  Status finish(Summary& summary) {
+    if (Status status = start(nullptr); !status.ok()) return status;
+    over_ = true;
+    RunStats run = events_->finish();
+    Status status = events_->status();
+    if (!run.bad_filter) summary = analyzers_->finish(std::move(run));
+    return status;
+  }
+
+  Status snapshot(Summary& summary) {
+    if (Status status = check_options(); !status.ok()) return status;
+    summary = events_ ? analyzers_->snapshot(events_->snapshot())
+                      : Analyzers(wanted_, options_, cluster(), false).snapshot({});
+    return {};
+  }
+
+ private:
+  static constexpr std::uint32_t max_files = 1 << 16;
+
+  [[nodiscard]] Cluster& cluster() noexcept { return options_.cluster != nullptr ? *options_.cluster : own_cluster_; }
+  [[nodiscard]] bool goes_on() const noexcept {
+    return (options_.stop == nullptr || !*options_.stop) && (options_.output == nullptr || options_.output->wanted());
+  }
+
+  Status check_options() const {
+    if (std::ranges::count(wanted_.custom, nullptr) + std::ranges::count(wanted_.observers, nullptr) > 0)
+      return {Failure::bad_argument, "an analyzer or observer is null"};
+    std::string wrong = wanted_.lint ? wrong_with(*wanted_.lint) : std::string();
+    return {wrong.empty() ? Failure::none : Failure::bad_argument, std::move(wrong)};
+  }
+
+  /// Does nothing the second time.
+  Status start(const PacketSource* source) {
+    if (events_) return {};
+    if (Status status = check_options(); !status.ok()) return status;
+    analyzers_ = std::make_unique<Analyzers>(wanted_, options_, cluster(), !files_.empty() && threads_of(options_) > 1);
+    EventOptions more = analyzers_->event_options();
+    more.source = source;
+    events_ =
+        std::make_unique<EventSource>(analyzers_->pipeline_options(), files_, cluster(), analyzers_->observer(), more);
+    return {};
+  }
+
+  const PipelineOptions options_;
+  const AnalyzerOptions wanted_;
+  std::vector<std::string> files_;
+  Cluster own_cluster_;
+  std::unique_ptr<Analyzers> analyzers_;
+  std::unique_ptr<EventSource> events_;
+  bool over_ = false;
+};
+
+Pipeline::Pipeline(const PipelineOptions& options, const AnalyzerOptions& analyzers) noexcept {
+  const Status status = guarded([&] {
+    impl_ = std::make_unique<Impl>(options, analyzers);
+    return Status();
+  });
+  failure_ = status.failure;
+}
+
+Pipeline::Pipeline(Pipeline&& other) noexcept = default;
+Pipeline& Pipeline::operator=(Pipeline&& other) noexcept = default;
+Pipeline::~Pipeline() = default;
+
+Status Pipeline::run(const std::vector<std::string>& files, Summary& summary) noexcept {
+  return Impl::attempt(*this, [&](Impl& impl) { return impl.run(files, summary); });
+}
+
+Status Pipeline::run(PacketSource& source, Summary& summary) noexcept {
+  return Impl::attempt(*this, [&](Impl& impl) { return impl.run(source, summary); });
+}
+
+Status Pipeline::feed(const Packet& packet) noexcept {
+  return Impl::attempt(*this, [&](Impl& impl) { return impl.feed(packet); });
+}
+
+Status Pipeline::advance(std::int64_t time_ns) noexcept {
+  return Impl::attempt(*this, [&](Impl& impl) { return impl.advance(time_ns); });
+}
+
+Status Pipeline::finish(Summary& summary) noexcept {
+  return Impl::attempt(*this, [&](Impl& impl) { return impl.finish(summary); });
+}
+
+Status Pipeline::snapshot(Summary& summary) const noexcept {
+  return impl_ ? guarded([&] { return impl_->snapshot(summary); }) : Impl::earlier_failure(*this);
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: MIT
+#include "kparse/analysis/render.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "analysis/audit/audit.h"
+#include "analysis/audit/clients.h"
+#include "analysis/common/phrases.h"
+#include "analysis/details/everything.h"
+#include "analysis/findings/findings_out.h"
+#include "analysis/groups/group_out.h"
+#include "analysis/report/report.h"
+#include "analysis/trace/trace_out.h"
+#include "analysis/transactions/txn_out.h"
+#include "kparse/releases.h"
+#include "pipeline/not_seen.h"
+#include "render/csv_renderer.h"
+#include "render/guard.h"
+#include "render/json_renderer.h"
+#include "render/text_renderer.h"
+
+namespace kparse::analysis {
+namespace {
+
+/// The verdicts, with the rows that they refer to.
+struct JudgedSummary {
+  JudgedSummary(const Summary& summary, const RenderOptions& options)
+      : rows(audit::consolidate(summary.audit.value())),
+        audit(audit::judge_all(rows, options.audit_target.value_or(current_release()), summary.run)) {}
+  JudgedSummary(const JudgedSummary&) = delete;
+  JudgedSummary& operator=(const JudgedSummary&) = delete;
+
+  audit::Seen rows;
+  audit::Audit audit;
+};
+
+/// Empty if the summary has what the view shows, and else the member of AnalyzerOptions that was not set.
+std::string_view missing_analyzer(const Summary& summary, View view) {
+  const auto in_shards = [&summary](auto member) {
+    return !summary.shards.empty() &&
+           std::ranges::all_of(summary.shards, [&](const Shard& shard) { return (shard.*member).has_value(); });
+  };
+  switch (view) {
+    case View::report:
+      return summary.traffic || !summary.metrics.empty() ? "" : "report";
+    case View::groups:
+      return in_shards(&Shard::groups) ? "" : "groups";
+    case View::transactions:
+      return in_shards(&Shard::transactions) ? "" : "transactions";
+    case View::trace:
+      return in_shards(&Shard::trace) ? "" : "trace";
+    case View::findings:
+      return in_shards(&Shard::findings) ? "" : "lint";
+    case View::audit:
+      break;
+  }
+  return summary.audit ? "" : "audit";
+}
+
+Status check_view(const Summary& summary, const RenderOptions& options) {
+  if (const std::string_view missing = missing_analyzer(summary, options.view); !missing.empty())
+    return {Failure::bad_argument, fmt::format("the summary was made without AnalyzerOptions::{}", missing)};
+  if (options.audit_target.value_or(0) >= releases().size())
+    return {Failure::bad_argument, "the audit's target is not an index into releases()"};
+  return {};
+}
+
+bool has_details(const Shard& shard) { return shard.details && shard.groups && shard.transactions && shard.delays; }
+
+/// Whether the view has a part for each shard.
+bool shows_shards(const Summary& summary, View view) {
+  if (view != View::report) return view != View::audit;
+  return std::ranges::any_of(summary.shards, [](const Shard& shard) { return shard.findings || has_details(shard); });
+}
+
+std::vector<std::string> captures_of(const Summary& summary) {
+  std::vector<std::string> names;
+  for (const capture::FileInfo& file : summary.run.inputs) names.push_back(file.name);
+  return names;
+}
+
+// Fields
+
+void describe_shard(Fields& f, const Shard& shard, const RenderOptions& options, const Summary* whole) {
+  if (options.view == View::groups) describe(f, shard.groups.value());
+  if (options.view == View::transactions) describe(f, shard.transactions.value());
+  if (options.view == View::trace) describe(f, shard.trace.value(), options.trace);
+  if (options.view == View::findings) describe(f, shard.findings.value());
+  if (options.view != View::report) return;
+  if (shard.findings) describe_list(f, *shard.findings);
+  if (has_details(shard)) describe(f, details::Everything(shard, whole));
+}
+
+void describe_metrics(Fields& f, const std::map<std::string, Metric>& metrics) {
+  f.each("metrics", Nesting::map, metrics, [&](const auto& metric) {
+    f.rows(metric.first, metric.second, [&](const auto& row) {
+      f.text("key", row.first);
+      f.count("count", row.second.count());
+      f.percentiles("values", row.second);
+    });
+  });
+}
+
+void describe_view(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) {
+  const std::vector<std::string> captures = captures_of(summary);
+  Fields f(visitor, captures);
+  const bool report = options.view == View::report;
+  if (options.view == View::audit) return describe(f, JudgedSummary(summary, options).audit);
+  if (report && summary.traffic) describe(f, report::Report(summary));
+  if (summary.shards.size() == 1) {
+    Fields of_shard(visitor, summary.shards.front().captures);
+    describe_shard(of_shard, summary.shards.front(), options, &summary);
+  } else if (shows_shards(summary, options.view)) {
+    f.rows("shards", summary.shards, [&](const Shard& shard) {
+      Fields of_shard(visitor, shard.captures);
+      of_shard.texts("captures", shard.captures);
+      describe_shard(of_shard, shard, options, nullptr);
+    });
+    if (report && summary.network) {
+      details::describe_network(f, summary);
+      f.limits({details::limit_of(*summary.network)});
+    }
+  }
+  if (report && !summary.metrics.empty()) describe_metrics(f, summary.metrics);
+}
+
+// Text
+
+/// Whether an empty result would wrongly suggest that all is well.
+bool proves_nothing(const Summary& summary, const Shard& shard, View view) {
+  if (view == View::report || !summary.run.analysed_nothing()) return false;
+  if (view == View::groups) return shard.groups.value().groups.empty();
+  return view != View::findings || shard.findings.value().findings.empty();
+}
+
+void compose_nothing_analysed(Page& page, const Summary& summary) {
+  page.section("nothing");
+  page.line(0, Style::plain, nothing_analysed_line(summary.run));
+}
+
+void compose_shard(Page& page, const Summary& summary, const Shard& shard, const RenderOptions& options) {
+  if (proves_nothing(summary, shard, options.view)) return compose_nothing_analysed(page, summary);
+  if (options.view == View::groups) compose(page, shard.groups.value(), options.all);
+  if (options.view == View::transactions) compose(page, shard.transactions.value(), options.all);
+  if (options.view == View::trace) compose(page, shard.trace.value(), options.trace, options.all);
+  if (options.view == View::findings) compose(page, Found{shard.findings.value(), shard.captures}, options.all);
+  if (options.view != View::report) return;
+  if (shard.findings) {
+    compose_top(page, Found{*shard.findings, shard.captures});
+  } else if (!options.without_findings.empty()) {
+    page.section("findings");
+    page.blank();
+    page.line(0, Style::plain, options.without_findings);
+  }
+  if (has_details(shard)) compose(page, details::Everything(shard, summary.shards.size() == 1 ? &summary : nullptr));
+}
+
+void compose_shards(Page& page, const Summary& summary, const RenderOptions& options) {
+  std::size_t number = 0;
+  for (const Shard& shard : summary.shards) {
+    page.section("shard");
+    page.title(fmt::format("Shard {} of {}: {}", ++number, summary.shards.size(),
+                           printable(fmt::format("{}", fmt::join(shard.captures, ", ")))));
+    compose_shard(page, summary, shard, options);
+  }
+  if (options.view != View::report || !summary.network) return;
+  details::compose_network(page, summary);
+  compose_limits(page, {details::limit_of(*summary.network)});
+}
+
+void compose_metrics(Page& page, const std::map<std::string, Metric>& metrics) {
+  for (const auto& [name, metric] : metrics) {
+    Table table({{printable(name)},
+                 {"count", Align::right},
+                 {"p50", Align::right},
+                 {"p90", Align::right},
+                 {"p99", Align::right},
+                 {"max", Align::right}});
+    for (const auto& [key, values] : metric)
+      table.row({printable(key), human_count(values.count()), std::to_string(values.percentile(50)),
+                 std::to_string(values.percentile(90)), std::to_string(values.percentile(99)),
+                 std::to_string(values.max())});
+    page.section("metric");
+    page.blank();
+    page.table(table, 0);
+  }
+}
+
+void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit) {
+  if (!summary.run.analysed_nothing() || !audit.clients.empty()) return compose(page, audit);
+  compose_nothing_analysed(page, summary);
+  compose_blind(page, audit);
+}
+
+void compose_view(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) {
+  Page page(visitor);
+  const bool report = options.view == View::report;
+  if (options.view == View::audit) return compose_audit(page, summary, JudgedSummary(summary, options).audit);
+  if (report && summary.traffic) compose(page, report::Report(summary));
+  if (summary.shards.size() == 1) {
+    compose_shard(page, summary, summary.shards.front(), options);
+  } else if (shows_shards(summary, options.view)) {
+    compose_shards(page, summary, options);
+  }
+  if (report) compose_metrics(page, summary.metrics);
+}
+
+// Formats
+
+void write_findings_ndjson(const Summary& summary, Output& out) {
+  JsonRenderer json(out);
+  for (const Shard& shard : summary.shards) {
+    Fields f(json, shard.captures);
+    for (const Finding& finding : shard.findings.value().findings) f.object({}, [&] { describe(f, finding); });
+  }
+}
+
+Status write_view(const Summary& summary, const RenderOptions& options, Output& out) {
+  const bool findings = options.view == View::findings;
+  if (options.format == Format::text) {
+    TextRenderer text(out, options.color);
+    compose_view(summary, options, text);
+  } else if (options.format == Format::json) {
+    JsonRenderer json(out);
+    json.begin_document();
+    describe_view(summary, options, json);
+    json.end(Nesting::object);
+  } else if (options.format == Format::csv && options.view == View::audit) {
+    const std::vector<std::string> captures = captures_of(summary);
+    CsvRenderer csv(out);
+    Fields f(csv, captures);
+    describe_lines(f, JudgedSummary(summary, options).audit);
+  } else if (options.format == Format::ndjson && findings) {
+    write_findings_ndjson(summary, out);
+  } else if (options.format == Format::sarif && findings) {
+    std::vector<Found> runs;
+    for (const Shard& shard : summary.shards) runs.push_back({shard.findings.value(), shard.captures});
+    write_sarif(out, runs);
+  } else {
+    return {Failure::bad_argument, "this view cannot be written in this format"};
+  }
+  out.flush();
+  return {};
+}
+
+}  // namespace
+
+Status render(const Summary& summary, const RenderOptions& options, Output& out) noexcept {
+  return guarded([&] {
+    Status status = check_view(summary, options);
+    return status.ok() ? write_view(summary, options, out) : status;
+  });
+}
+
+Status compose(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) noexcept {
+  return guarded([&] {
+    Status status = check_view(summary, options);
+    if (status.ok()) compose_view(summary, options, visitor);
+    return status;
+  });
+}
+
+Status describe(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) noexcept {
+  return guarded([&] {
+    Status status = check_view(summary, options);
+    if (status.ok()) describe_view(summary, options, visitor);
+    return status;
+  });
+}
+
+Status render_text(const Document& document, bool color, Output& out) noexcept {
+  return guarded([&] {
+    TextRenderer text(out, color);
+    for (const Document::Section& section : document.sections)
+      for (const Block& block : section.blocks) text.block(block);
+    out.flush();
+    return Status();
+  });
+}
+
+Status audit_verdict(const Summary& summary, std::size_t target, audit::Verdict& verdict) noexcept {
+  return guarded([&] {
+    const RenderOptions options{.view = View::audit, .audit_target = target};
+    Status status = check_view(summary, options);
+    if (status.ok()) verdict = worst(JudgedSummary(summary, options).audit);
+    return status;
+  });
+}
+
+}  // namespace kparse::analysis

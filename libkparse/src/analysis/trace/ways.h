@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: MIT
+// The way of each record: where it was produced, and who fetched it.
+#pragma once
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+#include "analysis/common/people.h"
+#include "analysis/trace/origin.h"
+#include "kparse/analysis/trace.h"
+#include "kparse/saturate.h"
+
+namespace kparse::analysis::trace {
+
+/// One record's way.
+struct Way {
+  PartitionKey partition;
+  std::int64_t offset = -1;
+  const Written* written = nullptr;
+  std::vector<const Read*> read;  ///< the first of each reader, by time
+};
+
+/// Calls `f(Way&)` for each record that was written or read, by topic, partition and offset. f returns false to stop.
+template <class F>
+void each_way(const TraceSeen& seen, F f) {
+  auto w = seen.written.begin();
+  auto r = seen.read.begin();
+  std::vector<const Read*> open;
+  std::set<std::uint32_t> readers;
+  while (w != seen.written.end() || r != seen.read.end()) {
+    // The next partition in either list.
+    const bool written_first =
+        r == seen.read.end() || (w != seen.written.end() && !seen.names.before(r->partition, w->partition));
+    const PartitionKey key = written_first ? w->partition : r->partition;
+    auto w_end = w;
+    while (w_end != seen.written.end() && w_end->partition == key) ++w_end;
+    auto r_end = r;
+    while (r_end != seen.read.end() && r_end->partition == key) ++r_end;
+    open.clear();
+    for (std::int64_t offset = -1;;) {
+      // The next offset that anything is about.
+      while (w != w_end && saturated_sum(w->base, w->count - 1) <= offset) ++w;
+      std::erase_if(open, [&](const Read* x) { return x->to <= offset; });
+      std::int64_t next = -1;
+      const auto offer = [&](std::int64_t o) {
+        if (o > offset && (next < 0 || o < next)) next = o;
+      };
+      if (w != w_end) offer(std::max(w->base, saturated_sum(offset, 1)));
+      if (!open.empty()) offer(saturated_sum(offset, 1));
+      if (r != r_end) offer(std::max(r->from, saturated_sum(offset, 1)));
+      if (next < 0) break;
+      offset = next;
+      for (; r != r_end && r->from <= offset; ++r)
+        if (r->to >= offset) open.push_back(&*r);
+      Way way{.partition = key, .offset = offset, .written = nullptr, .read = {}};
+      std::vector<const Read*> all = open;
+      std::stable_sort(all.begin(), all.end(), [](const Read* a, const Read* b) { return earlier(a->at, b->at); });
+      readers.clear();
+      for (const Read* x : all)
+        if (readers.insert(x->actor).second) way.read.push_back(x);
+      const auto searched = w + std::min(w_end - w, max_origins);
+      for (auto x = w; x != searched && x->base <= offset && !(way.written && all.empty()); ++x) {
+        if (saturated_sum(x->base, x->count - 1) < offset) continue;
+        const auto sighting = [](const auto& row) { return Sighting{row.broker, row.at.time_ns}; };
+        if (!way.written || is_likelier_origin(sighting(*x), sighting(*way.written), sighting(*all.front())))
+          way.written = &*x;
+      }
+      if (!f(way)) return;
+    }
+    w = w_end;
+    r = r_end;
+  }
+}
+
+/// Calls f(const Way&, mark) for each record to be listed, in order; mark -1: none. Returns how many were left out.
+template <class F>
+std::uint64_t each_listed(const TraceSeen& seen, const Selection& show, F f) {
+  std::uint64_t listed = 0, left_out = 0;
+  std::vector<std::pair<std::int64_t, Way>> marked;
+  each_way(seen, [&](Way& way) {
+    if (show.offset >= 0 && way.offset != show.offset) return true;
+    if (show.partition >= 0 && way.partition.partition != show.partition) return true;
+    const auto it = seen.marked.find({way.partition, way.offset});
+    const std::int64_t mark = it == seen.marked.end() ? -1 : std::int64_t{it->second};
+    if (seen.grouped && mark < 0) return true;
+    if (listed >= show.most) {
+      ++left_out;
+      return true;
+    }
+    ++listed;
+    if (seen.grouped) {
+      marked.emplace_back(mark, way);
+    } else {
+      f(static_cast<const Way&>(way), mark);
+    }
+    return true;
+  });
+  const auto when = [](const Way& w) {
+    return w.written ? w.written->at : w.read.empty() ? Stamp{} : w.read.front()->at;
+  };
+  std::stable_sort(marked.begin(), marked.end(), [&](const auto& a, const auto& b) {
+    if (a.first != b.first)
+      return seen.marks[static_cast<std::size_t>(a.first)] < seen.marks[static_cast<std::size_t>(b.first)];
+    return earlier(when(a.second), when(b.second));
+  });
+  for (const auto& [mark, way] : marked) f(static_cast<const Way&>(way), mark);
+  return left_out;
+}
+
+}  // namespace kparse::analysis::trace

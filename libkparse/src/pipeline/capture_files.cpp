@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+#include <new>
+
+#include "capture/file/timeline.h"
+#include "kparse/analysis/packet_source.h"
+#include "pipeline/event_source.h"
+#include "render/guard.h"
+
+namespace kparse::analysis {
+
+struct CaptureFiles::Impl : capture::Timeline {
+  using Timeline::Timeline;
+};
+
+CaptureFiles::CaptureFiles(const std::vector<std::string>& names) noexcept {
+  try {
+    impl_ = std::make_unique<Impl>(names);
+    impl_->open();
+  } catch (const std::bad_alloc&) {
+    impl_.reset();
+  }
+}
+
+CaptureFiles::~CaptureFiles() = default;
+
+bool CaptureFiles::next(Packet& packet) noexcept {
+  try {
+    const Packet* const found = impl_ ? impl_->next() : nullptr;
+    if (found != nullptr) packet = *found;
+    return found != nullptr;
+  } catch (const std::bad_alloc&) {
+    impl_.reset();
+    return false;
+  }
+}
+
+Status CaptureFiles::status() const noexcept {
+  return impl_ ? guarded([this] { return status_of_inputs(inputs()); }) : Status{Failure::out_of_memory};
+}
+
+std::span<const capture::FileInfo> CaptureFiles::inputs() const noexcept {
+  return impl_ ? std::span(impl_->files()) : std::span<const capture::FileInfo>();
+}
+
+std::span<const capture::ClockOffset> CaptureFiles::clocks() const noexcept {
+  return impl_ ? std::span(impl_->clocks()) : std::span<const capture::ClockOffset>();
+}
+
+std::span<const capture::Secret> CaptureFiles::secrets() const noexcept {
+  return impl_ ? std::span(impl_->secrets()) : std::span<const capture::Secret>();
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/event_source.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "pipeline/coverage.h"
+#include "pipeline/dialogs.h"
+#include "pipeline/filter.h"
+#include "pipeline/not_seen.h"
+#include "pipeline/reading.h"
+#include "pipeline/secret_store.h"
+
+namespace kparse::analysis {
+
+/// One reading of the packets.
+struct EventSource::Pass {
+  Pass(const EventSource& source, Observer& observer, bool selects)
+      : tls(*source.secrets_),
+        coverage(selects && source.more_.as_given != nullptr ? *source.more_.as_given : source.options_,
+                 source.cluster_),
+        filter(selects && (source.options_.filter.any() || source.options_.from_ns || source.options_.to_ns)
+                   ? std::make_unique<Filter>(source.options_, source.cluster_, observer)
+                   : nullptr),
+        dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts)),
+        reading(source.options_, source.files_, *dialogs, tls, source.more_.side_work) {}
+
+  ReadingTls tls;
+  Coverage coverage;
+  StreamFacts facts;
+  std::unique_ptr<Filter> filter;
+  std::unique_ptr<Dialogs> dialogs;
+  Reading reading;
+};
+
+EventSource::EventSource(const PipelineOptions& options, const std::vector<std::string>& files, Cluster& cluster,
+                         Observer& observer, const EventOptions& more)
+    : options_(options),
+      files_(files),
+      cluster_(cluster),
+      more_(more),
+      secrets_(std::make_unique<SecretStore>(options, files)) {
+  for (const NamedTopicId& topic : options.topic_ids) cluster.learn_topic(topic.id.data(), topic.name);
+  throw_if_no_memory(cluster.take_error());
+  pass_ = std::make_unique<Pass>(*this, observer, true);
+  if (more.source != nullptr) pass_->tls.met = [source = more.source] { return source->secrets(); };
+  (void)filter_fails(*pass_);
+}
+
+EventSource::~EventSource() = default;
+
+bool EventSource::filter_fails(const Pass& pass) {
+  if (options_.packet_filter.empty() || !status_.ok()) return !status_.ok();
+  if (std::string why = pass.reading.filter_error(); !why.empty()) status_ = {Failure::bad_filter, std::move(why)};
+  return !status_.ok();
+}
+
+void EventSource::learn_names() {
+  const bool rereadable = std::ranges::all_of(files_, [](const std::string& name) {
+    std::error_code ignored;
+    return name != "-" && !std::filesystem::is_fifo(name, ignored);
+  });
+  if (!rereadable) {
+    return diagnostics_of(options_).warning(
+        "", "standard input can't be read twice: topics named by id have their names from when they are learnt");
+  }
+  Observer nobody;
+  Pass first(*this, nobody, false);
+  first.reading.read_files(false);
+  if (!filter_fails(first)) (void)first.reading.finish(false);
+}
+
+void EventSource::read_files() {
+  if ((options_.names_first && more_.needs_names) || !options_.filter.topics.empty()) learn_names();
+  if (status_.ok()) pass_->reading.read_files(true);
+}
+
+void EventSource::feed(const Packet& packet) {
+  pass_->reading.feed(packet);
+  (void)filter_fails(*pass_);
+}
+
+void EventSource::advance(std::int64_t time_ns) { pass_->reading.advance(time_ns); }
+
+void EventSource::complete(RunStats& stats) const {
+  stats.streams = pass_->facts;
+  stats.topic_ids.limit = cluster_.limit();
+  stats.topic_ids.left_out = cluster_.left_out();
+  stats.names_cut = cluster_.names_cut();
+  stats.unreadable = stats.unreadable || !secrets_->error().empty();
+  stats.connections = pass_->coverage.counts();
+  if (more_.reads_drafts) stats.connections.draft_messages = false;
+  pass_->dialogs->count_open(stats.connections);
+  explain(stats);
+}
+
+RunStats EventSource::snapshot() const {
+  RunStats stats = pass_->reading.stats(more_.source);
+  complete(stats);
+  return stats;
+}
+
+RunStats EventSource::finish() {
+  DiagnosticHandler& diagnostics = diagnostics_of(options_);
+  RunStats stats;
+  if (status_.ok()) {
+    stats = pass_->reading.finish(true, more_.source);
+  } else {
+    diagnostics.error("", status_.detail);
+  }
+  stats.bad_filter = filter_fails(*pass_);
+  if (!stats.bad_filter) {
+    if (cluster_.names_cut() > 0)
+      diagnostics.warning(
+          "", "names of more than " + std::to_string(max_name) + " bytes may be cut there; dump has them whole");
+    SelectionCheck& selection = pass_->coverage.selection();
+    if (stats.unmatched.empty())
+      stats.unmatched =
+          selection.unmatched(pass_->coverage.kafka_read(), pass_->filter && !pass_->filter->passed_any());
+    stats.unmatched_names = selection.unmatched_names();
+    complete(stats);
+    // A closed pipe ends a command quietly.
+    if (options_.warns_of_not_seen && (options_.output == nullptr || options_.output->wanted()))
+      warn_of_not_seen(stats, true, diagnostics);
+    status_ = secrets_->error().empty() ? status_of_inputs(stats.inputs)
+                                        : Status{Failure::unreadable_input, secrets_->error()};
+  }
+  secrets_->finish();
+  pass_.reset();
+  return stats;
+}
+
+RunStats read_events(const PipelineOptions& options, const std::vector<std::string>& files, Cluster& cluster,
+                     Observer& observer, const EventOptions& more, Status* status) {
+  EventSource source(options, files, cluster, observer, more);
+  source.read_files();
+  RunStats stats = source.finish();
+  if (status != nullptr) *status = source.status();
+  return stats;
+}
+
+Status status_of_inputs(std::span<const capture::FileInfo> inputs) {
+  for (const capture::FileInfo& file : inputs)
+    if (!file.error.empty()) return {Failure::unreadable_input, file.name + ": " + file.error};
+  return {};
+}
+
+}  // namespace kparse::analysis

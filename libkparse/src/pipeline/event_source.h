@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+// Packets to the events of an Observer: TCP, TLS, messages, and the selection of PipelineOptions.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "capture/side_work.h"
+#include "kparse/analysis/options.h"
+#include "kparse/analysis/packet_source.h"
+#include "kparse/analysis/run_stats.h"
+#include "kparse/analysis/status.h"
+#include "kparse/cluster.h"
+#include "kparse/events.h"
+
+namespace kparse::analysis {
+
+class SecretStore;
+
+struct EventOptions {
+  /// For an observer that applies part of the selection itself: the options before that part was removed.
+  const PipelineOptions* as_given = nullptr;
+  capture::SideWork* side_work = nullptr;  ///< What the observer has for other threads.
+  bool needs_names = false;                ///< It uses topic names while it reads, so `names_first` applies.
+  bool reads_drafts = false;               ///< It has a decoder for KIP-82 drafts.
+  const PacketSource* source = nullptr;    ///< Where the packets of feed() come from.
+};
+
+/// Every function may throw std::bad_alloc, after which the object can only be destroyed.
+class EventSource {
+ public:
+  /// The arguments must outlive this object. `files` is empty for feed(). Files are read twice, the first time only for
+  /// the names in `cluster`, where those are needed early: also with --topic, which must know a name to match its id.
+  EventSource(const PipelineOptions& options, const std::vector<std::string>& files, Cluster& cluster,
+              Observer& observer, const EventOptions& more = {});
+  ~EventSource();
+
+  void read_files();
+  void feed(const Packet& packet);
+  void advance(std::int64_t time_ns);
+  [[nodiscard]] RunStats snapshot() const;
+  /// Closes all connections, and warns of what was not seen.
+  [[nodiscard]] RunStats finish();
+  /// A bad filter at any time, and unreadable inputs after finish().
+  [[nodiscard]] const Status& status() const noexcept { return status_; }
+
+ private:
+  struct Pass;
+  void learn_names();
+  [[nodiscard]] bool filter_fails(const Pass& pass);
+  void complete(RunStats& stats) const;
+
+  const PipelineOptions& options_;
+  const std::vector<std::string>& files_;
+  Cluster& cluster_;
+  const EventOptions more_;
+  std::unique_ptr<SecretStore> secrets_;
+  std::unique_ptr<Pass> pass_;
+  Status status_;
+};
+
+/// Reads the files and finishes.
+RunStats read_events(const PipelineOptions& options, const std::vector<std::string>& files, Cluster& cluster,
+                     Observer& observer, const EventOptions& more = {}, Status* status = nullptr);
+
+/// unreadable_input with the error of the first file that has one, or no failure.
+Status status_of_inputs(std::span<const capture::FileInfo> inputs);
+
+}  // namespace kparse::analysis

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+// Flat rows of fields as CSV.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <variant>
+
+#include "kparse/analysis/fields.h"
+#include "render/csv.h"
+#include "render/human.h"
+
+namespace kparse::analysis {
+
+/// Each object is a line. The first one is the header: only the names of its fields are written.
+class CsvRenderer final : public FieldVisitor {
+ public:
+  explicit CsvRenderer(Output& out) : csv_(out) {}
+
+  void begin(std::string_view /*name*/, Nesting /*nesting*/) override {}
+  void end(Nesting /*nesting*/) override {
+    csv_.end_row();
+    header_ = false;
+  }
+  void field(const ResultField& field) override {
+    if (header_) return cell(field.name, FieldType::text);
+    std::visit([&](const auto& value) { cell(value, field.type); }, field.value);
+  }
+
+ private:
+  void cell(std::monostate /*null*/, FieldType /*type*/) { csv_.empty(); }
+  void cell(bool value, FieldType /*type*/) { csv_.text(value ? "true" : "false"); }
+  void cell(std::uint64_t value, FieldType /*type*/) { csv_.number(value); }
+  void cell(double value, FieldType /*type*/) { csv_.number(value); }
+  void cell(std::string_view value, FieldType /*type*/) { csv_.text(value); }
+  void cell(std::int64_t value, FieldType type) {
+    type == FieldType::time ? csv_.text(rfc3339(value)) : csv_.number(value);
+  }
+
+  Csv csv_;
+  bool header_ = true;
+};
+
+}  // namespace kparse::analysis

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+// How sections write the blocks of a document.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "kparse/analysis/document.h"
+#include "render/table.h"
+#include "render/text.h"
+
+namespace kparse::analysis {
+
+/// Marks text with a style, so that sections can build sentences with fmt::format. Page turns the marks into spans.
+/// Marks do not nest.
+inline constexpr Painter styled(true);
+
+/// Every text may contain the marks of styled(). Text from a capture must go through printable() first.
+class Page {
+ public:
+  explicit Page(BlockVisitor& visitor) noexcept : visitor_(visitor) {}
+
+  /// Takes effect with the next block. `id` must be a literal.
+  void section(std::string_view id) noexcept { next_section_ = id; }
+  void blank() { add(Blank{}); }
+  /// A blank line and a bold heading.
+  void title(std::string_view text, std::size_t indent = 0);
+  void heading(std::string_view text, std::size_t indent = 0);
+  template <class... Arguments>
+  void line(std::size_t indent, fmt::format_string<Arguments...> format, Arguments&&... arguments) {
+    line(indent, Style::plain, fmt::format(format, std::forward<Arguments>(arguments)...));
+  }
+  void line(std::size_t indent, Style style, std::string_view text);
+  void paragraph(std::string_view text, std::size_t indent, std::string_view lead = {});
+  void items(std::size_t indent, std::string_view label, const std::vector<std::string>& items,
+             std::size_t overhang = 0);
+  void table(const Table& table, std::size_t indent = 2);
+
+ private:
+  void add(const Block& block);
+
+  BlockVisitor& visitor_;
+  std::string_view next_section_;
+};
+
+}  // namespace kparse::analysis

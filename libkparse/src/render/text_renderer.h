@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+// A document as text for a terminal.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "kparse/analysis/document.h"
+#include "kparse/analysis/output.h"
+#include "render/text.h"
+
+namespace kparse::analysis {
+
+class TextRenderer final : public BlockVisitor {
+ public:
+  TextRenderer(Output& out, bool color) noexcept : out_(out), paint_(color) {}
+
+  void section(std::string_view /*id*/) override {}
+  void block(const Block& block) override;
+
+ private:
+  [[nodiscard]] std::string painted(const Spans& spans) const;
+  void write_line(std::size_t indent, const Spans& spans);
+  void write(const Blank& /*blank*/) { out_.write('\n'); }
+  void write(const Heading& heading) { write_line(heading.indent, heading.text); }
+  void write(const Line& line) { write_line(line.indent, line.text); }
+  void write(const Paragraph& paragraph);
+  void write(const ItemList& list);
+  void write(const TableBlock& block);
+
+  Output& out_;
+  Painter paint_;
+};
+
+}  // namespace kparse::analysis

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: MIT
+// Messages to people, on standard error: `kparse: FILE: what, where, why`.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string_view>
+
+#include "cli/library.h"
+#include "cli/progress.h"
+#include "kparse/analysis/options.h"
+
+namespace kparse::cli {
+
+/// Thread-safe. Control characters in what is printed are shown as escapes (file names, text from captures).
+class Diagnostics final : public DiagnosticHandler {
+ public:
+  Diagnostics() = default;
+  Diagnostics(const Diagnostics&) = delete;
+  Diagnostics& operator=(const Diagnostics&) = delete;
+
+  void set_quiet(bool quiet) noexcept { quiet_ = quiet; }
+  void set_verbose(bool verbose) noexcept { verbose_ = verbose; }
+  [[nodiscard]] bool verbose() const noexcept { return verbose_; }
+
+  /// Something that was asked for can't be done. Printed also with --quiet. `file` may be "".
+  void error(std::string_view file, std::string_view message) override;
+  /// Something to know that changes what the output means. Not with --quiet.
+  void warning(std::string_view file, std::string_view message) override;
+  /// Only with -v.
+  void detail(std::string_view file, std::string_view message);
+
+  /// Errors so far. A reader of many captures can tell from it whether all could be read.
+  [[nodiscard]] std::uint64_t errors() const noexcept { return errors_; }
+
+  // The progress bar, which takes itself away for each message.
+  void set_progress(When when) noexcept { when_ = when; }
+  void on_start(std::uint64_t total_bytes) override { progress_.emplace(when_, quiet_, total_bytes); }
+  void on_progress(std::uint64_t bytes, std::uint64_t packets) override {
+    if (progress_) progress_->update(bytes, packets);
+  }
+  void on_end() override { progress_.reset(); }
+
+ private:
+  void print(std::string_view file, std::string_view message);
+
+  std::mutex mutex_;
+  When when_ = When::never;
+  std::optional<Progress> progress_;
+  std::atomic<std::uint64_t> errors_{0};
+  bool quiet_ = false;
+  bool verbose_ = false;
+};
+
+}  // namespace kparse::cli

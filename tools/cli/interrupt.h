@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: MIT
+// SIGINT and SIGTERM end the reading, not the report.
+#pragma once
+
+#include <atomic>
+
+namespace kparse::cli {
+
+/// Installs the handlers (the second signal ends the process as usual) and ignores SIGPIPE: a closed pipe is seen as
+/// EPIPE by Output. System calls are not restarted.
+void handle_interrupts() noexcept;
+
+/// True once a signal came: for PipelineOptions::stop.
+[[nodiscard]] const std::atomic<bool>& stop_flag() noexcept;
+
+}  // namespace kparse::cli

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#include "commands/command.h"
+
+#include <new>
+#include <stdexcept>
+
+namespace kparse::cli {
+
+int exit_status(const Status& status) {
+  switch (status.failure) {
+    case Failure::none:
+      return status_done;
+    case Failure::unreadable_input:
+      return status_input;
+    case Failure::bad_filter:
+      return status_usage;
+    case Failure::out_of_memory:
+      throw std::bad_alloc();
+    case Failure::bad_summary:
+    case Failure::bad_argument:
+      break;
+  }
+  throw std::runtime_error(status.detail);
+}
+
+void Context::show(const Summary& summary, RenderOptions how) const {
+  how.format = options.format;
+  how.color = color();
+  (void)exit_status(render(summary, how, out));
+}
+
+}  // namespace kparse::cli
