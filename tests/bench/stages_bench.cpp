@@ -8,6 +8,7 @@
 
 #include <benchmark/benchmark.h>
 
+#include "../story/rig.h"
 #include "capture/capture.h"
 #include "kparse/compress.h"
 #include "kparse/connection.h"
@@ -195,11 +196,13 @@ void records(benchmark::State& state) {
 }
 BENCHMARK(records);
 
+std::uint64_t records_of(analysis::Analyzer& report) { return test::summary_of(report).traffic.value().seen.records; }
+
 void report_all(benchmark::State& state) {
-  report::ReportObserver observer({});
+  analysis::report::ReportObserver observer({});
   Events::Shared shared{observer};
   run(state, [&] { return std::make_unique<Streams<Events>>(shared); });
-  count(state, "records", observer.finish().seen.records, sample_records);
+  count(state, "records", records_of(observer), sample_records);
 }
 BENCHMARK(report_all)->Name("report");
 
@@ -209,12 +212,12 @@ struct WantsAll final : Observer {
 
 /// The report, and every event there is for somebody who makes nothing of it.
 void report_and_events(benchmark::State& state) {
-  report::ReportObserver report({});
+  analysis::report::ReportObserver report({});
   WantsAll all;
   Tee both({&report, &all});
   Events::Shared shared{both};
   run(state, [&] { return std::make_unique<Streams<Events>>(shared); });
-  count(state, "records", report.finish().seen.records, sample_records);
+  count(state, "records", records_of(report), sample_records);
 }
 BENCHMARK(report_and_events)->Name("report+events");
 

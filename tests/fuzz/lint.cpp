@@ -5,12 +5,12 @@
 #include "analysis/findings/findings_out.h"
 #include "observed.h"
 #include "paper.h"
+#include "summaries.h"
 
 namespace kparse::fuzz {
 namespace {
 
 std::string findings_of(const Talk& talk, bool short_cuts) {
-  static const std::vector<std::string> captures = {"fuzz.pcap"};
   LintOptions options;
   options.short_cuts = short_cuts;
   options.max_findings = 200;
@@ -18,18 +18,13 @@ std::string findings_of(const Talk& talk, bool short_cuts) {
   Cluster cluster(1000);
   Linter linter(options, cluster);
   observe(talk, cluster, linter, short_cuts);
-  findings::Found found{.findings = linter.finish({.time_ns = 1'700'000'100'000'000'000, .packet = 5000}), .captures = captures};
+  analysis::Summary summary = {.run = one_capture()};
+  summary.shards.push_back({.captures = {summary.run.inputs[0].name}});
+  const analysis::Findings& found = summary.shards[0].findings.emplace(
+      analysis::findings_of(linter, linter.finish({.time_ns = 1'700'000'100'000'000'000, .packet = 5000})));
   KPARSE_HOLDS(found.findings.size() <= options.max_findings);
-  JsonWriter json;
-  json.begin_object();
-  write_findings(json, found);
-  json.end_object();
-  KPARSE_HOLDS(is_json(json.view()));
   KPARSE_HOLDS(is_json(findings::baseline_text(found.findings)));
-  static Paper paper;
-  write_sarif(paper.out(), found);
-  print_findings(paper.out(), cli::Painter(cli::When::never, false), found, true);
-  return std::string(json.view());
+  return render_all(summary);
 }
 
 }  // namespace

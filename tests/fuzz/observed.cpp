@@ -6,17 +6,17 @@
 namespace kparse::fuzz {
 namespace {
 
-struct NoSecrets final : cli::TlsShared {
+struct NoSecrets final : analysis::TlsShared {
   KeyLog keys;
   KeyLog& log() noexcept override { return keys; }
   bool look_for_more() override { return false; }
 };
 
 struct EndsWaits final : capture::Waits::Owner {
-  void end_wait(void* subject, bool /*early*/) override { static_cast<cli::Dialog*>(subject)->end_wait(); }
+  void end_wait(void* subject, bool /*early*/) override { static_cast<analysis::Dialog*>(subject)->end_wait(); }
 };
 
-void release_events(cli::DialogShared& shared) {
+void release_events(analysis::DialogShared& shared) {
   while (shared.deliver_next(shared.waits->horizon()) || shared.waits->end_oldest(false)) {
   }
   shared.waits->finish_packet();
@@ -24,19 +24,19 @@ void release_events(cli::DialogShared& shared) {
 
 }  // namespace
 
-void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_cuts) {
+void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_cuts, const std::function<void()>& halfway) {
   static InterpreterPrograms programs;
   static NoSecrets tls;
-  const cli::CommonOptions everything;
-  cli::Coverage coverage(everything, cluster);
+  const analysis::PipelineOptions everything;
+  analysis::Coverage coverage(everything, cluster);
   Stamp now{.time_ns = 1'700'000'000'000'000'000, .packet = 0};
   capture::Waits waits(now);
   EndsWaits owner;
-  cli::StreamFacts facts;
-  cli::DialogShared shared(coverage, facts);
+  analysis::StreamFacts facts;
+  analysis::DialogShared shared(coverage, facts);
   shared.waits = &waits;
   shared.owner = &owner;
-  cli::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
+  analysis::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
                      {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, cluster, programs, observer,
                      {.short_cut = short_cuts}, shared);
   std::uint64_t offset[2] = {};
@@ -64,6 +64,7 @@ void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_
         break;
     }
     release_events(shared);
+    if (halfway && &step == &talk.steps[talk.steps.size() / 2]) halfway();
   }
   if (!dialog.close({now, true}, capture::Conn())) release_events(shared);
 }

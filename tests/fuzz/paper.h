@@ -7,20 +7,13 @@
 
 #include <string_view>
 
-#include "cli/diagnostics.h"
-#include "cli/file_output.h"
+#include "kparse/analysis/output.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
 
-class Paper {
- public:
-  Paper() : out_(diagnostics_) { KPARSE_HOLDS(out_.open("/dev/null")); }
-  [[nodiscard]] cli::Output& out() noexcept { return out_; }
-
- private:
-  cli::Diagnostics diagnostics_;
-  cli::Output out_;
+class Paper final : public analysis::Output {
+  bool deliver(std::string_view) override { return true; }
 };
 
 [[nodiscard]] inline bool is_json(std::string_view text) {

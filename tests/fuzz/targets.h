@@ -46,6 +46,8 @@ void encode(Bytes);
 void craft(Bytes);
 /// .kparse.toml, a baseline of lint, a register of headers.
 void settings(Bytes);
+/// A serialised Summary: rendered, merged and serialised again.
+void summary(Bytes);
 
 struct Target {
   std::string_view name;

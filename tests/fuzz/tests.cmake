@@ -2,23 +2,23 @@
 # Fuzz targets. With any compiler: fuzz_test replays their corpora, fuzz_driver runs single files. With clang and
 # KPARSE_FUZZ: fuzz_TARGET for libFuzzer. run.sh does all of it.
 if(KPARSE_TOOLS)
-  set(targets frames dialogue lint messages payloads records codecs capture_file packets segments encode craft settings)
+  set(targets frames dialogue lint messages payloads records codecs capture_file packets segments encode craft settings summary)
   set(folder ${CMAKE_CURRENT_LIST_DIR})
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
     ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/payloads.cpp ${folder}/records.cpp ${folder}/talk.cpp
-    ${folder}/targets.cpp ${folder}/texts.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp)
+    ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp)
   target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_analysis_private kparse_tool_lint kparse_tool_craft)
   target_include_directories(kparse_fuzz_targets SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS})
 
-  kparse_test(fuzz_test SOURCES replay_test.cpp USES kparse_fuzz_targets)
+  kparse_test(fuzz_test SOURCES replay_test.cpp summary_mutation_test.cpp USES kparse_fuzz_targets)
 
   add_executable(fuzz_driver EXCLUDE_FROM_ALL ${folder}/driver.cpp)
   set_target_properties(fuzz_driver PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_link_libraries(fuzz_driver PRIVATE kparse_fuzz_targets)
 
   if(KPARSE_FUZZ)
-    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff)
+    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff kparse_analysis_summary)
       target_compile_options(${part} PRIVATE -fsanitize-ignorelist=${folder}/sanitizer-ignore.txt)
     endforeach()
     foreach(target ${targets})

@@ -2,6 +2,7 @@
 // Verdicts against KIP-896 and what 4.1 takes; libraries; what the observer tells apart.
 #include <gtest/gtest.h>
 
+#include "../story/rig.h"
 #include "analysis/audit/audit.h"
 #include "analysis/audit/audit_observer.h"
 #include "kparse/releases.h"
@@ -128,9 +129,13 @@ TEST(Libraries, Fixes) {
   EXPECT_EQ(fix_for({}), "");
 }
 
+using AuditRig = test::Rig<AuditObserver>;
+
+Seen rows_of(AuditRig& observer) { return consolidate(observer.finish().audit.value()); }
+
 /// Requests of one connection.
 struct Talk {
-  explicit Talk(AuditObserver& o, std::uint64_t number, std::string_view from = "10.0.0.1:5000") : observer(o) {
+  explicit Talk(AuditRig& o, std::uint64_t number, std::string_view from = "10.0.0.1:5000") : observer(o) {
     info.number = number;
     info.client = from;
     info.syn_seen = true;
@@ -150,13 +155,12 @@ struct Talk {
     observer.begin_response(info, Response{});
     observer.on_close(info, {});
   }
-  AuditObserver& observer;
+  AuditRig& observer;
   ConversationInfo info;
 };
 
 TEST(Observer, SoftwareIsOfAllConnectionsOfTheClient) {
-  const Cluster cluster;
-  AuditObserver observer(cluster);
+  AuditRig observer;
   Talk first(observer, 0), second(observer, 1, "10.0.0.1:5001"), other(observer, 2, "10.0.0.2:5000");
   first.ask(18, 3, "billing", 1);
   observer.on_client_software({.name = "librdkafka", .version = "2.0.2"});
@@ -167,7 +171,7 @@ TEST(Observer, SoftwareIsOfAllConnectionsOfTheClient) {
   second.close();
   other.ask(1, 11, "billing");
   other.close();
-  const Seen seen = observer.finish();
+  const Seen seen = rows_of(observer);
   ASSERT_EQ(seen.clients.size(), 2u);
   const Client& told = seen.clients[1];
   EXPECT_EQ(told.who.software, "librdkafka");
@@ -181,8 +185,7 @@ TEST(Observer, SoftwareIsOfAllConnectionsOfTheClient) {
 }
 
 TEST(Observer, BrokersStandApart) {
-  const Cluster cluster;
-  AuditObserver observer(cluster);
+  AuditRig observer;
   Talk follower(observer, 0), controller(observer, 1), client(observer, 2);
   follower.ask(1, 0, "broker-2-fetcher-0");
   FetchAsked asked;
@@ -193,7 +196,7 @@ TEST(Observer, BrokersStandApart) {
   controller.close();
   client.ask(1, 0, "old");
   client.close();
-  const Seen seen = observer.finish();
+  const Seen seen = rows_of(observer);
   const Audit audit = judge_all(seen, release("4.0"), 1);
   ASSERT_EQ(audit.clients.size(), 3u);
   EXPECT_EQ(audit.clients[0].client->who.client_id, "old");
@@ -203,9 +206,8 @@ TEST(Observer, BrokersStandApart) {
 }
 
 TEST(Observer, ABrokersLimitIsTheClients) {
-  Cluster cluster;
-  cluster.learn_advertised("10.0.0.9:9092", 0, {.lowest = 0, .highest = 2});
-  AuditObserver observer(cluster);
+  AuditRig observer;
+  observer.cluster().learn_advertised("10.0.0.9:9092", 0, {.lowest = 0, .highest = 2});
   Talk t(observer, 0);
   t.ask(18, 0, "new");
   t.ask(0, 2, "new");
@@ -214,7 +216,7 @@ TEST(Observer, ABrokersLimitIsTheClients) {
   u.ask(18, 0, "old");
   u.ask(0, 1, "old");
   u.close();
-  const Seen seen = observer.finish();
+  const Seen seen = rows_of(observer);
   const Audit audit = judge_all(seen, release("4.0"), 1);
   ASSERT_EQ(audit.clients.size(), 2u);
   EXPECT_EQ(audit.clients[0].client->who.client_id, "old");
@@ -223,8 +225,7 @@ TEST(Observer, ABrokersLimitIsTheClients) {
 }
 
 TEST(Observer, PrincipalAndWhatIsUnseen) {
-  const Cluster cluster;
-  AuditObserver observer(cluster);
+  AuditRig observer;
   Talk t(observer, 0);
   t.info.syn_seen = false;
   t.ask(36, 1, "a");
@@ -234,7 +235,7 @@ TEST(Observer, PrincipalAndWhatIsUnseen) {
   Talk sealed(observer, 1);
   sealed.info.tls = &tls;
   observer.on_close(sealed.info, {});
-  const Seen seen = observer.finish();
+  const Seen seen = rows_of(observer);
   ASSERT_EQ(seen.clients.size(), 1u);
   EXPECT_EQ(seen.clients[0].who.principal, "alice");
   EXPECT_EQ(seen.unseen.tls, 1u);
@@ -248,27 +249,25 @@ TEST(Observer, PrincipalAndWhatIsUnseen) {
 
 // A client that invents ids and versions costs a bounded table.
 TEST(Observer, IsBounded) {
-  const Cluster cluster;
-  AuditObserver observer(cluster);
+  AuditRig observer;
   Talk t(observer, 0);
   for (int i = 0; i < 6000; ++i) t.ask(static_cast<std::int16_t>(i), 0, "a");
   for (int i = 0; i < 200; ++i) t.ask(1, 11, "id-" + std::to_string(i));
   t.close();
-  const Seen seen = observer.finish();
+  const Seen seen = rows_of(observer);
   EXPECT_EQ(seen.clients.size(), AuditObserver::max_ids_of_a_connection);
-  EXPECT_EQ(seen.unseen.calls_left_out, 6000 - AuditObserver::max_calls + 200 - (AuditObserver::max_ids_of_a_connection - 1));
+  EXPECT_EQ(seen.unseen.calls_left_out, 6000 - max_calls + 200 - (AuditObserver::max_ids_of_a_connection - 1));
 }
 
 TEST(Observer, SomeLibrariesAskOnOneConnectionOnly) {
-  const Cluster cluster;
-  AuditObserver observer(cluster);
+  AuditRig observer;
   Talk first(observer, 0), second(observer, 1, "10.0.0.1:5001");
   first.ask(18, 3, "edge");
   observer.on_client_software({.name = "platformatic-kafka", .version = "1.35.0"});
   first.close();
   second.ask(24, 5, "edge");
   second.close();
-  const Seen seen = observer.finish();
+  const Seen seen = rows_of(observer);
   ASSERT_EQ(seen.clients.size(), 1u);
   EXPECT_FALSE(seen.clients[0].who.inter_broker);
 }

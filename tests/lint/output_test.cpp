@@ -10,6 +10,7 @@
 #include "lint/baseline.h"
 #include "lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
+#include "kparse/analysis/render.h"
 #include "render/wrap.h"
 #include "cli/diagnostics.h"
 
@@ -62,7 +63,7 @@ std::string written(F write) {
   close(fd);
   {
     cli::Diagnostics diagnostics;
-    cli::Output out(diagnostics);
+    cli::FileOutput out(diagnostics);
     EXPECT_TRUE(out.open(name));
     write(out);
     EXPECT_TRUE(out.commit());
@@ -74,9 +75,18 @@ std::string written(F write) {
   return text.str();
 }
 
+std::string rendered(const Findings& found, Format format, bool all = false) {
+  Summary summary;
+  summary.run.connections.kafka = 1;
+  summary.shards.push_back({.captures = captures, .findings = found});
+  StringOutput out;
+  EXPECT_TRUE(render(summary, {.view = View::findings, .format = format, .all = all}, out).ok());
+  return out.text();
+}
+
 TEST(Ndjson, HasTheContractsMembers) {
-  const Found found{.findings = {finding()}, .known = 0, .left_out = 0, .captures = captures};
-  EXPECT_EQ(written([&](cli::Output& out) { write_ndjson(out, found); }),
+  const Findings found{.findings = {finding()}};
+  EXPECT_EQ(rendered(found, Format::ndjson),
             "{\"rule\":\"KP-SLOWLY\",\"severity\":\"warning\",\"capture\":\"a b.pcap\",\"packet\":12,"
             "\"time\":\"2023-11-14T22:13:20.123456789Z\",\"conversation\":2,\"client\":\"10.0.0.1:5000\","
             "\"server\":\"10.0.0.9:9092\",\"clientId\":\"billing\",\"api\":\"Fetch\",\"topic\":\"orders\",\"partition\":4,"
@@ -90,49 +100,49 @@ TEST(Ndjson, WhatIsOfNoConversationHasNone) {
   f.message = "It is so.";
   f.count = 1;
   f.places = {{.time_ns = 0, .packet = 1, .file = 0}};
-  const Found found{.findings = {f}, .known = 0, .left_out = 0, .captures = captures};
-  const std::string line = written([&](cli::Output& out) { write_ndjson(out, found); });
+  const Findings found{.findings = {f}};
+  const std::string line = rendered(found, Format::ndjson);
   EXPECT_NE(line.find("\"conversation\":null,\"client\":null,\"server\":null"), std::string::npos) << line;
   EXPECT_NE(line.find("\"partition\":null"), std::string::npos) << line;
 }
 
 TEST(Text, SaysWhatWhereAndWhatToDo) {
-  const Found found{.findings = {finding()}, .known = 2, .left_out = 0, .captures = captures};
-  const std::string text = written([&](cli::Output& out) { print_findings(out, {cli::When::never, false}, found, false); });
+  const Findings found{.findings = {finding()}, .known = 2};
+  const std::string text = rendered(found, Format::text);
   for (const char* part : {"1 warning; 2 known, not shown.", "KP-SLOWLY  ×3", "Fetch took 612 ms.", "packets 12 of a b.pcap, 40 of c.pcap and 1 more",
                            "10.0.0.1:5000 \"billing\" → 10.0.0.9:9092", "▸  Look at the broker's disks."})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
 }
 
 TEST(Text, ManyOfARuleAreCounted) {
-  Found found{.findings = {}, .known = 0, .left_out = 0, .captures = captures};
+  Findings found;
   for (int i = 0; i < 9; ++i) found.findings.push_back(finding("Message " + std::to_string(i) + "."));
-  const std::string some = written([&](cli::Output& out) { print_findings(out, {cli::When::never, false}, found, false); });
+  const std::string some = rendered(found, Format::text);
   EXPECT_NE(some.find("4 more findings"), std::string::npos) << some;
-  const std::string all = written([&](cli::Output& out) { print_findings(out, {cli::When::never, false}, found, true); });
+  const std::string all = rendered(found, Format::text, true);
   EXPECT_NE(all.find("Message 8."), std::string::npos);
 }
 
 TEST(Text, NothingFound) {
-  const Found found{.findings = {}, .known = 0, .left_out = 0, .captures = captures};
-  EXPECT_EQ(written([&](cli::Output& out) { print_findings(out, {cli::When::never, false}, found, false); }), "Nothing found.\n");
+  const Findings found{.findings = {}};
+  EXPECT_EQ(rendered(found, Format::text), "Nothing found.\n");
 }
 
 TEST(Text, StrangersBytesAreHarmless) {
   Finding f = finding("a\x1b[31mb");
   f.client_id = "\x1b]0;x";
-  const Found found{.findings = {f}, .known = 0, .left_out = 0, .captures = captures};
-  const std::string text = written([&](cli::Output& out) { print_findings(out, {cli::When::never, false}, found, true); });
+  const Findings found{.findings = {f}};
+  const std::string text = rendered(found, Format::text, true);
   EXPECT_EQ(text.find('\x1b'), std::string::npos);
 }
 
-Found with_limits() {
-  return {.findings = {finding()}, .known = 0, .left_out = 0,
-          .limits = {{"", "topics", 10'000, 1}, {"KP-SLOWLY", "clients of an API", 10'000, 12'345}}, .captures = captures};
+Findings with_limits() {
+  return {.findings = {finding()},
+          .limits = {{"several rules: topics", 10'000, 1}, {"KP-SLOWLY: clients of an API", 10'000, 12'345}}};
 }
 
 TEST(Limits, AreTheLastLinesOfText) {
-  const std::string text = written([](cli::Output& out) { print_findings(out, {cli::When::never, false}, with_limits(), false); });
+  const std::string text = rendered(with_limits(), Format::text);
   EXPECT_TRUE(text.ends_with("\n\nSeveral rules: their table of topics was full (10,000): 1 time there was no place, and that was not "
                              "looked at.\nKP-SLOWLY: its table of clients of an API was full (10,000): 12,345 times there was no "
                              "place, and that was not looked at.\n"))
@@ -140,35 +150,33 @@ TEST(Limits, AreTheLastLinesOfText) {
 }
 
 TEST(Limits, AreNoFindings) {
-  const Found found{.findings = {finding()}, .known = 0, .left_out = 0, .captures = captures};
-  const auto ndjson = [](const Found& f) { return written([&](cli::Output& out) { write_ndjson(out, f); }); };
+  const Findings found{.findings = {finding()}};
+  const auto ndjson = [](const Findings& f) { return rendered(f, Format::ndjson); };
   EXPECT_EQ(ndjson(with_limits()), ndjson(found));
   EXPECT_EQ(unsaid(with_limits()).size(), 2u);
   EXPECT_EQ(unsaid(found).size(), 0u);
 }
 
 TEST(Limits, AreNotificationsInSarif) {
-  const std::string text = written([](cli::Output& out) { write_sarif(out, with_limits()); });
+  const std::string text = rendered(with_limits(), Format::sarif);
   EXPECT_NE(text.find("\"invocations\":[{\"executionSuccessful\":true,\"toolExecutionNotifications\":[{\"level\":\"warning\","
                       "\"message\":{\"text\":\"Several rules: their table of topics was full"),
             std::string::npos)
       << text;
-  const Found found{.findings = {finding()}, .known = 0, .left_out = 0, .captures = captures};
-  EXPECT_EQ(written([&](cli::Output& out) { write_sarif(out, found); }).find("invocations"), std::string::npos);
+  const Findings found{.findings = {finding()}};
+  EXPECT_EQ(rendered(found, Format::sarif).find("invocations"), std::string::npos);
 }
 
 TEST(Limits, InADocument) {
-  JsonWriter json;
-  json.begin_object();
-  write_limits(json, with_limits());
-  json.end_object();
-  EXPECT_EQ(json.view(), "{\"limits\":[{\"table\":\"several rules: topics\",\"limit\":10000,\"leftOut\":1},"
-                         "{\"table\":\"KP-SLOWLY: clients of an API\",\"limit\":10000,\"leftOut\":12345}]}");
+  const std::string text = rendered(with_limits(), Format::json);
+  EXPECT_TRUE(text.ends_with(",\"limits\":[{\"table\":\"several rules: topics\",\"limit\":10000,\"leftOut\":1},"
+                             "{\"table\":\"KP-SLOWLY: clients of an API\",\"limit\":10000,\"leftOut\":12345}]}\n"))
+      << text;
 }
 
 TEST(Sarif, UrisAreEncoded) {
-  const Found found{.findings = {finding()}, .known = 0, .left_out = 0, .captures = captures};
-  const std::string text = written([&](cli::Output& out) { write_sarif(out, found); });
+  const Findings found{.findings = {finding()}};
+  const std::string text = rendered(found, Format::sarif);
   for (const char* part : {"\"uri\":\"a%20b.pcap\"", "\"version\":\"2.1.0\"", "\"ruleIndex\":0", "\"level\":\"warning\"",
                            "\"occurrenceCount\":3", "\"kind\":\"fail\""})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
@@ -224,14 +232,14 @@ TEST(Baseline, IsSorted) {
 }
 
 TEST(Wrap, BreaksAtBlanks) {
-  EXPECT_EQ(cli::wrapped("one two three", 2, {}, 9), "  one two\n  three\n");
-  EXPECT_EQ(cli::wrapped("one", 4, "- ", 9), "- one\n");
-  EXPECT_EQ(cli::wrapped("averylongword x", 0, {}, 5), "averylongword\nx\n");
-  EXPECT_EQ(cli::wrapped("", 2, {}, 9), "  \n");
+  EXPECT_EQ(wrapped("one two three", 2, {}, 9), "  one two\n  three\n");
+  EXPECT_EQ(wrapped("one", 4, "- ", 9), "- one\n");
+  EXPECT_EQ(wrapped("averylongword x", 0, {}, 5), "averylongword\nx\n");
+  EXPECT_EQ(wrapped("", 2, {}, 9), "  \n");
 }
 
 TEST(Rules, OneExplained) {
-  const std::string text = written([&](cli::Output& out) { print_rule(out, {cli::When::never, false}, slow); });
+  const std::string text = written([&](cli::FileOutput& out) { print_rule(out, Painter(false), slow); });
   for (const char* part : {"KP-SLOWLY  warning", "It takes longer", "People wait.", "Look at", "Fetch took 612 ms.",
                            "KP-SLOWLY.slow-ms = 500 ms: what takes longer is slow", "KP-SLOWLY.share = 0.05: of all", "where KP-BETTER says",
                            "KIP-1; Kafka's RequestChannel"})

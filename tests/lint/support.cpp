@@ -14,7 +14,6 @@
 #include "craft/script.h"
 #include "craft/timeline.h"
 #include "craft/yaml.h"
-#include "cli/diagnostics.h"
 #include "pipeline/event_source.h"
 
 namespace kparse::test {
@@ -118,19 +117,15 @@ std::string crafted(const std::string& script) {
 }
 
 std::vector<Finding> lint_files(const std::vector<std::string>& captures, const LintOptions& options) {
-  cli::CommonOptions common;
+  std::vector<std::string> names;
   std::vector<std::unique_ptr<TemporaryFile>> files;
   for (const std::string& bytes : captures) {
     files.push_back(std::make_unique<TemporaryFile>(bytes));
-    common.captures.push_back(files.back()->name());
+    names.push_back(files.back()->name());
   }
-  common.threads = 1;
-  common.progress = cli::When::never;
-  cli::Diagnostics diagnostics;
   Cluster cluster;
   Linter linter(options, cluster);
-  const cli::Summary summary =
-      cli::run_pipeline(common, common.captures, cluster, linter, cli::Names::while_reading, diagnostics);
+  const analysis::RunStats summary = analysis::read_events({}, names, cluster, linter, {.needs_names = true});
   Stamp end;
   for (std::size_t i = 0; i < summary.inputs.size(); ++i)
     if (summary.inputs[i].last_time)

@@ -15,7 +15,7 @@ namespace {
 
 std::string written(const std::function<void(Csv&)>& write) {
   Diagnostics diagnostics;
-  Output out(diagnostics);
+  FileOutput out(diagnostics);
   testing::internal::CaptureStdout();
   if (out.open("")) {
     Csv csv(out);

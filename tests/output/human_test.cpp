@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <limits>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 TEST(Human, Bytes) {
@@ -49,4 +49,4 @@ TEST(Human, Times) {  // checked with `date -u -d @N`
 }
 
 }  // namespace
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -43,7 +43,7 @@ class OutputFile : public testing::Test {
 
 TEST_F(OutputFile, AppearsOnlyWhenCommitted) {
   const fs::path file = folder_ / "out";
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   ASSERT_TRUE(out.open(file));
   out.write("a line\n");
   out.print("{} {}\n", 1, "two");
@@ -58,7 +58,7 @@ TEST_F(OutputFile, FormerContentStaysWhenDiscarded) {
   const fs::path file = folder_ / "out";
   std::ofstream(file) << "before";
   {
-    Output out(diagnostics_);
+    FileOutput out(diagnostics_);
     ASSERT_TRUE(out.open(file));
     out.write("after");
   }
@@ -71,7 +71,7 @@ TEST_F(OutputFile, KeepsModeAndFollowsLinks) {
   std::ofstream(file) << "before";
   fs::permissions(file, fs::perms(0640));
   fs::create_symlink(file, link);
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   ASSERT_TRUE(out.open(link));
   out.write("after");
   ASSERT_TRUE(out.commit());
@@ -82,7 +82,7 @@ TEST_F(OutputFile, KeepsModeAndFollowsLinks) {
 
 TEST_F(OutputFile, NewFileHasTheUsualMode) {
   const mode_t before = ::umask(022);
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   ASSERT_TRUE(out.open(folder_ / "out"));
   ASSERT_TRUE(out.commit());
   ::umask(before);
@@ -91,7 +91,7 @@ TEST_F(OutputFile, NewFileHasTheUsualMode) {
 
 TEST_F(OutputFile, LargeWritesKeepTheirOrder) {
   std::string expected;
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   ASSERT_TRUE(out.open(folder_ / "out"));
   for (int i = 0; i < 40; ++i) {
     const std::string piece(static_cast<std::size_t>(i) * 20'000, static_cast<char>('a' + i % 26));
@@ -104,7 +104,7 @@ TEST_F(OutputFile, LargeWritesKeepTheirOrder) {
 }
 
 TEST_F(OutputFile, FullDiskIsAnError) {
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   ASSERT_TRUE(out.open("/dev/full"));
   out.write("text");
   testing::internal::CaptureStderr();
@@ -113,7 +113,7 @@ TEST_F(OutputFile, FullDiskIsAnError) {
 }
 
 TEST_F(OutputFile, MissingFolderIsAnError) {
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   testing::internal::CaptureStderr();
   EXPECT_FALSE(out.open(folder_ / "no" / "out"));
   EXPECT_NE(testing::internal::GetCapturedStderr().find("/no/out: cannot be created: No such file"), std::string::npos);
@@ -126,7 +126,7 @@ TEST_F(OutputFile, ClosedPipeEndsQuietly) {
   const fs::path pipe = folder_ / "pipe";
   ASSERT_EQ(::mkfifo(pipe.c_str(), 0600), 0);
   const int reader = ::open(pipe.c_str(), O_RDONLY | O_NONBLOCK);
-  Output out(diagnostics_);
+  FileOutput out(diagnostics_);
   ASSERT_TRUE(out.open(pipe));
   EXPECT_TRUE(out.wanted());
   ::close(reader);

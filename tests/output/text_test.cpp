@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "cli/color.h"
 #include "cli/diagnostics.h"
 #include "cli/file_output.h"
 #include "render/table.h"
@@ -52,27 +53,27 @@ TEST(Width, CountsColumns) {
 TEST(PainterTest, HeedsTheWish) {
   ::unsetenv("NO_COLOR");
   ::setenv("TERM", "xterm", 1);
-  EXPECT_EQ(Painter(When::always, false)(Style::red, "x"), "\x1b[31mx\x1b[0m");
-  EXPECT_EQ(Painter(When::never, true)(Style::red, "x"), "x");
-  EXPECT_TRUE(Painter(When::automatic, true).on());
-  EXPECT_FALSE(Painter(When::automatic, false).on());
+  EXPECT_EQ(Painter(wants_color(When::always, false))(Style::red, "x"), "\x1b[31mx\x1b[0m");
+  EXPECT_EQ(Painter(wants_color(When::never, true))(Style::red, "x"), "x");
+  EXPECT_TRUE(Painter(wants_color(When::automatic, true)).on());
+  EXPECT_FALSE(Painter(wants_color(When::automatic, false)).on());
   ::setenv("NO_COLOR", "1", 1);
-  EXPECT_FALSE(Painter(When::automatic, true).on());
-  EXPECT_TRUE(Painter(When::always, true).on());
+  EXPECT_FALSE(Painter(wants_color(When::automatic, true)).on());
+  EXPECT_TRUE(Painter(wants_color(When::always, true)).on());
   ::unsetenv("NO_COLOR");
   ::setenv("TERM", "dumb", 1);
-  EXPECT_FALSE(Painter(When::automatic, true).on());
+  EXPECT_FALSE(Painter(wants_color(When::automatic, true)).on());
 }
 
 TEST(TableTest, AlignsColumns) {
   Diagnostics diagnostics;
-  Output out(diagnostics);
+  FileOutput out(diagnostics);
   ASSERT_TRUE(out.open(""));
   Table table({{"api", Align::left, 0}, {"count", Align::right, 0}, {"note", Align::left, 4}});
   table.row({"Fetch", "12"});
   table.row({"日本", "3456", "longer"});
   testing::internal::CaptureStdout();
-  table.print(out, Painter(When::never, false));
+  table.print(out, Painter(wants_color(When::never, false)));
   ASSERT_TRUE(out.commit());
   EXPECT_EQ(testing::internal::GetCapturedStdout(),
             "  api    count  note\n"

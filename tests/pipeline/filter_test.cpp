@@ -8,7 +8,7 @@
 #include "pipeline/filter.h"
 
 using namespace kparse;
-using namespace kparse::cli;
+using namespace kparse::analysis;
 
 namespace {
 
@@ -55,7 +55,7 @@ class FilterTest : public ::testing::Test {
  protected:
   ConversationInfo info{
       .number = 3, .client = "10.0.0.1:4000", .server = "[fd00::9]:9092", .proxied = {}, .role_guessed = false};
-  CommonOptions options;
+  PipelineOptions options;
   Cluster cluster;
   Heard heard;
   std::string fetch = fetch_body();

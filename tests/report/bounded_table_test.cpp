@@ -24,9 +24,9 @@ void feed(Table& t, const std::string& key) {
   if (Table::Slot* slot = t.find_or_add(key)) ++slot->row.n;
 }
 
-std::map<std::string, std::uint64_t> rows(const Table& t) {
+std::map<std::string, std::uint64_t> rows(const Rows<Count>& t) {
   std::map<std::string, std::uint64_t> out;
-  for (const Table::Slot* slot : t.sorted()) out[slot->key] = slot->row.n;
+  for (const auto& [key, row] : t.by_key) out[key] = row.n;
   return out;
 }
 
@@ -38,18 +38,18 @@ std::vector<std::string> traffic() {
 }
 
 TEST(BoundedTable, KeepsAllWhileThereIsRoom) {
-  Table t("topics", 1000);
+  Table t(1000);
   std::map<std::string, std::uint64_t> truth;
   for (const std::string& key : traffic()) {
     feed(t, key);
     ++truth[key];
   }
-  EXPECT_EQ(rows(t), truth);
-  EXPECT_EQ(t.full().left_out, 0u);
+  EXPECT_EQ(rows(t.copy()), truth);
+  EXPECT_EQ(t.copy().left_out, 0u);
 }
 
 TEST(BoundedTable, CountsWhatItLeavesOutAndKeepsWholeRows) {
-  Table t("topics", 50);
+  Table t(50);
   std::map<std::string, std::uint64_t> truth;
   for (const std::string& key : traffic()) {
     feed(t, key);
@@ -57,30 +57,30 @@ TEST(BoundedTable, CountsWhatItLeavesOutAndKeepsWholeRows) {
   }
   ASSERT_EQ(t.size(), 50u);
   std::uint64_t kept = 0;
-  for (const auto& [key, n] : rows(t)) {
+  for (const auto& [key, n] : rows(t.copy())) {
     EXPECT_EQ(n, truth[key]) << key;
     kept += n;
   }
-  EXPECT_EQ(kept + t.full().left_out, 5000u);
-  EXPECT_EQ(t.full().limit, 50u);
+  EXPECT_EQ(kept + t.copy().left_out, 5000u);
 }
 
 TEST(BoundedTable, WhatStaysDependsNeitherOnOrderNorOnThreads) {
   const std::vector<std::string> keys = traffic();
-  Table forward("topics", 50), backward("topics", 50), a("topics", 50), b("topics", 50), c("topics", 50);
+  Table forward(50), backward(50), a(50), b(50), c(50);
   for (const std::string& key : keys) feed(forward, key);
   for (auto key = keys.rbegin(); key != keys.rend(); ++key) feed(backward, *key);
   for (std::size_t i = 0; i < keys.size(); ++i) feed(i % 7 == 0 ? a : i < 2000 ? b : c, keys[i]);
-  c.merge(std::move(a));
-  c.merge(std::move(b));
-  EXPECT_EQ(rows(forward), rows(backward));
-  EXPECT_EQ(rows(forward), rows(c));
-  EXPECT_EQ(forward.full().left_out, c.full().left_out);
-  EXPECT_EQ(forward.full().left_out, backward.full().left_out);
+  Rows<Count> merged = c.take();
+  merge_rows(merged, a.take(), 50);
+  merge_rows(merged, b.take(), 50);
+  EXPECT_EQ(rows(forward.copy()), rows(backward.copy()));
+  EXPECT_EQ(rows(forward.copy()), rows(merged));
+  EXPECT_EQ(forward.copy().left_out, merged.left_out);
+  EXPECT_EQ(forward.copy().left_out, backward.copy().left_out);
 }
 
 TEST(BoundedTable, ASlotGivenAwayHasAnotherUid) {
-  Table t("one", 1);
+  Table t(1);
   std::map<std::uint64_t, std::string> owners;
   for (int i = 0; i < 200; ++i) {
     const std::string key = std::to_string(i);
@@ -95,21 +95,21 @@ TEST(BoundedTable, ASlotGivenAwayHasAnotherUid) {
 }
 
 TEST(BoundedTable, HugeKeysAreLeftOut) {
-  Table t("names", 10);
-  EXPECT_EQ(t.find_or_add(std::string(Table::max_key + 1, 'x')), nullptr);
-  EXPECT_NE(t.find_or_add(std::string(Table::max_key, 'x')), nullptr);
-  EXPECT_EQ(t.full().left_out, 0u) << "there is room";
-  EXPECT_EQ(t.long_keys().left_out, 1u);
-  EXPECT_EQ(t.long_keys().limit, Table::max_key);
-  Table other("names", 10);
-  EXPECT_EQ(other.find_or_add(std::string(Table::max_key + 2, 'x'), 3), nullptr);
-  t.merge(std::move(other));
-  EXPECT_EQ(t.long_keys().left_out, 4u);
+  Table t(10);
+  EXPECT_EQ(t.find_or_add(std::string(max_key + 1, 'x')), nullptr);
+  EXPECT_NE(t.find_or_add(std::string(max_key, 'x')), nullptr);
+  EXPECT_EQ(t.copy().left_out, 0u) << "there is room";
+  EXPECT_EQ(t.copy().too_long, 1u);
+  Table other(10);
+  EXPECT_EQ(other.find_or_add(std::string(max_key + 2, 'x'), 3), nullptr);
+  Rows<Count> merged = t.take();
+  merge_rows(merged, other.take(), 10);
+  EXPECT_EQ(merged.too_long, 4u);
 }
 
 TEST(TopicFinder, TellsApartWhatDiffersInOneByte) {
   for (const std::size_t limit : {5, 1000}) {  // rows that go to other topics, and rows that stay
-    TopicTable table("topics", limit);
+    TopicTable table(limit);
     TopicFinder finder;
     for (std::size_t round = 0; round < 2 * 25; ++round) {
       for (std::size_t size = round % 25, at = 0; at <= size; ++at) {
@@ -118,7 +118,7 @@ TEST(TopicFinder, TellsApartWhatDiffersInOneByte) {
         const auto* const id = size == 16 ? reinterpret_cast<const std::uint8_t*>(name.data()) : nullptr;
         for (const TopicRef& t : {TopicRef{name}, TopicRef{name, id}}) {
           const TopicTable::Slot* const slot = finder.find(table, t);
-          ASSERT_TRUE(slot ? slot->row.topic.is(t) : limit == 5) << name;
+          ASSERT_TRUE(slot ? same_topic(slot->row.topic, t) : limit == 5) << name;
         }
       }
     }

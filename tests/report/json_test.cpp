@@ -11,20 +11,17 @@
 namespace kparse::analysis::report {
 namespace {
 
-rapidjson::Document document(const ReportData& data, const Cluster& cluster = Cluster(), const cli::Summary& summary = {}) {
-  JsonWriter json;
-  json.begin_object();
-  write_report(json, Report(data, cluster, summary));
-  json.end_object();
+rapidjson::Document document(const Traffic& data, const RunStats& summary = {}) {
+  const std::string json = rendered(data, summary, Format::json);
   rapidjson::Document d;
-  d.Parse(json.view().data(), json.view().size());
-  EXPECT_FALSE(d.HasParseError()) << json.view();
+  d.Parse(json.data(), json.size());
+  EXPECT_FALSE(d.HasParseError()) << json;
   return d;
 }
 
 TEST(ReportJson, NothingSeenHasNoNumbersButZero) {
   ReportObserver observer({});
-  const auto d = document(observer.finish());
+  const auto d = document(finish(observer));
   for (const char* member : {"inputs", "apis", "topics", "clients", "brokers", "groups", "headers", "slowest", "errors", "tls"}) {
     ASSERT_TRUE(d.HasMember(member)) << member;
     EXPECT_TRUE(d[member].IsArray() && d[member].Empty()) << member;
@@ -44,7 +41,7 @@ TEST(ReportJson, LatencyOfNoAnswersIsNull) {
   Script script(observer);
   auto t = script.talk(1);
   script.request(t, {.key = 3, .version = 12, .client_id = "x"}, at(0, 1));
-  const auto d = document(observer.finish());
+  const auto d = document(finish(observer));
   ASSERT_EQ(d["apis"].Size(), 1u);
   const auto& row = d["apis"][0];
   EXPECT_STREQ(row["api"].GetString(), "Metadata");
@@ -65,10 +62,10 @@ TEST(ReportJson, TopicsHeadersErrorsAndClients) {
   script.response(t, call, serial, at(0, 1), at(1'500'000, 2),
                   [](Observer& o) { o.on_error({.code = 6, .node = no_node, .topic = {.name = "orders"}, .partition = 2, .group = {}}); });
   script.close(t);
-  cli::Summary summary;
+  RunStats summary;
   summary.inputs.resize(1);
   summary.inputs[0].name = "a.pcap";
-  const auto d = document(observer.finish(), Cluster(), summary);
+  const auto d = document(finish(observer), summary);
 
   const auto& topic = d["topics"][0];
   EXPECT_STREQ(topic["topic"].GetString(), "orders");
@@ -113,7 +110,7 @@ TEST(ReportJson, TableLimitsAreSaid) {
   script.request(t, {.key = 3, .version = 12, .client_id = "x"}, at(0, 1), [](Observer& o) {
     for (int i = 0; i < 20'000; ++i) o.on_group({.group = "g" + std::to_string(i), .member = {}});
   });
-  const auto d = document(observer.finish());
+  const auto d = document(finish(observer));
   EXPECT_EQ(d["groups"].Size(), 10'000u);
   ASSERT_EQ(d["seen"]["limits"].Size(), 1u);
   EXPECT_STREQ(d["seen"]["limits"][0]["name"].GetString(), "groups");
@@ -130,7 +127,7 @@ TEST(ReportJson, ATableThatTakesNoLongNamesIsNotFull) {
   script.request(t, {.key = 3, .version = 12, .client_id = "c"}, at(0, 1), [&](Observer& o) {
     o.on_principal({.mechanism = "PLAIN", .user = long_name});
   });
-  const auto d = document(observer.finish());
+  const auto d = document(finish(observer));
   EXPECT_EQ(d["clients"].Size(), 0u);
   ASSERT_EQ(d["seen"]["limits"].Size(), 1u);
   EXPECT_STREQ(d["seen"]["limits"][0]["name"].GetString(), "clients");

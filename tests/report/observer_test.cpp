@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "analysis/report/text_parts.h"
 #include "support.h"
 
 namespace kparse::analysis::report {
@@ -13,9 +14,9 @@ namespace {
 constexpr std::int16_t produce = 0, fetch = 1, metadata = 3, join_group = 11, api_versions = 18;
 const std::uint8_t id[16] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16};
 
-const ApiRow& api(const ReportData& d, std::int16_t key) {
-  for (const ApiRow* row : d.apis.sorted()) {
-    if (row->key == key) return *row;
+const ApiRow& api(const Traffic& d, std::int16_t key) {
+  for (const auto& [number, row] : d.apis) {
+    if (row.key == key) return row;
   }
   static const ApiRow none;
   return none;
@@ -29,7 +30,7 @@ TEST(ReportObserver, CountsCallsVersionsBytesAndLatency) {
   script.exchange(a, {.key = metadata, .version = 13, .client_id = "x", .size = 50}, 0, 1, 100 * ms);
   script.request(a, {.key = metadata, .version = 13, .client_id = "x", .size = 10}, at(0, 9));
   script.close(a);
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   const ApiRow& row = api(d, metadata);
   EXPECT_EQ(row.requests, 11u);
   EXPECT_EQ(row.responses, 10u);
@@ -50,7 +51,7 @@ TEST(ReportObserver, AcksZeroIsNotUnansweredAndSilenceIsOneWay) {
   auto a = script.talk(1);
   script.request(a, {.key = produce, .version = 9, .client_id = "x", .answer = false}, at(0, 1));
   script.close(a);
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   EXPECT_EQ(d.seen.requests, 1u);
   EXPECT_EQ(d.seen.unanswered(), 0u);
   EXPECT_EQ(d.seen.one_way, 1u);
@@ -70,14 +71,14 @@ TEST(ReportObserver, LongPollsAreKeptApart) {
   poll(3 * ms, true);
   poll(2 * ms, false);     // empty, but at once: the broker had an error to tell, or no wait was asked for
   poll(500 * ms, true);    // data at the very end: that is an answer
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   const ApiRow& row = api(d, fetch);
   EXPECT_EQ(row.long_polls, 5u);
   EXPECT_EQ(row.latency().count(), 8u);
   EXPECT_EQ(row.latency().max(), 502 * ms);
   EXPECT_EQ(row.own_latency.count(), 3u);
   EXPECT_EQ(row.own_latency.percentile(50), 3 * ms);
-  EXPECT_TRUE(d.slowest.rows().empty()) << "waiting for data as long as asked isn't slow";
+  EXPECT_TRUE(d.slowest.empty()) << "waiting for data as long as asked isn't slow";
 }
 
 TEST(ReportObserver, SlowestAreByLatencyThenByTime) {
@@ -87,8 +88,8 @@ TEST(ReportObserver, SlowestAreByLatencyThenByTime) {
   for (int i = 0; i < 100; ++i) {
     script.exchange(a, {.key = metadata, .version = 12, .client_id = "x"}, i * ms, 1 + static_cast<std::uint64_t>(i) * 2, (i % 10) * ms);
   }
-  const ReportData d = observer.finish();
-  const auto& rows = d.slowest.rows();
+  const Traffic d = finish(observer);
+  const auto& rows = d.slowest;
   ASSERT_EQ(rows.size(), Slowest::limit);
   EXPECT_EQ(rows[0].latency_ns, 9 * ms);
   EXPECT_EQ(rows[0].request.packet, 19u);    // the first of the ten that took 9 ms
@@ -110,9 +111,9 @@ TEST(ReportObserver, ErrorsKeepTheirFirstPlaceAndClient) {
   fail(a, "late", 50 * ms, 60, 2);
   fail(b, "early", 10 * ms, 20, 2);
   fail(b, "early", 70 * ms, 80, 0);
-  const ReportData d = observer.finish();
-  const Cluster cluster;
-  const auto rows = named_errors(d.errors, cluster);
+  const Traffic d = finish(observer);
+  const TopicNames names;
+  const auto rows = named_errors(d.errors, names);
   ASSERT_EQ(rows.size(), 2u);
   EXPECT_EQ(rows[0].topic.name, "orders");
   EXPECT_EQ(rows[0].row.partition, 2);
@@ -138,9 +139,9 @@ TEST(ReportObserver, AClientIsItsIdSoftwareAndPrincipal) {
                  [](Observer& o) { o.on_client_software({.name = "kgo", .version = "1.15"}); });
   script.request(c, {.key = metadata, .version = 12, .client_id = "other"}, at(0, 5));
   for (auto* t : {&a, &b, &c}) script.close(*t);
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   std::map<std::string, const ClientRow*> rows;
-  for (const auto* slot : d.clients.sorted()) rows[slot->row.identity.name.id + "/" + slot->row.identity.software] = &slot->row;
+  for (const auto& [key, row] : d.clients.by_key) rows[row.identity.name.id + "/" + row.identity.software] = &row;
   ASSERT_EQ(rows.size(), 3u);
   const ClientRow& app = *rows.at("app/librdkafka");
   EXPECT_EQ(app.connections, 2u);
@@ -162,9 +163,9 @@ TEST(ReportObserver, AnswersBelongToTheClientThatAsked) {
   const std::uint64_t first = script.request(a, one, at(0, 1)), second = script.request(a, two, at(0, 2));
   script.response(a, one, first, at(0, 1), at(ms, 3), [](Observer& o) { o.on_partition({.topic = {.name = "t1"}, .partition = 0}); });
   script.response(a, two, second, at(0, 2), at(ms, 4), [](Observer& o) { o.on_partition({.topic = {.name = "t2"}, .partition = 7}); });
-  const ReportData d = observer.finish();
-  const Cluster cluster;
-  const auto topics = named_topics(d.topics, cluster);
+  const Traffic d = finish(observer);
+  const TopicNames names;
+  const auto topics = named_topics(d.topics, names);
   ASSERT_EQ(topics.size(), 2u);
   EXPECT_EQ(topics[0].row.fetched.clients.items().begin()->first.id, "one");
   EXPECT_EQ(topics[1].row.fetched.clients.items().begin()->first.id, "two");
@@ -184,7 +185,7 @@ TEST(ReportObserver, LostBytesCountInKafkaConversationsOnly) {
   script.close(other);
   auto third = script.talk(3);
   script.close(third);
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   EXPECT_EQ(d.seen.lost_bytes, 111u);
   EXPECT_EQ(d.seen.cut_bytes, 100u);
   EXPECT_EQ(d.seen.lossy_conversations, 1u);
@@ -202,18 +203,18 @@ TEST(ReportObserver, RowsByIdAndByNameAreOneTopicHoweverLateTheNameCame) {
                  [&](Observer& o) { o.on_records({.via = Via::produce, .topic = {.name = "orders"}, .partition = 0, .records = bytes(set)}); });
   const auto by_id = [&](Observer& o) { o.on_records({.via = Via::produce, .topic = {.name = {}, .id = id}, .partition = 1, .records = bytes(set)}); };
   script.request(a, {.key = produce, .version = 13, .client_id = "x"}, at(0, 2), by_id);
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
 
-  Cluster cluster;
-  EXPECT_EQ(named_topics(d.topics, cluster).size(), 2u);
-  cluster.learn_topic(id, "orders");
-  const auto topics = named_topics(d.topics, cluster);
+  TopicNames names;
+  EXPECT_EQ(named_topics(d.topics, names).size(), 2u);
+  names[std::to_array(id)] = "orders";
+  const auto topics = named_topics(d.topics, names);
   ASSERT_EQ(topics.size(), 1u);
   EXPECT_EQ(topics[0].label.name, "orders");
   EXPECT_EQ(topics[0].label.id, "AQIDBAUGBwgJCgsMDQ4PEA");   // Base64 of the bytes 1 to 16, as Kafka's Uuid prints it
   EXPECT_EQ(topics[0].row.produced.records, 2u);
   EXPECT_EQ(topics[0].row.partitions.count(), 2u);
-  const auto headers = headers_by_topic(d.headers, cluster);
+  const auto headers = headers_by_topic(d.headers, names);
   ASSERT_EQ(headers.size(), 1u);
   EXPECT_EQ(headers.at("orders").at(0).count, 2u);
 }
@@ -237,14 +238,14 @@ TEST(ReportObserver, MergedIsTheSameAsOne) {
       script.close(t);
     }
   }
-  ReportData one = whole.finish(), merged = left.finish();
-  merged.merge(right.finish());
+  Traffic one = finish(whole), merged = finish(left);
+  merged.merge(finish(right));
   EXPECT_EQ(one.seen.records, merged.seen.records);
   EXPECT_EQ(one.seen.kafka_conversations, merged.seen.kafka_conversations);
   EXPECT_EQ(api(one, produce).latency().percentile(90), api(merged, produce).latency().percentile(90));
-  ASSERT_EQ(one.topics.size(), merged.topics.size());
-  const Cluster cluster;
-  const auto a = named_topics(one.topics, cluster), b = named_topics(merged.topics, cluster);
+  ASSERT_EQ(one.topics.by_key.size(), merged.topics.by_key.size());
+  const TopicNames names;
+  const auto a = named_topics(one.topics, names), b = named_topics(merged.topics, names);
   for (std::size_t i = 0; i < a.size(); ++i) {
     EXPECT_EQ(a[i].label.name, b[i].label.name);
     EXPECT_EQ(a[i].row.produced.records, b[i].row.produced.records);
@@ -252,12 +253,12 @@ TEST(ReportObserver, MergedIsTheSameAsOne) {
     EXPECT_EQ(a[i].row.partitions.count(), b[i].row.partitions.count());
     EXPECT_EQ(a[i].row.produced.clients.items(), b[i].row.produced.clients.items());
   }
-  const auto h = named_headers(one.headers, cluster), k = named_headers(merged.headers, cluster);
+  const auto h = named_headers(one.headers, names), k = named_headers(merged.headers, names);
   ASSERT_EQ(h.size(), k.size());
   for (std::size_t i = 0; i < h.size(); ++i) EXPECT_EQ(h[i].count, k[i].count);
-  ASSERT_EQ(one.slowest.rows().size(), merged.slowest.rows().size());
-  for (std::size_t i = 0; i < one.slowest.rows().size(); ++i) EXPECT_EQ(one.slowest.rows()[i].request.packet, merged.slowest.rows()[i].request.packet);
-  const auto x = named_errors(one.errors, cluster), y = named_errors(merged.errors, cluster);
+  ASSERT_EQ(one.slowest.size(), merged.slowest.size());
+  for (std::size_t i = 0; i < one.slowest.size(); ++i) EXPECT_EQ(one.slowest[i].request.packet, merged.slowest[i].request.packet);
+  const auto x = named_errors(one.errors, names), y = named_errors(merged.errors, names);
   ASSERT_EQ(x.size(), 1u);
   EXPECT_EQ(x[0].row.first.packet, y.at(0).row.first.packet);
   EXPECT_EQ(x[0].row.count, y[0].row.count);
@@ -271,9 +272,9 @@ TEST(ReportObserver, GroupsCountARequestOnce) {
     o.on_group({.group = "billing", .member = "m-1"});
     o.on_group({.group = "billing", .member = ""});
   });
-  const ReportData d = observer.finish();
-  ASSERT_EQ(d.groups.size(), 1u);
-  const GroupRow& g = d.groups.sorted()[0]->row;
+  const Traffic d = finish(observer);
+  ASSERT_EQ(d.groups.by_key.size(), 1u);
+  const GroupRow& g = *rows_of(d.groups).at(0);
   EXPECT_EQ(g.group, "billing");
   EXPECT_EQ(g.calls.total(), 1u);
   EXPECT_EQ(g.members.items().size(), 1u);
@@ -292,7 +293,7 @@ TEST(ReportObserver, BrokersMeetTheirAddresses) {
   });
   script.close(a);
   script.close(b);
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   const auto brokers = named_brokers(d.servers, d.endpoints);
   ASSERT_EQ(brokers.size(), 3u);
   ASSERT_NE(brokers[0].server, nullptr);
@@ -314,9 +315,9 @@ TEST(ReportObserver, BrokersThatDifferInOneThingAreToldApart) {
       o.on_broker(other);
     }
   });
-  const ReportData d = observer.finish();
+  const Traffic d = finish(observer);
   std::vector<std::uint64_t> mentions;
-  for (const auto* slot : d.endpoints.sorted()) mentions.push_back(slot->row.mentions);
+  for (const auto& [key, row] : d.endpoints.by_key) mentions.push_back(row.mentions);
   EXPECT_EQ(mentions, (std::vector<std::uint64_t>{3, 2, 2, 2}));
 }
 
@@ -327,8 +328,8 @@ TEST(ReportObserver, AClientMayMakeManyKindsOfCallsInTurn) {
   for (int round = 0; round < 3; ++round)
     for (std::int16_t version = 0; version < 12; ++version)
       script.request(a, {.key = metadata, .version = version, .client_id = "x"}, at(0, 1));
-  const ReportData d = observer.finish();
-  const Calls& calls = d.clients.sorted().at(0)->row.calls;
+  const Traffic d = finish(observer);
+  const Calls& calls = rows_of(d.clients).at(0)->calls;
   EXPECT_EQ(calls.total(), 36u);
   ASSERT_EQ(calls.counts().size(), 12u);
   for (const auto& [api, times] : calls.counts()) EXPECT_EQ(times, 3u) << api;
@@ -340,8 +341,8 @@ TEST(ReportObserver, OfTooManyKindsOfCallsAClientKeepsTheFirst) {
   auto a = script.talk(1);
   for (std::int16_t version = 5000; version > 0; --version)
     script.request(a, {.key = metadata, .version = version, .client_id = "x"}, at(0, 1));
-  const ReportData d = observer.finish();
-  const Calls& calls = d.clients.sorted().at(0)->row.calls;
+  const Traffic d = finish(observer);
+  const Calls& calls = rows_of(d.clients).at(0)->calls;
   EXPECT_EQ(calls.total(), 5000u);
   EXPECT_EQ(calls.counts().size(), Calls::limit());
   EXPECT_EQ(calls.counts().begin()->first, api_version(metadata, 5001 - Calls::limit()));
@@ -354,9 +355,9 @@ TEST(ReportObserver, AnEarlierRequestAsSlowAsTheLastTakesItsPlace) {
   for (std::uint64_t i = 100; i > 0; --i)
     script.exchange(a, {.key = metadata, .version = 12, .client_id = "x"}, static_cast<std::int64_t>(i) * ms, 2 * i,
                     ms);
-  const ReportData d = observer.finish();
-  EXPECT_EQ(d.slowest.rows().front().request.packet, 2u);
-  EXPECT_EQ(d.slowest.rows().back().request.packet, 2 * Slowest::limit);
+  const Traffic d = finish(observer);
+  EXPECT_EQ(d.slowest.front().request.packet, 2u);
+  EXPECT_EQ(d.slowest.back().request.packet, 2 * Slowest::limit);
 }
 
 TEST(ReportTopics, APartitionAfterRecordsWithoutATopicIsItsOwn) {
@@ -367,7 +368,7 @@ TEST(ReportTopics, APartitionAfterRecordsWithoutATopicIsItsOwn) {
     o.on_records({.via = Via::produce, .topic = {}, .partition = 0, .records = {}});
     o.on_partition({.topic = {.name = "a"}, .partition = 0});
   });
-  EXPECT_EQ(observer.finish().topics.size(), 2u);
+  EXPECT_EQ(finish(observer).topics.by_key.size(), 2u);
 }
 
 TEST(Calls, AFullOneTakesTheSmallestOfAnother) {

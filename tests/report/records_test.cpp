@@ -15,7 +15,7 @@ namespace {
 const std::string trace = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
 struct Counted {
-  ReportData data;
+  Traffic data;
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
 };
@@ -27,10 +27,9 @@ Counted count(const std::vector<std::vector<std::uint8_t>>& sets, Via via = Via:
   script.request(t, {.key = 1, .version = 12, .client_id = "x"}, at(0, 1), [&](Observer& o) {
     for (const auto& set : sets) o.on_records({.via = via, .topic = {.name = "orders"}, .partition = 3, .records = bytes(set)});
   });
-  Counted c{observer.finish(), {}, {}};
-  const Cluster cluster;
-  c.topics = named_topics(c.data.topics, cluster);
-  c.headers = named_headers(c.data.headers, cluster);
+  Counted c{finish(observer), {}, {}};
+  c.topics = named_topics(c.data.topics, {});
+  c.headers = named_headers(c.data.headers, {});
   return c;
 }
 

@@ -116,9 +116,9 @@ TEST(ShortCut, ATableLimitLeavesOutTheSame) {
     Producer p(short_cut);
     const Octets sets[] = {batch({{}}), {}};
     for (int n = 0; n < 10'500; ++n) n % 3 == 0 ? p.fetch(n, sets[n % 2]) : p.produce(9, n, sets[n % 2]);
-    const ReportData data = p.observer.finish();
+    const Traffic data = finish(p.observer);
     EXPECT_EQ(data.seen.undecoded, 0u);
-    return data.topics.full().left_out;
+    return data.topics.left_out;
   };
   const std::uint64_t quick = left_out(true);
   EXPECT_GE(quick, 1000u);

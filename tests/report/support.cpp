@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "support.h"
 
-#include "kparse/json.h"
-#include "analysis/report/report.h"
+#include <gtest/gtest.h>
 
 namespace kparse::analysis::report {
 namespace {
@@ -91,15 +90,12 @@ Request Script::make(Talk& t, const Call& c, Stamp when) {
   return r;
 }
 
-std::string finish_as_json(ReportObserver& observer) {
-  const ReportData data = observer.finish();
-  const Cluster cluster;
-  const cli::Summary summary;
-  JsonWriter json;
-  json.begin_object();
-  write_report(json, Report(data, cluster, summary));
-  json.end_object();
-  return std::string(json.view());
+std::string rendered(const Traffic& traffic, const RunStats& run, Format format) {
+  StringOutput out;
+  EXPECT_TRUE(render({.run = run, .traffic = traffic}, {.format = format}, out).ok());
+  return out.text();
 }
+
+std::string finish_as_json(ReportObserver& observer) { return rendered(finish(observer), {}, Format::json); }
 
 }  // namespace kparse::analysis::report

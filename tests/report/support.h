@@ -8,8 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "../story/rig.h"
+#include "kparse/analysis/render.h"
 #include "kparse/crc.h"
 #include "kparse/events.h"
+#include "analysis/report/report.h"
 #include "analysis/report/report_observer.h"
 
 namespace kparse::analysis::report {
@@ -29,6 +32,9 @@ struct Made {
 /// An uncompressed batch of magic 2, its CRC right unless asked. Source of the layout: KIP-98, KIP-82.
 std::vector<std::uint8_t> batch(const std::vector<Made>& records, bool good_crc = true, std::int16_t attributes = 0);
 
+inline Traffic finish(ReportObserver& observer) { return test::summary_of(observer).traffic.value(); }
+/// The output of `kparse report`.
+std::string rendered(const Traffic&, const RunStats&, Format);
 std::string finish_as_json(ReportObserver&);
 
 /// Calls an observer as an Interpreter would, one conversation after the other or mixed.

@@ -1,14 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include <unistd.h>
-
-#include <filesystem>
-#include <fstream>
-#include <sstream>
 #include <string>
 
 #include <gtest/gtest.h>
 
-#include "cli/diagnostics.h"
 #include "pipeline/not_seen.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
@@ -17,25 +11,13 @@
 namespace kparse::analysis::report {
 namespace {
 
-std::string text_of(const ReportData& data, cli::Summary summary, const Cluster& cluster = Cluster()) {
-  summary.not_seen = cli::list_not_seen(summary, {});
-  const std::filesystem::path path = std::filesystem::temp_directory_path() / ("kparse-report-test-" + std::to_string(::getpid()));
-  {
-    cli::Diagnostics diagnostics;
-    cli::Output out(diagnostics);
-    EXPECT_TRUE(out.open(path.string()));
-    print_report(out, cli::Painter(cli::When::never, false), Report(data, cluster, summary));
-    EXPECT_TRUE(out.commit());
-  }
-  std::ifstream in(path);
-  std::stringstream text;
-  text << in.rdbuf();
-  std::filesystem::remove(path);
-  return text.str();
+std::string text_of(const Traffic& data, RunStats summary) {
+  explain(summary);
+  return rendered(data, summary, Format::text);
 }
 
-cli::Summary two_files() {
-  cli::Summary s;
+RunStats two_files() {
+  RunStats s;
   s.inputs.resize(2);
   s.inputs[0].name = "dir/node1-1.pcap";
   s.inputs[0].bytes = 1000;
@@ -74,7 +56,7 @@ TEST(ReportText, ASmallObservation) {
   script.close(t);
   script.close(tls);
 
-  cli::Summary summary = two_files();
+  RunStats summary = two_files();
   summary.connections.lost_bytes = 17'059;
   summary.connections.lossy = 1;
 
@@ -112,7 +94,7 @@ Produce  v9  3.00ms  checkout  02:41:07.020  10,232 – 10,242 of node1-2.pcap
 Produce  v9  2.00ms  checkout  02:41:07.010  10,231 – 10,241 of node1-2.pcap
 Produce  v9  1.00ms  checkout  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 )";
-  EXPECT_EQ(text_of(observer.finish(), summary), expected);
+  EXPECT_EQ(text_of(finish(observer), summary), expected);
 }
 
 TEST(ReportText, ANameTwiceInARecordIsOneRecordsShare) {
@@ -125,7 +107,7 @@ TEST(ReportText, ANameTwiceInARecordIsOneRecordsShare) {
     o.on_records({.via = Via::produce, .topic = {.name = "orders"}, .partition = 0, .records = bytes(set)});
   });
   script.close(t);
-  const std::string text = text_of(observer.finish(), two_files());
+  const std::string text = text_of(finish(observer), two_files());
   EXPECT_NE(text.find("  orders  dup 50.0 %\n"), std::string::npos) << text;
 }
 
@@ -135,7 +117,7 @@ TEST(ReportText, NothingMissingIsSaidToo) {
   auto t = script.talk(1);
   script.exchange(t, {.key = 3, .version = 12, .client_id = "x"}, 0, 1, ms);
   script.close(t);
-  const std::string text = text_of(observer.finish(), two_files());
+  const std::string text = text_of(finish(observer), two_files());
   EXPECT_NE(text.find("Nothing is missing"), std::string::npos) << text;
   EXPECT_EQ(text.find("Not seen"), std::string::npos);
 }
@@ -147,14 +129,14 @@ TEST(ReportText, ASideWithoutFramesIsSaid) {
   auto t = script.talk(1);
   script.request(t, {.key = 3, .version = 12, .client_id = "x"}, at(0, 1), [](Observer&) {});
   script.close(t);
-  const std::string text = text_of(observer.finish(), two_files());
+  const std::string text = text_of(finish(observer), two_files());
   EXPECT_NE(text.find("Not seen: 1 request without an answer"), std::string::npos) << text;
   EXPECT_EQ(text.find("direction"), std::string::npos) << text;
 }
 
 TEST(ReportText, DamageAndLimitsAreSaid) {
   ReportObserver observer({});
-  cli::Summary s = two_files();
+  RunStats s = two_files();
   s.inputs[1].damage = capture::Damage{.reason = "cut off inside a packet", .offset = 77, .compressed = false};
   s.inputs[0].snaplen_cut = 3;
   s.stopped = true;
@@ -162,7 +144,7 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
   s.tcp.maybe_old = 4;
   s.tcp.held_limit = 5;
   s.tcp.held_direction_limit = 1;
-  const std::string text = text_of(observer.finish(), s);
+  const std::string text = text_of(finish(observer), s);
   for (const char* part : {"2 TCP conversations, none of them Kafka", "cut off inside a packet at byte 77", "3 packets of dir/node1-1.pcap cut", "stopped",
                            "\"live connections\" was full", "4 conversations without a SYN", "5 waits ended at 33,554,432 bytes", "1 wait ended at 16,777,216 bytes"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
@@ -170,9 +152,9 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
 }
 
 TEST(ReportText, ListsThatWereCutAreSaid) {
-  ReportData d;
+  Traffic d;
   for (const char* key : {"a", "b", "just fits"}) {
-    ClientRow& row = d.clients.find_or_add(key)->row;
+    ClientRow& row = d.clients.by_key[key];
     const std::size_t more = key[1] == 0 ? 1 : 0;
     for (std::uint32_t n = 0; n < Calls::limit() + more; ++n) row.calls.add(n);
     for (std::size_t n = 0; n < row.hosts.limit() + more; ++n) row.hosts.add(std::to_string(n));
@@ -184,9 +166,9 @@ TEST(ReportText, ListsThatWereCutAreSaid) {
 }
 
 TEST(ReportText, AllClientsOfAKindOfErrorAreCounted) {
-  ReportData d;
+  Traffic d;
   for (int n = 0; n < 200; ++n) {
-    ErrorRow& row = d.errors.find_or_add(std::to_string(n % 4))->row;
+    ErrorRow& row = d.errors.by_key[std::to_string(n % 4)];
     row.partition = n % 4;
     ++row.count;
     row.clients.add({false, std::to_string(n)});
@@ -196,15 +178,15 @@ TEST(ReportText, AllClientsOfAKindOfErrorAreCounted) {
 }
 
 TEST(ReportText, NoExactNumberIsGivenOfAListThatWasCut) {
-  ReportData d;
-  TopicRow& topic = d.topics.find_or_add("t")->row;
+  Traffic d;
+  TopicRow& topic = d.topics.by_key["t"];
   topic.topic.name = "t";
   topic.produced.batches = topic.fetched.batches = topic.mentions = 1;
   for (const int partition : {0, 1, 40000, 40001}) topic.partitions.add(partition);
-  ErrorRow& error = d.errors.find_or_add("e")->row;
-  GroupRow& group = d.groups.find_or_add("g")->row;
+  ErrorRow& error = d.errors.by_key["e"];
+  GroupRow& group = d.groups.by_key["g"];
   group.calls.add(0);
-  ClientRow& client = d.clients.find_or_add("c")->row;
+  ClientRow& client = d.clients.by_key["c"];
   for (int n = 0; n < 2000; ++n) {
     const std::string name = std::to_string(n);
     topic.produced.clients.add({{false, name}, "one host"});
@@ -241,10 +223,10 @@ TEST(ReportText, EscapesFromTheCaptureAreHarmless) {
                   [&](Observer& o) { o.on_error({.code = 3, .node = no_node, .topic = {.name = evil}, .partition = 0, .group = evil}); });
   observer.on_other(t.info, Side::client, evil, at(0, 1));
   script.close(t);
-  cli::Summary s = two_files();
+  RunStats s = two_files();
   s.inputs[0].name = evil;
   s.inputs[0].error = evil;
-  const std::string text = text_of(observer.finish(), s);
+  const std::string text = text_of(finish(observer), s);
   for (const char c : text) EXPECT_TRUE(c == '\n' || static_cast<unsigned char>(c) >= 0x20) << static_cast<int>(c);
   EXPECT_EQ(text.find('\x7f'), std::string::npos);
   EXPECT_EQ(text.find("\xe2\x80\xae"), std::string::npos) << "right-to-left override";
@@ -278,9 +260,9 @@ TEST(ReportText, TlsThatStayedClosedIsSaid) {
     observer.on_other(t.info, Side::client, "TLS", at(0, 1));
     script.close(t);
   }
-  cli::Summary summary = two_files();
+  RunStats summary = two_files();
   summary.connections.encrypted[TlsSealed::noSecret] = 1;
-  const std::string text = text_of(observer.finish(), summary);
+  const std::string text = text_of(finish(observer), summary);
   EXPECT_NE(text.find("Not Kafka: 1 TLS (encrypted)\n"), std::string::npos) << text;
   EXPECT_NE(text.find("the encrypted content of 1 TLS connection: no secret for it in the key log"), std::string::npos) << text;
   EXPECT_NE(text.find("10.1.0.1:9092      2       1  2.00 KiB       –  TLS 1.3  TLS_AES_128_GCM_SHA256"), std::string::npos) << text;

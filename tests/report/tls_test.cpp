@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/report/report.h"
+#include "render/json_renderer.h"
 #include "support.h"
 
 namespace kparse::analysis::report {
@@ -18,7 +19,7 @@ TlsInfo info(std::uint16_t version, std::uint16_t suite, std::uint64_t opened, T
   return i;
 }
 
-ReportData two_opened_one_closed(bool apart) {
+Traffic two_opened_one_closed(bool apart) {
   ReportObserver first({}), second({});
   Script script(first), other(second);
   const TlsInfo open_info = info(0x0304, 0x1301, 100, TlsSealed::no),
@@ -32,16 +33,16 @@ ReportData two_opened_one_closed(bool apart) {
     s.close(t);
     ++n;
   }
-  ReportData d = first.finish();
-  if (apart) d.merge(second.finish());
+  Traffic d = finish(first);
+  if (apart) d.merge(finish(second));
   return d;
 }
 
 TEST(ReportTls, conversations_of_a_kind_are_one_row) {
   for (const bool apart : {false, true}) {
-    const ReportData d = two_opened_one_closed(apart);
-    ASSERT_EQ(d.tls.size(), 1u);
-    const TlsRow& row = d.tls.sorted()[0]->row;
+    const Traffic d = two_opened_one_closed(apart);
+    ASSERT_EQ(d.tls.by_key.size(), 1u);
+    const TlsRow& row = d.tls.by_key.begin()->second;
     EXPECT_EQ(row.conversations, 3u);
     EXPECT_EQ(row.opened, 2u);
     EXPECT_EQ(row.opened_bytes, 200u);
@@ -53,15 +54,18 @@ TEST(ReportTls, conversations_of_a_kind_are_one_row) {
 }
 
 TEST(ReportTls, json) {
-  const ReportData d = two_opened_one_closed(false);
-  JsonWriter json;
-  json_tls(json, Report(d, Cluster(), {}));
+  const Traffic d = two_opened_one_closed(false);
+  StringOutput out;
+  JsonRenderer json(out);
+  const std::vector<std::string> captures;
+  Fields f(json, captures);
+  f.object({}, [&] { describe_tls(f, Report({.traffic = d})); });
   EXPECT_EQ(
-      json.view(),
-      R"([{"server":"10.1.0.1:9092","version":"TLS 1.3","cipher":"TLS_AES_128_GCM_SHA256","alpn":null,"sni":"broker-1",)"
+      out.text(),
+      R"({"tls":[{"server":"10.1.0.1:9092","version":"TLS 1.3","cipher":"TLS_AES_128_GCM_SHA256","alpn":null,"sni":"broker-1",)"
       R"("conversations":3,"opened":2,"resumed":0,"sealed":{"noSecret":1},"openedBytes":200,"sealedBytes":0,"failedRecords":0,)"
       R"("foundAgain":0,"earlyDataBytes":0,"keyUpdates":0,"alerts":{},"ja3":["c1e58b5fa361cf5bfc0635a61bd8573c"],)"
-      R"("certificates":[],"clientCertificates":[]}])");
+      R"("certificates":[],"clientCertificates":[]}]})" "\n");
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 #include <random>
 #include <string>
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 void hold_field(ProduceHold& hold, ProduceHold::Queue& q, std::uint64_t serial, const std::string& records) {
@@ -80,4 +80,4 @@ TEST(HeapHoles, AreFilledByBlocksOfAboutTheirSize) {
 }
 
 }  // namespace
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -2,22 +2,17 @@
 // What `kparse records` and `kparse frames` print.
 #include <gtest/gtest.h>
 
-#include <unistd.h>
-
-#include <cstdio>
-#include <fstream>
-#include <iterator>
+#include <sstream>
 #include <utility>
 
 #include "build.h"
 #include "kparse/record_walk.h"
-#include "cli/diagnostics.h"
 #include "analysis/records/client_ids.h"
 #include "analysis/frames/frame_summary.h"
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_text.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 using test::Build;
@@ -45,33 +40,24 @@ class RecordLinesTest : public testing::Test {
   template <class Make>
   std::string printed(Make make, const std::vector<std::uint8_t>& set, std::optional<std::int64_t> offset,
                       std::string_view topic = "t") {
-    const std::string path = testing::TempDir() + "record_lines_" + std::to_string(::getpid());
+    StringOutput out;
     {
-      Diagnostics diagnostics;
-      Output out(diagnostics);
-      EXPECT_TRUE(out.open(path));
-      {
-        auto lines = make(out);
-        lines.begin_field({info_, {1700000000123456789, 12, 0}, "cli", false, Via::produce, topic, nullptr, 2});
-        struct Sink : RecordSink {
-          RecordOut& to;
-          std::optional<std::int64_t> offset;
-          Sink(RecordOut& t, std::optional<std::int64_t> o) : to(t), offset(o) {}
-          bool begin_batch(const Batch& b) noexcept {
-            to.begin_batch(b);
-            return true;
-          }
-          void record(const Batch& b, const Record& r) noexcept { to.record(b, r, offset); }
-        } sink(lines, offset);
-        Scratch scratch;
-        read_records(set, {}, scratch, sink);
-      }
-      EXPECT_TRUE(out.commit());
+      auto lines = make(out);
+      lines.begin_field({info_, {1700000000123456789, 12, 0}, "cli", false, Via::produce, topic, nullptr, 2});
+      struct Sink : RecordSink {
+        RecordOut& to;
+        std::optional<std::int64_t> offset;
+        Sink(RecordOut& t, std::optional<std::int64_t> o) : to(t), offset(o) {}
+        bool begin_batch(const Batch& b) noexcept {
+          to.begin_batch(b);
+          return true;
+        }
+        void record(const Batch& b, const Record& r) noexcept { to.record(b, r, offset); }
+      } sink(lines, offset);
+      Scratch scratch;
+      read_records(set, {}, scratch, sink);
     }
-    std::ifstream file(path, std::ios::binary);
-    std::string text{std::istreambuf_iterator<char>(file), {}};
-    std::remove(path.c_str());
-    return text;
+    return out.text();
   }
   std::string json(BytesAs as, const std::vector<std::uint8_t>& set, std::optional<std::int64_t> offset = 71,
                    std::string_view topic = "t") {
@@ -142,7 +128,7 @@ TEST_F(RecordLinesTest, RawBytesDoNotGiveAwaySecrets) {
   EXPECT_NE(line.find(R"("name":"alice")"), std::string::npos) << line;
   const auto csv = printed([&](Output& out) { return RecordCsv(out, captures_, BytesAs::base64, false); }, set, 1, "__cluster_metadata");
   EXPECT_NE(csv.find(",(redacted),"), std::string::npos) << csv;
-  const auto text = printed([&](Output& out) { return RecordText(out, BytesAs::base64, Painter(When::never, false), false); }, set, 1,
+  const auto text = printed([&](Output& out) { return RecordText(out, BytesAs::base64, Painter(false), false); }, set, 1,
                             "__cluster_metadata");
   EXPECT_NE(text.find("null = (redacted)"), std::string::npos) << text;
 }
@@ -158,7 +144,7 @@ TEST_F(RecordLinesTest, Csv) {
 TEST_F(RecordLinesTest, TextHasNothingThatATerminalObeys) {
   Build r;
   r.i8(0).varint(0).varint(0).varint(4).raw("k\x1b[m").varint(1).raw("v").varint(0);
-  const auto text = printed([&](Output& out) { return RecordText(out, BytesAs::text, Painter(When::never, false), false); },
+  const auto text = printed([&](Output& out) { return RecordText(out, BytesAs::text, Painter(false), false); },
                             one_record(0, r), 71);
   EXPECT_EQ(text.find('\x1b'), std::string::npos);
   EXPECT_NE(text.find("t-2@71"), std::string::npos) << text;
@@ -208,7 +194,6 @@ TEST(ClientIds, RemembersChanges) {
 
 // What lines share is kept as text: it must not outlive what it says.
 TEST_F(RecordLinesTest, WhatChangesFromFieldToFieldIsSaid) {
-  const std::string path = testing::TempDir() + "record_fields_" + std::to_string(::getpid());
   const auto first = one_record(0, odd_record()), second = one_record(0x10, odd_record());
   const ConversationInfo other{.number = 8, .client = "x:1", .server = "y:2", .proxied = {}, .role_guessed = false};
   const std::uint8_t id[16] = {1}, id2[16] = {2};
@@ -225,32 +210,26 @@ TEST_F(RecordLinesTest, WhatChangesFromFieldToFieldIsSaid) {
                           {other, "b", "u", id2, 2, first},     {other, "b", "u", id2, 2, second}};
   std::vector<std::string> alone, together;
   const auto print = [&](std::span<const Field> some, std::vector<std::string>& to) {
+    StringOutput out;
     {
-      Diagnostics diagnostics;
-      Output out(diagnostics);
-      ASSERT_TRUE(out.open(path));
-      {
-        RecordJson lines(out, captures_, BytesAs::text, false);
-        for (const Field& f : some) {
-          lines.begin_field({f.conversation, {}, f.client, false, Via::fetch, f.topic, f.id, f.partition});
-          struct Sink : RecordSink {
-            RecordOut& to;
-            explicit Sink(RecordOut& t) : to(t) {}
-            bool begin_batch(const Batch& b) noexcept {
-              to.begin_batch(b);
-              return true;
-            }
-            void record(const Batch& b, const Record& r) noexcept { to.record(b, r, std::nullopt); }
-          } sink(lines);
-          Scratch scratch;
-          read_records(f.set, {}, scratch, sink);
-        }
+      RecordJson lines(out, captures_, BytesAs::text, false);
+      for (const Field& f : some) {
+        lines.begin_field({f.conversation, {}, f.client, false, Via::fetch, f.topic, f.id, f.partition});
+        struct Sink : RecordSink {
+          RecordOut& to;
+          explicit Sink(RecordOut& t) : to(t) {}
+          bool begin_batch(const Batch& b) noexcept {
+            to.begin_batch(b);
+            return true;
+          }
+          void record(const Batch& b, const Record& r) noexcept { to.record(b, r, std::nullopt); }
+        } sink(lines);
+        Scratch scratch;
+        read_records(f.set, {}, scratch, sink);
       }
-      ASSERT_TRUE(out.commit());
     }
-    std::ifstream file(path);
+    std::istringstream file(out.text());
     for (std::string line; std::getline(file, line);) to.push_back(line);
-    std::remove(path.c_str());
   };
   for (const Field& f : fields) print({&f, 1}, alone);
   print(fields, together);
@@ -259,4 +238,4 @@ TEST_F(RecordLinesTest, WhatChangesFromFieldToFieldIsSaid) {
 }
 
 }  // namespace
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

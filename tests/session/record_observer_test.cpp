@@ -7,7 +7,7 @@
 
 #include "build.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 using test::batch;
@@ -210,4 +210,4 @@ TEST_F(RecordObserverTest, ATopicByNameAfterOneByIdHasItsOffsets) {
 }
 
 }  // namespace
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

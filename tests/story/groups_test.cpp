@@ -3,11 +3,13 @@
 
 #include "analysis/groups/group_observer.h"
 #include "analysis/groups/group_out.h"
+#include "rig.h"
 #include "support.h"
 
 namespace kparse::analysis::groups {
 namespace {
 
+using test::Rig;
 using test::Talk;
 
 /// A member of a classic group.
@@ -90,10 +92,10 @@ void two_generations(Worker a, Worker b) {
 }
 
 TEST(Groups, GenerationsWithWhatMovedAndHowLongItTook) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   two_generations({talk, "a"}, {talk, "b"});
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   ASSERT_EQ(seen.groups.size(), 1u);
   const Group& g = seen.groups[0];
   EXPECT_EQ(g.generations, 2u);
@@ -115,14 +117,14 @@ TEST(Groups, GenerationsWithWhatMovedAndHowLongItTook) {
 
 // Whose part isn't seen, may have had it all the while.
 TEST(Groups, NothingIsSaidOfWhatWasNotSeen) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   Worker a{talk, "a"}, b{talk, "b"};
   const GroupCall ja = a.ask(Kind::join, -1), jb = b.ask(Kind::join, -1);
   a.joined(ja, 7, {{.member = "a"}, {.member = "b"}});
   b.joined(jb, 7);
   a.synced(a.ask(Kind::sync, 7), {0});
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   const Event* e = find(seen.groups[0], What::generation, 7);
   ASSERT_NE(e, nullptr);
   EXPECT_EQ(e->members, 2u);
@@ -134,7 +136,7 @@ TEST(Groups, NothingIsSaidOfWhatWasNotSeen) {
 
 // The next member may come before anybody has its part.
 TEST(Groups, AGenerationWithoutPartsCountsAndGoesOnStandingStill) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   Worker a{talk, "a"};
   a.joined(a.ask(Kind::join, -1), 1, {{.member = "a"}});
@@ -144,7 +146,7 @@ TEST(Groups, AGenerationWithoutPartsCountsAndGoesOnStandingStill) {
   a.joined(a.ask(Kind::join, -1), 3, {{.member = "a"}});
   a.synced(a.ask(Kind::sync, 3), {0});  // packets 11, 12
   a.joined(a.ask(Kind::join, -1), 4, {{.member = "a"}});
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   const Group& g = seen.groups[0];
   EXPECT_EQ(g.generations, 4u);
   EXPECT_EQ(find(g, What::generation, 2), nullptr);
@@ -171,12 +173,12 @@ TEST(Groups, OnlyEagerGroupsStandStillAsAWhole) {
       {"connect", "sessioned", {}, -1, -1},
   };
   for (const auto& x : cases) {
-    GroupObserver observer;
+    Rig<GroupObserver> observer;
     Talk talk(observer);
     Worker a{talk, "a", {}, x.type, x.protocol, x.offers}, b = a;
     b.id = "b";
     two_generations(a, b);
-    const GroupsSeen seen = observer.finish(Cluster());
+    const GroupsSeen seen = observer.finish(&Shard::groups);
     const Event* e = find(seen.groups[0], What::generation, 2);
     ASSERT_NE(e, nullptr);
     EXPECT_EQ(e->standstill_ns, x.event) << x.type << ' ' << x.protocol;
@@ -188,7 +190,7 @@ TEST(Groups, OnlyEagerGroupsStandStillAsAWhole) {
 
 // KIP-62: the leader hears of all members of its generation.
 TEST(Groups, WhoIsNotListedIsNoMember) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   Worker a{talk, "a"}, b{talk, "b"}, c{talk, "c"};
   two_generations(a, b);
@@ -196,7 +198,7 @@ TEST(Groups, WhoIsNotListedIsNoMember) {
   GroupCall ja = a.ask(Kind::join, -1);
   a.joined(ja, 3, {{.member = "a"}});
   a.synced(a.ask(Kind::sync, 3), {0, 1});
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   const Group& g = seen.groups[0];
   const Event* e = find(g, What::not_listed, 3);
   ASSERT_NE(e, nullptr);
@@ -223,7 +225,7 @@ TEST(Groups, WhoLeavesWithoutAnIdIsNotTakenForRemoved) {
   for (const int speakers : {0, 1, 2})
     for (const std::span<const GroupMember> members :
          {std::span<const GroupMember>(), std::span<const GroupMember>(blank)}) {
-      GroupObserver observer;
+      Rig<GroupObserver> observer;
       Talk talk(observer);
       const std::string ids[] = {"a", "b"};
       for (int i = 0; i < speakers; ++i) {
@@ -231,7 +233,7 @@ TEST(Groups, WhoLeavesWithoutAnIdIsNotTakenForRemoved) {
         w.joined(w.ask(Kind::join, -1), 1);
       }
       leave_cut(talk, members);
-      const GroupsSeen seen = observer.finish(Cluster());
+      const GroupsSeen seen = observer.finish(&Shard::groups);
       const Group& g = seen.groups[0];
       const Event& e = g.events.back();
       EXPECT_EQ(e.what, What::leave);
@@ -241,11 +243,11 @@ TEST(Groups, WhoLeavesWithoutAnIdIsNotTakenForRemoved) {
 }
 
 TEST(Groups, TheSameFaultAgainIsOneEvent) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   Worker a{talk, "a"};
   for (int i = 0; i < 50; ++i) a.failed(a.ask(Kind::heartbeat, 3), 25);
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   ASSERT_EQ(seen.groups[0].events.size(), 1u);
   EXPECT_EQ(seen.groups[0].events[0].what, What::fenced);
   EXPECT_EQ(seen.groups[0].events[0].count, 50u);
@@ -253,7 +255,7 @@ TEST(Groups, TheSameFaultAgainIsOneEvent) {
 }
 
 TEST(Groups, AFetchedOffsetIsUnknownAfterACommitToAnUnnamedTopic) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   const std::uint8_t id[16] = {1};
   talk.response(
@@ -267,7 +269,7 @@ TEST(Groups, AFetchedOffsetIsUnknownAfterACommitToAnUnnamedTopic) {
         observer.on_offset_commit({.group = "g", .topic = {.id = id}, .partition = 0, .offset = 32, .answered = true});
       },
       talk.request([] {}, 8), 8);
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   std::map<std::int32_t, std::int64_t> by_name;
   for (const Lag& row : lags(seen.groups[0], seen))
     if (seen.topics.label(row.partition.topic).name == "t") by_name[row.partition.partition] = row.committed;
@@ -275,11 +277,10 @@ TEST(Groups, AFetchedOffsetIsUnknownAfterACommitToAnUnnamedTopic) {
 }
 
 TEST(Groups, LagIsTheEndLessWhatIsCommitted) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   const std::uint8_t id[16] = {1};
-  Cluster cluster;
-  cluster.learn_topic(id, "t");
+  observer.cluster().learn_topic(id, "t");
   const auto commit = talk.request([] {}, 8);
   talk.response(
       [&] {
@@ -297,7 +298,7 @@ TEST(Groups, LagIsTheEndLessWhatIsCommitted) {
   talk.response(
       [&] { observer.on_partition_fetched({.topic = {.name = {}, .id = id}, .partition = 0, .high_watermark = 42}); },
       talk.request([] {}, 1), 1);
-  const GroupsSeen seen = observer.finish(cluster);
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   const std::vector<Lag> rows = lags(seen.groups[0], seen);
   ASSERT_EQ(rows.size(), 1u);
   EXPECT_EQ(rows[0].committed, 30);
@@ -307,10 +308,10 @@ TEST(Groups, LagIsTheEndLessWhatIsCommitted) {
 
 TEST(Groups, TableLimitsAreSaid) {
   Budget small;
-  small.events = 2;
-  small.members = 1;
-  small.commits = 1;
-  GroupObserver observer({}, small);
+  small.events = Quota(2);
+  small.members = Quota(1);
+  small.commits = Quota(1);
+  Rig<GroupObserver> observer(std::vector<std::string>(), small);
   Talk talk(observer);
   two_generations({talk, "a"}, {talk, "b"});
   for (int i = 0; i < 3; ++i)
@@ -320,20 +321,20 @@ TEST(Groups, TableLimitsAreSaid) {
               {.group = "g", .topic = {.name = "t", .id = nullptr}, .partition = 0, .offset = i, .answered = true});
         },
         talk.request([] {}, 8), 8);
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   EXPECT_EQ(seen.groups[0].events.size(), 2u);
   EXPECT_EQ(seen.groups[0].members.size(), 1u);
   EXPECT_EQ(seen.groups[0].commits.size(), 1u);
   EXPECT_EQ(seen.groups[0].progress.begin()->second.committed, 2);  // the newest all the same
   std::map<std::string, std::uint64_t> out;
-  for (const analysis::TableLimit& l : seen.limits) out[l.table] = l.left_out;
+  for (const analysis::TableLimit& l : seen.limits) out[l.name] = l.left_out;
   EXPECT_GT(out["events of groups"], 0u);
   EXPECT_GT(out["members of groups"], 0u);
   EXPECT_EQ(out["commits"], 2u);
 }
 
 TEST(Groups, MoreGroupsThanTheBound) {
-  GroupObserver observer;
+  Rig<GroupObserver> observer;
   Talk talk(observer);
   talk.response(
       [&] {
@@ -344,7 +345,7 @@ TEST(Groups, MoreGroupsThanTheBound) {
         }
       },
       talk.request([] {}, 8), 8);
-  const GroupsSeen seen = observer.finish(Cluster());
+  const GroupsSeen seen = observer.finish(&Shard::groups);
   EXPECT_EQ(seen.groups.size(), GroupObserver::max_groups);
   EXPECT_EQ(seen.limits[0].left_out, 5u);
 }

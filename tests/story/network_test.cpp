@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/details/network_observer.h"
+#include "rig.h"
 
 namespace kparse::analysis::details {
 namespace {
@@ -11,7 +12,7 @@ constexpr int client = 0, server = 1;
 
 /// Segments of one connection; direction 0 is the client's.
 struct Wire {
-  NetworkObserver& observer;
+  Observer& observer;
   ConversationInfo info{.number = 0, .client = "10.0.0.1:50000", .server = "10.0.0.2:9092", .proxied = {},
                         .role_guessed = false, .client_direction = 0};
 
@@ -36,14 +37,18 @@ struct Wire {
 
 constexpr int ack = SegmentSeen::ack, fin = SegmentSeen::fin | SegmentSeen::ack, rst = SegmentSeen::rst;
 
-NetworkRow one(NetworkObserver& o) {
-  const NetworkObserver::Rows rows = o.finish();
+using NetworkRig = test::Rig<NetworkObserver>;
+
+auto troubled(NetworkRig& o) { return o.finish().network.value().troubled_brokers(); }
+
+NetworkRow one(NetworkRig& o) {
+  const auto rows = troubled(o);
   EXPECT_EQ(rows.size(), 1u);
   return rows.empty() ? NetworkRow{} : rows.begin()->second;
 }
 
 TEST(Network, an_ordinary_connection_is_no_news) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   w.send(ms, client, ack, 100);
@@ -52,11 +57,11 @@ TEST(Network, an_ordinary_connection_is_no_news) {
   w.send(4 * ms, server, fin);
   w.send(5 * ms, client, rst);  // after both ends: some clients close with answers unread
   w.close();
-  EXPECT_TRUE(o.finish().empty());
+  EXPECT_TRUE(troubled(o).empty());
 }
 
 TEST(Network, segments_sent_again_by_side) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   w.send(ms, client, ack, 100);
@@ -70,7 +75,7 @@ TEST(Network, segments_sent_again_by_side) {
 }
 
 TEST(Network, a_full_receiver_until_it_has_room) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   w.send(1 * s, client, ack, 0, false, 0);
@@ -85,7 +90,7 @@ TEST(Network, a_full_receiver_until_it_has_room) {
 }
 
 TEST(Network, who_sent_the_reset) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   w.send(ms, client, ack, 100);
@@ -98,7 +103,7 @@ TEST(Network, who_sent_the_reset) {
 }
 
 TEST(Network, closed_for_idleness_by_whom_and_after_how_long) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   w.send(1 * s, client, ack, 100);
@@ -112,7 +117,7 @@ TEST(Network, closed_for_idleness_by_whom_and_after_how_long) {
 }
 
 TEST(Network, a_connection_that_something_between_has_forgotten) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   w.send(1 * s, client, ack, 100);
@@ -123,7 +128,7 @@ TEST(Network, a_connection_that_something_between_has_forgotten) {
   w.close();
   EXPECT_EQ(one(o).vanished, 1u);
 
-  NetworkObserver p;
+  NetworkRig p;
   Wire answered{p};
   answered.connect(0);
   answered.send(1 * s, client, ack, 100);
@@ -133,7 +138,7 @@ TEST(Network, a_connection_that_something_between_has_forgotten) {
   answered.close();
   EXPECT_EQ(one(p).vanished, 0u);
 
-  NetworkObserver q;
+  NetworkRig q;
   Wire reset{q};
   reset.connect(0);
   reset.send(1 * s, client, ack, 100);
@@ -144,7 +149,7 @@ TEST(Network, a_connection_that_something_between_has_forgotten) {
 }
 
 TEST(Network, a_dead_broker_refuses_and_one_that_is_away_says_nothing) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire dead{o};
   dead.send(0, client, SegmentSeen::syn);
   dead.send(ms, server, rst | ack);
@@ -172,7 +177,7 @@ TEST(Network, a_dead_broker_refuses_and_one_that_is_away_says_nothing) {
 }
 
 TEST(Network, packets_that_the_capture_has_twice_say_nothing) {
-  NetworkObserver o;
+  NetworkRig o;
   Wire w{o};
   w.connect(0);
   SegmentSeen e;
@@ -181,12 +186,12 @@ TEST(Network, packets_that_the_capture_has_twice_say_nothing) {
   e.again = e.duplicate = true;
   o.on_segment(w.info, e);
   w.close();
-  EXPECT_TRUE(o.finish().empty());
+  EXPECT_TRUE(troubled(o).empty());
 }
 
 TEST(Network, bounded) {
-  NetworkObserver o;
-  for (std::uint64_t i = 0; i < NetworkObserver::max_rows + 5; ++i) {
+  NetworkRig o;
+  for (std::uint64_t i = 0; i < Network::max_rows + 5; ++i) {
     const std::string name = "10.0.0.2:" + std::to_string(i);
     Wire w{o};
     w.info.number = i;
@@ -194,7 +199,7 @@ TEST(Network, bounded) {
     w.send(0, client, SegmentSeen::syn);
     w.close();
   }
-  EXPECT_EQ(o.left_out(), 5u);
+  EXPECT_EQ(o.finish().network.value().left_out, 5u);
 }
 
 }  // namespace

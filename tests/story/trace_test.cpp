@@ -2,9 +2,11 @@
 #include <gtest/gtest.h>
 
 #include "kparse/record_walk.h"
+#include "rig.h"
 #include "support.h"
 #include "analysis/trace/context.h"
 #include "analysis/trace/trace_observer.h"
+#include "analysis/trace/ways.h"
 
 namespace kparse::analysis::trace {
 namespace {
@@ -95,7 +97,7 @@ const TopicRef topic{.name = "t", .id = nullptr};
 
 struct Flow {
   Options options;
-  TraceObserver observer{options};
+  test::Rig<TraceObserver> observer{options};
   test::Talk producer{observer}, consumer{observer};
 
   explicit Flow(const Options& o = {}) : options(o), observer(o) {
@@ -137,7 +139,7 @@ TEST(Trace, EachRecordFindsItsProduction) {
   f.produce(100, 3);
   f.fetch(100, 3, 101);  // the batch comes whole, the first record isn't asked for
   f.fetch(90, 2);        // of before the capture
-  const TraceSeen seen = f.observer.finish(Cluster());
+  const TraceSeen seen = f.observer.finish(&Shard::trace);
   std::map<std::int64_t, std::pair<bool, std::size_t>> ways;
   each_way(seen, [&](Way& w) {
     ways[w.offset] = {w.written != nullptr, w.read.size()};
@@ -159,7 +161,7 @@ TEST(Trace, ReadingAgainIsNoDelay) {
   f.fetch(0, 2);
   f.producer.packet += 1000;
   f.fetch(0, 2);
-  const TraceSeen seen = f.observer.finish(Cluster());
+  const TraceSeen seen = f.observer.finish(&Shard::trace);
   EXPECT_EQ(seen.delays[0].records, 2u);
   EXPECT_LT(seen.delays[0].ns.max(), 100'000'000);
 }
@@ -170,7 +172,7 @@ TEST(Trace, RefusedAndUnansweredRecordsAreNotJoined) {
   const auto bytes = batch(0, 4);
   f.producer.request(
       [&] { f.observer.on_records({.via = Via::produce, .topic = topic, .partition = 0, .records = bytes}); });
-  const TraceSeen seen = f.observer.finish(Cluster());
+  const TraceSeen seen = f.observer.finish(&Shard::trace);
   EXPECT_EQ(seen.failed, 2u);
   EXPECT_EQ(seen.without_offset, 4u);
   EXPECT_TRUE(seen.written.empty());
@@ -203,7 +205,7 @@ TEST(Trace, AReaderHasTheGroupOfItsOwnTime) {
   read(11, 400, 2);
   member(GroupCall::Kind::leave, 500);
   read(12, 600, 3);  // began after
-  const TraceSeen seen = f.observer.finish(Cluster());
+  const TraceSeen seen = f.observer.finish(&Shard::trace);
   ASSERT_EQ(seen.read.size(), 4u);
   const std::string_view expected[] = {"", "g", "g", ""};
   for (int i = 0; i < 4; ++i) EXPECT_EQ(seen.actors[seen.read[i].actor].group, expected[i]) << i;
@@ -217,7 +219,7 @@ TEST(Trace, TableLimitsAreSaid) {
   Flow f(small);
   for (int i = 0; i < 5; ++i) f.produce(i * 10, 1);
   for (int i = 0; i < 3; ++i) f.fetch(i * 10, 1);
-  const TraceSeen seen = f.observer.finish(Cluster());
+  const TraceSeen seen = f.observer.finish(&Shard::trace);
   EXPECT_EQ(seen.written.size(), 2u);
   EXPECT_EQ(seen.read.size(), 1u);
   EXPECT_EQ(seen.limits[0].left_out, 3u);

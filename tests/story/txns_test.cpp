@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
+#include "rig.h"
 #include "support.h"
 #include "analysis/transactions/txn_observer.h"
 
 namespace kparse::analysis::txns {
 namespace {
 
+using test::Rig;
 using test::Talk;
 using Kind = TxnCall::Kind;
 
@@ -83,14 +85,14 @@ struct Client {
 };
 
 TEST(Txns, FromTheFirstCallToTheEnd) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   Client c{talk};
   c.call(Kind::init, 0);                                    // packets 1, 2
   c.call(Kind::add_partitions, 0, 0, false, {{topic, 0}});  // 3, 4
   c.produce(0, 3, 100);                                     // 5, 6
   c.call(Kind::end, 0, 0, true);                            // 7, 8
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   ASSERT_EQ(seen.producers.size(), 1u);
   const Producer& p = seen.producers[0];
   EXPECT_TRUE(p.own_adds);
@@ -109,13 +111,13 @@ TEST(Txns, FromTheFirstCallToTheEnd) {
 
 // A capture that begins in the middle of a transaction can't say when it began.
 TEST(Txns, BeginIsUnknownWithoutWhatWasBefore) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   Client c{talk};
   c.produce(5, 2, 200);
   c.call(Kind::end, 0, 0, false);
   c.produce(7, 2, 300);  // after an end that was seen
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   ASSERT_EQ(seen.producers[0].transactions.size(), 2u);
   EXPECT_FALSE(seen.producers[0].transactions[0].begin_known);
   EXPECT_EQ(seen.producers[0].transactions[0].outcome, Outcome::aborted);
@@ -125,20 +127,20 @@ TEST(Txns, BeginIsUnknownWithoutWhatWasBefore) {
 }
 
 TEST(Txns, LossMakesItIncomplete) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   Client c{talk};
   c.call(Kind::init, 0);
   c.produce(0, 1, 10);
   observer.on_gap(talk.info, {.from = Side::client, .offset = 0, .bytes = 9, .at = talk.now(), .cut = false});
   c.call(Kind::end, 0, 0, true);
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   EXPECT_TRUE(seen.producers[0].transactions[0].begin_known);
   EXPECT_FALSE(seen.producers[0].transactions[0].whole);
 }
 
 TEST(Txns, FencedByANewerOneAndAbortedByTheBroker) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   Client c{talk};
   c.call(Kind::init, 0);
@@ -146,11 +148,11 @@ TEST(Txns, FencedByANewerOneAndAbortedByTheBroker) {
   c.call(Kind::init, 0, 1);  // another process takes the id
   c.produce(1, 1, -1);       // the old one goes on: INVALID_PRODUCER_EPOCH
   {
-    TxnObserver& again = observer;
+    Observer& again = observer;
     c.marker(11, 0);
     (void)again;
   }
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   ASSERT_EQ(seen.producers[0].transactions.size(), 1u);
   const Txn& t = seen.producers[0].transactions[0];
   EXPECT_EQ(t.outcome, Outcome::aborted);
@@ -161,7 +163,7 @@ TEST(Txns, FencedByANewerOneAndAbortedByTheBroker) {
 }
 
 TEST(Txns, MarkersFindTheirTransactionByOffset) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   Client c{talk};
   c.call(Kind::init, 0);
@@ -173,7 +175,7 @@ TEST(Txns, MarkersFindTheirTransactionByOffset) {
   c.marker(15, 0);
   c.marker(15, 0);  // another consumer
   c.marker(3, 1);   // of before the capture
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   const Producer& p = seen.producers[0];
   EXPECT_EQ(p.transactions[0].partitions.begin()->second.marker_offset, 12);
   EXPECT_EQ(p.transactions[1].partitions.begin()->second.marker_offset, 15);
@@ -182,7 +184,7 @@ TEST(Txns, MarkersFindTheirTransactionByOffset) {
 }
 
 TEST(Txns, WhoHoldsTheLastStableOffsetBack) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   Client c{talk};
   c.call(Kind::init, 0);
@@ -198,7 +200,7 @@ TEST(Txns, WhoHoldsTheLastStableOffsetBack) {
   fetched(10, 12);
   fetched(10, 40);
   fetched(41, 41);
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   ASSERT_EQ(seen.held.size(), 1u);
   EXPECT_EQ(seen.held[0].most, 30);
   EXPECT_FALSE(seen.held[0].at_end);
@@ -208,7 +210,8 @@ TEST(Txns, WhoHoldsTheLastStableOffsetBack) {
 }
 
 TEST(Txns, TableLimitsAreSaid) {
-  TxnObserver observer({.producers = 1, .transactions = 2, .rows = 1, .faults = 0, .markers = 0});
+  Rig<TxnObserver> observer(
+      Budget{.producers = Quota(1), .transactions = Quota(2), .rows = Quota(1), .faults = Quota(0), .markers = Quota(0)});
   Talk talk(observer);
   Client c{talk};
   c.call(Kind::init, 0);
@@ -216,11 +219,11 @@ TEST(Txns, TableLimitsAreSaid) {
     c.produce(i, 1, 10 + i * 2);
     c.call(Kind::end, 0, 0, true);
   }
-  const TxnsSeen seen = observer.finish(Cluster());
+  const TxnsSeen seen = observer.finish(&Shard::transactions);
   EXPECT_EQ(seen.producers[0].transactions.size(), 2u);
   EXPECT_EQ(seen.producers[0].committed, 5u);  // counted all the same
   std::map<std::string, std::uint64_t> out;
-  for (const analysis::TableLimit& l : seen.limits) out[l.table] = l.left_out;
+  for (const analysis::TableLimit& l : seen.limits) out[l.name] = l.left_out;
   EXPECT_GT(out["transactions"], 0u);
   EXPECT_GT(out["partitions and offsets of transactions"], 0u);
 }
@@ -228,15 +231,14 @@ TEST(Txns, TableLimitsAreSaid) {
 // A consumer may come to a marker long after it was written; when that was, the marker says.
 TEST(Txns, a_marker_tells_when_it_was_written) {
   for (const std::int64_t written : {4, 1, 2'000, -1}) {
-    TxnObserver o;
+    Rig<TxnObserver> o;
     Talk talk(o);
     Client c{talk};
     c.call(Kind::init, 0);  // packets 1, 2, a millisecond each
     c.produce(0, 1, 10);    // 3, 4
     talk.packet += 1'000;
     c.marker(11, 0, written);
-    const Cluster cluster;
-    const TxnsSeen seen = o.finish(cluster);
+    const TxnsSeen seen = o.finish(&Shard::transactions);
     const Txn& t = seen.producers[0].transactions[0];
     EXPECT_EQ(t.outcome, Outcome::aborted);
     EXPECT_TRUE(t.by_marker);
@@ -252,7 +254,7 @@ TEST(Txns, a_marker_tells_when_it_was_written) {
 TEST(Txns, a_marker_alone_makes_no_transaction_complete) {
   enum { commit, commit_asked, abort, abort_lost };
   for (const int which : {commit, commit_asked, abort, abort_lost}) {
-    TxnObserver o;
+    Rig<TxnObserver> o;
     Talk talk(o);
     Client c{talk};
     c.call(Kind::init, 0);
@@ -271,15 +273,14 @@ TEST(Txns, a_marker_alone_makes_no_transaction_complete) {
     c.marker(11, which == commit || which == commit_asked ? 1 : 0, 6);
     const Gap g{.from = Side::client, .offset = 0, .bytes = 9, .at = talk.now(), .cut = false};
     if (which == abort_lost) o.on_gap(talk.info, g);  // shown by what came later
-    const Cluster cluster;
-    const TxnsSeen seen = o.finish(cluster);
+    const TxnsSeen seen = o.finish(&Shard::transactions);
     EXPECT_EQ(seen.producers[0].transactions[0].whole, which == commit_asked || which == abort) << which;
   }
 }
 
 // Connections are told one after the other: the marker may come before the answer that made it.
 TEST(Txns, an_answer_that_is_told_after_its_marker_ends_the_same_transaction) {
-  TxnObserver o;
+  Rig<TxnObserver> o;
   Talk talk(o);
   Client c{talk};
   c.call(Kind::init, 0);
@@ -289,8 +290,7 @@ TEST(Txns, an_answer_that_is_told_after_its_marker_ends_the_same_transaction) {
   c.marker(11, 1, 6);
   talk.packet = before;
   c.call(Kind::end, 0, 0, true);
-  const Cluster cluster;
-  const TxnsSeen seen = o.finish(cluster);
+  const TxnsSeen seen = o.finish(&Shard::transactions);
   ASSERT_EQ(seen.producers[0].transactions.size(), 1u);
   const Txn& t = seen.producers[0].transactions[0];
   EXPECT_EQ(seen.producers[0].committed, 1u);
@@ -308,15 +308,14 @@ TEST(Txns, what_the_broker_says_is_not_open_is_not_open) {
                                                       {51, Outcome::open},     // CONCURRENT_TRANSACTIONS: later
                                                       {16, Outcome::open}};    // NOT_COORDINATOR: elsewhere
   for (const auto& [error, outcome] : answers) {
-    TxnObserver o;
+    Rig<TxnObserver> o;
     Talk talk(o);
     Client c{talk};
     c.call(Kind::init, 0);
     c.produce(0, 1, 10);
     c.call(Kind::end, error, 0, true);
     c.call(Kind::end, error, 0, true);  // again
-    const Cluster cluster;
-    const TxnsSeen seen = o.finish(cluster);
+    const TxnsSeen seen = o.finish(&Shard::transactions);
     const Producer& p = seen.producers[0];
     ASSERT_EQ(p.transactions.size(), 1u);
     EXPECT_EQ(p.transactions[0].outcome, outcome) << error;
@@ -330,16 +329,15 @@ TEST(Txns, APartitionByNameAndByIdIsOnePartition) {
   const std::array<std::uint8_t, 16> id{1, 2, 3};
   for (const bool name_known : {true, false}) {
     for (const bool produced_by_id : {true, false}) {
-      TxnObserver observer;
+      Rig<TxnObserver> observer;
       Talk talk(observer);
       const TopicRef by_id{.name = name_known ? "t" : "", .id = id.data()};
       Client c{talk, produced_by_id ? by_id : topic, by_id};
       c.call(Kind::add_partitions, 0, 0, false, {{topic, 0}});
       c.produce(0, 2, 10);
       c.marker(12, 1);
-      Cluster cluster;
-      cluster.learn_topic(id.data(), "t");
-      const Producer p = observer.finish(cluster).producers.at(0);
+      observer.cluster().learn_topic(id.data(), "t");
+      const Producer p = observer.finish(&Shard::transactions).producers.at(0);
       EXPECT_TRUE(p.markers.empty());
       EXPECT_EQ(p.committed, 1U);
       ASSERT_EQ(p.transactions.size(), 1U);
@@ -354,14 +352,14 @@ TEST(Txns, APartitionByNameAndByIdIsOnePartition) {
 }
 
 TEST(Txns, AMarkerFromBeforeTheCaptureDoesNotEndAnOpenTransaction) {
-  TxnObserver observer;
+  Rig<TxnObserver> observer;
   Talk talk(observer);
   talk.packet = 1000;
   Client c{talk};
   c.call(Kind::add_partitions, 0, 0, false, {{topic, 0}});
   c.marker(3, 1, 5);  // written at 5 ms, a second before the transaction began
   c.produce(0, 2, 10);
-  const Producer p = observer.finish(Cluster()).producers.at(0);
+  const Producer p = observer.finish(&Shard::transactions).producers.at(0);
   ASSERT_EQ(p.transactions.size(), 1U);
   EXPECT_EQ(p.transactions[0].outcome, Outcome::open);
   EXPECT_EQ(p.markers.size(), 1U);
@@ -370,7 +368,7 @@ TEST(Txns, AMarkerFromBeforeTheCaptureDoesNotEndAnOpenTransaction) {
 // KIP-890: a broker refuses the next transaction with CONCURRENT_TRANSACTIONS until the last one's markers are written.
 TEST(Txns, ALateMarkerDoesNotEndTheNextTransaction) {
   for (const bool fetched : {true, false}) {
-    TxnObserver observer;
+    Rig<TxnObserver> observer;
     Talk talk(observer);
     Client c{talk};
     c.produce(0, 2, 10);
@@ -381,7 +379,7 @@ TEST(Txns, ALateMarkerDoesNotEndTheNextTransaction) {
     } else {
       c.call(Kind::write_markers, 0, 0, true, {{topic, 0}});
     }
-    const Producer p = observer.finish(Cluster()).producers.at(0);
+    const Producer p = observer.finish(&Shard::transactions).producers.at(0);
     ASSERT_EQ(p.transactions.size(), 2U);
     EXPECT_EQ(p.transactions[0].partitions.begin()->second.marker, 1);
     EXPECT_EQ(p.transactions[1].outcome, Outcome::open);
@@ -390,7 +388,7 @@ TEST(Txns, ALateMarkerDoesNotEndTheNextTransaction) {
 
 TEST(Txns, what_was_refused_is_no_record_of_the_transaction) {
   const auto records = [](std::int16_t refusal, bool again) {
-    TxnObserver o;
+    Rig<TxnObserver> o;
     Talk talk(o);
     Client c{talk};
     c.call(Kind::init, 0);
@@ -398,8 +396,7 @@ TEST(Txns, what_was_refused_is_no_record_of_the_transaction) {
     c.produce(2, 3, -1, 0, refusal);
     if (again) c.produce(2, 3, 12, 0, 0, Sequence::repeated);
     if (again) c.produce(2, 3, 12, 0, 0, Sequence::repeated);
-    const Cluster cluster;
-    const TxnsSeen seen = o.finish(cluster);
+    const TxnsSeen seen = o.finish(&Shard::transactions);
     EXPECT_EQ(seen.producers[0].transactions.size(), 1u);
     const TxnPartition& part = seen.producers[0].transactions[0].partitions.begin()->second;
     EXPECT_EQ(part.last_offset, again ? 14 : 11);
@@ -415,7 +412,7 @@ TEST(Txns, what_was_refused_is_no_record_of_the_transaction) {
 // What was lost may be told after what came behind it on another connection.
 TEST(Txns, a_begin_is_not_believed_where_something_was_lost_before_it) {
   for (const bool lost : {false, true}) {
-    TxnObserver o;
+    Rig<TxnObserver> o;
     Talk talk(o);
     Client c{talk};
     c.call(Kind::init, 0);
@@ -431,8 +428,7 @@ TEST(Txns, a_begin_is_not_believed_where_something_was_lost_before_it) {
     }
     g.at.time_ns += 500'000;
     o.on_gap(talk.info, g);
-    const Cluster cluster;
-    const TxnsSeen seen = o.finish(cluster);
+    const TxnsSeen seen = o.finish(&Shard::transactions);
     ASSERT_EQ(seen.producers.size(), 1u);
     EXPECT_EQ(seen.producers[0].transactions[0].begin_known, !lost);
   }
@@ -440,7 +436,7 @@ TEST(Txns, a_begin_is_not_believed_where_something_was_lost_before_it) {
 
 // A broker that adds a partition does so because of a request of the producer.
 TEST(Txns, what_a_broker_does_for_a_producer_is_no_begin) {
-  TxnObserver o;
+  Rig<TxnObserver> o;
   Talk talk(o);
   Client c{talk};
   c.call(Kind::init, 0);
@@ -457,8 +453,7 @@ TEST(Txns, what_a_broker_does_for_a_producer_is_no_begin) {
     o.on_txn_call(added);
   });
   talk.response([&] { o.on_txn_answer(added, {}); }, serial);
-  const Cluster cluster;
-  const TxnsSeen seen = o.finish(cluster);
+  const TxnsSeen seen = o.finish(&Shard::transactions);
   ASSERT_EQ(seen.producers.size(), 1u);
   ASSERT_EQ(seen.producers[0].transactions.size(), 1u);
   EXPECT_FALSE(seen.producers[0].transactions[0].begin_known);

@@ -12,7 +12,7 @@
 
 #include "../cli/captures.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 using namespace std::chrono_literals;
@@ -149,4 +149,4 @@ TEST_F(KeyLogFiles, FilesThatAreMistakenForKeyLogsAreNamed) {
 }
 
 }  // namespace
-}  // namespace kparse::cli
+}  // namespace kparse::analysis
