@@ -5,11 +5,14 @@
 
 namespace kparse::analysis {
 
+/// Leaves room for merging. No capture comes near it, but the merged sums of two edited files can pass it.
+constexpr std::int64_t max_sum_high = std::int64_t{1} << 48;
+
 HistogramForm Stored<Histogram>::form_of(const Histogram& histogram) {
   const Histogram::Sum sum = histogram.sum_ + histogram.usual_sum_;
   Form form{.min = histogram.min_,
             .max = histogram.max_,
-            .sum_high = static_cast<std::int64_t>(sum >> 64),
+            .sum_high = std::clamp(static_cast<std::int64_t>(sum >> 64), -max_sum_high, max_sum_high),
             .sum_low = static_cast<std::uint64_t>(sum),
             .exact = histogram.exact_,
             .buckets = {},
@@ -20,7 +23,6 @@ HistogramForm Stored<Histogram>::form_of(const Histogram& histogram) {
 }
 
 bool Stored<Histogram>::restore(const Form& form, Histogram& histogram) {
-  constexpr std::int64_t max_sum_high = std::int64_t{1} << 48;  // Leaves room for merging.
   const bool bucketed = !form.buckets.empty() || form.negative > 0;
   if (form.min > form.max || form.exact.size() > (bucketed ? 0 : Histogram::exact_limit) ||
       form.sum_high > max_sum_high || form.sum_high < -max_sum_high)
