@@ -61,7 +61,7 @@ TEST(Options, Defaults) {
   EXPECT_EQ(o.max_batch, 268435456u);
   EXPECT_EQ(o.max_ratio, 2000u);
   EXPECT_EQ(o.bytes, BytesAs::text);
-  EXPECT_EQ(o.records, RecordsMode::full);
+  EXPECT_EQ(o.records, RecordsAs::full);
   EXPECT_FALSE(o.show_secrets);
   EXPECT_FALSE(o.filter.any());
   EXPECT_TRUE(o.ports.empty());
@@ -132,8 +132,8 @@ TEST(Options, Values) {
   EXPECT_EQ(o.topic_ids[0].name, "__cluster_metadata");
   EXPECT_EQ(o.topic_ids[0].id[15], 1);
   EXPECT_EQ(o.bytes, BytesAs::hex);
-  EXPECT_EQ(o.names, NamesMode::all);
-  EXPECT_EQ(o.records, RecordsMode::batches);
+  EXPECT_TRUE(o.names_first);
+  EXPECT_EQ(o.records, RecordsAs::batches);
   EXPECT_EQ(o.threads, 2u);
   EXPECT_EQ(o.packet_filter, "host 1.2.3.4");
 }

@@ -67,7 +67,8 @@ std::string render_all(const Summary& summary, bool with_trace) {
   std::string text;
   for (const View view : {View::report, View::groups, View::transactions, View::trace, View::findings, View::audit}) {
     if (view == View::trace && !with_trace) continue;
-    for (const Format format : {Format::text, Format::json, Format::ndjson, Format::csv, Format::sarif, Format::markdown})
+    for (const Format format :
+         {Format::text, Format::json, Format::ndjson, Format::csv, Format::sarif, Format::markdown})
       text += render_one(summary, {.view = view, .format = format});
     text += render_one(summary, {.view = view, .color = true, .all = true});
   }

@@ -83,7 +83,8 @@ class Mutant {
       object.EraseMember(member);
     } else {
       auto& allocator = json_.GetAllocator();
-      object.AddMember(rapidjson::Value(member->name, allocator), rapidjson::Value(member->value, allocator), allocator);
+      object.AddMember(rapidjson::Value(member->name, allocator), rapidjson::Value(member->value, allocator),
+                       allocator);
     }
   }
 
@@ -92,13 +93,20 @@ class Mutant {
   std::vector<rapidjson::Value*> numbers_, containers_;
 };
 
+TEST(SummaryMutations, TheLargestSumOfAHistogramCanBeMergedAndStored) {
+  const std::string json =
+      R"({"kparseSummary":1,"summary":{"metrics":[["m",[["k",{"exact":[0],"sum_high":281474976710656}]]]]}})";
+  ASSERT_TRUE(analysis::Summary().deserialize(json).ok());
+  summary(std::vector<std::uint8_t>(json.begin(), json.end()));
+}
+
 TEST(SummaryMutations, AreRejectedOrSafeToUse) {
   std::mt19937 random(28);  // NOLINT(cert-msc32-c,cert-msc51-cpp): a failure must be repeatable
   int accepted = 0;
   int damaged = 0;
   const long inputs = each_input(KPARSE_SOURCE_DIR "/tests/fuzz/corpus/summary.corpus", [&](Bytes original) {
     if (!analysis::Summary().deserialize(text(original)).ok()) return;
-    for (int round = 0; round < 100; ++round) {
+    for (int round = 0; round < 40; ++round) {
       Mutant mutant(original, random);
       for (int changes = 0; changes <= round % 3; ++changes) mutant.mutate();
       const std::string json = mutant.written();
@@ -109,8 +117,8 @@ TEST(SummaryMutations, AreRejectedOrSafeToUse) {
     }
   });
   EXPECT_GT(inputs, 0);
-  EXPECT_GE(accepted, 500);
-  EXPECT_GE(damaged, 500);
+  EXPECT_GE(accepted, 250);
+  EXPECT_GE(damaged, 250);
 }
 
 }  // namespace

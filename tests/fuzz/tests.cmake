@@ -17,6 +17,10 @@ if(KPARSE_TOOLS)
   set_target_properties(fuzz_driver PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_link_libraries(fuzz_driver PRIVATE kparse_fuzz_targets)
 
+  add_executable(summary_seeds EXCLUDE_FROM_ALL ${folder}/summary_seeds.cpp)
+  set_target_properties(summary_seeds PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+  target_link_libraries(summary_seeds PRIVATE kparse_fuzz_targets)
+
   if(KPARSE_FUZZ)
     foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff kparse_analysis_summary)
       target_compile_options(${part} PRIVATE -fsanitize-ignorelist=${folder}/sanitizer-ignore.txt)

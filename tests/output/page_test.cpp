@@ -33,7 +33,8 @@ std::string rendered(const Document& document, bool color) {
 }
 
 TEST(PageTest, EveryStyleBecomesASpan) {
-  for (const Style style : {Style::bold, Style::dim, Style::red, Style::green, Style::yellow, Style::blue, Style::cyan}) {
+  for (const Style style :
+       {Style::bold, Style::dim, Style::red, Style::green, Style::yellow, Style::blue, Style::cyan}) {
     Document document;
     Page(document).line(2, "a {} c", styled(style, "b"));
     EXPECT_EQ(pieces_of(block_at<Line>(document, 0).text),
