@@ -2,4 +2,5 @@
 if(TARGET kparse_analysis_private)
   kparse_test(pipeline_test SOURCES filter_test.cpp USES kparse_analysis_private)
   kparse_script_test(pipeline_not_seen not_seen.py)
+  kparse_script_test(pipeline_same_rows same_rows.py ${PROJECT_SOURCE_DIR}/samples/captures)
 endif()

@@ -10,7 +10,9 @@
 #include "analysis/records/client_ids.h"
 #include "analysis/frames/frame_summary.h"
 #include "analysis/records/record_json.h"
+#include "analysis/records/record_rows.h"
 #include "analysis/records/record_text.h"
+#include "render/csv_renderer.h"
 
 namespace kparse::analysis {
 namespace {
@@ -33,6 +35,17 @@ Build odd_record() {
   r.varint(1).raw("h").varint(2).raw("é").varint(1).raw("h").varint(-1);
   return r;
 }
+
+struct RecordCsv final : RecordOut {
+  RecordCsv(Output& out, const std::vector<std::string>& captures, BytesAs bytes, bool show_secrets)
+      : csv(out), rows(csv, captures, bytes, show_secrets) {}
+  void begin_field(const RecordsPlace& p) override { rows.begin_field(p); }
+  void begin_batch(const Batch& b) override { rows.begin_batch(b); }
+  void record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) override { rows.record(b, r, offset); }
+
+  CsvRenderer csv;
+  RecordRows rows;
+};
 
 class RecordLinesTest : public testing::Test {
  protected:

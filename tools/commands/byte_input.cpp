@@ -1,17 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "commands/byte_input.h"
 
+#include "kparse/convert.h"
+
 namespace kparse::cli {
-namespace {
-
-int digit(char c) noexcept {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
-}  // namespace
 
 InputFile open_input(const std::string& path) {
   return InputFile(path == "-" ? stdin : std::fopen(path.c_str(), "rb"));
@@ -29,7 +21,7 @@ std::optional<std::vector<std::uint8_t>> parse_hex(std::string_view text) {
   int high = -1;
   for (const char c : text) {
     if (c == ' ' || c == '\t' || c == '\r' || c == '\n') continue;
-    const int v = digit(c);
+    const int v = hex_digit_value(c);
     if (v < 0) return std::nullopt;
     if (high < 0) {
       high = v;

@@ -150,10 +150,7 @@ std::optional<std::array<std::uint8_t, 16>> parse_topic_id(std::string_view text
   std::size_t digits = 0;
   for (const char c : text) {
     if (c == '-') continue;
-    const int value = is_digit(c)            ? c - '0'
-                      : c >= 'a' && c <= 'f' ? c - 'a' + 10
-                      : c >= 'A' && c <= 'F' ? c - 'A' + 10
-                                             : -1;
+    const int value = hex_digit_value(c);
     if (value < 0 || digits == 32) return std::nullopt;
     id[digits / 2] = static_cast<std::uint8_t>(id[digits / 2] << 4 | value);
     ++digits;

@@ -11,6 +11,7 @@
 #include <yaml-cpp/yaml.h>
 
 #include "craft/base64.h"
+#include "kparse/convert.h"
 
 namespace kparse::craft {
 namespace {
@@ -152,7 +153,7 @@ std::string parse_hex(const std::string& text, int line) {
   int high = -1;
   for (const char c : text) {
     if (c == ' ' || c == '\n' || c == '\t' || c == '\r') continue;
-    const int v = c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
+    const int v = hex_digit_value(c);
     if (v < 0) throw ScriptError(line, "hex digits are needed, two for each byte");
     if (high < 0) {
       high = v;

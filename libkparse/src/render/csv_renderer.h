@@ -2,6 +2,7 @@
 // Flat rows of fields as CSV.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 #include <variant>
@@ -34,7 +35,8 @@ class CsvRenderer final : public FieldVisitor {
   void cell(double value, FieldType /*type*/) { csv_.number(value); }
   void cell(std::string_view value, FieldType /*type*/) { csv_.text(value); }
   void cell(std::int64_t value, FieldType type) {
-    type == FieldType::time ? csv_.text(rfc3339(value)) : csv_.number(value);
+    std::array<char, rfc3339_size> time{};
+    type == FieldType::time ? csv_.text(rfc3339(value, time)) : csv_.number(value);
   }
 
   Csv csv_;

@@ -8,9 +8,11 @@
 #include "analysis/frames/frame_observer.h"
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_observer.h"
+#include "analysis/records/record_rows.h"
 #include "analysis/records/record_text.h"
 #include "pipeline/event_source.h"
 #include "pipeline/reading.h"
+#include "render/csv_renderer.h"
 #include "render/guard.h"
 #include "render/human.h"
 
@@ -33,9 +35,10 @@ Status list_frames(const PipelineOptions& pipeline, const ListingSetup& setup, O
   return read_into(frames, pipeline, setup);
 }
 
-std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordExtras& extras, Output& out) {
+std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordExtras& extras, Output& out,
+                                           CsvRenderer& csv) {
   if (o.format == Format::ndjson) return std::make_unique<RecordJson>(out, o.captures, o.bytes, o.show_secrets, extras);
-  if (o.format == Format::csv) return std::make_unique<RecordCsv>(out, o.captures, o.bytes, o.show_secrets, extras);
+  if (o.format == Format::csv) return std::make_unique<RecordRows>(csv, o.captures, o.bytes, o.show_secrets, extras);
   return std::make_unique<RecordText>(out, o.bytes, Painter(o.color), o.show_secrets, extras);
 }
 
@@ -63,8 +66,9 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
 }
 
 Status list_records(const PipelineOptions& pipeline, const ListingSetup& setup, Output& out) {
+  CsvRenderer csv(out);
   const std::unique_ptr<RecordOut> lines = make_record_out(
-      setup, {.recognise = setup.recognise, .draft = setup.records.draft, .short_cuts = pipeline.short_cuts}, out);
+      setup, {.recognise = setup.recognise, .draft = setup.records.draft, .short_cuts = pipeline.short_cuts}, out, csv);
   RecordObserver observer(*pipeline.cluster, setup.records, *lines, pipeline.short_cuts, ProduceHold::default_limit,
                           pipeline.memory_hook);
   Status status = read_into(observer, pipeline, setup);

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/records/record_rows.h"
+
+#include "analysis/records/record_json.h"
+#include "kparse/convert.h"
+
+namespace kparse::analysis {
+
+RecordRows::RecordRows(FieldVisitor& visitor, const std::vector<std::string>& captures, BytesAs bytes,
+                       bool show_secrets, RecordExtras extras)
+    : f_(visitor, captures), bytes_(bytes), extras_(extras), internal_(show_secrets) {
+  RecordRows::record({}, {}, {});
+}
+
+void RecordRows::begin_field(const RecordsPlace& place) {
+  place_.at = place.at;
+  place_.conversation = place.conversation.number;
+  place_.client = place.conversation.client;
+  place_.server = place.conversation.server;
+  place_.client_id = place.client_id;
+  place_.client_id_null = place.client_id_null;
+  place_.via = place.via;
+  place_.topic = place.topic;
+  place_.topic_id = place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string();
+  place_.partition = place.partition;
+  internal_.set_topic(place.topic);
+}
+
+std::string_view RecordRows::written() const {
+  if (!scratch_.ok()) throw_no_memory();
+  return scratch_.view();
+}
+
+void RecordRows::describe_place() {
+  f_.capture("capture", place_.at);
+  f_.count("packet", place_.at.packet);
+  f_.time("time", place_.at.time_ns);
+  f_.count("conversation", place_.conversation);
+  f_.text("client", place_.client);
+  f_.text("server", place_.server);
+  f_.text("clientId", place_.client_id, !place_.client_id_null);
+  f_.text("via", name_of(place_.via));
+  f_.text_or_null("topic", place_.topic);
+  f_.text_or_null("topicId", place_.topic_id);
+  f_.integer("partition", place_.partition);
+}
+
+void RecordRows::describe_bytes(std::string_view name, Bytes bytes) {
+  if (bytes.data() == nullptr) return f_.text_or_null(name, {});
+  scratch_.clear();
+  write_bytes(scratch_, bytes, bytes_);
+  const std::string_view json = written();
+  if (!json.starts_with('"')) return f_.text(name, json);
+  f_.text(name, bytes_ == BytesAs::text ? text(bytes) : json.substr(1, json.size() - 2));
+}
+
+void RecordRows::describe_content(const Batch& batch, const Record& record) {
+  if (bytes_ != BytesAs::nothing) {
+    describe_bytes("key", record.key);
+    internal_.decode(batch, record) ? f_.text("value", "(redacted)") : describe_bytes("value", record.value);
+  }
+  scratch_.clear();
+  write_headers(scratch_, batch, record, bytes_, extras_.draft);
+  f_.add("headers", FieldType::json, written());
+  if (!extras_.recognise) return;
+  scratch_.clear();
+  if (!batch.control && !internal_.internal()) write_carriers(scratch_, record, bytes_);
+  f_.add("carrier", FieldType::json, written(), !written().empty() && written() != "null");
+}
+
+void RecordRows::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
+  const auto size_of = [](Bytes bytes) { return bytes.data() != nullptr ? std::ssize(bytes) : -1; };
+  f_.object({}, [&] {
+    describe_place();
+    f_.integer("baseOffset", batch.base_offset);
+    f_.integer("offset", offset.value_or(0), offset.has_value());
+    f_.integer("timestamp", record.timestamp);
+    f_.text("timestampType", name_of(batch.timestamp_type));
+    f_.integer("magic", batch.magic);
+    f_.text("codec", name_of(batch.codec));
+    f_.integer("producerId", batch.producer_id);
+    f_.integer("producerEpoch", batch.producer_epoch);
+    f_.integer("sequence", record.sequence);
+    f_.flag("transactional", batch.transactional);
+    f_.text("control", batch.control ? control_type_name(record.control_type) : std::string_view(), batch.control);
+    f_.integer("keySize", size_of(record.key));
+    f_.integer("valueSize", size_of(record.value));
+    describe_content(batch, record);
+  });
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+// Records as flat, typed rows. The JSON lines are written by hand for speed, and a test holds them to these fields.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "analysis/common/describe.h"
+#include "analysis/records/carriers_out.h"
+#include "analysis/records/internal_decoder.h"
+#include "analysis/records/record_out.h"
+#include "kparse/json.h"
+
+namespace kparse::analysis {
+
+/// Gives the visitor one object for each record. The first object is a placeholder that only names the columns.
+class RecordRows final : public RecordOut {
+ public:
+  RecordRows(FieldVisitor& visitor, const std::vector<std::string>& captures, BytesAs bytes, bool show_secrets,
+             RecordExtras extras = {});
+
+  void begin_field(const RecordsPlace& place) override;
+  void begin_batch(const Batch& /*batch*/) override {}
+  void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override;
+
+ private:
+  void describe_place();
+  void describe_content(const Batch& batch, const Record& record);
+  void describe_bytes(std::string_view name, Bytes bytes);
+  /// What was written to scratch_.
+  [[nodiscard]] std::string_view written() const;
+
+  Fields f_;
+  const BytesAs bytes_;
+  const RecordExtras extras_;
+  InternalDecoder internal_;
+  struct {
+    Stamp at;
+    std::uint64_t conversation = 0;
+    std::string client, server, client_id, topic, topic_id;
+    bool client_id_null = false;
+    Via via = Via::produce;
+    std::int32_t partition = -1;
+  } place_;
+  JsonWriter scratch_;
+};
+
+}  // namespace kparse::analysis
