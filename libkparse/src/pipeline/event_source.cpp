@@ -101,6 +101,8 @@ RunStats EventSource::snapshot() const {
   return stats;
 }
 
+bool EventSource::reports_progress() const noexcept { return pass_ && pass_->reading.reports_progress(); }
+
 RunStats EventSource::finish() {
   DiagnosticHandler& diagnostics = diagnostics_of(options_);
   RunStats stats;

@@ -42,6 +42,8 @@ class EventSource {
   void feed(const Packet& packet);
   void advance(std::int64_t time_ns);
   [[nodiscard]] RunStats snapshot() const;
+  /// Whether DiagnosticHandler::on_progress is running.
+  [[nodiscard]] bool reports_progress() const noexcept;
   /// Closes all connections, and warns of what was not seen.
   [[nodiscard]] RunStats finish();
   /// A bad filter at any time, and unreadable inputs after finish().

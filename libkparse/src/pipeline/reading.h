@@ -50,6 +50,7 @@ class Reading {
   [[nodiscard]] RunStats stats(const PacketSource* source = nullptr) const;
   /// What is wrong with the packet filter, or "". No packet passes such a filter.
   [[nodiscard]] std::string filter_error() const;
+  [[nodiscard]] bool reports_progress() const noexcept { return reports_progress_; }
 
  private:
   const PipelineOptions& options_;
@@ -59,6 +60,7 @@ class Reading {
   std::string syntax_error_;
   std::vector<capture::FileInfo> fed_;  ///< by Stamp::file
   bool started_ = false;
+  bool reports_progress_ = false;
 };
 
 /// Bytes on disk, together; 0: not known (standard input, a pipe, one that can't be read).

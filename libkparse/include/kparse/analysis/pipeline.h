@@ -54,7 +54,7 @@ class Pipeline {
   /// it can read the input twice to learn the names of topic ids first. After unreadable_input, `summary` has the
   /// results of the other files. After any other failure it is unchanged.
   Status run(const std::vector<std::string>& files, Summary& summary) noexcept;
-  /// Feeds all packets of the source, and finishes.
+  /// Feeds all packets of the source, and finishes. A packet that feed() refuses ends the Pipeline.
   Status run(PacketSource& source, Summary& summary) noexcept;
 
   /// Processes one packet, and copies what it must keep. Set `data`, `link_type` and `stamp.time_ns`. A `wire_length`
@@ -62,14 +62,14 @@ class Pipeline {
   /// must differ within each `stamp.file`, which must be below 65,536.
   Status feed(const Packet& packet) noexcept;
   /// Moves the clock forward without a packet. That ends overdue waits for missing segments, emits the messages behind
-  /// them, closes idle connections, and calls Analyzer::on_tick. A time before the last packet's has no effect.
+  /// them, closes idle connections, and calls Analyzer::on_tick. A time before the last packet or tick is ignored.
   Status advance(std::int64_t time_ns) noexcept;
   /// Closes all connections, and replaces `summary` with the final results.
   Status finish(Summary& summary) noexcept;
 
   /// Replaces `summary` with the results so far, and does not change the final ones. Open connections are included, but
   /// not the messages that still wait behind a missing segment, nor findings that are made when a connection or the
-  /// capture ends. Call it between packets or from DiagnosticHandler::on_progress, not from within an event.
+  /// capture ends. Of all callbacks, only DiagnosticHandler::on_progress and Analyzer::on_tick may call it.
   /// It takes time and memory in proportion to the results. If it fails, the Pipeline is not ended by that.
   Status snapshot(Summary& summary) const noexcept;
 

@@ -20,7 +20,10 @@ class Pipeline::Impl {
   template <class Step>
   static Status attempt(Pipeline& pipeline, const Step& step) noexcept {
     if (!pipeline.impl_) return earlier_failure(pipeline);
+    if (std::exchange(pipeline.impl_->busy_, true))
+      return guarded([] { return Status{Failure::bad_argument, "a callback cannot run or feed its own pipeline"}; });
     Status status = guarded([&] { return step(*pipeline.impl_); });
+    pipeline.impl_->busy_ = false;
     if (status.failure == Failure::out_of_memory || pipeline.impl_->over_) {
       pipeline.impl_.reset();
       pipeline.failure_ = status.failure;
@@ -44,6 +47,7 @@ class Pipeline::Impl {
   Status run(PacketSource& source, Summary& summary) {
     if (events_) return {Failure::bad_argument, "run() cannot follow feed() or advance()"};
     Status status = start(&source);
+    if (!status.ok()) return status;
     for (Packet packet; status.ok() && goes_on() && source.next(packet);) status = feed(packet);
     over_ = true;
     if (!status.ok()) return status;
@@ -60,6 +64,7 @@ class Pipeline::Impl {
     if (!capture::is_time(packet.stamp.time_ns))
       return {Failure::bad_argument, "a packet's time is not between 1823 and 2116"};
     if (Status status = start(nullptr); !status.ok()) return status;
+    now_ns_ = packet.stamp.time_ns;
     events_->feed(packet);
     over_ = !events_->status().ok();
     return events_->status();
@@ -68,8 +73,13 @@ class Pipeline::Impl {
   Status advance(std::int64_t time_ns) {
     if (!capture::is_time(time_ns)) return {Failure::bad_argument, "the time is not between 1823 and 2116"};
     if (Status status = start(nullptr); !status.ok()) return status;
+    over_ = !events_->status().ok();
+    if (over_ || time_ns < now_ns_) return events_->status();
+    now_ns_ = time_ns;
     events_->advance(time_ns);
+    ticking_ = true;
     analyzers_->tick(time_ns);
+    ticking_ = false;
     return {};
   }
 
@@ -83,6 +93,8 @@ class Pipeline::Impl {
   }
 
   Status snapshot(Summary& summary) {
+    if (busy_ && (over_ || !events_ || !(ticking_ || events_->reports_progress())))
+      return {Failure::bad_argument, "the only callbacks that can take a snapshot are on_progress and on_tick"};
     if (Status status = check_options(); !status.ok()) return status;
     summary = events_ ? analyzers_->snapshot(events_->snapshot())
                       : Analyzers(wanted_, options_, cluster(), false).snapshot({});
@@ -122,6 +134,9 @@ class Pipeline::Impl {
   Cluster own_cluster_;
   std::unique_ptr<Analyzers> analyzers_;
   std::unique_ptr<EventSource> events_;
+  std::int64_t now_ns_ = -capture::max_time_ns;  ///< Of the last packet or tick.
+  bool busy_ = false;                            ///< A step is running, so any call comes from one of its callbacks.
+  bool ticking_ = false;
   bool over_ = false;
 };
 
