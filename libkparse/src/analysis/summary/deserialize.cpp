@@ -126,7 +126,19 @@ class Loader {
       good = load(*found, member);
       if (!good) note(name);
     });
-    return good && known == json.MemberCount();
+    if (!good || known == json.MemberCount()) return good;
+    note_unknown_member(json, Stored<T>::names);
+    return false;
+  }
+
+  /// `names` are the known members, as in "a, b, c".
+  void note_unknown_member(const JsonValue& json, std::string_view names) {
+    const std::string known = fmt::format(", {},", names);
+    for (auto member = json.MemberBegin(); member != json.MemberEnd(); ++member) {
+      const std::string_view name = string_of(member->name);
+      if (known.find(fmt::format(", {},", name)) == std::string::npos)
+        return note(printable(name.substr(0, 100)) + ", which is an unknown member");
+    }
   }
 
   void note(std::string_view name) { path_ = fmt::format(".{}{}", name, path_); }
@@ -144,6 +156,9 @@ Status Summary::deserialize(std::string_view text) noexcept {
       return {Failure::bad_summary, fmt::format("not a saved summary, or a truncated one: invalid JSON at byte {}: {}",
                                                 json.GetErrorOffset(), GetParseError_En(json.GetParseError()))};
     }
+    // RapidJSON takes a null byte for the end of the text, and would ignore the rest.
+    if (const std::size_t at = text.find('\0'); at != std::string_view::npos)
+      return {Failure::bad_summary, fmt::format("not a saved summary: invalid JSON at byte {}: a null byte", at)};
     const JsonValue* const version = json.IsObject() ? find_member(json, "kparseSummary") : nullptr;
     if (version == nullptr || !version->IsInt() || version->GetInt() < 1)
       return {Failure::bad_summary, "not a saved summary: it has no version in \"kparseSummary\""};
