@@ -55,10 +55,16 @@ RecordJson::RecordJson(Output& out, const std::vector<std::string>& captures, By
       internal_(show_secrets),
       headers_(bytes, extras.draft) {}
 
-RecordJson::~RecordJson() { flush(); }
+RecordJson::~RecordJson() {
+  try {
+    flush();
+  } catch (const std::bad_alloc&) {  // After an explicit flush(), only a run that has already failed gets here.
+  }
+}
 
 void RecordJson::flush() {
-  out_.write(lines_.view());
+  if (!lines_.ok()) throw_no_memory();
+  if (!lines_.view().empty()) out_.write(lines_.view());
   lines_.clear();
   lines_.shrink(4 * enough);
 }

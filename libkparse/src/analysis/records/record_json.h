@@ -20,15 +20,15 @@ namespace kparse::analysis {
 class RecordJson final : public RecordOut {
  public:
   RecordJson(Output&, const std::vector<std::string>& captures, BytesAs, bool show_secrets, RecordExtras = {});
-  /// Writes what is buffered.
+  /// Writes what is buffered, but cannot report a failure: call flush() first.
   ~RecordJson() override;
 
   void begin_field(const RecordsPlace&) override;
   void begin_batch(const Batch&) override;
   void record(const Batch&, const Record&, std::optional<std::int64_t> offset) override;
+  void flush() override;
 
  private:
-  void flush();
   void set_time(std::int64_t ns);
   void write_party(const RecordsPlace&);
   void write_capture(std::uint32_t file);

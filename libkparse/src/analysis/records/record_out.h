@@ -36,6 +36,8 @@ class RecordOut {
   virtual void begin_batch(const Batch&) = 0;
   /// `offset`: nothing where it isn't known.
   virtual void record(const Batch&, const Record&, std::optional<std::int64_t> offset) = 0;
+  /// Writes what is buffered.
+  virtual void flush() {}
 };
 
 }  // namespace kparse::analysis

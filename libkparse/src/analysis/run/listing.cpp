@@ -72,6 +72,7 @@ Status list_records(const PipelineOptions& pipeline, const ListingSetup& setup, 
   RecordObserver observer(*pipeline.cluster, setup.records, *lines, pipeline.short_cuts, ProduceHold::default_limit,
                           pipeline.memory_hook);
   Status status = read_into(observer, pipeline, setup);
+  lines->flush();
   warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
 }
