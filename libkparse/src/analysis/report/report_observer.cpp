@@ -41,6 +41,7 @@ void ReportObserver::snapshot(Summary& summary) const {
   conversations_.each([&](std::uint64_t, ConversationState c) { close(c, c.connection->proxied, open, key); });
   tls_.each([&](std::uint64_t, const ConversationInfo* c) { add_tls(open.tls, key, c->server, *c->tls); });
   traffic.merge(open.take());
+  traffic.seen.conversations = summary.run.connections.all;  // Open ones without Kafka messages have no state here.
 }
 
 void ReportObserver::finish(Summary& summary) {
