@@ -255,6 +255,7 @@ struct Printer {
 }  // namespace
 
 void compose(Page& page, const GroupsSeen& seen, bool all) {
+  page.section("nothing");
   if (seen.groups.empty()) page.line(0, "No group was seen.");
   bool first = true;
   for (const Group& g : seen.groups) {

@@ -155,6 +155,7 @@ struct Printer {
 
 void compose(Page& page, const TxnsSeen& seen, bool all) {
   const Printer printer{page, seen, all};
+  page.section("nothing");
   if (seen.producers.empty()) page.line(0, "No producer with an id was seen.");
   std::size_t shown = 0;
   for (const Producer& p : seen.producers) {
@@ -163,7 +164,9 @@ void compose(Page& page, const TxnsSeen& seen, bool all) {
     printer.producer(p);
   }
   printer.more(shown, seen.producers.size());
+  page.section("open");
   printer.open_ones();
+  page.section("held");
   printer.held();
   compose_limits(page, seen.limits);
 }
