@@ -67,6 +67,8 @@ done
 while read -r hit; do fault "$hit: not in the library"; done < <(
   grep -rnE '^ *# *include +[<"](absl|fmt|rapidjson|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
     grep -vE "$analysis")
+while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use capture/hash_table.h"; done < <(
+  grep -rnE '^ *# *include +[<"]absl/container' --exclude=hash_table.h libkparse/src)
 while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls"; done < <(
   grep -rnE '^ *# *include +[<"]openssl/' --include='*.h' --include='*.cpp' libkparse dissector tools | grep -v '^libkparse/src/tls/')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(

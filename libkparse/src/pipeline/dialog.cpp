@@ -115,7 +115,7 @@ inline void Dialog::deliver(const Response& r) {
   note_time(r.frame);
   shared_.paths.response(leg_, info_, r);
   if (r.serial == 0 && r.matched && shared_.listeners.size() < DialogShared::most_listeners) [[unlikely]]
-    shared_.listeners.emplace(info_.server);
+    shared_.listeners.insert(std::string(info_.server));
   interpreter_.on_response(r);
 }
 

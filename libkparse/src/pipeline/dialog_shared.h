@@ -6,8 +6,7 @@
 #include <functional>
 #include <string>
 
-#include <absl/container/flat_hash_set.h>
-
+#include "capture/hash_table.h"
 #include "capture/tcp/waits.h"
 #include "kparse/analysis/run_stats.h"
 #include "pipeline/coverage.h"
@@ -35,7 +34,7 @@ struct DialogShared {
   StreamFacts& facts;
   PathFinder paths;
   EventQueue queue;
-  absl::flat_hash_set<std::string> listeners;  ///< "ip:port" of the servers that have answered a Kafka request
+  capture::HashSet<std::string> listeners;  ///< "ip:port" of the servers that have answered a Kafka request
 };
 
 }  // namespace kparse::analysis

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
+#include "capture/hash_table.h"
 #include "kparse/analysis/bounded.h"
 
 namespace kparse::analysis {
@@ -113,7 +113,7 @@ class BoundedTable {
     slot->key.assign(key);
     slot->rank = rank;
     slot->uid = ++uids_;
-    by_key_.emplace(std::string_view(slot->key), slot);
+    by_key_.insert({slot->key, slot});
     if (full) {
       by_rank_.push_back(slot);
       std::push_heap(by_rank_.begin(), by_rank_.end(), before);
@@ -125,7 +125,7 @@ class BoundedTable {
   std::uint64_t left_out_ = 0, too_long_ = 0;
   std::uint64_t uids_ = 0, evictions_ = 0;
   std::deque<Slot> slots_;
-  absl::flat_hash_map<std::string_view, Slot*> by_key_;  ///< keys live in the slots
+  capture::HashMap<std::string_view, Slot*> by_key_;  ///< keys live in the slots
   std::vector<Slot*> by_rank_;                           ///< heap, the largest rank first; made when the table is full
 };
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-#include "absl/container/flat_hash_map.h"
+#include "capture/hash_table.h"
 
 namespace kparse::analysis {
 
@@ -34,7 +34,7 @@ class FollowingMap {
   }
   /// Of a key that isn't there yet.
   Value& add(const Key& key) {
-    return *meet(nodes_.emplace(key, std::make_unique<Node>(key)).first->second.get());
+    return *meet(nodes_.insert({key, std::make_unique<Node>(key)}).first->second.get());
   }
   [[nodiscard]] std::size_t size() const noexcept { return nodes_.size(); }
 
@@ -47,7 +47,7 @@ class FollowingMap {
   void erase_if(F f) {
     last_ = nullptr;
     for (auto& [key, node] : nodes_) node->next = nullptr;
-    absl::erase_if(nodes_, [&](const auto& n) { return f(n.first, n.second->value); });
+    nodes_.erase_if([&](const auto& n) { return f(n.first, n.second->value); });
   }
 
  private:
@@ -67,7 +67,7 @@ class FollowingMap {
     return &n->value;
   }
 
-  absl::flat_hash_map<Key, std::unique_ptr<Node>> nodes_;
+  capture::HashMap<Key, std::unique_ptr<Node>> nodes_;
   Node* last_ = nullptr;
 };
 

@@ -55,7 +55,7 @@ bool ConversationState::first_meeting(std::uint64_t uid, bool way, Client& clien
     return true;
   }
   client.met_last = n;
-  return met_.emplace(n, &client).second;
+  return met_.insert({n, &client}).second;
 }
 
 void ConversationState::software(Client& client, const ClientSoftwareSeen& seen, ClientTable& table, KeyBuilder& key) {

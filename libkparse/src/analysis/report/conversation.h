@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "absl/container/flat_hash_set.h"
+#include "capture/hash_table.h"
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
 #include "kparse/request_map.h"
@@ -95,7 +95,7 @@ class ConversationState {
 
   std::list<Client> clients_;                               ///< addresses stay
   RequestMap<Client*, max_changes> changes_;                ///< first serial, from there on this client
-  absl::flat_hash_set<std::pair<std::uint64_t, const Client*>> met_;
+  capture::HashSet<std::pair<std::uint64_t, const Client*>> met_;
 };
 
 }  // namespace kparse::analysis::report

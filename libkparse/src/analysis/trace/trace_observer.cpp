@@ -198,7 +198,7 @@ void TraceObserver::follow_resends(const BatchSeen& b) {
   if (unconfirmed_.size() >= max_unconfirmed) unconfirmed_out_ += std::exchange(unconfirmed_, {}).size();
   Waiting& w = connection_->waiting.back();
   w.batch = {b.batch.producer_id, b.batch.producer_epoch, b.batch.base_sequence, w.partition, actor()};
-  const auto [it, added] = unconfirmed_.try_emplace(*w.batch);
+  const auto [it, added] = unconfirmed_.insert({*w.batch, Sent()});
   Sent& sent = it->second;
   if (added || b.sequence != Sequence::repeated) {
     sent = {.first = context_.first, .at = context_.at, .whole = context_.whole};

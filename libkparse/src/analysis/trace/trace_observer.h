@@ -11,8 +11,8 @@
 #include <tuple>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
 #include "analysis/common/frame_context.h"
+#include "capture/hash_table.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/saturate.h"
 #include "analysis/trace/clients.h"
@@ -111,7 +111,7 @@ class TraceObserver final : public Analyzer {
   ConnectionMap<Connection> connections_;
   std::size_t waiting_ = 0;  ///< of all connections
   /// The first attempt of each batch that may be in the log although no response has given its offset.
-  absl::flat_hash_map<BatchId, Sent> unconfirmed_;
+  capture::HashMap<BatchId, Sent> unconfirmed_;
   std::map<std::string, std::uint32_t> mark_numbers_;
   std::vector<Marked> marked_;
   std::uint64_t written_out_ = 0, read_out_ = 0, marked_out_ = 0, waiting_out_ = 0, unconfirmed_out_ = 0;

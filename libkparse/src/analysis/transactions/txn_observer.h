@@ -9,7 +9,7 @@
 #include <tuple>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
+#include "capture/hash_table.h"
 #include "kparse/analysis/analyzer.h"
 #include "analysis/common/frame_context.h"
 #include "analysis/common/pending_requests.h"
@@ -120,7 +120,7 @@ class TxnObserver final : public Analyzer {
     std::int64_t asked = std::numeric_limits<std::int64_t>::min();
     std::int64_t answered = asked;
   };
-  absl::flat_hash_map<std::uint64_t, Met> met_at_;  ///< by conversation
+  capture::HashMap<std::uint64_t, Met> met_at_;  ///< by conversation
   std::map<PartitionKey, Held> holding_;
   std::vector<Held> held_;
 

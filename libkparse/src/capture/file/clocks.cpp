@@ -7,10 +7,9 @@
 #include <map>
 #include <utility>
 
-#include <absl/container/flat_hash_map.h>
-
 #include "capture/file/clock_links.h"
 #include "capture/file/source.h"
+#include "capture/hash_table.h"
 #include "capture/net/decoder.h"
 #include "capture/net/fingerprint.h"
 #include "capture/tcp/tcp_options.h"
@@ -59,7 +58,7 @@ class Comparer {
       if (const auto found = samples_.find(id); found != samples_.end()) {
         if (found->second.point != point) add_match(found->second, sample_of(point, packet, segment), segment);
       } else if (id < sample_below) {
-        samples_.emplace(id, sample_of(point, packet, segment));
+        samples_.insert({id, sample_of(point, packet, segment)});
         sampled.push_back(id);
         if (sampled.size() < samples_per_file_) continue;
         sample_below /= 2;
@@ -110,7 +109,7 @@ class Comparer {
 
   const std::size_t samples_per_file_;
   const std::atomic<bool>* const stop_;
-  absl::flat_hash_map<std::uint64_t, Sample> samples_;
+  HashMap<std::uint64_t, Sample> samples_;
   ClockLinks links_;
 };
 

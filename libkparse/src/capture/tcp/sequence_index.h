@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include <absl/container/flat_hash_map.h>
 #include <absl/functional/function_ref.h>
 
+#include "capture/hash_table.h"
 #include "capture/tcp/conn.h"
 
 namespace kparse::capture {
@@ -35,8 +35,8 @@ class SequenceIndex {
  private:
   void unlink(Conn&) noexcept;
 
-  absl::flat_hash_map<std::uint32_t, Conn*> by_syn_;
-  absl::flat_hash_map<std::uint32_t, Conn*> by_cell_;  // the head of a list through Conn::index_
+  HashMap<std::uint32_t, Conn*> by_syn_;
+  HashMap<std::uint32_t, Conn*> by_cell_;  // the head of a list through Conn::index_
 };
 
 }  // namespace kparse::capture

@@ -9,8 +9,7 @@
 #include <span>
 #include <vector>
 
-#include <absl/container/flat_hash_map.h>
-
+#include "capture/hash_table.h"
 #include "capture/tcp/conn.h"
 #include "capture/net/segment.h"
 #include "capture/tcp/sequence_index.h"
@@ -233,7 +232,7 @@ class TcpTable final : Waits::Owner {
   TcpOptions options_;
   const bool tells_segments_;
   TcpStats stats_;
-  absl::flat_hash_map<ConnKey, Conn*> table_;
+  HashMap<ConnKey, Conn*> table_;
   std::vector<std::unique_ptr<Conn>> all_;
   std::vector<Conn*> free_;
   Conn* newest_ = nullptr;  // live ones by last packet

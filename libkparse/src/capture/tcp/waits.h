@@ -11,8 +11,7 @@
 #include <map>
 #include <utility>
 
-#include <absl/container/flat_hash_map.h>
-
+#include "capture/hash_table.h"
 #include "kparse/stamp.h"
 
 namespace kparse::capture {
@@ -59,7 +58,7 @@ class Waits {
   };
 
   /// `now` always names the packet that is being processed, and must outlive this object.
-  explicit Waits(const Stamp& now) noexcept : now_(now) {}
+  explicit Waits(const Stamp& now) : now_(now) {}
 
   /// Starts a wait, or moves the ticket's wait to another packet.
   void hold(Ticket&, Owner&, void* subject, const Stamp& since);
@@ -90,7 +89,7 @@ class Waits {
   std::uint64_t position_ = 1;  // of now_; counts only while active
   Entries entries_;
   std::deque<PacketId> recent_;  // the packets since the horizon; the last is at position_ - 1
-  absl::flat_hash_map<PacketId, std::uint64_t> positions_;
+  HashMap<PacketId, std::uint64_t> positions_;
 };
 
 }  // namespace kparse::capture
