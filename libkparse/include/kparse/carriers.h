@@ -126,6 +126,8 @@ class CarrierFields {
   virtual void text(std::string_view name, std::string_view) noexcept = 0;
   virtual void integer(std::string_view name, std::int64_t) noexcept = 0;
   virtual void bytes(std::string_view name, Bytes) noexcept = 0;
+  /// A field is left out, because there was no memory to unescape its text.
+  virtual void no_memory() noexcept {}
 };
 /// Tells the fields of a finding of this record: ids, names, sizes; of headers that frameworks write as binary numbers,
 /// the numbers. Names may repeat where headers do.

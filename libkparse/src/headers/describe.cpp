@@ -162,7 +162,7 @@ void json_value(CarrierFields& out, std::string_view name, std::string_view valu
   if (value.size() < 2 || value.front() != '"') return out.text(name, value);
   Writer plain;
   unescape(value.substr(1, value.size() - 2), MapForm::json, plain);
-  out.text(name, text(plain.view()));
+  plain.ok() ? out.text(name, text(plain.view())) : out.no_memory();
 }
 
 void structured_event(Bytes v, CarrierFields& out) noexcept {
@@ -222,7 +222,7 @@ void string_map(const CarrierSeen& f, CarrierFields& out) noexcept {
     value.clear();
     unescape(e.name, map.form(), name);
     unescape(e.value, map.form(), value);
-    out.text(text(name.view()), text(value.view()));
+    name.ok() && value.ok() ? out.text(text(name.view()), text(value.view())) : out.no_memory();
   }
 }
 

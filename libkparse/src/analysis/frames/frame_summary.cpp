@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "kparse/json.h"
+#include "kparse/convert.h"
 #include "kparse/record_walk.h"
 
 namespace kparse::analysis {
@@ -43,9 +43,9 @@ void FrameSummary::partition(const PartitionSeen& p) {
   if (!p.topic.name.empty() || !p.topic.id) {
     name_ = p.topic.name;
   } else {
-    JsonWriter w;
-    w.uuid(p.topic.id);
-    name_ = w.view().substr(1, w.size() - 2);
+    char id[uuid_text_size];
+    uuid_text(p.topic.id, id);
+    name_.assign(id, uuid_text_size);
   }
   // The partitions of a topic come one after the other.
   for (std::size_t i = topic_count_; i-- > 0;)

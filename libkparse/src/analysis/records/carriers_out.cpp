@@ -16,6 +16,7 @@ class AllocatingFields : public CarrierFields {
     describe(found, r, *this);
     if (out_of_memory_) throw_no_memory();
   }
+  void no_memory() noexcept override { out_of_memory_ = true; }
 
  protected:
   void attempt(const auto& work) noexcept {

@@ -125,6 +125,7 @@ void RecordJson::begin_field(const RecordsPlace& p) {
                           same_text(party_.client_id, p.client_id);
   if (!same_party) write_party(p);
   if (capture_.size() == 0 || p.at.file != file_) write_capture(p.at.file);
+  if (!party_members_.ok() || !capture_.ok()) throw_no_memory();
   if (time_ns_ == 0 || p.at.time_ns != time_ns_) set_time(p.at.time_ns);
   place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition};
   internal_.set_topic(p.topic);
@@ -155,6 +156,7 @@ void RecordJson::begin_batch(const Batch& b) {
   const Head head{b.timestamp_type, b.magic, b.codec, b.producer_id, b.producer_epoch, b.transactional, b.draft};
   if (head_members_.size() == 0 || head != head_) {
     write_head(b);
+    if (!head_members_.ok()) throw_no_memory();
     head_ = head;
   }
   shared_.clear();

@@ -31,6 +31,7 @@ std::string RecordText::shown(Bytes bytes, std::size_t width) {
   const Bytes head = bytes.first(std::min(bytes.size(), width * 4));
   scratch_.clear();
   write_bytes(scratch_, head, bytes_);
+  if (!scratch_.ok()) throw_no_memory();
   const bool is_text = bytes_ == BytesAs::text && scratch_.view().front() == '"';
   std::string s;
   if (is_text) {

@@ -73,7 +73,9 @@ class ComprOff final : public Rule {
   double ratio_of(Bytes payload) {
     const Bytes part = payload.first(std::min(payload.size(), most_tried));
     packed_.clear();
-    if (compress(Codec::zstd, part, scratch_, packed_) || packed_.size() == 0) return 0;
+    const Error error = compress(Codec::zstd, part, scratch_, packed_);
+    throw_if_no_memory(error);
+    if (error || packed_.size() == 0) return 0;
     return static_cast<double>(part.size()) / static_cast<double>(packed_.size());
   }
 
