@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: MIT
+// The stored form of a Summary.
+#include <algorithm>
+
+#include "support.h"
+
+namespace api_test {
+namespace {
+
+std::string version_1() { return read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v1.json"); }
+
+void expect_round_trip(const Summary& summary) {
+  const std::string text = saved(summary);
+  const Summary copy = restored(text);
+  EXPECT_TRUE(same_text(rendered_in_all_ways(copy), rendered_in_all_ways(summary)));
+  EXPECT_TRUE(same_text(saved(copy), text));
+}
+
+void expect_round_trips(const std::vector<std::string>& files) {
+  for (const std::string& file : files) {
+    SCOPED_TRACE(file);
+    for (const auto by : {trace::Options::By::offset, trace::Options::By::key}) {
+      RequestSizes sizes;
+      AnalyzerOptions analyzers = all_analyzers({&sizes});
+      analyzers.trace->by = by;
+      expect_round_trip(analyse({file}, with_keys(), analyzers));
+    }
+  }
+}
+
+std::string with_first(std::string text, const std::string& from, const std::string& to) {
+  return text.replace(text.find(from), from.size(), to);
+}
+
+TEST(Storage, SamplesRenderAlikeAfterARoundTrip) { expect_round_trips(all_samples()); }
+
+TEST(Storage, RealCapturesRenderAlikeAfterARoundTrip) {
+  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " KPARSE_SHARED_DIR;
+  expect_round_trips(real_captures());
+}
+
+TEST(Storage, NamesNeedNotBeUtf8) {
+  Recording capture(java_sample());
+  const std::string topic("or\xff\0\"\\\x1b\xc3z4", 10);
+  ASSERT_GT(capture.replace("orders.lz4", topic), 0);
+  ASSERT_GT(capture.replace("billing", "bi\xed\xa0\x80\n\x7f"), 0);
+  Summary summary = analyse_packets(capture.packets);
+  summary.metrics["\xfe"]["\xff"].add(-1);
+  expect_round_trip(summary);
+  const std::string text = saved(summary);
+  EXPECT_TRUE(std::ranges::all_of(text, [](char c) { return c == '\n' || (c >= ' ' && c <= '~'); }));
+  EXPECT_EQ(restored(text).topic_names.rbegin()->second, topic);
+}
+
+TEST(Storage, TruncatedTextIsRefused) {
+  const std::string text = version_1();
+  Summary summary = restored(text);
+  for (std::size_t size = 0; size <= text.rfind('}'); size += size < 100 || size + 200 > text.size() ? 1 : 97)
+    ASSERT_TRUE(failed(summary.deserialize(text.substr(0, size)), Failure::bad_summary, "truncated")) << size;
+  EXPECT_TRUE(same_text(saved(summary), saved(restored(text))));
+}
+
+TEST(Storage, ErrorsSayWhatIsWrong) {
+  const std::string text = version_1();
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {"[]", "not a saved summary"},
+      {rendered(restored(text), {.format = Format::json}), "not a saved summary"},
+      {text + text, "invalid JSON"},
+      {text + std::string(1, '\0') + text, "invalid JSON"},
+      {std::string(1 << 20, '['), "invalid JSON"},
+      {R"({"kparseSummary":1})", "damaged at summary"},
+      {with_first(text, R"("kparseSummary":1)", R"("kparseSummary":0)"), "not a saved summary"},
+      {with_first(text, R"("kparseSummary":1)", R"("kparseSummary":1000)"), "format version 1000"},
+      {with_first(text, R"("wire_bytes":)", R"("wire_bytes":-)"), "damaged at summary.run.inputs.wire_bytes"},
+      {with_first(text, R"("wire_bytes":)", R"("colour":)"), "summary.run.inputs.colour"},
+      {with_first(text, R"("wire_bytes":)", R"("bytes":)"), "damaged at summary.run.inputs"},
+      {with_first(text, R"("rule":"KP-)", R"("rule":"NO-)"), "damaged at summary.shards.findings.findings.rule"},
+  };
+  for (const auto& [bad, message] : cases)
+    EXPECT_TRUE(failed(Summary().deserialize(bad), Failure::bad_summary, message)) << "expected: " << message;
+}
+
+// Most changes to a number give another valid summary, which must then be safe to use.
+TEST(Storage, ChangedNumbersAreRefusedOrHarmless) {
+  const std::string text = version_1();
+  std::set<std::string> members;
+  int refused = 0, accepted = 0;
+  for (std::size_t at = 0; (at = text.find("\":", at + 1)) != std::string::npos;) {
+    const std::size_t name = text.rfind('"', at - 1), end = text.find_first_not_of("-0123456789", at + 2);
+    if (end == at + 2 || !members.insert(text.substr(name, at - name)).second) continue;
+    Summary summary;
+    const Status status = summary.deserialize(text.substr(0, at + 2) + "30000" + text.substr(end));
+    if (!status.ok()) {
+      EXPECT_EQ(status.failure, Failure::bad_summary);
+      ++refused;
+      continue;
+    }
+    ++accepted;
+    EXPECT_OK(summary.merge(Summary(summary)));
+    EXPECT_FALSE(rendered_in_all_ways(summary).empty());
+  }
+  EXPECT_GT(refused, 0);
+  EXPECT_GT(accepted, 0);
+}
+
+/// Whether `text` is `original` with insertions only, so that later versions may add members.
+bool extends(std::string_view text, std::string_view original) {
+  for (const char c : text)
+    if (original.starts_with(c)) original.remove_prefix(1);
+  return original.empty();
+}
+
+// Every release must read this file. Never regenerate it: add another for a new format version. It has all analyzers'
+// results for two captures: a transactional kafkajs producer, and the TLS 1.2 sample.
+TEST(Storage, Version1OpensWhole) {
+  const std::string text = version_1();
+  const Summary summary = restored(text);
+  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
+  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
+  if (Summary::format_version == 1) {
+    EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
+  }
+
+  ASSERT_EQ(summary.shards.size(), 2);
+  EXPECT_EQ(summary.traffic.value().seen.records_produced, 18 + 24);
+  EXPECT_EQ(summary.traffic->seen.tls_opened, 4);
+  EXPECT_EQ(summary.metrics.at("request bytes").at("all").count(), summary.traffic->seen.requests);
+  EXPECT_FALSE(summary.network.value().servers.empty());
+  EXPECT_FALSE(summary.audit.value().clients.empty());
+  const Shard& shard = summary.shards.front();
+  EXPECT_EQ(shard.groups.value().groups.at(1).name, "web-etl");
+  EXPECT_FALSE(shard.trace.value().written.empty());
+  EXPECT_FALSE(shard.findings.value().findings.empty());
+  EXPECT_NE(rendered(summary, {.view = View::transactions}).find("2 committed, 1 aborted"), std::string::npos);
+  for (const RenderOptions& options : all_renderings()) EXPECT_FALSE(rendered(summary, options).empty());
+}
+
+}  // namespace
+}  // namespace api_test

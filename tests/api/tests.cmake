@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: MIT
+# kparse::analysis as its users see it: these programs have only the public headers.
+if(NOT TARGET kparse::analysis)
+  return()
+endif()
+
+kparse_test(api_test
+  SOURCES support.cpp clock_test.cpp merge_test.cpp misuse_test.cpp render_test.cpp snapshot_test.cpp source_test.cpp
+          storage_test.cpp
+  USES kparse::analysis)
+# A program of its own, because it replaces operator new.
+kparse_test(api_memory_test SOURCES support.cpp failing_new.cpp memory_test.cpp USES kparse::analysis)
+target_link_options(api_memory_test PRIVATE LINKER:--wrap=realloc)
+foreach(target api_test api_memory_test)
+  target_compile_definitions(${target} PRIVATE KPARSE_SHARED_DIR="${shared}")
+endforeach()
