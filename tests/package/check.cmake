@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# cmake -DSOURCE=tests/package -DBUILD=build/release -DCXX=c++ -DGENERATOR=Ninja -DVERSION=0.1.0 -P check.cmake
+# cmake -DSOURCE=tests/package -DBUILD=build/release -DCXX=c++ -DGENERATOR=Ninja -DVERSION=0.1.0 -DANALYSIS=1 -P check.cmake
 set(box ${BUILD}/package-test)
 set(prefix ${box}/prefix)
 file(REMOVE_RECURSE ${box})
@@ -27,7 +27,8 @@ endfunction()
 run(${CMAKE_COMMAND} --install ${BUILD} --prefix ${prefix})
 
 # The generator that built the library: a machine without make has no default one.
-run(${CMAKE_COMMAND} -G "${GENERATOR}" -S ${SOURCE} -B ${box}/build -DCMAKE_PREFIX_PATH=${prefix} -DCMAKE_CXX_COMPILER=${CXX})
+run(${CMAKE_COMMAND} -G "${GENERATOR}" -S ${SOURCE} -B ${box}/build -DCMAKE_PREFIX_PATH=${prefix} -DCMAKE_CXX_COMPILER=${CXX}
+    -DCMAKE_DISABLE_FIND_PACKAGE_absl=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON)  # only kparse::analysis needs these
 run(${CMAKE_COMMAND} --build ${box}/build)
 run_program(${box}/build/user)
 run_program(${box}/build/user_tls)
@@ -47,6 +48,15 @@ run(pkg-config --cflags --libs kparse-tls)
 separate_arguments(flags UNIX_COMMAND "${out}")
 run(${CXX} -std=c++20 ${SOURCE}/user_tls.cpp -o tls-by-pkg-config ${flags})
 run_program(${box}/tls-by-pkg-config)
+
+run(pkg-config --print-requires --print-requires-private kparse kparse-tls)
+if(out MATCHES "absl|zlib|fmt|analysis")
+  message(FATAL_ERROR "the core requires: ${out}")
+endif()
+
+if(ANALYSIS)
+  include(${SOURCE}/analysis.cmake)
+endif()
 
 if(EXISTS ${prefix}/bin/kparse)
   run(${prefix}/bin/kparse --version)

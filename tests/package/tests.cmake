@@ -3,6 +3,10 @@
 # Not with sanitizers: the installed library would need them.
 if(NOT KPARSE_SANITIZE)
   add_test(NAME package COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}/tests/package -DBUILD=${PROJECT_BINARY_DIR}
-           -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DVERSION=${PROJECT_VERSION} -P ${PROJECT_SOURCE_DIR}/tests/package/check.cmake)
-  set_tests_properties(package PROPERTIES TIMEOUT 600)
+           -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DVERSION=${PROJECT_VERSION}
+           -DANALYSIS=$<TARGET_EXISTS:kparse::analysis> -P ${PROJECT_SOURCE_DIR}/tests/package/check.cmake)
+  set_tests_properties(package PROPERTIES TIMEOUT 900)
+  add_test(NAME package_options COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
+           -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DANALYSIS=$<TARGET_EXISTS:kparse::analysis>
+           -P ${PROJECT_SOURCE_DIR}/tests/package/options.cmake)
 endif()

@@ -5,18 +5,19 @@ set(sample_code ${PROJECT_SOURCE_DIR}/samples/code)
 function(kparse_sample name source)
   add_executable(sample_${name} ${source})
   set_target_properties(sample_${name} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/samples)
-  target_link_libraries(sample_${name} PRIVATE kparse::kparse)
-  cmake_parse_arguments(arg "" "INPUT;EXPECTED" "" ${ARGN})
+  cmake_parse_arguments(arg "" "INPUT;EXPECTED;USES" "" ${ARGN})
+  target_link_libraries(sample_${name} PRIVATE kparse::kparse ${arg_USES})
   add_test(NAME sample_${name} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:sample_${name}> -DINPUT=${arg_INPUT}
-           -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/samples/compare.cmake)
+           -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/samples/compare.cmake
+           WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-kparse_sample(count_headers ${sample_code}/count_headers.cpp
-  INPUT ${sample_code}/records.bin EXPECTED ${CMAKE_CURRENT_LIST_DIR}/count_headers.txt)
-kparse_sample(list_requests ${sample_code}/list_requests.cpp
-  INPUT ${sample_code}/requests.bin EXPECTED ${CMAKE_CURRENT_LIST_DIR}/list_requests.txt)
-foreach(name write_headers xerial draft_and_shipped produce_request)
-  kparse_sample(${name} ${sample_code}/${name}.cpp EXPECTED ${CMAKE_CURRENT_LIST_DIR}/${name}.txt)
+include(${CMAKE_CURRENT_LIST_DIR}/samples.cmake)
+foreach(name ${sample_names})
+  if(TARGET kparse::${${name}_library})
+    kparse_sample(${name} ${sample_code}/${name}.cpp USES kparse::${${name}_library}
+      INPUT "${${name}_input}" EXPECTED ${CMAKE_CURRENT_LIST_DIR}/${name}.txt)
+  endif()
 endforeach()
 
 file(READ ${PROJECT_SOURCE_DIR}/docs/library/decoding.md readme)
