@@ -115,6 +115,9 @@ TEST_F(Clock, TicksOnlyForward) {
   connect(50'000, start_ns + 10);
   for (const int offset : {5, 20, 15, 30}) ASSERT_OK(pipeline.advance(start_ns + offset));
   EXPECT_EQ(log.ticks, (std::vector{start_ns, start_ns + 20, start_ns + 30}));
+  connect(50'001, start_ns + 21);  // a packet that a buffer delayed
+  ASSERT_OK(pipeline.advance(start_ns + 25));
+  EXPECT_EQ(log.ticks.back(), start_ns + 30);
 }
 
 TEST(Tick, CanTakeASnapshot) {
@@ -160,6 +163,25 @@ TEST(Stop, EndsARunOfASource) {
   const Summary summary = analyse_packets(capture.packets, {.observers = {&stopper}}, {.stop = &stopper.stop});
   EXPECT_TRUE(summary.run.stopped);
   EXPECT_EQ(summary.traffic->seen.records, 40);
+}
+
+TEST(Stop, LeavesTheCountsOfWhatWasRead) {
+  CaptureFiles source({java_sample()});
+  Packet packet;
+  for (int i = 0; i < 10; ++i) ASSERT_TRUE(source.next(packet));
+  EXPECT_GE(source.inputs()[0].packets, 10);
+  EXPECT_GE(source.inputs()[0].last_time, packet.stamp.time_ns);
+}
+
+TEST(Feed, DoesNotWaitForTheEndOfAKeyLog) {
+  std::array<int, 2> ends{};
+  ASSERT_EQ(pipe(ends.data()), 0);
+  const std::string line = "# the writer stays open\n";
+  ASSERT_EQ(write(ends[1], line.data(), line.size()), std::ssize(line));
+  const Recording capture(java_sample());
+  const Summary summary = analyse_packets(capture.packets, {}, {.key_logs = {"/dev/fd/" + std::to_string(ends[0])}});
+  EXPECT_EQ(summary.traffic->seen.requests, 23);
+  for (const int end : ends) close(end);
 }
 
 }  // namespace

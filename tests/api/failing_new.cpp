@@ -2,6 +2,7 @@
 #include "failing_new.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdlib>
 #include <new>
 

@@ -165,7 +165,7 @@ TEST(OutOfMemory, TheReportAlone) { expect_survives(running({java_sample()}, {},
 
 TEST(OutOfMemory, SeveralFilesWithFilters) {
   const PipelineOptions options{.filter = {.topics = {"orders.lz4"}, .hosts = {"10.66.2.1"}}, .packet_filter = "tcp"};
-  expect_survives(running({java_sample(), java_sample(), small_sample()}, options));
+  expect_survives(running({java_sample(), java_sample(), small_sample()}, options, all_analyzers_for(options)));
 }
 
 TEST(OutOfMemory, CaptureFiles) {

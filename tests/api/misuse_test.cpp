@@ -64,6 +64,17 @@ TEST(Misuse, WrongAnalyzerOptions) {
   }
 }
 
+TEST(Misuse, FiltersThatWouldHideWhatAnAnalyzerNeeds) {
+  Summary summary;
+  const auto run = [&](const FilterOptions& filter, const AnalyzerOptions& analyzers) {
+    return Pipeline({.filter = filter}, analyzers).run({java_sample()}, summary);
+  };
+  EXPECT_TRUE(failed(run({.groups = {"g"}}, {.groups = true}), Failure::bad_argument, "only analyzer"));
+  EXPECT_TRUE(failed(run({.topics = {"t"}}, {.trace = trace::Options()}), Failure::bad_argument, "only analyzer"));
+  EXPECT_TRUE(failed(run({}, {.trace = trace::Options{.delays_only = true}}), Failure::bad_argument, "delays_only"));
+  EXPECT_OK(run({.groups = {"g"}}, {.report = false, .groups = true}));
+}
+
 TEST(Misuse, CallsFromWithinAnEvent) {
   struct Reentrant final : kparse::Observer {
     void on_records(const kparse::RecordsSeen& /*records*/) override {

@@ -9,9 +9,9 @@ namespace {
 Failure expect_same_through_capture_files(const std::vector<std::string>& files, const PipelineOptions& options) {
   SCOPED_TRACE(files.front());
   Summary expected, summary;
-  const Status expected_status = Pipeline(options, all_analyzers()).run(files, expected);
+  const Status expected_status = Pipeline(options, all_analyzers_for(options)).run(files, expected);
   CaptureFiles source(files);
-  const Status status = Pipeline(options, all_analyzers()).run(source, summary);
+  const Status status = Pipeline(options, all_analyzers_for(options)).run(source, summary);
   EXPECT_TRUE(failed(status, expected_status.failure, expected_status.message()));
   EXPECT_TRUE(same_text(saved(summary), saved(expected)));
   return status.failure;
@@ -20,6 +20,24 @@ Failure expect_same_through_capture_files(const std::vector<std::string>& files,
 TEST(Source, CaptureFilesReadsEachSample) {
   for (const std::string& file : all_samples())
     EXPECT_EQ(expect_same_through_capture_files({file}, with_keys()), Failure::none);
+}
+
+TEST(Source, AnObserverGetsEachBatchAfterItsRecordsField) {
+  struct Order final : kparse::Observer {
+    [[nodiscard]] kparse::Wants wants() const noexcept override { return kparse::Wants::batches; }
+    void on_records(const kparse::RecordsSeen& records) override { field = records.records.size(); }
+    void on_batch(const kparse::BatchSeen& /*batch*/) override {
+      ++batches;
+      EXPECT_GT(field, 0);
+    }
+    void end_request(const kparse::ConversationInfo& /*connection*/, const kparse::Request& /*request*/,
+                     const kparse::Error& /*error*/) override {
+      field = 0;
+    }
+    std::size_t field = 0, batches = 0;
+  } order;
+  const Summary summary = analyse({java_sample()}, {}, {.observers = {&order}});
+  EXPECT_EQ(order.batches, summary.traffic->seen.batches);
 }
 
 TEST(Source, CaptureFilesMergesFiles) {
@@ -61,9 +79,9 @@ TEST(Source, FiltersApplyToEverySource) {
                                               {.from_ns = capture.packets[50].stamp.time_ns}};
   for (const PipelineOptions& options : cases) {
     EXPECT_EQ(expect_same_through_capture_files({java_sample()}, options), Failure::none);
-    const Summary expected = analyse({java_sample()}, options);
+    const Summary expected = analyse({java_sample()}, options, all_analyzers_for(options));
     EXPECT_EQ(expected.traffic->seen.requests == 23, &options == &cases.front());
-    Summary summary = analyse_packets(capture.packets, all_analyzers(), options);
+    Summary summary = analyse_packets(capture.packets, all_analyzers_for(options), options);
     name_inputs_like(summary, expected);
     EXPECT_TRUE(same_text(saved(summary), saved(expected)));
   }

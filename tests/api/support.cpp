@@ -169,6 +169,12 @@ AnalyzerOptions all_analyzers(std::vector<Analyzer*> custom) {
           .custom = std::move(custom)};
 }
 
+AnalyzerOptions all_analyzers_for(const PipelineOptions& options) {
+  AnalyzerOptions analyzers = all_analyzers();
+  if (!options.filter.topics.empty()) analyzers.trace.reset();
+  return analyzers;
+}
+
 PipelineOptions with_keys() { return {.key_logs = {sample("tls/tls13.keylog.txt")}}; }
 
 Summary analyse(const std::vector<std::string>& files, const PipelineOptions& options,

@@ -76,6 +76,8 @@ class RequestSizes : public Analyzer {
 };
 
 AnalyzerOptions all_analyzers(std::vector<Analyzer*> custom = {});
+/// All that can share the filter of these options.
+AnalyzerOptions all_analyzers_for(const PipelineOptions& options);
 /// With the key log of the TLS sample.
 PipelineOptions with_keys();
 Summary analyse(const std::vector<std::string>& files, const PipelineOptions& options = {},

@@ -21,13 +21,13 @@ std::string header_text(const char* name) {
   return text.str();
 }
 
-TEST(Umbrella, IncludesEveryCoreHeaderAndNotTls) {
+TEST(Umbrella, IncludesEveryCoreHeaderAndNoOther) {
   const std::string umbrella = header_text("kparse.h");
   for (const auto& entry : std::filesystem::directory_iterator(public_headers)) {
     const std::string name = entry.path().filename();
     if (!name.ends_with(".h") || name == "kparse.h") continue;
     const bool included = umbrella.find("#include \"kparse/" + name + '"') != std::string::npos;
-    EXPECT_EQ(included, name != "tls.h" && name != "key_log.h") << name;
+    EXPECT_EQ(included, name != "tls.h" && name != "key_log.h" && name != "analysis.h") << name;
   }
 }
 

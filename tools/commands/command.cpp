@@ -18,9 +18,10 @@ int exit_status(const Status& status) {
       throw std::bad_alloc();
     case Failure::bad_summary:
     case Failure::bad_argument:
+    case Failure::internal:
       break;
   }
-  throw std::runtime_error(status.detail);
+  throw std::runtime_error(std::string(status.message()));
 }
 
 void Context::show(const Summary& summary, RenderOptions how) const {

@@ -10,6 +10,8 @@ namespace kparse::analysis {
 
 struct CaptureFiles::Impl : capture::Timeline {
   using Timeline::Timeline;
+  bool ended = false;
+  std::vector<capture::FileInfo> so_far;
 };
 
 CaptureFiles::CaptureFiles(const std::vector<std::string>& names) noexcept {
@@ -27,6 +29,7 @@ bool CaptureFiles::next(Packet& packet) noexcept {
   try {
     const Packet* const found = impl_ ? impl_->next() : nullptr;
     if (found != nullptr) packet = *found;
+    if (impl_) impl_->ended = found == nullptr;
     return found != nullptr;
   } catch (const std::bad_alloc&) {
     impl_.reset();
@@ -38,8 +41,11 @@ Status CaptureFiles::status() const noexcept {
   return impl_ ? guarded([this] { return status_of_inputs(inputs()); }) : Status{Failure::out_of_memory};
 }
 
-std::span<const capture::FileInfo> CaptureFiles::inputs() const noexcept {
-  return impl_ ? std::span(impl_->files()) : std::span<const capture::FileInfo>();
+std::span<const capture::FileInfo> CaptureFiles::inputs() const {
+  if (!impl_) return {};
+  if (impl_->ended) return impl_->files();
+  impl_->so_far = impl_->files_so_far();
+  return impl_->so_far;
 }
 
 std::span<const capture::ClockOffset> CaptureFiles::clocks() const noexcept {

@@ -30,7 +30,7 @@ std::string read_error(const KeyLogFile& file) { return "the key log can't be re
 
 SecretStore::SecretStore(const PipelineOptions& options, std::vector<std::string> captures)
     : options_(options), captures_(std::move(captures)), diagnostics_(diagnostics_of(options)) {
-  const bool live = std::ranges::any_of(captures_, is_stream);
+  const bool live = captures_.empty() || std::ranges::any_of(captures_, is_stream);
   for (const std::string& name : options.key_logs) {
     KeyLogFile& file = add_file(name);
     file.read_first(live ? std::optional(live_key_log_wait) : std::nullopt);

@@ -32,7 +32,7 @@ bool StringOutput::deliver(std::string_view text) {
 }
 
 bool StreamOutput::deliver(std::string_view text) {
-  return stream_.write(text.data(), static_cast<std::streamsize>(text.size())).good();
+  return stream_.write(text.data(), static_cast<std::streamsize>(text.size())).flush().good();
 }
 
 }  // namespace kparse::analysis

@@ -34,7 +34,7 @@ class PacketSource {
 };
 
 /// The packets of capture files, merged by time: pcap and pcapng, also compressed with gzip or zstd. "-" is standard
-/// input. A file that cannot be read is skipped, and status() names it. No function throws.
+/// input. A file that cannot be read is skipped, and status() names it. Only inputs() can throw.
 class CaptureFiles final : public PacketSource {
  public:
   explicit CaptureFiles(const std::vector<std::string>& names) noexcept;
@@ -44,7 +44,8 @@ class CaptureFiles final : public PacketSource {
 
   bool next(Packet& packet) noexcept override;
   Status status() const noexcept override;
-  [[nodiscard]] std::span<const capture::FileInfo> inputs() const noexcept override;
+  /// What has been read so far. Valid until the next call of this function or status(). Throws std::bad_alloc.
+  [[nodiscard]] std::span<const capture::FileInfo> inputs() const override;
   [[nodiscard]] std::span<const capture::ClockOffset> clocks() const noexcept override;
   [[nodiscard]] std::span<const capture::Secret> secrets() const noexcept override;
 

@@ -24,7 +24,8 @@
 
 namespace kparse::analysis {
 
-/// Which analyzers run. Whatever the pointers refer to must outlive the Pipeline.
+/// Which analyzers run. Whatever the pointers refer to must outlive the Pipeline. `groups` with a filter on groups, and
+/// `trace` with one on topics, must be the only analyzer, because they need messages that the filter would drop.
 struct AnalyzerOptions {
   bool report = true;         ///< Summary::traffic
   bool groups = false;        ///< Shard::groups

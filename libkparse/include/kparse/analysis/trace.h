@@ -30,7 +30,8 @@ struct Options {
   std::vector<std::string> topics = {};  ///< these only, by name; empty: all
   std::size_t max_written = 500'000, max_read = 500'000, max_marked = 200'000, max_actors = 20'000;
   DelayLimits delays = {};
-  /// Computes the same delays without the lists of records, mostly from batch headers alone.
+  /// Computes the same delays without the lists of records, mostly from batch headers alone. It is how
+  /// AnalyzerOptions::details fills Shard::delays, and is refused in AnalyzerOptions::trace.
   bool delays_only = false;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/run/analyzers.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -60,6 +61,20 @@ void warn_of_late_names(const Linter& linter, DiagnosticHandler& diagnostics) {
 
 }  // namespace
 
+std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter) {
+  if (std::ranges::count(options.custom, nullptr) + std::ranges::count(options.observers, nullptr) > 0)
+    return "an analyzer or observer is null";
+  if (options.trace && options.trace->delays_only) return "trace::Options::delays_only is for AnalyzerOptions::details";
+  // These two apply the filter themselves, because they need messages that it would drop.
+  if (count_analyzers(options) > 1) {
+    if (options.groups && !filter.groups.empty())
+      return "with a filter on groups, `groups` must be the only analyzer: set `report` to false";
+    if (options.trace && options.trace->topics.empty() && !filter.topics.empty())
+      return "with a filter on topics, `trace` must be the only analyzer: set `report` to false";
+  }
+  return options.lint ? wrong_with(*options.lint) : std::string();
+}
+
 template <class T, class... Arguments>
 T& Analyzers::add(Arguments&&... arguments) {
   auto owned = std::make_unique<T>(std::forward<Arguments>(arguments)...);
@@ -76,10 +91,11 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   event_options_.as_given = &pipeline;
   event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
   event_options_.reads_drafts = options.records.draft != nullptr;
-  const bool alone = count_analyzers(options) == 1;
 
-  // The order matters. Linters and trace must know which field the records are in before the report passes on its
-  // batches.
+  // The order matters. Your own observers, linters and trace must know which field the records are in before the
+  // report passes on its batches.
+  for (Analyzer* analyzer : options.custom) events_.add(*analyzer);
+  for (Observer* observer : options.observers) events_.add(*observer);
   if (options.details) events_.add(stuck_fetches_.emplace(stuck_fetches_only(options.lint), cluster));
   if (options.lint) {
     LintOptions rules = *options.lint;
@@ -91,26 +107,22 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.trace) {
     // A consumer's group is in messages that name no topic, so the filter must not drop those.
     trace::Options what = with_limits(*options.trace, options.records);
-    if (alone && what.topics.empty()) what.topics = std::exchange(reading_.filter.topics, {});
+    if (what.topics.empty()) what.topics = std::exchange(reading_.filter.topics, {});
     add<trace::TraceObserver>(context_, what);
   }
   if (options.details) add<trace::TraceObserver>(context_, with_limits({.delays_only = true}, options.records));
   if (options.report) add_report(options, threads);
   // Likewise, the ends of a group's partitions are in messages that do not name the group.
   if (options.groups || options.details)
-    add<groups::GroupObserver>(
-        context_, alone && options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
+    add<groups::GroupObserver>(context_,
+                               options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
   if (options.transactions || options.details) add<txns::TxnObserver>(context_);
   if (stuck_fetches_) {
     add<details::DetailObserver>(context_, *stuck_fetches_);
     add<details::NetworkObserver>(context_);
   }
   if (options.audit) add<audit::AuditObserver>(context_);
-  for (Analyzer* analyzer : options.custom) {
-    all_.push_back(analyzer);
-    events_.add(*analyzer);
-  }
-  for (Observer* observer : options.observers) events_.add(*observer);
+  all_.insert(all_.end(), options.custom.begin(), options.custom.end());
 }
 
 void Analyzers::add_report(const AnalyzerOptions& options, bool threads) {

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "analysis/common/analyzer_set.h"
@@ -12,6 +13,9 @@
 #include "pipeline/event_source.h"
 
 namespace kparse::analysis {
+
+/// Why these analyzers cannot run with this filter. Empty if they can.
+[[nodiscard]] std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter);
 
 class Analyzers {
  public:

@@ -24,7 +24,7 @@ class Pipeline::Impl {
       return guarded([] { return Status{Failure::bad_argument, "a callback cannot run or feed its own pipeline"}; });
     Status status = guarded([&] { return step(*pipeline.impl_); });
     pipeline.impl_->busy_ = false;
-    if (status.failure == Failure::out_of_memory || pipeline.impl_->over_) {
+    if (was_thrown(status.failure) || pipeline.impl_->over_) {
       pipeline.impl_.reset();
       pipeline.failure_ = status.failure;
     }
@@ -32,7 +32,7 @@ class Pipeline::Impl {
   }
 
   static Status earlier_failure(const Pipeline& pipeline) noexcept {
-    if (pipeline.failure_ == Failure::out_of_memory) return {Failure::out_of_memory};
+    if (was_thrown(pipeline.failure_)) return {pipeline.failure_};
     return guarded([] { return Status{Failure::bad_argument, "the pipeline has finished"}; });
   }
 
@@ -64,7 +64,7 @@ class Pipeline::Impl {
     if (!capture::is_time(packet.stamp.time_ns))
       return {Failure::bad_argument, "a packet's time is not between 1823 and 2116"};
     if (Status status = start(nullptr); !status.ok()) return status;
-    now_ns_ = packet.stamp.time_ns;
+    last_packet_ns_ = packet.stamp.time_ns;
     events_->feed(packet);
     over_ = !events_->status().ok();
     return events_->status();
@@ -74,8 +74,8 @@ class Pipeline::Impl {
     if (!capture::is_time(time_ns)) return {Failure::bad_argument, "the time is not between 1823 and 2116"};
     if (Status status = start(nullptr); !status.ok()) return status;
     over_ = !events_->status().ok();
-    if (over_ || time_ns < now_ns_) return events_->status();
-    now_ns_ = time_ns;
+    if (over_ || time_ns < std::max(last_packet_ns_, last_tick_ns_)) return events_->status();
+    last_tick_ns_ = time_ns;
     events_->advance(time_ns);
     ticking_ = true;
     analyzers_->tick(time_ns);
@@ -110,9 +110,7 @@ class Pipeline::Impl {
   }
 
   Status check_options() const {
-    if (std::ranges::count(wanted_.custom, nullptr) + std::ranges::count(wanted_.observers, nullptr) > 0)
-      return {Failure::bad_argument, "an analyzer or observer is null"};
-    std::string wrong = wanted_.lint ? wrong_with(*wanted_.lint) : std::string();
+    std::string wrong = wrong_with(wanted_, options_.filter);
     return {wrong.empty() ? Failure::none : Failure::bad_argument, std::move(wrong)};
   }
 
@@ -134,8 +132,8 @@ class Pipeline::Impl {
   Cluster own_cluster_;
   std::unique_ptr<Analyzers> analyzers_;
   std::unique_ptr<EventSource> events_;
-  std::int64_t now_ns_ = -capture::max_time_ns;  ///< Of the last packet or tick.
-  bool busy_ = false;                            ///< A step is running, so any call comes from one of its callbacks.
+  std::int64_t last_packet_ns_ = -capture::max_time_ns, last_tick_ns_ = -capture::max_time_ns;
+  bool busy_ = false;  ///< A step is running, so any call comes from one of its callbacks.
   bool ticking_ = false;
   bool over_ = false;
 };

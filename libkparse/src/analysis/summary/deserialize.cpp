@@ -127,7 +127,7 @@ class Loader {
       if (!good) note(name);
     });
     if (!good || known == json.MemberCount()) return good;
-    note_unknown_member(json, Stored<T>::names);
+    note_unknown_member(json, Stored<T>::member_names);
     return false;
   }
 

@@ -120,7 +120,7 @@ Status Summary::merge(Summary&& other) noexcept {
     merge_results(*this, other);
     return {};
   });
-  if (status.failure == Failure::out_of_memory) *this = Summary();
+  if (was_thrown(status.failure)) *this = Summary();
   return status;
 }
 

@@ -51,7 +51,7 @@ class Saver {
       save(name, Stored<T>::form_of(value));
     } else if constexpr (HasMembers<T>) {
       to_.begin(name, Nesting::object);
-      each_member(value, [this](std::string_view member_name, const auto& member) { save(member_name, member); });
+      each_member(value, [this](std::string_view member_name, const auto& member) { this->save(member_name, member); });
       to_.end(Nesting::object);
     } else {
       // Lists of rows are streamed, so that the text is never in memory as a whole.

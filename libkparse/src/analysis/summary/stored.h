@@ -12,14 +12,14 @@
 
 namespace kparse::analysis {
 
-#define KPARSE_STORED(Type, ...)                            \
-  template <>                                               \
-  struct Stored<Type> {                                     \
-    static constexpr std::string_view names = #__VA_ARGS__; \
-    static auto tie(auto& value) {                          \
-      auto& [__VA_ARGS__] = value;                          \
-      return std::tie(__VA_ARGS__);                         \
-    }                                                       \
+#define KPARSE_STORED(Type, ...)                                   \
+  template <>                                                      \
+  struct Stored<Type> {                                            \
+    static constexpr std::string_view member_names = #__VA_ARGS__; \
+    static auto tie(auto& value) {                                 \
+      auto& [__VA_ARGS__] = value;                                 \
+      return std::tie(__VA_ARGS__);                                \
+    }                                                              \
   }
 
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards);
@@ -148,13 +148,13 @@ KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversati
 
 template <class Row>
 struct Stored<Rows<Row>> {
-  static constexpr std::string_view names = "by_key, left_out, too_long";
+  static constexpr std::string_view member_names = "by_key, left_out, too_long";
   static auto tie(auto& rows) { return std::tie(rows.by_key, rows.left_out, rows.too_long); }
 };
 
 template <class T>
 struct Stored<SmallSet<T>> {
-  static constexpr std::string_view names = "limit, cut, items";
+  static constexpr std::string_view member_names = "limit, cut, items";
   static auto tie(auto& set) { return std::tie(set.limit_, set.cut_, set.items_); }
 };
 
@@ -198,7 +198,7 @@ struct Stored<report::CarrierTally> {
 template <class T, class Visit>
 void each_member(T& value, const Visit& visit) {
   using Members = Stored<std::remove_const_t<T>>;
-  std::string_view names = Members::names;
+  std::string_view names = Members::member_names;
   const auto next_name = [&names] {
     const std::string_view name = names.substr(0, names.find(','));
     names.remove_prefix(std::min(names.size(), name.size() + 2));
@@ -209,7 +209,7 @@ void each_member(T& value, const Visit& visit) {
 
 template <class T>
 concept HasMembers = requires {
-  Stored<T>::names;
+  Stored<T>::member_names;
 };
 template <class T>
 concept HasForm = requires {
