@@ -22,6 +22,7 @@ TEST(Human, Bytes) {
 TEST(Human, Durations) {
   EXPECT_EQ(human_duration(0), "0 ns");
   EXPECT_EQ(human_duration(999), "999 ns");
+  EXPECT_EQ(human_duration(INT64_MAX), "106751 d 23 h");
   EXPECT_EQ(human_duration(1'250'000), "1.25 ms");
   EXPECT_EQ(human_duration(999'999'999), "1.00 s");
   EXPECT_EQ(human_duration(12'400'000'000), "12.4 s");

@@ -61,7 +61,7 @@ std::string human_duration(std::int64_t ns) {
   if (value < 999.5e3) return three_digits(value / 1e3) + " µs";
   if (value < 999.5e6) return three_digits(value / 1e6) + " ms";
   if (value < 59.95e9) return three_digits(value / 1e9) + " s";
-  const std::int64_t seconds = (ns + second_ns / 2) / second_ns;
+  const std::int64_t seconds = (ns / (second_ns / 2) + 1) / 2;
   if (seconds < 3600) return fmt::format("{} min {} s", seconds / 60, seconds % 60);
   if (seconds < 86400) return fmt::format("{} h {} min", seconds / 3600, seconds / 60 % 60);
   return fmt::format("{} d {} h", seconds / 86400, seconds / 3600 % 24);
