@@ -56,3 +56,13 @@ foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders
   target_link_libraries(kparse_analysis_${name} PRIVATE kparse_analysis_headers)
   target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
 endforeach()
+
+# The HTML report embeds its style sheet and script. Its content security policy allows them by their hashes.
+set(html ${analysis_sources}/analysis/html)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${html}/report.css ${html}/report.js)
+file(READ ${html}/report.css style)
+file(READ ${html}/report.js script)
+string(SHA256 style_hash "${style}")
+string(SHA256 script_hash "${script}")
+configure_file(${html}/html_assets.h.in html/html_assets.h @ONLY)
+target_include_directories(kparse_analysis_html PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/html)

@@ -4,7 +4,7 @@
 # usage: tests/run.sh [--full]
 #   The quick run: the optimised build, its tests without the label "slow", the linters on new files, the byte readers
 #   under ASan and UBSan, and the checks on real captures where KPARSE_SHARED (default ../shared) has them.
-#   --full adds the slow tests, Java interop, clang's static analyzer, the tests under ASan and UBSan, fuzzing,
+#   --full adds the slow tests, Chromium, Java interop, clang's static analyzer, the tests under ASan and UBSan, fuzzing,
 #   ThreadSanitizer, the released C++ API and Wireshark fields, and the plugin on real captures.
 # The last line is "N passed, N failed, N skipped". Exit status: 0 if nothing failed, 1 otherwise, 2 for wrong usage.
 set -uo pipefail
@@ -140,6 +140,7 @@ finish_checks() {
 
 stage "packages"
 packages="$build_packages $plugin_packages $test_packages $static_packages $style_packages $fuzz_packages"
+if $full; then packages+=" $browser_packages"; fi
 [ ! -d "$shared" ] || packages+=" $check_packages"
 if $full && ! { command -v javac && command -v mvn; } >/dev/null; then packages+=" $interop_packages"; fi
 # shellcheck disable=SC2086  # a list of words
@@ -208,6 +209,8 @@ check "TLS captures, opened" truth.py "$shared/captures/tls" --tls
 check "damaged captures" mangled.py "$shared/captures/mangled"
 check "lint, cases from public bug reports" cases.py "$shared/captures/cases"
 check "captures that begin on open connections" midstream.py "$shared/captures/real"
+check "incidents" incidents.py "$shared/captures/incidents"
+check "no incidents in healthy captures" incidents.py "$shared/captures/real"
 check "production networks" expect.py "$shared/captures/field" --only area=capture
 check "specifications" expect.py "$shared/captures/spec" --only area=capture
 check "everyday captures" ordinary.py "$shared/captures/ordinary" 'any-*' 'both-ends*' sidecar redirected two-clients \

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # From a bare Debian 12 to a report in some minutes: installs what is missing, builds the kparse command, and lets it
-# report on the captures of samples/captures, or on those that are named:  tools/demo.sh [CAPTURE...]
+# report on a capture of a frozen broker, or on those that are named:  tools/demo.sh [CAPTURE...]
 set -euo pipefail
 captures=()
 for capture; do captures+=("$(realpath "$capture")"); done
@@ -13,12 +13,10 @@ cmake --preset release -DKPARSE_TESTS=OFF >/dev/null
 cmake --build --preset release --target kparse_command
 kparse=build/release/bin/kparse
 
-if [ ${#captures[@]} -eq 0 ]; then
-  echo
-  echo "\$ kparse report samples/captures/java-4.3-headers-lz4.pcap"
-  $kparse report samples/captures/java-4.3-headers-lz4.pcap
-  echo
-  captures=(samples/captures/*.pcap*)
-fi
+[ ${#captures[@]} -gt 0 ] || captures=(samples/incidents/broker-stall.pcap.zst)
+echo
 echo "\$ kparse report ${captures[*]}"
 $kparse report "${captures[@]}"
+$kparse report --quiet --format html --output build/report.html "${captures[@]}"
+echo
+echo "The same with charts, for a browser: $PWD/build/report.html"

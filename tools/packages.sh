@@ -4,12 +4,13 @@
 build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev
   libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev libcli11-dev rapidjson-dev libyaml-cpp-dev libtomlplusplus-dev"
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
-test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 valgrind"
+test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd"
+browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/style/requirements.txt
 interop_packages="default-jdk-headless maven"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
-check_packages="python3 jq zstd"  # for the checks in ../shared only
+check_packages="python3 jq"  # for the checks in ../shared only
 
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {

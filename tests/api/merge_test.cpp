@@ -30,6 +30,14 @@ Summary merge_all(const std::vector<std::string>& shards) {
 void expect_same_totals(Summary merged, const Summary& whole) {
   const std::set<std::string_view> ignored = {"inputs", "capture", "responseCapture", "firstCapture", "conversation"};
   merged.shards = whole.shards;
+  // These follow groups and partitions across connections.
+  merged.observations = whole.observations;
+  timeline::Timeline& timeline = merged.timeline.value();
+  ASSERT_EQ(timeline.step_ns(), whole.timeline.value().step_ns());
+  timeline.groups = whole.timeline.value().groups;
+  timeline.lags = whole.timeline.value().lags;
+  timeline.rebalances = whole.timeline.value().rebalances;
+  timeline.leader_changes = whole.timeline.value().leader_changes;
   for (const View view : {View::report, View::audit})
     EXPECT_TRUE(same_text(field_lines(merged, view, ignored), field_lines(whole, view, ignored)));
 }
@@ -58,6 +66,21 @@ TEST(Merge, ShardsOfSamplesGiveTheWholeReport) {
 TEST(Merge, ShardsOfRealCapturesGiveTheWholeReport) {
   if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " KPARSE_SHARED_DIR;
   for (const std::string& file : real_captures()) expect_exact_merges(file);
+}
+
+TEST(Merge, ShardsKeepAnIncident) {
+  const Recording capture(sample("incidents/broker-stall.pcap.zst"));
+  const AnalyzerOptions analyzers{.incidents = true, .timeline = true};
+  Summary merged;
+  for (const std::vector<Packet>& packets : split_by_connection(capture.packets, 3))
+    ASSERT_OK(merged.merge(restored(saved(analyse_packets(packets, analyzers)))));
+  Incidents found;
+  ASSERT_OK(find_incidents(merged, found));
+  ASSERT_EQ(found.list.size(), 1);
+  EXPECT_EQ(found.list[0].cause, "broker-stall");
+  EXPECT_EQ(found.list[0].culprit.broker, 2);
+  EXPECT_TRUE(found.list[0].high_confidence());
+  EXPECT_TRUE(failed(find_incidents(analyse({java_sample()}, {}, {}), found), Failure::bad_argument, "incidents"));
 }
 
 TEST(Merge, AnotherShardNamesATopicId) {

@@ -69,8 +69,8 @@ TEST(Storage, ErrorsSayWhatIsWrong) {
       {text + std::string(1, '\0') + text, "invalid JSON"},
       {std::string(1 << 20, '['), "invalid JSON"},
       {R"({"kparseSummary":1})", "damaged at summary"},
-      {with_first(text, R"("kparseSummary":1)", R"("kparseSummary":0)"), "not a saved summary"},
-      {with_first(text, R"("kparseSummary":1)", R"("kparseSummary":1000)"), "format version 1000"},
+      {with_first(text, R"("kparseSummary":2)", R"("kparseSummary":0)"), "not a saved summary"},
+      {with_first(text, R"("kparseSummary":2)", R"("kparseSummary":1000)"), "format version 1000"},
       {with_first(text, R"("wire_bytes":)", R"("wire_bytes":-)"), "damaged at summary.run.inputs.wire_bytes"},
       {with_first(text, R"("wire_bytes":)", R"("colour":)"), "summary.run.inputs.colour"},
       {with_first(text, R"("wire_bytes":)", R"("bytes":)"), "damaged at summary.run.inputs"},
@@ -117,9 +117,6 @@ TEST(Storage, Version1OpensWhole) {
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-  if (Summary::format_version == 1) {
-    EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
-  }
 
   ASSERT_EQ(summary.shards.size(), 2);
   EXPECT_EQ(summary.traffic.value().seen.records_produced, 18 + 24);
@@ -133,6 +130,26 @@ TEST(Storage, Version1OpensWhole) {
   EXPECT_FALSE(shard.findings.value().findings.empty());
   EXPECT_NE(rendered(summary, {.view = View::transactions}).find("2 committed, 1 aborted"), std::string::npos);
   for (const RenderOptions& options : all_renderings()) EXPECT_FALSE(rendered(summary, options).empty());
+}
+
+// Version 2 adds the timeline and the observations. The file is of samples/captures/kraft-two-nodes.pcapng, at whose
+// end the nodes are stopped.
+TEST(Storage, Version2OpensWhole) {
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v2.json");
+  const Summary summary = restored(text);
+  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
+  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
+  if (Summary::format_version == 2) {
+    EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
+  }
+
+  std::uint64_t requests = 0;
+  for (const timeline::Counts& bucket : summary.timeline.value().total.buckets.values) requests += bucket.requests;
+  EXPECT_EQ(requests, summary.traffic.value().seen.requests);
+  Incidents found;
+  ASSERT_OK(find_incidents(summary, found));
+  ASSERT_EQ(found.list.size(), 1);
+  EXPECT_EQ(found.list[0].cause, "broker-down");
 }
 
 }  // namespace

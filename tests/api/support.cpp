@@ -160,7 +160,9 @@ void RequestSizes::begin_request(const kparse::ConversationInfo& /*connection*/,
 }
 
 AnalyzerOptions all_analyzers(std::vector<Analyzer*> custom) {
-  return {.groups = true,
+  return {.incidents = true,
+          .timeline = true,
+          .groups = true,
           .transactions = true,
           .details = true,
           .audit = true,
@@ -195,7 +197,8 @@ Summary analyse_packets(std::span<const Packet> packets, const AnalyzerOptions& 
 std::vector<RenderOptions> all_renderings() {
   std::vector<RenderOptions> all = {{.view = View::findings, .format = Format::ndjson},
                                     {.view = View::findings, .format = Format::sarif},
-                                    {.view = View::audit, .format = Format::csv}};
+                                    {.view = View::audit, .format = Format::csv},
+                                    {.view = View::report, .format = Format::html}};
   for (const View view : {View::report, View::groups, View::transactions, View::trace, View::findings, View::audit}) {
     all.push_back({.view = view});
     all.push_back({.view = view, .color = true, .all = true});

@@ -19,7 +19,7 @@ BUDGET = os.path.join(HERE, 'instructions.json')
 NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
 CHATTY = os.path.join(HERE, 'one-record-batches.pcap')  # librdkafka and its mock cluster: the beginning of chatty
 FETCHES = os.path.join(HERE, 'wide-fetches.pcap')  # a consumer of chatty: many partitions, all idle; a handshake was put in front
-REPORT = ['report', '--format', 'json']
+REPORT = ['report', '--brief', '--format', 'json']
 CASES = {name: (os.path.join(SAMPLES, name), REPORT, {}) for name in NAMES} | {
     'one-record-batches.pcap': (CHATTY, REPORT, {}),
     'one-record-batches.pcap, records': (CHATTY, ['records', '--format', 'ndjson'], {}),

@@ -11,16 +11,16 @@ trap 'rm -f "$large"' EXIT
 # row NAME CAPTURE
 row() {
   local command line
-  line=$("$kparse" report --format json "$2" |
+  line=$("$kparse" report --brief --format json "$2" |
     python3 -c 'import json, sys; print("{conversations:,} | {records:,}".format(**json.load(sys.stdin)["seen"]))')
-  for command in "report --threads 1" "report --threads 2" "records --threads 1 --format ndjson"; do
+  for command in "report --brief --threads 1" "report --brief --threads 2" "records --threads 1 --format ndjson"; do
     /usr/bin/time -f %M -o "$work/kib" "$kparse" $command "$2" >/dev/null
     line+=" | $(($(cat "$work/kib") / 1024))"
   done
   echo "| $1 | $(($(stat -c %s "$2") / 1000000)) | $line |"
 }
 
-echo '| capture | MB | connections | records | `report` | two threads | `records` |'
+echo '| capture | MB | connections | records | `report --brief` | two threads | `records` |'
 echo '|---|---|---|---|---|---|---|'
 row none "$work/captures/none.pcap"
 "$kit/multiply.py" "$work/captures/none.pcap" "$large" 10

@@ -22,7 +22,7 @@ if len(sys.argv) < 3:
     sys.exit(__doc__)
 print('| capture | two threads | two processes |\n|---|---|---|')
 for capture in sys.argv[2:]:
-    one, two = ([sys.argv[1], 'report', '--format', 'json', '--threads', n, capture] for n in '12')
+    one, two = ([sys.argv[1], 'report', '--brief', '--format', 'json', '--threads', n, capture] for n in '12')
     runs = [[seconds(commands) for commands in ([one], [two], [one, one])] for _ in range(RUNS)]
     alone, threads, processes = map(statistics.median, zip(*runs))
     print(f'| {os.path.basename(capture)} | {alone / threads:.2f} | {2 * alone / processes:.2f} |', flush=True)

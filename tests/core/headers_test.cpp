@@ -91,6 +91,10 @@ TEST(LongPoll, IsEmptyAfterNineTenthsOfTheWait) {
   EXPECT_TRUE(is_empty_long_poll(500, 450'000'000, false));
   EXPECT_FALSE(is_empty_long_poll(500, 449'999'999, false));
   EXPECT_FALSE(is_empty_long_poll(500, 500'000'000, true));
+  EXPECT_TRUE(is_empty_long_poll(500, 749'999'999, false));
+  EXPECT_FALSE(is_empty_long_poll(500, 750'000'000, false));
+  EXPECT_FALSE(is_empty_long_poll(500, 6'000'000'000, false));
+  EXPECT_TRUE(is_empty_long_poll(10, 59'999'999, false));
   EXPECT_FALSE(is_empty_long_poll(0, 500'000'000, false));
   EXPECT_FALSE(is_empty_long_poll(-1, 500'000'000, false));
 }

@@ -28,9 +28,10 @@ READERS = {
 DRAFT = "--draft-headers kip82-varint samples/captures/drafts/kip82-varint.pcap"
 PAIR = "samples/captures/otel-traceparent.pcap samples/captures/lost-packets.pcap"
 OTHERS = {
-    f"report --format json {DRAFT}": ["report"],
+    "report --format json samples/incidents/broker-stall.pcap.zst": ["report", "lint"],
+    f"report --format json {DRAFT}": ["report", "lint"],
     f"records --format ndjson {DRAFT}": ["records"],
-    f"report --separate --format json {PAIR}": ["report"],
+    f"report --separate --format json {PAIR}": ["report", "lint"],
     f"diff --format json {PAIR}": ["diff"],
     "decode --records samples/code/records.bin": ["decode and encode"],
     "--version --format json": [],

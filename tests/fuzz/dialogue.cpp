@@ -48,7 +48,7 @@ std::string plain_report(const Talk& talk, bool short_cuts) {
 }
 
 void report(const Talk& talk) {
-  summarize(talk, {.details = true});
+  summarize(talk, {.incidents = true, .timeline = true, .details = true});
   KPARSE_HOLDS(plain_report(talk, true) == plain_report(talk, false));
 }
 

@@ -26,7 +26,8 @@ bool has_results(const Summary& summary, View view) {
   return view == View::findings ? in_shards(&analysis::Shard::findings) : summary.audit.has_value();
 }
 
-bool has_format(View view, Format format) {
+bool has_format(const Summary& summary, View view, Format format) {
+  if (format == Format::html) return view == View::report && summary.traffic;
   if (format == Format::ndjson || format == Format::sarif) return view == View::findings;
   return format == Format::csv ? view == View::audit : format != Format::markdown;
 }
@@ -34,7 +35,7 @@ bool has_format(View view, Format format) {
 std::string render_one(const Summary& summary, const analysis::RenderOptions& options) {
   analysis::StringOutput out;
   const analysis::Status status = render(summary, options, out);
-  if (!has_results(summary, options.view) || !has_format(options.view, options.format)) {
+  if (!has_results(summary, options.view) || !has_format(summary, options.view, options.format)) {
     KPARSE_HOLDS(status.failure == analysis::Failure::bad_argument);
     return {};
   }
@@ -68,7 +69,7 @@ std::string render_all(const Summary& summary, bool with_trace) {
   for (const View view : {View::report, View::groups, View::transactions, View::trace, View::findings, View::audit}) {
     if (view == View::trace && !with_trace) continue;
     for (const Format format :
-         {Format::text, Format::json, Format::ndjson, Format::csv, Format::sarif, Format::markdown})
+         {Format::text, Format::json, Format::ndjson, Format::csv, Format::sarif, Format::markdown, Format::html})
       text += render_one(summary, {.view = view, .format = format});
     text += render_one(summary, {.view = view, .color = true, .all = true});
   }

@@ -71,6 +71,7 @@ class Shrinker {
 void write_seeds(const std::filesystem::path& folder, const std::filesystem::path& capture) {
   const std::vector<std::pair<std::string, analysis::AnalyzerOptions>> choices = {
       {"report", {}},
+      {"incidents", {.incidents = true, .timeline = true}},
       {"groups", {.report = false, .groups = true}},
       {"transactions", {.report = false, .transactions = true}},
       {"details", {.details = true}},

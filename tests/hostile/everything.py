@@ -46,6 +46,8 @@ def outputs(kparse, capture, folder, captures_only=False):
     for command in commands(kparse):
         for form in formats(kparse, command):
             for run in RUNS[command]:
+                if form == "html" and "--separate" in run:  # one page has one report
+                    continue
                 words = [kparse, command] + (["--format", form] if form else []) + run
                 written = None
                 if command == "extract":

@@ -41,9 +41,9 @@ check('unless told not to', 'KP-OLDVER' not in run('report', '--no-lint', captur
 with open(capture, 'rb') as f:
     streamed = subprocess.run([kparse, 'report', '-'], stdin=f, capture_output=True).stdout.decode()
 with open(capture, 'rb') as f:
-    chosen = subprocess.run([kparse, 'report', '--select', 'KP-OLDVER', '-'], stdin=f, capture_output=True).stdout.decode()
-check('rules that are named are looked at there, too', 'KP-OLDVER' in chosen and 'not looked for' not in chosen, chosen[-300:])
-check('of a stream it says that it does not look', 'KP-OLDVER' not in streamed and '--lint' in streamed, streamed[-300:])
+    chosen = subprocess.run([kparse, 'report', '--brief', '--select', 'KP-OLDVER', '-'], stdin=f, capture_output=True).stdout.decode()
+check('rules that are named are looked at with --brief too', 'KP-OLDVER' in chosen and 'not looked for' not in chosen, chosen[-300:])
+check('a stream has findings too', 'KP-OLDVER' in streamed, streamed[-300:])
 
 check('fail-on info', run('lint', '--fail-on', 'info', capture)[0] == 1)
 check('fail-on never', run('lint', '--fail-on', 'never', capture)[0] == 0)
@@ -122,9 +122,9 @@ for other in 'otel-traceparent.pcap', 'java-4.3-headers-lz4.pcap', path('runs.pc
     for threads in '1', '2':  # one thread opens records once for both
         found = json.loads(run('report', '--lint', '--threads', threads, '--format', 'json', both)[1])
         check(f'report --lint, {threads} threads', alone and found['findings'] == alone, other)
-        plain = json.loads(run('report', '--threads', threads, '--format', 'json', both)[1])
+        plain = json.loads(run('report', '--no-lint', '--threads', threads, '--format', 'json', both)[1])
         check(f'its numbers, {threads} threads', {k: v for k, v in found.items() if k != 'findings'} == plain, other)
-check('report without', 'findings' not in json.loads(run('report', '--format', 'json', capture)[1]))
+check('report without', 'findings' not in json.loads(run('report', '--no-lint', '--format', 'json', capture)[1]))
 
 print(f'{checked} checked, {wrong} wrong')
 sys.exit(1 if wrong else 0)

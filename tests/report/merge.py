@@ -31,7 +31,7 @@ LIMITS = {"limits", "stopped", "membersCut"}
 
 
 def report(kparse, *captures):
-    r = subprocess.run([kparse, "report", "--format", "json", "--no-lint", *captures], capture_output=True)
+    r = subprocess.run([kparse, "report", "--format", "json", "--brief", *captures], capture_output=True)
     if r.returncode != 0:
         raise SystemExit(f"status {r.returncode}: {r.stderr.decode()}")
     return json.loads(r.stdout)

@@ -69,6 +69,11 @@ Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B 
 Not Kafka: 1 TLS (encrypted)
 Not seen: 17,059 bytes lost in 1 connection · 1 request without an answer
 
+Slowest        took  client    broker         request       packets
+Produce  v9  3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 of node1-2.pcap
+Produce  v9  2.00ms  checkout  10.1.0.1:9092  02:41:07.010  10,231 – 10,241 of node1-2.pcap
+Produce  v9  1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 of node1-2.pcap
+
 API       calls  no answer  err     p50     p99     max  versions
 Produce       3          –    1  2.00ms  3.00ms  3.00ms  v9
 Metadata      1          1    –       –       –       –  v12
@@ -88,11 +93,6 @@ checkout  librdkafka 2.3.0  10.0.0.1      1      4  Produce 9, Metadata 12
 
 Broker         id  conns  requests  sent to it  sent by it  advertised as
 10.1.0.1:9092   –      1         4    3.02 KiB    3.00 KiB  –
-
-Slowest        took  client    request       packets
-Produce  v9  3.00ms  checkout  02:41:07.020  10,232 – 10,242 of node1-2.pcap
-Produce  v9  2.00ms  checkout  02:41:07.010  10,231 – 10,241 of node1-2.pcap
-Produce  v9  1.00ms  checkout  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 )";
   EXPECT_EQ(text_of(finish(observer), summary), expected);
 }

@@ -29,7 +29,7 @@ struct Choice {
 
 constexpr Choice<Format> formats_all[] = {
     {"text", Format::text}, {"json", Format::json}, {"ndjson", Format::ndjson}, {"csv", Format::csv},
-    {"sarif", Format::sarif}, {"markdown", Format::markdown}};
+    {"sarif", Format::sarif}, {"markdown", Format::markdown}, {"html", Format::html}};
 constexpr Choice<BytesAs> bytes_modes[] = {
     {"auto", BytesAs::text}, {"base64", BytesAs::base64}, {"hex", BytesAs::hex}, {"none", BytesAs::nothing}};
 constexpr Choice<bool> names_modes[] = {{"first", false}, {"all", true}};

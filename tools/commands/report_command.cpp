@@ -12,38 +12,33 @@
 #include "commands/header_setup.h"
 #include "commands/lint_setup.h"
 #include "kparse/analysis/pipeline.h"
-#include "pipeline/reading.h"
 #include "render/json_renderer.h"
 
 namespace kparse::cli {
 namespace {
 
-/// Linting such captures takes a moment at most.
-bool is_small(const std::vector<std::string>& captures) {
-  const std::uint64_t size = size_of(captures);
-  return size > 0 && size <= 16u << 20;
-}
-
 class ReportCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "What happened: calls, latency, errors, topics, headers, clients",
+    return {.summary = "What happened: incidents, findings, latency, errors, topics, headers, clients",
             .examples = "  kparse report capture.pcapng\n"
+                        "  kparse report --format html -o report.html capture.pcapng\n"
                         "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
                         "  kparse report --topic orders --client checkout capture.pcap.gz\n"
                         "  kparse report --separate broker1.pcap broker2.pcap\n",
-            .formats = {Format::text, Format::json},
+            .formats = {Format::text, Format::json, Format::html},
             .takes = Takes::captures | Takes::limits | Takes::separate | Takes::headers};
   }
 
   void add_options(CLI::App& app) override {
+    app.add_flag("--brief", brief_, "Only the counts, without incidents, findings and the timeline. It is several times as fast")
+        ->group("Output");
     app.add_flag("--details", detailed_,
                  "Also groups, transactions, delay from producers to consumers, leaders, throttling, fetches that don't "
                  "advance, network trouble")
         ->group("Output");
     asked_lint_ = app.add_flag("--lint,!--no-lint", lint_,
-                               "What is wrong or risky, as kparse lint has it; in text reports on captures of up to 16 MiB "
-                               "together it is looked for without being asked for")
+                               "Findings: what is wrong or risky, as kparse lint has it. On by default, except with --brief")
                       ->group("Output");
     rules_.add(app);
     config_.add(app);
@@ -53,16 +48,21 @@ class ReportCommand final : public Command {
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
     LintOptions rules;
-    const bool small = is_small(context.options.captures);
-    if (asked_lint_->count() == 0) lint_ = rules_.given() || (small && context.options.format == Format::text);
-    unlinted_ = asked_lint_->count() == 0 && !lint_;
+    if (context.options.separate && context.options.format == Format::html) {
+      context.diagnostics.error("", "--format html writes one page: leave out --separate, or run kparse once for each capture");
+      return status_usage;
+    }
+    if (asked_lint_->count() == 0) lint_ = rules_.given() || !brief_;
     if (lint_) {
       findings::Config config;
       if (!config_.load(context, config)) return status_usage;
       if (const int wrong = rules_.load(context, "report", config, rules)) return wrong;
     }
-    AnalyzerOptions analyzers{
-        .details = detailed_, .records = context.options.record_options(headers.decoder()), .headers = &headers.names};
+    AnalyzerOptions analyzers{.incidents = !brief_,
+                              .timeline = !brief_,
+                              .details = detailed_,
+                              .records = context.options.record_options(headers.decoder()),
+                              .headers = &headers.names};
     if (lint_) analyzers.lint = rules;
     if (context.options.separate) return run_separately(context, analyzers);
     Summary summary;
@@ -72,15 +72,13 @@ class ReportCommand final : public Command {
   }
 
  private:
-  bool detailed_ = false, lint_ = false;
-  bool unlinted_ = false;  ///< too much for what nobody asked for
+  bool detailed_ = false, lint_ = false, brief_ = false;
   CLI::Option* asked_lint_ = nullptr;
   RuleOptions rules_;
   ConfigOptions config_;
 
   [[nodiscard]] RenderOptions view() const {
-    return {.without_findings =
-                unlinted_ ? "Findings were not looked for (in more than 16 MiB, or a stream, that is --lint)" : ""};
+    return {.without_findings = brief_ ? "Incidents and findings were not looked for (--brief)." : ""};
   }
 
   static int analyze(Context& context, const AnalyzerOptions& analyzers, const std::vector<std::string>& captures,

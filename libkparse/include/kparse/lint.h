@@ -49,6 +49,7 @@ struct RuleInfo {
   std::span<const RuleOption> options{};
   /// Rules that say the same more exactly: where one of these speaks of the same cause, this one is silent.
   std::span<const std::string_view> instead{};
+  bool quotes_records = false;  ///< Its messages may contain parts of keys, values or header values.
 };
 
 /// All rules, ordered by id.

@@ -17,6 +17,8 @@ struct Latency {
   double wait_ms = 0;     ///< that the request, or a throttle, asked for
   double behind_ms = 0;   ///< that the answer before it took: a broker takes one request of a connection after the other
   double first_ms = 0;    ///< to the response's first byte
+  double queued_ms = 0;   ///< the part of behind_ms that no earlier request had asked to wait
+  double ahead_ms = 0;    ///< the longest net() among the requests that it was behind
   [[nodiscard]] double net() const noexcept { return std::max(0.0, ms - behind_ms - wait_ms); }
 };
 
@@ -59,6 +61,7 @@ class LatencyRule : public Rule {
         l.wait_ms += static_cast<double>(s.rebalance_ms != 0 ? s.rebalance_ms : Waits::default_rebalance_ms);
       // The request is gone; brokers time out at the producer's request.timeout.ms, by default 30 s.
       if (r.api_key == api_key::produce && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
+      follow_queue(s, r, before, l);
       for (LatencyRule* rule : family_) rule->answered(c, r, l);
     }
     wait_ms_ = throttle_ms_ = 0;
@@ -71,7 +74,21 @@ class LatencyRule : public Rule {
   struct State {
     std::int64_t completed_ns = 0;   ///< the newest answer
     std::int64_t rebalance_ms = 0;
+    std::int64_t waited_ns = 0;      ///< the newest response to a request that asked to wait
+    std::int64_t slowest_ns = 0;     ///< the response with the longest net() of those that requests may still be behind
+    double slowest_ms = 0;
   };
+
+  static void follow_queue(State& s, const Response& r, std::int64_t before_ns, Latency& l) noexcept {
+    const std::int64_t sent_ns = r.request_completed.time_ns, since_ns = std::max(sent_ns, s.waited_ns);
+    if (before_ns > since_ns) l.queued_ms = static_cast<double>(before_ns - since_ns) / 1e6;
+    if (s.slowest_ns > sent_ns) l.ahead_ms = s.slowest_ms;
+    if (l.wait_ms > 0) s.waited_ns = s.completed_ns;
+    if (l.net() < l.ahead_ms) return;
+    s.slowest_ns = s.completed_ns;
+    s.slowest_ms = l.net();
+  }
+
   Family<LatencyRule> family_{*this, desk_, ~these(Hook::on_finish)};
   Waits waits_;
   ConnectionMap<State> state_;

@@ -74,17 +74,21 @@ struct NetworkRow {
   void merge(const NetworkRow& other) noexcept;
 };
 
-/// TCP's troubles, by server.
+/// TCP's troubles, by server and by client host.
 struct Network {
   static constexpr std::size_t max_rows = 10'000;
   std::map<std::string, NetworkRow, std::less<>> servers;  ///< By "ip:port", Kafka or not.
   std::set<std::string, std::less<>> kafka_ports;          ///< The ports on which some server speaks Kafka.
   std::uint64_t left_out = 0;                              ///< Connections to servers beyond max_rows.
+  std::map<std::string, NetworkRow, std::less<>> clients;  ///< By "ip". Only connections that carry Kafka.
+  std::uint64_t clients_left_out = 0;                      ///< Connections from hosts beyond max_rows.
 
   /// The servers that had trouble, and either speak Kafka or listen on one of kafka_ports. Throws std::bad_alloc.
   [[nodiscard]] std::map<std::string, NetworkRow, std::less<>> troubled_brokers() const;
   /// Adds connections to a server. Throws std::bad_alloc.
   void add(std::string_view server, const NetworkRow& row);
+  /// Adds connections from a host. Throws std::bad_alloc.
+  void add_client(std::string_view host, const NetworkRow& row);
   /// Adds the results of other connections. Throws std::bad_alloc.
   void merge(const Network& other);
 };

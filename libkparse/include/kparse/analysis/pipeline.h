@@ -28,6 +28,8 @@ namespace kparse::analysis {
 /// `trace` with one on topics, must be the only analyzer, because they need messages that the filter would drop.
 struct AnalyzerOptions {
   bool report = true;         ///< Summary::traffic
+  bool incidents = false;     ///< Summary::observations
+  bool timeline = false;      ///< Summary::timeline and network. Needs `report`.
   bool groups = false;        ///< Shard::groups
   bool transactions = false;  ///< Shard::transactions
   bool details = false;       ///< Shard::details and delays, and Summary::network. Implies groups and transactions.

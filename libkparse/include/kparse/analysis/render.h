@@ -23,12 +23,13 @@ namespace kparse::analysis {
 /// `schemaVersion` of every JSON document. Members are added within a version, but never renamed or removed.
 inline constexpr int schema_version = 1;
 
-enum class Format : std::uint8_t { text, json, ndjson, csv, sarif, markdown };
+enum class Format : std::uint8_t { text, json, ndjson, csv, sarif, markdown, html };
 
 /// Every view has the formats text and json. The results of several shards are shown one after the other; in JSON they
 /// are then the elements of a list `shards`.
 enum class View : std::uint8_t {
-  report,  ///< The traffic, with the findings, details and metrics that the summary has.
+  report,  ///< The traffic, with the incidents, findings, timeline, details and metrics that the summary has. Also
+           ///< html.
   groups,
   transactions,
   trace,

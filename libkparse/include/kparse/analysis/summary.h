@@ -14,9 +14,11 @@
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/groups.h"
 #include "kparse/analysis/histogram.h"
+#include "kparse/analysis/incidents.h"
 #include "kparse/analysis/output.h"
 #include "kparse/analysis/run_stats.h"
 #include "kparse/analysis/status.h"
+#include "kparse/analysis/timeline.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/analysis/trace.h"
 #include "kparse/analysis/traffic.h"
@@ -41,15 +43,18 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 1;
+  static constexpr int format_version = 2;
 
   RunStats run;
   TopicNames topic_names;
   std::optional<report::Traffic> traffic;   ///< From AnalyzerOptions::report.
-  std::optional<details::Network> network;  ///< From AnalyzerOptions::details.
+  std::optional<details::Network> network;  ///< From AnalyzerOptions::details or timeline.
   std::optional<audit::Seen> audit;         ///< From AnalyzerOptions::audit.
   std::map<std::string, Metric> metrics;    ///< From your own analyzers, by name. The report shows them.
   std::vector<Shard> shards;                ///< One for each Pipeline whose results are in this summary.
+
+  std::optional<timeline::Timeline> timeline;           ///< From AnalyzerOptions::timeline.
+  std::optional<incidents::Observations> observations;  ///< From AnalyzerOptions::incidents. See find_incidents().
 
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.

@@ -253,6 +253,7 @@ struct SlowExchange {
   std::uint64_t conversation = 0;
   std::int32_t max_wait_ms = -1;  ///< How long the broker may wait for data. -1 for APIs that do not wait.
   ClientName client;
+  std::string server = {};  ///< "ip:port"
 };
 
 struct Traffic {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/common/phrases.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
@@ -37,6 +39,15 @@ std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& t
     }
   }
   return out;
+}
+
+std::string time_of_day(std::int64_t time_ns, const RunStats& run) {
+  constexpr std::int64_t day = 86'400'000'000'000;
+  const bool several_days = std::ranges::any_of(run.inputs, [time_ns](const capture::FileInfo& file) {
+    return time_ns - file.first_time.value_or(time_ns) >= day || file.last_time.value_or(time_ns) - time_ns >= day;
+  });
+  const std::string text = human_time(time_ns);
+  return several_days ? text.substr(0, 21) : text.substr(11, 10);
 }
 
 void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::string_view lead) {

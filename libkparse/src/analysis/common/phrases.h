@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kparse/analysis/run_stats.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/enums.h"
@@ -23,6 +24,9 @@ namespace kparse::analysis {
 /// "orders 0-3,7 · payments 1", for at most `most` topics.
 [[nodiscard]] std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& topics,
                                           std::size_t most = 8);
+
+/// "08:02:17.2", in UTC. It begins with the date if the captures span more than a day.
+[[nodiscard]] std::string time_of_day(std::int64_t time_ns, const RunStats& run);
 
 /// A warning for each limit that was reached.
 void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::string_view lead = "Full");

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "analysis/common/leadership.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/same.h"
 
@@ -60,12 +61,7 @@ void DetailObserver::on_leader(const LeaderTold& l) {
     seen_.leaders[key] = {.leader = l.leader, .epoch = l.leader_epoch, .changes = 0, .errors = l.error != 0 ? 1u : 0u};
     return;
   }
-  Leadership& mine = it->second;
-  if (l.error != 0) ++mine.errors;
-  if (l.leader < 0 || (l.leader_epoch >= 0 && l.leader_epoch < mine.epoch)) return;
-  if (mine.leader != l.leader && mine.leader >= 0) ++mine.changes;
-  mine.leader = l.leader;
-  mine.epoch = std::max(mine.epoch, l.leader_epoch);
+  update_leader(it->second, l);
 }
 
 void DetailObserver::on_fetch_asked(const FetchAsked& f) {

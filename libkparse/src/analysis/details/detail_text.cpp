@@ -77,7 +77,7 @@ struct Printer {
     std::map<std::int32_t, std::uint64_t> by_leader;
     std::uint64_t changes = 0, errors = 0;
     for (const auto& [key, l] : d.leaders) {
-      ++by_leader[l.leader];
+      if (d.topics.label(key.topic).name != "__cluster_metadata") ++by_leader[l.leader];  // a controller leads that
       changes += l.changes;
       errors += l.errors;
     }
@@ -85,9 +85,9 @@ struct Printer {
     page.title("Leaders");
     std::string line;
     for (const auto& [leader, n] : by_leader)
-      line += fmt::format("{}{} {} {} partitions", line.empty() ? "" : " · ",
+      line += fmt::format("{}{} {} {}", line.empty() ? "" : " · ",
                           leader < 0 ? "nobody" : fmt::format("broker {}", leader), leader < 0 ? "has" : "leads",
-                          human_count(n));
+                          plural(n, "partition"));
     page.line(2, "{}", line);
     if (changes > 0)
       page.line(2, Style::yellow, fmt::format("{} changes of leader", human_count(changes)));

@@ -47,5 +47,9 @@ void compose(Page& page, const Everything& all);
 /// The member "network", of a summary that has one.
 void describe_network(Fields& f, const Summary& summary);
 void compose_network(Page& page, const Summary& summary);
+/// The member "clientHosts", of a summary that has a network.
+void describe_client_hosts(Fields& f, const Network& network);
+/// At most `most` hosts, and only those with more trouble than any network has.
+void compose_client_hosts(Page& page, const Network& network, std::size_t most);
 
 }  // namespace kparse::analysis::details

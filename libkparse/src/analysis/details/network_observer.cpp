@@ -13,6 +13,17 @@ namespace {
 /// A dead broker speaks nothing, but others of its cluster mostly do, at the same port.
 std::string_view port_of(std::string_view endpoint) noexcept { return endpoint.substr(endpoint.rfind(':') + 1); }
 
+void add_bounded(std::map<std::string, NetworkRow, std::less<>>& rows, std::uint64_t& left_out, std::string_view key,
+                 const NetworkRow& row) {
+  if (const auto known = rows.find(key); known != rows.end()) {
+    known->second.merge(row);
+  } else if (rows.size() < Network::max_rows) {
+    rows.emplace(key, row);
+  } else {
+    left_out += row.connections;
+  }
+}
+
 }  // namespace
 
 NetworkObserver::Rare& NetworkObserver::State::rare_of(int direction) {
@@ -130,6 +141,7 @@ void NetworkObserver::add(const ConversationInfo& c, const State& st, Network& n
   r.unheard += (st.syn >> client & 1) && st.flows[static_cast<std::size_t>(client)].segments == 0 &&
                !(st.heard >> (1 - client) & 1) && !st.refused;
   network.add(c.server, r);
+  if (r.kafka) network.add_client(host_of(c.client), r);
 }
 
 void NetworkObserver::snapshot(Summary& summary) const {
@@ -168,20 +180,16 @@ void NetworkRow::merge(const NetworkRow& o) noexcept {
   kafka = kafka || o.kafka;
 }
 
-void Network::add(std::string_view server, const NetworkRow& row) {
-  if (const auto known = servers.find(server); known != servers.end()) {
-    known->second.merge(row);
-  } else if (servers.size() < max_rows) {
-    servers.emplace(server, row);
-  } else {
-    left_out += row.connections;
-  }
-}
+void Network::add(std::string_view server, const NetworkRow& row) { add_bounded(servers, left_out, server, row); }
+
+void Network::add_client(std::string_view host, const NetworkRow& row) { add_bounded(clients, clients_left_out, host, row); }
 
 void Network::merge(const Network& other) {
   for (const auto& [server, row] : other.servers) add(server, row);
   kafka_ports.insert(other.kafka_ports.begin(), other.kafka_ports.end());
   left_out += other.left_out;
+  for (const auto& [host, row] : other.clients) add_client(host, row);
+  clients_left_out += other.clients_left_out;
 }
 
 std::map<std::string, NetworkRow, std::less<>> Network::troubled_brokers() const {

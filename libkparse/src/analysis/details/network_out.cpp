@@ -50,7 +50,55 @@ void tell_side(std::vector<std::string>& lines, std::string_view who, const Netw
   }
 }
 
+double retransmitted_share(const NetworkRow& row) {
+  return static_cast<double>(row.client.again + row.server.again) /
+         static_cast<double>(std::max<std::uint64_t>(1, row.client.segments + row.server.segments));
+}
+
+/// Tail loss probes alone retransmit about 1 % on a healthy network, and many clients close connections with a RST.
+bool stands_out(const NetworkRow& row) {
+  const bool lossy = row.client.again + row.server.again >= 10 && retransmitted_share(row) >= 0.02;
+  return lossy || row.client.full + row.server.full + row.server.resets + row.vanished > 0;
+}
+
 }  // namespace
+
+void describe_client_hosts(Fields& f, const Network& network) {
+  f.nest("clientHosts", Nesting::list, [&] {
+    for (const auto& entry : network.clients) {
+      const NetworkRow& row = entry.second;
+      if (row.quiet()) continue;
+      f.object({}, [&] {
+        f.text("address", entry.first);
+        f.count("connections", row.connections);
+        f.count("vanished", row.vanished);
+        describe_side(f, "fromClients", row.client);
+        describe_side(f, "fromBroker", row.server);
+      });
+    }
+  });
+}
+
+void compose_client_hosts(Page& page, const Network& network, std::size_t most) {
+  std::vector<std::pair<std::string_view, const NetworkRow*>> rows;
+  for (const auto& [host, row] : network.clients)
+    if (stands_out(row)) rows.emplace_back(host, &row);
+  if (rows.empty()) return;
+  std::ranges::stable_sort(rows, std::greater(), [](const auto& entry) { return retransmitted_share(*entry.second); });
+  Table table({{"Network by client host"}, {"segments", Align::right}, {"retransmitted by it", Align::right}, {"to it", Align::right},
+               {"zero windows", Align::right}, {"reset by broker", Align::right}, {"dropped idle", Align::right}});
+  const auto count = [](std::uint64_t n) { return n == 0 ? std::string("–") : human_count(n); };
+  for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
+    const NetworkRow& row = *rows[i].second;
+    table.row({printable(rows[i].first), count(row.client.segments + row.server.segments), human_share(row.client.again, row.client.segments),
+               human_share(row.server.again, row.server.segments), count(row.client.full + row.server.full), count(row.server.resets),
+               count(row.vanished)});
+  }
+  page.section("client-hosts");
+  page.blank();
+  page.table(table, 0);
+  if (rows.size() > most) page.line(2, Style::dim, fmt::format("… {} more hosts (--format json has all)", rows.size() - most));
+}
 
 void describe_network(Fields& f, const Summary& summary) {
   const capture::TcpStats& tcp = summary.run.tcp;

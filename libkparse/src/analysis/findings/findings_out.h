@@ -9,6 +9,7 @@
 #include "analysis/common/describe.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/output.h"
+#include "kparse/analysis/run_stats.h"
 #include "render/page.h"
 
 namespace kparse::analysis {
@@ -41,7 +42,7 @@ void describe(Fields&, const Findings&);
 void write_sarif(Output&, const std::vector<Found>&);
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
 void compose(Page&, const Found&, bool all);
-/// Likewise, in a few lines: for a report.
-void compose_top(Page&, const Found&);
+/// For a report: the first warning or error of each rule, with its time of day.
+void compose_top(Page&, const Found&, const RunStats&);
 
 }  // namespace kparse::analysis

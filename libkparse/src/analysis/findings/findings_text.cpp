@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
 #include "render/human.h"
 
@@ -120,22 +121,28 @@ void compose(Page& page, const Found& found, bool all) {
   for (const std::string& what : more) page.line(0, "{}", what);
 }
 
-void compose_top(Page& page, const Found& found) {
-  std::vector<const Finding*> top;
-  for (const Finding& f : found.all.findings)
-    if (f.rule->severity >= Severity::warning) top.push_back(&f);
-  if (top.empty()) return;
+void compose_top(Page& page, const Found& found, const RunStats& run) {
+  std::vector<std::pair<const Finding*, std::uint64_t>> rules;  // the first finding of each, and the rule's count
+  for (const Finding& f : found.all.findings) {
+    if (f.rule->severity < Severity::warning) continue;
+    auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first->rule == f.rule; });
+    if (at == rules.end()) at = rules.insert(rules.end(), {&f, 0});
+    if (f.places.front().time_ns < at->first->places.front().time_ns) at->first = &f;
+    at->second += f.count;
+  }
+  if (rules.empty()) return;
   page.section("findings");
   page.title("Findings");
-  for (std::size_t i = 0; i < std::min(top.size(), shown_at_the_top); ++i) {
-    const Finding& f = *top[i];
-    const std::string lead = fmt::format("  {}{} ", styled(style_of(f.rule->severity), f.rule->id),
-                                         f.count > 1 ? fmt::format(" ×{}", human_count(f.count)) : "");
-    page.paragraph(printable(f.message), 4, lead);
-    page.line(6, Style::dim, where(f, found));
+  std::uint64_t shown = 0;
+  for (std::size_t i = 0; i < std::min(rules.size(), shown_at_the_top); ++i, ++shown) {
+    const auto& [f, times] = rules[i];
+    page.line(2, "{}  {}{}", time_of_day(f->places.front().time_ns, run), styled(style_of(f->rule->severity), f->rule->id),
+              times > 1 ? fmt::format(" ×{}, the first:", human_count(times)) : "");
+    page.paragraph(printable(f->message), 6);
+    page.line(6, Style::dim, where(*f, found));
   }
-  if (top.size() > shown_at_the_top)
-    page.line(2, "{} more: kparse lint", human_count(top.size() - shown_at_the_top));
+  if (found.all.findings.size() > shown)
+    page.line(2, "{} more, with notices and advice: kparse lint", human_count(found.all.findings.size() - shown));
 }
 
 }  // namespace kparse::analysis

@@ -5,6 +5,7 @@
 
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
+#include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "render/human.h"
 
@@ -12,6 +13,22 @@ namespace kparse::analysis::groups {
 namespace {
 
 constexpr std::size_t events_shown = 60, rows_shown = 24;
+
+/// Departures and errors explain a rebalance; the steps of joining only follow from it.
+int importance(const Event& e) noexcept {
+  switch (e.what) {
+    case What::leave:
+    case What::removed:
+    case What::not_listed:
+    case What::fenced:
+    case What::status:
+    case What::error: return 2;
+    case What::generation:
+    case What::static_leave:
+    case What::subscribed: return 1;
+    default: return 0;
+  }
+}
 
 struct Printer {
   Page& page;
@@ -137,7 +154,7 @@ struct Printer {
                       {"member", Align::left, 40},
                       {""}});
     const std::size_t most = all ? g.events.size() : std::min(events_shown, g.events.size());
-    for (std::size_t i = 0; i < most; ++i) {
+    for (const std::size_t i : most_important(g.events, most, importance)) {
       const Event& e = g.events[i];
       table.row({human_time(e.at.time_ns).substr(11), fmt::format("{}", e.first.packet),
                  e.generation < 0 ? std::string() : fmt::format("{}", e.generation),
@@ -189,9 +206,8 @@ struct Printer {
                       {"lag", Align::right},
                       {"commits", Align::right},
                       {"failed", Align::right}});
-    std::size_t n = 0;
-    for (const Lag& l : rows) {
-      if (!all && n++ >= rows_shown) break;
+    for (const std::size_t i : most_important(rows, all ? rows.size() : rows_shown, [](const Lag& l) { return l.lag(); })) {
+      const Lag& l = rows[i];
       const auto number = [](std::int64_t v) {
         return v < 0 ? std::string("–") : human_count(static_cast<std::uint64_t>(v));
       };

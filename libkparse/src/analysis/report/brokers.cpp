@@ -4,21 +4,35 @@
 #include <algorithm>
 #include <set>
 
+#include "kparse/api_key.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis::report {
 namespace {
 
-bool loopback(std::string_view host) noexcept { return host.starts_with("127.") || host == "::1"; }
-
 bool same_place(const EndpointRow& endpoint, const ServerRow& server) {
   const std::string_view address = server.address, host = host_of(address);
   const std::string port = std::to_string(endpoint.port);
   if (!address.ends_with(":" + port)) return false;
-  return endpoint.host == host || (endpoint.host == "localhost" && loopback(host));
+  return endpoint.host == host || (endpoint.host == "localhost" && is_loopback(host));
 }
 
 }  // namespace
+
+bool is_loopback(std::string_view host) noexcept { return host.starts_with("127.") || host == "::1"; }
+
+std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>& clients) {
+  std::set<std::string, std::less<>> controllers;
+  for (const auto& [key, client] : clients.by_key) {
+    const auto apis = client.calls.by_api();
+    const bool to_controller = client.identity.name.id.starts_with("raft-client-") || apis.contains(api_key::broker_heartbeat) ||
+                               apis.contains(api_key::broker_registration) || apis.contains(api_key::controller_registration);
+    // An application may happen to use the same client id as a broker.
+    if (to_controller && !apis.contains(api_key::metadata) && !apis.contains(api_key::produce))
+      controllers.insert(client.servers.items().begin(), client.servers.items().end());
+  }
+  return controllers;
+}
 
 void ServerRow::merge(ServerRow&& o) {
   if (connections == 0) {

@@ -3,17 +3,23 @@
 
 #include <utility>
 
+#include "analysis/common/merge_limits.h"
+
 namespace kparse::analysis::report {
 
 Report::Report(const Summary& s)
     : data(s.traffic.value()),
       summary(s.run),
+      topic_names(s.topic_names),
       topics(named_topics(data.topics, s.topic_names)),
       headers(named_headers(data.headers, s.topic_names)),
       headers_by_topic(report::headers_by_topic(data.headers, s.topic_names)),
       errors(named_errors(data.errors, s.topic_names)),
-      brokers(named_brokers(data.servers, data.endpoints)) {
+      brokers(named_brokers(data.servers, data.endpoints)),
+      controllers(controllers_of(data.clients)),
+      timeline(s.timeline ? &*s.timeline : nullptr) {
   full = limits_reached(*this);
+  if (timeline != nullptr) merge_limits(full, timeline->limits);
   for (const Shard& shard : s.shards) {
     if (!shard.findings) continue;
     const Findings& found = *shard.findings;
@@ -26,6 +32,10 @@ std::string_view Report::capture(const Stamp& stamp) const {
   return stamp.file < summary.inputs.size() ? std::string_view(summary.inputs[stamp.file].name) : std::string_view();
 }
 
+bool Report::is_internal(const ClientName& client, const std::string& host) const {
+  return timeline != nullptr && timeline->internal_clients.contains({client.id, host});
+}
+
 void describe(Fields& f, const Report& report) {
   for (const auto section :
        {describe_inputs, describe_seen, describe_apis, describe_topics, describe_clients, describe_brokers,
@@ -34,11 +44,11 @@ void describe(Fields& f, const Report& report) {
   }
 }
 
-void compose(Page& page, const Report& report) {
+void compose_tables(Page& page, const Report& report) {
   static constexpr std::pair<std::string_view, void (*)(Page&, const Report&)> sections[] = {
-      {"inputs", text_inputs},   {"seen", text_seen},       {"apis", text_apis},       {"errors", text_errors},
-      {"topics", text_topics},   {"headers", text_headers}, {"clients", text_clients}, {"groups", text_groups},
-      {"brokers", text_brokers}, {"tls", text_tls},         {"slowest", text_slowest}};
+      {"slowest", text_slowest}, {"errors", text_errors},   {"apis", text_apis},
+      {"topics", text_topics},   {"headers", text_headers}, {"clients", text_clients},
+      {"groups", text_groups},   {"brokers", text_brokers}, {"tls", text_tls}};
   for (const auto& [id, text] : sections) {
     page.section(id);
     text(page, report);

@@ -2,9 +2,11 @@
 // A report as people and scripts read it. Each section is a file of its own, with its fields and its text.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -46,18 +48,31 @@ struct NamedBroker {
 /// By id, then by address.
 [[nodiscard]] std::vector<NamedBroker> named_brokers(const Rows<ServerRow>&, const Rows<EndpointRow>&);
 
+/// The servers that got requests which only a KRaft controller serves.
+[[nodiscard]] std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>&);
+[[nodiscard]] bool is_loopback(std::string_view host) noexcept;
+
 /// A summary that has traffic, with topics by their names. The summary must outlive it.
 struct Report {
   explicit Report(const Summary&);
 
   const Traffic& data;
   const RunStats& summary;
+  const TopicNames& topic_names;
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
   std::map<std::string, std::vector<NamedHeader>> headers_by_topic;
   std::vector<NamedError> errors;
   std::vector<NamedBroker> brokers;
+  std::set<std::string, std::less<>> controllers;  ///< The addresses of KRaft controllers' listeners.
+  const timeline::Timeline* timeline;              ///< Null if the summary has none.
   std::vector<TableLimit> full;  ///< The tables that left something out.
+  std::size_t least_rows = 0;    ///< A table for people shows at least this many rows, if it has them.
+  bool sparklines = true;
+
+  [[nodiscard]] std::size_t rows_shown(std::size_t usual) const noexcept { return std::max(usual, least_rows); }
+  /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.
+  [[nodiscard]] bool is_internal(const ClientName&, const std::string& host) const;
 
   /// The name of the capture that a stamp refers to.
   [[nodiscard]] std::string_view capture(const Stamp&) const;
@@ -72,10 +87,12 @@ struct Report {
 
 /// The members "inputs" to "clocks".
 void describe(Fields&, const Report&);
-void compose(Page&, const Report&);
+/// What follows the inputs and what was not seen.
+void compose_tables(Page&, const Report&);
 
 void describe_inputs(Fields&, const Report&);
 void describe_seen(Fields&, const Report&);
+void describe_api(Fields&, const ApiRow&);
 void describe_apis(Fields&, const Report&);
 void describe_topics(Fields&, const Report&);
 void describe_clients(Fields&, const Report&);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/report/latency.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/api_key.h"
 #include "kparse/long_poll.h"
@@ -13,7 +14,6 @@ namespace {
 
 constexpr std::int16_t sasl_authentication_failed = 58;
 constexpr std::uint64_t size_field = 4;
-constexpr std::int64_t ms = 1'000'000;
 
 bool moves_records(std::int16_t key) noexcept { return key == api_key::produce || key == api_key::fetch || key == api_key::share_fetch; }
 
@@ -144,18 +144,8 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
 
 [[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r,
                                                                const Current& now) {
-  LiveApi& api = *now.api;
-  if (!r.timed()) [[unlikely]]
-    return api.other_latency.add(r.latency_ns);
-  const std::int64_t wait = now.max_wait_ms > 0 ? now.max_wait_ms * ms : 0;
-  if (now.may_wait && is_empty_long_poll(now.max_wait_ms, r.latency_ns, now.data_came)) {
-    ++api.long_polls;
-    return api.other_latency.add(r.latency_ns);
-  }
-  api.own_latency.add(r.latency_ns);
-  api.first_byte.add(r.first_byte_ns);
-  // A fetch may wait for data as long as the client allows. Only past that, with a margin, it was slow.
-  if (now.may_wait && r.latency_ns < wait + std::max(wait / 2, 50 * ms)) return;
+  if (!count_latency(*now.api, r, now.max_wait_ms, now.data_came)) return;
+  if (now.may_wait && !exceeds_wait(now.max_wait_ms, r.latency_ns)) return;
   if (data_.slowest.may_enter(r.latency_ns)) [[unlikely]]
     add_slow(info, r, now.client, now.max_wait_ms);
 }
@@ -173,7 +163,8 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
                      .last = r.frame.last,
                      .conversation = info.number,
                      .max_wait_ms = max_wait_ms,
-                     .client = name_of(client)});
+                     .client = name_of(client),
+                     .server = std::string(info.server)});
 }
 
 void ReportObserver::on_error(const ErrorSeen& e) {

@@ -33,6 +33,9 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   /// Before the first event: batches may be opened by several threads. The numbers don't depend on it.
   [[nodiscard]] capture::SideWork& put_records_aside();
 
+  /// The totals so far. They lack the records that put_records_aside() has not counted yet.
+  [[nodiscard]] const Seen& seen() const noexcept { return data_.seen; }
+
   void snapshot(Summary&) const override;
   void finish(Summary&) override;
 

@@ -44,35 +44,36 @@ std::vector<std::string> remarks(const ApiRow& a) {
 
 }  // namespace
 
-void describe_apis(Fields& f, const Report& r) {
+void describe_api(Fields& f, const ApiRow& a) {
   const auto in_ms = [](double ns) { return ns * 1e-6; };
-  f.rows("apis", r.data.apis, [&](const auto& entry) {
-    const ApiRow& a = entry.second;
-    f.integer("apiKey", a.key);
-    f.text_or_null("api", name_of_api(a.key));
-    f.count("requests", a.requests);
-    f.count("responses", a.responses);
-    f.count("unanswered", a.unanswered());
-    f.counts("versions", a.versions, [](std::int16_t version) { return std::to_string(version); });
-    f.counts("errors", a.errors, error_text);
-    f.count("failed", a.failed);
-    f.bytes("requestBytes", a.request_bytes);
-    f.bytes("responseBytes", a.response_bytes);
-    f.percentiles("latencyMs", a.latency(), in_ms);
-    f.percentiles("ownLatencyMs", a.own_latency, in_ms);
-    f.percentiles("firstByteMs", a.first_byte, in_ms);
-    f.flag("longPoll", a.long_polls > 0);
-    f.count("longPolls", a.long_polls);
-  });
+  f.integer("apiKey", a.key);
+  f.text_or_null("api", name_of_api(a.key));
+  f.count("requests", a.requests);
+  f.count("responses", a.responses);
+  f.count("unanswered", a.unanswered());
+  f.counts("versions", a.versions, [](std::int16_t version) { return std::to_string(version); });
+  f.counts("errors", a.errors, error_text);
+  f.count("failed", a.failed);
+  f.bytes("requestBytes", a.request_bytes);
+  f.bytes("responseBytes", a.response_bytes);
+  f.percentiles("latencyMs", a.latency(), in_ms);
+  f.percentiles("ownLatencyMs", a.own_latency, in_ms);
+  f.percentiles("firstByteMs", a.first_byte, in_ms);
+  f.flag("longPoll", a.long_polls > 0);
+  f.count("longPolls", a.long_polls);
 }
 
-void text_apis(Page& page, const Report& r) {
-  std::vector<const ApiRow*> rows;
-  for (const auto& [key, row] : r.data.apis) rows.push_back(&row);
+void describe_apis(Fields& f, const Report& r) {
+  f.rows("apis", r.data.apis, [&](const auto& entry) { describe_api(f, entry.second); });
+}
+
+namespace {
+
+void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> rows) {
   if (rows.empty()) return;
   std::stable_sort(rows.begin(), rows.end(), [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
   const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
-  std::vector<Column> columns = {{"API", Align::left, 36}, {"calls", Align::right}, {"err", Align::right}, {"p50", Align::right},
+  std::vector<Column> columns = {{title, Align::left, 36}, {"calls", Align::right}, {"err", Align::right}, {"p50", Align::right},
                                              {"p99", Align::right}, {"max", Align::right}, {"versions"}};
   if (silence) columns.insert(columns.begin() + 2, {"no answer", Align::right});
   Table table(std::move(columns));
@@ -90,6 +91,21 @@ void text_apis(Page& page, const Report& r) {
     const std::vector<std::string> words = remarks(*a);
     if (!words.empty()) page.items(0, api_name(a->key) + ": ", words);
   }
+}
+
+}  // namespace
+
+void text_apis(Page& page, const Report& r) {
+  using timeline::Role;
+  std::map<Role, std::vector<const ApiRow*>> rows;
+  if (r.timeline != nullptr) {
+    for (const auto& [key, row] : r.timeline->apis_by_role) rows[key.first == Role::setup ? Role::application : key.first].push_back(&row);
+  } else {
+    for (const auto& [key, row] : r.data.apis) rows[Role::application].push_back(&row);
+  }
+  text_api_table(page, "API", rows[Role::application]);
+  text_api_table(page, "Replication API", rows[Role::replication]);
+  text_api_table(page, "Controller API", rows[Role::controller]);
 }
 
 }  // namespace kparse::analysis::report

@@ -20,6 +20,7 @@ void describe_brokers(Fields& f, const Report& r) {
     f.count("responses", s.responses);
     f.bytes("requestBytes", s.request_bytes);
     f.bytes("responseBytes", s.response_bytes);
+    f.flag("controller", r.controllers.contains(s.address));
   });
 }
 
@@ -27,7 +28,7 @@ void text_brokers(Page& page, const Report& r) {
   if (r.brokers.empty()) return;
   Table table({{"Broker", Align::left, 40}, {"id", Align::right}, {"conns", Align::right}, {"requests", Align::right},
                     {"sent to it", Align::right}, {"sent by it", Align::right}, {"advertised as"}});
-  constexpr std::size_t most = 12;
+  const std::size_t most = r.rows_shown(12);
   std::size_t n = 0;
   for (const NamedBroker& b : r.brokers) {
     if (n++ == most) break;
@@ -36,7 +37,7 @@ void text_brokers(Page& page, const Report& r) {
     if (!b.server) {
       table.row({"(not talked to by this name)", id, std::string(none), std::string(none), std::string(none), std::string(none), advertised});
     } else {
-      table.row({shown(b.server->address), id, human_count(b.server->connections), human_count(b.server->requests),
+      table.row({shown(b.server->address) + (r.controllers.contains(b.server->address) ? " (controller)" : ""), id, human_count(b.server->connections), human_count(b.server->requests),
                  human_bytes(b.server->request_bytes), human_bytes(b.server->response_bytes), advertised});
     }
   }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -88,6 +89,25 @@ std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
   return out;
 }
 
+void text_client_table(Page& page, const Report& r, const char* title, std::span<const ClientRow> rows) {
+  if (rows.empty()) return;
+  const bool principals = std::any_of(rows.begin(), rows.end(), [](const ClientRow& c) { return c.identity.authenticated; });
+  std::vector<Column> columns = {{title, Align::left, 40}, {"software"}, {"from"}, {"conns", Align::right}, {"calls", Align::right}, {"APIs and versions"}};
+  if (principals) columns.insert(columns.begin() + 2, {"principal"});
+  Table table(std::move(columns));
+  const std::size_t most = r.rows_shown(15);
+  for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
+    const ClientRow& c = rows[i];
+    std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c), human_count(c.connections),
+                                      human_count(c.calls.total()), calls_shown(c.calls, principals ? 2 : 3)};
+    if (principals) cells.insert(cells.begin() + 2, principal_shown(c.identity));
+    table.row(std::move(cells));
+  }
+  page.blank();
+  page.table(table, 0);
+  and_more(page, most, rows.size(), "clients");
+}
+
 }  // namespace
 
 void describe_clients(Fields& f, const Report& r) {
@@ -120,23 +140,10 @@ void describe_hosts(Fields& f, std::string_view name, const ClientSet& clients) 
 }
 
 void text_clients(Page& page, const Report& r) {
-  const std::vector<ClientRow> rows = folded(r.data.clients);
-  if (rows.empty()) return;
-  const bool principals = std::any_of(rows.begin(), rows.end(), [](const ClientRow& c) { return c.identity.authenticated; });
-  std::vector<Column> columns = {{"Client", Align::left, 40}, {"software"}, {"from"}, {"conns", Align::right}, {"calls", Align::right}, {"APIs and versions"}};
-  if (principals) columns.insert(columns.begin() + 2, {"principal"});
-  Table table(std::move(columns));
-  constexpr std::size_t most = 15;
-  for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
-    const ClientRow& c = rows[i];
-    std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c), human_count(c.connections),
-                                      human_count(c.calls.total()), calls_shown(c.calls, principals ? 2 : 3)};
-    if (principals) cells.insert(cells.begin() + 2, principal_shown(c.identity));
-    table.row(std::move(cells));
-  }
-  page.blank();
-  page.table(table, 0);
-  and_more(page, most, rows.size(), "clients");
+  std::vector<ClientRow> rows = folded(r.data.clients);
+  const auto internal = std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
+  text_client_table(page, r, "Client", {rows.begin(), internal});
+  text_client_table(page, r, "Brokers' own client", {internal, rows.end()});
 }
 
 }  // namespace kparse::analysis::report

@@ -83,7 +83,7 @@ void text_errors(Page& page, const Report& r) {
   const std::vector<Kind> rows = kinds(r);
   if (rows.empty()) return;
   title(page, "Errors in answers");
-  constexpr std::size_t most = 12;
+  const std::size_t most = r.rows_shown(12);
   const std::size_t n = std::min(most, rows.size());
   std::size_t name_width = 0, count_width = 0, api_width = 0;
   for (std::size_t i = 0; i < n; ++i) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The inputs, what was seen of them, and what was not.
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -35,16 +36,27 @@ std::string span_of(const std::vector<capture::FileInfo>& inputs) {
 
 /// Brokers by their ids; where an id is missing, addresses, of which a broker may have several.
 std::string brokers_shown(const Report& r) {
-  std::set<std::int32_t> ids;
-  std::size_t addresses = 0;
+  // The listeners of one broker have different ports, so an id that has the same port twice is in two clusters.
+  std::map<std::int32_t, std::map<std::int32_t, std::set<std::string_view>>> hosts;
+  std::size_t addresses = 0, controllers = 0;
   bool all = true;
+  std::set<const ServerRow*> counted;
   for (const NamedBroker& b : r.brokers) {
-    if (!b.server) continue;
+    if (!b.server || !counted.insert(b.server).second) continue;
+    if (r.controllers.contains(b.server->address)) {
+      ++controllers;
+      continue;
+    }
     ++addresses;
     all = all && b.id;
-    if (b.id) ids.insert(*b.id);
+    if (b.id) hosts[*b.id][b.port].insert(b.host);
   }
-  return all ? plural(ids.size(), "broker") : plural(addresses, "broker address", "broker addresses");
+  std::size_t brokers = 0;
+  for (const auto& [id, ports] : hosts)
+    brokers += std::ranges::max_element(ports, {}, [](const auto& port) { return port.second.size(); })->second.size();
+  if (addresses == 0 && controllers > 0) return plural(controllers, "controller");
+  return (all ? plural(brokers, "broker") : plural(addresses, "broker address", "broker addresses")) +
+         (controllers > 0 ? ", " + plural(controllers, "controller") : "");
 }
 
 }  // namespace
@@ -156,7 +168,11 @@ void text_inputs(Page& page, const Report& r) {
   }
   page.line(0, "{}", line);
   if (s.records_produced + s.records_fetched > 0) {
-    line = fmt::format("Records: {} produced, {} fetched in {}", human_count(s.records_produced), human_count(s.records_fetched),
+    std::uint64_t replicated = 0;
+    if (r.timeline != nullptr)
+      for (const timeline::Counts& bucket : r.timeline->total.buckets.values) replicated += bucket.replicated;
+    line = fmt::format("Records: {} produced, {} fetched{} in {}", human_count(s.records_produced), human_count(s.records_fetched - replicated),
+                       replicated > 0 ? fmt::format(", {} replicated,", human_count(replicated)) : "",
                        plural(s.batches, "batch", "batches"));
     if (s.control_records > 0) line += fmt::format(" ({})", plural(s.control_records, "control record"));
     line += fmt::format(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));

@@ -11,8 +11,35 @@
 namespace kparse::analysis::report {
 namespace {
 
+bool answered(const SlowExchange& e) { return e.response.packet != 0; }
+
+/// Requests without a response have no `response`, and their latency is how long they were seen to wait.
+std::vector<SlowExchange> with_unanswered(const Report& r) {
+  std::vector<SlowExchange> rows = r.data.slowest;
+  if (r.timeline == nullptr) return rows;
+  for (const timeline::Unanswered& u : r.timeline->unanswered) {
+    SlowExchange& e = rows.emplace_back();
+    e.api_key = u.api_key;
+    e.version = u.version;
+    e.latency_ns = u.waited_ns;
+    e.request = e.request_last = u.request;
+    e.client = {.null = false, .id = u.client_id};
+    e.server = u.server;
+  }
+  std::ranges::stable_sort(rows, std::greater(), &SlowExchange::latency_ns);
+  return rows;
+}
+
+/// Its id, or else its address.
+std::string broker_shown(const Report& r, const std::string& address) {
+  for (const NamedBroker& b : r.brokers)
+    if (b.id && b.server && b.server->address == address) return std::to_string(*b.id);
+  return shown(address);
+}
+
 /// Packets from the request's first to the answer's last.
 std::string packets(const Report& r, const SlowExchange& e) {
+  if (!answered(e)) return place(r, e.request).substr(std::string_view("packet ").size());
   if (r.summary.inputs.size() <= 1) return fmt::format("{} – {}", human_count(e.request.packet), human_count(e.last.packet));
   const std::string from = human_count(e.request.packet), to = human_count(e.last.packet);
   if (e.last.file == e.request.file) return fmt::format("{} – {} of {}", from, to, capture_shown(r, e.last));
@@ -20,6 +47,7 @@ std::string packets(const Report& r, const SlowExchange& e) {
 }
 
 std::string remark(const SlowExchange& e) {
+  if (!answered(e)) return "no response";
   if (e.api_key == api_key::join_group || e.api_key == api_key::sync_group) return "waits for the other members";
   if (e.max_wait_ms > 0) return fmt::format("was to wait {} ms at most", e.max_wait_ms);
   if (e.latency_ns - e.first_byte_ns > e.latency_ns / 10) return "first byte after " + brief_duration(e.first_byte_ns);
@@ -44,17 +72,18 @@ void describe_slowest(Fields& f, const Report& r) {
     f.count("responsePacket", e.response.packet);
     f.count("conversation", e.conversation);
     f.time("time", e.request_last.time_ns);
+    f.text_or_null("server", e.server);
   });
 }
 
 void text_slowest(Page& page, const Report& r) {
-  const auto& rows = r.data.slowest;
+  const std::vector<SlowExchange> rows = with_unanswered(r);
   if (rows.empty()) return;
-  Table table({{"Slowest"}, {"", Align::right}, {"took", Align::right}, {"client", Align::left, 40}, {"request", Align::left}, {"packets"}, {""}});
-  constexpr std::size_t most = 6;
+  Table table({{"Slowest"}, {"", Align::right}, {"took", Align::right}, {"client", Align::left, 40}, {"broker"}, {"request", Align::left}, {"packets"}, {""}});
+  const std::size_t most = r.rows_shown(6);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const SlowExchange& e = rows[i];
-    table.row({api_name(e.api_key), fmt::format("v{}", e.version), brief_duration(e.latency_ns), shown(e.client),
+    table.row({api_name(e.api_key), fmt::format("v{}", e.version), (answered(e) ? "" : ">") + brief_duration(e.latency_ns), shown(e.client), broker_shown(r, e.server),
                human_time(e.request_last.time_ns).substr(11), packets(r, e), styled(Style::dim, remark(e))});
   }
   page.blank();

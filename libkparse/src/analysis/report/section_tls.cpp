@@ -52,7 +52,7 @@ void text_tls(Page& page, const Report& r) {
                     {"version and suite", Align::left, 60},
                     {"name asked for"}});
   std::vector<std::vector<std::string>> of_row;
-  constexpr std::size_t most = 12;
+  const std::size_t most = r.rows_shown(12);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const TlsRow& t = *rows[i];
     const std::string agreed =

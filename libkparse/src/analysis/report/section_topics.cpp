@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/topic_index.h"
 #include "kparse/payload.h"
 #include "render/human.h"
 #include "analysis/report/report.h"
@@ -66,13 +67,24 @@ std::vector<std::string> first_of(std::vector<std::string> names, std::size_t mo
 }
 
 /// "ada, grace and 2 more"
-std::string who(const ClientSet& clients) {
+std::string who(const Report& r, const ClientSet& clients) {
   std::vector<std::string> names;
   for (const auto& [client, host] : clients.items()) {
+    if (r.is_internal(client, host)) continue;
     std::string name = shown(client);
     if (names.empty() || names.back() != name) names.push_back(std::move(name));
   }
-  return listed(names, 3, clients.cut());
+  return names.empty() ? std::string() : listed(names, r.rows_shown(3), clients.cut());
+}
+
+/// The records that followers fetched, by TopicLabel::shown().
+std::map<std::string, std::uint64_t> replicated_records(const Report& r) {
+  std::map<std::string, std::uint64_t> records;
+  if (r.timeline == nullptr) return records;
+  for (const auto& [topic, row] : r.timeline->topics)
+    for (const timeline::Counts& bucket : row.buckets.values)
+      if (bucket.replicated > 0) records[label_of(topic, r.topic_names).shown()] += bucket.replicated;
+  return records;
 }
 
 }  // namespace
@@ -131,10 +143,14 @@ void text_topics(Page& page, const Report& r) {
     return;
   }
   std::stable_sort(rows.begin(), rows.end(), [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
-  constexpr std::size_t most = 15;
-  Table table({{"Topic", Align::left, 36}, {"parts", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
+  const std::size_t most = r.rows_shown(15);
+  std::map<std::string, std::uint64_t> replicated = replicated_records(r);
+  const bool replicas = !replicated.empty();
+  std::vector<Column> columns({{"Topic", Align::left, 36}, {"parts", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
                     {"on the wire", Align::right}, {"codec"}, {"record p50", Align::right}, {"p99", Align::right}, {"max", Align::right},
                     {"a batch", Align::right}});
+  if (replicas) columns.insert(columns.begin() + 4, {"replicated", Align::right});
+  Table table(std::move(columns));
   page.blank();
   std::vector<std::pair<std::string, std::vector<std::string>>> people;
   std::size_t width = 0;
@@ -145,13 +161,16 @@ void text_topics(Page& page, const Report& r) {
       const Histogram& h = row.record_bytes;
       return h.count() == 0 ? std::string(none) : human_bytes(static_cast<std::uint64_t>(percent == 100 ? h.max() : h.percentile(percent)));
     };
-    table.row({name, brief_count(row.partitions.count()) + (row.partitions.cut() ? "+" : ""),
-               brief_count(row.produced.records), brief_count(row.fetched.records),
+    const std::uint64_t copies = std::min(replicated[rows[i]->label.shown()], row.fetched.records);
+    std::vector<std::string> cells({name, brief_count(row.partitions.count()) + (row.partitions.cut() ? "+" : ""),
+               brief_count(row.produced.records), brief_count(row.fetched.records - copies),
                bytes_or_none(row.produced.bytes + row.fetched.bytes), codecs_shown(row), size(50), size(99), size(100),
                row.records_per_batch.count() == 0 ? std::string(none) : fmt::format("{:.1f}", row.records_per_batch.mean())});
+    if (replicas) cells.insert(cells.begin() + 4, brief_count(copies));
+    table.row(std::move(cells));
     std::vector<std::string> words;
-    if (!row.produced.clients.items().empty()) words.push_back("from " + who(row.produced.clients));
-    if (!row.fetched.clients.items().empty()) words.push_back("to " + who(row.fetched.clients));
+    if (const std::string from = who(r, row.produced.clients); !from.empty()) words.push_back("from " + from);
+    if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("to " + to);
     if (row.null_values > 0) words.push_back(plural(row.null_values, "null value"));
     for (const CarrierTally::Agreed& a : looks_like(*rows[i])) words.push_back(looks_shown(a));
     if (words.empty()) continue;

@@ -42,9 +42,15 @@ std::string capture_shown(const Report& r, const Stamp& stamp) {
   return shown(name.substr(folder.size()), 40);
 }
 
+bool is_internal(const Report& r, const ClientRow& client) {
+  const auto& hosts = client.hosts.items();
+  return !hosts.empty() && std::ranges::all_of(hosts, [&](const std::string& host) { return r.is_internal(client.identity.name, host); });
+}
+
 std::uint64_t distinct_clients(const Report& r) {
   std::set<ClientName> names;
-  for (const auto& [key, row] : r.data.clients.by_key) names.insert(row.identity.name);
+  for (const auto& [key, row] : r.data.clients.by_key)
+    if (!is_internal(r, row)) names.insert(row.identity.name);
   return names.size();
 }
 

@@ -33,7 +33,10 @@ template <class Row>
 /// The name of the capture that a stamp means, without the folder that all captures share.
 [[nodiscard]] std::string capture_shown(const Report&, const Stamp&);
 
-/// Client ids, whatever their software and principal.
+/// See Report::is_internal().
+[[nodiscard]] bool is_internal(const Report&, const ClientRow&);
+
+/// The client ids of applications, whatever their software and principal.
 [[nodiscard]] std::uint64_t distinct_clients(const Report&);
 
 /// An empty line and the section's title, with what is worth saying of all of it.

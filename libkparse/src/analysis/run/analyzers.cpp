@@ -11,7 +11,9 @@
 #include "analysis/details/network_observer.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/groups/group_observer.h"
+#include "analysis/incidents/incident_analyzer.h"
 #include "analysis/report/report_observer.h"
+#include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
 #include "pipeline/reading.h"
@@ -21,8 +23,8 @@ namespace {
 
 int count_analyzers(const AnalyzerOptions& o) {
   int count = 0;
-  for (const bool chosen : {o.report, o.groups, o.transactions, o.details, o.audit, o.trace.has_value(),
-                            o.lint.has_value(), !o.custom.empty(), !o.observers.empty()})
+  for (const bool chosen : {o.report, o.incidents, o.timeline, o.groups, o.transactions, o.details, o.audit,
+                            o.trace.has_value(), o.lint.has_value(), !o.custom.empty(), !o.observers.empty()})
     count += chosen ? 1 : 0;
   return count;
 }
@@ -38,6 +40,10 @@ LintOptions stuck_fetches_only(const std::optional<LintOptions>& lint) {
   options.select = {"KP-FETCH-STUCK"};
   if (lint) options.set = lint->set;
   return options;
+}
+
+bool selects_messages(const FilterOptions& filter) noexcept {
+  return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
 }
 
 Stamp last_packet(const RunStats& run) noexcept {
@@ -65,6 +71,7 @@ std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filt
   if (std::ranges::count(options.custom, nullptr) + std::ranges::count(options.observers, nullptr) > 0)
     return "an analyzer or observer is null";
   if (options.trace && options.trace->delays_only) return "trace::Options::delays_only is for AnalyzerOptions::details";
+  if (options.timeline && !options.report) return "`timeline` needs `report`";
   // These two apply the filter themselves, because they need messages that it would drop.
   if (count_analyzers(options) > 1) {
     if (options.groups && !filter.groups.empty())
@@ -102,8 +109,10 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     rules.records = options.records;
     events_.add(linter_.emplace(rules, cluster));
   }
-  if (options.groups || options.transactions || options.details || options.audit || options.trace)
+  const bool over_time = options.incidents || options.timeline;
+  if (options.groups || options.transactions || options.details || options.audit || options.trace || over_time)
     events_.add(context_);
+  if (over_time) events_.add(exchanges_);
   if (options.trace) {
     // A consumer's group is in messages that name no topic, so the filter must not drop those.
     trace::Options what = with_limits(*options.trace, options.records);
@@ -117,26 +126,28 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     add<groups::GroupObserver>(context_,
                                options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
   if (options.transactions || options.details) add<txns::TxnObserver>(context_);
-  if (stuck_fetches_) {
-    add<details::DetailObserver>(context_, *stuck_fetches_);
-    add<details::NetworkObserver>(context_);
-  }
+  if (stuck_fetches_) add<details::DetailObserver>(context_, *stuck_fetches_);
+  if (options.details || options.timeline) add<details::NetworkObserver>(context_);
   if (options.audit) add<audit::AuditObserver>(context_);
+  if (options.incidents) add<incidents::IncidentAnalyzer>(exchanges_, events_, selects_messages(reading_.filter));
+  if (over_time) events_.add(closer_);
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
 }
 
 void Analyzers::add_report(const AnalyzerOptions& options, bool threads) {
   auto& report = add<report::ReportObserver>(
       options.records, options.headers != nullptr ? *options.headers : report::no_register(), reading_.short_cuts);
-  // Lint needs all records in order, and the decoder of drafts is for one thread.
+  // Lint and the timeline need all records in order, and the decoder of drafts is for one thread.
   if (linter_) {
     if (RecordListener* const listener = linter_->record_listener()) report.share_records(*listener);
-  } else if (threads && options.records.draft == nullptr) {
+  } else if (threads && options.records.draft == nullptr && !options.timeline) {
     event_options_.side_work = &report.put_records_aside();
   }
+  if (options.timeline) add<timeline::TimelineAnalyzer>(exchanges_, report.seen(), events_);
 }
 
 void Analyzers::tick(std::int64_t time_ns) {
+  exchanges_.advance({.time_ns = time_ns, .packet = exchanges_.now.packet, .file = exchanges_.now.file});
   for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
 }
 

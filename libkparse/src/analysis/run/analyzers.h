@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/common/analyzer_set.h"
+#include "analysis/common/exchanges.h"
 #include "analysis/common/frame_context.h"
 #include "kparse/analysis/pipeline.h"
 #include "pipeline/event_source.h"
@@ -42,6 +43,8 @@ class Analyzers {
   PipelineOptions reading_;
   EventOptions event_options_;
   FrameContext context_;
+  Exchanges exchanges_{context_};
+  ExchangesCloser closer_{exchanges_};
   std::optional<Linter> linter_, stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;

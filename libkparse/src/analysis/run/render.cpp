@@ -11,7 +11,9 @@
 #include "analysis/details/everything.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/groups/group_out.h"
-#include "analysis/report/report.h"
+#include "analysis/html/html_report.h"
+#include "analysis/html/sections.h"
+#include "analysis/run/full_report.h"
 #include "analysis/trace/trace_out.h"
 #include "analysis/transactions/txn_out.h"
 #include "kparse/releases.h"
@@ -69,6 +71,10 @@ Status check_view(const Summary& summary, const RenderOptions& options) {
 
 bool has_details(const Shard& shard) { return shard.details && shard.groups && shard.transactions && shard.delays; }
 
+bool has_network_details(const Summary& summary) {
+  return summary.network && std::ranges::any_of(summary.shards, has_details);
+}
+
 /// Whether the view has a part for each shard.
 bool shows_shards(const Summary& summary, View view) {
   if (view != View::report) return view != View::audit;
@@ -108,7 +114,7 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
   Fields f(visitor, captures);
   const bool report = options.view == View::report;
   if (options.view == View::audit) return describe(f, JudgedSummary(summary, options).audit);
-  if (report && summary.traffic) describe(f, report::Report(summary));
+  if (report && summary.traffic) describe(f, FullReport(summary));
   if (summary.shards.size() == 1) {
     Fields of_shard(visitor, summary.shards.front().captures);
     describe_shard(of_shard, summary.shards.front(), options, &summary);
@@ -118,7 +124,7 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
       of_shard.texts("captures", shard.captures);
       describe_shard(of_shard, shard, options, nullptr);
     });
-    if (report && summary.network) {
+    if (report && has_network_details(summary)) {
       details::describe_network(f, summary);
       f.limits({details::limit_of(*summary.network)});
     }
@@ -147,13 +153,8 @@ void compose_shard(Page& page, const Summary& summary, const Shard& shard, const
   if (options.view == View::trace) compose(page, shard.trace.value(), options.trace, options.all);
   if (options.view == View::findings) compose(page, Found{shard.findings.value(), shard.captures}, options.all);
   if (options.view != View::report) return;
-  if (shard.findings) {
-    compose_top(page, Found{*shard.findings, shard.captures});
-  } else if (!options.without_findings.empty()) {
-    page.section("findings");
-    page.blank();
-    page.line(0, Style::plain, options.without_findings);
-  }
+  if (shard.findings && (summary.shards.size() > 1 || !summary.traffic))
+    compose_top(page, Found{*shard.findings, shard.captures}, summary.run);
   if (has_details(shard)) compose(page, details::Everything(shard, summary.shards.size() == 1 ? &summary : nullptr));
 }
 
@@ -165,7 +166,7 @@ void compose_shards(Page& page, const Summary& summary, const RenderOptions& opt
                            printable(fmt::format("{}", fmt::join(shard.captures, ", ")))));
     compose_shard(page, summary, shard, options);
   }
-  if (options.view != View::report || !summary.network) return;
+  if (options.view != View::report || !has_network_details(summary)) return;
   details::compose_network(page, summary);
   compose_limits(page, {details::limit_of(*summary.network)});
 }
@@ -194,17 +195,34 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
   compose_blind(page, audit);
 }
 
-void compose_view(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) {
-  Page page(visitor);
-  const bool report = options.view == View::report;
-  if (options.view == View::audit) return compose_audit(page, summary, JudgedSummary(summary, options).audit);
-  if (report && summary.traffic) compose(page, report::Report(summary));
+void compose_report(Page& page, const FullReport& all, const RenderOptions& options) {
+  compose_verdict(page, all);
+  const std::vector<Shard>& shards = all.summary.shards;
+  if (shards.size() == 1 && shards.front().findings) {
+    compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run);
+  } else if (shards.size() == 1 && !options.without_findings.empty()) {
+    page.section("findings");
+    page.line(0, Style::plain, options.without_findings);
+  }
+  compose_tables(page, all);
+}
+
+/// What follows the traffic: the parts of the shards, and the metrics.
+void compose_rest(Page& page, const Summary& summary, const RenderOptions& options) {
   if (summary.shards.size() == 1) {
     compose_shard(page, summary, summary.shards.front(), options);
   } else if (shows_shards(summary, options.view)) {
     compose_shards(page, summary, options);
   }
-  if (report) compose_metrics(page, summary.metrics);
+  if (options.view == View::report) compose_metrics(page, summary.metrics);
+}
+
+void compose_view(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) {
+  Page page(visitor);
+  const bool report = options.view == View::report;
+  if (options.view == View::audit) return compose_audit(page, summary, JudgedSummary(summary, options).audit);
+  if (report && summary.traffic) compose_report(page, FullReport(summary), options);
+  compose_rest(page, summary, options);
 }
 
 // Formats
@@ -217,6 +235,22 @@ void write_findings_ndjson(const Summary& summary, Output& out) {
   }
 }
 
+void write_html(const Summary& summary, const RenderOptions& options, Output& out) {
+  FullReport all(summary);
+  all.report.least_rows = html::max_rows;
+  all.report.sparklines = false;
+  Document text;
+  Page page(text);
+  compose_report(page, all, options);
+  compose_rest(page, summary, options);
+  html::write_report({.summary = summary,
+                      .report = all.report,
+                      .incidents = all.incidents ? &*all.incidents : nullptr,
+                      .timeline = all.timeline ? &*all.timeline : nullptr,
+                      .text = text},
+                     out);
+}
+
 Status write_view(const Summary& summary, const RenderOptions& options, Output& out) {
   const bool findings = options.view == View::findings;
   if (options.format == Format::text) {
@@ -227,6 +261,8 @@ Status write_view(const Summary& summary, const RenderOptions& options, Output& 
     json.begin_document();
     describe_view(summary, options, json);
     json.end(Nesting::object);
+  } else if (options.format == Format::html && options.view == View::report && summary.traffic) {
+    write_html(summary, options, out);
   } else if (options.format == Format::csv && options.view == View::audit) {
     const std::vector<std::string> captures = captures_of(summary);
     CsvRenderer csv(out);

@@ -25,6 +25,7 @@ inline bool consistent(GroupKind kind) { return kind <= GroupKind::streams; }
 inline bool consistent(StreamsTask::Role role) { return role <= StreamsTask::Role::warmup; }
 inline bool consistent(groups::What what) { return what <= groups::What::unanswered; }
 inline bool consistent(txns::Outcome outcome) { return outcome <= txns::Outcome::unknown; }
+inline bool consistent(timeline::Role role) { return role <= timeline::Role::setup; }
 
 inline bool consistent(const Stamp& stamp) { return capture::is_time(stamp.time_ns); }
 inline bool consistent(const Finding& finding) { return finding.rule != nullptr && !finding.places.empty(); }
@@ -43,6 +44,26 @@ inline bool consistent(const details::Throttled& throttled) {
   constexpr std::int64_t max_ms = std::numeric_limits<std::int64_t>::max() / 1'000'000;
   return std::min(throttled.sum_ms, throttled.most_ms) >= -max_ms &&
          std::max(throttled.sum_ms, throttled.most_ms) <= max_ms;
+}
+
+inline bool consistent(const timeline::Timeline& t) {
+  // 128 buckets of this width span all valid times.
+  constexpr int max_doublings = 30;
+  if (t.doublings > max_doublings) return false;
+  const std::int64_t bound = capture::max_time_ns / t.step_ns() + 1;
+  if (t.first < -bound || t.end > bound || t.end < t.first || t.end - t.first > timeline::Timeline::max_buckets)
+    return false;
+  bool inside = true;
+  timeline::Timeline::each_series(t, [&](const auto& buckets) {
+    if (!buckets.values.empty())
+      inside = inside && buckets.first >= t.first && buckets.first <= t.end - std::ssize(buckets.values);
+  });
+  return inside;
+}
+
+inline bool consistent(const incidents::Track& track) {
+  return track.episodes.size() <= incidents::Track::max_episodes &&
+         std::ranges::all_of(track.episodes, [](const auto& e) { return e.first.time_ns <= e.last.time_ns; });
 }
 
 inline bool consistent(const RunStats& run) {

@@ -62,6 +62,23 @@ void merge_run(RunStats& to, RunStats& from) {
   explain(to);
 }
 
+void renumber(timeline::Timeline& timeline, std::uint32_t files, std::uint64_t connections) {
+  for (auto& [name, group] : timeline.groups) group.at.file += files;
+  for (timeline::PartitionLag& lag : timeline.lags) lag.at.file += files;
+  for (timeline::Unanswered& request : timeline.unanswered) {
+    request.request.file += files;
+    request.conversation += connections;
+  }
+}
+
+void renumber(incidents::Observations& observations, std::uint32_t files) {
+  observations.last.file += files;
+  for (auto& [name, signal] : observations.signals)
+    for (auto& [subject, track] : signal.tracks)
+      for (incidents::Episode& episode : track.episodes)
+        for (Stamp* stamp : {&episode.first, &episode.last, &episode.peak_at}) stamp->file += files;
+}
+
 /// Makes room for so many files and connections in front of the summary's own. Shards keep their own numbers.
 void renumber(Summary& summary, std::uint32_t files, std::uint64_t connections) {
   for (capture::ClockOffset& clock : summary.run.clocks)
@@ -74,6 +91,8 @@ void renumber(Summary& summary, std::uint32_t files, std::uint64_t connections) 
         stamp->file += files;
     }
   }
+  if (summary.timeline) renumber(*summary.timeline, files, connections);
+  if (summary.observations) renumber(*summary.observations, files);
   if (!summary.audit) return;
   for (audit::Client& client : summary.audit->clients) {
     for (auto& [key, call] : client.calls)
@@ -83,13 +102,14 @@ void renumber(Summary& summary, std::uint32_t files, std::uint64_t connections) 
 
 bool is_empty(const Summary& summary) {
   return summary.shards.empty() && summary.run.inputs.empty() && summary.metrics.empty() && !summary.traffic &&
-         !summary.network && !summary.audit;
+         !summary.network && !summary.audit && !summary.timeline && !summary.observations;
 }
 
 /// Which analyzers have contributed.
 auto analyzers_of(const Summary& summary) {
   const auto has = [&summary](auto member) { return !summary.shards.empty() && summary.shards.front().*member; };
   return std::tuple(summary.traffic.has_value(), summary.network.has_value(), summary.audit.has_value(),
+                    summary.timeline.has_value(), summary.observations.has_value(), has(&Shard::details),
                     has(&Shard::groups), has(&Shard::transactions), has(&Shard::trace), has(&Shard::findings));
 }
 
@@ -99,6 +119,8 @@ void merge_results(Summary& to, Summary& from) {
   to.topic_names.merge(from.topic_names);
   if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic));
   if (to.network && from.network) to.network->merge(*from.network);
+  if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline));
+  if (to.observations && from.observations) to.observations->merge(std::move(*from.observations));
   if (to.audit && from.audit) to.audit->merge(*from.audit);
   for (const auto& [name, metric] : from.metrics)
     for (const auto& [key, values] : metric) to.metrics[name][key].merge(values);

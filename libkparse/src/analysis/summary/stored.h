@@ -16,13 +16,13 @@ namespace kparse::analysis {
   template <>                                                      \
   struct Stored<Type> {                                            \
     static constexpr std::string_view member_names = #__VA_ARGS__; \
-    static auto tie(auto& value) {                                 \
-      auto& [__VA_ARGS__] = value;                                 \
+    static auto tie(auto& stored_) {                               \
+      auto& [__VA_ARGS__] = stored_;                               \
       return std::tie(__VA_ARGS__);                                \
     }                                                              \
   }
 
-KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards);
+KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings);
 
 KPARSE_STORED(Stamp, time_ns, packet, file);
@@ -82,9 +82,27 @@ KPARSE_STORED(report::TlsRow, server, version, suite, sni, alpn, conversations, 
               sealed_bytes, failed_records, found_again, early_data, key_updates, alerts, fingerprints, certificates,
               client_certificates);
 KPARSE_STORED(report::SlowExchange, api_key, version, latency_ns, first_byte_ns, request, request_last, response, last,
-              conversation, max_wait_ms, client);
+              conversation, max_wait_ms, client, server);
 
-KPARSE_STORED(details::Network, servers, kafka_ports, left_out);
+KPARSE_STORED(timeline::Timeline, doublings, first, end, total, roles, brokers, apis, topics, heat_map, rebalances,
+              leader_changes, groups, lags, unanswered, apis_by_role, internal_clients, limits);
+KPARSE_STORED(timeline::Row, buckets, latency);
+KPARSE_STORED(timeline::Buckets<timeline::Counts>, first, values);
+KPARSE_STORED(timeline::Buckets<timeline::Sample>, first, values);
+KPARSE_STORED(timeline::Counts, requests, responses, errors, request_bytes, response_bytes, produced, fetched,
+              replicated, throttle_ms, timed, latency_sum, latency_max);
+KPARSE_STORED(timeline::Sample, count, max);
+KPARSE_STORED(timeline::GroupLag, buckets, peak, at);
+KPARSE_STORED(timeline::PartitionLag, group, client_id, topic, partition, peak, at);
+KPARSE_STORED(timeline::Unanswered, api_key, version, waited_ns, request, conversation, client_id, server);
+
+KPARSE_STORED(incidents::Observations, signals, last, filtered, limits);
+KPARSE_STORED(incidents::Signal, tracks, left_out, dropped);
+KPARSE_STORED(incidents::Track, join_ns, notable, episodes);
+KPARSE_STORED(incidents::Subject, server, client_id, host, name, topic, number);
+KPARSE_STORED(incidents::Episode, first, last, peak_at, count, total, peak, value, note, open, clients);
+
+KPARSE_STORED(details::Network, servers, kafka_ports, left_out, clients, clients_left_out);
 KPARSE_STORED(details::NetworkRow, client, server, refused, unheard, vanished, connections, kafka);
 KPARSE_STORED(details::NetworkSide, segments, again, full, full_ns, longest_full_ns, resets, idle_ends,
               shortest_idle_ns, longest_idle_ns);

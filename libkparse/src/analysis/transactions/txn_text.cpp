@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "render/human.h"
 #include "analysis/transactions/txn_out.h"
@@ -87,7 +88,10 @@ struct Printer {
                       {"offsets of", Align::left, 24},
                       {"errors"}});
     const std::size_t most = all ? p.transactions.size() : std::min(transactions_shown, p.transactions.size());
-    for (std::size_t i = p.transactions.size() - most; i < p.transactions.size(); ++i) {
+    const auto importance = [](const Txn& t) {
+      return std::pair(t.outcome != Outcome::committed, t.begin_known && t.end_known ? t.end.time_ns - t.begin.time_ns : 0);
+    };
+    for (const std::size_t i : most_important(p.transactions, most, importance)) {
       const Txn& t = p.transactions[i];
       std::uint64_t records = 0;
       std::vector<PartitionKey> keys;
@@ -124,7 +128,8 @@ struct Printer {
                       {"records", Align::right},
                       {"by"}});
     const std::size_t most = all ? seen.held.size() : std::min(held_shown, seen.held.size());
-    for (std::size_t i = 0; i < most; ++i) {
+    const auto length = [](const Held& h) { return h.until.time_ns - h.since.time_ns; };
+    for (const std::size_t i : most_important(seen.held, most, length)) {
       const Held& h = seen.held[i];
       const Holder by = holder_of(h, seen);
       table.row(

@@ -42,6 +42,6 @@ KPARSE_RULE(HdrConnect, .id = "KP-HDR-CONNECT", .severity = Severity::info, .sco
             .why = "They show what failed where in Kafka Connect.",
             .fix = "See the header __connect.errors.exception.message.",
             .example = "dlq: dead letters of connector sink-1, stage VALUE_CONVERTER, from orders.",
-            .sources = "KIP-298; kafka#5159", .healthy = true);
+            .sources = "KIP-298; kafka#5159", .healthy = true, .quotes_records = true);
 
 }  // namespace kparse::lint::kp_hdr_connect

@@ -44,6 +44,6 @@ KPARSE_RULE(HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = Rul
                 "retry_topic-* headers. Counted by topic.",
             .why = "It shows where records that failed come from.", .fix = "Look at the headers about the exception.",
             .example = "orders-dlt holds dead letters: from orders, java.lang.IllegalStateException.",
-            .sources = "spring-kafka#1995; smallrye#1913", .healthy = true);
+            .sources = "spring-kafka#1995; smallrye#1913", .healthy = true, .quotes_records = true);
 
 }  // namespace kparse::lint::kp_hdr_dlt

@@ -78,6 +78,6 @@ KPARSE_RULE(HdrTraceBad, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning
             .example =
                 "10.0.0.2:50000 (\"billing\") writes a malformed traceparent to orders: "
                 "\"00-00000000000000000000000000000000-2222222222222222-01\" (the trace id is zero).",
-            .sources = "dapr#7372; apm#748; W3C Trace Context");
+            .sources = "dapr#7372; apm#748; W3C Trace Context", .quotes_records = true);
 
 }  // namespace kparse::lint::kp_hdr_trace_bad

@@ -14,6 +14,7 @@ class TxnMarker final : public BatchRule {
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const Batch& b = f.batch;
     if (!b.control || b.magic != 2 || !fetched(r) || !sound(b) || f.records == 0) return;
+    if (desk_.conn() && desk_.conn()->inter_broker) return;
     Record record;
     std::int64_t time = 0;
     std::int32_t delta = 0;
@@ -57,7 +58,7 @@ class TxnMarker final : public BatchRule {
 KPARSE_RULE(TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "Fetched control batches that commit or abort a transaction. Counted by topic, once for "
-                "each time that they are fetched.",
+                "each time that a consumer fetches them; followers' copies do not count.",
             .why =
                 "A marker takes an offset but holds no data; since KIP-890 (TV2) it has the epoch after "
                 "that of the data.",

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: MIT
+// What went wrong, when, and who caused it.
+//
+// A Pipeline records Observations, which are bounded and can be merged. find_incidents() draws the conclusions from
+// them, so that it can weigh each one against the whole capture.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kparse/analysis/bounded.h"
+#include "kparse/analysis/status.h"
+#include "kparse/analysis/table_limit.h"
+#include "kparse/fetch_session.h"
+#include "kparse/stamp.h"
+
+namespace kparse::analysis {
+
+struct Summary;
+
+/// Members that do not apply, or that the capture does not show, are empty.
+struct Culprit {
+  std::optional<std::int32_t> broker = {};
+  std::string address = {};  ///< "ip:port" of a server, or the "ip" of a host.
+  std::string client_id = {};
+  std::string group = {};
+  std::string transactional_id = {};
+  std::string topic = {};  ///< Its name, or its id if the capture does not name it.
+  std::optional<std::int32_t> partition = {};
+
+  auto operator<=>(const Culprit&) const = default;
+};
+
+struct Evidence {
+  Stamp packet;  ///< Stamp::file is an index into RunStats::inputs.
+  std::string sentence;
+};
+
+/// All texts may contain names from the capture, with any bytes. Escape them for your medium.
+struct Incident {
+  std::string cause;                      ///< Such as "broker-stall". Later releases may add causes.
+  std::int64_t start_ns = 0, end_ns = 0;  ///< Since 1970.
+  bool ongoing = false;                   ///< The capture does not show its end. It lasted at least until `end_ns`.
+  Culprit culprit = {};
+  std::string summary = {};
+  std::vector<std::string> affected = {};  ///< Client ids, or hosts for clients without one. Sorted.
+  bool more_affected = false;              ///< `affected` is incomplete.
+  std::vector<Evidence> evidence = {};     ///< In time order.
+  std::vector<std::string> symptoms = {};  ///< Summaries of what it explains, and is therefore not listed separately.
+  std::string caused_by = {};              ///< The cause of another incident in the list that led to this one.
+  std::string next = {};                   ///< What to check next.
+  std::string doubt = {};                  ///< Why the confidence is low, and which capture would settle it.
+
+  [[nodiscard]] bool high_confidence() const noexcept { return doubt.empty(); }
+};
+
+struct Incidents {
+  std::vector<Incident> list;      ///< The most serious first.
+  std::vector<TableLimit> limits;  ///< The limits that were reached, and may have hidden an incident.
+};
+
+/// Returns bad_argument if the summary was made without AnalyzerOptions::incidents.
+Status find_incidents(const Summary& summary, Incidents& incidents) noexcept;
+
+namespace incidents {
+
+/// What a series of episodes is about. Each detector says which members its signals use.
+struct Subject {
+  std::string server = {};  ///< "ip:port"
+  std::string client_id = {};
+  std::string host = {};
+  std::string name = {};  ///< A group or a transactional id.
+  TopicKept topic = {};
+  std::int32_t number = -1;  ///< A partition or a broker id.
+
+  auto operator<=>(const Subject&) const = default;
+};
+
+/// A time during which a signal was present. Each detector gives the numbers their meaning.
+struct Episode {
+  static constexpr std::size_t max_clients = 32;
+  Stamp first, last, peak_at;
+  std::uint64_t count = 0;
+  std::int64_t total = 0, peak = 0;
+  std::int64_t value = -1;  ///< The newest one counts when episodes are joined.
+  std::string note;         ///< Likewise.
+  bool open = false;        ///< Its end was not seen.
+  SmallSet<std::string> clients{max_clients};
+};
+
+/// The episodes of one signal and one subject, in time order.
+struct Track {
+  static constexpr std::size_t max_episodes = 32;
+  std::int64_t join_ns = 0;  ///< Episodes that are at most this far apart are one.
+  /// A full track drops the episode with the smallest total, and reports that if the total is at least `notable`.
+  /// If it is negative, the track records normal activity, and joins its two closest episodes instead.
+  std::int64_t notable = -1;
+  std::vector<Episode> episodes;
+};
+
+struct Signal {
+  static constexpr std::size_t max_tracks = 20'000;
+  std::map<Subject, Track> tracks;
+  std::uint64_t left_out = 0;  ///< Events of subjects beyond max_tracks.
+  std::uint64_t dropped = 0;   ///< Notable episodes beyond Track::max_episodes.
+};
+
+struct Observations {
+  std::map<std::string, Signal, std::less<>> signals;  ///< By name.
+  Stamp last;                                          ///< The newest event or tick.
+  bool filtered = false;                               ///< Only selected messages, and no TCP segments, were seen.
+  std::vector<TableLimit> limits;                      ///< Of the detectors' own tables.
+
+  /// Adds the observations of other connections. Throws std::bad_alloc.
+  void merge(Observations&& other);
+};
+
+}  // namespace incidents
+}  // namespace kparse::analysis

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/html/charts.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numeric>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/common/most_important.h"
+#include "analysis/common/phrases.h"
+#include "analysis/report/text_parts.h"
+#include "render/html.h"
+#include "render/sparkline.h"
+
+namespace kparse::analysis::html {
+namespace {
+
+using timeline::Counts;
+using timeline::Timeline;
+using timeline::Values;
+
+/// The style sheet has as many colours.
+constexpr std::size_t max_lines = 8;
+constexpr std::size_t max_marked_incidents = 20;
+constexpr int plot_height = 120;
+
+struct ChartLine {
+  std::string name;
+  Values values;
+};
+
+double sum_of_values(const Values& values) {
+  return std::accumulate(values.begin(), values.end(), 0.0,
+                         [](double sum, const auto& v) { return sum + v.value_or(0); });
+}
+
+/// The next of 1, 2, 4, 6, 8, 10, 20 and so on, whose halves are round too.
+double round_up(double value) {
+  const double magnitude = std::pow(10.0, std::floor(std::log10(value)));
+  for (const double factor : {1.0, 2.0, 4.0, 6.0, 8.0})
+    if (value <= factor * magnitude) return factor * magnitude;
+  return 10 * magnitude;
+}
+
+std::string short_number(double value) {
+  if (value >= 1e9) return fmt::format("{:g} G", value / 1e9);
+  if (value >= 1e6) return fmt::format("{:g} M", value / 1e6);
+  return value >= 1e3 ? fmt::format("{:g} k", value / 1e3) : fmt::format("{:g}", value);
+}
+
+std::string short_duration(double ms) {
+  return ms >= 1000 ? fmt::format("{:g} s", ms / 1000) : fmt::format("{:g} ms", ms);
+}
+
+class Charts {
+ public:
+  Charts(const timeline::View& view, const Incidents* incidents)
+      : view_(view), incidents_(incidents), step_(static_cast<double>(view.timeline.step_ns()) / 1e9) {
+    // Ticks fall on round times of day.
+    constexpr std::array<double, 21> steps = {0.125, 0.25, 0.5, 1,     2,     5,     10,     15,     30,     60,    120,
+                                              300,   600,  900, 1'800, 3'600, 7'200, 10'800, 21'600, 43'200, 86'400};
+    const auto* const fitting = std::ranges::find_if(steps, [this](double step) { return length() / step <= 7; });
+    const double tick = fitting != steps.end() ? *fitting : 86'400 * std::ceil(length() / 7 / 86'400);
+    for (double n = std::ceil(start() / tick); n * tick < start() + length() && ticks_.size() < 8; ++n)
+      ticks_.push_back(n * tick);
+    tenths_ = tick < 1;
+  }
+
+  std::string take() { return std::move(out_); }
+
+  /// The strip with incidents, rebalances and leader changes.
+  void events() {
+    const Timeline& t = view_.timeline;
+    const bool any_incident = incidents_ != nullptr && !incidents_->list.empty();
+    if (!any_incident && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
+    out_ += R"(<figure><figcaption><b>Events</b>)";
+    if (any_incident) out_ += R"(<span><i class="band"></i>incident</span>)";
+    if (!t.rebalances.values.empty()) out_ += R"(<span><i class="rebalance"></i>rebalance</span>)";
+    if (!t.leader_changes.values.empty()) out_ += R"(<span><i class="leader"></i>leader change</span>)";
+    out_ += R"(</figcaption><svg class="plot" height="44" role="img" aria-label="Events over time">)";
+    bands(44, true);
+    marks(t.rebalances, "rebalance", "rebalance", 24);
+    marks(t.leader_changes, "leader", "leader change", 36);
+    out_ += "</svg></figure>\n";
+  }
+
+  /// `rate`: the values are counts for each bucket, and are shown for each second. `durations`: they are milliseconds.
+  void lines(std::string_view title, std::vector<ChartLine> all, bool rate, bool durations) {
+    // The capture covers only a part of the first and the last bucket, so their rates would be too low.
+    for (ChartLine& line : all)
+      if (rate && line.values.size() >= 16) line.values.front() = line.values.back() = std::nullopt;
+    const auto is_zero = [](const ChartLine& line) { return highest(line.values) <= 0; };
+    // With few lines, each keeps its colour in all charts.
+    if (all.size() > max_lines) std::erase_if(all, is_zero);
+    if (std::ranges::all_of(all, is_zero)) return;
+    const std::vector<std::size_t> shown = most_important(all, max_lines, [rate](const ChartLine& line) {
+      return rate ? sum_of_values(line.values) : highest(line.values);
+    });
+    const double scale = rate ? 1 / step_ : 1;
+    double top = 0;
+    for (const std::size_t i : shown) top = std::max(top, highest(all[i].values) * scale);
+    top = round_up(top);
+    out_ += fmt::format("<figure><figcaption><b>{}</b>", title);
+    for (std::size_t n = 0; n < shown.size(); ++n)
+      if (!is_zero(all[shown[n]]))
+        out_ +=
+            fmt::format(R"(<span><i class="c{}"></i>{}</span>)", n, html_text(report::shown(all[shown[n]].name, 40)));
+    if (all.size() > shown.size())
+      out_ += fmt::format(R"(<span class="dim">{} smaller ones are not shown</span>)", all.size() - shown.size());
+    begin_plot(title, plot_height);
+    bands(plot_height, false);
+    for (const int half : {0, 1, 2}) {
+      const double value = top * half / 2;
+      const int y = plot_height - half * plot_height / 2;
+      out_ += fmt::format(
+          R"(<line class="grid" x2="100%" y1="{0}" y2="{0}"/><text class="y" x="-6" y="{1}">{2}</text>)", y, y + 4,
+          half == 0   ? "0"
+          : durations ? short_duration(value)
+                      : short_number(value));
+    }
+    out_ += fmt::format(R"(<svg height="{0}" viewBox="0 0 {1} {0}" preserveAspectRatio="none">)", plot_height,
+                        view_.size());
+    for (std::size_t n = 0; n < shown.size(); ++n)
+      if (!is_zero(all[shown[n]])) path(all[shown[n]], n, plot_height * scale / top);
+    out_ += "</svg>";
+    end_plot(plot_height);
+  }
+
+  void heat_map() {
+    const auto& classes = view_.timeline.heat_map;
+    std::size_t low = classes.size(), high = 0;
+    double top = 0;
+    for (std::size_t i = 0; i < classes.size(); ++i) {
+      const double most = highest(view_.counts(classes[i]));
+      if (most <= 0) continue;
+      low = std::min(low, i);
+      high = i;
+      top = std::max(top, most);
+    }
+    if (top <= 0) return;
+    constexpr int row_height = 15;
+    const int height = static_cast<int>(high - low + 1) * row_height;
+    out_ += R"(<figure><figcaption><b>Latency heat map</b><span class="dim">stronger colour: more requests</span>)";
+    begin_plot("Latency heat map", height);
+    for (std::size_t i = low; i <= high; ++i) {
+      const int y = static_cast<int>(high - i) * row_height;
+      const bool bounded = i < Timeline::latency_bounds.size();
+      const std::string label =
+          (bounded ? "≤ " : "&gt; ") +
+          short_duration(static_cast<double>(Timeline::latency_bounds[bounded ? i : i - 1]) / 1e6);
+      out_ += fmt::format(R"(<text class="y" x="-6" y="{}">{}</text>)", y + 11, label);
+      const Values counts = view_.counts(classes[i]);
+      for (std::size_t x = 0; x < counts.size(); ++x) {
+        const double count = counts[x].value_or(0);
+        if (count <= 0) continue;
+        out_ += fmt::format(
+            R"(<rect class="heat" x="{:.3f}%" y="{}" width="{:.3f}%" height="{}" opacity="{:.2f}"><title>{}: {:.0f} {}</title></rect>)",
+            percent_of_bucket(static_cast<double>(x)), y, percent_of_bucket(1), row_height - 1,
+            0.2 + 0.8 * std::log1p(count) / std::log1p(top), bucket_time(x), count, label);
+      }
+    }
+    end_plot(height);
+  }
+
+ private:
+  [[nodiscard]] double start() const { return static_cast<double>(view_.timeline.first) * step_; }
+  [[nodiscard]] double length() const { return static_cast<double>(view_.size()) * step_; }
+  [[nodiscard]] double percent(double time) const { return std::clamp(100 * (time - start()) / length(), 0.0, 100.0); }
+  [[nodiscard]] double percent_of_bucket(double buckets) const {
+    return 100 * buckets / static_cast<double>(view_.size());
+  }
+  [[nodiscard]] std::string clock(double time) const {
+    // Half a millisecond keeps rounding from turning a whole second into the one before.
+    return time_of_day(static_cast<std::int64_t>(std::clamp(time + 0.0005, -4e9, 4e9) * 1e9), view_.summary.run);
+  }
+  [[nodiscard]] std::string bucket_time(std::size_t index) const {
+    return clock(start() + static_cast<double>(index) * step_);
+  }
+
+  void begin_plot(std::string_view title, int height) {
+    out_ +=
+        fmt::format(R"(</figcaption><svg class="plot" height="{}" role="img" aria-label="{}">)", height + 20, title);
+    for (const double tick : ticks_)
+      out_ += fmt::format(R"(<line class="grid" x1="{0:.2f}%" x2="{0:.2f}%" y2="{1}"/>)", percent(tick), height + 4);
+  }
+  void end_plot(int height) {
+    out_ += "<g>";
+    for (const double tick : ticks_) {
+      std::string label = clock(tick);
+      if (!tenths_) label.resize(label.size() - 2);
+      out_ += fmt::format(R"(<text class="x" x="{:.2f}%" y="{}">{}</text>)", percent(tick), height + 16, label);
+    }
+    out_ += "</g></svg></figure>\n";
+  }
+
+  void bands(int height, bool numbered) {
+    for (std::size_t i = 0; incidents_ != nullptr && i < std::min(incidents_->list.size(), max_marked_incidents); ++i) {
+      const Incident& incident = incidents_->list[i];
+      const double from = percent(static_cast<double>(incident.start_ns) / 1e9);
+      const double to = incident.ongoing ? 100 : percent(static_cast<double>(incident.end_ns) / 1e9);
+      out_ += fmt::format(R"(<rect class="band{}" x="{:.2f}%" width="{:.2f}%" height="{}"><title>{}</title></rect>)",
+                          incident.high_confidence() ? "" : " low", from, std::max(to - from, 0.3), height,
+                          html_text(incident.cause));
+      if (numbered)
+        out_ += fmt::format(R"(<a href="#incident-{0}"><text class="number" x="{1:.2f}%" dx="4" y="13">{0}</text></a>)",
+                            i + 1, from);
+    }
+  }
+
+  void marks(const timeline::Buckets<timeline::Sample>& buckets, std::string_view style, std::string_view what, int y) {
+    const Values counts = view_.counts(buckets);
+    for (std::size_t x = 0; x < counts.size(); ++x) {
+      if (counts[x].value_or(0) <= 0) continue;
+      out_ += fmt::format(R"(<circle class="{}" cx="{:.2f}%" cy="{}" r="4"><title>{}: {}</title></circle>)", style,
+                          percent_of_bucket(static_cast<double>(x) + 0.5), y, bucket_time(x),
+                          plural(static_cast<std::uint64_t>(std::min(counts[x].value_or(0), 1e18)), what));
+    }
+  }
+
+  /// Where nothing was measured, the line has a gap. A lone value is a dot, thanks to the round line caps.
+  void path(const ChartLine& line, std::size_t colour, double pixels_per_unit) {
+    out_ += fmt::format(R"(<path class="c{}" d=")", colour);
+    bool drawing = false;
+    for (std::size_t x = 0; x < line.values.size(); ++x) {
+      const std::optional<double>& value = line.values[x];
+      if (value)
+        out_ += fmt::format("{}{}.5 {:.1f}{}", drawing ? "L" : "M", x,
+                            plot_height - std::max(*value, 0.0) * pixels_per_unit, drawing ? "" : "h0");
+      drawing = value.has_value();
+    }
+    out_ += fmt::format(R"("><title>{}</title></path>)", html_text(report::shown(line.name, 80)));
+  }
+
+  const timeline::View& view_;
+  const Incidents* incidents_;
+  double step_;  ///< Times are in seconds here.
+  std::vector<double> ticks_;
+  bool tenths_ = false;
+  std::string out_;
+};
+
+/// A group's lag stays as it is until the next commit or write.
+Values held_until_next(Values values) {
+  for (std::size_t i = 1; i < values.size(); ++i)
+    if (!values[i]) values[i] = values[i - 1];
+  return values;
+}
+
+}  // namespace
+
+std::string charts(const timeline::View& view, const Incidents* incidents) {
+  if (view.size() < 2) return {};
+  const auto by_broker = [&view](const auto& values_of) {
+    std::vector<ChartLine> lines;
+    lines.reserve(view.brokers.size());
+    for (const timeline::BrokerRow& broker : view.brokers) lines.push_back({broker.name(), values_of(*broker.row)});
+    return lines;
+  };
+  const auto counts_by_broker = [&](std::uint64_t Counts::*member) {
+    return by_broker([&](const timeline::Row& row) { return view.counts(row, member); });
+  };
+  std::vector<ChartLine> topics, groups, bytes;
+  for (const timeline::TopicRow& topic : view.topics)
+    topics.push_back(
+        {topic.label.shown().empty() ? "(others)" : topic.label.shown(), view.counts(topic.row, &Counts::produced)});
+  for (const timeline::GroupRow& group : view.groups)
+    groups.push_back({std::string(group.name), held_until_next(view.lag(*group.lag))});
+  for (const auto& [role, row] : view.timeline.roles) {
+    bytes.push_back({std::string(name_of(role)), view.values(row.buckets, [](const Counts& c) {
+                       return std::optional(static_cast<double>(c.request_bytes + c.response_bytes));
+                     })});
+  }
+  Charts page(view, incidents);
+  page.events();
+  page.lines("Responses a second", counts_by_broker(&Counts::responses), true, false);
+  page.lines("Highest latency", by_broker([&](const timeline::Row& row) { return view.max_latency_ms(row); }), false,
+             true);
+  page.heat_map();
+  page.lines("Records produced a second", std::move(topics), true, false);
+  page.lines("Consumer lag, in records", std::move(groups), false, false);
+  page.lines("Responses with an error a second", counts_by_broker(&Counts::errors), true, false);
+  page.lines("Throttle time", counts_by_broker(&Counts::throttle_ms), false, true);
+  page.lines("Bytes a second", std::move(bytes), true, false);
+  return page.take();
+}
+
+}  // namespace kparse::analysis::html

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: MIT
+// The report as one HTML file, which loads nothing and reads well without scripts.
+#pragma once
+
+#include "analysis/timeline/timeline_view.h"
+#include "kparse/analysis/document.h"
+#include "kparse/analysis/output.h"
+
+namespace kparse::analysis::html {
+
+/// Whatever the pointers refer to may be absent.
+struct Content {
+  const Summary& summary;
+  const report::Report& report;
+  const Incidents* incidents;
+  const timeline::View* timeline;
+  const Document& text;  ///< The text report, for the sections that have no layout of their own here.
+};
+
+void write_report(const Content& content, Output& out);
+
+}  // namespace kparse::analysis::html

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/html/sections.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/common/most_important.h"
+#include "analysis/findings/findings_out.h"
+#include "analysis/incidents/incidents_out.h"
+#include "analysis/report/text_parts.h"
+#include "render/html.h"
+
+namespace kparse::analysis::html {
+namespace {
+
+constexpr std::size_t max_cards = 20, max_names = 12, findings_of_a_rule = 40, max_files_named = 4;
+
+std::string omitted(std::size_t shown, std::size_t all, std::string_view what) {
+  return shown >= all
+             ? ""
+             : fmt::format("<p class=\"dim\">{} more {}; --format json has all.</p>\n", human_count(all - shown), what);
+}
+
+std::string chips(const std::vector<std::string>& names, bool cut) {
+  std::string html;
+  for (std::size_t i = 0; i < std::min(names.size(), max_names); ++i)
+    html += fmt::format("<span class=\"chip\">{}</span> ", html_text(report::shown(names[i], 48)));
+  if (names.size() > max_names) html += fmt::format("<span class=\"dim\">and {} more</span>", names.size() - max_names);
+  return cut ? html + " <span class=\"dim\">and others</span>" : html;
+}
+
+std::string client_chips(const report::Report& report, const report::ClientSet& clients) {
+  std::vector<std::string> names;
+  for (const auto& [client, host] : clients.items()) {
+    const std::string& name = client.id.empty() ? host : client.id;
+    if (!report.is_internal(client, host) && (names.empty() || names.back() != name)) names.push_back(name);
+  }
+  return names.empty() ? "<span class=\"dim\">none seen</span>" : chips(names, clients.cut());
+}
+
+std::string card(const Incident& incident, std::size_t number, const Summary& summary, const report::Report& report) {
+  const bool high = incident.high_confidence();
+  std::string html = fmt::format(
+      "<article class=\"card{0}\" id=\"incident-{1}\"><h3><span class=\"number\">{1}</span> {2} <time>{3}</time> "
+      "<span class=\"dim\">{4} confidence{5}</span></h3>\n<p class=\"summary\">{6}</p><dl>",
+      high ? "" : " low", number, html_text(incident.cause), incidents::period_text(incident, summary.run),
+      high ? "high" : "low", incident.caused_by.empty() ? "" : ", caused by " + html_text(incident.caused_by),
+      html_text(incident.summary));
+  if (!high) html += fmt::format("<dt>Doubt</dt><dd>{}</dd>", html_text(incident.doubt));
+  html += fmt::format("<dt>Next</dt><dd>{}</dd>", html_text(incident.next));
+  if (!incident.affected.empty())
+    html += fmt::format("<dt>Affected</dt><dd>{}</dd>", chips(incident.affected, incident.more_affected));
+  if (!incident.symptoms.empty()) {
+    html += "<dt>Symptoms</dt><dd>";
+    for (std::size_t i = 0; i < std::min(incident.symptoms.size(), max_names); ++i)
+      html += fmt::format("<p>{}</p>", html_text(incident.symptoms[i]));
+    html += omitted(max_names, incident.symptoms.size(), "symptoms") + "</dd>";
+  }
+  html += "<dt>Evidence</dt><dd>";
+  for (const Evidence& e : incident.evidence)
+    html += fmt::format("<p><span class=\"dim\">{}:</span> {}</p>", html_text(report::place(report, e.packet)),
+                        html_text(e.sentence));
+  return html + "</dd></dl></article>\n";
+}
+
+/// A file name as one word for a POSIX shell, which no command takes for an option.
+std::string shell_word(const std::string& name) {
+  if (name == "-") return "CAPTURE";
+  const std::string path = name.starts_with('-') ? "./" + name : name;
+  const auto plain = [](char c) {
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+           std::string_view("_-./+,:@").find(c) != std::string_view::npos;
+  };
+  if (!path.empty() && std::ranges::all_of(path, plain)) return path;
+  std::string word = "'";
+  for (const char c : path) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return word + "'";
+}
+
+/// A finding may need all captures, since a connection can span files.
+std::string capture_words(const std::vector<std::string>& captures) {
+  if (captures.size() > max_files_named) return "CAPTURE...";
+  std::string words;
+  for (const std::string& name : captures) words += (words.empty() ? "" : " ") + shell_word(name);
+  return words;
+}
+
+/// Packet numbers count within one file, so the filter is for the file of the first one.
+std::string wireshark_filter(const Finding& finding) {
+  std::vector<std::uint64_t> numbers;
+  for (const Stamp& packet : packets_of(finding))
+    if (packet.file == finding.places.front().file) numbers.push_back(packet.packet);
+  if (numbers.size() == 1) return fmt::format("frame.number == {}", numbers.front());
+  return fmt::format("frame.number in {{{}}}", fmt::join(numbers, ", "));
+}
+
+std::string finding_row(const Finding& f, const Found& found, const RunStats& run) {
+  const RuleInfo& rule = *f.rule;
+  const std::string client = f.client_id.empty() ? f.client : f.client_id;
+  const std::string message = rule.quotes_records ? fmt::format("{}: {}", f.topic, rule.condition) : f.message;
+  const std::string in_file = found.captures.size() > 1 ? " in " + html_text(found.capture(f.places.front())) : "";
+  return fmt::format(
+      "<tr><td data-sort=\"{0}\"><span class=\"severity {1}\">{1}</span></td><td>{2}</td><td>{3}</td><td "
+      "class=\"n\">{4}</td><td>{5}</td>"
+      "<td class=\"wide\">{6}<details><summary>Show it, and fix it</summary><p>{7}{8}</p>"
+      "<p>Wireshark{9}: <code>{10}</code></p><p><code>kparse lint --all --select {2} "
+      "{11}</code></p></details></td></tr>\n",
+      static_cast<int>(rule.severity), name_of(rule.severity), rule.id, time_of_day(f.places.front().time_ns, run),
+      human_count(f.count), html_text(report::shown(client, 32)), html_text(message), html_text(rule.why),
+      rule.fix == "Nothing." ? "" : " " + html_text(rule.fix), in_file, wireshark_filter(f),
+      html_text(capture_words(found.captures)));
+}
+
+}  // namespace
+
+std::string incident_cards(const Incidents& incidents, const Summary& summary, const report::Report& report) {
+  if (incidents.list.empty()) {
+    const bool looked = !summary.run.analysed_nothing() && summary.run.connections.with_requests > 0;
+    return fmt::format("<p class=\"card summary {}\">{}</p>\n", looked ? "fine" : "low",
+                       incidents::no_incident_text(summary));
+  }
+  std::string html;
+  for (std::size_t i = 0; i < std::min(incidents.list.size(), max_cards); ++i)
+    html += card(incidents.list[i], i + 1, summary, report);
+  return html + omitted(max_cards, incidents.list.size(), "incidents");
+}
+
+std::string topic_flows(const report::Report& report) {
+  std::vector<const report::NamedTopic*> topics;
+  for (const report::NamedTopic& topic : report.topics) {
+    const auto is_application = [&](const auto& client) { return !report.is_internal(client.first, client.second); };
+    if (std::ranges::any_of(topic.row.produced.clients.items(), is_application) ||
+        std::ranges::any_of(topic.row.fetched.clients.items(), is_application))
+      topics.push_back(&topic);
+  }
+  if (topics.empty()) return {};
+  std::string html =
+      "<div class=\"flows\"><div class=\"head\"><div>Producers</div><div>Topic</div><div>Consumers</div></div>\n";
+  for (const std::size_t i :
+       most_important(topics, max_rows, [](const report::NamedTopic* t) { return t->row.records(); })) {
+    const report::NamedTopic& t = *topics[i];
+    html += fmt::format("<div><div>{}</div><div><b>{}</b></div><div>{}</div></div>\n",
+                        client_chips(report, t.row.produced.clients), html_text(report::shown(t.label.shown(), 80)),
+                        client_chips(report, t.row.fetched.clients));
+  }
+  return html + "</div>\n" + omitted(max_rows, topics.size(), "topics");
+}
+
+std::string header_table(const report::Report& report) {
+  if (report.headers.empty()) return {};
+  Table table({{"Header"},
+               {"convention"},
+               {"records", Align::right},
+               {"bytes", Align::right},
+               {"null", Align::right},
+               {"invalid", Align::right},
+               {"topics"}});
+  for (const std::size_t i :
+       most_important(report.headers, max_rows, [](const report::NamedHeader& h) { return h.count; })) {
+    const report::NamedHeader& h = report.headers[i];
+    std::vector<std::string> topics;
+    for (const std::string& topic : h.topics) topics.push_back(report::shown(topic, 40));
+    table.row({report::shown(h.name) + (h.registered.empty() ? "" : fmt::format(" ({})", report::shown(h.registered))),
+               report::shown(h.kind), human_count(h.records), human_bytes(h.bytes), report::brief_count(h.nulls),
+               report::brief_count(h.invalid), report::listed(topics, 5)});
+  }
+  std::string html;
+  HtmlRenderer renderer(html);
+  Page(renderer).table(table);
+  return html + omitted(max_rows, report.headers.size(), "header names");
+}
+
+std::string findings_table(const Summary& summary) {
+  std::string serious, advice;
+  std::size_t all = 0, shown = 0, advice_rows = 0;
+  std::map<const RuleInfo*, std::size_t> of_rule;
+  for (const Shard& shard : summary.shards) {
+    if (!shard.findings) continue;
+    for (const Finding& finding : shard.findings->findings) {
+      ++all;
+      if (shown >= 3 * max_rows || ++of_rule[finding.rule] > findings_of_a_rule) continue;
+      ++shown;
+      const bool is_serious = finding.rule->severity >= Severity::warning;
+      advice_rows += is_serious ? 0 : 1;
+      (is_serious ? serious : advice) += finding_row(finding, {*shard.findings, shard.captures}, summary.run);
+    }
+  }
+  const auto table = [](const std::string& rows) {
+    return "<div class=\"scroll\"><table><thead><tr><th>Severity</th><th>rule</th><th>first at</th><th "
+           "class=\"n\">times</th><th>client</th>"
+           "<th>finding</th></tr></thead><tbody>\n" +
+           rows + "</tbody></table></div>\n";
+  };
+  std::string html = serious.empty() ? "" : table(serious);
+  if (!advice.empty())
+    html += fmt::format("<details><summary>{} and advice</summary>{}</details>\n", plural(advice_rows, "notice"),
+                        table(advice));
+  return html + omitted(shown, all, "findings");
+}
+
+}  // namespace kparse::analysis::html

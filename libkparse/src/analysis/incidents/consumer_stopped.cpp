@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: MIT
+// consumer-stopped: a consumer that was reading stops fetching, or stops committing, without leaving its group.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "analysis/common/topic_table.h"
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
+#include "kparse/api_key.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace consumer_stopped_detail {
+namespace {
+
+/// Subject: client_id, host, server. count: fetches. peak: the wait that they allow, in ns. value: 1 after an error.
+constexpr SignalType fetching{"fetching", 3 * second};
+/// The next three have the subject client_id, host, name (the group) and server.
+constexpr SignalType heartbeats{"heartbeats", 6 * second};
+constexpr SignalType leaving{"leaving", second};
+/// count: OffsetCommit requests that advance an offset.
+constexpr SignalType committing{"committing", 6 * second};
+
+class Watcher final : public Tracker {
+ public:
+  using Tracker::Tracker;
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::groups | Wants::offsets; }
+  void end_request(const ConversationInfo& /*c*/, const Request& /*request*/, const Error& /*error*/) override {
+    if (Episode* const e = extend_fetching()) ++e->count;
+  }
+  void begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) override {
+    counted_commit_ = false;
+    if (Episode* const e = extend_fetching()) e->value = 0;
+  }
+  void on_long_poll(std::int32_t max_wait_ms, bool /*data_came*/) override {
+    if (Episode* const e = extend_fetching()) raise_peak(*e, max_wait_ms * millisecond, seen_.now);
+  }
+  void on_error(const ErrorSeen& /*error*/) override {
+    if (Episode* const e = extend_fetching()) e->value = 1;
+  }
+  // A consumer whose Fetch is not answered has not stopped.
+  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override { extend_fetching(); }
+  void on_fetch_answered(const FetchAnswered& answer) override { isolation_ = answer.isolation; }
+  void on_partition_fetched(const PartitionFetched& fetched) override {
+    if (fetched.record_bytes == 0 || !is_consumer()) return;
+    auto* const readers = topics_.get(fetched.topic);
+    Slot* const slot = readers != nullptr ? bounded(readers->receiving, client()->index) : nullptr;
+    if (slot == nullptr) return;
+    if (!*slot)
+      *slot = log_.slot(signals::receiving,
+                        {.client_id = client()->id, .host = client()->host, .topic = keep_topic(fetched.topic)});
+    log_.extend(*slot, seen_.now, seen_.now).value = isolation_;
+  }
+  void on_group_call(const GroupCall& call) override {
+    if (client() == nullptr) return;
+    const bool leaves =
+        call.kind == GroupCall::Kind::leave || (call.group_kind != GroupKind::classic && call.generation < 0);
+    log_.extend(leaves ? leaving : heartbeats, member_of(call.group), seen_.now, seen_.now);
+  }
+  void on_offset_commit(const OffsetCommit& commit) override {
+    if (client() == nullptr || commit.transactional) return;
+    auto* const readers = topics_.get(commit.topic);
+    std::int64_t* const offset =
+        readers != nullptr ? bounded(readers->committed, std::pair(client()->index, commit.partition)) : nullptr;
+    if (offset == nullptr || std::exchange(*offset, commit.offset) == commit.offset ||
+        std::exchange(counted_commit_, true))
+      return;
+    ++log_.extend(committing, member_of(commit.group), commit.at, seen_.now).count;
+  }
+  void add_unfinished(Log& copy) const override {
+    merge_limits(copy.observations.limits, {limit_of("consumers' partitions followed over time", quota_),
+                                            limit_of("topics followed over time", topics_.quota())});
+  }
+
+ private:
+  struct Readers {
+    std::map<std::size_t, Slot> receiving;                                   ///< By client.
+    std::map<std::pair<std::size_t, std::int32_t>, std::int64_t> committed;  ///< By client and partition.
+  };
+
+  template <class Map>
+  typename Map::mapped_type* bounded(Map& map, const typename Map::key_type& key) {
+    if (const auto known = map.find(key); known != map.end()) return &known->second;
+    return quota_.take() ? &map[key] : nullptr;
+  }
+  [[nodiscard]] Subject member_of(std::string_view group) const {
+    return {.server = server() != nullptr ? server()->address : "",
+            .client_id = client()->id,
+            .host = client()->host,
+            .name = std::string(group)};
+  }
+  [[nodiscard]] bool is_consumer() const noexcept {
+    const Exchange* const x = seen_.exchange;
+    return x != nullptr && (x->api_key == api_key::fetch || x->api_key == api_key::share_fetch) &&
+           x->role == timeline::Role::application && client() != nullptr && server() != nullptr;
+  }
+  Episode* extend_fetching() {
+    Slot* const slot = is_consumer() ? bounded(fetching_, std::pair(client()->index, server()->index)) : nullptr;
+    if (slot == nullptr) return nullptr;
+    if (!*slot)
+      *slot = log_.slot(fetching, {.server = server()->address, .client_id = client()->id, .host = client()->host});
+    return &log_.extend(*slot, seen_.exchange->request, seen_.now);
+  }
+
+  std::map<std::pair<std::size_t, std::size_t>, Slot> fetching_;
+  TopicTable<Readers> topics_;
+  Quota quota_{200'000};
+  std::int8_t isolation_ = 0;
+  bool counted_commit_ = false;
+};
+
+/// Everything that one client did.
+struct Consumer {
+  RowList fetches, receipts, beats, leaves, commits;
+};
+
+/// A time without fetches, or without progress in commits.
+struct Stop {
+  const Consumer* consumer = nullptr;
+  Row gap;  ///< With the subject of the activity before it.
+  bool fetches_go_on = false;
+};
+
+/// The gaps of at least `least` seconds that are much longer than the client's other gaps.
+void add_stops(Facts& facts, const Consumer& consumer, RowList activity, double least, std::vector<Stop>& stops,
+               bool fetches_go_on) {
+  std::ranges::stable_sort(activity, {}, [](const Row* row) { return row->first.time_ns; });
+  std::vector<Row> gaps;
+  const Row* latest = activity.front();
+  for (std::size_t i = 1; i <= activity.size(); ++i) {
+    Row gap;
+    gap.subject = latest->subject;
+    gap.first = latest->last;
+    gap.last.time_ns = facts.captured_around(gap.first.time_ns).to;
+    gap.open = i == activity.size() || activity[i]->first.time_ns > gap.last.time_ns;
+    if (!gap.open) gap.last = activity[i]->first;
+    if (gap.period().length() > 0) gaps.push_back(gap);
+    if (i < activity.size() && activity[i]->last.time_ns > latest->last.time_ns) latest = activity[i];
+  }
+  std::ranges::stable_sort(gaps, std::greater(), [](const Row& gap) { return gap.period().length(); });
+  // A batch job pauses regularly. Three gaps of a similar length are a habit.
+  const double usual = gaps.size() >= 3 ? gaps[2].period().length() : 0;
+  for (const Row& gap : gaps)
+    if (gap.period().length() >= std::max(least, 3 * usual)) stops.push_back({&consumer, gap, fetches_go_on});
+}
+
+bool any_in(const RowList& rows, const Period& period) {
+  return std::ranges::any_of(rows, [&](const Row* row) { return row->period().touches(period); });
+}
+
+void find_stops(Facts& facts, const Consumer& consumer, std::vector<Stop>& stops) {
+  if (consumer.fetches.empty() || consumer.receipts.empty()) return;
+  add_stops(facts, consumer, consumer.fetches, std::max(10.0, 4 * seconds(joined(consumer.fetches).peak)), stops,
+            false);
+  if (consumer.commits.empty() || joined(consumer.commits).count < 4) return;
+  // A client that prefetches goes on fetching while its application hangs.
+  std::vector<Stop> without_commits;
+  add_stops(facts, consumer, consumer.commits, 15, without_commits, true);
+  for (const Stop& stop : without_commits) {
+    const Period period = stop.gap.period();
+    if (covered(consumer.receipts, period) >= 0.6 * period.length() &&
+        covered(consumer.beats, period) >= 0.6 * period.length())
+      stops.push_back(stop);
+  }
+}
+
+/// Shortens the stop to when the group gave its partitions to others. False if it has an ordinary explanation.
+bool is_unexplained(Facts& facts, Stop& stop, const std::string& group) {
+  const Consumer& consumer = *stop.consumer;
+  Row& gap = stop.gap;
+  const Period beginning = Period{gap.first.time_ns, gap.first.time_ns}.widened(2 * second, 3 * second);
+  const bool alive = covered(consumer.beats, gap.period()) >= gap.period().length() / 2;
+  for (const Row* row : facts.rows(signals::rebalancing)) {
+    if (group.empty() || row->subject->name != group) continue;
+    // A dead member takes no part in a rebalance, even if one begins at once.
+    const std::string& name = gap.subject->client_id.empty() ? gap.subject->host : gap.subject->client_id;
+    const bool takes_part = row->clients.cut() || row->clients.items().contains(name);
+    if (row->period().touches(beginning) && (takes_part || alive)) return false;
+    if (row->last.time_ns > beginning.to && row->last.time_ns < gap.last.time_ns && (!alive || takes_part)) {
+      gap.last = row->last;
+      gap.open = false;
+    }
+  }
+  if (gap.period().length() < (alive ? 8 : 5)) return false;
+  if (stop.fetches_go_on) return true;
+  // It is working through what it has fetched, or fetches from brokers that the capture does not have.
+  const Period later_half = gap.period().widened(-(gap.last.time_ns - gap.first.time_ns) / 2, -2 * second);
+  if (any_in(consumer.commits, later_half)) return false;
+  // After an error such as NOT_LEADER_OR_FOLLOWER it has turned to another broker.
+  return std::ranges::any_of(consumer.fetches,
+                             [&](const Row* row) { return beginning.contains(row->last.time_ns) && row->value != 1; });
+}
+
+std::string group_of(const Consumer& consumer) {
+  for (const RowList* rows : {&consumer.commits, &consumer.beats})
+    if (!rows->empty()) return rows->front()->subject->name;
+  return {};
+}
+
+/// Whether it had something to read: its topics got records meanwhile, or it was getting some steadily until it
+/// stopped.
+bool had_work(Facts& facts, const Stop& stop, bool member) {
+  const Period period = stop.gap.period();
+  std::set<std::string> topics;
+  for (const Row* row : stop.consumer->receipts) {
+    if (row->first.time_ns > period.from) continue;
+    if (member && row->period().length() >= 5 && row->last.time_ns >= period.widened(2 * second, 0).from) return true;
+    topics.insert(facts.topic(*row->subject).shown());
+  }
+  const RowList writes = facts.rows(signals::written, [&](const Row& row) {
+    return row.period().touches(period) && topics.contains(facts.topic(*row.subject).shown());
+  });
+  return covered(writes, period) >= period.length() / 2;
+}
+
+Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
+  const Subject& who = *stop.gap.subject;
+  const Period period = stop.gap.period();
+  Candidate incident = candidate("consumer-stopped", stop.gap);
+  incident.culprit = {.address = who.host, .client_id = who.client_id, .group = group};
+  incident.hosts = {who.host};
+  for (const Row* row : stop.consumer->fetches)
+    if (row->period().touches(Period{period.from, period.from}.widened(60 * second, 0)))
+      incident.servers.insert(row->subject->server);
+  for (const Row* row : stop.consumer->beats)
+    if (row->period().touches(period.widened(10 * second, 0))) incident.coordinators.insert(row->subject->server);
+  incident.affected = {who.client_id.empty() ? who.host : who.client_id};
+  const RowList waits = facts.rows(signals::late_replicated, [&](const Row& row) {
+    return row.period().touches(period) &&
+           (row.clients.cut() || row.clients.items().contains(incident.affected.front()));
+  });
+  incident.waited = covered(waits, period) >= period.length() / 2;
+  const bool alive = covered(stop.consumer->beats, period) >= period.length() / 2;
+  const bool member = any_in(stop.consumer->beats, Period{period.from, period.from}.widened(10 * second, 0));
+  incident.summary = fmt::format(
+      "Consumer {}{} {} for {}.", client_name(who.client_id, who.host), group.empty() ? "" : " of group " + group,
+      stop.fetches_go_on ? "went on fetching records, but committed no progress" : "fetched nothing",
+      duration_text(period.length()));
+  if (alive) {
+    incident.summary += " Its heartbeats went on, so it is paused or its application is stuck.";
+    incident.next = "Take a thread dump of that application, and look for calls of pause().";
+  } else {
+    if (member)
+      incident.summary += " Its heartbeats stopped too, and it did not leave the group: it died, froze or was cut off.";
+    incident.next = "Check whether that process was running: a crash, the kernel's OOM killer, an eviction.";
+  }
+  if (const timeline::PartitionLag* const lag = facts.worst_lag(
+          period, [&](const timeline::PartitionLag& l) { return l.group == group && l.client_id == who.client_id; })) {
+    incident.summary += fmt::format(" It fell {} behind on {}.",
+                                    plural(static_cast<std::uint64_t>(lag->peak), "record"), facts.partition_of(*lag));
+  }
+  incident.evidence.push_back(
+      {stop.gap.first, stop.fetches_go_on ? "Its last commit that advances an offset." : "Its last fetch ends."});
+  if (!stop.gap.open) incident.evidence.push_back({stop.gap.last, "It, or its group, resumes."});
+  if (!member || !facts.complete(fetching)) {
+    incident.doubt =
+        "The capture does not have its group's coordinator, so it may have left, or got other partitions in a "
+        "rebalance. "
+        "A capture on the consumer's host would settle it.";
+  }
+  return incident;
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  std::map<std::pair<std::string_view, std::string_view>, Consumer> consumers;
+  const std::pair<const SignalType&, RowList Consumer::*> parts[] = {{fetching, &Consumer::fetches},
+                                                                     {signals::receiving, &Consumer::receipts},
+                                                                     {heartbeats, &Consumer::beats},
+                                                                     {leaving, &Consumer::leaves},
+                                                                     {committing, &Consumer::commits}};
+  for (const auto& [type, list] : parts)
+    for (const Row* row : facts.rows(type))
+      (consumers[{row->subject->client_id, row->subject->host}].*list).push_back(row);
+  std::vector<Stop> stops;
+  for (const auto& [key, consumer] : consumers) find_stops(facts, consumer, stops);
+  // Most stops are orderly exits, and must not count towards the limit.
+  std::erase_if(stops, [](const Stop& stop) {
+    return any_in(stop.consumer->leaves,
+                  Period{stop.gap.first.time_ns, stop.gap.first.time_ns}.widened(2 * second, 5 * second));
+  });
+  facts.keep_largest(stops, [](const Stop& stop) { return stop.gap.period().length(); });
+  std::vector<const Stop*> reported;
+  for (Stop& stop : stops) {
+    const std::string group = group_of(*stop.consumer);
+    if (!is_unexplained(facts, stop, group) || !had_work(facts, stop, !group.empty())) continue;
+    const auto same = [&](const Stop* other) {
+      return other->consumer == stop.consumer && other->gap.period().overlap(stop.gap.period()) > 0;
+    };
+    if (std::ranges::any_of(reported, same)) continue;
+    reported.push_back(&stop);
+    found.push_back(describe(facts, stop, group));
+  }
+}
+
+}  // namespace
+}  // namespace consumer_stopped_detail
+
+const Detector consumer_stopped{start<consumer_stopped_detail::Watcher>, consumer_stopped_detail::judge};
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/facts.h"
+
+#include <fmt/format.h>
+
+#include "analysis/common/merge_limits.h"
+#include "analysis/common/topic_index.h"
+#include "analysis/incidents/signals.h"
+#include "kparse/analysis/packet.h"
+#include "kparse/convert.h"
+#include "kparse/saturate.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace {
+
+/// Files that follow each other more closely are taken for parts of one rotated capture.
+constexpr std::int64_t max_file_gap = 10 * second;
+
+std::int64_t valid_time(std::int64_t ns) noexcept {
+  return std::clamp(ns, -capture::max_time_ns, capture::max_time_ns);
+}
+
+}  // namespace
+
+Period Period::widened(std::int64_t before, std::int64_t after) const noexcept {
+  return {valid_time(saturated_difference(from, before)), valid_time(saturated_sum(to, after))};
+}
+
+Facts::Facts(const Summary& summary) : summary_(summary), observations_(summary.observations.value()) {
+  find_captured();
+  name_servers();
+}
+
+void Facts::find_captured() {
+  std::vector<Period> files;
+  for (const capture::FileInfo& file : summary_.run.inputs)
+    if (file.first_time && file.last_time) files.push_back({*file.first_time, *file.last_time});
+  std::ranges::sort(files, {}, &Period::from);
+  for (const Period& file : files) {
+    if (captured_.empty() || file.from - captured_.back().to > max_file_gap) captured_.push_back(file);
+    captured_.back().to = std::max(captured_.back().to, file.to);
+  }
+  // Events end earlier than the packets with a time filter, and later with ticks.
+  const std::int64_t end = observations_.last.time_ns;
+  std::erase_if(captured_, [end](const Period& period) { return period.from > end; });
+  if (captured_.empty()) captured_.push_back({-capture::max_time_ns, end});
+  captured_.back().to = end;
+}
+
+void Facts::name_servers() {
+  if (summary_.traffic) {
+    controllers_ = report::controllers_of(summary_.traffic->clients);
+    for (const report::NamedBroker& b : report::named_brokers(summary_.traffic->servers, summary_.traffic->endpoints)) {
+      const bool ipv6 = b.host.find(':') != std::string::npos;
+      const std::string advertised =
+          ipv6 ? fmt::format("[{}]:{}", b.host, b.port) : fmt::format("{}:{}", b.host, b.port);
+      brokers_.try_emplace(b.server != nullptr ? b.server->address : advertised, b.id);
+    }
+  }
+  for (const Row* row : rows(signals::responding)) brokers_.try_emplace(row->subject->server);
+  // Without Metadata, a broker that is alone on its host still gives its id when it fetches as a follower.
+  std::map<std::string_view, std::set<std::int32_t>> followers;
+  for (const Row* row : rows(signals::following)) followers[row->subject->host].insert(row->subject->number);
+  for (auto& [address, id] : brokers_) {
+    const auto on_host = followers.find(host_of(address));
+    if (!id && on_host != followers.end() && on_host->second.size() == 1 && !is_loopback(host_of(address)))
+      id = *on_host->second.begin();
+  }
+}
+
+const RowList& Facts::rows(const SignalType& type) {
+  const auto [entry, added] = loaded_.try_emplace(type.name);
+  Loaded& loaded = entry->second;
+  const auto signal = observations_.signals.find(type.name);
+  if (!added || signal == observations_.signals.end()) return loaded.list;
+  for (const auto& [subject, track] : signal->second.tracks) {
+    for (const Episode& episode : track.episodes) {
+      Row& row = loaded.rows.emplace_back(Row{episode, &subject});
+      const std::int64_t end = captured_around(row.first.time_ns).to;
+      if (track.notable < 0 || row.last.time_ns <= end) continue;
+      // What happened between the files is not known, so neither is how much of the episode belongs to this one.
+      row.total =
+          static_cast<std::int64_t>(0.999 * part_in(row, static_cast<double>(row.total), {row.first.time_ns, end}));
+      row.peak = std::min(row.peak, row.total);
+      row.last.time_ns = std::max(end, row.first.time_ns);
+      row.open = true;
+    }
+  }
+  for (const Row& row : loaded.rows) loaded.list.push_back(&row);
+  return loaded.list;
+}
+
+bool Facts::complete(const SignalType& type) const {
+  const auto signal = observations_.signals.find(type.name);
+  return signal == observations_.signals.end() || signal->second.left_out == 0;
+}
+
+Period Facts::captured_around(std::int64_t time_ns) const {
+  const auto after = std::ranges::upper_bound(captured_, time_ns, {}, &Period::from);
+  return after == captured_.begin() ? *after : *(after - 1);
+}
+
+bool Facts::near_end(std::int64_t time_ns, std::int64_t slack_ns) const {
+  return captured_around(time_ns).to - time_ns <= slack_ns;
+}
+
+Culprit Facts::server(const std::string& address) const {
+  const auto known = brokers_.find(address);
+  return {.broker = known != brokers_.end() ? known->second : std::nullopt, .address = address};
+}
+
+Culprit Facts::broker(std::int32_t id, const std::string& host) const {
+  for (const auto& [address, known] : brokers_)
+    if (known == id && host_of(address) == host && !controllers_.contains(address)) return server(address);
+  return {.broker = id, .address = host};
+}
+
+Culprit Facts::on_host(const std::string& host) const {
+  Culprit found;
+  for (const auto& [address, id] : brokers_) {
+    if (host_of(address) != host) continue;
+    if (found.address.empty()) found = server(address);
+    if (id && found.broker != id) found.broker = std::nullopt;
+  }
+  return found;
+}
+
+std::string Facts::name_of(const Culprit& server, bool capital) const {
+  const bool controller = controllers_.contains(server.address);
+  std::string name;
+  if (server.broker) {
+    name = fmt::format("{} {} ({})", controller ? "controller" : "broker", *server.broker, server.address);
+  } else {
+    name = fmt::format("the {} at {}", controller ? "controller" : "server", server.address);
+  }
+  if (capital) name.front() = static_cast<char>(name.front() - 'a' + 'A');
+  return name;
+}
+
+TopicLabel Facts::topic(const Subject& subject) const { return label_of(subject.topic, summary_.topic_names); }
+
+std::string Facts::partition_of(const timeline::PartitionLag& lag) const {
+  return fmt::format("{}-{}", label_of(lag.topic, summary_.topic_names).shown(), lag.partition);
+}
+
+std::vector<TableLimit> Facts::limits() const {
+  std::vector<TableLimit> reached;
+  merge_limits(reached, observations_.limits);
+  for (const auto& [name, signal] : observations_.signals) {
+    merge_limits(reached, {{"subjects of an incident signal", Signal::max_tracks, signal.left_out},
+                           {"episodes of an incident signal", Track::max_episodes, signal.dropped}});
+  }
+  merge_limits(reached, {{"incidents of one cause", max_judged, not_judged_}});
+  return reached;
+}
+
+Row joined(const RowList& rows) {
+  Row all = *rows.front();
+  for (std::size_t i = 1; i < rows.size(); ++i) join(all, *rows[i]);
+  return all;
+}
+
+double covered(const RowList& rows, const Period& period) {
+  std::vector<Period> parts;
+  for (const Row* row : rows)
+    if (row->period().touches(period)) parts.push_back(row->period());
+  std::ranges::sort(parts, {}, &Period::from);
+  double sum = 0;
+  Period rest = period;
+  for (const Period& part : parts) {
+    sum += part.overlap(rest);
+    rest.from = std::max(rest.from, part.to);
+  }
+  return sum;
+}
+
+double part_in(const Row& row, double amount, const Period& period) {
+  const double length = row.period().length();
+  if (length > 0) return amount * row.period().overlap(period) / length;
+  return period.contains(row.first.time_ns) ? amount : 0;
+}
+
+Candidate candidate(std::string_view cause, const Row& row) {
+  Candidate made;
+  made.cause = cause;
+  made.start_ns = row.first.time_ns;
+  made.end_ns = std::max(row.first.time_ns, row.last.time_ns);
+  made.ongoing = row.open;
+  return made;
+}
+
+void add_affected(Candidate& to, const SmallSet<std::string>& clients) {
+  to.affected.insert(to.affected.end(), clients.items().begin(), clients.items().end());
+  to.more_affected = to.more_affected || clients.cut();
+}
+
+void add_waiting_clients(Facts& facts, Candidate& to) {
+  for (const SignalType& type : {signals::late, signals::late_replicated})
+    for (const Row* row : facts.rows(type))
+      if (row->period().overlap(to.period()) > 0) add_affected(to, row->clients);
+}
+
+std::string client_name(const std::string& client_id, const std::string& host) {
+  return client_id.empty() ? "the client at " + host : fmt::format("{} ({})", client_id, host);
+}
+
+std::string duration_text(double in_seconds) {
+  if (in_seconds >= 1 && in_seconds < 60) return fmt::format("{:.1f} s", in_seconds);
+  return human_duration(static_cast<std::int64_t>(std::clamp(in_seconds, 0.0, 9e9) * 1e9));
+}
+
+}  // namespace kparse::analysis::incidents

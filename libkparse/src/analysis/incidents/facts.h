@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: MIT
+// What a judge works with: the episodes of a whole summary, and the names of servers and topics.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "analysis/incidents/log.h"
+#include "analysis/report/report.h"
+#include "kparse/analysis/summary.h"
+
+namespace kparse::analysis::incidents {
+
+using report::is_loopback;
+
+/// Durations are in seconds here, as floating point, so that no saved summary can make them overflow.
+[[nodiscard]] constexpr double seconds(std::int64_t ns) noexcept { return static_cast<double>(ns) / 1e9; }
+
+struct Period {
+  std::int64_t from = 0, to = 0;  ///< Nanoseconds since 1970.
+
+  [[nodiscard]] double length() const noexcept { return std::max(0.0, seconds(to - from)); }
+  /// The seconds that both have in common.
+  [[nodiscard]] double overlap(const Period& other) const noexcept {
+    return Period{std::max(from, other.from), std::min(to, other.to)}.length();
+  }
+  [[nodiscard]] bool touches(const Period& other) const noexcept { return from <= other.to && other.from <= to; }
+  [[nodiscard]] bool contains(std::int64_t time) const noexcept { return from <= time && time <= to; }
+  [[nodiscard]] Period widened(std::int64_t before, std::int64_t after) const noexcept;
+};
+
+/// An episode with its subject.
+struct Row : Episode {
+  const Subject* subject = nullptr;
+
+  [[nodiscard]] Period period() const noexcept { return {first.time_ns, last.time_ns}; }
+};
+using RowList = std::vector<const Row*>;
+
+/// An incident before it is known whether another one explains it.
+struct Candidate : Incident {
+  std::set<std::string> servers = {};  ///< Those that it is about, or that the culprit was using.
+  std::set<std::string> hosts = {};    ///< Of the clients that it is about.
+
+  std::set<std::string> coordinators = {};  ///< Of a consumer.
+  bool waited = false;                      ///< Its own requests were late for much of the time.
+
+  [[nodiscard]] Period period() const noexcept { return {start_ns, end_ns}; }
+};
+
+class Facts {
+ public:
+  /// A judge looks closely at no more than this many episodes, so that its time stays linear in their number.
+  static constexpr std::size_t max_judged = 200;
+
+  /// The summary must have observations, and outlive this object.
+  explicit Facts(const Summary& summary);
+
+  /// All episodes of a signal, by subject and then by time. None reaches into a gap between capture files.
+  [[nodiscard]] const RowList& rows(const SignalType& type);
+  template <class Predicate>
+  [[nodiscard]] RowList rows(const SignalType& type, const Predicate& wanted) {
+    RowList found = rows(type);
+    std::erase_if(found, [&](const Row* row) { return !wanted(*row); });
+    return found;
+  }
+  /// Keeps the max_judged items with the largest `weight(item)`, and reports the others.
+  template <class T, class Weight>
+  void keep_largest(std::vector<T>& items, const Weight& weight) {
+    if (items.size() <= max_judged) return;
+    std::ranges::stable_sort(items, std::greater(), weight);
+    not_judged_ += items.size() - max_judged;
+    items.erase(items.begin() + max_judged, items.end());
+  }
+  /// The wanted episodes, but at most the max_judged longest.
+  template <class Predicate>
+  [[nodiscard]] RowList suspects(const SignalType& type, const Predicate& wanted) {
+    RowList found = rows(type, wanted);
+    keep_largest(found, [](const Row* row) { return row->period().length(); });
+    return found;
+  }
+  /// Whether the signal has every subject that occurred.
+  [[nodiscard]] bool complete(const SignalType& type) const;
+
+  /// The stretch of capture without gaps that includes this time.
+  [[nodiscard]] Period captured_around(std::int64_t time_ns) const;
+  /// Whether the capture ends, or has a gap, within `slack_ns` after this time.
+  [[nodiscard]] bool near_end(std::int64_t time_ns, std::int64_t slack_ns) const;
+
+  /// The server with its broker id, if that is known.
+  [[nodiscard]] Culprit server(const std::string& address) const;
+  /// A broker with its address for clients, or else with its host.
+  [[nodiscard]] Culprit broker(std::int32_t id, const std::string& host) const;
+  /// The only broker on this host, or else the host's first server. Empty if the host has none.
+  [[nodiscard]] Culprit on_host(const std::string& host) const;
+  /// "Broker 2 (10.0.0.2:9092)", "Controller 100 (…)" or "The server at …". `capital` is for the start of a sentence.
+  [[nodiscard]] std::string name_of(const Culprit& server, bool capital) const;
+  /// Whether the address has spoken Kafka, or was advertised as a broker.
+  [[nodiscard]] bool is_kafka(const std::string& address) const { return brokers_.contains(address); }
+  [[nodiscard]] TopicLabel topic(const Subject& subject) const;
+  /// The highest of the wanted peaks of lag that were reached during `period`, or soon after it. Null if there is none.
+  template <class Predicate>
+  [[nodiscard]] const timeline::PartitionLag* worst_lag(const Period& period, const Predicate& wanted) const {
+    const timeline::PartitionLag* worst = nullptr;
+    if (!summary_.timeline) return worst;
+    for (const timeline::PartitionLag& lag : summary_.timeline->lags) {
+      if (lag.peak > (worst != nullptr ? worst->peak : 0) && period.widened(0, 10 * second).contains(lag.at.time_ns) &&
+          wanted(lag))
+        worst = &lag;
+    }
+    return worst;
+  }
+  /// "orders-3"
+  [[nodiscard]] std::string partition_of(const timeline::PartitionLag& lag) const;
+
+  [[nodiscard]] std::vector<TableLimit> limits() const;
+
+ private:
+  struct Loaded {
+    std::vector<Row> rows;
+    RowList list;
+  };
+  void find_captured();
+  void name_servers();
+
+  const Summary& summary_;
+  const Observations& observations_;
+  std::vector<Period> captured_;
+  std::map<std::string_view, Loaded> loaded_;
+  std::map<std::string, std::optional<std::int32_t>> brokers_;  ///< By address.
+  std::set<std::string, std::less<>> controllers_;
+  std::uint64_t not_judged_ = 0;
+};
+
+/// Splits episodes into sets that are `related(a, b)` to the first of their set, and follow each other within `gap_ns`.
+template <class Related>
+[[nodiscard]] std::vector<RowList> bursts(RowList rows, std::int64_t gap_ns, const Related& related) {
+  std::ranges::stable_sort(rows, {}, [](const Row* row) { return row->first.time_ns; });
+  std::vector<RowList> sets;
+  std::vector<std::int64_t> ends;
+  for (const Row* row : rows) {
+    std::size_t n = 0;
+    while (n < sets.size() && (row->first.time_ns - ends[n] > gap_ns || !related(*sets[n].front(), *row))) ++n;
+    if (n == sets.size()) {
+      sets.emplace_back();
+      ends.push_back(row->last.time_ns);
+    }
+    sets[n].push_back(row);
+    ends[n] = std::max(ends[n], row->last.time_ns);
+  }
+  return sets;
+}
+
+/// All of them as one episode, with the subject of the first. `rows` must not be empty.
+[[nodiscard]] Row joined(const RowList& rows);
+/// The seconds of `period` that at least one of the episodes covers.
+[[nodiscard]] double covered(const RowList& rows, const Period& period);
+/// The part of `amount` that falls into `period`, if it is spread evenly over the episode.
+[[nodiscard]] double part_in(const Row& row, double amount, const Period& period);
+
+/// A candidate with the times of this episode.
+[[nodiscard]] Candidate candidate(std::string_view cause, const Row& row);
+void add_affected(Candidate& to, const SmallSet<std::string>& clients);
+/// Adds the clients whose requests to any server were late during the incident.
+void add_waiting_clients(Facts& facts, Candidate& to);
+/// "checkout (10.0.0.7)", or "the client at 10.0.0.7" without a client id.
+[[nodiscard]] std::string client_name(const std::string& client_id, const std::string& host);
+/// "6.1 s"
+[[nodiscard]] std::string duration_text(double in_seconds);
+
+}  // namespace kparse::analysis::incidents

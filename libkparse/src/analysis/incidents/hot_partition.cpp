@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: MIT
+// hot-partition: one partition gets far more records than the others of its topic, and more than it did before.
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/common/topic_table.h"
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
+#include "kparse/saturate.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace hot_partition_detail {
+namespace {
+
+/// Subject: topic, number, name (as in signals::written). total: the partition's records. count: the topic's. value:
+/// the topic's partitions. peak: windows. note: the host of the main producer. clients: its client id.
+constexpr SignalType skewed{"skewed", 3 * second, 1'000};
+constexpr std::int64_t least_window = second, longest_window = 10 * second;
+constexpr std::int64_t least_records = 30;
+
+class Watcher final : public Tracker {
+ public:
+  using Tracker::Tracker;
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::batches; }
+  void on_batch(const BatchSeen& b) override {
+    if (b.via != Via::produce || b.sequence == Sequence::repeated) return;
+    Topic* const topic = produced_.get(b.topic);
+    // Message formats before 2 have no count in their header.
+    if (Partition* const p = partition_of(topic, b.partition))
+      add(*topic, *p, b.topic, "produced", std::max(b.batch.count, 1));
+  }
+  // Followers and consumers see how far partitions grow, also those that are written to elsewhere.
+  void on_partition_fetched(const PartitionFetched& f) override {
+    if (f.error != 0 || f.high_watermark < 0 || seen_.exchange == nullptr ||
+        seen_.exchange->role == timeline::Role::controller)
+      return;
+    Topic* const topic = fetched_.get(f.topic);
+    Partition* const p = partition_of(topic, f.partition);
+    if (p == nullptr || f.high_watermark <= p->end) return;
+    // After a change of leader, the growth may be that of a long time.
+    const std::int64_t before = std::exchange(p->end, f.high_watermark);
+    if (std::exchange(p->server, server()) == server() && before >= 0)
+      add(*topic, *p, f.topic, "fetched", f.high_watermark - before);
+  }
+  void add_unfinished(Log& copy) const override {
+    merge_limits(copy.observations.limits, {limit_of("partitions followed over time", quota_),
+                                            limit_of("topics followed over time", produced_.quota()),
+                                            limit_of("topics followed over time", fetched_.quota())});
+  }
+
+ private:
+  struct Partition {
+    std::int32_t number = 0;
+    std::int64_t records = 0;  ///< In the current window.
+    std::int64_t end = -1;
+    const Server* server = nullptr;
+    const Client* producer = nullptr;  ///< The one with most of the records, if any has (Boyer-Moore majority vote).
+    std::int64_t lead = 0;
+  };
+  struct Topic {
+    std::map<std::int32_t, Partition> partitions;
+    std::vector<Partition*> active;  ///< In the current window.
+    Stamp window;
+    std::int64_t records = 0;
+    Slot written;
+  };
+
+  Partition* partition_of(Topic* topic, std::int32_t number) {
+    if (topic == nullptr) return nullptr;
+    if (const auto known = topic->partitions.find(number); known != topic->partitions.end()) return &known->second;
+    return quota_.take() ? &topic->partitions.emplace(number, Partition{.number = number}).first->second : nullptr;
+  }
+
+  void add(Topic& topic, Partition& p, const TopicRef& name, std::string_view source, std::int64_t records) {
+    if (!topic.written)
+      topic.written = log_.slot(signals::written, {.name = std::string(source), .topic = keep_topic(name)});
+    Episode& written = log_.extend(topic.written, seen_.now, seen_.now);
+    written.total = saturated_sum(written.total, records);
+    const std::int64_t age = seen_.now.time_ns - topic.window.time_ns;
+    if (topic.active.empty() || age > longest_window || (age >= least_window && topic.records >= least_records)) {
+      if (!topic.active.empty() && age <= longest_window) judge_window(topic, name, source);
+      for (Partition* active : topic.active) active->records = active->lead = 0;
+      topic.active.clear();
+      topic.records = 0;
+      topic.window = seen_.now;
+    }
+    if (p.records == 0) topic.active.push_back(&p);
+    p.records = saturated_sum(p.records, records);
+    topic.records = saturated_sum(topic.records, records);
+    if (source != "produced") return;
+    p.lead += p.producer == client() ? records : -records;
+    if (p.lead >= 0) return;
+    p.producer = client();
+    p.lead = -p.lead;
+  }
+
+  void judge_window(const Topic& topic, const TopicRef& name, std::string_view source) {
+    const Partition& top = **std::ranges::max_element(topic.active, {}, &Partition::records);
+    const auto others = static_cast<double>(topic.partitions.size() - 1);
+    if (others < 1 || top.records < least_records / 2 ||
+        static_cast<double>(top.records) < 4 * static_cast<double>(topic.records - top.records) / others)
+      return;
+    Episode& e = log_.extend(skewed, {.name = std::string(source), .topic = keep_topic(name), .number = top.number},
+                             topic.window, seen_.now);
+    e.total = saturated_sum(e.total, top.records);
+    e.count += static_cast<std::uint64_t>(topic.records);
+    e.value = static_cast<std::int64_t>(topic.partitions.size());
+    raise_peak(e, e.peak + 1, seen_.now);
+    if (top.producer == nullptr) return;
+    e.note = top.producer->host;
+    e.clients = SmallSet<std::string>(1);
+    e.clients.add(top.producer->id);
+  }
+
+  TopicTable<Topic> produced_, fetched_;
+  Quota quota_{200'000};
+};
+
+/// How the topic did at other times.
+struct Baseline {
+  double seconds = 0, rate = 0;
+  double skewed = 0;  ///< The seconds in which one of its partitions was hot.
+  double rivals = 0;  ///< The records that other partitions got while they were hot.
+
+  [[nodiscard]] bool known() const noexcept { return seconds >= 5 && rate > 0; }
+};
+
+Baseline baseline_of(Facts& facts, const Row& hot) {
+  const auto same_view = [&](const Row& row) {
+    return row.subject->topic == hot.subject->topic && row.subject->name == hot.subject->name;
+  };
+  Baseline baseline{.seconds = -hot.period().length()};
+  double records = -static_cast<double>(hot.count);
+  for (const Row* row : facts.rows(signals::written, same_view)) {
+    records += static_cast<double>(row->total);
+    baseline.seconds += row->period().length();
+  }
+  if (baseline.seconds > 0) baseline.rate = records / baseline.seconds;
+  for (const Row* row : facts.rows(skewed, same_view)) {
+    if (row == &hot) continue;
+    baseline.skewed += row->period().length();
+    if (row->subject->number != hot.subject->number) baseline.rivals += static_cast<double>(row->total);
+  }
+  return baseline;
+}
+
+/// Producers and consumers show the same partition, and may name its topic differently.
+bool same_partition(const Facts& facts, const Row& a, const Row& b) {
+  const TopicLabel x = facts.topic(*a.subject), y = facts.topic(*b.subject);
+  return a.subject->number == b.subject->number &&
+         (x.shown() == y.shown() || (a.subject->name != b.subject->name && (x.name.empty() || y.name.empty())));
+}
+
+void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) {
+  const Row& hot = **std::ranges::max_element(rows, {}, [&](const Row* row) {
+    return std::tuple(!facts.topic(*row->subject).name.empty(), row->value, !row->note.empty());
+  });
+  const TopicLabel topic = facts.topic(*hot.subject);
+  const std::int32_t partition = hot.subject->number;
+  const double rate = static_cast<double>(hot.total) / hot.period().length();
+  const Baseline usual = baseline_of(facts, hot);
+  const double rise = usual.known() ? static_cast<double>(hot.count) / hot.period().length() / usual.rate : 0;
+  // The keys have changed: the topic was balanced, and now this partition has far more than its usual share.
+  const bool shifted = usual.known() && usual.skewed < usual.seconds / 5 && hot.total >= 100 &&
+                       rate >= 2.5 * usual.rate / static_cast<double>(std::max<std::int64_t>(hot.value, 1));
+  const timeline::PartitionLag* const lag = facts.worst_lag(hot.period(), [&](const timeline::PartitionLag& l) {
+    return facts.partition_of(l) == fmt::format("{}-{}", topic.shown(), partition);
+  });
+  // A consumer that keeps up still lags by its commit interval, which is 5 s by default.
+  const bool lagging = lag != nullptr && lag->peak >= 100 && static_cast<double>(lag->peak) >= 8 * rate;
+  // A sticky partitioner fills one partition after the other, and some topics always have one key.
+  const bool taking_turns = usual.rivals >= static_cast<double>(hot.total) / 2;
+  if (topic.name.starts_with("__") || taking_turns || (rise < 1.5 && !shifted && !lagging)) return;
+
+  Candidate incident = candidate("hot-partition", hot);
+  incident.ongoing = facts.near_end(hot.last.time_ns, 3 * second);
+  incident.culprit = {.topic = topic.shown(), .partition = partition};
+  for (const Row* row : rows) {
+    if (row->note.empty() || row->clients.items().empty()) continue;
+    incident.culprit.address = row->note;
+    incident.culprit.client_id = *row->clients.items().begin();
+  }
+  incident.summary = fmt::format(
+      "{}-{} was hot: it got {:.0f} % of the records for {} partitions, {:.0f} a second{}.", topic.shown(), partition,
+      100 * static_cast<double>(hot.total) / static_cast<double>(std::max<std::uint64_t>(hot.count, 1)), hot.value,
+      rate,
+      incident.culprit.address.empty()
+          ? ""
+          : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
+  if (rise >= 1.5) incident.summary += fmt::format(" The topic got {:.1f} times its usual rate.", rise);
+  incident.evidence = {{hot.first, "The skew begins."}, {hot.last, incident.ongoing ? "It goes on." : "It ends."}};
+  if (lag != nullptr) {
+    const std::string& member = lag->client_id.empty() ? lag->group : lag->client_id;
+    incident.summary +=
+        fmt::format(" {} fell {} behind on it.", member, plural(static_cast<std::uint64_t>(lag->peak), "record"));
+    incident.evidence.push_back({lag->at, fmt::format("The peak of group {}'s lag.", lag->group)});
+    incident.affected = {member};
+  }
+  incident.next =
+      "Find the dominant key in that partition's records (kparse records), and check the producer's partitioner.";
+  if (topic.name.empty()) {
+    incident.doubt =
+        "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-id ID=NAME would "
+        "settle it.";
+  } else if (rise < 1.5 && !shifted) {
+    incident.doubt =
+        "The capture has no time in which the topic was balanced, so the skew may be normal. A longer capture would "
+        "settle it.";
+  }
+  found.push_back(std::move(incident));
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  const RowList suspects =
+      facts.suspects(skewed, [](const Row& row) { return row.period().length() >= 8 && row.peak >= 4; });
+  for (const RowList& rows : bursts(suspects, 0, [&](const Row&a, const Row&b) { return same_partition(facts, a, b); }))
+    describe(facts, rows, found);
+}
+
+}  // namespace
+}  // namespace hot_partition_detail
+
+const Detector hot_partition{start<hot_partition_detail::Watcher>, hot_partition_detail::judge};
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/incidents_out.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "analysis/common/phrases.h"
+#include "analysis/report/text_parts.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace {
+
+constexpr std::size_t shown_in_full = 5, shown_at_all = 20, shown_clients = 6, shown_symptoms = 3;
+
+void describe_culprit(Fields& f, const Culprit& c) {
+  if (c.broker) f.integer("broker", *c.broker);
+  const std::pair<std::string_view, const std::string&> texts[] = {{"address", c.address},
+                                                                   {"clientId", c.client_id},
+                                                                   {"group", c.group},
+                                                                   {"transactionalId", c.transactional_id},
+                                                                   {"topic", c.topic}};
+  for (const auto& [name, text] : texts)
+    if (!text.empty()) f.text(name, text);
+  if (c.partition) f.integer("partition", *c.partition);
+}
+
+void compose_details(Page& page, const Incident& incident, const report::Report& report) {
+  const auto entry = [&page](std::string_view label, const std::string& text) {
+    page.paragraph(printable(text), 12, styled(Style::dim, fmt::format("  {:<10}", label)));
+  };
+  if (!incident.doubt.empty()) entry("Doubt", incident.doubt);
+  if (!incident.affected.empty())
+    entry("Affected", report::listed(incident.affected, shown_clients, incident.more_affected));
+  for (std::size_t i = 0; i < std::min(incident.symptoms.size(), shown_symptoms); ++i)
+    entry(i == 0 ? "Symptoms" : "", incident.symptoms[i]);
+  if (incident.symptoms.size() > shown_symptoms)
+    entry("", fmt::format("{} more (--format json has all).", incident.symptoms.size() - shown_symptoms));
+  std::string_view label = "Evidence";
+  for (const Evidence& e : incident.evidence)
+    entry(std::exchange(label, ""), fmt::format("{}: {}", report::place(report, e.packet), e.sentence));
+  entry("Next", incident.next);
+}
+
+}  // namespace
+
+std::string period_text(const Incident& incident, const RunStats& run) {
+  const std::string start = time_of_day(incident.start_ns, run), end = time_of_day(incident.end_ns, run);
+  if (incident.ongoing) return start + " until the capture ends";
+  return start == end ? start : fmt::format("{}–{}", start, end);
+}
+
+std::string no_incident_text(const Summary& summary) {
+  if (summary.run.analysed_nothing() || summary.run.connections.with_requests == 0)
+    return "No incident could be looked for: no Kafka request was read.";
+  if (summary.observations && summary.observations->filtered) return "Nothing stood out in the selected messages.";
+  return "Nothing stood out: no incident was found.";
+}
+
+void describe(Fields& f, const Incidents& found) {
+  f.rows("incidents", found.list, [&](const Incident& incident) {
+    f.text("cause", incident.cause);
+    f.text("confidence", incident.high_confidence() ? "high" : "low");
+    f.time("start", incident.start_ns);
+    f.time("end", incident.end_ns, !incident.ongoing);
+    f.object("culprit", [&] { describe_culprit(f, incident.culprit); });
+    f.text("summary", incident.summary);
+    f.texts("affected", incident.affected);
+    f.flag("affectedCut", incident.more_affected);
+    f.rows("evidence", incident.evidence, [&](const Evidence& e) {
+      f.capture("capture", e.packet);
+      f.count("packet", e.packet.packet);
+      f.text("sentence", e.sentence);
+    });
+    f.texts("symptoms", incident.symptoms);
+    f.text_or_null("causedBy", incident.caused_by);
+    f.text("next", incident.next);
+    f.text_or_null("doubt", incident.doubt);
+  });
+}
+
+void compose(Page& page, const Incidents& found, const Summary& summary, const report::Report& report) {
+  page.section("incidents");
+  if (found.list.empty()) {
+    if (summary.run.analysed_nothing()) return;  // the line before it says so
+    page.blank();
+    page.line(0, summary.run.connections.with_requests > 0 ? Style::green : Style::yellow, no_incident_text(summary));
+    return;
+  }
+  for (std::size_t i = 0; i < std::min(found.list.size(), shown_at_all); ++i) {
+    const Incident& incident = found.list[i];
+    const bool high = incident.high_confidence();
+    page.blank();
+    page.heading(fmt::format("{}  {}{}{}", styled(Style::bold, period_text(incident, summary.run)),
+                             styled(high ? Style::red : Style::yellow, incident.cause), high ? "" : " (low confidence)",
+                             incident.caused_by.empty() ? "" : ", caused by " + incident.caused_by));
+    page.paragraph(printable(incident.summary), 2);
+    if (i < shown_in_full) compose_details(page, incident, report);
+  }
+  page.blank();
+  if (found.list.size() > shown_at_all)
+    page.line(0, "{} (--format json has all)", plural(found.list.size() - shown_at_all, "more incident"));
+}
+
+}  // namespace kparse::analysis::incidents

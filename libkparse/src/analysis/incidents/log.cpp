@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/log.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "analysis/common/merge_limits.h"
+#include "kparse/saturate.h"
+
+namespace kparse::analysis::incidents {
+namespace {
+
+std::int64_t distance_ns(const Episode& earlier, const Stamp& later) noexcept {
+  return later.time_ns - earlier.last.time_ns;
+}
+
+/// Removes one of at least two episodes, but never the newest.
+void shrink(Signal& signal, Track& track) {
+  std::vector<Episode>& all = track.episodes;
+  if (track.notable >= 0) {
+    const auto least = std::ranges::min_element(all.begin(), all.end() - 1, {}, &Episode::total);
+    if (least->total >= track.notable) ++signal.dropped;
+    all.erase(least);
+    return;
+  }
+  std::size_t closest = 0;
+  for (std::size_t i = 1; i + 1 < all.size(); ++i)
+    if (distance_ns(all[i], all[i + 1].first) < distance_ns(all[closest], all[closest + 1].first)) closest = i;
+  join(all[closest], all[closest + 1]);
+  all.erase(all.begin() + static_cast<std::ptrdiff_t>(closest) + 1);
+}
+
+void merge_track(Signal& signal, Track& to, Track& from) {
+  std::vector<Episode> all = std::exchange(to.episodes, {});
+  std::ranges::move(from.episodes, std::back_inserter(all));
+  std::ranges::stable_sort(all, {}, [](const Episode& e) { return e.first.time_ns; });
+  for (Episode& episode : all) {
+    if (!to.episodes.empty() && distance_ns(to.episodes.back(), episode.first) <= to.join_ns) {
+      join(to.episodes.back(), episode);
+    } else {
+      to.episodes.push_back(std::move(episode));
+    }
+  }
+  while (to.episodes.size() > Track::max_episodes) shrink(signal, to);
+}
+
+}  // namespace
+
+void join(Episode& episode, const Episode& later) {
+  if (later.first.time_ns < episode.first.time_ns) episode.first = later.first;
+  if (later.last.time_ns >= episode.last.time_ns) {
+    episode.last = later.last;
+    episode.open = later.open;
+    episode.value = later.value;
+    if (!later.note.empty()) episode.note = later.note;
+  }
+  episode.count += later.count;
+  episode.total = saturated_sum(episode.total, later.total);
+  if (later.peak_at.packet != 0) raise_peak(episode, later.peak, later.peak_at);
+  episode.clients.merge(later.clients);
+}
+
+Slot Log::slot(const SignalType& type, Subject subject) {
+  auto named = observations.signals.find(type.name);
+  if (named == observations.signals.end()) named = observations.signals.emplace(type.name, Signal()).first;
+  Signal& signal = named->second;
+  auto found = signal.tracks.find(subject);
+  if (found == signal.tracks.end()) {
+    if (signal.tracks.size() >= Signal::max_tracks) return {&signal, nullptr};
+    found = signal.tracks.emplace(std::move(subject), Track{type.join_ns, type.notable, {}}).first;
+  }
+  return {&signal, &found->second};
+}
+
+Episode& Log::extend(const Slot& slot, const Stamp& from, const Stamp& to) {
+  if (slot.track == nullptr) {
+    ++slot.signal->left_out;
+    return discarded_ = Episode();
+  }
+  std::vector<Episode>& all = slot.track->episodes;
+  if (all.empty() || distance_ns(all.back(), from) > slot.track->join_ns) {
+    Episode& added = all.emplace_back();
+    added.first = from;
+    added.last = to;
+    if (all.size() > Track::max_episodes || (episodes_ >= max_episodes && all.size() > 2)) {
+      shrink(*slot.signal, *slot.track);
+    } else {
+      ++episodes_;
+    }
+    return all.back();
+  }
+  if (to.time_ns >= all.back().last.time_ns) all.back().last = to;
+  if (from.time_ns >= all.back().first.time_ns) return all.back();
+  // A request that waited long may reach back over earlier episodes.
+  all.back().first = from;
+  for (; all.size() > 1 && distance_ns(all[all.size() - 2], from) <= slot.track->join_ns; --episodes_) {
+    join(all[all.size() - 2], all.back());
+    all.pop_back();
+  }
+  return all.back();
+}
+
+void Log::add(const SignalType& type, Subject subject, const Episode& episode) {
+  join(extend(type, std::move(subject), episode.first, episode.last), episode);
+}
+
+void Observations::merge(Observations&& other) {
+  for (auto& [name, from] : other.signals) {
+    Signal& to = signals[name];
+    to.left_out += from.left_out;
+    to.dropped += from.dropped;
+    for (auto& [subject, track] : from.tracks) {
+      if (const auto known = to.tracks.find(subject); known != to.tracks.end()) {
+        merge_track(to, known->second, track);
+      } else if (to.tracks.size() < Signal::max_tracks) {
+        to.tracks.emplace(subject, std::move(track));
+      } else {
+        ++to.left_out;
+      }
+    }
+  }
+  if (last.packet == 0 || (other.last.packet != 0 && other.last.time_ns > last.time_ns)) last = other.last;
+  filtered = filtered || other.filtered;
+  merge_limits(limits, other.limits);
+}
+
+}  // namespace kparse::analysis::incidents

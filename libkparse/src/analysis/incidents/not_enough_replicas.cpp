@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: MIT
+// not-enough-replicas: writes fail because a partition has fewer in-sync replicas than min.insync.replicas.
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "analysis/common/topic_index.h"
+#include "analysis/incidents/detector.h"
+#include "kparse/enums.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace not_enough_replicas_detail {
+namespace {
+
+/// Subject: topic, and number 1 for transactional writes. count, total: errors. note: the error's name.
+constexpr SignalType rejecting{"too-few-replicas", 10 * second, 1};
+constexpr std::int16_t too_few = 19, too_few_after_append = 20;
+
+class Watcher final : public Tracker {
+ public:
+  using Tracker::Tracker;
+
+  void on_transactional_id(std::string_view id) override {
+    if (!id.empty() && seen_.link != nullptr) transactional_.insert(seen_.link->number);
+  }
+  void on_close(const ConversationInfo& c, Stamp /*at*/) override { transactional_.erase(c.number); }
+  void on_error(const ErrorSeen& error) override {
+    if (error.code != too_few && error.code != too_few_after_append) return;
+    const bool in_transaction = error.code == too_few && transactional_.contains(seen_.link->number);
+    Episode& e = log_.extend(rejecting, {.topic = keep_topic(error.topic), .number = in_transaction ? 1 : 0}, seen_.now,
+                             seen_.now);
+    e.total = static_cast<std::int64_t>(++e.count);
+    e.note = error_text(error.code);
+    if (client() != nullptr) e.clients.add(client()->name());
+  }
+
+ private:
+  std::set<std::uint64_t> transactional_;  ///< Connection numbers.
+};
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  const RowList suspects = facts.suspects(rejecting, [](const Row& /*row*/) { return true; });
+  for (const RowList& rows : bursts(suspects, 10 * second, [](const Row& /*a*/, const Row& /*b*/) { return true; })) {
+    const Row all = joined(rows);
+    Candidate incident = candidate("not-enough-replicas", all);
+    incident.ongoing = facts.near_end(all.last.time_ns, second);
+    std::set<std::string> topics;
+    for (const Row* row : rows) topics.insert(facts.topic(*row->subject).shown());
+    incident.culprit.topic = facts.topic(*(*std::ranges::max_element(rows, {}, &Row::count))->subject).shown();
+    incident.summary =
+        fmt::format("{} to {}{} failed with {}.", plural(all.count, "write"),
+                    incident.culprit.topic.empty() ? "a topic" : incident.culprit.topic,
+                    topics.size() > 1 ? " and " + plural(topics.size() - 1, "other topic") : "", all.note);
+    incident.evidence.push_back({all.first, "The first response with this error."});
+    if (all.count > 1) incident.evidence.push_back({all.last, "The last one."});
+    add_affected(incident, all.clients);
+    incident.next =
+        "Find the missing replicas (kafka-topics.sh --describe --under-min-isr-partitions), and compare "
+        "min.insync.replicas with the replication factor.";
+    // With this error, a leader also makes a producer retry when it cannot verify a transaction (KIP-890).
+    if (std::ranges::all_of(rows, [](const Row* row) { return row->subject->number == 1; })) {
+      incident.doubt =
+          "All were in transactions, which also get this error while their coordinator is unavailable. The error "
+          "message "
+          "in the response (kparse dump) would settle it.";
+    } else {
+      incident.summary += " Fewer replicas were in sync than min.insync.replicas.";
+    }
+    found.push_back(std::move(incident));
+  }
+}
+
+}  // namespace
+}  // namespace not_enough_replicas_detail
+
+const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge};
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: MIT
+// rebalance-storm: the same consumer leaves its group and joins it again, over and over.
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace rebalance_storm_detail {
+namespace {
+
+/// Subject: name, host, and the first client_id. count, total: departures. peak: the most in a row by one consumer.
+/// value: max.poll.interval.ms in ns, if that was the reason, or 0 if the coordinator removed it. note: the reason.
+/// clients: the client ids that it has had.
+constexpr SignalType flapping{"flapping", 600 * second, 2};
+constexpr std::int16_t unknown_member = 25, fenced_epoch = 110;
+/// A member that stays for longer, and for longer than three times its max.poll.interval.ms, has recovered.
+constexpr std::int64_t stable_time = 300 * second;
+
+class Watcher final : public Tracker {
+ public:
+  using Tracker::Tracker;
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::groups; }
+  void begin_request(const ConversationInfo& c, const Request& /*request*/) override {
+    connection_ = {c.number, c.slot};
+  }
+  void begin_response(const ConversationInfo& c, const Response& /*response*/) override {
+    connection_ = {c.number, c.slot};
+  }
+
+  void on_group_call(const GroupCall& call) override {
+    if (client() == nullptr) return;
+    const bool classic = call.group_kind == GroupKind::classic;
+    const bool leaves = call.kind == GroupCall::Kind::leave || (!classic && call.generation < 0);
+    const bool joins = call.kind == GroupCall::Kind::join || (!classic && call.generation == 0);
+    if (leaves || joins || call.kind == GroupCall::Kind::sync) mark_rebalance(call, seen_.now, joins);
+    // A static member that leaves for a while causes no rebalance.
+    if (!leaves || (!classic && call.generation == -2)) return;
+    depart(call, call.member, call.reason, false);
+    for (const GroupMember& member : call.members) depart(call, member.member, member.reason, false);
+  }
+
+  void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override {
+    if (client() == nullptr) return;
+    const bool classic = call.group_kind == GroupKind::classic;
+    if (call.kind != GroupCall::Kind::heartbeat || answer.assignment_told) mark_rebalance(call, call.at, false);
+    if (answer.error == unknown_member || answer.error == fenced_epoch)
+      return depart(call, call.member, "the coordinator had removed it", true);
+    if (answer.error != 0 || call.kind == GroupCall::Kind::leave || (!classic && call.generation < 0)) return;
+    confirm(call, answer.member.empty() ? call.member : answer.member);
+  }
+  void add_unfinished(Log& copy) const override {
+    merge_limits(copy.observations.limits, {limit_of("group members followed over time", quota_)});
+  }
+
+ private:
+  struct Connection {
+    std::uint64_t number = 0;
+    std::uint32_t slot = 0;
+  };
+  /// One consumer, through all its member ids.
+  struct Consumer {
+    std::string member;
+    const Client* client = nullptr;
+    const Client* first_client = nullptr;  ///< Some clients number their client ids, so a restart changes it.
+    Connection connection;
+    Stamp joined, seen, first_departure;
+    std::int64_t poll_interval = 0;
+    std::int64_t departures = 0;
+    std::int64_t value = -1;  ///< See `flapping`.
+    bool gone = false;
+  };
+  static constexpr std::size_t max_on_host = 256;
+
+  void mark_rebalance(const GroupCall& call, const Stamp& since, bool joins) {
+    Episode& e = log_.extend(signals::rebalancing, {.name = std::string(call.group)}, since, seen_.now);
+    e.count += joins ? 1 : 0;
+    e.clients.add(client()->name());
+  }
+
+  std::vector<Consumer>* on_host(const GroupCall& call) {
+    std::pair<std::string, std::string> key(call.group, client()->host);
+    if (const auto known = consumers_.find(key); known != consumers_.end()) return &known->second;
+    return quota_.take() ? &consumers_[std::move(key)] : nullptr;
+  }
+
+  void depart(const GroupCall& call, std::string_view member, std::string_view reason, bool evicted) {
+    std::vector<Consumer>* const all = member.empty() ? nullptr : on_host(call);
+    if (all == nullptr) return;
+    const auto consumer = std::ranges::find(*all, member, &Consumer::member);
+    if (consumer == all->end() || consumer->gone) return;
+    const std::int64_t stayed = seen_.now.time_ns - consumer->joined.time_ns, limit = consumer->poll_interval;
+    if (limit > 0 && !evicted &&
+        (reason.find("poll") != std::string_view::npos || (stayed >= limit && stayed <= limit + limit / 2))) {
+      consumer->value = limit;
+    } else if (evicted) {
+      consumer->value = 0;
+    }
+    count_departure(call, *consumer, seen_.now, reason);
+  }
+
+  void count_departure(const GroupCall& call, Consumer& consumer, const Stamp& at, std::string_view reason) {
+    consumer.gone = true;
+    if (at.time_ns - consumer.joined.time_ns > std::max(stable_time, 3 * consumer.poll_interval))
+      consumer.departures = 0;
+    if (++consumer.departures == 1) {
+      consumer.first_departure = at;
+      consumer.first_client = consumer.client;
+      return;
+    }
+    Episode& e = extend(call, consumer, at);
+    e.count += consumer.departures == 2 ? 2 : 1;
+    e.total = static_cast<std::int64_t>(e.count);
+    if (!reason.empty()) e.note = clipped(reason, 200);
+    raise_peak(e, consumer.departures, at);
+  }
+
+  Episode& extend(const GroupCall& call, const Consumer& consumer, const Stamp& to) {
+    Episode& e = log_.extend(
+        flapping, {.client_id = consumer.first_client->id, .host = client()->host, .name = std::string(call.group)},
+        consumer.first_departure, to);
+    e.value = consumer.value;
+    e.clients.add(consumer.first_client->name());
+    e.clients.add(consumer.client->name());
+    e.clients.add(client()->name());
+    return e;
+  }
+
+  /// The consumer that a new member continues: one that has left, or whose connection has closed since it was last
+  /// seen.
+  Consumer* predecessor(std::vector<Consumer>& all, const GroupCall& call) const {
+    const auto rank = [&](const Consumer& c) {
+      const bool crashed =
+          !c.gone && call.instance.empty() && seen_.find(c.connection) == nullptr && c.seen.time_ns <= call.at.time_ns;
+      return std::tuple(c.gone || crashed, c.client == client(), c.gone, c.seen.time_ns);
+    };
+    const auto best = std::ranges::max_element(all, {}, rank);
+    return best != all.end() && std::get<0>(rank(*best)) ? &*best : nullptr;
+  }
+
+  void confirm(const GroupCall& call, std::string_view member) {
+    std::vector<Consumer>* const all = on_host(call);
+    if (all == nullptr) return;
+    const auto known = std::ranges::find(*all, member, &Consumer::member);
+    Consumer* consumer = known != all->end() ? &*known : nullptr;
+    const bool joins =
+        call.kind == GroupCall::Kind::join || (call.group_kind != GroupKind::classic && call.generation == 0);
+    if (consumer != nullptr && consumer->gone && !joins) return;  // a response from before it left
+    if (consumer == nullptr && joins) consumer = predecessor(*all, call);
+    if (consumer == nullptr) {
+      if (all->size() >= max_on_host || !quota_.take()) return;
+      consumer = &all->emplace_back();
+      consumer->joined = seen_.now;
+    } else if (consumer->gone || consumer->member != member) {
+      if (!consumer->gone) count_departure(call, *consumer, consumer->seen, "its connection closed");
+      if (consumer->departures >= 2) extend(call, *consumer, seen_.now);
+      consumer->joined = seen_.now;
+    }
+    if (consumer->member != member) consumer->member = member;
+    if (call.rebalance_timeout_ms > 0) consumer->poll_interval = call.rebalance_timeout_ms * millisecond;
+    consumer->client = client();
+    consumer->connection = connection_;
+    consumer->seen = seen_.now;
+    consumer->gone = false;
+  }
+
+  std::map<std::pair<std::string, std::string>, std::vector<Consumer>> consumers_;  ///< By group and host.
+  Quota quota_{50'000};
+  Connection connection_;
+};
+
+Candidate describe(Facts& facts, const RowList& rows) {
+  const Row& worst = **std::ranges::max_element(rows, {}, &Row::count);
+  const Row all = joined(rows);
+  const Subject& who = *worst.subject;
+  Candidate incident = candidate("rebalance-storm", all);
+  const double period = all.period().length() / static_cast<double>(std::max<std::uint64_t>(worst.count, 2) - 1);
+  incident.ongoing = facts.near_end(all.last.time_ns, static_cast<std::int64_t>(std::min(period, 1e6) * 1e9));
+  incident.culprit = {.address = who.host, .client_id = who.client_id, .group = who.name};
+  for (const Row* row : rows) incident.hosts.insert(row->subject->host);
+  incident.summary = fmt::format(
+      "Group {} kept rebalancing: {} left it {} times{}.", who.name, client_name(who.client_id, who.host), worst.count,
+      rows.size() > 1 ? fmt::format(", and {} did likewise", plural(rows.size() - 1, "other member")) : "");
+  incident.next =
+      "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
+      "session.timeout.ms.";
+  if (worst.value > 0) {
+    // The application had stopped polling that long before it first left.
+    incident.start_ns =
+        std::max(all.period().widened(worst.value, 0).from, facts.captured_around(all.first.time_ns).from);
+    incident.summary +=
+        fmt::format(" It leaves after its max.poll.interval.ms ({}), so its application takes too long between polls.",
+                    duration_text(seconds(worst.value)));
+    incident.next = "Find what takes that consumer so long. Lower max.poll.records, or raise max.poll.interval.ms.";
+  }
+  incident.evidence = {
+      {worst.first, "Its first departure."},
+      {worst.peak_at, worst.note.empty() ? "Its last departure." : fmt::format("Its last departure: {}.", worst.note)}};
+  SmallSet<std::string> members(Episode::max_clients);
+  for (const Row* row : facts.rows(signals::rebalancing))
+    if (row->subject->name == who.name && row->period().touches(all.period())) members.merge(row->clients);
+  add_affected(incident, members);
+  if (worst.peak < 3) {
+    incident.doubt = "It left only twice, which two restarts would also explain. A longer capture would settle it.";
+  } else if (worst.value < 0 && std::ranges::includes(all.clients.items(), members.items())) {
+    incident.doubt =
+        "No other member had to rebalance, so it may be meant to run briefly and often. Its log would settle it.";
+  }
+  return incident;
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  // Two orderly restarts in a row are not worth a word.
+  const RowList suspects = facts.suspects(flapping, [](const Row& row) { return row.peak >= 3 || row.value >= 0; });
+  for (const RowList& rows :
+       bursts(suspects, 60 * second, [](const Row&a, const Row&b) { return a.subject->name == b.subject->name; }))
+    found.push_back(describe(facts, rows));
+}
+
+}  // namespace
+}  // namespace rebalance_storm_detail
+
+const Detector rebalance_storm{start<rebalance_storm_detail::Watcher>, rebalance_storm_detail::judge};
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/root_causes.h"
+
+#include <algorithm>
+
+#include "kparse/convert.h"
+
+namespace kparse::analysis::incidents {
+namespace {
+
+bool is_outage(const Candidate& c) { return c.cause == "broker-down" || c.cause == "broker-stall"; }
+
+/// From slow_requests: late responses, with nobody to blame.
+bool is_unexplained(const Candidate& c) {
+  return c.cause == "slow-requests" || (c.cause == "slow-replication" && c.hosts.empty());
+}
+
+bool same_node(const Candidate& root, const Candidate& other) {
+  if (root.servers.contains(other.culprit.address)) return true;
+  const bool on_host = std::ranges::any_of(root.servers, [&](const std::string& server) {
+    return host_of(server) == other.culprit.address || host_of(server) == host_of(other.culprit.address);
+  });
+  const bool both_known = root.culprit.broker && other.culprit.broker;
+  return on_host &&
+         (both_known ? root.culprit.broker == other.culprit.broker : !is_loopback(host_of(root.culprit.address)));
+}
+
+bool same_client(const Candidate& root, const Candidate& other) {
+  return root.culprit.client_id == other.culprit.client_id && root.hosts.contains(other.culprit.address);
+}
+
+bool on_lossy_host(const Candidate& loss, const Candidate& other) {
+  const std::string& host = *loss.hosts.begin();
+  if (other.hosts.size() == 1 && other.hosts.contains(host)) return true;
+  if (other.cause == "slow-replication")
+    return std::ranges::all_of(other.servers, [&](const std::string& leader) { return host_of(leader) == host; });
+  return is_outage(other) && host_of(other.culprit.address) == host;
+}
+
+/// A consumer stops for a broker's sake if it has no other, or if it blocks on a commit or on its coordinator.
+bool held_up_by(const Candidate& root, const Candidate& consumer) {
+  if (consumer.waited) return true;
+  return is_outage(root) && (std::ranges::includes(root.servers, consumer.servers) ||
+                             std::ranges::find_first_of(root.servers, consumer.coordinators) != root.servers.end());
+}
+
+/// Whether `root` can cause `other`, if their times fit.
+bool can_cause(const Candidate& root, const Candidate& other) {
+  const bool client_side =
+      other.cause == "consumer-stopped" || other.cause == "open-transaction" || other.cause == "rebalance-storm";
+  if (other.cause == "consumer-stopped" && (is_outage(root) || root.cause == "slow-replication"))
+    return held_up_by(root, other);
+  if (is_outage(root)) {
+    if (other.cause == "broker-stall") return root.cause == "broker-down" && same_node(root, other);
+    if (other.cause == "slow-replication" || other.cause == "packet-loss") return same_node(root, other);
+    return client_side;
+  }
+  if (root.cause == "packet-loss")
+    return other.cause != "packet-loss" && other.cause != "throttled" && other.cause != "authentication-failed" &&
+           on_lossy_host(root, other);
+  if (root.cause == "slow-replication") return client_side && !is_unexplained(root);
+  if (root.cause == "throttled") {
+    if (other.cause == "hot-partition") return root.culprit.topic == other.culprit.topic;
+    return client_side && same_client(root, other);
+  }
+  return root.cause == "rebalance-storm" && other.cause == "consumer-stopped" &&
+         root.culprit.group == other.culprit.group;
+}
+
+/// A symptom begins while its cause lasts, and ends soon after it.
+bool happens_during(const Candidate& root, const Candidate& other) {
+  const Period period = root.period();
+  const auto recovery = static_cast<std::int64_t>(std::clamp(period.length() / 3, 5.0, 60.0) * 1e9);
+  if (!period.widened(5 * second, 2 * second).contains(other.start_ns)) return false;
+  if (root.ongoing || period.widened(5 * second, recovery).contains(other.end_ns)) return true;
+  // A broker that comes back leads no partitions at first, so its consumers and followers stay away for longer.
+  if (!is_outage(root)) return false;
+  return other.cause == "consumer-stopped" && std::ranges::includes(root.servers, other.servers);
+}
+
+bool explains(const Candidate& root, const Candidate& other) {
+  if (&root == &other || is_unexplained(root)) return false;
+  if (is_unexplained(other)) {
+    const bool delays = is_outage(root) || root.cause == "slow-replication" || root.cause == "packet-loss" ||
+                        root.cause == "controller-failover";
+    return delays && root.period().widened(second, 5 * second).overlap(other.period()) >= other.period().length() / 4;
+  }
+  if (other.cause == "not-enough-replicas" && !other.high_confidence())
+    return is_outage(root) && root.period().widened(3 * second, 10 * second).touches(other.period());
+  return can_cause(root, other) && happens_during(root, other);
+}
+
+/// These effects have their own remedy, so they stay in the list.
+bool leads_to(const Candidate& root, const Candidate& other) {
+  if (!root.period().widened(3 * second, 5 * second).touches(other.period())) return false;
+  if (other.cause == "controller-failover") return is_outage(root) && same_node(root, other);
+  return other.cause == "not-enough-replicas" && root.high_confidence() &&
+         (is_outage(root) || root.cause == "slow-replication");
+}
+
+std::string first_sentence(const std::string& text) {
+  const std::size_t end = text.find(". ");
+  return end == std::string::npos ? text : text.substr(0, end + 1);
+}
+
+void absorb(Candidate& root, Candidate& symptom) {
+  root.affected.insert(root.affected.end(), symptom.affected.begin(), symptom.affected.end());
+  root.more_affected = root.more_affected || symptom.more_affected;
+  root.symptoms.insert(root.symptoms.end(), symptom.symptoms.begin(), symptom.symptoms.end());
+  // The root's own summary already covers late requests, and what else its server failed to do.
+  if (!is_unexplained(symptom) && !symptom.culprit.broker && !is_outage(symptom))
+    root.symptoms.push_back(first_sentence(symptom.summary));
+}
+
+}  // namespace
+
+void absorb_symptoms(std::vector<Candidate>& candidates) {
+  std::vector<bool> absorbed(candidates.size());
+  // Packet loss and an outage can each explain the other. The one with high confidence, or else the longer one, wins.
+  const auto strength = [](const Candidate& c) { return std::pair(c.high_confidence(), c.period().length()); };
+  for (std::size_t s = candidates.size(); s-- > 0;) {
+    for (std::size_t r = 0; r < candidates.size() && !absorbed[s]; ++r) {
+      Candidate &root = candidates[r], &symptom = candidates[s];
+      if (absorbed[r] || !explains(root, symptom)) continue;
+      if (explains(symptom, root) && strength(symptom) > strength(root)) continue;
+      if (!root.high_confidence() && symptom.high_confidence() && !is_outage(root)) {
+        symptom.doubt = "It may be an effect of the " + root.cause + " at the same time. " + root.doubt;
+        continue;
+      }
+      absorb(root, symptom);
+      absorbed[s] = true;
+    }
+  }
+  std::vector<Candidate> roots;
+  for (std::size_t i = 0; i < candidates.size(); ++i)
+    if (!absorbed[i]) roots.push_back(std::move(candidates[i]));
+  for (Candidate& effect : roots) {
+    const auto root = std::ranges::find_if(roots, [&](const Candidate& c) { return leads_to(c, effect); });
+    if (root != roots.end()) effect.caused_by = root->cause;
+  }
+  candidates = std::move(roots);
+}
+
+}  // namespace kparse::analysis::incidents

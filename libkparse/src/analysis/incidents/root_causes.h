@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: MIT
+// Decides which incidents are only symptoms of others.
+#pragma once
+
+#include <vector>
+
+#include "analysis/incidents/facts.h"
+
+namespace kparse::analysis::incidents {
+
+/// Removes the candidates that another one explains, and adds them to its symptoms. Keeps the order of the rest.
+void absorb_symptoms(std::vector<Candidate>& candidates);
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: MIT
+// slow-requests: responses came late, and no other detector knows why. The confidence is always low.
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "analysis/common/phrases.h"
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
+#include "kparse/saturate.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace slow_requests_detail {
+namespace {
+
+constexpr std::int64_t least_overdue = 800 * millisecond;
+
+class Watcher final : public Tracker {
+ public:
+  using Tracker::Tracker;
+
+  void end_response(const ConversationInfo& /*c*/, const Response& /*response*/, const Error& /*error*/) override {
+    if (server() == nullptr) return;
+    Slot& slot = responding_[*server()];
+    if (!slot) slot = log_.slot(signals::responding, {.server = server()->address});
+    Episode& activity = log_.extend(slot, seen_.now, seen_.now);
+    if (seen_.exchange == nullptr || seen_.exchange->needs == Needs::other) return;
+    const std::int64_t overdue = seen_.overdue_ns();
+    if (overdue >= least_overdue) return add_late(log_, *seen_.link, *seen_.exchange, overdue, false);
+    ++activity.count;
+    activity.total += overdue;
+  }
+  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
+    if (seen_.exchange != nullptr) add_waiting(log_, *seen_.link, *seen_.exchange, seen_.overdue_ns());
+  }
+  void add_unfinished(Log& copy) const override {
+    seen_.each_link([&](const Link& link) {
+      if (const Exchange* const oldest = link.pending.oldest())
+        add_waiting(copy, link, *oldest, seen_.now.time_ns - link.due_ns(*oldest));
+    });
+  }
+
+ private:
+  void add_waiting(Log& log, const Link& link, const Exchange& request, std::int64_t overdue) const {
+    if (link.server != nullptr && link.server_seen && !link.lossy && request.needs != Needs::other &&
+        overdue >= least_overdue)
+      add_late(log, link, request, overdue, true);
+  }
+
+  void add_late(Log& log, const Link& link, const Exchange& request, std::int64_t overdue, bool open) const {
+    Stamp due = request.request;
+    due.time_ns = seen_.now.time_ns - overdue;
+    Episode& e = log.extend(request.needs == Needs::replicas ? signals::late_replicated : signals::late,
+                            {.server = link.server->address}, due, seen_.now);
+    ++e.count;
+    e.total = saturated_sum(e.total, overdue);
+    e.open = open;
+    if (overdue > e.peak) e.note = name_or_key(request.api_key);
+    raise_peak(e, overdue, request.request);
+    if (link.client != nullptr && request.role == timeline::Role::application) e.clients.add(link.client->name());
+  }
+
+  ByIndex<Slot> responding_;
+};
+
+double usual_latency(Facts& facts) {
+  const RowList& all = facts.rows(signals::responding);
+  if (all.empty()) return 0;
+  const Row sum = joined(all);
+  return seconds(sum.total) / static_cast<double>(std::max<std::uint64_t>(sum.count, 1));
+}
+
+Candidate describe(Facts& facts, const RowList& waits, bool only_replicated) {
+  const Row all = joined(waits);
+  Candidate incident = candidate(only_replicated ? "slow-replication" : "slow-requests", all);
+  incident.ongoing = all.open && facts.near_end(all.last.time_ns, second);
+  for (const Row* row : waits) incident.servers.insert(row->subject->server);
+  const bool one = incident.servers.size() == 1;
+  const Culprit server = facts.server(all.subject->server);
+  if (one && !only_replicated) incident.culprit = server;
+  incident.summary = fmt::format("{} to {} {}waited up to {} longer than usual.", plural(all.count, "request"),
+                                 one ? facts.name_of(server, false) : plural(incident.servers.size(), "server"),
+                                 only_replicated ? "that need replication (acks=all, commits) " : "",
+                                 duration_text(seconds(all.peak)));
+  const Row& worst = **std::ranges::max_element(waits, {}, &Row::peak);
+  incident.evidence.push_back({worst.peak_at, fmt::format("The slowest request, {}.", worst.note)});
+  add_affected(incident, all.clients);
+  if (only_replicated) {
+    incident.next = "Compare the followers' lag, and look at the in-sync replicas of the partitions.";
+    incident.doubt =
+        "No single follower stands out here. A capture on the leader, with its followers' fetches, would settle it.";
+  } else if (one) {
+    incident.next = "Look at that broker's request queue, disk and CPU at this time.";
+    incident.doubt =
+        "The broker, or the network on the way to it, may be slow. A capture on the broker would settle it.";
+  } else {
+    incident.next = "Look at what the brokers share: machines, storage, the network, or a surge in load.";
+    incident.doubt =
+        "No single broker or client stands out. Captures on the brokers would show whether they or the network were "
+        "slow.";
+  }
+  return incident;
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  const double threshold = std::max(2.0, 20 * usual_latency(facts));
+  const auto any = [](const Row& /*row*/) { return true; };
+  const RowList alone = facts.suspects(signals::late, any);
+  RowList all = facts.suspects(signals::late_replicated, any);
+  all.insert(all.end(), alone.begin(), alone.end());
+  for (const RowList& waits : bursts(all, 10 * second, [](const Row& /*a*/, const Row& /*b*/) { return true; })) {
+    const Row sum = joined(waits);
+    if (sum.count < 3 || (seconds(sum.peak) < threshold && seconds(sum.total) < 10 * threshold)) continue;
+    const bool only_replicated = std::ranges::find_first_of(waits, alone) == waits.end();
+    found.push_back(describe(facts, waits, only_replicated));
+  }
+}
+
+}  // namespace
+}  // namespace slow_requests_detail
+
+const Detector slow_requests{start<slow_requests_detail::Watcher>, slow_requests_detail::judge};
+
+}  // namespace kparse::analysis::incidents

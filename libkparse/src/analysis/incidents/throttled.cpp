@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: MIT
+// throttled: brokers slow a client down because it exceeds a quota.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "analysis/common/phrases.h"
+#include "analysis/common/topic_index.h"
+#include "analysis/incidents/detector.h"
+#include "kparse/analysis/packet.h"
+#include "kparse/saturate.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+namespace throttled_detail {
+namespace {
+
+/// Subject: client_id, host, and the topic of the response, if any. count: responses. total, peak: throttle time in ns.
+constexpr SignalType throttling{"throttling", 10 * second, second};
+
+class Watcher final : public Tracker {
+ public:
+  using Tracker::Tracker;
+
+  void begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) override {
+    throttle_ms_ = 0;
+    topic_ = {};
+  }
+  void on_throttle(std::int32_t ms) override { throttle_ms_ = std::max(throttle_ms_, ms); }
+  void on_produce_answered(const ProduceAnswered& answer) override { topic_ = answer.topic; }
+  void end_response(const ConversationInfo& /*c*/, const Response& response, const Error& /*error*/) override {
+    if (throttle_ms_ <= 0 || client() == nullptr) return;
+    const std::int64_t time = throttle_ms_ * millisecond;
+    Stamp until = seen_.now;
+    until.time_ns = std::min(until.time_ns + time, capture::max_time_ns);
+    Episode& e = log_.extend(
+        throttling, {.client_id = client()->id, .host = client()->host, .topic = keep_topic(topic_)}, seen_.now, until);
+    ++e.count;
+    e.total = saturated_sum(e.total, time);
+    e.note = name_or_key(response.api_key);
+    raise_peak(e, time, response.frame.first);
+  }
+
+ private:
+  std::int32_t throttle_ms_ = 0;
+  TopicRef topic_;  ///< Points into the current response.
+};
+
+/// A quota applies to a client id on all hosts together.
+bool same_client(const Row& a, const Row& b) {
+  return a.subject->client_id == b.subject->client_id &&
+         (!a.subject->client_id.empty() || a.subject->host == b.subject->host);
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  for (const RowList& rows :
+       bursts(facts.suspects(throttling, [](const Row& /*row*/) { return true; }), 10 * second, same_client)) {
+    const Row all = joined(rows);
+    if (seconds(all.total) < 0.2) continue;
+    const Subject& main = *(*std::ranges::max_element(rows, {}, &Row::total))->subject;
+    Candidate incident = candidate("throttled", all);
+    incident.ongoing = facts.near_end(all.last.time_ns, second);
+    for (const Row* row : rows) incident.hosts.insert(row->subject->host);
+    incident.culprit = {.address = main.host, .client_id = main.client_id, .topic = facts.topic(main).shown()};
+    incident.summary =
+        fmt::format("Brokers throttled {}{} for exceeding a quota: {} to {} told it to wait, for up to {} each.",
+                    client_name(main.client_id, main.host),
+                    incident.hosts.size() > 1 ? " and " + plural(incident.hosts.size() - 1, "other host") : "",
+                    plural(all.count, "response"), all.note, duration_text(seconds(all.peak)));
+    incident.affected = {main.client_id.empty() ? main.host : main.client_id};
+    incident.evidence.push_back({all.first, "The first response with a throttle time."});
+    if (all.count > 1) incident.evidence.push_back({all.peak_at, "The longest throttle time."});
+    incident.next =
+        "Compare the client's rate with its quota (kafka-configs.sh --describe --entity-type clients, or users).";
+    if (seconds(all.total) < 1 || seconds(all.total) < all.period().length() / 50)
+      incident.doubt =
+          "It waited so little that it may not have noticed. A longer capture would show whether it gets worse.";
+    found.push_back(std::move(incident));
+  }
+}
+
+}  // namespace
+}  // namespace throttled_detail
+
+const Detector throttled{start<throttled_detail::Watcher>, throttled_detail::judge};
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/run/full_report.h"
+
+#include "analysis/common/merge_limits.h"
+#include "analysis/details/everything.h"
+#include "analysis/incidents/incidents_out.h"
+
+namespace kparse::analysis {
+
+FullReport::FullReport(const Summary& of) : summary(of), report(of) {
+  if (summary.observations) {
+    incidents = incidents::judge(summary);
+    // Both parts report the tables that they share.
+    for (const TableLimit& limit : incidents->limits)
+      if (std::ranges::count(report.full, limit.name, &TableLimit::name) == 0) report.full.push_back(limit);
+  }
+  if (!summary.timeline) return;
+  timeline.emplace(summary, report);
+  if (summary.network)
+    merge_limits(report.full, {{"client hosts", details::Network::max_rows, summary.network->clients_left_out}});
+}
+
+void describe(Fields& f, const FullReport& all) {
+  if (all.incidents) incidents::describe(f, *all.incidents);
+  describe(f, all.report);
+  if (all.summary.network) details::describe_client_hosts(f, *all.summary.network);
+  if (all.timeline) describe(f, *all.timeline);
+}
+
+void compose_verdict(Page& page, const FullReport& all) {
+  page.section("inputs");
+  report::text_inputs(page, all.report);
+  if (all.incidents) incidents::compose(page, *all.incidents, all.summary, all.report);
+  page.section("seen");
+  report::text_seen(page, all.report);
+}
+
+void compose_tables(Page& page, const FullReport& all) {
+  if (all.timeline) compose(page, *all.timeline);
+  if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
+  report::compose_tables(page, all.report);
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: MIT
+// The parts of the report view, each computed once, and the order in which people read them.
+#pragma once
+
+#include <optional>
+
+#include "analysis/report/report.h"
+#include "analysis/timeline/timeline_view.h"
+#include "kparse/analysis/summary.h"
+
+namespace kparse::analysis {
+
+/// The summary must have traffic, and outlive this object.
+struct FullReport {
+  explicit FullReport(const Summary& of);
+  FullReport(const FullReport&) = delete;
+  FullReport& operator=(const FullReport&) = delete;
+
+  const Summary& summary;
+  report::Report report;
+  std::optional<Incidents> incidents;
+  std::optional<timeline::View> timeline;
+};
+
+void describe(Fields& f, const FullReport& all);
+/// The inputs, the incidents, and what was not seen.
+void compose_verdict(Page& page, const FullReport& all);
+void compose_tables(Page& page, const FullReport& all);
+
+}  // namespace kparse::analysis

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/timeline/buckets.h"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+#include "kparse/saturate.h"
+
+namespace kparse::analysis::timeline {
+namespace {
+
+void widen(Timeline& timeline, int doublings) {
+  if (doublings <= 0) return;
+  Timeline::each_series(timeline, [doublings](auto& buckets) {
+    const auto narrow = std::exchange(buckets, {});
+    add_buckets(buckets, narrow, doublings);
+  });
+  timeline.doublings = static_cast<std::uint8_t>(timeline.doublings + doublings);
+  if (timeline.first == timeline.end) return;
+  timeline.first >>= doublings;
+  timeline.end = ((timeline.end - 1) >> doublings) + 1;
+}
+
+/// Extends the timeline to the buckets from `first` to `last`. Returns how often it had to double their width.
+int include(Timeline& timeline, std::int64_t first, std::int64_t last) {
+  if (timeline.first != timeline.end) {
+    first = std::min(first, timeline.first);
+    last = std::max(last, timeline.end - 1);
+  }
+  int doublings = 0;
+  while ((last >> doublings) - (first >> doublings) >= Timeline::max_buckets) ++doublings;
+  timeline.first = first;
+  timeline.end = last + 1;
+  widen(timeline, doublings);
+  return doublings;
+}
+
+template <class Key>
+void add_rows(Timeline& timeline, std::map<Key, Row>& to, const std::map<Key, Row>& from, const Key& other,
+              const char* table) {
+  for (const auto& [key, row] : from) add_row(row_of(timeline, to, key, other, table), row);
+}
+
+void add_groups(Timeline& to, const Timeline& from) {
+  for (const auto& [name, lag] : from.groups) {
+    if (to.groups.size() >= Timeline::max_rows && !to.groups.contains(name)) {
+      merge_limits(to.limits, {{"groups of the timeline", Timeline::max_rows, 1}});
+      continue;
+    }
+    GroupLag& group = to.groups[name];
+    add_buckets(group.buckets, lag.buckets);
+    if (group.at.packet != 0 && lag.peak <= group.peak) continue;
+    group.peak = lag.peak;
+    group.at = lag.at;
+  }
+}
+
+}  // namespace
+
+void Counts::merge(const Counts& other) noexcept {
+  requests += other.requests;
+  responses += other.responses;
+  errors += other.errors;
+  request_bytes += other.request_bytes;
+  response_bytes += other.response_bytes;
+  produced += other.produced;
+  fetched += other.fetched;
+  replicated += other.replicated;
+  throttle_ms += other.throttle_ms;
+  timed += other.timed;
+  latency_sum = saturated_sum(latency_sum, other.latency_sum);
+  latency_max = std::max(latency_max, other.latency_max);
+}
+
+void Sample::merge(const Sample& other) noexcept {
+  count += other.count;
+  max = std::max(max, other.max);
+}
+
+std::int64_t cover(Timeline& timeline, std::int64_t time_ns) {
+  const std::int64_t step = timeline.step_ns();
+  const std::int64_t number = time_ns / step - (time_ns % step < 0 ? 1 : 0);
+  if (number >= timeline.first && number < timeline.end) return number;
+  return number >> include(timeline, number, number);
+}
+
+void keep_worst(Timeline& timeline) {
+  std::ranges::stable_sort(timeline.lags, std::greater(), &PartitionLag::peak);
+  std::set<std::tuple<std::string, TopicKept, std::int32_t>> seen;
+  std::erase_if(timeline.lags, [&](const PartitionLag& lag) {
+    return seen.size() >= Timeline::max_lags || !seen.emplace(lag.group, lag.topic, lag.partition).second;
+  });
+  std::ranges::stable_sort(timeline.unanswered, std::greater(), &Unanswered::waited_ns);
+  if (timeline.unanswered.size() > Timeline::max_unanswered) timeline.unanswered.resize(Timeline::max_unanswered);
+}
+
+void Timeline::merge(Timeline&& other) {
+  widen(*this, other.doublings - doublings);
+  widen(other, doublings - other.doublings);
+  if (other.first != other.end) widen(other, include(*this, other.first, other.end - 1));
+  add_row(total, other.total);
+  for (const auto& [role, row] : other.roles) add_row(roles[role], row);
+  add_rows(*this, brokers, other.brokers, {}, "brokers of the timeline");
+  add_rows(*this, apis, other.apis, std::int16_t{-1}, "APIs of the timeline");
+  add_rows(*this, topics, other.topics, {}, "topics of the timeline");
+  for (std::size_t i = 0; i < heat_map.size(); ++i) add_buckets(heat_map[i], other.heat_map[i]);
+  add_buckets(rebalances, other.rebalances);
+  add_buckets(leader_changes, other.leader_changes);
+  add_groups(*this, other);
+  std::ranges::move(other.lags, std::back_inserter(lags));
+  std::ranges::move(other.unanswered, std::back_inserter(unanswered));
+  keep_worst(*this);
+  for (auto& [key, row] : other.apis_by_role) {
+    apis_by_role[key].key = key.second;
+    apis_by_role[key].merge(std::move(row));
+  }
+  internal_clients.merge(other.internal_clients);
+  merge_limits(limits, other.limits);
+}
+
+}  // namespace kparse::analysis::timeline

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/timeline/timeline_view.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "analysis/common/topic_index.h"
+#include "analysis/timeline/buckets.h"
+
+namespace kparse::analysis::timeline {
+
+std::string BrokerRow::name() const {
+  if (address.empty()) return "(others)";
+  return id ? fmt::format("{} {}", controller ? "controller" : "broker", *id) : address;
+}
+
+View::View(const Summary& of, const report::Report& names) : summary(of), report(names), timeline(of.timeline.value()) {
+  std::map<std::string_view, std::optional<std::int32_t>> ids;
+  for (const report::NamedBroker& broker : report.brokers)
+    if (broker.server != nullptr) ids.try_emplace(broker.server->address, broker.id);
+  for (const auto& [address, row] : timeline.brokers)
+    brokers.push_back({address, ids[address], report.controllers.contains(address), &row});
+  std::ranges::stable_sort(brokers, {}, [](const BrokerRow& b) { return std::tuple(b.controller, !b.id, b.id); });
+
+  std::map<std::string, TopicRow> by_name;
+  for (const auto& [kept, row] : timeline.topics) {
+    const TopicLabel label = label_of(kept, summary.topic_names);
+    TopicRow& named = by_name[label.shown()];
+    if (named.label.id.empty()) named.label = label;
+    add_row(named.row, row);
+  }
+  for (auto& [name, row] : by_name) topics.push_back(std::move(row));
+
+  for (const auto& [name, lag] : timeline.groups) {
+    const auto worst = std::ranges::find(timeline.lags, name, &PartitionLag::group);
+    groups.push_back({name, &lag, worst != timeline.lags.end() ? &*worst : nullptr});
+  }
+  std::ranges::stable_sort(groups, std::greater(), [](const GroupRow& group) { return group.lag->peak; });
+}
+
+Values View::counts(const Row& row, std::uint64_t Counts::*member) const {
+  return values(row.buckets, [member](const Counts& c) { return std::optional(static_cast<double>(c.*member)); });
+}
+
+Values View::counts(const Buckets<Sample>& buckets) const {
+  return values(buckets, [](const Sample& s) { return std::optional(static_cast<double>(s.count)); });
+}
+
+Values View::max_latency_ms(const Row& row) const {
+  return values(row.buckets, [](const Counts& c) {
+    return c.timed > 0 ? std::optional(static_cast<double>(c.latency_max) / 1e6) : std::nullopt;
+  });
+}
+
+Values View::mean_latency_ms(const Row& row) const {
+  return values(row.buckets, [](const Counts& c) {
+    return c.timed > 0 ? std::optional(static_cast<double>(c.latency_sum) / static_cast<double>(c.timed) / 1e6)
+                       : std::nullopt;
+  });
+}
+
+Values View::lag(const GroupLag& group) const {
+  return values(group.buckets,
+                [](const Sample& s) { return s.count > 0 ? std::optional(static_cast<double>(s.max)) : std::nullopt; });
+}
+
+std::string View::partition_name(const PartitionLag& lag) const {
+  return fmt::format("{}-{}", label_of(lag.topic, summary.topic_names).shown(), lag.partition);
+}
+
+std::string_view name_of(Role role) noexcept {
+  switch (role) {
+    case Role::replication:
+      return "replication";
+    case Role::controller:
+      return "controller";
+    case Role::setup:
+      return "setup";
+    case Role::application:
+      break;
+  }
+  return "application";
+}
+
+}  // namespace kparse::analysis::timeline

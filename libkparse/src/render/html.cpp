@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: MIT
+#include "render/html.h"
+
+#include <array>
+#include <variant>
+
+#include "render/text.h"
+
+namespace kparse::analysis {
+
+std::string html_text(std::string_view text) {
+  std::string escaped;
+  for (const char c : printable(text)) {
+    switch (c) {
+      case '&':
+        escaped += "&amp;";
+        break;
+      case '<':
+        escaped += "&lt;";
+        break;
+      case '>':
+        escaped += "&gt;";
+        break;
+      case '"':
+        escaped += "&quot;";
+        break;
+      case '\'':
+        escaped += "&#39;";
+        break;
+      default:
+        escaped += c;
+    }
+  }
+  return escaped;
+}
+
+void HtmlRenderer::block(const Block& block) {
+  std::visit([this](const auto& content) { write(content); }, block);
+}
+
+void HtmlRenderer::write(const Spans& spans) {
+  static constexpr std::array<std::string_view, 8> classes = {"",      "bold",   "dim",  "red",
+                                                              "green", "yellow", "blue", "cyan"};
+  for (const Span& span : spans) {
+    if (span.style == Style::plain) {
+      out_ += html_text(span.text);
+      continue;
+    }
+    out_.append("<span class=\"").append(classes.at(static_cast<std::size_t>(span.style))).append("\">");
+    out_ += html_text(span.text) + "</span>";
+  }
+}
+
+void HtmlRenderer::write(const Heading& heading) {
+  out_ += "<h3>";
+  write(heading.text);
+  out_ += "</h3>\n";
+}
+
+void HtmlRenderer::write(const Line& line) {
+  out_ += "<p>";
+  write(line.text);
+  out_ += "</p>\n";
+}
+
+void HtmlRenderer::write(const Paragraph& paragraph) {
+  out_ += "<p>";
+  write(paragraph.lead);
+  write(paragraph.text);
+  out_ += "</p>\n";
+}
+
+void HtmlRenderer::write(const ItemList& list) {
+  out_ += "<p><span class=\"bold\">";
+  write(list.label);
+  out_ += "</span>";
+  for (const Spans& item : list.items) {
+    if (&item != &list.items.front()) out_ += " · ";
+    write(item);
+  }
+  out_ += "</p>\n";
+}
+
+void HtmlRenderer::write(const TableBlock& table) {
+  const auto alignment = [&table](std::size_t i) {
+    return i < table.columns.size() && table.columns[i].align == Align::right ? " class=\"n\">" : ">";
+  };
+  out_ += "<div class=\"scroll\"><table><thead><tr>";
+  for (std::size_t i = 0; i < table.columns.size(); ++i)
+    out_.append("<th").append(alignment(i)).append(html_text(table.columns[i].title)).append("</th>");
+  out_ += "</tr></thead><tbody>\n";
+  for (const std::vector<Spans>& row : table.rows) {
+    out_ += "<tr>";
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      out_.append("<td").append(alignment(i));
+      write(row[i]);
+      out_ += "</td>";
+    }
+    out_ += "</tr>\n";
+  }
+  out_ += "</tbody></table></div>\n";
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: MIT
+"""A capture whose names try to become markup, for the tests of the HTML report."""
+
+import json
+
+from cluster import Cluster
+
+MARKUP = "</script></title>\"'><img src=//x.invalid onerror=alert(1)>"
+
+
+def hostile_capture(run):
+    """Its incidents, charts, tables and findings all show MARKUP."""
+    script = Cluster(paused=(20, 40), hot=(20, 40), open_transaction=(15, 45)).script()
+    header = {"value": "secret-value", "headers": [[MARKUP, "secret-header"], ["traceparent", "secret-trace"]]}
+    data = [{"name": MARKUP, "partitionData": [{"records": [{"records": [{"key": "secret-key", **header}]}]}]}]
+    script["connections"].append(
+        {"steps": [{"request": "Produce", "version": 7, "body": {"acks": 0, "topicData": data}}]}
+    )
+    text = json.dumps(script)
+    for name in ("events", "reader-b", "readers", "writer", "ledger-tx"):
+        text = text.replace(f'"{name}"', json.dumps(f"{name[:1]}{len(name)}{MARKUP}"))
+    return run.craft("hostile", json.loads(text)).rename(run.folder / "it's <b>&.pcapng")

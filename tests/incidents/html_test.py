@@ -1,0 +1,98 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The HTML report is one safe file that has everything without its script."""
+
+import base64
+import hashlib
+import json
+import shlex
+import subprocess
+from collections import defaultdict
+from html.parser import HTMLParser
+
+from hostile_page import MARKUP, hostile_capture
+from support import SAMPLE, TESTS, Run
+
+run = Run()
+EMPTY = {"meta", "link"}
+
+
+class Page(HTMLParser):
+    def __init__(self, *arguments):
+        super().__init__()
+        self.source = run.run("report", "--format", "html", *arguments).stdout
+        self.open, self.elements, self.texts, self.balanced = [], [], defaultdict(list), True
+        self.feed(self.source)
+        self.text = " ".join(t for tag, texts in self.texts.items() if tag not in ("script", "style") for t in texts)
+
+    def handle_starttag(self, tag, attributes):
+        self.elements.append((tag, dict(attributes)))
+        if tag not in EMPTY:
+            self.open.append(tag)
+
+    def handle_endtag(self, tag):
+        self.balanced &= bool(self.open) and self.open.pop() == tag
+
+    def handle_data(self, data):
+        self.texts[self.open[-1] if self.open else ""].append(data)
+
+    def all(self, tag):
+        return [attributes for name, attributes in self.elements if name == tag]
+
+
+def check_safe(name, page):
+    run.expect(f"{name}: its tags are balanced", page.balanced and not page.open)
+    run.expect(f"{name}: under 1 MB", len(page.source.encode()) < 1_000_000, len(page.source))
+    attributes = [item for _, attributes in page.elements for item in attributes.items()]
+    run.equal(f"{name}: handlers and sources", [k for k, _ in attributes if k.startswith(("on", "src", "style"))], [])
+    run.equal(f"{name}: links", [v for k, v in attributes if k == "href" and not v.startswith(("#", "data:"))], [])
+    ids = {v for k, v in attributes if k == "id"}
+    run.equal(f"{name}: dead links", [v for k, v in attributes if k == "href" and v[0] == "#" and v[1:] not in ids], [])
+    (policy,) = (m["content"] for m in page.all("meta") if m.get("http-equiv") == "Content-Security-Policy")
+    run.expect(
+        f"{name}: the policy denies by default", policy.startswith("default-src 'none';") and "unsafe" not in policy
+    )
+    for tag in ("style", "script"):
+        (content,) = page.texts[tag]
+        digest = base64.b64encode(hashlib.sha256(content.encode()).digest()).decode()
+        run.expect(f"{name}: the policy allows its {tag}", f"{tag}-src 'sha256-{digest}';" in policy, policy)
+
+
+page = Page(SAMPLE)
+check_safe("sample", page)
+sections = [section["id"] for section in page.all("section")]
+run.equal("the order", sections[:3], ["verdict", "timeline", "findings"])
+run.expect("the other sections", {"latency", "topics", "groups", "headers", "clients"} <= set(sections), sections)
+run.expect("the verdict", "Broker 2 (10.20.0.12:9092) sent no response" in page.text)
+run.expect("charts, a heat map and the incident's band", len(page.all("path")) >= 10 and len(page.all("rect")) >= 100)
+findings = run.json("report", SAMPLE)["findings"]
+codes = page.texts["code"]
+run.equal("a filter and a command for each finding", len(codes), 2 * len(findings))
+run.expect("the filter has the finding's packet", str(findings[0]["packet"]) in codes[0], codes[0])
+
+capture = hostile_capture(run)
+page = Page("--details", capture)
+check_safe("hostile", page)
+run.equal("no element comes from a name", page.all("img"), [])
+run.expect("names stay text", page.text.count(MARKUP) >= 5, page.text.count(MARKUP))
+run.expect("no record contents", "secret-" not in page.source)
+run.expect("although a finding quotes a header's value elsewhere", "secret-trace" in run.run("lint", capture).stdout)
+words = shlex.split(page.texts["code"][1])
+shown = json.loads(run.run(*words[1:], "--format", "json").stdout)["findings"]
+run.expect("the command shows the finding", shown and all(f["rule"] in words for f in shown), words)
+
+for path in sorted((TESTS.parent / "samples").glob("[ct]*/*.pcap*")):
+    check_safe(path.name, Page(path))
+if run.shared:
+    for path in sorted((run.shared / "incidents").glob("*.zst")):
+        check_safe(path.name, Page(path))
+run.expect("--brief says what it skipped", "Incidents were not looked for" in Page("--brief", SAMPLE).text)
+run.expect(
+    "encrypted traffic is not called healthy",
+    "Nothing stood out" not in Page(TESTS.parent / "samples/tls/tls13.pcap").text,
+)
+separate = subprocess.run(
+    [run.kparse, "report", "--format", "html", "--separate", SAMPLE], capture_output=True, text=True
+)
+run.equal("--separate is refused", (separate.returncode, separate.stdout), (2, ""))
+run.finish()

@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Each detector finds the fault that was put into a simulated cluster, and nothing else."""
+
+import ipaddress
+from concurrent.futures import ThreadPoolExecutor
+
+from cluster import BROKERS, HOSTS, START, Cluster, duration, host_of
+from support import Run, brief, instant
+
+from packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
+
+run = Run()
+BROKER = {"broker": 3, "address": "172.16.0.3:9092"}
+READER = {"clientId": "reader-b", "address": HOSTS["reader-b"]}
+MEMBER = {**READER, "group": "readers"}
+STALL = ("broker-stall", BROKER, 20, 27)
+OPEN = ("open-transaction", {"clientId": "ledger", "transactionalId": "ledger-tx", "topic": "ledger"}, 15, 45)
+HOT = ("hot-partition", {"topic": "events", "partition": 5, "clientId": "writer"}, 20, 40)
+
+# The faults, and the incidents that they are: cause, culprit, start, and end or None.
+CASES = {
+    "healthy": ({}, []),
+    "one restart": ({"restarts": [20]}, []),
+    "sticky partitioner": ({"sticky": True}, []),
+    "stall": ({"frozen": (20, 27)}, [STALL]),
+    "short stall": ({"frozen": (20, 23)}, [("broker-stall", BROKER, 20, 23)]),
+    "shutdown": ({"stopped": (20, 40)}, [("broker-down", BROKER, 20, 40)]),
+    "slow follower": ({"slow_follower": (20, 40)}, [("slow-replication", BROKER, 20, 40)]),
+    "fetch quota": ({"throttled": (20, 40)}, [("throttled", READER, 20, 40)]),
+    "client's link": ({"lossy": HOSTS["reader-b"]}, [("packet-loss", READER, 0, None)]),
+    "broker's link": ({"lossy": host_of(3)}, [("packet-loss", BROKER, 0, None)]),
+    "paused": ({"paused": (20, 40)}, [("consumer-stopped", MEMBER, 20, 40)]),
+    "dead": ({"dead": (20, 40)}, [("consumer-stopped", MEMBER, 20, 40)]),
+    "dead for good": ({"dead": (20, 99)}, [("consumer-stopped", MEMBER, 20, None)]),
+    "hung": ({"hung": (20, 45)}, [("consumer-stopped", MEMBER, 20, 45)]),
+    "restart loop": ({"restarts": [10, 18, 26, 34]}, [("rebalance-storm", MEMBER, 10, 36)]),
+    "crash loop": ({"restarts": [10, 18, 26, 34], "orderly": False}, [("rebalance-storm", MEMBER, 10, 36)]),
+    "open transaction": ({"open_transaction": (15, 45)}, [OPEN]),
+    "hot key": ({"hot": (20, 40)}, [HOT]),
+    "too few replicas": ({"too_few_replicas": (20, 30)}, [("not-enough-replicas", {"topic": "events"}, 20, 30)]),
+    "stall and transaction": ({"frozen": (20, 27), "open_transaction": (15, 45)}, [STALL, OPEN]),
+    "stall and pause": ({"frozen": (20, 27), "paused": (22, 50)}, [STALL, ("consumer-stopped", MEMBER, 27, 50)]),
+    "quota and hot key": ({"throttled": (20, 40), "hot": (20, 40)}, [("throttled", READER, 20, 40), HOT]),
+}
+
+
+def is_it(incident, cause, culprit):
+    return incident["cause"] == cause and culprit.items() <= incident["culprit"].items()
+
+
+def blamed_host(incident):
+    return incident["culprit"].get("address", "").split(":")[0]
+
+
+def expect(name, found, wanted):
+    run.equal(f"{name}: the causes", [(i["cause"], i["confidence"]) for i in found], [(w[0], "high") for w in wanted])
+    for incident, (cause, culprit, start, end) in zip(found, wanted, strict=False):
+        run.expect(f"{name}: the culprit", is_it(incident, cause, culprit), incident["culprit"])
+        times = [t and instant(t) - instant(START) for t in (incident["start"], incident["end"])]
+        on_time = abs(times[0] - start) <= 3 and (times[1] is None if end is None else abs((times[1] or 0) - end) <= 3)
+        run.expect(f"{name}: from {start} to {end}", on_time, times)
+        complete = incident["evidence"] and all(e["packet"] > 0 for e in incident["evidence"]) and incident["next"]
+        run.expect(f"{name}: evidence and advice", complete, incident)
+        # Nobody in the simulation reads with read_committed.
+        run.expect(f"{name}: who was affected", incident["affected"] or cause == "open-transaction", incident)
+
+
+def simulate(name, faults):
+    capture = run.craft(name, Cluster(**faults).script())
+    hosts = [*map(host_of, BROKERS), *HOSTS.values()]
+    return capture, run.incidents(capture), {host: run.incidents("--filter", f"host {host}", capture) for host in hosts}
+
+
+def attempts(name, times, hosts, refused):
+    """Connections to broker 3 that get a RST, or whose SYN is retransmitted three times in vain."""
+    packets, broker = [], int(ipaddress.ip_address(host_of(3)))
+    for n, (time, host) in enumerate((time, host) for time in times for host in hosts):
+        client, port, ns = int(ipaddress.ip_address(host)), 50000 + n, round((instant(START) + time) * 1e9)
+        syn = ethernet(client, broker, port, 9092, 1000 * n, 0, SYN)
+        sent = [(0, syn), (0.0001, ethernet(broker, client, 9092, port, 0, 1000 * n + 1, RST | ACK))]
+        for delay, data in sent if refused else [(delay, syn) for delay in (0, 1, 3, 7)]:
+            packets.append(Packet(ns + round(delay * 1e9), data, len(data)))
+    write_pcap(run.folder / name, ETHERNET, sorted(packets, key=lambda p: p.time_ns))
+    return run.folder / name
+
+
+def check_outages(shutdown):
+    found = run.incidents(shutdown, attempts("refused.pcap", range(22, 38, 3), [HOSTS["writer"]], True))
+    expect("refused", found, [("broker-down", BROKER, 20, 40)])
+    run.expect("refused: the attempts are counted", "refused 6 attempts" in found[0]["summary"], found[0]["summary"])
+    found = run.incidents(shutdown, attempts("lost.pcap", [21, 29], HOSTS.values(), False))
+    expect("unreachable", found, [("broker-down", BROKER, 22, 40)])
+    found = run.incidents(attempts("alone.pcap", [1, 2], [HOSTS["writer"]], True))
+    run.equal("refusals alone", brief(found), [("broker-down", "low", {"address": BROKER["address"]})])
+
+
+def check_failover():
+    def heartbeats(broker, controller, begin, end):
+        step = {"request": "BrokerHeartbeat", "version": 0, "body": {"brokerId": broker}, "answer": {}}
+        steps = [{**step, "at": duration(time + 0.1)} for time in range(begin, end, 2)]
+        return {"client": f"{host_of(broker)}:{40000 + controller}", "server": f"172.16.9.{controller}:9093",
+                "clientId": str(broker), "begin": duration(begin), "steps": steps}  # fmt: skip
+
+    terms = [heartbeats(b, *term) for b in (1, 2) for term in ((1, 0, 11), (2, 14, 30))]
+    found = run.incidents(run.craft("failover", {"start": START, "connections": terms}))
+    run.equal("failover", brief(found), [("controller-failover", "high", {"address": "172.16.9.1:9093"})])
+    clusters = [heartbeats(1, 1, 0, 11), heartbeats(2, 2, 14, 30)]
+    run.equal("two clusters", run.incidents(run.craft("clusters", {"start": START, "connections": clusters})), [])
+
+
+def check_authentication():
+    handshake = {"request": "SaslHandshake", "version": 1, "body": {"mechanism": "PLAIN"}, "answer": {}}
+    body = {"authBytes": {"text": "\0alice\0hunter2"}}
+    for error, wanted in ((0, []), (58, [("authentication-failed", "high", {"address": "10.0.0.1", "clientId": "a"})])):
+        attempt = {"request": "SaslAuthenticate", "version": 1, "body": body, "answer": {"errorCode": error}}
+        found = run.incidents(run.craft("sasl", {"clientId": "a", "steps": [handshake, attempt]}))
+        run.equal(f"authentication with error {error}", brief(found), wanted)
+    run.expect("the user is named, and the password is not", "alice" in str(found) and "hunter2" not in str(found))
+
+
+def check_doubts(captures):
+    found = run.incidents(run.craft("all frozen", Cluster(all_frozen=(20, 27)).script()))
+    run.equal("all brokers frozen: confidence", {i["confidence"] for i in found}, {"low"})
+    found = run.incidents("--filter", f"host {HOSTS['writer']}", captures["slow follower"])
+    run.equal("a producer cannot name the follower", brief(found), [("slow-replication", "low", {})])
+    run.expect("it says which capture can", "capture on the leader" in found[0]["doubt"], found[0]["doubt"])
+    found = run.incidents("--api", "Fetch", captures["stall"])
+    run.equal("selected messages: confidence", {i["confidence"] for i in found}, {"low"})
+    # Nothing is known about the hour between two captures.
+    later = run.craft("later", {**Cluster().script(), "start": "2026-03-01T11:00:00Z", "seed": 1})
+    run.equal("two captures an hour apart", brief(run.incidents(captures["healthy"], later)), [])
+    text = run.run("report", captures["healthy"]).stdout
+    run.expect("a healthy capture says so first", "Nothing stood out" in "".join(text.splitlines()[:8]), text[:600])
+
+
+with ThreadPoolExecutor(2) as pool:
+    results = dict(zip(CASES, pool.map(lambda name: simulate(name, CASES[name][0]), CASES), strict=True))
+for name, (_, found, by_host) in results.items():
+    wanted = CASES[name][1]
+    expect(name, found, wanted)
+    for host, seen in by_host.items():
+        wrong = [i for i in seen if i["confidence"] == "high" and not any(is_it(i, w[0], {}) for w in wanted)]
+        wrong += [i for i in seen if i["confidence"] == "high" and blamed_host(i) not in (*map(blamed_host, found), "")]
+        run.equal(f"{name}, seen from {host}: wrongly blamed", brief(wrong), [])
+check_outages(results["shutdown"][0])
+check_failover()
+check_authentication()
+check_doubts({name: result[0] for name, result in results.items()})
+run.finish()

@@ -1,0 +1,51 @@
+# SPDX-License-Identifier: MIT
+"""What the scripts here share: running kparse, counting checks, and reading compressed captures."""
+
+import json
+import subprocess
+import sys
+import tempfile
+from datetime import datetime
+from pathlib import Path
+
+TESTS = Path(__file__).resolve().parent.parent
+sys.path[:0] = [str(TESTS / "networks"), str(TESTS / "hostile")]
+from results import Checks  # noqa: E402
+from rewrite import Capture  # noqa: E402
+
+SAMPLE = TESTS.parent / "samples" / "incidents" / "broker-stall.pcap.zst"
+
+
+class Run(Checks):
+    """Takes KPARSE and, optionally, the folder with the folders of real captures."""
+
+    def __init__(self):
+        super().__init__()
+        self.scratch = tempfile.TemporaryDirectory()
+        self.folder = Path(self.scratch.name)
+        self.shared = Path(sys.argv[2]) if len(sys.argv) > 2 and Path(sys.argv[2]).is_dir() else None
+
+    def incidents(self, *arguments):
+        return self.json("report", "--no-lint", *arguments)["incidents"]
+
+    def craft(self, name, script):
+        source, capture = self.folder / f"{name}.json", self.folder / f"{name}.pcapng"
+        source.write_text(json.dumps(script))
+        self.run("craft", source, "--output", capture)
+        return capture
+
+    def unpack(self, path):
+        plain = self.folder / path.stem
+        subprocess.run(["zstd", "-qdf", path, "-o", plain], check=True)
+        capture = Capture.read(plain)
+        plain.unlink()
+        return capture
+
+
+def instant(text):
+    """Seconds since 1970 of a time in RFC 3339."""
+    return datetime.fromisoformat(text.rstrip("Z")[:23] + "+00:00").timestamp()
+
+
+def brief(incidents):
+    return [(i["cause"], i["confidence"], i["culprit"]) for i in incidents]

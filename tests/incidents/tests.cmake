@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: MIT
+# Incidents, the timeline and the HTML report, through the command.
+foreach(script simulated real_captures timeline symptoms html)
+  kparse_script_test(incidents_${script} ${script}_test.py ${shared}/captures)
+endforeach()
+kparse_script_test(incidents_browser browser_test.py)
