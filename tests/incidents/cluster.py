@@ -49,6 +49,9 @@ class Faults:
     orderly: bool = True  # it leaves the group when it goes
     open_transaction: tuple = None
     hot: tuple = None  # partition 5 gets most records, at the same total rate
+    hot_partitions: tuple = (5,)
+    audit: bool = False  # a second transactional producer writes another topic at the same offsets
+    heartbeat_pause: float = 0.7  # between a heartbeat and a commit
     sticky: bool = False  # the writer fills one partition after the other
     too_few_replicas: tuple = None
 
@@ -65,6 +68,8 @@ class Cluster:
             for follower in (broker % 4 + 1, (broker + 1) % 4 + 1):
                 self.follower(follower, broker)
         self.ledger()
+        if self.faults.audit:
+            self.audit()
         self.reader("reader-a", (1, 2))
         self.reader("reader-b", (3, 4))
         return {"start": START, "connections": self.connections}
@@ -110,7 +115,7 @@ class Cluster:
         if self.faults.sticky:
             return 80 if int(time / 12) % 8 == partition else 0
         if within(self.faults.hot, time):
-            return 66 if partition == 5 else 2
+            return 68 // len(self.faults.hot_partitions) if partition in self.faults.hot_partitions else 2
         return 10
 
     def end_offset(self, partition, time):
@@ -169,6 +174,12 @@ class Cluster:
 
         self.talk("ledger", HOSTS["ledger"], 4, exchange)
 
+    def audit(self):
+        def exchange(time):
+            return self.produce("audit", [(0, 2 * int(time), 1)], transactional_id="audit-tx"), 0.003, 0.997
+
+        self.talk("audit", "172.16.1.3", 4, exchange)
+
     def fetch(self, replica, broker, time, throttle_ms=0):
         def partition(p):
             end = self.end_offset(p, time)
@@ -226,12 +237,16 @@ class Cluster:
             state["commits"] = not state["commits"]
             if not state["commits"]:
                 body = {**who, "generationId": generation}
-                return {"request": "Heartbeat", "version": 2, "body": body, "answer": {}}, 0.002, 0.7
+                return {"request": "Heartbeat", "version": 2, "body": body, "answer": {}}, 0.002, faults.heartbeat_pause
             stuck = next((p[0] for p in (faults.paused, faults.hung) if within(p, time)), time)
             own = [p for broker in brokers for p in led_by(broker)]
             offsets = [{"partitionIndex": p, "committedOffset": self.end_offset(p, stuck)} for p in own]
             body = {**who, "topics": [{"name": TOPIC, "partitions": offsets}]}
             answer = {"topics": [{"name": TOPIC, "partitions": [{"partitionIndex": p} for p in own]}]}
-            return {"request": "OffsetCommit", "version": 6, "body": body, "answer": answer}, 0.005, 0.7
+            return (
+                {"request": "OffsetCommit", "version": 6, "body": body, "answer": answer},
+                0.005,
+                faults.heartbeat_pause,
+            )
 
         return exchange

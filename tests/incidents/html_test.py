@@ -66,18 +66,21 @@ run.expect("the other sections", {"latency", "topics", "groups", "headers", "cli
 run.expect("the verdict", "Broker 2 (10.20.0.12:9092) sent no response" in page.text)
 run.expect("charts, a heat map and the incident's band", len(page.all("path")) >= 10 and len(page.all("rect")) >= 100)
 findings = run.json("report", SAMPLE)["findings"]
-codes = page.texts["code"]
-run.equal("a filter and a command for each finding", len(codes), 2 * len(findings))
-run.expect("the filter has the finding's packet", str(findings[0]["packet"]) in codes[0], codes[0])
+filters = [code for code in page.texts["code"] if code.startswith("frame.number in")]
+commands = [code for code in page.texts["code"] if code.startswith("kparse lint")]
+run.equal("a filter for the incident and each finding", len(filters), 1 + len(findings))
+run.equal("a command for each finding", len(commands), len(findings))
+run.expect("the filter has the finding's packet", str(findings[0]["packet"]) in filters[1], filters[1])
 
 capture = hostile_capture(run)
-page = Page("--details", capture)
+page = Page("--details", "--filter", "port 9092", capture)
 check_safe("hostile", page)
 run.equal("no element comes from a name", page.all("img"), [])
 run.expect("names stay text", page.text.count(MARKUP) >= 5, page.text.count(MARKUP))
 run.expect("no record contents", "secret-" not in page.source)
 run.expect("although a finding quotes a header's value elsewhere", "secret-trace" in run.run("lint", capture).stdout)
-words = shlex.split(page.texts["code"][1])
+words = shlex.split(next(code for code in page.texts["code"] if code.startswith("kparse lint")))
+run.expect("the command repeats the selection", "port 9092" in words, words)
 shown = json.loads(run.run(*words[1:], "--format", "json").stdout)["findings"]
 run.expect("the command shows the finding", shown and all(f["rule"] in words for f in shown), words)
 

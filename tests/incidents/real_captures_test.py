@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Real captures at other speeds, cut short, and overlaid: no wrong cause or culprit gets high confidence.
+"""Real captures at other speeds, cut short, damaged and overlaid: no wrong cause or culprit gets high confidence.
 
 --all-pairs overlays each fault with every other, instead of with one.
 """
 
 import itertools
 import json
+import random
 import sys
 from dataclasses import replace
 
@@ -71,6 +72,31 @@ def check_variants(truth, capture):
     ended = [i for i in found if truths and is_it(i, truth) and i["end"]]
     run.equal(f"{name} until the middle: it has no end", brief(ended), [])
     check(f"{name} from the middle", capture.having(p for p in capture.packets if p.time_ns >= middle), truths, False)
+    # Packets that only the capture lacks are no fault of the cluster.
+    outage = (first + 3 * 10**9, first + 15 * 10**9)
+    check(
+        f"{name} with 12 s missing",
+        capture.having(p for p in capture.packets if not outage[0] < p.time_ns < outage[1]),
+        truths,
+        False,
+    )
+    stray = [replace(p, time_ns=p.time_ns + 3600 * 10**9) if n == 5000 else p for n, p in enumerate(capture.packets)]
+    check(f"{name} with one wrong timestamp", capture.having(stray), truths, True)
+    dice = random.Random(1)
+    check(f"{name} with 3 % missing", capture.having(p for p in capture.packets if dice.random() > 0.03), truths, True)
+    check(
+        f"{name} cut to 128 bytes",
+        capture.having(replace(p, data=p.data[:128]) for p in capture.packets),
+        truths,
+        False,
+    )
+    check(f"{name} with requests only", capture.having(filter(capture.from_client, capture.packets)), truths, False)
+    check(
+        f"{name} with responses only",
+        capture.having(itertools.filterfalse(capture.from_client, capture.packets)),
+        truths,
+        False,
+    )
 
 
 def moved(truth, capture, start_ns):

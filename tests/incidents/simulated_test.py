@@ -41,6 +41,16 @@ CASES = {
     "too few replicas": ({"too_few_replicas": (20, 30)}, [("not-enough-replicas", {"topic": "events"}, 20, 30)]),
     "stall and transaction": ({"frozen": (20, 27), "open_transaction": (15, 45)}, [STALL, OPEN]),
     "stall and pause": ({"frozen": (20, 27), "paused": (22, 50)}, [STALL, ("consumer-stopped", MEMBER, 27, 50)]),
+    "equal offsets": ({"open_transaction": (15, 45), "audit": True}, [OPEN]),
+    "rare heartbeats": ({"paused": (15, 50), "heartbeat_pause": 4}, [("consumer-stopped", MEMBER, 15, 50)]),
+    "two hot keys": (
+        {"hot": (20, 40), "hot_partitions": (1, 5)},
+        [("hot-partition", {"partition": p}, 20, 40) for p in (1, 5)],
+    ),
+    "slow follower and transaction": (
+        {"slow_follower": (10, 50), "open_transaction": (15, 45)},
+        [("slow-replication", BROKER, 10, 50), OPEN],
+    ),
     "quota and hot key": ({"throttled": (20, 40), "hot": (20, 40)}, [("throttled", READER, 20, 40), HOT]),
 }
 
@@ -72,9 +82,9 @@ def simulate(name, faults):
     return capture, run.incidents(capture), {host: run.incidents("--filter", f"host {host}", capture) for host in hosts}
 
 
-def attempts(name, times, hosts, refused):
-    """Connections to broker 3 that get a RST, or whose SYN is retransmitted three times in vain."""
-    packets, broker = [], int(ipaddress.ip_address(host_of(3)))
+def attempts(name, times, hosts, refused, broker=3):
+    """Connections to a broker that get a RST, or whose SYN is retransmitted three times in vain."""
+    packets, broker = [], int(ipaddress.ip_address(host_of(broker)))
     for n, (time, host) in enumerate((time, host) for time in times for host in hosts):
         client, port, ns = int(ipaddress.ip_address(host)), 50000 + n, round((instant(START) + time) * 1e9)
         syn = ethernet(client, broker, port, 9092, 1000 * n, 0, SYN)
@@ -127,6 +137,17 @@ def check_doubts(captures):
     run.expect("it says which capture can", "capture on the leader" in found[0]["doubt"], found[0]["doubt"])
     found = run.incidents("--api", "Fetch", captures["stall"])
     run.equal("selected messages: confidence", {i["confidence"] for i in found}, {"low"})
+    found = run.incidents(captures["restart loop"], attempts("stale.pcap", [1, 2], [HOSTS["writer"]], True, broker=9))
+    wanted = [("rebalance-storm", "high"), ("broker-down", "low")]
+    run.equal("a stale bootstrap address explains nothing", [entry[:2] for entry in brief(found)], wanted)
+    found = run.incidents("--to", "2026-03-01T10:00:25Z", captures["stall"])
+    run.equal("--to in the middle of a stall", [(i["cause"], i["end"]) for i in found], [("broker-stall", None)])
+    summary = run.incidents(captures["rare heartbeats"])[0]["summary"]
+    run.expect("rare heartbeats are heartbeats", "heartbeats went on" in summary, summary)
+    text = run.run("report", "--filter", "dst port 9092", captures["stall"]).stdout
+    run.expect(
+        "requests alone prove little", "proves little" in text and "--filter 'dst port 9092'" in text, text[:600]
+    )
     # Nothing is known about the hour between two captures.
     later = run.craft("later", {**Cluster().script(), "start": "2026-03-01T11:00:00Z", "seed": 1})
     run.equal("two captures an hour apart", brief(run.incidents(captures["healthy"], later)), [])

@@ -14,7 +14,9 @@ def findings(rule, script):
 
 def queue(latencies, first=None):
     """Requests that are sent together, and answered after so many seconds."""
-    steps = [{"request": "Metadata", "version": 4, "answer": {}, "took": duration(t), "pipelined": True} for t in latencies]
+    steps = [
+        {"request": "Metadata", "version": 4, "answer": {}, "took": duration(t), "pipelined": True} for t in latencies
+    ]
     return {"steps": [{**steps[0], **(first or {})}, *steps[1:]]}
 
 
@@ -38,10 +40,14 @@ def marker_fetch(replica):
 markers = findings("KP-TXN-MARKER", {"connections": [marker_fetch(replica) for replica in (2, 3, -1)]})
 run.equal("one marker, which two followers copy", [finding["count"] for finding in markers], [1])
 
-polls = [{"request": "Fetch", "version": 11, "body": {"maxWaitMs": 500}, "answer": {}, "took": t} for t in ("501ms", "6s")]
+polls = [
+    {"request": "Fetch", "version": 11, "body": {"maxWaitMs": 500}, "answer": {}, "took": t} for t in ("501ms", "6s")
+]
 report = run.json("report", "--brief", run.craft("polls", {"steps": polls}))
 run.equal("an empty Fetch of 6 s is no long poll", report["apis"][0]["longPolls"], 1)
-run.equal("it is the slowest", [(round(s["latencyMs"]), s["server"]) for s in report["slowest"]], [(6000, "10.0.0.9:9092")])
+run.equal(
+    "it is the slowest", [(round(s["latencyMs"]), s["server"]) for s in report["slowest"]], [(6000, "10.0.0.9:9092")]
+)
 
 text = run.run("txns", run.craft("txns", Cluster(open_transaction=(22, 28)).script())).stdout
 transactions, held = text.split("Last stable offset")

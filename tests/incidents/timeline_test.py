@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The timeline adds up to the report's totals, stays bounded, and feeds the tables that it should."""
 
+import random
 import subprocess
 from collections import Counter
 from dataclasses import replace
@@ -116,6 +117,10 @@ def check_tables():
     run.equal("the host with the bad link", worst["address"], HOSTS["reader-a"])
 
     capture = run.unpack(SAMPLE)
+    dice = random.Random(1)
+    lossy = capture.having(p for p in capture.packets if dice.random() > 0.02).write(run.folder / "lossy.pcap")
+    slowest = max(broker["latencyMs"]["max"] for broker in run.json("report", "--no-lint", lossy)["brokerLatency"])
+    run.expect("a response that only the capture lacks is no long wait", slowest < 7000, slowest)
     end = round(instant("2026-12-26T08:02:22.274Z") * 1e9)  # five seconds into the stall
     path = capture.having(p for p in capture.packets if p.time_ns < end).write(run.folder / "cut.pcap")
     report = run.json("report", "--no-lint", path)

@@ -31,6 +31,7 @@ class ReportCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
+    app_ = &app;
     app.add_flag("--brief", brief_, "Only the counts, without incidents, findings and the timeline. It is several times as fast")
         ->group("Output");
     app.add_flag("--details", detailed_,
@@ -74,11 +75,18 @@ class ReportCommand final : public Command {
  private:
   bool detailed_ = false, lint_ = false, brief_ = false;
   CLI::Option* asked_lint_ = nullptr;
+  const CLI::App* app_ = nullptr;
   RuleOptions rules_;
   ConfigOptions config_;
 
   [[nodiscard]] RenderOptions view() const {
-    return {.without_findings = brief_ ? "Incidents and findings were not looked for (--brief)." : ""};
+    RenderOptions how{.without_findings = brief_ ? "Incidents and findings were not looked for, and all counts include replication (--brief)." : ""};
+    for (const char* name : {"--filter", "--port", "--host", "--conversation", "--from", "--to", "--api", "--topic", "--group", "--client"}) {
+      const CLI::Option* const option = app_->get_option_no_throw(name);
+      if (option == nullptr) continue;
+      for (const std::string& value : option->results()) how.selection.insert(how.selection.end(), {name, value});
+    }
+    return how;
   }
 
   static int analyze(Context& context, const AnalyzerOptions& analyzers, const std::vector<std::string>& captures,

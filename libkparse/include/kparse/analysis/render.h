@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "kparse/analysis/document.h"
 #include "kparse/analysis/fields.h"
@@ -45,6 +46,9 @@ struct RenderOptions {
   trace::Selection trace = {};
   std::optional<std::size_t> audit_target = {};  ///< An index into releases(). Default: the newest release.
   std::string without_findings = {};             ///< A line for the report's text when lint did not run.
+  /// The command-line words that selected the traffic, such as "--host", "10.0.0.1". The report shows them, and repeats
+  /// them in the commands that it suggests.
+  std::vector<std::string> selection = {};
 };
 
 // All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or

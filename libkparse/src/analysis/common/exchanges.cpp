@@ -83,7 +83,8 @@ std::int64_t Exchanges::overdue_ns() const noexcept {
 }
 
 void Exchanges::advance(const Stamp& at) noexcept {
-  const std::int64_t time_ns = now.packet == 0 ? at.time_ns : std::max(now.time_ns, at.time_ns);
+  const std::int64_t back_ns = now.packet == 0 ? 0 : now.time_ns - at.time_ns;
+  const std::int64_t time_ns = back_ns > 0 && back_ns <= 1'000 * ns_per_ms ? now.time_ns : at.time_ns;
   now = at;
   now.time_ns = time_ns;
 }
@@ -120,7 +121,16 @@ void Exchanges::on_other(const ConversationInfo& c, Side /*from*/, std::string_v
 
 void Exchanges::on_segment(const ConversationInfo& c, const SegmentSeen& segment) {
   advance(segment.at);
-  if (Link* const known = links_.find(c); known != nullptr && from_server(c, segment)) known->server_seen = true;
+  Link* const known = links_.find(c);
+  if (known == nullptr) return;
+  // Sequence numbers show a lost response long before on_gap(), which waits for a retransmission.
+  const bool server = from_server(c, segment);
+  const std::uint64_t reached =
+      server ? (segment.placed ? segment.offset : 0) : (segment.acknowledges ? segment.acknowledged : 0);
+  if (known->server_seen && reached > known->server_end + 1) known->first_sure = known->next_serial;
+  if (!server) return;
+  known->server_seen = true;
+  if (segment.placed) known->server_end = std::max(known->server_end, segment.offset + segment.length);
 }
 
 void Exchanges::begin_request(const ConversationInfo& c, const Request& request) {
@@ -134,12 +144,14 @@ void Exchanges::begin_request(const ConversationInfo& c, const Request& request)
   if (role == Role::application) role = on.role;
   exchange = sending_ = nullptr;
   taken_ = {.request = request.frame.first,
-            .sent_ns = context_.at.time_ns,
+            .serial = request.serial,
+            .sent_ns = now.time_ns,
             .wait_ns = is_fetch(request.api_key) ? unknown_wait_ns : 0,
             .api_key = request.api_key,
             .version = request.version,
             .needs = needs_of(request.api_key),
             .role = role};
+  on.next_serial = request.serial + 1;
   if (!request.answer_expected) return;
   const std::uint64_t dropped = on.pending.dropped();
   exchange = sending_ = &on.pending.add(request.serial, taken_);
@@ -178,12 +190,19 @@ void Exchanges::begin_response(const ConversationInfo& c, const Response& respon
   link = current_ = &on;
   exchange = sending_ = nullptr;
   role = on.role;
+  // A broker responds in order, so the capture lacks the responses to any earlier requests.
+  for (const Exchange* lost = on.pending.oldest();
+       response.matched && lost != nullptr && lost->serial < response.serial; lost = on.pending.oldest()) {
+    on.pending.erase(lost->serial);
+    --on.waiting;
+    on.free_ns = now.time_ns;
+  }
   if (response.matched) take(on, response.serial);
   // When a response with missing bytes ended is not known.
   if (!response.timed()) begun_ns_ = now.time_ns;
   on.server_seen = true;
   on.lossy = false;
-  on.free_ns = std::max(on.free_ns, context_.at.time_ns);
+  on.free_ns = now.time_ns;
 }
 
 void Exchanges::on_long_poll(std::int32_t max_wait_ms, bool /*data_came*/) {
@@ -205,7 +224,19 @@ void Exchanges::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
 
 void Exchanges::on_gap(const ConversationInfo& c, const Gap& gap) {
   // A snapshot length leaves the beginning of each response, so no response goes unnoticed.
-  if (Link* const known = links_.find(c); known != nullptr && !gap.cut) known->lossy = true;
+  Link* const known = links_.find(c);
+  if (known == nullptr || gap.cut) return;
+  known->lossy = true;
+  known->first_sure = known->next_serial;
+}
+
+void Exchanges::on_close(const ConversationInfo& c, Stamp /*at*/) {
+  const Link* const closing = links_.find(c);
+  while (closing != nullptr && !closing->pending.empty()) {
+    const std::uint64_t serial = closing->pending.oldest()->serial;
+    on_unanswered(c, serial);
+    for (Observer* listener : listeners_) listener->on_unanswered(c, serial);
+  }
 }
 
 void Exchanges::close(const ConversationInfo& c) noexcept {

@@ -36,7 +36,8 @@ enum class Needs : std::uint8_t {
 };
 
 struct Exchange {
-  Stamp request;             ///< Its first packet.
+  Stamp request;  ///< Its first packet.
+  std::uint64_t serial = 0;
   std::int64_t sent_ns = 0;  ///< When it was complete.
   std::int64_t wait_ns = 0;  ///< How long the request allows the broker to wait for data.
   std::int16_t api_key = -1;
@@ -54,13 +55,20 @@ struct Link {
   timeline::Role role = timeline::Role::application;
   bool role_known = false;   ///< It has had a request other than for setup.
   bool server_seen = false;  ///< The capture has the server's direction.
-  bool lossy = false;        ///< The capture lacks bytes since the last response, so it may lack a response.
+  bool lossy = false;        ///< The capture lacks bytes since the last response.
+  std::uint64_t next_serial = 0;
+  std::uint64_t first_sure = 0;  ///< The capture may lack the responses to earlier requests.
+  std::uint64_t server_end = 0;  ///< How far the capture has the server's stream.
   std::uint32_t waiting = 0;
   RequestMap<Exchange> pending;
   /// A broker handles the requests of a connection one at a time, and pauses a throttled one. This is when it was free
   /// to begin the next.
   std::int64_t free_ns = 0;
 
+  /// Whether a response to this request would be in the capture, if there had been one.
+  [[nodiscard]] bool is_sure(const Exchange& request) const noexcept {
+    return server_seen && request.serial >= first_sure;
+  }
   /// When a working broker would have responded to the oldest request.
   [[nodiscard]] std::int64_t due_ns(const Exchange& oldest) const noexcept;
 };
@@ -70,7 +78,7 @@ class Exchanges final : public Observer {
  public:
   explicit Exchanges(const FrameContext& context) noexcept : context_(context) {}
 
-  /// The newest event. Its time never decreases.
+  /// The newest event. Its time decreases only if the clock was set back by over a second.
   Stamp now;
   /// Of the current message, or of the request that on_unanswered() is about. Null if there is none.
   const Link* link = nullptr;
@@ -92,6 +100,9 @@ class Exchanges final : public Observer {
   }
   [[nodiscard]] bool is_server(std::string_view address) const { return servers_.contains(address); }
   void advance(const Stamp& at) noexcept;
+  /// With a time filter, a connection may close on requests that got neither a response nor on_unanswered().
+  /// `observer` then gets on_unanswered() for them.
+  void report_pending_to(Observer& observer) { listeners_.push_back(&observer); }
   [[nodiscard]] std::vector<TableLimit> limits() const;
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::fetches | Wants::segments; }
@@ -106,6 +117,7 @@ class Exchanges final : public Observer {
   void on_throttle(std::int32_t ms) override;
   void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override;
   void on_gap(const ConversationInfo& c, const Gap& gap) override;
+  void on_close(const ConversationInfo& c, Stamp at) override;
   /// Call it after all users have had on_close().
   void close(const ConversationInfo& c) noexcept;
 
@@ -119,6 +131,7 @@ class Exchanges final : public Observer {
   std::map<std::string, Server, std::less<>> servers_;
   std::map<std::pair<std::string, std::string>, Client> clients_;
   Quota server_quota_{1'000}, client_quota_{20'000};
+  std::vector<Observer*> listeners_;
   Link* current_ = nullptr;
   Exchange* sending_ = nullptr;
   Exchange taken_;

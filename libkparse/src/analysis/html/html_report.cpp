@@ -94,7 +94,7 @@ void write_report(const Content& content, Output& out) {
   std::vector<Part> parts = {
       {"verdict", "What happened", std::move(verdict)},
       {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},
-      {"findings", "Findings", findings_table(content.summary)},
+      {"findings", "Findings", findings_table(content.summary, content.selection)},
       {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest"})},
       {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false)},
       {"groups", "Groups", text.take({"lag", "groups"})},

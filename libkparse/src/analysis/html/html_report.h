@@ -14,6 +14,7 @@ struct Content {
   const report::Report& report;
   const Incidents* incidents;
   const timeline::View* timeline;
+  const std::vector<std::string>& selection;  ///< See RenderOptions.
   const Document& text;  ///< The text report, for the sections that have no layout of their own here.
 };
 

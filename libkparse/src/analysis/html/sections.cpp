@@ -13,6 +13,7 @@
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/text_parts.h"
 #include "render/html.h"
+#include "render/shell.h"
 
 namespace kparse::analysis::html {
 namespace {
@@ -42,6 +43,17 @@ std::string client_chips(const report::Report& report, const report::ClientSet& 
   return names.empty() ? "<span class=\"dim\">none seen</span>" : chips(names, clients.cut());
 }
 
+/// Packet numbers count within one file, so the filter is for the file of the first packet. `packets` must have one.
+std::string wireshark_filter(const std::vector<Stamp>& packets, const std::vector<std::string>& captures) {
+  std::set<std::uint64_t> numbers;
+  const std::uint32_t file = packets.front().file;
+  for (const Stamp& packet : packets)
+    if (packet.file == file) numbers.insert(packet.packet);
+  return fmt::format("<p>Wireshark{}: <code>frame.number in {{{}}}</code></p>",
+                     captures.size() > 1 && file < captures.size() ? ", in " + html_text(captures[file]) : "",
+                     fmt::join(numbers, ", "));
+}
+
 std::string card(const Incident& incident, std::size_t number, const Summary& summary, const report::Report& report) {
   const bool high = incident.high_confidence();
   std::string html = fmt::format(
@@ -62,64 +74,48 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
   }
   html += "<dt>Evidence</dt><dd>";
   for (const Evidence& e : incident.evidence)
-    html += fmt::format("<p><span class=\"dim\">{}:</span> {}</p>", html_text(report::place(report, e.packet)),
+    html += fmt::format("<p><span class=\"dim\">{}:</span> {}</p>", html_text(incidents::packet_text(report, e.packet)),
                         html_text(e.sentence));
+  std::vector<Stamp> packets;
+  std::vector<std::string> captures;
+  for (const Evidence& e : incident.evidence) packets.push_back(e.packet);
+  for (const capture::FileInfo& file : summary.run.inputs) captures.push_back(file.name);
+  if (!packets.empty()) html += wireshark_filter(packets, captures);
   return html + "</dd></dl></article>\n";
 }
 
-/// A file name as one word for a POSIX shell, which no command takes for an option.
-std::string shell_word(const std::string& name) {
-  if (name == "-") return "CAPTURE";
-  const std::string path = name.starts_with('-') ? "./" + name : name;
-  const auto plain = [](char c) {
-    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-           std::string_view("_-./+,:@").find(c) != std::string_view::npos;
-  };
-  if (!path.empty() && std::ranges::all_of(path, plain)) return path;
-  std::string word = "'";
-  for (const char c : path) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return word + "'";
-}
-
 /// A finding may need all captures, since a connection can span files.
-std::string capture_words(const std::vector<std::string>& captures) {
-  if (captures.size() > max_files_named) return "CAPTURE...";
-  std::string words;
-  for (const std::string& name : captures) words += (words.empty() ? "" : " ") + shell_word(name);
-  return words;
+std::string capture_words(std::vector<std::string> captures) {
+  if (captures.size() > max_files_named) return " CAPTURE...";
+  for (std::string& name : captures)
+    if (name.starts_with('-')) name = name == "-" ? "CAPTURE" : "./" + name;
+  return shell_words(captures);
 }
 
-/// Packet numbers count within one file, so the filter is for the file of the first one.
-std::string wireshark_filter(const Finding& finding) {
-  std::vector<std::uint64_t> numbers;
-  for (const Stamp& packet : packets_of(finding))
-    if (packet.file == finding.places.front().file) numbers.push_back(packet.packet);
-  if (numbers.size() == 1) return fmt::format("frame.number == {}", numbers.front());
-  return fmt::format("frame.number in {{{}}}", fmt::join(numbers, ", "));
-}
-
-std::string finding_row(const Finding& f, const Found& found, const RunStats& run) {
+std::string finding_row(const Finding& f, const Found& found, const RunStats& run, const std::string& selection) {
   const RuleInfo& rule = *f.rule;
   const std::string client = f.client_id.empty() ? f.client : f.client_id;
   const std::string message = rule.quotes_records ? fmt::format("{}: {}", f.topic, rule.condition) : f.message;
-  const std::string in_file = found.captures.size() > 1 ? " in " + html_text(found.capture(f.places.front())) : "";
-  return fmt::format(
-      "<tr><td data-sort=\"{0}\"><span class=\"severity {1}\">{1}</span></td><td>{2}</td><td>{3}</td><td "
-      "class=\"n\">{4}</td><td>{5}</td>"
-      "<td class=\"wide\">{6}<details><summary>Show it, and fix it</summary><p>{7}{8}</p>"
-      "<p>Wireshark{9}: <code>{10}</code></p><p><code>kparse lint --all --select {2} "
-      "{11}</code></p></details></td></tr>\n",
-      static_cast<int>(rule.severity), name_of(rule.severity), rule.id, time_of_day(f.places.front().time_ns, run),
-      human_count(f.count), html_text(report::shown(client, 32)), html_text(message), html_text(rule.why),
-      rule.fix == "Nothing." ? "" : " " + html_text(rule.fix), in_file, wireshark_filter(f),
-      html_text(capture_words(found.captures)));
+  const std::string input = html_text(selection + capture_words(found.captures));
+  std::string html = fmt::format(R"(<tr><td data-sort="{0}"><span class="severity {1}">{1}</span></td>)",
+                                 static_cast<int>(rule.severity), name_of(rule.severity));
+  html += fmt::format(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td>{}</td><td class="wide">{})", rule.id,
+                      time_of_day(f.places.front().time_ns, run), human_count(f.count),
+                      html_text(report::shown(client, 32)), html_text(message));
+  html +=
+      fmt::format("<details><summary>Show it, and fix it</summary><p>{}{}</p>{}", html_text(rule.why),
+                  rule.fix == "Nothing." ? "" : " " + html_text(rule.fix), wireshark_filter(f.places, found.captures));
+  html += fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", rule.id, input);
+  if (f.in_conversation && selection.find("--conversation") == std::string::npos)
+    html += fmt::format("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation, input);
+  return html + "</details></td></tr>\n";
 }
 
 }  // namespace
 
 std::string incident_cards(const Incidents& incidents, const Summary& summary, const report::Report& report) {
   if (incidents.list.empty()) {
-    const bool looked = !summary.run.analysed_nothing() && summary.run.connections.with_requests > 0;
+    const bool looked = incidents::blind_spot(summary).empty();
     return fmt::format("<p class=\"card summary {}\">{}</p>\n", looked ? "fine" : "low",
                        incidents::no_incident_text(summary));
   }
@@ -174,7 +170,7 @@ std::string header_table(const report::Report& report) {
   return html + omitted(max_rows, report.headers.size(), "header names");
 }
 
-std::string findings_table(const Summary& summary) {
+std::string findings_table(const Summary& summary, const std::vector<std::string>& selection) {
   std::string serious, advice;
   std::size_t all = 0, shown = 0, advice_rows = 0;
   std::map<const RuleInfo*, std::size_t> of_rule;
@@ -184,9 +180,10 @@ std::string findings_table(const Summary& summary) {
       ++all;
       if (shown >= 3 * max_rows || ++of_rule[finding.rule] > findings_of_a_rule) continue;
       ++shown;
-      const bool is_serious = finding.rule->severity >= Severity::warning;
+      const bool is_serious = finding.rule->severity >= Severity::warning && of_rule[finding.rule] <= 3;
       advice_rows += is_serious ? 0 : 1;
-      (is_serious ? serious : advice) += finding_row(finding, {*shard.findings, shard.captures}, summary.run);
+      (is_serious ? serious : advice) +=
+          finding_row(finding, {*shard.findings, shard.captures}, summary.run, shell_words(selection));
     }
   }
   const auto table = [](const std::string& rows) {
@@ -197,7 +194,7 @@ std::string findings_table(const Summary& summary) {
   };
   std::string html = serious.empty() ? "" : table(serious);
   if (!advice.empty())
-    html += fmt::format("<details><summary>{} and advice</summary>{}</details>\n", plural(advice_rows, "notice"),
+    html += fmt::format("<details><summary>{} more: repeats, notices and advice</summary>{}</details>\n", advice_rows,
                         table(advice));
   return html + omitted(shown, all, "findings");
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
@@ -19,6 +20,6 @@ inline constexpr std::size_t max_rows = 100;
 /// Who produces to each topic, and who consumes from it.
 [[nodiscard]] std::string topic_flows(const report::Report& report);
 [[nodiscard]] std::string header_table(const report::Report& report);
-[[nodiscard]] std::string findings_table(const Summary& summary);
+[[nodiscard]] std::string findings_table(const Summary& summary, const std::vector<std::string>& selection);
 
 }  // namespace kparse::analysis::html

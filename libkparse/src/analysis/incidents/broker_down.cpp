@@ -14,8 +14,8 @@ namespace kparse::analysis::incidents {
 namespace broker_down_detail {
 namespace {
 
-/// Subject: server. first: where it closed its connections, if it did. peak_at: the first refusal. count, total:
-/// refusals. value: closed connections. clients: those of the closed connections.
+/// Subject: server. first: where it closed its connections, if it did. peak_at: the first refusal. peak: ns from there
+/// to the last one. count, total: refusals. value: closed connections. clients: those of the closed connections.
 constexpr SignalType refusing{"refusing", 0, 2};
 /// A server has closed connections, and has sent nothing since. Subject: server. count: connections. total: ns.
 constexpr SignalType gone{"gone", 0, 60 * second};
@@ -107,6 +107,7 @@ class Watcher final : public Tracker {
     }
     state.refusals.value = static_cast<std::int64_t>(state.closes.count);
     state.refusals.clients = state.closes.clients;
+    state.refusals.peak = seen_.now.time_ns - state.refusals.peak_at.time_ns;
     state.refusals.total = static_cast<std::int64_t>(++state.refusals.count);
   }
 
@@ -207,6 +208,7 @@ Candidate begin(Facts& facts, const RowList& outages) {
     incident.culprit = neighbour;
     incident.servers.insert(neighbour.address);
   } else if (!facts.is_kafka(address)) {
+    incident.causes_others = false;
     incident.doubt =
         "Nothing in the capture shows that this address was ever a broker. A capture with a Metadata response would "
         "settle it.";
@@ -223,10 +225,13 @@ Candidate describe_refusals(Facts& facts, const RowList& outages) {
   Candidate incident = begin(facts, outages);
   std::uint64_t closed = 0;
   for (const Row* row : outages) closed += static_cast<std::uint64_t>(std::max<std::int64_t>(row->value, 0));
-  incident.summary = fmt::format("{} was down for {}: it {}refused {} to connect.",
-                                 facts.name_of(incident.culprit, true), duration_text(incident.period().length()),
-                                 closed > 0 ? fmt::format("closed {} and then ", plural(closed, "connection")) : "",
-                                 plural(all.count, "attempt"));
+  // Without its beginning or its end, only the attempts to connect show how long it was down.
+  const double tried = Period{incident.start_ns, all.peak_at.time_ns}.length() + seconds(all.peak);
+  incident.summary = fmt::format(
+      "{} was down for {}{}: it {}refused {} to connect.", facts.name_of(incident.culprit, true),
+      incident.ongoing || closed == 0 ? "at least " : "",
+      duration_text(incident.ongoing ? tried : incident.period().length()),
+      closed > 0 ? fmt::format("closed {} and then ", plural(closed, "connection")) : "", plural(all.count, "attempt"));
   if (closed > 0) incident.evidence.push_back({all.first, "It closes the first connection."});
   incident.evidence.push_back({outages.front()->peak_at, "It refuses a connection (RST in reply to SYN)."});
   add_affected(incident, all.clients);
@@ -235,8 +240,9 @@ Candidate describe_refusals(Facts& facts, const RowList& outages) {
       closed > 0 || std::ranges::any_of(facts.rows(signals::responding), [&](const Row* row) {
         return incident.servers.contains(row->subject->server) && row->first.time_ns < incident.start_ns;
       });
-  incident.next =
-      was_up ? why_it_ended : "Check that a broker should listen there, and the clients' bootstrap.servers.";
+  incident.next = was_up || incident.culprit.broker
+                      ? why_it_ended
+                      : "Check that a broker should listen there, and the clients' bootstrap.servers.";
   if (!was_up && incident.period().length() < 10 && incident.doubt.empty())
     incident.doubt = "It may just have been starting. A capture that begins earlier would settle it.";
   return incident;
@@ -277,9 +283,11 @@ Candidate describe_timeouts(Facts& facts, const RowList& outages) {
                                  facts.name_of(incident.culprit, true), duration_text(incident.period().length()),
                                  plural(all.count, "retransmission"), plural(incident.hosts.size(), "host"));
   incident.evidence.push_back({all.first, "The first retransmission that gets no acknowledgement."});
-  add_affected(incident, all.clients);
   add_waiting_clients(facts, incident);
-  incident.next = "Check whether its machine was running, and the links and firewalls on the way to it.";
+  if (incident.affected.empty()) add_affected(incident, all.clients);
+  incident.next =
+      "Check whether its machine was running, the links and firewalls on the way to it, and the path MTU if only large "
+      "segments are lost.";
   const bool ever_seen = std::ranges::any_of(
       facts.rows(signals::responding), [&](const Row* row) { return incident.servers.contains(row->subject->server); });
   if (incident.doubt.empty() && (incident.hosts.size() < 2 || !ever_seen)) {

@@ -56,6 +56,18 @@ class Watcher final : public Tracker {
     if (is_quiet(state) && state.links.contains(seen_.link->number))
       add_request(state.given_up, *seen_.link, *seen_.exchange);
   }
+  void on_gap(const ConversationInfo& c, const Gap& gap) override {
+    const Link* const link = seen_.find(c);
+    if (gap.cut || link == nullptr || link->server == nullptr || link->client == nullptr) return;
+    Stamp since = gap.at;
+    since.time_ns = link->free_ns;
+    if (since.time_ns == -capture::max_time_ns || gap.at.time_ns - since.time_ns < least_overdue) return;
+    Episode& e = log_.extend(
+        signals::missing, {.server = link->server->address, .client_id = link->client->id, .host = link->client->host},
+        since, gap.at);
+    e.total = e.last.time_ns - e.first.time_ns;
+    ++e.count;
+  }
   void on_close(const ConversationInfo& c, Stamp /*at*/) override {
     if (const Link* const link = seen_.find(c); link != nullptr && link->server != nullptr)
       servers_[*link->server].links.erase(link->number);
@@ -82,7 +94,7 @@ class Watcher final : public Tracker {
   }
 
   void add_request(Waiting& waiting, const Link& link, const Exchange& request) const {
-    if (link.lossy || !link.server_seen) return;
+    if (!link.is_sure(request)) return;
     Episode& e = waiting.episode;
     if (e.count == 0 || request.request.time_ns < e.peak_at.time_ns) e.peak_at = request.request;
     if (e.count == 0 || waiting.last_link != link.number) {
@@ -102,7 +114,7 @@ class Watcher final : public Tracker {
     for (const auto& [number, link] : state.links) {
       if (++examined > max_examined) break;
       const Exchange* const oldest = link->pending.oldest();
-      if (oldest == nullptr || link->lossy || !link->server_seen) continue;
+      if (oldest == nullptr || !link->is_sure(*oldest)) continue;
       add_request(waiting, *link, *oldest);
       waiting.episode.count += link->waiting - 1;
     }
@@ -128,6 +140,14 @@ class Watcher final : public Tracker {
 
 bool same_server(const Row& a, const Row& b) { return a.subject->server == b.subject->server; }
 
+/// One lost packet does not disprove a silence that many connections show.
+bool was_not_captured(Facts& facts, const Row& silence) {
+  const RowList gaps = facts.rows(signals::missing, [&](const Row& row) {
+    return same_server(row, silence) && row.period().overlap(silence.period()) >= silence.period().length() / 2;
+  });
+  return !gaps.empty() && 2 * static_cast<double>(joined(gaps).count) >= static_cast<double>(silence.value);
+}
+
 /// How the other servers did meanwhile.
 struct Others {
   std::size_t responding = 0, silent = 0;
@@ -151,10 +171,9 @@ Others compare_with_others(Facts& facts, const Row& stall) {
 double usual_silence(Facts& facts, const Row& stall) {
   std::vector<double> lengths;
   for (const Row* row : facts.rows(silent))
-    if (!same_server(*row, stall) && !row->period().touches(stall.period()) && seconds(row->total) < 2.5)
-      lengths.push_back(seconds(row->total));
+    if (!same_server(*row, stall) && !row->period().touches(stall.period())) lengths.push_back(seconds(row->total));
   std::ranges::sort(lengths, std::greater());
-  return lengths.size() < 3 ? 0 : lengths[2];
+  return lengths.size() < 3 ? 0 : std::min(lengths[2], 1.0);
 }
 
 void add_replication_effects(Facts& facts, const Row& stall, Candidate& incident) {
@@ -216,7 +235,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   RowList suspects = facts.suspects(silent, [](const Row& row) { return seconds(row.peak) >= 0.8; });
   std::erase_if(suspects, [&](const Row* row) {
     const RowList outages = facts.rows(signals::unreachable, [&](const Row& o) { return same_server(o, *row); });
-    return covered(outages, row->period()) >= row->period().length() / 2;
+    return covered(outages, row->period()) >= row->period().length() / 2 || was_not_captured(facts, *row);
   });
   for (const RowList& silences : bursts(suspects, 3 * second, same_server)) {
     const Row all = joined(silences);

@@ -2,6 +2,7 @@
 // consumer-stopped: a consumer that was reading stops fetching, or stops committing, without leaving its group.
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -45,7 +46,9 @@ class Watcher final : public Tracker {
     if (Episode* const e = extend_fetching()) e->value = 1;
   }
   // A consumer whose Fetch is not answered has not stopped.
-  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override { extend_fetching(); }
+  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
+    if (seen_.exchange != nullptr && seen_.link->is_sure(*seen_.exchange)) extend_fetching();
+  }
   void on_fetch_answered(const FetchAnswered& answer) override { isolation_ = answer.isolation; }
   void on_partition_fetched(const PartitionFetched& fetched) override {
     if (fetched.record_bytes == 0 || !is_consumer()) return;
@@ -61,7 +64,7 @@ class Watcher final : public Tracker {
     if (client() == nullptr) return;
     const bool leaves =
         call.kind == GroupCall::Kind::leave || (call.group_kind != GroupKind::classic && call.generation < 0);
-    log_.extend(leaves ? leaving : heartbeats, member_of(call.group), seen_.now, seen_.now);
+    ++log_.extend(leaves ? leaving : heartbeats, member_of(call.group), seen_.now, seen_.now).count;
   }
   void on_offset_commit(const OffsetCommit& commit) override {
     if (client() == nullptr || commit.transactional) return;
@@ -118,6 +121,17 @@ class Watcher final : public Tracker {
 /// Everything that one client did.
 struct Consumer {
   RowList fetches, receipts, beats, leaves, commits;
+
+  /// Whether it sent heartbeats during most of the period, at whatever interval it uses.
+  [[nodiscard]] bool is_alive(const Period& period) const {
+    if (beats.empty()) return false;
+    const Row all = joined(beats);
+    const double interval =
+        std::min(60.0, all.period().length() / static_cast<double>(std::max<std::uint64_t>(all.count, 2) - 1));
+    const auto inside =
+        std::ranges::count_if(beats, [&](const Row* row) { return period.contains(row->first.time_ns); });
+    return covered(beats, period) + static_cast<double>(inside) * interval >= period.length() / 2;
+  }
 };
 
 /// A time without fetches, or without progress in commits.
@@ -125,9 +139,12 @@ struct Stop {
   const Consumer* consumer = nullptr;
   Row gap;  ///< With the subject of the activity before it.
   bool fetches_go_on = false;
+  bool repeats = false;              ///< The consumer spends much of its time in such gaps.
+  std::optional<Stamp> rejoin = {};  ///< Where it joins its group again.
+  bool taken_over = false;           ///< It ends with a rebalance.
 };
 
-/// The gaps of at least `least` seconds that are much longer than the client's other gaps.
+/// The gaps of at least `least` seconds, unless they are the client's habit.
 void add_stops(Facts& facts, const Consumer& consumer, RowList activity, double least, std::vector<Stop>& stops,
                bool fetches_go_on) {
   std::ranges::stable_sort(activity, {}, [](const Row* row) { return row->first.time_ns; });
@@ -143,11 +160,24 @@ void add_stops(Facts& facts, const Consumer& consumer, RowList activity, double 
     if (gap.period().length() > 0) gaps.push_back(gap);
     if (i < activity.size() && activity[i]->last.time_ns > latest->last.time_ns) latest = activity[i];
   }
-  std::ranges::stable_sort(gaps, std::greater(), [](const Row& gap) { return gap.period().length(); });
-  // A batch job pauses regularly. Three gaps of a similar length are a habit.
-  const double usual = gaps.size() >= 3 ? gaps[2].period().length() : 0;
-  for (const Row& gap : gaps)
-    if (gap.period().length() >= std::max(least, 3 * usual)) stops.push_back({&consumer, gap, fetches_go_on});
+  const double span =
+      Period{activity.front()->first.time_ns,
+             std::max(latest->last.time_ns, gaps.empty() ? latest->last.time_ns : gaps.back().last.time_ns)}
+          .length();
+  std::vector<double> lengths;
+  lengths.reserve(gaps.size());
+  for (const Row& gap : gaps) lengths.push_back(gap.period().length());
+  std::ranges::sort(lengths, std::greater());
+  std::vector<double> sums(lengths.size());
+  std::partial_sum(lengths.begin(), lengths.end(), sums.begin());
+  for (const Row& gap : gaps) {
+    if (gap.period().length() < least) continue;
+    // A batch job rests for much of the time, in gaps of a similar length.
+    const auto similar = std::ranges::upper_bound(lengths, gap.period().length() / 3, std::greater()) - lengths.begin();
+    const bool repeats = similar >= 2 && sums[static_cast<std::size_t>(similar) - 1] >= 0.4 * span;
+    if (!repeats || similar < 3)
+      stops.push_back({.consumer = &consumer, .gap = gap, .fetches_go_on = fetches_go_on, .repeats = repeats});
+  }
 }
 
 bool any_in(const RowList& rows, const Period& period) {
@@ -164,9 +194,7 @@ void find_stops(Facts& facts, const Consumer& consumer, std::vector<Stop>& stops
   add_stops(facts, consumer, consumer.commits, 15, without_commits, true);
   for (const Stop& stop : without_commits) {
     const Period period = stop.gap.period();
-    if (covered(consumer.receipts, period) >= 0.6 * period.length() &&
-        covered(consumer.beats, period) >= 0.6 * period.length())
-      stops.push_back(stop);
+    if (covered(consumer.receipts, period) >= 0.6 * period.length() && consumer.is_alive(period)) stops.push_back(stop);
   }
 }
 
@@ -175,16 +203,18 @@ bool is_unexplained(Facts& facts, Stop& stop, const std::string& group) {
   const Consumer& consumer = *stop.consumer;
   Row& gap = stop.gap;
   const Period beginning = Period{gap.first.time_ns, gap.first.time_ns}.widened(2 * second, 3 * second);
-  const bool alive = covered(consumer.beats, gap.period()) >= gap.period().length() / 2;
+  const bool alive = consumer.is_alive(gap.period());
   for (const Row* row : facts.rows(signals::rebalancing)) {
     if (group.empty() || row->subject->name != group) continue;
     // A dead member takes no part in a rebalance, even if one begins at once.
     const std::string& name = gap.subject->client_id.empty() ? gap.subject->host : gap.subject->client_id;
-    const bool takes_part = row->clients.cut() || row->clients.items().contains(name);
+    const bool takes_part = has_client(*row, name);
     if (row->period().touches(beginning) && (takes_part || alive)) return false;
     if (row->last.time_ns > beginning.to && row->last.time_ns < gap.last.time_ns && (!alive || takes_part)) {
       gap.last = row->last;
       gap.open = false;
+      stop.taken_over = true;
+      if (takes_part) stop.rejoin = row->first;
     }
   }
   if (gap.period().length() < (alive ? 8 : 5)) return false;
@@ -231,18 +261,23 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   for (const Row* row : stop.consumer->beats)
     if (row->period().touches(period.widened(10 * second, 0))) incident.coordinators.insert(row->subject->server);
   incident.affected = {who.client_id.empty() ? who.host : who.client_id};
+  // While it is joining again, its heartbeats say nothing about why it stopped.
+  const Period before_rejoin{period.from, stop.rejoin ? stop.rejoin->time_ns : period.to};
+  const bool rejoins_soon = stop.rejoin && before_rejoin.length() < 8;
+  const bool alive = stop.consumer->is_alive(before_rejoin.widened(0, -1));
   const RowList waits = facts.rows(signals::late_replicated, [&](const Row& row) {
-    return row.period().touches(period) &&
-           (row.clients.cut() || row.clients.items().contains(incident.affected.front()));
+    return incident.coordinators.contains(row.subject->server) && has_client(row, incident.affected.front());
   });
-  incident.waited = covered(waits, period) >= period.length() / 2;
-  const bool alive = covered(stop.consumer->beats, period) >= period.length() / 2;
+  incident.waited = rejoins_soon || covered(waits, period) >= period.length() / 2;
   const bool member = any_in(stop.consumer->beats, Period{period.from, period.from}.widened(10 * second, 0));
   incident.summary = fmt::format(
       "Consumer {}{} {} for {}.", client_name(who.client_id, who.host), group.empty() ? "" : " of group " + group,
       stop.fetches_go_on ? "went on fetching records, but committed no progress" : "fetched nothing",
       duration_text(period.length()));
-  if (alive) {
+  if (rejoins_soon) {
+    incident.summary += " For most of that time it was joining its group again.";
+    incident.next = "See why the group rebalanced, and whom it waited for (kparse groups).";
+  } else if (alive) {
     incident.summary += " Its heartbeats went on, so it is paused or its application is stuck.";
     incident.next = "Take a thread dump of that application, and look for calls of pause().";
   } else {
@@ -257,12 +292,20 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   }
   incident.evidence.push_back(
       {stop.gap.first, stop.fetches_go_on ? "Its last commit that advances an offset." : "Its last fetch ends."});
-  if (!stop.gap.open) incident.evidence.push_back({stop.gap.last, "It, or its group, resumes."});
-  if (!member || !facts.complete(fetching)) {
+  const char* const resumption = stop.fetches_go_on ? "It commits progress again." : "It fetches again.";
+  if (!stop.gap.open)
+    incident.evidence.push_back({stop.gap.last, stop.taken_over ? "Its group completes a rebalance." : resumption});
+  if (lacks_traffic(facts, who, period)) {
+    incident.doubt =
+        "The capture lacks bytes of its connections in that time. One without dropped packets would settle it.";
+  } else if (rejoins_soon) {
+    incident.doubt = "It may have restarted, or lost its coordinator. Its log would settle it.";
+  } else if (stop.repeats) {
+    incident.doubt = "It pauses for much of the capture, as a batch job would. A longer capture would settle it.";
+  } else if (!member || !facts.complete(fetching)) {
     incident.doubt =
         "The capture does not have its group's coordinator, so it may have left, or got other partitions in a "
-        "rebalance. "
-        "A capture on the consumer's host would settle it.";
+        "rebalance. A capture on the consumer's host would settle it.";
   }
   return incident;
 }
@@ -289,6 +332,11 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   for (Stop& stop : stops) {
     const std::string group = group_of(*stop.consumer);
     if (!is_unexplained(facts, stop, group) || !had_work(facts, stop, !group.empty())) continue;
+    // If nothing else was seen either, it is the capture that stopped.
+    const Period period = stop.gap.period();
+    if (lacks_traffic(facts, *stop.gap.subject, period) &&
+        covered(facts.rows(signals::responding), period) < period.length() / 4)
+      continue;
     const auto same = [&](const Stop* other) {
       return other->consumer == stop.consumer && other->gap.period().overlap(stop.gap.period()) > 0;
     };

@@ -16,6 +16,8 @@ namespace {
 
 /// Files that follow each other more closely are taken for parts of one rotated capture.
 constexpr std::int64_t max_file_gap = 10 * second;
+/// Longer than a throttle time, by which an episode may rightly end after the last packet.
+constexpr std::int64_t stray_time = 600 * second;
 
 std::int64_t valid_time(std::int64_t ns) noexcept {
   return std::clamp(ns, -capture::max_time_ns, capture::max_time_ns);
@@ -78,7 +80,14 @@ const RowList& Facts::rows(const SignalType& type) {
     for (const Episode& episode : track.episodes) {
       Row& row = loaded.rows.emplace_back(Row{episode, &subject});
       const std::int64_t end = captured_around(row.first.time_ns).to;
-      if (track.notable < 0 || row.last.time_ns <= end) continue;
+      // It ends in a packet with a stray timestamp.
+      if (track.notable >= 0 && row.first.time_ns <= observations_.last.time_ns &&
+          row.last.time_ns - observations_.last.time_ns > stray_time) {
+        loaded.rows.pop_back();
+        continue;
+      }
+      // One that begins after the end is from before the clock was set back.
+      if (track.notable < 0 || row.last.time_ns <= end || row.first.time_ns > end) continue;
       // What happened between the files is not known, so neither is how much of the episode belongs to this one.
       row.total =
           static_cast<std::int64_t>(0.999 * part_in(row, static_cast<double>(row.total), {row.first.time_ns, end}));
@@ -193,6 +202,21 @@ Candidate candidate(std::string_view cause, const Row& row) {
 void add_affected(Candidate& to, const SmallSet<std::string>& clients) {
   to.affected.insert(to.affected.end(), clients.items().begin(), clients.items().end());
   to.more_affected = to.more_affected || clients.cut();
+}
+
+bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
+  const RowList gaps = facts.rows(signals::missing, [&](const Row& row) {
+    return row.subject->client_id == client.client_id && row.subject->host == client.host;
+  });
+  return !gaps.empty() && covered(gaps, period) >= period.length() / 2;
+}
+
+bool has_client(const Row& row, const std::string& name) {
+  return row.clients.cut() || row.clients.items().contains(name);
+}
+
+double time_waiting(Facts& facts, const std::string& client, const Period& period) {
+  return covered(facts.rows(signals::late_replicated, [&](const Row& row) { return has_client(row, client); }), period);
 }
 
 void add_waiting_clients(Facts& facts, Candidate& to) {

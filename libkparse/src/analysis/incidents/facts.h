@@ -49,6 +49,7 @@ struct Candidate : Incident {
 
   std::set<std::string> coordinators = {};  ///< Of a consumer.
   bool waited = false;                      ///< Its own requests were late for much of the time.
+  bool causes_others = true;                ///< False for an address that is not known to be a broker.
 
   [[nodiscard]] Period period() const noexcept { return {start_ns, end_ns}; }
 };
@@ -166,6 +167,12 @@ template <class Related>
 /// A candidate with the times of this episode.
 [[nodiscard]] Candidate candidate(std::string_view cause, const Row& row);
 void add_affected(Candidate& to, const SmallSet<std::string>& clients);
+/// Whether the capture may lack what this client sent and received during most of `period`.
+[[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);
+/// True also if the episode has too many clients to tell.
+[[nodiscard]] bool has_client(const Row& row, const std::string& name);
+/// The seconds of `period` in which requests of this client were waiting for replication.
+[[nodiscard]] double time_waiting(Facts& facts, const std::string& client, const Period& period);
 /// Adds the clients whose requests to any server were late during the incident.
 void add_waiting_clients(Facts& facts, Candidate& to);
 /// "checkout (10.0.0.7)", or "the client at 10.0.0.7" without a client id.

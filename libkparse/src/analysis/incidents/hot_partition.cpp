@@ -99,12 +99,22 @@ class Watcher final : public Tracker {
     p.lead = -p.lead;
   }
 
-  void judge_window(const Topic& topic, const TopicRef& name, std::string_view source) {
-    const Partition& top = **std::ranges::max_element(topic.active, {}, &Partition::records);
-    const auto others = static_cast<double>(topic.partitions.size() - 1);
-    if (others < 1 || top.records < least_records / 2 ||
-        static_cast<double>(top.records) < 4 * static_cast<double>(topic.records - top.records) / others)
-      return;
+  /// Up to a quarter of the partitions can be hot together.
+  void judge_window(Topic& topic, const TopicRef& name, std::string_view source) {
+    std::ranges::sort(topic.active, std::greater(),
+                      [](const Partition* p) { return std::pair(p->records, p->number); });
+    const std::size_t all = topic.partitions.size();
+    std::size_t hot = 0;
+    auto rest = static_cast<double>(topic.records);
+    for (std::size_t n = 1; n <= std::min(topic.active.size(), std::max<std::size_t>(all / 4, 1)) && n < all; ++n) {
+      const auto records = static_cast<double>(topic.active[n - 1]->records);
+      rest -= records;
+      if (2 * records >= least_records && records >= 4 * rest / static_cast<double>(all - n)) hot = n;
+    }
+    for (std::size_t i = 0; i < hot; ++i) add_window(topic, *topic.active[i], name, source);
+  }
+
+  void add_window(const Topic& topic, const Partition& top, const TopicRef& name, std::string_view source) {
     Episode& e = log_.extend(skewed, {.name = std::string(source), .topic = keep_topic(name), .number = top.number},
                              topic.window, seen_.now);
     e.total = saturated_sum(e.total, top.records);
@@ -125,6 +135,7 @@ class Watcher final : public Tracker {
 struct Baseline {
   double seconds = 0, rate = 0;
   double skewed = 0;  ///< The seconds in which one of its partitions was hot.
+  int repeats = 0;    ///< How often the same partition was hot.
   double rivals = 0;  ///< The records that other partitions got while they were hot.
 
   [[nodiscard]] bool known() const noexcept { return seconds >= 5 && rate > 0; }
@@ -142,9 +153,10 @@ Baseline baseline_of(Facts& facts, const Row& hot) {
   }
   if (baseline.seconds > 0) baseline.rate = records / baseline.seconds;
   for (const Row* row : facts.rows(skewed, same_view)) {
-    if (row == &hot) continue;
+    if (row->period().overlap(hot.period()) >= row->period().length() / 2) continue;
     baseline.skewed += row->period().length();
     if (row->subject->number != hot.subject->number) baseline.rivals += static_cast<double>(row->total);
+    if (row->subject->number == hot.subject->number && row->period().length() >= 8) ++baseline.repeats;
   }
   return baseline;
 }
@@ -175,7 +187,9 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
   const bool lagging = lag != nullptr && lag->peak >= 100 && static_cast<double>(lag->peak) >= 8 * rate;
   // A sticky partitioner fills one partition after the other, and some topics always have one key.
   const bool taking_turns = usual.rivals >= static_cast<double>(hot.total) / 2;
-  if (topic.name.starts_with("__") || taking_turns || (rise < 1.5 && !shifted && !lagging)) return;
+  if (topic.name.starts_with("__") || (taking_turns && (rise < 1.5 || usual.skewed > usual.seconds / 2)) ||
+      (rise < 1.5 && !shifted && !lagging))
+    return;
 
   Candidate incident = candidate("hot-partition", hot);
   incident.ongoing = facts.near_end(hot.last.time_ns, 3 * second);
@@ -186,14 +200,15 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
     incident.culprit.client_id = *row->clients.items().begin();
   }
   incident.summary = fmt::format(
-      "{}-{} was hot: it got {:.0f} % of the records for {} partitions, {:.0f} a second{}.", topic.shown(), partition,
-      100 * static_cast<double>(hot.total) / static_cast<double>(std::max<std::uint64_t>(hot.count, 1)), hot.value,
-      rate,
+      "{}-{} was hot: it got {:.0f} % of the topic's records ({} partitions), {:.0f} a second{}.", topic.shown(),
+      partition, 100 * static_cast<double>(hot.total) / static_cast<double>(std::max<std::uint64_t>(hot.count, 1)),
+      hot.value, rate,
       incident.culprit.address.empty()
           ? ""
           : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
   if (rise >= 1.5) incident.summary += fmt::format(" The topic got {:.1f} times its usual rate.", rise);
-  incident.evidence = {{hot.first, "The skew begins."}, {hot.last, incident.ongoing ? "It goes on." : "It ends."}};
+  incident.evidence = {{hot.first, "The skew begins."},
+                       {hot.last, incident.ongoing ? "The skew goes on." : "The skew ends."}};
   if (lag != nullptr) {
     const std::string& member = lag->client_id.empty() ? lag->group : lag->client_id;
     incident.summary +=
@@ -201,18 +216,28 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
     incident.evidence.push_back({lag->at, fmt::format("The peak of group {}'s lag.", lag->group)});
     incident.affected = {member};
   }
-  incident.next =
-      "Find the dominant key in that partition's records (kparse records), and check the producer's partitioner.";
+  incident.next = fmt::format(
+      "Look for a dominant key in partition {} (kparse records --topic {}), and check the producer's partitioner.",
+      partition, topic.shown());
   if (topic.name.empty()) {
     incident.doubt =
         "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-id ID=NAME would "
         "settle it.";
+  } else if (usual.repeats >= 2) {
+    incident.doubt = fmt::format(
+        "It was hot {} times, as with a periodic job. A capture of a good time would settle it.", usual.repeats + 1);
+  } else if (taking_turns) {
+    incident.doubt =
+        "Other partitions were hot at other times, as with a sticky partitioner. The records' keys would settle it.";
   } else if (rise < 1.5 && !shifted) {
     incident.doubt =
         "The capture has no time in which the topic was balanced, so the skew may be normal. A longer capture would "
         "settle it.";
   }
-  found.push_back(std::move(incident));
+  const auto same = [&](const Candidate& other) {
+    return other.cause == incident.cause && other.culprit == incident.culprit;
+  };
+  if (usual.repeats < 2 || std::ranges::none_of(found, same)) found.push_back(std::move(incident));
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {

@@ -14,9 +14,10 @@ namespace kparse::analysis::incidents {
 class IncidentAnalyzer final : public Analyzer {
  public:
   /// Adds the trackers to `events`. `filtered`: see Observations.
-  IncidentAnalyzer(const Exchanges& exchanges, AnalyzerSet& events, bool filtered) : exchanges_(exchanges) {
+  IncidentAnalyzer(Exchanges& exchanges, AnalyzerSet& events, bool filtered) : exchanges_(exchanges) {
     log_.observations.filtered = filtered;
     for (const Detector* detector : detectors) trackers_.push_back(detector->start(exchanges, log_, events));
+    for (const auto& tracker : trackers_) exchanges.report_pending_to(*tracker);
   }
 
   void snapshot(Summary& summary) const override {

@@ -39,7 +39,7 @@ void compose_details(Page& page, const Incident& incident, const report::Report&
     entry("", fmt::format("{} more (--format json has all).", incident.symptoms.size() - shown_symptoms));
   std::string_view label = "Evidence";
   for (const Evidence& e : incident.evidence)
-    entry(std::exchange(label, ""), fmt::format("{}: {}", report::place(report, e.packet), e.sentence));
+    entry(std::exchange(label, ""), fmt::format("{}: {}", packet_text(report, e.packet), e.sentence));
   entry("Next", incident.next);
 }
 
@@ -47,15 +47,34 @@ void compose_details(Page& page, const Incident& incident, const report::Report&
 
 std::string period_text(const Incident& incident, const RunStats& run) {
   const std::string start = time_of_day(incident.start_ns, run), end = time_of_day(incident.end_ns, run);
-  if (incident.ongoing) return start + " until the capture ends";
+  if (incident.ongoing) return start + " until the end";
   return start == end ? start : fmt::format("{}–{}", start, end);
 }
 
+std::string blind_spot(const Summary& summary) {
+  const ConnectionCounts& connections = summary.run.connections;
+  if (connections.kafka == 0 && !connections.encrypted.empty())
+    return "encrypted traffic shows only outages and packet loss";
+  if (summary.run.analysed_nothing() || connections.with_requests == 0) return "no Kafka request was read";
+  if (summary.observations && summary.observations->filtered) return "only the selected messages were analysed";
+  if (!summary.traffic) return {};
+  const report::Seen& seen = summary.traffic->seen;
+  if (seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due))
+    return "the capture lacks most responses";
+  const bool damaged =
+      seen.undecoded + seen.resyncs > (seen.requests + seen.responses) / 4 || seen.matched < seen.responses / 2;
+  return damaged ? "much of the traffic could not be decoded" : "";
+}
+
 std::string no_incident_text(const Summary& summary) {
-  if (summary.run.analysed_nothing() || summary.run.connections.with_requests == 0)
-    return "No incident could be looked for: no Kafka request was read.";
-  if (summary.observations && summary.observations->filtered) return "Nothing stood out in the selected messages.";
-  return "Nothing stood out: no incident was found.";
+  const std::string reason = blind_spot(summary);
+  return reason.empty() ? "Nothing stood out: no incident was found."
+                        : fmt::format("No incident was found, but that proves little: {}.", reason);
+}
+
+std::string packet_text(const report::Report& report, const Stamp& packet) {
+  const std::string text = fmt::format("packet {}", packet.packet);
+  return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", text, report::capture_shown(report, packet)) : text;
 }
 
 void describe(Fields& f, const Incidents& found) {
@@ -83,9 +102,10 @@ void describe(Fields& f, const Incidents& found) {
 void compose(Page& page, const Incidents& found, const Summary& summary, const report::Report& report) {
   page.section("incidents");
   if (found.list.empty()) {
-    if (summary.run.analysed_nothing()) return;  // the line before it says so
+    if (summary.run.analysed_nothing() && summary.run.connections.encrypted.empty())
+      return;  // the line before it says so
     page.blank();
-    page.line(0, summary.run.connections.with_requests > 0 ? Style::green : Style::yellow, no_incident_text(summary));
+    page.line(0, blind_spot(summary).empty() ? Style::green : Style::yellow, no_incident_text(summary));
     return;
   }
   for (std::size_t i = 0; i < std::min(found.list.size(), shown_at_all); ++i) {

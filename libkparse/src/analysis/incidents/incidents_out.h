@@ -20,7 +20,11 @@ void compose(Page& page, const Incidents& found, const Summary& summary, const r
 
 /// "08:02:17.2–08:02:23.3", in UTC. It has dates if the capture spans more than a day.
 [[nodiscard]] std::string period_text(const Incident& incident, const RunStats& run);
-/// What to say if the list is empty: that nothing stood out, or why that cannot be known.
+/// Why an empty list proves little. Empty if enough was seen.
+[[nodiscard]] std::string blind_spot(const Summary& summary);
+/// What to say if the list is empty.
 [[nodiscard]] std::string no_incident_text(const Summary& summary);
+/// "packet 18975", as Wireshark takes it, with the file if there are several.
+[[nodiscard]] std::string packet_text(const report::Report& report, const Stamp& packet);
 
 }  // namespace kparse::analysis::incidents

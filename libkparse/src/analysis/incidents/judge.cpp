@@ -16,6 +16,7 @@ void tidy(Incident& incident) {
   std::vector<std::string>& affected = incident.affected;
   std::ranges::sort(affected);
   affected.erase(std::unique(affected.begin(), affected.end()), affected.end());
+  std::ranges::sort(incident.symptoms);
   std::ranges::stable_sort(incident.evidence, earlier, &Evidence::packet);
 }
 
@@ -37,7 +38,7 @@ Incidents judge(const Summary& summary) {
     if (summary.observations.value().filtered && !stated)
       c.doubt = "Only the selected messages were analysed. A report without that selection would settle it.";
   }
-  absorb_symptoms(all);
+  absorb_symptoms(all, summary.run);
   std::ranges::stable_sort(all, std::greater(), &Candidate::high_confidence);
   Incidents incidents;
   for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))));

@@ -73,28 +73,35 @@ Slot Log::slot(const SignalType& type, Subject subject) {
   return {&signal, &found->second};
 }
 
-Episode& Log::extend(const Slot& slot, const Stamp& from, const Stamp& to) {
+Episode& Log::begin(const Slot& slot, const Stamp& from, const Stamp& to) {
   if (slot.track == nullptr) {
     ++slot.signal->left_out;
     return discarded_ = Episode();
   }
   std::vector<Episode>& all = slot.track->episodes;
-  if (all.empty() || distance_ns(all.back(), from) > slot.track->join_ns) {
-    Episode& added = all.emplace_back();
-    added.first = from;
-    added.last = to;
-    if (all.size() > Track::max_episodes || (episodes_ >= max_episodes && all.size() > 2)) {
-      shrink(*slot.signal, *slot.track);
-    } else {
-      ++episodes_;
-    }
-    return all.back();
+  Episode& added = all.emplace_back();
+  added.first = from;
+  added.last = to.time_ns >= from.time_ns ? to : from;
+  if (all.size() > Track::max_episodes || (episodes_ >= max_episodes && all.size() > 2)) {
+    shrink(*slot.signal, *slot.track);
+  } else {
+    ++episodes_;
   }
+  return all.back();
+}
+
+Episode& Log::extend(const Slot& slot, const Stamp& from, const Stamp& to) {
+  if (slot.track == nullptr || slot.track->episodes.empty()) return begin(slot, from, to);
+  std::vector<Episode>& all = slot.track->episodes;
+  const bool clock_set_back = all.back().first.time_ns - to.time_ns > second;
+  if (clock_set_back || distance_ns(all.back(), from) > slot.track->join_ns) return begin(slot, from, to);
   if (to.time_ns >= all.back().last.time_ns) all.back().last = to;
   if (from.time_ns >= all.back().first.time_ns) return all.back();
   // A request that waited long may reach back over earlier episodes.
   all.back().first = from;
-  for (; all.size() > 1 && distance_ns(all[all.size() - 2], from) <= slot.track->join_ns; --episodes_) {
+  for (; all.size() > 1 && all[all.size() - 2].last.time_ns <= to.time_ns &&
+         distance_ns(all[all.size() - 2], from) <= slot.track->join_ns;
+       --episodes_) {
     join(all[all.size() - 2], all.back());
     all.pop_back();
   }

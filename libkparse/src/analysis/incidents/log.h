@@ -37,6 +37,8 @@ class Log {
   /// Extends the track's newest episode to `to` if it is close enough to `from`, and else begins one. The caller then
   /// adds its numbers. The reference is valid until the next call.
   Episode& extend(const Slot& slot, const Stamp& from, const Stamp& to);
+  /// Begins an episode even if the newest one is close.
+  Episode& begin(const Slot& slot, const Stamp& from, const Stamp& to);
   Episode& extend(const SignalType& type, Subject subject, const Stamp& from, const Stamp& to) {
     return extend(slot(type, std::move(subject)), from, to);
   }

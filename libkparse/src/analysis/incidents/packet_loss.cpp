@@ -16,8 +16,8 @@ namespace {
 
 /// Subject: host and server, which are two hosts in sorted order. count: segments with data.
 constexpr SignalType sending{"sending", 5 * second};
-/// The same subject. count, total: losses. clients: those of the connections. peak_at: the longest wait for a
-/// retransmission, and peak: its length in ns.
+/// The same subject. count, total: losses. value: the segments meanwhile. clients: those of the connections. peak_at:
+/// the longest wait for a retransmission, and peak: its length in ns.
 constexpr SignalType losing{"losing", 8 * second, 8};
 /// A sender's timer waits at least 200 ms. Earlier retransmissions are mostly tail loss probes, which a delayed
 /// acknowledgement is enough to cause.
@@ -33,18 +33,20 @@ class Watcher final : public Tracker {
     const Link* const link = seen_.find(c);
     if (link == nullptr || s.duplicate || s.has(SegmentSeen::rst)) return;
     State& state = states_[c];
-    if (!state.sending) state.sending = log_.slot(sending, hosts_of(c));
+    if (state.path == nullptr) state.path = path_of(c);
+    if (state.path == nullptr) return;
     Flow &mine = state.flows[s.direction & 1], &theirs = state.flows[~s.direction & 1];
     // Retransmissions to a dead peer are no packet loss, so a loss counts only once the peer is heard again.
     if (theirs.retransmitted_after >= 0)
-      count_loss(c, *link, std::exchange(theirs.retransmitted_after, -1), theirs.retransmission);
+      count_loss(*state.path, *link, std::exchange(theirs.retransmitted_after, -1), theirs.retransmission);
     if (s.acknowledges) acknowledge(theirs, s);
     if (s.length == 0 || s.keepalive || !s.placed) return;
-    ++log_.extend(state.sending, seen_.now, seen_.now).count;
+    ++log_.extend(state.path->sending, seen_.now, seen_.now).count;
+    ++state.path->segments;
     const std::int64_t now = seen_.now.time_ns;
     if (s.offset < mine.hole_end && s.offset >= mine.hole_begin) {
       // It was lost before the capture point. What only the capture lost is never sent again.
-      if (now - mine.hole_ns >= least_hole) count_loss(c, *link, now - mine.hole_ns, seen_.now);
+      if (now - mine.hole_ns >= least_hole) count_loss(*state.path, *link, now - mine.hole_ns, seen_.now);
       mine.hole_begin = mine.hole_end = 0;
     } else if (s.again) {
       if ((now - mine.progress_ns >= least_timeout || mine.duplicate_acks >= 2) && s.offset + s.length <= mine.next) {
@@ -62,6 +64,9 @@ class Watcher final : public Tracker {
     mine.next = s.offset + s.length;
   }
   void on_close(const ConversationInfo& c, Stamp /*at*/) override { states_.erase(c); }
+  void add_unfinished(Log& copy) const override {
+    merge_limits(copy.observations.limits, {limit_of("pairs of hosts", quota_)});
+  }
 
  private:
   struct Flow {
@@ -73,14 +78,25 @@ class Watcher final : public Tracker {
     Stamp retransmission;
     int duplicate_acks = 0;
   };
+  /// All connections between two hosts.
+  struct Path {
+    Slot sending, losing;
+    std::uint64_t segments = 0, losses = 0;
+    std::uint64_t episode_start = 0;        ///< `segments` when the newest episode began.
+    std::array<std::uint64_t, 8> recent{};  ///< `segments` at the newest losses.
+  };
   struct State {
     std::array<Flow, 2> flows;
-    Slot sending;
+    Path* path = nullptr;
   };
 
-  static Subject hosts_of(const ConversationInfo& c) {
+  Path* path_of(const ConversationInfo& c) {
     const std::string_view a = host_of(c.client), b = host_of(c.server);
-    return {.server = std::string(std::max(a, b)), .host = std::string(std::min(a, b))};
+    const Subject hosts{.server = std::string(std::max(a, b)), .host = std::string(std::min(a, b))};
+    if (const auto known = paths_.find(hosts); known != paths_.end()) return &known->second;
+    if (!quota_.has_room(paths_.size())) return nullptr;
+    return &paths_.emplace(hosts, Path{.sending = log_.slot(sending, hosts), .losing = log_.slot(losing, hosts)})
+                .first->second;
   }
 
   void acknowledge(Flow& flow, const SegmentSeen& s) const noexcept {
@@ -94,14 +110,30 @@ class Watcher final : public Tracker {
     }
   }
 
-  void count_loss(const ConversationInfo& c, const Link& link, std::int64_t delay, const Stamp& at) {
-    Episode& e = log_.extend(losing, hosts_of(c), at, at);
+  /// A burst must not be averaged with a steady background of losses.
+  static bool has_rate_changed(const Path& path, std::uint64_t segments_for_recent) noexcept {
+    if (path.losing.track == nullptr || path.losing.track->episodes.empty()) return false;
+    const Episode& e = path.losing.track->episodes.back();
+    if (e.count < 2 * path.recent.size()) return false;
+    const double ratio = static_cast<double>(segments_for_recent) / static_cast<double>(path.recent.size()) /
+                         (static_cast<double>(e.value + 1) / static_cast<double>(e.count));
+    return 3 * ratio < 1 || ratio > 3;
+  }
+
+  void count_loss(Path& path, const Link& link, std::int64_t delay, const Stamp& at) {
+    const std::uint64_t earlier = std::exchange(path.recent[path.losses++ % path.recent.size()], path.segments);
+    Episode& e = has_rate_changed(path, path.segments - earlier) ? log_.begin(path.losing, at, at)
+                                                                 : log_.extend(path.losing, at, at);
+    if (e.count == 0) path.episode_start = path.segments;
+    e.value = static_cast<std::int64_t>(path.segments - path.episode_start);
     e.total = static_cast<std::int64_t>(++e.count);
     raise_peak(e, delay, at);
     if (link.client != nullptr && link.role == timeline::Role::application) e.clients.add(link.client->name());
   }
 
   ConnectionMap<State> states_;
+  std::map<Subject, Path> paths_;
+  Quota quota_{Signal::max_tracks};
 };
 
 bool involves(const Row& row, const std::string& host) {
@@ -140,10 +172,16 @@ struct Suspect {
   }
 };
 
-Suspect examine(Facts& facts, const std::string& host, const Period& period, const RowList& unexplained) {
+double share_of(const Row& row) {
+  return static_cast<double>(row.count) / std::max(static_cast<double>(row.value), static_cast<double>(row.count));
+}
+
+/// `least_share` keeps a background of losses apart from a burst.
+Suspect examine(Facts& facts, const std::string& host, const Period& period, double least_share,
+                const RowList& unexplained) {
   Suspect suspect{.host = host, .losses = {}, .peers = {}, .own = {}, .elsewhere = {}};
   for (const Row* row : unexplained) {
-    if (!involves(*row, host) || !row->period().touches(period)) continue;
+    if (!involves(*row, host) || !row->period().touches(period) || share_of(*row) < least_share) continue;
     suspect.losses.push_back(row);
     if (row->count >= 3) suspect.peers.insert(peer_of(*row, host));
   }
@@ -174,7 +212,8 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row& all, const R
                   suspect.peers.size() == 1 ? *suspect.peers.begin() : plural(suspect.peers.size(), "host"));
   incident.evidence.push_back({all.first, "The first segment that had to be sent again."});
   if (all.peak_at != all.first)
-    incident.evidence.push_back({all.peak_at, fmt::format("This one came {} late.", duration_text(seconds(all.peak)))});
+    incident.evidence.push_back(
+        {all.peak_at, fmt::format("The longest wait for a retransmission, {}.", duration_text(seconds(all.peak)))});
   add_affected(incident, all.clients);
   incident.next = fmt::format(
       "Check the link of {}: interface errors and drops, its switch port, firewall and traffic shaping.", suspect.host);
@@ -190,14 +229,27 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row& all, const R
   return incident;
 }
 
+/// A link that always loses a little is one incident, not one for each stretch of it.
+void add(std::vector<Candidate>& found, Candidate incident) {
+  const auto same = std::ranges::find_if(
+      found, [&](const Candidate& other) { return other.hosts == incident.hosts && !other.high_confidence(); });
+  if (incident.high_confidence() || same == found.end()) return found.push_back(std::move(incident));
+  constexpr std::string_view more = " These are the figures of the worst of several stretches.";
+  if (!same->summary.ends_with(more)) same->summary += more;
+  same->start_ns = std::min(same->start_ns, incident.start_ns);
+  same->end_ns = std::max(same->end_ns, incident.end_ns);
+  same->ongoing = same->ongoing || incident.ongoing;
+}
+
 void judge(Facts& facts, std::vector<Candidate>& found) {
   RowList unexplained = facts.rows(losing, [](const Row& row) { return row.count >= 2; });
   facts.keep_largest(unexplained, [](const Row* row) { return row->count; });
   while (!unexplained.empty()) {
-    const Row& seed = **std::ranges::max_element(unexplained, {}, &Row::count);
+    const Row& seed = **std::ranges::max_element(
+        unexplained, {}, [](const Row* row) { return static_cast<double>(row->count) * share_of(*row); });
     const Period period = seed.period().widened(second, second);
-    const Suspect a = examine(facts, seed.subject->host, period, unexplained);
-    const Suspect b = examine(facts, seed.subject->server, period, unexplained);
+    const Suspect a = examine(facts, seed.subject->host, period, share_of(seed) / 3, unexplained);
+    const Suspect b = examine(facts, seed.subject->server, period, share_of(seed) / 3, unexplained);
     // The faulty host loses packets on all its connections, and its peer only on those to it. A tie goes to a client.
     const auto weight = [&](const Suspect& s) {
       return std::pair(s.own.share(), facts.on_host(s.host).address.empty());
@@ -213,7 +265,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const Rate rate = rate_of(facts, all.period().widened(second, second), [&](const Row& row) {
       return involves(row, suspect.host) && suspect.peers.contains(peer_of(row, suspect.host));
     });
-    if (all.count >= 8 && rate.share() >= 0.005) found.push_back(describe(facts, suspect, all, rate));
+    if (all.count >= 8 && rate.share() >= 0.005) add(found, describe(facts, suspect, all, rate));
   }
 }
 

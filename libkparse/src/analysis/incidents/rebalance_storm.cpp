@@ -215,12 +215,44 @@ Candidate describe(Facts& facts, const RowList& rows) {
   return incident;
 }
 
+/// The capture may have only some members, or they may rejoin without leaving.
+void judge_groups(Facts& facts, std::vector<Candidate>& found) {
+  std::map<std::string_view, RowList> by_group;
+  for (const Row* row : facts.rows(signals::rebalancing))
+    if (row->count > 0) by_group[row->subject->name].push_back(row);
+  std::vector<RowList> series;
+  for (const auto& [group, rows] : by_group)
+    for (RowList& close : bursts(rows, 20 * second, [](const Row& /*a*/, const Row& /*b*/) { return true; }))
+      if (close.size() >= 6) series.push_back(std::move(close));
+  facts.keep_largest(series, [](const RowList& rows) { return rows.size(); });
+  for (const RowList& rows : series) {
+    const Row all = joined(rows);
+    if (std::ranges::any_of(found, [&](const Candidate& c) {
+          return c.culprit.group == all.subject->name && c.period().touches(all.period());
+        }))
+      continue;
+    Candidate incident = candidate("rebalance-storm", all);
+    incident.ongoing = facts.near_end(all.last.time_ns, 10 * second);
+    incident.culprit.group = all.subject->name;
+    incident.summary = fmt::format("Group {} rebalanced {} times in {}.", all.subject->name, rows.size(),
+                                   duration_text(all.period().length()));
+    incident.evidence = {{all.first, "The first rebalance begins."}, {all.last, "The last one ends."}};
+    add_affected(incident, all.clients);
+    incident.next = "See who joins and leaves (kparse groups).";
+    incident.doubt =
+        "No member leaves repeatedly here, so it may be a deployment. A capture on the group's coordinator would "
+        "settle it.";
+    found.push_back(std::move(incident));
+  }
+}
+
 void judge(Facts& facts, std::vector<Candidate>& found) {
   // Two orderly restarts in a row are not worth a word.
   const RowList suspects = facts.suspects(flapping, [](const Row& row) { return row.peak >= 3 || row.value >= 0; });
   for (const RowList& rows :
        bursts(suspects, 60 * second, [](const Row&a, const Row&b) { return a.subject->name == b.subject->name; }))
     found.push_back(describe(facts, rows));
+  judge_groups(facts, found);
 }
 
 }  // namespace

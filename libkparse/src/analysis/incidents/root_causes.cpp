@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "analysis/common/phrases.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis::incidents {
@@ -44,6 +45,16 @@ bool held_up_by(const Candidate& root, const Candidate& consumer) {
                              std::ranges::find_first_of(root.servers, consumer.coordinators) != root.servers.end());
 }
 
+/// Whether the client that `other` blames was itself a victim of the outage. The capture may lack its connection to
+/// that broker, so it also counts if both begin together.
+bool was_hit_by(const Candidate& outage, const Candidate& other) {
+  const Culprit& who = other.culprit;
+  return who.address.empty() ||
+         Period{outage.start_ns, outage.start_ns}.widened(2 * second, 2 * second).contains(other.start_ns) ||
+         outage.more_affected ||
+         std::ranges::count(outage.affected, who.client_id.empty() ? who.address : who.client_id) > 0;
+}
+
 /// Whether `root` can cause `other`, if their times fit.
 bool can_cause(const Candidate& root, const Candidate& other) {
   const bool client_side =
@@ -53,12 +64,12 @@ bool can_cause(const Candidate& root, const Candidate& other) {
   if (is_outage(root)) {
     if (other.cause == "broker-stall") return root.cause == "broker-down" && same_node(root, other);
     if (other.cause == "slow-replication" || other.cause == "packet-loss") return same_node(root, other);
-    return client_side;
+    return client_side && was_hit_by(root, other);
   }
   if (root.cause == "packet-loss")
     return other.cause != "packet-loss" && other.cause != "throttled" && other.cause != "authentication-failed" &&
            on_lossy_host(root, other);
-  if (root.cause == "slow-replication") return client_side && !is_unexplained(root);
+  if (root.cause == "slow-replication") return client_side && other.waited;
   if (root.cause == "throttled") {
     if (other.cause == "hot-partition") return root.culprit.topic == other.culprit.topic;
     return client_side && same_client(root, other);
@@ -79,7 +90,7 @@ bool happens_during(const Candidate& root, const Candidate& other) {
 }
 
 bool explains(const Candidate& root, const Candidate& other) {
-  if (&root == &other || is_unexplained(root)) return false;
+  if (&root == &other || is_unexplained(root) || !root.causes_others) return false;
   if (is_unexplained(other)) {
     const bool delays = is_outage(root) || root.cause == "slow-replication" || root.cause == "packet-loss" ||
                         root.cause == "controller-failover";
@@ -103,18 +114,19 @@ std::string first_sentence(const std::string& text) {
   return end == std::string::npos ? text : text.substr(0, end + 1);
 }
 
-void absorb(Candidate& root, Candidate& symptom) {
+void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
   root.affected.insert(root.affected.end(), symptom.affected.begin(), symptom.affected.end());
   root.more_affected = root.more_affected || symptom.more_affected;
   root.symptoms.insert(root.symptoms.end(), symptom.symptoms.begin(), symptom.symptoms.end());
-  // The root's own summary already covers late requests, and what else its server failed to do.
-  if (!is_unexplained(symptom) && !symptom.culprit.broker && !is_outage(symptom))
-    root.symptoms.push_back(first_sentence(symptom.summary));
+  // The root's own summary already covers late requests, and what else its server failed to do. Skew
+  // under a quota only comes from the larger batches.
+  if (!is_unexplained(symptom) && !symptom.culprit.broker && !is_outage(symptom) && symptom.cause != "hot-partition")
+    root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
 }
 
 }  // namespace
 
-void absorb_symptoms(std::vector<Candidate>& candidates) {
+void absorb_symptoms(std::vector<Candidate>& candidates, const RunStats& run) {
   std::vector<bool> absorbed(candidates.size());
   // Packet loss and an outage can each explain the other. The one with high confidence, or else the longer one, wins.
   const auto strength = [](const Candidate& c) { return std::pair(c.high_confidence(), c.period().length()); };
@@ -127,7 +139,7 @@ void absorb_symptoms(std::vector<Candidate>& candidates) {
         symptom.doubt = "It may be an effect of the " + root.cause + " at the same time. " + root.doubt;
         continue;
       }
-      absorb(root, symptom);
+      absorb(root, symptom, run);
       absorbed[s] = true;
     }
   }

@@ -12,6 +12,9 @@ inline constexpr SignalType responding{"responding", second};
 inline constexpr SignalType late{"late", 3 * second, 2 * second};
 /// The same for requests that wait for replication.
 inline constexpr SignalType late_replicated{"late-replicated", 3 * second, 2 * second};
+/// The capture lacks bytes of a connection, somewhere between its last response and now. What seems to be a silence may
+/// then be none. Subject: server, client_id, host. count: gaps.
+inline constexpr SignalType missing{"missing", 0, 60 * second};
 /// A server acknowledges nothing. Subject: server. count, total: retransmissions. clients: hosts.
 inline constexpr SignalType unreachable{"unreachable", 0, 3};
 /// A follower fetches. Subject: host and number of the follower, server of the leader. count: prompt fetches. total:

@@ -165,6 +165,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const RowList prompt = facts.rows(signals::following, [&](const Row& row) { return same_follower(row, worst); });
     const bool ever_prompt = !prompt.empty() && joined(prompt).count >= 10;
     if (!ever_prompt && seconds(worst.peak) < 0.8) continue;
+    if (worst.count < 3 && lacks_traffic(facts, *worst.subject, worst.period())) continue;
     const std::vector<double> others = pauses_of_others(facts, worst, worst.period());
     const auto as_slow = std::ranges::count_if(others, [&](double pause) { return pause >= seconds(worst.total) / 3; });
     // If most followers are slow, the fault is not this one's. slow_requests reports that.

@@ -44,8 +44,7 @@ class Watcher final : public Tracker {
 
  private:
   void add_waiting(Log& log, const Link& link, const Exchange& request, std::int64_t overdue) const {
-    if (link.server != nullptr && link.server_seen && !link.lossy && request.needs != Needs::other &&
-        overdue >= least_overdue)
+    if (link.server != nullptr && link.is_sure(request) && request.needs != Needs::other && overdue >= least_overdue)
       add_late(log, link, request, overdue, true);
   }
 
@@ -80,12 +79,13 @@ Candidate describe(Facts& facts, const RowList& waits, bool only_replicated) {
   const bool one = incident.servers.size() == 1;
   const Culprit server = facts.server(all.subject->server);
   if (one && !only_replicated) incident.culprit = server;
-  incident.summary = fmt::format("{} to {} {}waited up to {} longer than usual.", plural(all.count, "request"),
-                                 one ? facts.name_of(server, false) : plural(incident.servers.size(), "server"),
-                                 only_replicated ? "that need replication (acks=all, commits) " : "",
-                                 duration_text(seconds(all.peak)));
+  incident.summary = fmt::format(
+      "{} to {} {} overdue by up to {}.{}", plural(all.count, "request"),
+      one ? facts.name_of(server, false) : plural(incident.servers.size(), "server"), all.count == 1 ? "was" : "were",
+      duration_text(seconds(all.peak)),
+      only_replicated ? " Only acks=all, commits or heartbeats were late, which wait for replication." : "");
   const Row& worst = **std::ranges::max_element(waits, {}, &Row::peak);
-  incident.evidence.push_back({worst.peak_at, fmt::format("The slowest request, {}.", worst.note)});
+  incident.evidence.push_back({worst.peak_at, fmt::format("The {} request that was most overdue.", worst.note)});
   add_affected(incident, all.clients);
   if (only_replicated) {
     incident.next = "Compare the followers' lag, and look at the in-sync replicas of the partitions.";
@@ -112,7 +112,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   all.insert(all.end(), alone.begin(), alone.end());
   for (const RowList& waits : bursts(all, 10 * second, [](const Row& /*a*/, const Row& /*b*/) { return true; })) {
     const Row sum = joined(waits);
-    if (sum.count < 3 || (seconds(sum.peak) < threshold && seconds(sum.total) < 10 * threshold)) continue;
+    if (seconds(sum.peak) < (sum.count < 3 ? 2 : 1) * threshold && seconds(sum.total) < 10 * threshold) continue;
     const bool only_replicated = std::ranges::find_first_of(waits, alone) == waits.end();
     found.push_back(describe(facts, waits, only_replicated));
   }

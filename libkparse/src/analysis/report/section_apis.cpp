@@ -34,7 +34,7 @@ bool slow_to_finish(const ApiRow& a) {
 
 std::vector<std::string> remarks(const ApiRow& a) {
   std::vector<std::string> out;
-  if (a.long_polls > 0) out.push_back(fmt::format("* {} waited for data in vain: left out of p50 to max", human_count(a.long_polls)));
+  if (a.long_polls > 0) out.push_back(fmt::format("* {} empty long polls are not in these latencies", human_count(a.long_polls)));
   if (a.no_answer_due > 0) out.push_back(fmt::format("{} with acks=0", human_count(a.no_answer_due)));
   if (slow_to_finish(a)) {
     out.push_back(fmt::format("first byte after {} (p50), {} (p99)", brief_percentile(a.first_byte, 50), brief_percentile(a.first_byte, 99)));

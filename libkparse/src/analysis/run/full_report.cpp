@@ -4,6 +4,7 @@
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
 #include "analysis/incidents/incidents_out.h"
+#include "render/shell.h"
 
 namespace kparse::analysis {
 
@@ -27,9 +28,10 @@ void describe(Fields& f, const FullReport& all) {
   if (all.timeline) describe(f, *all.timeline);
 }
 
-void compose_verdict(Page& page, const FullReport& all) {
+void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection) {
   page.section("inputs");
   report::text_inputs(page, all.report);
+  if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
   if (all.incidents) incidents::compose(page, *all.incidents, all.summary, all.report);
   page.section("seen");
   report::text_seen(page, all.report);

@@ -196,7 +196,7 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
 }
 
 void compose_report(Page& page, const FullReport& all, const RenderOptions& options) {
-  compose_verdict(page, all);
+  compose_verdict(page, all, options.selection);
   const std::vector<Shard>& shards = all.summary.shards;
   if (shards.size() == 1 && shards.front().findings) {
     compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run);
@@ -247,6 +247,7 @@ void write_html(const Summary& summary, const RenderOptions& options, Output& ou
                       .report = all.report,
                       .incidents = all.incidents ? &*all.incidents : nullptr,
                       .timeline = all.timeline ? &*all.timeline : nullptr,
+                      .selection = options.selection,
                       .text = text},
                      out);
 }

@@ -17,8 +17,7 @@ namespace kparse::analysis::timeline {
 /// Lag is a partition's end minus a group's committed offset. Fetch offsets would hide it, because clients prefetch.
 class PartitionTracker final : public Observer {
  public:
-  PartitionTracker(const Exchanges& exchanges, Timeline& timeline)
-      : exchanges_(exchanges), timeline_(timeline) {}
+  PartitionTracker(const Exchanges& exchanges, Timeline& timeline) : exchanges_(exchanges), timeline_(timeline) {}
 
   /// Adds the peaks of the partitions, and the limits that were reached, to a copy of the timeline.
   void add_results(Timeline& copy) const;

@@ -16,9 +16,10 @@ namespace kparse::analysis::timeline {
 class TimelineAnalyzer final : public Analyzer {
  public:
   /// Adds its observers to `events`, which must already have the analyzer that counts into `seen`.
-  TimelineAnalyzer(const Exchanges& exchanges, const report::Seen& seen, AnalyzerSet& events)
+  TimelineAnalyzer(Exchanges& exchanges, const report::Seen& seen, AnalyzerSet& events)
       : exchanges_(exchanges), traffic_(exchanges, seen, timeline_), partitions_(exchanges, timeline_) {
     events.add(traffic_);
+    exchanges.report_pending_to(traffic_);
     events.add(partitions_);
   }
 

@@ -84,7 +84,10 @@ void TrafficCounter::end_request(const ConversationInfo& /*c*/, const Request& r
   if (!request.answer_expected) ++api.no_answer_due;
 }
 
-void TrafficCounter::begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) { begin_message(); }
+void TrafficCounter::begin_response(const ConversationInfo& /*c*/, const Response& response) {
+  begin_message();
+  message_.api_key = response.matched ? std::optional(response.api_key) : std::nullopt;
+}
 
 void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response& response, const Error& /*error*/) {
   Counts& counts = message_.counts;
@@ -139,7 +142,7 @@ void TrafficCounter::on_produce_answered(const ProduceAnswered& answer) {
 
 void TrafficCounter::on_error(const ErrorSeen& error) {
   message_.counts.errors = 1;
-  if (exchanges_.exchange != nullptr) ++api_row(exchanges_.exchange->api_key).errors[error.code];
+  if (message_.api_key) ++api_row(*message_.api_key).errors[error.code];
   if (error.topic.id == nullptr && error.topic.name.empty()) return;
   Row& topic = topic_row(error.topic);
   if (std::exchange(message_.failed_topic, &topic) != &topic) add_to(topic, bucket_, {.errors = 1});
@@ -159,7 +162,7 @@ void TrafficCounter::on_unanswered(const ConversationInfo& c, std::uint64_t /*se
   const Exchange* const request = exchanges_.exchange;
   if (request == nullptr || waits_for_members(request->api_key) || exchanges_.overdue_ns() < least_overdue_ns) return;
   const Link& link = *exchanges_.link;
-  if (link.lossy || !link.server_seen) return;
+  if (!link.is_sure(*request)) return;
   begin_message();
   const std::int64_t waited_ns = exchanges_.now.time_ns - request->sent_ns;
   add_latency(waited_ns);

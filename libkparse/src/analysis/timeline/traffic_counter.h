@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "analysis/common/exchanges.h"
@@ -32,6 +33,7 @@ class TrafficCounter final : public Observer {
   /// The message that is being read.
   struct Message {
     Counts counts;
+    std::optional<std::int16_t> api_key;  ///< Of a response whose request was seen.
     std::int32_t max_wait_ms = -1;
     bool data_came = false;
     const Row* failed_topic = nullptr;
