@@ -83,6 +83,14 @@ void write_seeds(const std::filesystem::path& folder, const std::filesystem::pat
     analysis::Summary summary;
     KPARSE_HOLDS(analysis::Pipeline({}, options).run({capture.string()}, summary).ok());
     summary.run.inputs.at(0).name = summary.shards.at(0).captures.at(0) = "a.pcap";
+    if (summary.timeline) {
+      // These are in other seeds, and would make this one too large.
+      summary.traffic.emplace();
+      summary.network.reset();
+      summary.timeline->apis_by_role.clear();
+      summary.timeline->apis.clear();
+      summary.timeline->roles.clear();
+    }
     if (options.details) {
       summary.traffic.emplace();  // The seed "report" has it.
       summary.metrics["metric"]["key"].add(1000);

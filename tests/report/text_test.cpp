@@ -74,12 +74,12 @@ Produce  v9  3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 of
 Produce  v9  2.00ms  checkout  10.1.0.1:9092  02:41:07.010  10,231 – 10,241 of node1-2.pcap
 Produce  v9  1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 
+Errors in answers
+  NOT_LEADER_OR_FOLLOWER  ×1  Produce  orders-2 · client checkout · first at packet 10,241 of node1-2.pcap
+
 API       calls  no answer  err     p50     p99     max  versions
 Produce       3          –    1  2.00ms  3.00ms  3.00ms  v9
 Metadata      1          1    –       –       –       –  v12
-
-Errors in answers
-  NOT_LEADER_OR_FOLLOWER  ×1  Produce  orders-2 · client checkout · first at packet 10,241 of node1-2.pcap
 
 Topic   parts  produced  fetched  on the wire  codec  record p50   p99   max  a batch
 orders      1         6        –        450 B  none          1 B  71 B  71 B      2.0

@@ -82,6 +82,12 @@ std::int64_t Exchanges::overdue_ns() const noexcept {
   return exchange != nullptr ? std::max<std::int64_t>(0, now.time_ns - due) : 0;
 }
 
+bool Exchanges::is_sure(const Link& on, const Exchange& request) const noexcept {
+  // No client waits this long without closing the connection, so the capture has lost track of it.
+  constexpr std::int64_t forgotten_ns = 120'000 * ns_per_ms;
+  return on.server_seen && request.serial >= on.first_sure && now.time_ns - on.last_ns < forgotten_ns;
+}
+
 void Exchanges::advance(const Stamp& at) noexcept {
   const std::int64_t back_ns = now.packet == 0 ? 0 : now.time_ns - at.time_ns;
   const std::int64_t time_ns = back_ns > 0 && back_ns <= 1'000 * ns_per_ms ? now.time_ns : at.time_ns;
@@ -123,6 +129,7 @@ void Exchanges::on_segment(const ConversationInfo& c, const SegmentSeen& segment
   advance(segment.at);
   Link* const known = links_.find(c);
   if (known == nullptr) return;
+  known->last_ns = now.time_ns;
   // Sequence numbers show a lost response long before on_gap(), which waits for a retransmission.
   const bool server = from_server(c, segment);
   const std::uint64_t reached =
@@ -152,6 +159,7 @@ void Exchanges::begin_request(const ConversationInfo& c, const Request& request)
             .needs = needs_of(request.api_key),
             .role = role};
   on.next_serial = request.serial + 1;
+  on.last_ns = now.time_ns;
   if (!request.answer_expected) return;
   const std::uint64_t dropped = on.pending.dropped();
   exchange = sending_ = &on.pending.add(request.serial, taken_);

@@ -57,6 +57,7 @@ struct Link {
   bool server_seen = false;  ///< The capture has the server's direction.
   bool lossy = false;        ///< The capture lacks bytes since the last response.
   std::uint64_t next_serial = 0;
+  std::int64_t last_ns = 0;      ///< Of its newest packet.
   std::uint64_t first_sure = 0;  ///< The capture may lack the responses to earlier requests.
   std::uint64_t server_end = 0;  ///< How far the capture has the server's stream.
   std::uint32_t waiting = 0;
@@ -65,10 +66,6 @@ struct Link {
   /// to begin the next.
   std::int64_t free_ns = 0;
 
-  /// Whether a response to this request would be in the capture, if there had been one.
-  [[nodiscard]] bool is_sure(const Exchange& request) const noexcept {
-    return server_seen && request.serial >= first_sure;
-  }
   /// When a working broker would have responded to the oldest request.
   [[nodiscard]] std::int64_t due_ns(const Exchange& oldest) const noexcept;
 };
@@ -89,6 +86,8 @@ class Exchanges final : public Observer {
 
   /// In a response or on_unanswered(): for how long the response has been due. 0 if it was in time.
   [[nodiscard]] std::int64_t overdue_ns() const noexcept;
+  /// Whether a response to this request would be in the capture, if there had been one.
+  [[nodiscard]] bool is_sure(const Link& on, const Exchange& request) const noexcept;
   /// Null if the connection does not carry Kafka, or is closed.
   template <ConnectionKey C>
   [[nodiscard]] const Link* find(const C& connection) const noexcept {

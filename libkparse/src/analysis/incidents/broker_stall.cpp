@@ -94,7 +94,7 @@ class Watcher final : public Tracker {
   }
 
   void add_request(Waiting& waiting, const Link& link, const Exchange& request) const {
-    if (!link.is_sure(request)) return;
+    if (!seen_.is_sure(link, request)) return;
     Episode& e = waiting.episode;
     if (e.count == 0 || request.request.time_ns < e.peak_at.time_ns) e.peak_at = request.request;
     if (e.count == 0 || waiting.last_link != link.number) {
@@ -114,7 +114,7 @@ class Watcher final : public Tracker {
     for (const auto& [number, link] : state.links) {
       if (++examined > max_examined) break;
       const Exchange* const oldest = link->pending.oldest();
-      if (oldest == nullptr || !link->is_sure(*oldest)) continue;
+      if (oldest == nullptr || !seen_.is_sure(*link, *oldest)) continue;
       add_request(waiting, *link, *oldest);
       waiting.episode.count += link->waiting - 1;
     }

@@ -47,7 +47,7 @@ class Watcher final : public Tracker {
   }
   // A consumer whose Fetch is not answered has not stopped.
   void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
-    if (seen_.exchange != nullptr && seen_.link->is_sure(*seen_.exchange)) extend_fetching();
+    if (seen_.exchange != nullptr && seen_.is_sure(*seen_.link, *seen_.exchange)) extend_fetching();
   }
   void on_fetch_answered(const FetchAnswered& answer) override { isolation_ = answer.isolation; }
   void on_partition_fetched(const PartitionFetched& fetched) override {

@@ -44,7 +44,8 @@ class Watcher final : public Tracker {
 
  private:
   void add_waiting(Log& log, const Link& link, const Exchange& request, std::int64_t overdue) const {
-    if (link.server != nullptr && link.is_sure(request) && request.needs != Needs::other && overdue >= least_overdue)
+    if (link.server != nullptr && seen_.is_sure(link, request) && request.needs != Needs::other &&
+        overdue >= least_overdue)
       add_late(log, link, request, overdue, true);
   }
 

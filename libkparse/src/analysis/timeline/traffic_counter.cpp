@@ -162,7 +162,7 @@ void TrafficCounter::on_unanswered(const ConversationInfo& c, std::uint64_t /*se
   const Exchange* const request = exchanges_.exchange;
   if (request == nullptr || waits_for_members(request->api_key) || exchanges_.overdue_ns() < least_overdue_ns) return;
   const Link& link = *exchanges_.link;
-  if (!link.is_sure(*request)) return;
+  if (!exchanges_.is_sure(link, *request)) return;
   begin_message();
   const std::int64_t waited_ns = exchanges_.now.time_ns - request->sent_ns;
   add_latency(waited_ns);
