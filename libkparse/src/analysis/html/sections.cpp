@@ -88,7 +88,7 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
 std::string capture_words(std::vector<std::string> captures) {
   if (captures.size() > max_files_named) return " CAPTURE...";
   for (std::string& name : captures)
-    if (name.starts_with('-')) name = name == "-" ? "CAPTURE" : "./" + name;
+    if (name.starts_with('-')) name = name == "-" ? std::string("CAPTURE") : fmt::format("./{}", name);
   return shell_words(captures);
 }
 

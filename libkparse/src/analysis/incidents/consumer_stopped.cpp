@@ -49,7 +49,7 @@ class Watcher final : public Tracker {
   void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
     if (seen_.exchange != nullptr && seen_.is_sure(*seen_.link, *seen_.exchange)) extend_fetching();
   }
-  void on_fetch_answered(const FetchAnswered& answer) override { isolation_ = answer.isolation; }
+  void on_fetch_answered(const FetchAnswered& answer) override { read_committed_ = answer.isolation == 1; }
   void on_partition_fetched(const PartitionFetched& fetched) override {
     if (fetched.record_bytes == 0 || !is_consumer()) return;
     auto* const readers = topics_.get(fetched.topic);
@@ -58,7 +58,7 @@ class Watcher final : public Tracker {
     if (!*slot)
       *slot = log_.slot(signals::receiving,
                         {.client_id = client()->id, .host = client()->host, .topic = keep_topic(fetched.topic)});
-    log_.extend(*slot, seen_.now, seen_.now).value = isolation_;
+    log_.extend(*slot, seen_.now, seen_.now).value = read_committed_ ? 1 : 0;
   }
   void on_group_call(const GroupCall& call) override {
     if (client() == nullptr) return;
@@ -114,7 +114,7 @@ class Watcher final : public Tracker {
   std::map<std::pair<std::size_t, std::size_t>, Slot> fetching_;
   TopicTable<Readers> topics_;
   Quota quota_{200'000};
-  std::int8_t isolation_ = 0;
+  bool read_committed_ = false;
   bool counted_commit_ = false;
 };
 

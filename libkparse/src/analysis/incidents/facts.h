@@ -140,7 +140,8 @@ class Facts {
 
 /// Splits episodes into sets that are `related(a, b)` to the first of their set, and follow each other within `gap_ns`.
 template <class Related>
-[[nodiscard]] std::vector<RowList> bursts(RowList rows, std::int64_t gap_ns, const Related& related) {
+[[nodiscard]] std::vector<RowList> bursts(const RowList& unsorted, std::int64_t gap_ns, const Related& related) {
+  RowList rows = unsorted;
   std::ranges::stable_sort(rows, {}, [](const Row* row) { return row->first.time_ns; });
   std::vector<RowList> sets;
   std::vector<std::int64_t> ends;

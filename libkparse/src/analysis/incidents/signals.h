@@ -26,7 +26,7 @@ inline constexpr SignalType pausing{"follower-pausing", 2 * second, 4 * second};
 inline constexpr SignalType controlling{"controlling", 3 * second};
 /// Members of a group join, leave or get partitions. Subject: name. count: joins. clients: the members.
 inline constexpr SignalType rebalancing{"rebalancing", second};
-/// A consumer gets records. Subject: client_id, host, topic. value: its isolation level.
+/// A consumer gets records. Subject: client_id, host, topic. value: 1 with read_committed.
 inline constexpr SignalType receiving{"receiving", 5 * second};
 /// A topic gets records. Subject: topic, name (how that was seen). total: records.
 inline constexpr SignalType written{"written", 5 * second};
