@@ -314,16 +314,16 @@ def many_large_batches(n):
 # What makes it; its size in the tests, and the MiB that no command may pass there; its full size; the limit that the report has to name.
 KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
          (bursts, 30, 28, 100, None),
-         (refused_connections, 70_000, 64, 200_000, "closed connections"),
+         (refused_connections, 70_000, 80, 200_000, "closed connections"),
          (connections, 12_000, 128, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
-         (syn_flood, 80_000, 384, 1_000_000, "connections without data"),
+         (syn_flood, 80_000, 416, 1_000_000, "connections without data"),
          (topics, 40_000, 128, 2**20, "topics"),
          (topic_ids, 40_000, 64, 2**20, None),
          (header_names, 40_000, 64, 1_000_000, "header names by topic"),
          (endless_api_versions, 20_000, 64, 500_000, "clients"),
          (clock_back, 8_000, 64, 200_000, None),
-         (long_client_id, 3_000, 64, 10_000, "names"),
+         (long_client_id, 3_000, 80, 10_000, "names"),
          (long_topic, 3_000, 64, 10_000, "names"),
          (wide_request, 150_000, 128, 500_000, None),
          (growing_records, 66_000_000, 112, 66_000_000, None),
@@ -340,12 +340,11 @@ WRITERS = (["decrypt", "-o", os.devnull], ["extract", "--from", "1", "-o", os.de
 
 def run(kparse, words, capture, out):
     begun = time.monotonic()
-    with open(out, "wb") as f:
-        p = subprocess.Popen([kparse, words[0], *words[1:], capture], stdout=f, stderr=subprocess.PIPE)
-        err = p.stderr.read()
-        _, status, usage = os.wait4(p.pid, 0)
-        p.returncode = os.waitstatus_to_exitcode(status)
-    return p.returncode, time.monotonic() - begun, usage.ru_maxrss / 1024, err.decode(errors="replace")
+    # Through time(1), since a child of this process would start with the peak that parsing the reports has caused here.
+    with open(out, "wb") as f, tempfile.NamedTemporaryFile("r") as peak:
+        p = subprocess.run(["/usr/bin/time", "-f", "%M", "-o", peak.name, kparse, *words, capture], stdout=f, stderr=subprocess.PIPE)
+        kib = int(peak.read().split()[-1])
+    return p.returncode, time.monotonic() - begun, kib / 1024, p.stderr.decode(errors="replace")
 
 
 def main():

@@ -89,8 +89,7 @@ bool Exchanges::is_sure(const Link& on, const Exchange& request) const noexcept 
 }
 
 void Exchanges::advance(const Stamp& at) noexcept {
-  const std::int64_t back_ns = now.packet == 0 ? 0 : now.time_ns - at.time_ns;
-  const std::int64_t time_ns = back_ns > 0 && back_ns <= 1'000 * ns_per_ms ? now.time_ns : at.time_ns;
+  const std::int64_t time_ns = now.packet == 0 ? at.time_ns : std::max(now.time_ns, at.time_ns);
   now = at;
   now.time_ns = time_ns;
 }
@@ -126,6 +125,8 @@ void Exchanges::on_other(const ConversationInfo& c, Side /*from*/, std::string_v
 }
 
 void Exchanges::on_segment(const ConversationInfo& c, const SegmentSeen& segment) {
+  // Messages may be reported late, so only a packet can show that the clock was set back.
+  if (now.time_ns - segment.at.time_ns > 1'000 * ns_per_ms) now = segment.at;
   advance(segment.at);
   Link* const known = links_.find(c);
   if (known == nullptr) return;
@@ -163,7 +164,7 @@ void Exchanges::begin_request(const ConversationInfo& c, const Request& request)
   if (!request.answer_expected) return;
   const std::uint64_t dropped = on.pending.dropped();
   exchange = sending_ = &on.pending.add(request.serial, taken_);
-  if (on.pending.dropped() == dropped) ++on.waiting;
+  if (on.pending.dropped() == dropped && ++on.waiting > 64) on.had_burst = true;
 }
 
 void Exchanges::on_acks(std::int16_t acks) {
@@ -185,7 +186,8 @@ void Exchanges::on_fetch_asked(const FetchAsked& fetch) {
 void Exchanges::take(Link& from, std::uint64_t serial) {
   const std::optional<Exchange> found = from.pending.take(serial);
   if (!found) return;
-  --from.waiting;
+  // A connection keeps no memory from a burst of requests.
+  if (--from.waiting == 0 && std::exchange(from.had_burst, false)) from.pending = {};
   taken_ = *found;
   exchange = &taken_;
   role = taken_.role;
@@ -206,8 +208,8 @@ void Exchanges::begin_response(const ConversationInfo& c, const Response& respon
     on.free_ns = now.time_ns;
   }
   if (response.matched) take(on, response.serial);
-  // When a response with missing bytes ended is not known.
-  if (!response.timed()) begun_ns_ = now.time_ns;
+  // When a response with missing bytes ended is not known, and one that is reported late did not end now.
+  if (!response.timed() || now.time_ns - context_.at.time_ns > 100 * ns_per_ms) begun_ns_ = now.time_ns;
   on.server_seen = true;
   on.lossy = false;
   on.free_ns = now.time_ns;
@@ -231,10 +233,10 @@ void Exchanges::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
 }
 
 void Exchanges::on_gap(const ConversationInfo& c, const Gap& gap) {
-  // A snapshot length leaves the beginning of each response, so no response goes unnoticed.
   Link* const known = links_.find(c);
-  if (known == nullptr || gap.cut) return;
-  known->lossy = true;
+  if (known == nullptr) return;
+  // A snapshot length leaves the first message of each packet, but may hide further responses in it.
+  known->lossy = known->lossy || !gap.cut;
   known->first_sure = known->next_serial;
 }
 

@@ -60,6 +60,7 @@ struct Link {
   std::int64_t last_ns = 0;      ///< Of its newest packet.
   std::uint64_t first_sure = 0;  ///< The capture may lack the responses to earlier requests.
   std::uint64_t server_end = 0;  ///< How far the capture has the server's stream.
+  bool had_burst = false;
   std::uint32_t waiting = 0;
   RequestMap<Exchange> pending;
   /// A broker handles the requests of a connection one at a time, and pauses a throttled one. This is when it was free

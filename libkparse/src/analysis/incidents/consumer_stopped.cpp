@@ -67,7 +67,7 @@ class Watcher final : public Tracker {
     ++log_.extend(leaves ? leaving : heartbeats, member_of(call.group), seen_.now, seen_.now).count;
   }
   void on_offset_commit(const OffsetCommit& commit) override {
-    if (client() == nullptr || commit.transactional) return;
+    if (client() == nullptr || commit.transactional || !commit.answered) return;
     auto* const readers = topics_.get(commit.topic);
     std::int64_t* const offset =
         readers != nullptr ? bounded(readers->committed, std::pair(client()->index, commit.partition)) : nullptr;
