@@ -358,7 +358,7 @@ def main():
         capture, out = os.path.join(work, "capture.pcap"), os.path.join(work, "out")
         for make, n, most, full, table in KINDS:
             if at_full_size:
-                n, most = full, 1024
+                n, most = full, 1200
             subprocess.run([sys.executable, os.path.abspath(__file__), "--make", make.__name__, str(n), capture], check=True)
             size = os.path.getsize(capture) / 2**20
             for words in COMMANDS + (WRITERS if table in WARNINGS else ()):
