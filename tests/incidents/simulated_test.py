@@ -83,7 +83,7 @@ def simulate(name, faults):
 
 
 def attempts(name, times, hosts, refused, broker=3):
-    """Connections to a broker that get a RST, or whose SYN is retransmitted three times in vain."""
+    """Connections to a broker that get a RST, or whose SYN is retransmitted three times without a reply."""
     packets, broker = [], int(ipaddress.ip_address(host_of(broker)))
     for n, (time, host) in enumerate((time, host) for time in times for host in hosts):
         client, port, ns = int(ipaddress.ip_address(host)), 50000 + n, round((instant(START) + time) * 1e9)

@@ -106,8 +106,10 @@ def check_tables():
     run.expect("the peak of the group's lag", 800 <= group["peak"] <= 950, group["peak"])
     run.expect("and its time", 39 <= instant(group["time"]) - instant(START) <= 42, group["time"])
     run.equal("the partitions that lagged", sorted(p["partition"] for p in group["partitions"][:4]), [2, 3, 6, 7])
-    events = next(topic for topic in report["topicTraffic"] if topic["topic"] == "events")
-    run.equal("followers fetched no records here", events["recordsReplicated"], 0)
+    # The sample's topics have three replicas, and nobody consumes app-logs.
+    logs = next(t for t in run.json("report", "--no-lint", SAMPLE)["topicTraffic"] if t["topic"] == "app-logs")
+    copies = (logs["recordsConsumed"], logs["recordsReplicated"])
+    run.equal("two followers copy each record", copies, (0, 2 * logs["recordsProduced"]))
     run.equal("the followers", {c["clientId"][:20] for c in report["internalClients"]}, {"ReplicaFetcherThread"})
 
     frozen = run.craft("frozen", Cluster(frozen=(50, 99), lossy=HOSTS["reader-a"]).script())
