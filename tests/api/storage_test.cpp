@@ -139,9 +139,6 @@ TEST(Storage, Version2OpensWhole) {
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-  if (Summary::format_version == 2) {
-    EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
-  }
 
   std::uint64_t requests = 0;
   for (const timeline::Counts& bucket : summary.timeline.value().total.buckets.values) requests += bucket.requests;
@@ -150,6 +147,19 @@ TEST(Storage, Version2OpensWhole) {
   ASSERT_OK(find_incidents(summary, found));
   ASSERT_EQ(found.list.size(), 1);
   EXPECT_EQ(found.list[0].cause, "broker-down");
+}
+
+// Version 3 adds the framing of batches. The file is of samples/captures/librdkafka-snappy-ipv6.pcap, and librdkafka
+// writes raw snappy.
+TEST(Storage, Version3OpensWhole) {
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v3.json");
+  const Summary summary = restored(text);
+  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
+  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
+  if (Summary::format_version == 3) {
+    EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
+  }
+  EXPECT_NE(rendered(summary, {}).find("snappy (raw)"), std::string::npos);
 }
 
 }  // namespace

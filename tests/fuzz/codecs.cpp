@@ -3,6 +3,7 @@
 
 #include "input.h"
 #include "kparse/compress.h"
+#include "kparse/framing.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
@@ -21,6 +22,14 @@ void codecs(Bytes input) {
     KPARSE_HOLDS(d.data.size() <= limits.max_out);
     KPARSE_HOLDS(static_cast<Bytes>(bytes).size() > 0 || d.error);
     KPARSE_HOLDS((d.error.code != Code::tooLarge && d.error.code != Code::tooDense) || d.data.empty());
+    struct Tiles final : FramingVisitor {
+      std::size_t end = 0;
+      void part(const FramingPart& p) noexcept override {
+        KPARSE_HOLDS(p.offset == end && p.size > 0);
+        end += p.size;
+      }
+    } tiles;
+    KPARSE_HOLDS(!read_framing(codec, bytes, tiles, limits.max_out) && tiles.end == static_cast<Bytes>(bytes).size());
     KPARSE_HOLDS(d.error.offset <= static_cast<Bytes>(bytes).size());
     return;
   }

@@ -75,6 +75,8 @@ struct DraftMessage {
   Bytes headers;             ///< what follows the count; of the map profiles: the map
   bool null_header = false;  ///< a header has a null value
   bool ascending = true;     ///< header keys are, as the int32 drafts want it
+  /// The encoded KeyLength, HeadersLength, Count and ValueLength. Empty where the message has none. Writers ignore them.
+  Bytes key_length_field{}, headers_length_field{}, count_field{}, value_length_field{};
 };
 
 /// `entry`: one whole message, beginning with its offset. What was read before an error stays. The CRC isn't checked:

@@ -30,6 +30,7 @@
 #include "kparse/forwarding_observer.h"
 #include "kparse/frame_memory.h"
 #include "kparse/framer.h"
+#include "kparse/framing.h"
 #include "kparse/group_events.h"
 #include "kparse/header_layout.h"
 #include "kparse/header_register.h"

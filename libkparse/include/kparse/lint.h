@@ -22,6 +22,9 @@ namespace kparse {
 enum class Severity : std::uint8_t { info, notice, warning, error };  ///< in ascending order
 /// "info", ...
 [[nodiscard]] std::string_view name_of(Severity) noexcept;
+/// How serious a nonzero error code is in a response of the API with this name, as the KP-ERR rules rate it. A code
+/// that Kafka does not define is a warning.
+[[nodiscard]] Severity severity_of_error(int code, std::string_view api) noexcept;
 
 /// What a rule looks at.
 enum class RuleScope : std::uint8_t { capture, connection, frame, batch, record, topic, client, group };

@@ -13,6 +13,11 @@ namespace kparse {
 [[nodiscard]] Error read_lz4(Bytes in, Scratch::Impl&, Output& out, Lz4Header, Decompressed& about) noexcept;
 [[nodiscard]] Error read_zstd(Bytes in, Scratch::Impl&, Output& out) noexcept;
 
+/// True if `in` starts with a whole xerial header.
+[[nodiscard]] bool starts_xerial(Bytes in) noexcept;
+/// Sets `size` to the length of the deflate stream that `in` starts with, and subtracts its output from `max_output`.
+[[nodiscard]] Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) noexcept;
+
 /// The other way: append to `out`. What was appended before an error is taken back by the caller.
 [[nodiscard]] Error write_gzip(Bytes in, Scratch::Impl&, Writer& out) noexcept;
 [[nodiscard]] Error write_snappy(Bytes in, Writer& out, const CompressOptions&) noexcept;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // RFC 1952 as java.util.zip.GZIPInputStream reads it.
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <new>
 
@@ -40,6 +41,29 @@ Error read_member(Bytes in, inflate_state& state, Output& out) noexcept {
 }
 
 }  // namespace
+
+Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) noexcept {
+  if (in.empty() || in.size() > std::numeric_limits<std::uint32_t>::max()) return corrupt(0);
+  const std::unique_ptr<inflate_state> state(new (std::nothrow) inflate_state);
+  if (!state) return no_memory();
+  isal_inflate_init(state.get());
+  state->next_in = const_cast<std::uint8_t*>(in.data());
+  state->avail_in = static_cast<std::uint32_t>(in.size());
+  std::array<std::uint8_t, 16384> discarded;
+  while (state->block_state != ISAL_BLOCK_FINISH) {
+    state->next_out = discarded.data();
+    state->avail_out = discarded.size();
+    if (isal_inflate(state.get()) != ISAL_DECOMP_OK) return corrupt(0);
+    const std::size_t written = discarded.size() - state->avail_out;
+    if (written > max_output) return input_too_large(max_output, written);
+    max_output -= written;
+    const bool starved = state->avail_in == 0 && state->avail_out > 0;
+    if (state->block_state != ISAL_BLOCK_FINISH && starved) return truncated(in.size(), 1, 0);
+  }
+  // ISA-L reads ahead into a buffer of bits.
+  size = in.size() - state->avail_in - static_cast<std::size_t>(state->read_in_length / 8);
+  return {};
+}
 
 Error read_gzip(Bytes in, Scratch::Impl& scratch, Output& out) noexcept {
   if (in.size() > std::numeric_limits<std::uint32_t>::max()) return out.past(0);

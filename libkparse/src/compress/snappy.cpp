@@ -14,10 +14,6 @@ namespace {
 constexpr std::uint8_t magic[8] = {0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
 constexpr std::size_t header_size = 16;  // magic, version, compatible version
 
-bool is_header(Bytes in) noexcept {
-  return in.size() >= header_size && std::memcmp(in.data(), magic, sizeof magic) == 0;
-}
-
 Error read_block(Bytes block, std::uint64_t offset, Output& out) noexcept {
   const auto* data = reinterpret_cast<const char*>(block.data());
   std::size_t claim = 0;
@@ -34,7 +30,7 @@ Error read_block(Bytes block, std::uint64_t offset, Output& out) noexcept {
 Error read_framed(Bytes in, Output& out) noexcept {
   std::size_t at = header_size;
   while (in.size() - at >= 4) {  // one to three bytes at the end are ignored, as in snappy-java
-    if (is_header(in.subspan(at))) {
+    if (starts_xerial(in.subspan(at))) {
       at += header_size;
       continue;
     }
@@ -51,8 +47,12 @@ Error read_framed(Bytes in, Output& out) noexcept {
 
 }  // namespace
 
+bool starts_xerial(Bytes in) noexcept {
+  return in.size() >= header_size && std::memcmp(in.data(), magic, sizeof magic) == 0;
+}
+
 Error read_snappy(Bytes in, Output& out, Decompressed& about) noexcept {
-  if (!is_header(in)) return read_block(in, 0, out);
+  if (!starts_xerial(in)) return read_block(in, 0, out);
   about.xerial = true;
   about.xerial_version = load_be<std::int32_t>(in.data() + 8);
   about.xerial_compatible = load_be<std::int32_t>(in.data() + 12);

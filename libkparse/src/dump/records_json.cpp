@@ -5,6 +5,7 @@
 
 #include "dump/easy_run.h"
 #include "dump/payloads.h"
+#include "kparse/framing.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 
@@ -118,6 +119,10 @@ class RecordsSink : public RecordSink {
     }
     out_.key("codec");
     (void)out_.string(name_of(b.codec));
+    if (b.codec != Codec::none) {
+      out_.key("framing");
+      (void)out_.string(name_of(framing_of(b.codec, b.payload)));
+    }
     out_.key("timestampType");
     (void)out_.string(name_of(b.timestamp_type));
     if (b.draft && shared_.options.record_limits.draft) {

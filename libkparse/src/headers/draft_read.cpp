@@ -68,9 +68,9 @@ class DraftParser {
     const bool with_key = profile_ == DraftProfile::kip82_compact           ? !(out_.attributes & DraftMessage::no_key)
                           : profile_ == DraftProfile::kip82_compact_literal ? flagged
                                                                             : true;
-    if (with_key && !sized(lengths, out_.key)) return error_;
+    if (with_key && !sized(lengths, out_.key, out_.key_length_field)) return error_;
     if ((flagged || rules.always) && !(rules.map ? map() : headers())) return error_;
-    if (!sized(lengths, out_.value)) return error_;
+    if (!sized(lengths, out_.value, out_.value_length_field)) return error_;
     if (at_ != end_) return fail(Code::surplus, 0);
     return {};
   }
@@ -88,20 +88,21 @@ class DraftParser {
     return error_;
   }
 
-  bool integer(DraftForm form, std::int32_t& out) noexcept {
+  bool integer(DraftForm form, std::int32_t& out, Bytes& encoded) noexcept {
     const std::uint8_t* next = read_draft_int(form, at_, end_, out);
     if (!next)
       return fail(form == DraftForm::int32 ? Code::truncated : Code::badVarint, form == DraftForm::int32 ? 4 : 0),
              false;
     if (next - at_ != shortest(form, out)) minimal_ = false;
+    encoded = {at_, next};
     at_ = next;
     return true;
   }
 
   /// -1 is null.
-  bool sized(DraftForm form, Bytes& out) noexcept {
+  bool sized(DraftForm form, Bytes& out, Bytes& length_field) noexcept {
     std::int32_t length = 0;
-    if (!integer(form, length)) return false;
+    if (!integer(form, length, length_field)) return false;
     if (length < -1) return fail(Code::badLength, length), false;
     if (length > end_ - at_) return fail(Code::truncated, length), false;
     if (length < 0) return true;
@@ -112,7 +113,7 @@ class DraftParser {
 
   bool map() noexcept {
     std::int32_t size = 0;
-    if (!integer(DraftForm::int32, size)) return false;
+    if (!integer(DraftForm::int32, size, out_.headers_length_field)) return false;
     if (size < 0) return fail(Code::badLength, size), false;
     if (size > end_ - at_) return fail(Code::truncated, size), false;
     out_.headers = {at_, static_cast<std::size_t>(size)};
@@ -122,14 +123,14 @@ class DraftParser {
 
   bool headers() noexcept {
     std::int32_t size = 0, count = 0;
-    if (!integer(form_, size)) return false;
+    if (!integer(form_, size, out_.headers_length_field)) return false;
     if (size < 0) return fail(Code::badLength, size), false;
     if (size > end_ - at_) return fail(Code::truncated, size), false;
     if (size == 0) return true;  // the draft doesn't say; taken as no headers
     const std::uint8_t* const after = end_;
     end_ = at_ + size;
     limit_ = Limit::header;
-    if (!integer(form_, count)) return false;
+    if (!integer(form_, count, out_.count_field)) return false;
     const std::int32_t least = form_ == DraftForm::int32 ? 8 : 2;  // of a header
     if (count < 0 || count > (end_ - at_) / least) return fail(Code::badCount, count), false;
     out_.header_count = count;
@@ -137,8 +138,8 @@ class DraftParser {
     std::int32_t last = 0;
     for (std::int32_t i = 0; i < count; ++i) {
       std::int32_t key = 0;
-      Bytes value;
-      if (!integer(form_, key) || !sized(form_, value)) return false;
+      Bytes value, unused;
+      if (!integer(form_, key, unused) || !sized(form_, value, unused)) return false;
       if (i > 0 && key < last) out_.ascending = false;
       if (!value.data()) out_.null_header = true;
       last = key;

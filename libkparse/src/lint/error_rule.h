@@ -59,7 +59,7 @@ class ErrorRule : public Rule {
     const std::string api = api_text(r->api, r->api_key);
     const ErrorAdvice* known = error_advice(e.code);
     const ErrorAdvice& a = known ? *known : unknown_error;
-    if (a.in(api) != severity) return;
+    if (severity_of_error(e.code, api) != severity) return;
     const bool has_topic = !e.topic.name.empty() || e.topic.id;
     const std::string name = has_topic ? topic(e.topic) : std::string();
     const std::string cause = api + ' ' + std::to_string(e.code);

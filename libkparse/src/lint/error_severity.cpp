@@ -33,3 +33,8 @@ const ErrorAdvice* error_advice(int code) noexcept {
 }
 
 }  // namespace kparse::lint
+
+kparse::Severity kparse::severity_of_error(int code, std::string_view api) noexcept {
+  const lint::ErrorAdvice* const known = lint::error_advice(code);
+  return known ? known->in(api) : Severity::warning;
+}

@@ -3,17 +3,15 @@
 #pragma once
 
 #include <cstdint>
-#include <cstring>
 
-#include "kparse/bytes.h"
+#include "kparse/framing.h"
 
 namespace kparse::lint {
 
 enum class SnappyForm : std::uint8_t { raw, xerial, swapped /*xerial with little-endian version fields*/ };
 
 [[nodiscard]] inline SnappyForm snappy_form(Bytes in) noexcept {
-  constexpr std::uint8_t magic[] = {0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
-  if (in.size() < 16 || std::memcmp(in.data(), magic, sizeof magic) != 0) return SnappyForm::raw;
+  if (framing_of(Codec::snappy, in) == Framing::raw) return SnappyForm::raw;
   const auto swapped = [&in](std::size_t at) {
     const auto v = load_be<std::uint32_t>(in.data() + at);
     return v != 0 && (v & 0x00ffffff) == 0;
@@ -23,14 +21,12 @@ enum class SnappyForm : std::uint8_t { raw, xerial, swapped /*xerial with little
 
 /// Of the xerial framing: its blocks.
 [[nodiscard]] inline std::int32_t snappy_blocks(Bytes in) noexcept {
-  std::int32_t n = 0;
-  for (std::size_t at = 16; in.size() - at >= 4;) {
-    const auto size = load_be<std::int32_t>(in.data() + at);
-    if (size <= 0 || static_cast<std::size_t>(size) > in.size() - at - 4) break;
-    at += 4 + static_cast<std::size_t>(size);
-    ++n;
-  }
-  return n;
+  struct Counter final : FramingVisitor {
+    std::int32_t blocks = 0;
+    void part(const FramingPart& p) noexcept override { blocks += p.kind == FramingPart::Kind::data; }
+  } counter;
+  (void)read_framing(Codec::snappy, in, counter);  // only gzip can fail
+  return counter.blocks;
 }
 
 }  // namespace kparse::lint

@@ -19,6 +19,7 @@
 #include "kparse/analysis/topics.h"
 #include "kparse/analysis/totals.h"
 #include "kparse/fetch_session.h"
+#include "kparse/framing.h"
 #include "kparse/stamp.h"
 #include "kparse/tls_info.h"
 
@@ -95,6 +96,7 @@ struct TopicRow {
   std::uint64_t null_keys = 0, null_values = 0, with_headers = 0;  ///< Records.
   std::int64_t first_timestamp = 0, last_timestamp = -1;           ///< Of records, in ms. None if last < first.
   CarrierTally carriers;
+  std::array<std::uint64_t, framing_count> framings{};  ///< Compressed batches by Framing.
 
   [[nodiscard]] std::uint64_t records() const noexcept { return produced.records + fetched.records; }
   [[nodiscard]] std::uint64_t weight() const noexcept { return mentions; }

@@ -114,6 +114,7 @@ struct RecordCounter::Sink : RecordSink {
       ++row->codecs.back();
     } else if (batch.readable) {
       ++row->codecs[static_cast<std::size_t>(batch.codec)];
+      if (batch.codec != Codec::none) ++row->framings[static_cast<std::size_t>(framing_of(batch.codec, batch.payload))];
     }
     if (!error && !batch.control) row->records_per_batch.add(static_cast<std::int64_t>(records));
   }

@@ -25,11 +25,22 @@ void describe_flow(Fields& f, std::string_view name, const TopicFlow& flow) {
   });
 }
 
+/// Snappy is the only codec with a choice of framing.
+std::string codec_shown(const TopicRow& row, std::size_t codec) {
+  std::string name(codec_name(codec));
+  if (codec != static_cast<std::size_t>(Codec::snappy)) return name;
+  const bool xerial = row.framings[static_cast<std::size_t>(Framing::xerial)] > 0;
+  const bool raw = row.framings[static_cast<std::size_t>(Framing::raw)] > 0;
+  if (xerial && raw) return name + " (xerial, raw)";
+  if (xerial || raw) return name + (xerial ? " (xerial)" : " (raw)");
+  return name;
+}
+
 /// "lz4", or "none ×12 · gzip ×3" where there are several.
 std::string codecs_shown(const TopicRow& row) {
   std::vector<std::pair<std::uint64_t, std::string>> used;
   for (std::size_t i = 0; i < row.codecs.size(); ++i) {
-    if (row.codecs[i] > 0) used.emplace_back(row.codecs[i], codec_name(i));
+    if (row.codecs[i] > 0) used.emplace_back(row.codecs[i], codec_shown(row, i));
   }
   if (used.empty()) return std::string(none);
   if (used.size() == 1) return used[0].second;
@@ -100,6 +111,10 @@ void describe_topics(Fields& f, const Report& r) {
     f.nest("codecs", Nesting::map, [&] {
       for (std::size_t i = 0; i < row.codecs.size(); ++i)
         if (row.codecs[i] > 0) f.count(codec_name(i), row.codecs[i]);
+    });
+    f.nest("framings", Nesting::map, [&] {
+      for (std::size_t i = 0; i < row.framings.size(); ++i)
+        if (row.framings[i] > 0) f.count(kparse::name_of(static_cast<Framing>(i)), row.framings[i]);
     });
     f.percentiles("recordBytes", row.record_bytes);
     f.percentiles("recordsPerBatch", row.records_per_batch);

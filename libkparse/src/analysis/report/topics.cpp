@@ -47,6 +47,7 @@ void TopicRow::merge(TopicRow&& o) {
   produced.merge(o.produced);
   fetched.merge(o.fetched);
   for (std::size_t i = 0; i < codecs.size(); ++i) codecs[i] += o.codecs[i];
+  for (std::size_t i = 0; i < framings.size(); ++i) framings[i] += o.framings[i];
   record_bytes.merge(o.record_bytes);
   records_per_batch.merge(o.records_per_batch);
   partitions.merge(o.partitions);

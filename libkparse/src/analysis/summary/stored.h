@@ -68,7 +68,7 @@ KPARSE_STORED(report::ApiRow, key, requests, responses, no_answer_due, failed, r
               errors, own_latency, first_byte, other_latency, long_polls);
 KPARSE_STORED(report::TopicFlow, records, control_records, batches, bytes, clients);
 KPARSE_STORED(report::TopicRow, topic, mentions, produced, fetched, codecs, record_bytes, records_per_batch, partitions,
-              null_keys, null_values, with_headers, first_timestamp, last_timestamp, carriers);
+              null_keys, null_values, with_headers, first_timestamp, last_timestamp, carriers, framings);
 KPARSE_STORED(report::PartitionSet, bits, beyond);
 KPARSE_STORED(report::Calls, counts, total);
 KPARSE_STORED(report::HeaderRow, count, repeats, bytes, nulls, invalid, draft, name, kind, registered, topic);
