@@ -10,7 +10,7 @@ message(STATUS "Plugin for Wireshark ${Wireshark_VERSION}")
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 # Compiled in five unity groups, because some files have private names in common. A new file joins the first group.
 set(unity_second experts facts json_tree legacy_table open_capture payload_tree record_tree summary_print)
-set(unity_third legacy lint_items response_time)
+set(unity_third legacy lint_items message_items response_time)
 set(unity_fourth export_records fields items value_strings)
 set(unity_fifth long_poll schema_fields)
 foreach(source ${sources})
@@ -38,3 +38,10 @@ install(CODE "
     set(place \"\${CMAKE_INSTALL_PREFIX}/${plugin_place}\")
   endif()
   file(INSTALL DESTINATION \"\${place}\" TYPE MODULE FILES \"$<TARGET_FILE:kparse_plugin>\")" COMPONENT plugin)
+install(CODE "
+  set(place \"${Wireshark_INSTALL_PREFIX}\")
+  if(NOT CMAKE_INSTALL_PREFIX STREQUAL \"/usr/local\")
+    set(place \"\${CMAKE_INSTALL_PREFIX}\")
+  endif()
+  file(INSTALL DESTINATION \"\${place}/share/wireshark/profiles/Kafka\" TYPE DIRECTORY
+       FILES \"${CMAKE_CURRENT_SOURCE_DIR}/profile/\")" COMPONENT plugin)

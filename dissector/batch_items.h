@@ -4,19 +4,15 @@
 
 #include "item_writer.h"
 #include "kparse/records.h"
-#include "record_items.h"
 
 namespace kparse::dissector {
 
-/// "[0] offsets 5-7: 3 records, gzip", in packet scope.
+/// "Batch [0] offsets 5-7: 3 records, gzip", in packet scope.
 [[nodiscard]] const char* batch_label(const Batch&, unsigned index, packet_info*);
 
-/// `entry`: all bytes of the batch, which stand at `at`.
+/// `entry`: all bytes of the batch, which stand at `at`. Of a message it adds the fields up to the attributes.
 void add_batch_header(const ItemWriter&, const Batch&, Bytes entry, int at);
 /// What is known once the batch is opened.
 void add_sizes(const ItemWriter&, const Batch&, int at);
-/// A message that isn't compressed is its only record. `set`: what the record's views point into, at `set_at`.
-void add_outer_record(const RecordWants&, const Batch&, const Record&, const RecordPlace&, Bytes set, int set_at,
-                      proto_tree*);
 
 }  // namespace kparse::dissector

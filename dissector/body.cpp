@@ -5,7 +5,7 @@
 #include <cstring>
 
 #include "items.h"
-#include "record_tree.h"
+#include "listeners.h"
 #include "topics.h"
 #include "wanted.h"
 
@@ -115,6 +115,15 @@ const char* topic_of(const Reading::Meaning& m, packet_info* pinfo) {
   return m.id ? uuid_for_item(m.id, pinfo) : text_for_item(m.text, pinfo);
 }
 
+void count_error(BodySummary& s, std::int16_t code) noexcept {
+  for (BodySummary::ErrorCount& error : s.errors) {
+    if (error.count > 0 && error.code != code) continue;
+    error = {code, error.count + 1};
+    return;
+  }
+  ++s.other_errors;
+}
+
 }  // namespace
 
 Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pdu, int depth) {
@@ -142,19 +151,24 @@ BodySummary summarise(const Body& body, packet_info* pinfo) {
   for (Reading::Meaning m; reading.next(m);) {
     switch (m.of) {
       case Of::topic:
-        if (++s.topics == 1) s.topic = topic_of(m, pinfo);
+        if (++s.topic_count <= s.topics.size()) s.topics[s.topic_count - 1].name = topic_of(m, pinfo);
         break;
       case Of::partition:
-        if (++s.partitions == 1) s.partition = static_cast<std::int32_t>(m.number);
+        if (s.topic_count > 0 && s.topic_count <= s.topics.size()) {
+          BodySummary::Topic& topic = s.topics[s.topic_count - 1];
+          if (++topic.partition_count <= topic.partitions.size())
+            topic.partitions[topic.partition_count - 1] = static_cast<std::int32_t>(m.number);
+        }
         break;
       case Of::group:
-        if (!s.group) s.group = text_for_item(m.text, pinfo);
+        if (++s.group_count == 1) s.group = text_for_item(m.text, pinfo);
         break;
       case Of::error:
-        if (body.message->kind == Kind::response && ++s.errors == 1) s.error = static_cast<std::int16_t>(m.number);
+        if (body.message->kind == Kind::response) count_error(s, static_cast<std::int16_t>(m.number));
         break;
       case Of::records:
-        s.records = (s.records < 0 ? 0 : s.records) + count_records(m.bytes);
+        s.has_records = carries_record_sets(body.message->api_key);
+        if (s.has_records) count_records(m.bytes, record_options(), s.records);
         break;
     }
   }

@@ -2,6 +2,7 @@
 // A message body: decoded by the library in one go, and what it holds as a tree of items.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -10,19 +11,30 @@
 #include "kparse/json.h"
 #include "kparse/tree.h"
 #include "pdu.h"
+#include "record_set.h"
 
 namespace kparse::dissector {
 
 /// What a body means to those who don't want all of it: the Info column, the statistics.
 struct BodySummary {
-  const char* topic = nullptr;  ///< the first one (packet scope); nullptr: none. An id that nothing names: the id
-  std::int32_t partition = -1;  ///< the first one of that topic
-  std::uint32_t topics = 0;     ///< entries that name a topic
-  std::uint32_t partitions = 0;
-  std::int64_t records = -1;  ///< by batch headers; -1: the message has no records field
-  const char* group = nullptr;
-  std::int16_t error = 0;  ///< the first one that isn't 0
-  std::uint32_t errors = 0;
+  struct Topic {
+    const char* name = nullptr;  ///< packet scope. An id that nothing names: the id
+    std::array<std::int32_t, 64> partitions{};
+    std::size_t partition_count = 0;  ///< may exceed the array
+  };
+  struct ErrorCount {
+    std::int16_t code = 0;
+    std::uint32_t count = 0;
+  };
+
+  std::array<Topic, 2> topics{};  ///< the first ones
+  std::size_t topic_count = 0;
+  bool has_records = false;  ///< the message has a records field
+  RecordCount records{};
+  const char* group = nullptr;  ///< the first one
+  std::size_t group_count = 0;
+  std::array<ErrorCount, 2> errors{};  ///< the first codes that aren't 0
+  std::uint32_t other_errors = 0;
 };
 
 /// A decoded body: valid until the next decode_body() with the same `depth`. Nothing in it needs a destructor to run.
@@ -52,6 +64,15 @@ void visit(const Body&, packet_info*, void* with, ErrorVisitor, TopicVisitor);
 
 /// `tvb` holds the body from `at` on. Adds expert items for what is wrong.
 void add_body(const Body&, tvbuff_t*, int at, packet_info*, proto_tree*, proto_item* top);
+
+struct HeaderBytes {
+  bool request;
+  int version;
+  Bytes bytes;
+};
+/// The tagged fields of a request or response header that starts at `at`. Its other fields are added hidden, under
+/// their names in the schema.
+void add_header_tags(const HeaderBytes&, const Pdu&, int depth, tvbuff_t*, int at, packet_info*, proto_tree*);
 
 /// A body is wanted: a tree is being built that shows it or that a filter looks into, or somebody wants expert items
 /// (then without a tree, too).

@@ -78,8 +78,8 @@ void add_array(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive
       inside = below(tree, item, subtrees.array);
     }
   } else if (b.all) {
-    inside = proto_tree_add_subtree_format(tree, b.tvb, at, length, subtrees.array, nullptr, "%.*s: %d",
-                                           static_cast<int>(f.name.size()), f.name.data(), static_cast<int>(t.integer));
+    inside = proto_tree_add_subtree_format(tree, b.tvb, at, length, subtrees.array, nullptr, "%s: %d", schema_label(t.node),
+                                           static_cast<int>(t.integer));
   }
   add_below(b, row, inside, sensitive);
 }
@@ -117,11 +117,13 @@ void add_row(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive) 
 }
 
 void add_rows(BodyItems& b, std::uint32_t from, std::uint32_t end, proto_tree* tree, bool sensitive) {
+  bool in_tags = false;
   for (std::uint32_t i = from; i < end; i = b.rows[i].end) {
     if (full(tree)) {
       b.left_out += end - i;
       return;
     }
+    if (b.framing && b.rows[i].what == What::framing) add_framing(b, i, in_tags, tree);
     add_row(b, i, tree, sensitive);
   }
 }
@@ -170,7 +172,8 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
               .wanted = wanted,
               .guide = PayloadGuide(*body.message, body.context),
               .may_hide = may_hold_secrets(root.node) && !preferences.show_secrets,
-              .hides = false};
+              .hides = false,
+              .framing = all || framing_asked_for()};
   b.hides = b.may_hide && holds_secret(b);
   if (body.message->kind == Kind::header) {
     add_below(b, 0, tree, false);
@@ -188,6 +191,19 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
   }
   tell_notes(b, top);
   tell_limits(b, top);
+}
+
+void add_header_tags(const HeaderBytes& header, const Pdu& pdu, int depth, tvbuff_t* tvb, int at, packet_info* pinfo,
+                     proto_tree* tree) {
+  static const Message* const messages[2] = {find_message("ResponseHeader"), find_message("RequestHeader")};
+  const Message& message = *messages[header.request];
+  if (!wants_body(tree, message)) return;
+  const proto_node* const before = tree ? tree->last_child : nullptr;
+  add_body(decode_body(message, header.version, header.bytes, pdu, depth), tvb, at, pinfo, tree, tree);
+  if (!visible(tree)) return;
+  const int first = schema_field(message.root), last = schema_field(static_cast<NodeId>(message.root + field(message.root).below));
+  for (proto_item* item = before ? before->next : tree->first_child; item; item = item->next)
+    if (const int id = PITEM_FINFO(item)->hfinfo->id; id >= first && id <= last) hidden(item);
 }
 
 }  // namespace kparse::dissector

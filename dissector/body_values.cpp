@@ -2,10 +2,13 @@
 #include "body_values.h"
 
 #include <cstring>
+#include <utility>
 
 #include "experts.h"
 #include "fields.h"
 #include "items.h"
+#include "item_writer.h"
+#include "kparse/lint.h"
 #include "kparse/text.h"
 #include "kparse/varint.h"
 #include "legacy.h"
@@ -48,6 +51,36 @@ proto_item* add_number(const BodyItems& b, const TreeNode& t, proto_tree* tree) 
   }
 }
 
+expert_field* expert_of(Severity error_code) noexcept {
+  switch (error_code) {
+    case Severity::error:
+      return &experts.error_serious;
+    case Severity::notice:
+      return &experts.error_transient;
+    case Severity::info:
+      return &experts.error_normal;
+    case Severity::warning:
+      break;
+  }
+  return &experts.error_code;
+}
+
+/// Null or empty bytes. The item covers their length.
+proto_item* add_no_bytes(const BodyItems& b, const TreeNode& t, proto_tree* tree, const char* text) {
+  static const std::uint8_t none = 0;
+  const Place p = place_of(b, t);
+  proto_item* const item = proto_tree_add_bytes_with_length(tree, schema_field(t.node), b.tvb, p.at, p.length, &none, 0);
+  if (b.all) proto_item_set_text(item, "%s: %s", schema_label(t.node), text);
+  return item;
+}
+
+/// The length before a value that has items of its own.
+void add_length(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
+  if (b.all || asked_for(fields.field_length))
+    proto_tree_add_uint(tree, fields.field_length, b.tvb, place_of(b, t).at, static_cast<int>(t.value_offset - t.offset),
+                        t.value_length);
+}
+
 void add_error_code(const BodyItems& b, const TreeNode& t, proto_tree* tree, proto_item* item) {
   if (t.integer == 0 || b.body.message->kind != Kind::response) return;
   const Place p = place_of(b, t);
@@ -56,10 +89,14 @@ void add_error_code(const BodyItems& b, const TreeNode& t, proto_tree* tree, pro
     hidden(proto_tree_add_int(tree, fields.error_code, b.tvb, p.at, p.length, static_cast<gint32>(t.integer)));
   if (!name.empty() && wants_twin(fields.error_name, tree))
     hidden(proto_tree_add_string(tree, fields.error_name, b.tvb, p.at, p.length, text_for_item(name, b.pinfo)));
+  const Api* const api = find_api(b.body.message->api_key);
+  expert_field* const expert = expert_of(severity_of_error(static_cast<int>(t.integer), api ? api->name : ""));
   if (name.empty())
-    expert_add_info_format(b.pinfo, item, &experts.error_code, "Error code %d", static_cast<int>(t.integer));
+    expert_add_info_format(b.pinfo, item, expert, "Error code %d", static_cast<int>(t.integer));
   else
-    expert_add_info_format(b.pinfo, item, &experts.error_code, "%.*s", static_cast<int>(name.size()), name.data());
+    expert_add_info_format(b.pinfo, item, expert, "%.*s", static_cast<int>(name.size()), name.data());
+  if (expert != &experts.error_code && wants_twin(experts.error_code.hf, tree))
+    hidden(proto_tree_add_item(tree, experts.error_code.hf, b.tvb, p.at, p.length, ENC_NA));
 }
 
 void add_integer(BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -115,7 +152,8 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
     add_redacted(b, t, tree);
     return;
   }
-  const bool twin = f.mark == Mark::topic && wants_twin(fields.topic, tree);
+  const int general = f.mark == Mark::topic ? fields.topic : f.mark == Mark::group ? fields.group : -1;
+  const bool twin = general >= 0 && wants_twin(general, tree);
   const bool old = has_legacy(t.node) && wants_old(b, t.node);
   if (!b.wants(t.node, Want::item) && !twin && !old) return;
   const char* const shown = text_to_copy(value, b.pinfo);
@@ -126,7 +164,7 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
       add_note({.rule = Note::Rule::badUtf8, .node = t.node, .offset = t.offset}, b.pinfo, item, b.tvb, p.at);
   }
   if (old) add_legacy_text(tree, t.node, b.tvb, p.at, p.length, b.pinfo, shown, b.body.version);
-  if (twin) hidden(proto_tree_add_string(tree, fields.topic, b.tvb, p.at, p.length, shown));
+  if (twin) hidden(proto_tree_add_string(tree, general, b.tvb, p.at, p.length, shown));
 }
 
 proto_item* add_plain_bytes(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -134,7 +172,7 @@ proto_item* add_plain_bytes(const BodyItems& b, const TreeNode& t, proto_tree* t
   const Bytes value = b.value(t);
   proto_item* item = nullptr;
   if (b.wants(t.node, Want::item) && value.empty())
-    item = proto_tree_add_bytes_format_value(tree, schema_field(t.node), b.tvb, p.at, 0, nullptr, "(empty)");
+    item = add_no_bytes(b, t, tree, "(empty)");
   else if (b.wants(t.node, Want::item))
     item = proto_tree_add_bytes_with_length(tree, schema_field(t.node), b.tvb, p.at, p.length, value.data(),
                                             static_cast<int>(value.size()));
@@ -156,9 +194,11 @@ void add_bytes(BodyItems& b, const TreeNode& t, proto_tree* tree) {
     } else if (b.wants(t.node, Want::item)) {
       item = proto_tree_add_bytes_format_value(tree, schema_field(t.node), b.tvb, value_at, 0, nullptr, redacted);
     }
-    if (f.mark == Mark::auth_bytes && !b.guide.mechanism().empty() && (b.all || asked_for(fields.payload_value)))
+    if (f.mark == Mark::auth_bytes && !b.guide.mechanism().empty() && (b.all || asked_for(fields.payload_value))) {
+      add_length(b, t, inside(item));
       add_token_parts(b.guide.mechanism(), value, b.body.message->kind == Kind::request, b.tvb, value_at, b.pinfo,
                       inside(item));
+    }
     return;
   }
   if (value.empty() || b.guide.kind_of(f) == PayloadKind::none) {
@@ -173,8 +213,9 @@ void add_bytes(BodyItems& b, const TreeNode& t, proto_tree* tree) {
   } else {
     item = add_plain_bytes(b, t, tree);
   }
-  if (payload.decoded.done && b.wants(t.node, Want::content))
-    add_payload(b.body, payload, b.guide, value, b.tvb, value_at, b.pinfo, inside(item));
+  if (!payload.decoded.done || !b.wants(t.node, Want::content)) return;
+  add_length(b, t, inside(item));
+  add_payload(b.body, payload, b.guide, value, b.tvb, value_at, b.pinfo, inside(item));
 }
 
 void add_null(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -189,8 +230,7 @@ void add_null(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
   if (f.array && f.type != Type::structure) {
     // An item of the elements' field would be an element.
     if (b.all)
-      proto_tree_add_subtree_format(tree, b.tvb, p.at, p.length, subtrees.array, nullptr, "%.*s: null",
-                                    static_cast<int>(f.name.size()), f.name.data());
+      proto_tree_add_subtree_format(tree, b.tvb, p.at, p.length, subtrees.array, nullptr, "%s: null", schema_label(t.node));
     return;
   }
   if (f.array) {
@@ -202,14 +242,13 @@ void add_null(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
       proto_tree_add_string_format_value(tree, hf, b.tvb, p.at, p.length, "", "null");
       break;
     case Type::bytes:
-      proto_tree_add_bytes_format_value(tree, hf, b.tvb, p.at, 0, nullptr, "null");
+      (void)add_no_bytes(b, t, tree, "null");
       break;
     case Type::records:
       proto_tree_add_uint_format_value(tree, hf, b.tvb, p.at, p.length, 0, "null");
       break;
     default:
-      proto_tree_add_none_format(tree, hf, b.tvb, p.at, p.length, "%.*s: null", static_cast<int>(f.name.size()),
-                                 f.name.data());
+      proto_tree_add_none_format(tree, hf, b.tvb, p.at, p.length, "%s: null", schema_label(t.node));
       break;
   }
 }
@@ -222,6 +261,7 @@ void add_record_set(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
   if (item && b.all) proto_item_append_text(item, " byte%s", t.value_length == 1 ? "" : "s");
   if (!b.wants(t.node, Want::content) || t.value_length == 0 || !b.guide.whole_records()) return;
   proto_tree* const inside = b.all ? proto_item_add_subtree(item, subtrees.array) : tree;
+  add_length(b, t, inside);
   add_records(b.tvb, b.at + static_cast<int>(t.value_offset), b.value(t), b.guide.topic(), b.pinfo, inside);
 }
 
@@ -260,6 +300,28 @@ void add_cut_records(const BodyItems& b, const TreeNode& rest, proto_tree* tree)
 bool ends_with_capture(const Body& body) noexcept {
   const Code code = body.error.code;
   return body.pdu && body.depth == 0 && !body.pdu->whole() && (code == Code::truncated || code == Code::badCount);
+}
+
+void add_framing(const BodyItems& b, std::uint32_t row, bool& in_tags, proto_tree* tree) {
+  const TreeNode& t = b.rows[row];
+  const TreeNode& parent = b.rows[t.parent];
+  const ItemWriter out{tree, b.tvb, b.pinfo, b.all};
+  const Place p = place_of(b, t);
+  if (parent.what == What::array) {
+    (void)out.number(fields.count, p.at, p.length, parent.integer);
+  } else if (t.node == parent.node) {
+    const std::uint8_t* const begin = b.body.bytes.data() + t.offset;
+    std::uint32_t first = 0, size = 0;
+    const std::uint8_t* const next = read_uvarint(begin, begin + t.length, first);
+    const int width = next ? static_cast<int>(next - begin) : p.length;
+    (void)out.number(std::exchange(in_tags, true) ? fields.tag_number : fields.tag_count, p.at, width, first);
+    if (width < p.length && read_uvarint(next, begin + t.length, size))
+      (void)out.number(fields.tag_size, p.at + width, p.length - width, size);
+  } else if (row + 1 < parent.end && b.rows[row + 1].what == What::structure && b.rows[row + 1].node == t.node) {
+    (void)out.number(fields.present, p.at, p.length, 1);
+  } else if (!b.hides) {
+    out.undecoded(p.at, p.length);  // What a tagged field's value leaves unused.
+  }
 }
 
 void add_old_tag(BodyItems& b, const TreeNode& t, proto_tree* tree) {

@@ -2,6 +2,7 @@
 // The values of a body as items.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <span>
 
@@ -24,6 +25,7 @@ struct BodyItems {
   PayloadGuide guide;
   bool may_hide;  ///< there may be secrets, and they aren't to be shown
   bool hides;     ///< there are
+  bool framing;   ///< counts, tags and flags are wanted
   proto_item* rest = nullptr;
   std::uint32_t left_out = 0;
 
@@ -32,7 +34,13 @@ struct BodyItems {
     return body.bytes.subspan(t.value_offset, t.value_length);
   }
   /// Items around secrets have no bytes of their own, which some outputs would print.
-  [[nodiscard]] int length_of(const TreeNode& t) const noexcept { return hides ? 0 : static_cast<int>(t.length); }
+  [[nodiscard]] int length_of(const TreeNode& t) const noexcept {
+    if (hides) return 0;
+    // The field at which decoding failed belongs to the undecoded rest, not to its struct.
+    const TreeNode& last = rows.back();
+    const bool failed = last.what == TreeNode::What::rest && last.parent == 0 && t.parent != TreeNode::none;
+    return static_cast<int>(failed && last.offset >= t.offset ? std::min(t.length, last.offset - t.offset) : t.length);
+  }
 };
 
 /// Its frame isn't whole, and decoding stopped where the bytes end: nothing is wrong with it.
@@ -40,6 +48,9 @@ struct BodyItems {
 
 /// A leaf, with what belongs to it. `sensitive`: it is inside a config that is.
 void add_value(BodyItems&, const TreeNode&, proto_tree*, bool sensitive);
+
+/// A count, a tag or a flag. `in_tags`: its struct's count of tagged fields has been seen; set when it is.
+void add_framing(const BodyItems&, std::uint32_t row, bool& in_tags, proto_tree*);
 
 /// A tagged field as Wireshark's own dissector shows it.
 void add_old_tag(BodyItems&, const TreeNode&, proto_tree*);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Wireshark's headers for a C++ plugin, and all that differs between its versions 4.0, 4.4 and 4.6.
+// Wireshark's headers for a C++ plugin, and all that differs between its versions 4.0 to 4.6.
 #pragma once
 
 #include <wireshark.h>
@@ -30,12 +30,34 @@ extern "C" {  // this header has no guard of its own
 #define KPARSE_WIRESHARK_AT_LEAST(major, minor) \
   (WIRESHARK_VERSION_MAJOR > (major) || (WIRESHARK_VERSION_MAJOR == (major) && WIRESHARK_VERSION_MINOR >= (minor)))
 
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
+#include <wsutil/version_info.h>
+#endif
+
 namespace kparse::dissector {
 
-#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
+#if KPARSE_WIRESHARK_AT_LEAST(4, 4)
 using Flag = bool;  ///< in the signatures of callbacks
 #else
 using Flag = gboolean;
 #endif
+
+/// Makes Wireshark save `packet` whenever it saves the current one because of a display filter.
+inline void depend_on(packet_info* pinfo, guint32 packet) {
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
+  mark_frame_as_depended_upon(pinfo->fd, packet);
+#else
+  mark_frame_as_depended_upon(pinfo, packet);
+#endif
+}
+
+/// Lets later packets depend on this one. Wireshark does not mark a packet that is flagged as having passed the display
+/// filter. tshark 4.4 and 4.6 leave that flag set on all packets and, unlike the GUI, use it for nothing else.
+inline void allow_as_dependency([[maybe_unused]] packet_info* pinfo) {
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
+  static const bool in_tshark = get_appname_and_version() && g_str_has_prefix(get_appname_and_version(), "TShark");
+  if (in_tshark && !PINFO_FD_VISITED(pinfo)) pinfo->fd->passed_dfilter = 0;
+#endif
+}
 
 }  // namespace kparse::dissector

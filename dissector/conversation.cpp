@@ -18,13 +18,17 @@ namespace kparse::dissector {
 namespace {
 
 void set(const char*& word, std::string_view to) {
-  if (!to.empty() && to != word) word = keep(to);
+  if (!to.empty() && to != word) word = keep(to).data();
+}
+
+void set(std::string_view& word, std::string_view to) {
+  if (to != word) word = keep(to);
 }
 
 /// `before`, if nothing has changed.
 const Words* keep(const Words& w, const Words* before) {
   if (w.protocol_type == before->protocol_type && w.protocol_name == before->protocol_name &&
-      w.mechanism == before->mechanism)
+      w.mechanism == before->mechanism && w.client_id == before->client_id && w.group == before->group)
     return before;
   Words* kept = in_file_scope<Words>();
   *kept = w;
@@ -62,7 +66,7 @@ void settle_lint() {
   Lint* const l = lint();
   if (!l || l->finished() || !is_over(l->last())) return;
   for (const auto& c : capture()->conversations) {
-    (void)c->settle(0);
+    (void)c->settle({});
     c->close();
   }
   l->finish();
@@ -151,11 +155,6 @@ const Shown* Conversation::end() {
   if (d.fed > d.done && !foreign_ && s.rest == Shown::Rest::none) {
     s.rest = Shown::Rest::waiting;
     s.rest_bytes = static_cast<std::uint32_t>(std::min<std::uint64_t>(d.fed - d.done, bytes_.size()));
-    if (!d.completed_in) {
-      d.completed_in = in_file_scope<std::uint32_t>();
-      *d.completed_in = 0;
-    }
-    s.completed_in = d.completed_in;
   }
   return &s;
 }
@@ -199,7 +198,14 @@ const Shown* Conversation::find(std::uint32_t packet, std::uint32_t key) const n
   return nullptr;
 }
 
-const Shown* Conversation::settle(std::uint32_t packet) noexcept try {
+Shown* Conversation::last_call(std::uint32_t packet) noexcept {
+  if (now_ && now_->packet == packet) return now_;
+  const auto it = std::upper_bound(shown_.begin(), shown_.end(), packet,
+                                   [](std::uint32_t p, const Shown& s) { return p < s.packet; });
+  return it == shown_.begin() ? nullptr : &*std::prev(it);
+}
+
+std::span<const Pdu* const> Conversation::settle(const Shown& call) noexcept try {
   if (!settled_ && !failed_) {
     settled_ = true;
     order_.finish(last_);
@@ -210,18 +216,19 @@ const Shown* Conversation::settle(std::uint32_t packet) noexcept try {
       connection_->settle(last_);
     }
   }
-  const auto it = late_.find(packet);
-  return it == late_.end() ? nullptr : &it->second;
+  const auto it = late_.find(call.packet);
+  if (it == late_.end() || last_call(call.packet) != &call) return {};
+  return it->second;
 } catch (const std::exception&) {
   on_failure({.code = Code::noMemory});
-  return nullptr;
+  return {};
 }
 
 void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, Stamp carried, Stamp now) noexcept try {
   if (failed_) return;
   Direction& d = directions_[direction];
   d.fed = offset + bytes.size();
-  d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), static_cast<std::uint32_t>(carried.packet)});
+  d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), last_call(static_cast<std::uint32_t>(carried.packet))});
   connection_->data(direction, offset, bytes, carried, now);
   if (foreign_) d.arrived.clear();
 } catch (const std::bad_alloc&) {
@@ -245,41 +252,66 @@ void Conversation::on_missing(int direction, std::uint64_t offset, std::uint64_t
   connection_->gap(direction, offset, bytes, cut, shown, now);
 }
 
-/// Everything before `end` belongs to what has been shown.
-void Conversation::claim(int direction, std::uint64_t end) {
-  Direction& d = directions_[direction];
-  d.done = std::max(d.done, end);
-  std::erase_if(d.arrived, [&](const Arrived& a) { return a.offset + a.bytes <= d.done; });
-  if (d.completed_in) {
-    *d.completed_in = packet_;
-    d.completed_in = nullptr;
+/// Everything before the frame's end belongs to what has been shown. Earlier packets learn what became of their bytes.
+void Conversation::claim(const Pdu& pdu) {
+  Direction& d = directions_[direction_of(pdu.from)];
+  d.done = std::max(d.done, pdu.offset + 4 + pdu.size);
+  for (const Arrived& a : d.arrived) {
+    if (a.offset >= d.done) break;
+    Shown& s = *a.shown;
+    if (&s == now_) continue;
+    const std::uint64_t end = a.offset + a.bytes;
+    if (end > d.done) {
+      if (s.rest == Shown::Rest::waiting) s.rest_bytes = static_cast<std::uint32_t>(end - d.done);
+    } else if (end > pdu.offset) {
+      s.completed_in = pdu.packet;
+      s.at_end = !now_;
+    } else if (s.rest == Shown::Rest::waiting) {
+      s.rest = Shown::Rest::skipped;
+    }
   }
+  std::erase_if(d.arrived, [&](const Arrived& a) { return a.offset + a.bytes <= d.done; });
 }
 
 namespace {
 
-/// Where in the list. A frame is handed on after the gap that ends it, and comes before it.
-Pdu** place_in(Pdu** list, const Pdu& pdu) noexcept {
-  const auto behind = [&pdu](const Pdu& other) {
-    return other.kind == Pdu::Kind::gap && pdu.kind != Pdu::Kind::gap && pdu.kind != Pdu::Kind::skipped &&
-           other.from == pdu.from && other.offset > pdu.offset;
-  };
-  while (*list && !behind(**list)) list = &(*list)->next;
-  return list;
+/// A frame is handed on after the gap that ends it, and comes before it.
+bool comes_before(const Pdu& pdu, const Pdu& other) noexcept {
+  return other.kind == Pdu::Kind::gap && pdu.kind != Pdu::Kind::gap && pdu.kind != Pdu::Kind::skipped &&
+         other.from == pdu.from && other.offset > pdu.offset;
 }
 
 }  // namespace
 
+void Conversation::show_late(const Pdu& pdu) {
+  std::vector<const Pdu*>& list = late_[pdu.packet];
+  auto place = list.end();
+  while (place != list.begin() && comes_before(pdu, **std::prev(place))) --place;
+  list.insert(place, &pdu);
+}
+
 void Conversation::append(Pdu* pdu) {
-  if (now_ && (!last_pdu_ || last_pdu_->kind != Pdu::Kind::gap)) {
-    (last_pdu_ ? last_pdu_->next : now_->first) = pdu;
-    last_pdu_ = pdu;
-    return;
-  }
-  Pdu** const place = place_in(now_ ? &now_->first : &late_[packet_].first, *pdu);
+  pdu->known_in = now_ ? packet_ : pdu->packet;
+  if (!now_ || pdu->packet != packet_) show_late(*pdu);
+  if (!now_) return;
+  Pdu** place = last_pdu_ && last_pdu_->kind != Pdu::Kind::gap ? &last_pdu_->next : &now_->first;
+  while (*place && !comes_before(*pdu, **place)) place = &(*place)->next;
   pdu->next = *place;
   *place = pdu;
-  if (now_ && !pdu->next) last_pdu_ = pdu;
+  if (!pdu->next) last_pdu_ = pdu;
+}
+
+/// A frame that lacks bytes is complete only when the wait for them ends, so its last captured packet stands for it.
+std::uint32_t Conversation::packet_of(const Frame& f) const noexcept {
+  const bool by_last = f.error.code == Code::lost || (!f.whole() && !now_);
+  return static_cast<std::uint32_t>((by_last ? f.last : f.completed).packet);
+}
+
+/// Findings cite a frame's first packet, and Wireshark shows the frame in another one.
+Frame Conversation::as_shown(const Frame& f) const noexcept {
+  Frame shown = f;
+  shown.first.packet = packet_of(f);
+  return shown;
 }
 
 void Conversation::RecordSets::on_records(const RecordsSeen& r) {
@@ -295,7 +327,7 @@ void Conversation::place(Pdu& pdu, const Frame& f) {
   const std::int64_t end = at + length;
   // What this packet has of it; the size field tells nothing that isn't known.
   const std::int64_t there = std::min<std::int64_t>(static_cast<std::int64_t>(f.data.size()), end);
-  const bool ends_here = now_ && direction == bytes_direction_ && f.offset_exact && there >= 0 &&
+  const bool ends_here = now_ && pdu.packet == packet_ && direction == bytes_direction_ && f.offset_exact && there >= 0 &&
                          end <= static_cast<std::int64_t>(bytes_.size()) &&
                          (there == 0 || std::memcmp(bytes_.data() + (end - there), f.data.data() + (length - 4 - there),
                                                     static_cast<std::size_t>(there)) == 0);
@@ -323,10 +355,10 @@ void Conversation::find_pieces(Kept& kept, const Frame& f, int direction, std::u
   for (const Arrived& a : arrived) {
     const std::uint32_t bytes = overlap(a);
     if (bytes == 0) continue;
-    if (kept.piece_count > 0 && pieces[kept.piece_count - 1].packet == a.packet)
+    if (kept.piece_count > 0 && pieces[kept.piece_count - 1].packet == a.shown->packet)
       pieces[kept.piece_count - 1].bytes += bytes;
     else
-      pieces[kept.piece_count++] = {a.packet, bytes};
+      pieces[kept.piece_count++] = {a.shown->packet, bytes};
   }
 }
 
@@ -339,10 +371,15 @@ Pdu* Conversation::add(Pdu::Kind kind, const Frame& f) {
   pdu->size = f.size;
   pdu->error = f.error.code;
   pdu->words = words_;
-  if (!now_) packet_ = static_cast<std::uint32_t>(f.last.packet);
+  pdu->packet = packet_of(f);
+  Pdu* const skipped = std::exchange(directions_[direction_of(f.from)].skipped, nullptr);
+  if (skipped && pdu->packet < skipped->packet) {
+    skipped->packet = pdu->packet;
+    show_late(*skipped);
+  }
   place(*pdu, f);
   append(pdu);
-  claim(direction_of(f.from), f.offset + 4 + f.size);
+  claim(*pdu);
   return pdu;
 }
 
@@ -353,7 +390,15 @@ void Conversation::learn(Pdu& pdu, const Message* message, int version, Bytes bo
   set(words.protocol_type, facts.protocol_type);
   set(words.protocol_name, facts.protocol_name);
   set(words.mechanism, facts.mechanism);
+  pdu.has_group = pdu.kind == Pdu::Kind::request && !facts.group.empty();
+  if (pdu.has_group) set(words.group, facts.group);
   words_ = keep(words, words_);
+  if (pdu.has_group) {
+    // The other words of this request describe only later frames.
+    Words own = *pdu.words;
+    own.group = words.group;
+    pdu.words = keep(own, pdu.words);
+  }
   if (facts.inner_request.empty() || !pdu.exchange) return;
   const RequestHeader inner = decode_request_header(facts.inner_request);
   if (inner.error) return;
@@ -394,8 +439,14 @@ void Conversation::on_proxied(std::string_view client, Stamp at) {
 
 void Conversation::on_request(const Request& r) {
   record_sets_.seen.clear();
-  if (lint_) lint_->begin_frame(r.frame.first);
-  interpreter_.on_request(r);
+  Request cited = r;
+  cited.frame = as_shown(r.frame);
+  if (lint_) lint_->begin_frame(cited.frame.first);
+  interpreter_.on_request(cited);
+  Words words = *words_;
+  set(words.client_id, r.client_id);
+  words_ = keep(words, words_);
+  has_request_ = has_request_ || (r.known && r.frame.whole());
   Pdu* pdu = add(Pdu::Kind::request, r.frame);
   if (lint_) lint_->end_frame(pdu);
   pdu->api_key = r.api_key;
@@ -407,7 +458,7 @@ void Conversation::on_request(const Request& r) {
   pdu->correlation_id = r.correlation_id;
   pdu->body_at = 4 + static_cast<std::uint32_t>(r.frame.data.size() - r.body.size());
   Exchange* exchange = in_file_scope<Exchange>();
-  exchange->request_frame = packet_;
+  exchange->request = pdu;
   exchange->answer_expected = r.answer_expected;
   pdu->exchange = exchange;
   if (open_.size() >= prune_at_) prune();
@@ -417,8 +468,12 @@ void Conversation::on_request(const Request& r) {
 
 void Conversation::on_response(const Response& r) {
   record_sets_.seen.clear();
-  if (lint_) lint_->begin_frame(r.frame.first);
-  interpreter_.on_response(r);
+  Exchange* const asked = r.matched ? take(r.serial) : nullptr;
+  Response cited = r;
+  cited.frame = as_shown(r.frame);
+  if (asked) cited.request_first.packet = asked->request->packet;
+  if (lint_) lint_->begin_frame(cited.frame.first);
+  interpreter_.on_response(cited);
   Pdu* pdu = add(Pdu::Kind::response, r.frame);
   if (lint_) lint_->end_frame(pdu);
   pdu->api_key = r.api_key;
@@ -433,9 +488,9 @@ void Conversation::on_response(const Response& r) {
   pdu->correlation_id = r.correlation_id;
   pdu->body_at = r.matched ? 4 + static_cast<std::uint32_t>(r.frame.data.size() - r.body.size()) : 8;
   pdu->latency_ns = r.latency_ns;
-  if (Exchange* const asked = r.matched ? take(r.serial) : nullptr) {
+  if (asked) {
     pdu->exchange = asked;
-    asked->response_frame = packet_;
+    asked->response = pdu;
   }
   if (r.matched) learn(*pdu, r.api ? r.api->response : nullptr, r.version, r.body);
 }
@@ -443,11 +498,13 @@ void Conversation::on_response(const Response& r) {
 void Conversation::on_sasl(const SaslToken& t) {
   record_sets_.seen.clear();
   Pdu* pdu = add(Pdu::Kind::sasl, t.frame);
-  if (lint_) lint_->begin_frame(t.frame.first);
+  SaslToken cited = t;
+  cited.frame = as_shown(t.frame);
+  if (lint_) lint_->begin_frame(cited.frame.first);
   Words words = *words_;
   set(words.mechanism, t.mechanism);
   pdu->words = words_ = keep(words, words_);
-  interpreter_.on_sasl(t);
+  interpreter_.on_sasl(cited);
   if (lint_) lint_->end_frame(pdu);
 }
 
@@ -458,14 +515,14 @@ void Conversation::on_gap(const Gap& g) {
   pdu->offset = g.offset;
   pdu->missing = g.bytes;
   pdu->cut = g.cut;
-  if (!now_) packet_ = static_cast<std::uint32_t>(g.at.packet);
+  pdu->packet = static_cast<std::uint32_t>(g.at.packet);
   append(pdu);
   interpreter_.on_gap(g);
 }
 
 void Conversation::on_other(Side from, std::string_view what, Stamp at) {
   foreign_ = !any_;  // what comes after frames of Kafka is only named
-  foreign_name_ = keep(what);
+  foreign_name_ = keep(what).data();
   if (now_) now_->tells = true;
   interpreter_.on_other(from, what, at);
 }
@@ -483,7 +540,9 @@ void Conversation::on_resync(Side from, std::uint64_t skipped, Stamp at) {
     pdu->kind = Pdu::Kind::skipped;
     pdu->from = from;
     pdu->missing = skipped;
+    pdu->packet = packet_;
     append(pdu);
+    directions_[direction_of(from)].skipped = pdu;
   }
   interpreter_.on_resync(from, skipped, at);
 }

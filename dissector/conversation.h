@@ -7,6 +7,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -30,14 +31,16 @@ struct Shown {
     waiting,  ///< begin or continue a frame that a later packet completes
     early,    ///< came before what goes before them
     old,      ///< were there already
+    skipped,  ///< waited, and were then passed over
   };
 
   std::uint32_t packet = 0, key = 0;  ///< the call
   Pdu* first = nullptr;               ///< frames that this packet completes, in order
-  const std::uint32_t* completed_in = nullptr;  ///< waiting: that packet, 0 while it isn't known
+  std::uint32_t completed_in = 0;     ///< waiting, early: the packet that shows their frame, 0 while it isn't known
   std::uint32_t rest_bytes = 0;
   Rest rest = Rest::none;
   bool foreign = false;  ///< not Kafka: not ours to show
+  bool at_end = false;   ///< only the end of the capture showed the frame that these bytes are part of
   bool tells = false;    ///< with this packet it became clear that it is Conversation::foreign_name()
 };
 
@@ -74,12 +77,15 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   /// What an earlier pass found; nullptr: it saw nothing there. O(log n).
   [[nodiscard]] const Shown* find(std::uint32_t packet, std::uint32_t key) const noexcept;
   [[nodiscard]] bool foreign() const noexcept { return foreign_; }
+  [[nodiscard]] bool inside_tls() const noexcept { return info_.tls != nullptr; }
+  /// A whole request of a known API has been seen.
+  [[nodiscard]] bool has_request() const noexcept { return has_request_; }
+  [[nodiscard]] Side sender(int direction) const noexcept { return direction == client_ ? Side::client : Side::server; }
   [[nodiscard]] const char* foreign_name() const noexcept { return foreign_name_; }
-  /// The first pass is over: what its end settles is shown in the packets that carry it: frames behind a hole that was
-  /// still waited for, frames whose rest is not in the capture, a connection of which too little was seen to be sure. Of
-  /// this packet; nullptr: nothing. Packets of the last minute may be followed by more (a live capture): then frames that
-  /// aren't whole go on waiting.
-  [[nodiscard]] const Shown* settle(std::uint32_t packet) noexcept;
+  /// The first pass is over. Returns the frames of this call's packet that became known only later: those behind a hole,
+  /// those at the start of a connection that began before the capture, and those whose rest is not in the capture.
+  /// Packets of the last minute may be followed by more (a live capture): then frames that aren't whole go on waiting.
+  [[nodiscard]] std::span<const Pdu* const> settle(const Shown&) noexcept;
   /// No more will come: tells lint.
   void close() noexcept;
 
@@ -99,11 +105,11 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   struct Arrived {  // bytes of a packet that no frame has claimed yet
     std::uint64_t offset;
     std::uint32_t bytes;
-    std::uint32_t packet;
+    Shown* shown;
   };
   struct Direction {
     std::vector<Arrived> arrived;
-    std::uint32_t* completed_in = nullptr;  // of the frame that is being gathered
+    Pdu* skipped = nullptr;                 // goes to the packet of the next frame
     std::uint64_t fed = 0;                  // stream bytes given to the library
     std::uint64_t done = 0;                 // those that frames and gaps have claimed
   };
@@ -115,9 +121,13 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   const Shown* end();
   Pdu* add(Pdu::Kind, const Frame&);
   void append(Pdu*);
+  void show_late(const Pdu&);
+  [[nodiscard]] std::uint32_t packet_of(const Frame&) const noexcept;
+  [[nodiscard]] Shown* last_call(std::uint32_t packet) noexcept;
+  [[nodiscard]] Frame as_shown(const Frame&) const noexcept;
   void place(Pdu&, const Frame&);
   void find_pieces(Kept&, const Frame&, int direction, std::uint32_t length);
-  void claim(int direction, std::uint64_t end);
+  void claim(const Pdu&);
   void learn(Pdu&, const Message*, int version, Bytes body);
   [[nodiscard]] int direction_of(Side s) const noexcept { return s == Side::client ? client_ : 1 - client_; }
 
@@ -137,10 +147,11 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   bool foreign_ = false;
   const char* foreign_name_ = "";
   bool failed_ = false;  // memory ran out: nothing more of it is shown
+  bool has_request_ = false;
   bool any_ = false;  // something was shown
   bool settled_ = false, finished_ = false;
   Stamp last_;
-  std::unordered_map<std::uint32_t, Shown> late_;  // by packet: what settle() found
+  std::unordered_map<std::uint32_t, std::vector<const Pdu*>> late_;  // by packet: what became known after it
   const Words* words_;
   struct Open {
     std::uint64_t serial;

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "dissect.h"
 
+#include <utility>
+
 #include "compat.h"
 #include "conversation.h"
 #include "frame_tree.h"
 #include "lint.h"
 #include "lint_items.h"
 #include "no_memory.h"
+#include "packet_route.h"
 #include "preferences.h"
 #include "protocol.h"
 #include "recognise.h"
-#include "tcp_segments.h"
+#include "subdissectors.h"
 #include "topics.h"
 
 namespace kparse::dissector {
@@ -22,6 +25,8 @@ constexpr unsigned saw_syn = 0x02, saw_synack = 0x04, base_seq_set = 0x01;  // t
 pref_t *tcp_relative, *tcp_analyses;
 
 dissector_handle_t builtin;
+const heur_dtbl_entry_t* tcp_heuristic;
+std::uint32_t seen_packet = 0;  // The current packet, once TCP has passed its payload to the plugin.
 
 Stamp stamp_of(const packet_info* pinfo) noexcept {
   return {.time_ns = static_cast<std::int64_t>(pinfo->abs_ts.secs) * 1'000'000'000 + pinfo->abs_ts.nsecs,
@@ -120,44 +125,63 @@ Conversation::Acks acks_of(const tcp_analysis& tcp) noexcept {
   return acks;
 }
 
-const Shown* first_pass_tcp(Conversation& c, tvbuff_t* tvb, packet_info* pinfo, const tcpinfo& segment, tcp_analysis* tcp,
-                      int direction) {
-  const SegmentOrder::Segment s{segment.seq, segment.lastackseq, bytes_of(tvb), tvb_reported_length(tvb), stamp_of(pinfo)};
-  return c.tcp(direction, s, segment.seq, tcp ? acks_of(*tcp) : Conversation::Acks{});
+/// A segment with the sequence numbers that Wireshark's TCP passes to dissectors.
+struct TcpPayload {
+  tvbuff_t* tvb;
+  std::uint32_t seq, ack;
+};
+
+const Shown* first_pass_tcp(Conversation& c, const TcpPayload& payload, packet_info* pinfo, const tcp_analysis* tcp) {
+  const int direction = direction_of(tcp);
+  const SegmentOrder::Segment s{payload.seq, payload.ack, bytes_of(payload.tvb), tvb_reported_length(payload.tvb),
+                                stamp_of(pinfo)};
+  const bool was_kafka = c.has_request();
+  const Shown* const shown = c.tcp(direction, s, payload.seq, tcp ? acks_of(*tcp) : Conversation::Acks{});
+  if (!was_kafka && c.has_request()) {
+    const bool to_server = c.sender(direction) == Side::client;
+    remember_server(to_server ? pinfo->dst : pinfo->src, to_server ? pinfo->destport : pinfo->srcport);
+  }
+  return shown;
 }
 
-int show(const Shown* shown, Conversation& c, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
-  if (!shown) return 0;
-  if (shown->foreign) return 0;
-  if (PINFO_FD_VISITED(pinfo)) settle_lint();
-  const Shown* const late = PINFO_FD_VISITED(pinfo) ? c.settle(pinfo->num) : nullptr;
-  show_frames(*shown, late, c.foreign_name(), c.foreign(), tvb, pinfo, tree);
+int show(const Shown* shown, Conversation& c, int direction, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+  if (!shown || shown->foreign) return 0;
+  PacketContent content{.shown = *shown};
+  if (PINFO_FD_VISITED(pinfo)) {
+    settle_lint();
+    content.late = c.settle(*shown);
+  }
+  // TCP describes retransmissions and keep-alives itself.
+  if (shown->rest == Shown::Rest::old && !shown->first && content.late.empty()) return static_cast<int>(tvb_captured_length(tvb));
+  content.sender = c.sender(direction);
+  content.foreign = c.foreign_name();
+  content.not_kafka = c.foreign();
+  show_frames(content, tvb, pinfo, tree);
   return static_cast<int>(tvb_captured_length(tvb));
 }
 
+int dissect_payload(const TcpPayload& payload, conversation_t* conversation, packet_info* pinfo, proto_tree* tree) {
+  const bool first_pass = !PINFO_FD_VISITED(pinfo);
+  Conversation* const c = first_pass ? find_or_open(conversation, pinfo) : find(conversation);
+  if (!c) return 0;
+  const tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
+  const Shown* const shown = first_pass ? first_pass_tcp(*c, payload, pinfo, tcp) : c->find(pinfo->num, payload.seq);
+  if (shown) seen_packet = pinfo->num;
+  return show(shown, *c, direction_of(tcp), payload.tvb, pinfo, tree);
+}
+
 int dissect_tcp(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void* data) {
-  if (!data) return 0;
+  if (!data || pinfo->flags.in_error_pkt || inside_subdissector()) return 0;
   const auto& segment = *static_cast<const tcpinfo*>(data);
   conversation_t* const conversation = connection_of(pinfo);
-  tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
-  const int direction = direction_of(tcp);
-  Conversation* c = find(conversation);
-  if (preferences.give_way && builtin && !(c && c->recognised))
+  const Conversation* const c = find(conversation);
+  if (preferences.give_way && builtin && !(c && c->recognised) && on_kafka_port(pinfo))
     return call_dissector_with_data(builtin, tvb, pinfo, tree, data);
-  if (PINFO_FD_VISITED(pinfo)) {
-    if (!c) return 0;
-    return show(c->find(pinfo->num, segment.seq), *c, tvb, pinfo, tree);
-  }
-  c = find_or_open(conversation, pinfo);
-  if (!c) return 0;
-  const bool every = tcp && preferences.every_segment;
-  if (every && !c->foreign()) ask_for_every_segment(*tcp, c->order().next(0) > 0, c->order().next(1) > 0);
-  const Shown* const shown = first_pass_tcp(*c, tvb, pinfo, segment, tcp, direction);
-  if (every && c->foreign()) leave_segments(*tcp);
-  return show(shown, *c, tvb, pinfo, tree);
+  return dissect_payload({tvb, segment.seq, segment.lastackseq}, conversation, pinfo, tree);
 }
 
 int dissect_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
+  if (inside_subdissector()) return 0;
   conversation_t* const conversation = connection_of(pinfo);
   tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
   const int direction = direction_of(tcp);
@@ -165,27 +189,31 @@ int dissect_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
   const auto key = static_cast<std::uint32_t>(pinfo->curr_layer_num);
   if (PINFO_FD_VISITED(pinfo)) {
     if (!c) return 0;
-    return show(c->find(pinfo->num, key), *c, tvb, pinfo, tree);
+    return show(c->find(pinfo->num, key), *c, direction, tvb, pinfo, tree);
   }
   c = find_or_open(conversation, pinfo);
   if (!c) return 0;
   c->set_inside_tls();
-  return show(c->tls(direction, bytes_of(tvb), key, stamp_of(pinfo)), *c, tvb, pinfo, tree);
+  return show(c->tls(direction, bytes_of(tvb), key, stamp_of(pinfo)), *c, direction, tvb, pinfo, tree);
+}
+
+/// Takes over a connection whose earlier bytes, if any, went to other dissectors.
+int take_over(const TcpPayload& payload, conversation_t* conversation, packet_info* pinfo, proto_tree* tree) {
+  Conversation* const c = find_or_open(conversation, pinfo);
+  if (!c) return 0;
+  if (!std::exchange(c->recognised, true))
+    c->order().join_late(direction_of(get_tcp_conversation_data(conversation, pinfo)), payload.seq, payload.ack);
+  const int used = dissect_payload(payload, conversation, pinfo, tree);
+  if (used > 0) conversation_set_dissector(conversation, tcp_handle);
+  return used;
 }
 
 Flag recognise_tcp(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void* data) {
-  if (!preferences.heuristic || !data || !begins_request(bytes_of(tvb))) return FALSE;
-  conversation_t* const conversation = connection_of(pinfo);
-  Conversation* const c = find_or_open(conversation, pinfo);
-  if (!c) return FALSE;
-  if (!c->recognised) {
-    c->recognised = true;
-    const auto& segment = *static_cast<const tcpinfo*>(data);  // what came before was given to others
-    c->order().join_late(direction_of(get_tcp_conversation_data(conversation, pinfo)), segment.seq, segment.lastackseq);
-  }
-  if (dissect_tcp(tvb, pinfo, tree, data) == 0) return FALSE;
-  conversation_set_dissector(conversation, tcp_handle);
-  return TRUE;
+  if (!preferences.heuristic || !data || pinfo->flags.in_error_pkt || inside_subdissector() ||
+      !begins_request(bytes_of(tvb)))
+    return FALSE;
+  const auto& segment = *static_cast<const tcpinfo*>(data);
+  return take_over({tvb, segment.seq, segment.lastackseq}, connection_of(pinfo), pinfo, tree) > 0;
 }
 
 Flag recognise_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void* data) {
@@ -195,35 +223,65 @@ Flag recognise_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void* da
   return TRUE;
 }
 
-/// TCP keeps segments to itself already before the first one that it hands on: it must be told sooner, by the first packet
-/// of a connection on one of our ports, which mostly is the SYN.
-void look_at_segments(packet_info* pinfo) {
-  if (PINFO_FD_VISITED(pinfo) || pinfo->ptype != PT_TCP || !preferences.every_segment || preferences.give_way) return;
-  static dissector_table_t const ports = find_dissector_table("tcp.port");
-  if (dissector_get_uint_handle(ports, pinfo->destport) != tcp_handle &&
-      dissector_get_uint_handle(ports, pinfo->srcport) != tcp_handle)
-    return;
-  conversation_t* const conversation = find_conversation_pinfo(pinfo, 0);
-  if (conversation && !find(conversation))
-    if (tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo)) ask_for_every_segment(*tcp, false, false);
+TcpPayload as_tcp_numbers_it(const PacketSegment& segment, const tcp_analysis& tcp) {
+  const bool relative = counts_from_syn();
+  const std::uint32_t syn = (segment.header.flags & FoundSegment::syn) != 0 ? 1 : 0;
+  return {segment.payload, segment.header.seq + syn - (relative ? tcp.fwd->base_seq : 0),
+          segment.header.ack - (relative ? tcp.rev->base_seq : 0)};
+}
+
+/// Dissects a segment of a Kafka connection that TCP did not pass to the plugin. TCP withholds out-of-order and
+/// retransmitted segments, and gives a connection to whichever protocol has registered the client's random port.
+int dissect_missed_segment(packet_info* pinfo, proto_tree* tree) {
+  const bool first_pass = !PINFO_FD_VISITED(pinfo);
+  const bool kafka_port = on_kafka_port(pinfo);
+  if (kafka_port && preferences.give_way) return 0;
+  const bool known_server = !kafka_port && has_known_server(pinfo);
+  const bool may_search = first_pass && preferences.heuristic && tcp_heuristic && tcp_heuristic->enabled &&
+                          (only_source_port_registered(pinfo) || kept_by_tcp(pinfo));
+  conversation_t* const conversation = find_conversation(pinfo->num, &pinfo->src, &pinfo->dst, CONVERSATION_TCP,
+                                                         pinfo->srcport, pinfo->destport, 0);
+  if (!conversation) return 0;
+  const Conversation* const c = find(conversation);
+  if (c ? c->foreign() || c->inside_tls() : !first_pass || !(kafka_port || known_server || may_search)) return 0;
+
+  const std::optional<PacketSegment> segment = segment_of(pinfo);
+  if (!segment || (segment->header.flags & FoundSegment::reset) != 0 || (!c && port_given_away(pinfo))) return 0;
+  if (segment->header.payload_size == 0) {
+    if (!c && known_server) conversation_set_dissector(conversation, tcp_handle);
+    return 0;
+  }
+  const tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
+  if (!tcp) return 0;
+  const TcpPayload payload = as_tcp_numbers_it(*segment, *tcp);
+  if (c || ((kafka_port || known_server) && kept_by_tcp(pinfo))) {
+    if (first_pass && !preferences.every_segment && kept_by_tcp(pinfo)) return 0;
+    return dissect_payload(payload, conversation, pinfo, tree);
+  }
+  if (!known_server && conversation_get_dissector(conversation, pinfo->num) && kept_by_tcp(pinfo)) return 0;
+  return known_server || begins_request(bytes_of(payload.tvb)) ? take_over(payload, conversation, pinfo, tree) : 0;
 }
 
 /// Of any packet, after all that is in it.
 int look_at_packet(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
-  look_at_segments(pinfo);
+  int used = 0;
+  if (std::exchange(seen_packet, 0) != pinfo->num && pinfo->ptype == PT_TCP &&
+      (preferences.give_way || !warn_of_builtin(tvb, pinfo, tree)))
+    used = dissect_missed_segment(pinfo, tree);
+  seen_packet = 0;
   if (Lint* const l = lint()) {
     if (PINFO_FD_VISITED(pinfo)) settle_lint();
     else l->now(stamp_of(pinfo));
     add_packet_lint(tvb, pinfo, tree);
   }
   show_no_memory(tvb, pinfo, tree);
-  return 0;
+  return used;
 }
 
 void open_capture() {
   forget_no_memory();
   forget_conversations();
-  give_back_segments();
+  find_subdissectors();
 }
 
 }  // namespace
@@ -246,6 +304,8 @@ void hand_off() {
                      HEURISTIC_ENABLE);
   heur_dissector_add("tls", guarded<recognise_tls>, "Kafka (kparse) inside TLS", "kparse_tls", proto_kparse,
                      HEURISTIC_ENABLE);
+  tcp_heuristic = find_heur_dissector_by_unique_short_name("kparse_tcp");
+  prepare_routes();
   ssl_dissector_add(0, tls_handle);
   set_builtin_protocol(proto_get_id_by_filter_name("kafka"));
 }

@@ -5,6 +5,7 @@
 
 #include <wsutil/report_message.h>
 
+#include "experts.h"
 #include "fields.h"
 #include "kparse/header_register.h"
 #include "kparse/wrappers.h"
@@ -28,20 +29,28 @@ const std::uint8_t* after_int(const std::uint8_t* at, const std::uint8_t* end, D
   return next ? next : end;
 }
 
-void add_int_header(const ItemWriter& out, const IntHeader& h, int key_at, int key_size, int value_at) {
+/// The int32 drafts began with the older ranges, which alone have negative keys.
+KeyScheme scheme_of(std::int32_t key, DraftForm form) noexcept {
+  for (const RegisteredKey& sample : sample_keys())
+    if (sample.key == key && sample.in_signs != sample.in_classes) return sample.in_signs ? KeyScheme::signs : KeyScheme::classes;
+  return form == DraftForm::int32 && key >= 0 ? KeyScheme::classes : KeyScheme::signs;
+}
+
+void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, int key_at, int length_at, int value_at) {
   const Fields::Record& f = fields.record;
   const std::string_view name = names().name_of(h.key);
   const char* const shown = name.empty() ? wmem_strdup_printf(out.pinfo->pool, "%d", h.key)
                                          : wmem_strdup_printf(out.pinfo->pool, "%d (%.*s)", h.key,
                                                               static_cast<int>(name.size()), name.data());
-  const int size = value_at + static_cast<int>(h.value.size()) - key_at;
+  const int size = value_at + static_cast<int>(h.value.size()) - key_at, key_size = length_at - key_at;
   ItemWriter one = out;
-  if (out.wants(f.header)) {
-    proto_item* const item = out.text(f.header, key_at, size, header_pair({shown, h.value}, out.pinfo));
-    if (out.all) one.tree = proto_item_add_subtree(item, subtrees.record_headers);
-  }
+  if (out.wants(f.header))
+    one = out.below(out.text(f.header, key_at, size, header_pair({shown, h.value}, out.pinfo)), subtrees.record_headers);
   (void)one.number(f.header_key, key_at, key_size, h.key);
-  if (!name.empty() && one.wants(f.header_registered)) generated(one.text(f.header_registered, key_at, key_size, name));
+  if (!name.empty()) generated(one.text(f.header_registered, key_at, key_size, name));
+  generated(one.text(f.header_range, key_at, key_size, range_of(h.key, scheme_of(h.key, form))));
+  (void)one.number(f.header_value_length, length_at, value_at - length_at,
+                   h.value.data() ? static_cast<std::int64_t>(h.value.size()) : -1);
   (void)one.bytes(f.header_value, value_at, h.value);
 }
 
@@ -52,8 +61,8 @@ void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message
   IntHeaderReader reader(m);
   for (IntHeader h; reader.next(h) && !full(out.tree);) {
     const std::uint8_t* const after_key = after_int(next, end, m.form);
-    const std::uint8_t* const value = h.value.data() ? h.value.data() : after_int(after_key, end, m.form);
-    add_int_header(out, h, place(next), static_cast<int>(after_key - next), place(value));
+    const std::uint8_t* const value = after_int(after_key, end, m.form);
+    add_int_header(out, h, m.form, place(next), place(after_key), place(value));
     next = value + h.value.size();
   }
 }
@@ -65,7 +74,7 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at) {
     return at + static_cast<int>(reinterpret_cast<const std::uint8_t*>(s.data()) - message.data());
   };
   StringMap entries(map);
-  Writer name, value;
+  static Writer &name = *new Writer, &value = *new Writer;  // Wireshark's errors skip destructors.
   for (StringMapEntry e; entries.next(e) && !full(out.tree);) {
     name.clear();
     value.clear();
@@ -114,23 +123,37 @@ void load_header_register(const char* path) {
   g_free(content);
 }
 
-void add_draft_headers(const ItemWriter& out, Bytes message, int at) {
-  const DraftReader* const reader = draft_reader();
-  DraftMessage m;
-  if (!reader || read_draft_message(message, reader->profile(), m) || m.headers.empty()) return;
-  const int begin = at + static_cast<int>(m.headers.data() - message.data()), size = static_cast<int>(m.headers.size());
-  ItemWriter inside = out;
-  if (out.all) {
-    inside.tree = reader->int_keys()
-                      ? proto_tree_add_subtree_format(out.tree, out.tvb, begin, size, subtrees.record_headers, nullptr,
-                                                      "headers: %d", static_cast<int>(m.header_count))
-                      : proto_tree_add_subtree(out.tree, out.tvb, begin, size, subtrees.record_headers, nullptr,
-                                               "headers: a map");
+void add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at) {
+  const auto place = [&](Bytes part) { return at + static_cast<int>(part.data() - message.data()); };
+  const auto size = [](Bytes part) { return static_cast<int>(part.size()); };
+  if (m.headers_length_field.empty()) return;
+  (void)out.number(fields.record.headers_length, place(m.headers_length_field), size(m.headers_length_field),
+                   size(m.count_field) + size(m.headers));
+  if (!m.count_field.empty()) {
+    (void)out.number(fields.record.header_count, place(m.count_field), size(m.count_field), m.header_count);
+    add_int_headers(out, m, message, at);
+  } else if (!m.headers.empty()) {
+    proto_item* const map = out.bytes(fields.record.header_map, place(m.headers), m.headers);
+    add_map(out.below(map, subtrees.record_headers), m.headers, message, at);
   }
-  if (reader->int_keys())
-    add_int_headers(inside, m, message, at);
-  else
-    add_map(inside, m.headers, message, at);
+}
+
+bool fits_profile(Bytes message) {
+  DraftMessage unused;
+  return draft_reader() && !read_draft_message(message, draft_reader()->profile(), unused);
+}
+
+void suggest_draft_profile(Bytes message, packet_info* pinfo, proto_item* item) {
+  wmem_strbuf_t* const fitting = wmem_strbuf_new(pinfo->pool, "");
+  for (const DraftProfileInfo& p : draft_profiles()) {
+    DraftMessage unused;
+    if (p.profile == DraftProfile::kip82_any || read_draft_message(message, p.profile, unused)) continue;
+    wmem_strbuf_append_printf(fitting, "%s%.*s", wmem_strbuf_get_len(fitting) == 0 ? " to " : " or ",
+                              static_cast<int>(p.name.size()), p.name.data());
+  }
+  expert_add_info_format(pinfo, item, &experts.draft,
+                         "A message of a KIP-82 draft. To read it, set the preference kparse.draft_headers%s",
+                         wmem_strbuf_get_str(fitting));
 }
 
 }  // namespace kparse::dissector

@@ -14,6 +14,11 @@ namespace kparse::dissector {
 void load_header_register(const char* path);
 
 /// The headers of a draft message, which begins at `at` of the writer's bytes.
-void add_draft_headers(const ItemWriter&, Bytes message, int at);
+void add_draft_headers(const ItemWriter&, const DraftMessage&, Bytes message, int at);
+
+/// The profile of the preference can read the message.
+[[nodiscard]] bool fits_profile(Bytes message);
+/// An expert item that names the preference, and the profiles that can read the message.
+void suggest_draft_profile(Bytes message, packet_info*, proto_item*);
 
 }  // namespace kparse::dissector

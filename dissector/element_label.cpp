@@ -3,6 +3,7 @@
 
 #include "items.h"
 #include "kparse/schema.h"
+#include "schema_fields.h"
 #include "topics.h"
 #include "value_strings.h"
 
@@ -95,10 +96,9 @@ const char* element_label(const Body& body, std::uint32_t row, packet_info* pinf
   const Field& f = field(best->node);
   if (is_api_key(best->node)) return versions_label(body, from, end, *best, pinfo);
   const auto value = static_cast<gint64>(best->integer);
-  if (f.mark == Mark::partition) return wmem_strdup_printf(pinfo->pool, "partition %" G_GINT64_FORMAT, value);
-  if (f.mark == Mark::broker_id) return wmem_strdup_printf(pinfo->pool, "broker %" G_GINT64_FORMAT, value);
-  return wmem_strdup_printf(pinfo->pool, "%.*s %" G_GINT64_FORMAT, static_cast<int>(f.name.size()), f.name.data(),
-                            value);
+  if (f.mark == Mark::partition) return wmem_strdup_printf(pinfo->pool, "Partition %" G_GINT64_FORMAT, value);
+  if (f.mark == Mark::broker_id) return wmem_strdup_printf(pinfo->pool, "Broker %" G_GINT64_FORMAT, value);
+  return wmem_strdup_printf(pinfo->pool, "%s %" G_GINT64_FORMAT, schema_label(best->node), value);
 }
 
 }  // namespace kparse::dissector

@@ -101,7 +101,7 @@ const char* inside(Limit limit) noexcept {
     case Limit::none:
       return "";
     case Limit::frame:
-      return " in the frame";
+      return " in the message";
     case Limit::capture:
       return " in the capture";
     case Limit::tag:
@@ -185,6 +185,7 @@ const char* text_of(const Error& e, packet_info* pinfo) {
     case Code::unknownCodec:
       return wmem_strdup_printf(pinfo->pool, "Unknown compression codec %" PRIu64, have);
     case Code::unknownMagic:
+      if (have == 2) return "Magic 2, but not a record batch";
       return wmem_strdup_printf(pinfo->pool, "Unknown record format (magic %" PRId64 ")",
                                 static_cast<std::int64_t>(have));
     case Code::tooLarge:
@@ -260,16 +261,23 @@ void register_experts(int proto) {
       {&e.unknown_magic, {"kafka.unknown_message_magic", PI_MALFORMED, PI_ERROR, "Unknown record format", EXPFILL}},
       {&e.partial_batch,
        {"kparse.batch.cut", PI_PROTOCOL, PI_CHAT, "The last batch is cut off: normal in a Fetch response", EXPFILL}},
-      {&e.lost, {"kparse.bytesLost", PI_SEQUENCE, PI_WARN, "The capture lacks bytes", EXPFILL}},
-      {&e.skipped, {"kparse.resync", PI_SEQUENCE, PI_WARN, "Bytes passed over to find the next frame", EXPFILL}},
-      {&e.error_code, {"kparse.errorCode", PI_RESPONSE_CODE, PI_CHAT, "The response has an error code", EXPFILL}},
+      {&e.lost, {"kparse.bytesLost", PI_SEQUENCE, PI_WARN, "Bytes missing from the capture", EXPFILL}},
+      {&e.skipped, {"kparse.resync", PI_SEQUENCE, PI_WARN, "Bytes skipped to find the next message", EXPFILL}},
+      {&e.error_code, {"kparse.errorCode", PI_RESPONSE_CODE, PI_WARN, "The response has an error code", EXPFILL}},
+      {&e.error_serious, {"kparse.errorCode.serious", PI_RESPONSE_CODE, PI_ERROR, "Error code that a retry does not fix", EXPFILL}},
+      {&e.error_transient, {"kparse.errorCode.transient", PI_RESPONSE_CODE, PI_NOTE, "Error code that clients retry", EXPFILL}},
+      {&e.error_normal, {"kparse.errorCode.normal", PI_RESPONSE_CODE, PI_CHAT, "Error code that is a normal step of the protocol", EXPFILL}},
+      {&e.draft, {"kparse.batch.draftHint", PI_UNDECODED, PI_WARN, "A message of a KIP-82 draft: set kparse.draft_headers", EXPFILL}},
+      {&e.builtin,
+       {"kparse.builtin", PI_PROTOCOL, PI_WARN,
+        "Decoded by Wireshark's built-in Kafka dissector. For the plugin, use Decode As \"Kafka (kparse)\" or -d with ,kparse", EXPFILL}},
       {&e.unknown_api, {"kafka.unknown_api_key", PI_UNDECODED, PI_WARN, "Unknown API key", EXPFILL}},
       {&e.unknown_version,
        {"kafka.unsupported_api_version", PI_UNDECODED, PI_WARN, "Unknown version of the API", EXPFILL}},
       {&e.no_request, {"kafka.request_missing", PI_UNDECODED, PI_NOTE, "The request is not in this capture", EXPFILL}},
       {&e.no_response,
        {"kparse.responseMissing", PI_SEQUENCE, PI_NOTE, "The response is not in this capture", EXPFILL}},
-      {&e.limit, {"kparse.limit", PI_UNDECODED, PI_NOTE, "Not all of it is shown", EXPFILL}},
+      {&e.limit, {"kparse.limit", PI_UNDECODED, PI_NOTE, "Output truncated", EXPFILL}},
       {&e.no_memory, {"kparse.noMemory", PI_UNDECODED, PI_ERROR, "Out of memory: Kafka traffic is not shown", EXPFILL}},
   };
   expert_register_field_array(expert_register_protocol(proto), rows, array_length(rows));

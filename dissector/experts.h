@@ -18,7 +18,12 @@ struct Experts {
   expert_field partial_batch = EI_INIT;    ///< kparse.batch.cut: normal at the end of a Fetch response  chat
   expert_field lost = EI_INIT;             ///< kparse.bytesLost                                      warning
   expert_field skipped = EI_INIT;          ///< kparse.resync: place in the stream found again        warning
-  expert_field error_code = EI_INIT;       ///< kparse.errorCode: a response's error code             chat
+  expert_field error_code = EI_INIT;       ///< kparse.errorCode: also hidden beside the next three   warning
+  expert_field error_serious = EI_INIT;    ///< kparse.errorCode.serious                              error
+  expert_field error_transient = EI_INIT;  ///< kparse.errorCode.transient                            note
+  expert_field error_normal = EI_INIT;     ///< kparse.errorCode.normal: part of the protocol         chat
+  expert_field draft = EI_INIT;            ///< kparse.batch.draftHint: a KIP-82 draft, not read      warning
+  expert_field builtin = EI_INIT;          ///< kparse.builtin: the built-in dissector has the port   warning
   expert_field unknown_api = EI_INIT;      ///< kafka.unknown_api_key                                 warning
   expert_field unknown_version = EI_INIT;  ///< kafka.unsupported_api_version                         warning
   expert_field no_request = EI_INIT;       ///< kafka.request_missing                                 note

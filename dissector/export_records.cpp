@@ -5,10 +5,8 @@
 
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
-#include "kparse/text.h"
 #include "listeners.h"
 #include "no_memory.h"
-#include "topics.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -83,28 +81,12 @@ void set_topic(Exporter& e, std::string_view name) noexcept {
   e.topic[n] = '\0';
 }
 
-void set_topic_id(Exporter& e, const std::uint8_t* id) {
-  const std::string_view name = cluster().topic_name(id);
-  if (!name.empty()) return set_topic(e, name);
-  char text[uuid_text_size];
-  uuid_text(id, text);
-  set_topic(e, {text, sizeof text});
-}
-
-void export_records(Exporter& e, const Body& b) {
-  using What = TreeNode::What;
-  set_topic(e, "unknown");
-  for (const TreeNode& n : b.tree->nodes()) {
-    if (n.node == no_node) continue;
-    const Mark mark = field(n.node).mark;
-    const Bytes value = b.bytes.subspan(n.value_offset, n.value_length);
-    if (n.what == What::string && mark == Mark::topic) set_topic(e, kparse::text(value));
-    if (n.what == What::uuid && mark == Mark::topic_id) set_topic_id(e, b.bytes.data() + n.offset);
-    if (n.what == What::integer && mark == Mark::partition) e.partition = static_cast<std::int32_t>(n.integer);
-    if (n.what != What::records || value.empty()) continue;
-    e.index = 0;
-    read_records(value, record_options(), listener_scratch(), e);
-  }
+void export_records(void* exporter, const RecordSet& set) {
+  auto& e = *static_cast<Exporter*>(exporter);
+  set_topic(e, set.topic);
+  e.partition = set.partition;
+  e.index = 0;
+  read_records(set.bytes, record_options(), listener_scratch(), e);
 }
 
 tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {
@@ -117,7 +99,7 @@ tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const 
   exporter.packet = pinfo->num;
   exporter.produced = tap.pdu->api_key == api_key::produce;
   const std::uint64_t before = progress.objects;
-  export_records(exporter, body);
+  visit_record_sets(body, &exporter, export_records);
   return progress.objects > before ? TAP_PACKET_REDRAW : TAP_PACKET_DONT_REDRAW;
 }
 

@@ -14,6 +14,13 @@ struct Fields {
   int version = -1;         // kparse.version         INT16
   int correlation_id = -1;  // kparse.correlation_id  INT32
   int client_id = -1;       // kparse.client_id       STRING
+  int group = -1;           // kparse.group           STRING
+  int count = -1;           // kparse.count           INT32, of an array
+  int field_length = -1;    // kparse.field_length    UINT32, of a records or bytes field
+  int present = -1;         // kparse.present         BOOLEAN, before a nullable struct
+  int tag_count = -1;       // kparse.tag_count       UINT32
+  int tag_number = -1;      // kparse.tag_number      UINT32
+  int tag_size = -1;        // kparse.tag_size        UINT32
   int header_tag = -1;      // kparse.header.tag      UINT32, number of a tagged field of a header
   int offset = -1;          // kparse.stream_offset   UINT64
   int request = -1;         // kparse.request         BOOLEAN, present on requests
@@ -69,6 +76,8 @@ struct Fields {
     int partial_need = -1;            // partial.need          UINT64, bytes of a whole one
     int draft = -1;                   // draft                 STRING, profile of a KIP-82 draft
     int draft_integers = -1;          // draftIntegers         STRING, their code
+    int unused_attributes = -1;       // unusedAttributes      UINT16
+    int key_length = -1, key = -1, value_length = -1;  // of a compressed message
   } batch;
 
   // Records: kparse.record.NAME.
@@ -89,6 +98,11 @@ struct Fields {
     int header_registered = -1;  // header.registered  STRING, name of that key
     int control = -1;       // control       STRING, name of a control record's type
     int crc = -1;           // crc           UINT32, magic 0 and 1 inside a compressed message
+    int timestamp_delta = -1, offset_delta = -1;                   // INT64
+    int key_length = -1, value_length = -1, header_count = -1;     // INT32
+    int header_key_length = -1, header_value_length = -1;          // INT32
+    int magic = -1, codec = -1, timestamp_type = -1, unused_attributes = -1;  // inside a compressed message
+    int headers_present = -1, no_key = -1, headers_length = -1, header_range = -1, header_map = -1;  // of a KIP-82 draft
   } record;
 };
 extern Fields fields;
@@ -96,7 +110,7 @@ extern Fields fields;
 /// Subtrees.
 struct Subtrees {
   int frame = -1, header = -1, body = -1, array = -1, element = -1, structure = -1, batch = -1, attributes = -1,
-      record = -1, record_headers = -1, pieces = -1, payload = -1, tag = -1;
+      record = -1, record_headers = -1, pieces = -1, payload = -1, tag = -1, compression = -1, value = -1, convention = -1;
 };
 extern Subtrees subtrees;
 

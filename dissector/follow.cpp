@@ -44,7 +44,7 @@ char* conversation_filter(packet_info* pinfo) noexcept { return stream_filter(st
 }  // namespace
 
 void register_follow(int proto) {
-#if KPARSE_WIRESHARK_AT_LEAST(4, 4)
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
   register_follow_stream(proto, "kparse_follow", packet_filter, stream_filter, address_filter, tcp_port_to_display,
                          follow_tvb_tap_listener, get_tcp_stream_count, nullptr);
 #else

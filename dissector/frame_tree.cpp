@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "frame_tree.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "body.h"
 #include "experts.h"
+#include "facts.h"
 #include "fields.h"
 #include "items.h"
 #include "kept_bytes.h"
@@ -10,6 +14,7 @@
 #include "kparse/schema.h"
 #include "legacy.h"
 #include "lint_items.h"
+#include "message_text.h"
 #include "payload_tree.h"
 #include "protocol.h"
 #include "record_tree.h"
@@ -41,67 +46,34 @@ nstime_t time_of(std::int64_t ns) noexcept {
   return t;
 }
 
-/// "Fetch", or "API 1234".
-const char* api_name(const Pdu& p, packet_info* pinfo) {
-  if (const Api* api = p.api()) return wmem_strndup(pinfo->pool, api->name.data(), api->name.size());
-  return p.api_key < 0 ? "Unknown API" : wmem_strdup_printf(pinfo->pool, "API %d", p.api_key);
-}
-
-/// "Produce v9 Request".
-const char* title_of(const Pdu& p, packet_info* pinfo) {
-  switch (p.kind) {
-    case Pdu::Kind::request:
-      if (!p.header_whole && p.api_key < 0) return "Request";
-      return wmem_strdup_printf(pinfo->pool, "%s v%d Request", api_name(p, pinfo), p.version);
-    case Pdu::Kind::response:
-      if (p.matched) return wmem_strdup_printf(pinfo->pool, "%s v%d Response", api_name(p, pinfo), p.request_version);
-      if (const Api* guess = p.guess >= 0 ? find_api(p.guess) : nullptr)
-        return wmem_strdup_printf(pinfo->pool, "Response without request (%.*s?)", static_cast<int>(guess->name.size()),
-                                  guess->name.data());
-      return "Response without request";
-    case Pdu::Kind::sasl:
-      return *p.words->mechanism ? wmem_strdup_printf(pinfo->pool, "SASL token (%s)", p.words->mechanism) : "SASL token";
-    case Pdu::Kind::gap:
-      return wmem_strdup_printf(pinfo->pool, "%" G_GUINT64_FORMAT " bytes %s", p.missing,
-                                p.cut ? "cut by the snapshot length" : "not in this capture");
-    case Pdu::Kind::skipped:
-      return wmem_strdup_printf(pinfo->pool, "%" G_GUINT64_FORMAT " bytes skipped to find the next frame", p.missing);
-  }
-  return "";
-}
-
 Bytes bytes_at(tvbuff_t* tvb, std::uint32_t at) {
   const int left = static_cast<int>(tvb_captured_length(tvb)) - static_cast<int>(at);
   if (left <= 0) return {};
   return {tvb_get_ptr(tvb, static_cast<int>(at), left), static_cast<std::size_t>(left)};
 }
 
-/// What the Info column says of a body: " · orders-0 · 12 records · NOT_LEADER_OR_FOLLOWER".
-void append_summary(wmem_strbuf_t* text, const BodySummary& s) {
-  if (s.topic) {
-    wmem_strbuf_append_printf(text, " · %s", s.topic);
-    if (s.partition >= 0) wmem_strbuf_append_printf(text, "-%d", s.partition);
-    const std::uint32_t more = s.partitions > s.topics ? s.partitions : s.topics;
-    if (more > 1) wmem_strbuf_append_printf(text, " +%u", more - 1);
-  } else if (s.group && *s.group) {
-    wmem_strbuf_append_printf(text, " · %s", s.group);
-  }
-  if (s.records >= 0)
-    wmem_strbuf_append_printf(text, " · %" G_GINT64_FORMAT " record%s", s.records, s.records == 1 ? "" : "s");
-  if (s.errors == 0) return;
-  const std::string_view name = error_name(s.error);
-  if (name.empty())
-    wmem_strbuf_append_printf(text, " · error %d", s.error);
-  else
-    wmem_strbuf_append_printf(text, " · %.*s", static_cast<int>(name.size()), name.data());
-  if (s.errors > 1) wmem_strbuf_append_printf(text, " +%u", s.errors - 1);
+/// The packet that shows the frame on this pass.
+std::uint32_t shown_in(const Pdu& p, const packet_info* pinfo) noexcept {
+  return PINFO_FD_VISITED(pinfo) ? p.packet : p.known_in;
+}
+
+void depend_on_packets_of(const Pdu& p, packet_info* pinfo) {
+  if (p.packet < pinfo->num) depend_on(pinfo, p.packet);
+  for (std::uint32_t i = 0; p.is_kept && i < p.kept->piece_count; ++i)
+    if (p.kept->pieces[i].packet < pinfo->num) depend_on(pinfo, p.kept->pieces[i].packet);
+}
+
+/// A saved response cannot be decoded without its request.
+void mark_dependencies(const Pdu& p, packet_info* pinfo) {
+  depend_on_packets_of(p, pinfo);
+  if (p.kind == Pdu::Kind::response && p.exchange) depend_on_packets_of(*p.exchange->request, pinfo);
 }
 
 void add_pieces(const Pdu& p, tvbuff_t* tvb, proto_tree* tree) {
   if (!p.is_kept || p.kept->piece_count == 0) return;
   const Kept& kept = *p.kept;
   proto_item* item = nullptr;
-  proto_tree* const pieces = proto_tree_add_subtree_format(tree, tvb, 0, 0, subtrees.pieces, &item, "From %u packet%s",
+  proto_tree* const pieces = proto_tree_add_subtree_format(tree, tvb, 0, 0, subtrees.pieces, &item, "Reassembled from %u packet%s",
                                                            kept.piece_count, kept.piece_count == 1 ? "" : "s");
   generated(item);
   for (std::uint32_t i = 0; i < kept.piece_count; ++i)
@@ -113,9 +85,9 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
   const OldNames& old = old_names();
   const Exchange* const e = p.exchange;
   if (p.kind == Pdu::Kind::request && e) {
-    if (e->response_frame > 0) {
-      generated(proto_tree_add_uint(tree, fields.response_in, tvb, 0, 0, e->response_frame));
-      hidden(proto_tree_add_uint(tree, old.response_frame, tvb, 0, 0, e->response_frame));
+    if (e->response) {
+      generated(proto_tree_add_uint(tree, fields.response_in, tvb, 0, 0, shown_in(*e->response, pinfo)));
+      hidden(proto_tree_add_uint(tree, old.response_frame, tvb, 0, 0, shown_in(*e->response, pinfo)));
     } else if (!e->answer_expected) {
       generated(proto_tree_add_string(tree, fields.no_response, tvb, 0, 0, "none expected (acks=0)"));
     } else if (PINFO_FD_VISITED(pinfo)) {
@@ -125,9 +97,9 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
     }
   }
   if (p.kind != Pdu::Kind::response) return;
-  if (e && e->request_frame > 0) {
-    generated(proto_tree_add_uint(tree, fields.request_in, tvb, 0, 0, e->request_frame));
-    hidden(proto_tree_add_uint(tree, old.request_frame, tvb, 0, 0, e->request_frame));
+  if (e) {
+    generated(proto_tree_add_uint(tree, fields.request_in, tvb, 0, 0, shown_in(*e->request, pinfo)));
+    hidden(proto_tree_add_uint(tree, old.request_frame, tvb, 0, 0, shown_in(*e->request, pinfo)));
     const nstime_t latency = time_of(p.latency_ns);
     generated(proto_tree_add_time(tree, fields.response_time, tvb, 0, 0, &latency));
     if (!p.expected) generated(proto_tree_add_string(tree, fields.no_response, tvb, 0, 0, "answered although acks=0"));
@@ -162,39 +134,37 @@ void add_header(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tre
       hidden(proto_tree_add_string(tree, old.client_id, tvb, 12, length, p.client_id_null ? nullptr : text));
     }
   }
-  if (p.kind == Pdu::Kind::response) {
-    if (p.matched) {
-      generated(proto_tree_add_int(tree, fields.api_key, tvb, 0, 0, p.api_key));
-      hidden(proto_tree_add_int(tree, old.api_key, tvb, 0, 0, p.api_key));
-      hidden(proto_tree_add_int(tree, old.response_key, tvb, 0, 0, p.api_key));
-      generated(proto_tree_add_int(tree, fields.version, tvb, 0, 0, p.request_version));
-      hidden(proto_tree_add_int(tree, old.response_version, tvb, 0, 0, p.request_version));
-    }
-    if (p.header_whole && here >= 8) {
-      proto_tree_add_int(tree, fields.correlation_id, tvb, 4, 4, p.correlation_id);
-      hidden(proto_tree_add_int(tree, old.correlation_id, tvb, 4, 4, p.correlation_id));
-    }
+  if (p.kind == Pdu::Kind::response && p.header_whole && here >= 8) {
+    proto_tree_add_int(tree, fields.correlation_id, tvb, 4, 4, p.correlation_id);
+    hidden(proto_tree_add_int(tree, old.correlation_id, tvb, 4, 4, p.correlation_id));
   }
-  if (p.api() && (p.kind == Pdu::Kind::request || p.matched)) generated(proto_tree_add_string(tree, fields.api, tvb, 0, 0, api_name(p, pinfo)));
 }
 
-/// The header as the schema has it, with its tagged fields.
-void add_header_fields(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
-  if (!p.header_whole || p.body_at <= 4 || p.bytes < p.body_at) return;
-  static const Message* const headers[2] = {find_message("RequestHeader"), find_message("ResponseHeader")};
-  const Message* const header = headers[p.kind == Pdu::Kind::request ? 0 : 1];
-  if (!wants_body(tree, *header)) return;
-  const Bytes bytes = bytes_at(tvb, 4).first(p.body_at - 4);
-  proto_item* item = nullptr;
-  proto_tree* const sub = proto_tree_add_subtree_format(tree, tvb, 4, static_cast<int>(bytes.size()), subtrees.header,
-                                                        &item, "Header v%d", p.header_version);
-  add_body(decode_body(*header, p.header_version, bytes, p, 0), tvb, 4, pinfo, sub, item);
+/// What a message does not say itself: for a response, what its request said.
+void add_context(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+  const OldNames& old = old_names();
+  const bool response = p.kind == Pdu::Kind::response;
+  if (response && !p.matched) return;
+  if (response) {
+    generated(proto_tree_add_int(tree, fields.api_key, tvb, 0, 0, p.api_key));
+    hidden(proto_tree_add_int(tree, old.api_key, tvb, 0, 0, p.api_key));
+    hidden(proto_tree_add_int(tree, old.response_key, tvb, 0, 0, p.api_key));
+    generated(proto_tree_add_int(tree, fields.version, tvb, 0, 0, p.request_version));
+    hidden(proto_tree_add_int(tree, old.response_version, tvb, 0, 0, p.request_version));
+  }
+  if (p.api()) hidden(proto_tree_add_string(tree, fields.api, tvb, 0, 0, api_name(p, pinfo)));
+  const Pdu* const request = p.exchange ? p.exchange->request : nullptr;
+  if (!request) return;
+  if (response && !request->client_id_null)
+    generated(proto_tree_add_string(tree, fields.client_id, tvb, 0, 0, text_to_copy(request->words->client_id, pinfo)));
+  if (request->has_group && !(p.message() && names_group(*p.message(), p.version)))
+    generated(proto_tree_add_string(tree, fields.group, tvb, 0, 0, text_to_copy(request->words->group, pinfo)));
 }
 
 void add_what_is_wrong(const Pdu& p, packet_info* pinfo, proto_item* top) {
   if (!p.whole())
     expert_add_info_format(pinfo, top, &experts.lost, "%s: %u of %u bytes are there",
-                           p.error == Code::cut ? "Cut" : "Bytes are missing", p.bytes - 4, p.size);
+                           p.error == Code::cut ? "Truncated" : "Bytes are missing", p.bytes - 4, p.size);
   if (p.kind == Pdu::Kind::response && !p.matched) {
     expert_add_info(pinfo, top, &experts.no_request);
     return;
@@ -227,7 +197,7 @@ bool frame_fields_asked() {
   const OldNames& o = old_names();
   if (experts_wanted() || asked_for(experts.no_response.hf)) return true;
   for (int field : {f.length, f.api_key, f.api, f.version, f.correlation_id, f.client_id, f.offset, f.request, f.response,
-                    f.request_in, f.response_in, f.response_time, f.no_response, f.piece, o.len, o.api_key, o.request_key,
+                    f.request_in, f.response_in, f.response_time, f.no_response, f.piece, f.group, o.len, o.api_key, o.request_key,
                     o.response_key, o.api_version, o.request_version, o.response_version, o.correlation_id, o.client_id,
                     o.request_frame, o.response_frame})
     if (asked_for(field)) return true;
@@ -244,26 +214,32 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbu
           : proto_tree_add_item(tree, proto_kparse, tvb, 0, bytes, ENC_NA);
   proto_tree* const sub = proto_item_add_subtree(top, subtrees.frame);
   if (builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, 0, bytes, ENC_NA));
-  if (all || frame_fields_asked()) {
+  const bool own_fields = all || frame_fields_asked();
+  if (own_fields) {
     add_pieces(p, tvb, sub);
     proto_tree_add_int(sub, fields.length, tvb, 0, 4, static_cast<std::int32_t>(p.size));
     hidden(proto_tree_add_int(sub, old_names().len, tvb, 0, 4, static_cast<std::int32_t>(p.size)));
-    generated(proto_tree_add_uint64(sub, fields.offset, tvb, 0, 0, p.offset));
-    if (p.kind != Pdu::Kind::sasl)
-      generated(
-          proto_tree_add_boolean(sub, p.kind == Pdu::Kind::request ? fields.request : fields.response, tvb, 0, 0, 1));
-    add_links(p, tvb, pinfo, sub);
-    if (p.kind != Pdu::Kind::sasl) add_header(p, tvb, pinfo, sub);
+    hidden(proto_tree_add_uint64(sub, fields.offset, tvb, 0, 0, p.offset));
   }
-  add_what_is_wrong(p, pinfo, top);
-  add_lint(p, tvb, pinfo, sub);
   if (p.kind == Pdu::Kind::sasl) {
+    add_what_is_wrong(p, pinfo, top);
+    add_lint(p, tvb, pinfo, sub);
     add_sasl_token(tvb, 4, bytes_at(tvb, 4), p.words->mechanism, p.from == Side::client, pinfo, sub);
     return;
   }
-  add_header_fields(p, tvb, pinfo, sub);
+  const bool request = p.kind == Pdu::Kind::request;
+  if (own_fields) add_header(p, tvb, pinfo, sub);
+  if (p.header_whole && p.body_at > 4 && p.bytes >= p.body_at)
+    add_header_tags({request, p.header_version, bytes_at(tvb, 4).first(p.body_at - 4)}, p, 0, tvb, 4, pinfo, sub);
+  if (own_fields) {
+    hidden(proto_tree_add_boolean(sub, request ? fields.request : fields.response, tvb, 0, 0, 1));
+    add_context(p, tvb, pinfo, sub);
+    add_links(p, tvb, pinfo, sub);
+  }
+  add_what_is_wrong(p, pinfo, top);
+  add_lint(p, tvb, pinfo, sub);
   if (!message)
-    add_undecoded(tvb, body_at, sub);
+    add_undecoded(tvb, p.header_whole ? body_at : 4, sub);
   else if (wants_body(tree, *message))
     add_body(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb, static_cast<int>(body_at), pinfo, sub,
              top);
@@ -283,89 +259,89 @@ const std::uint8_t* whole_frame(const Kept& kept, std::uint32_t bytes, tvbuff_t*
   return whole;
 }
 
-void show_frame(const Pdu& p, tvbuff_t* packet, packet_info* pinfo, proto_tree* tree, bool info, bool first) {
-  if (info) append_info(pinfo, first, title_of(p, pinfo));
+void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo, proto_tree* tree, bool info, bool first) {
+  if (info) append_info(pinfo, first, title_with_id(p, pinfo));
   // Wireshark's list of expert items asks for no tree.
   const bool fill = tree || experts_wanted();
   if (p.kind == Pdu::Kind::gap || p.kind == Pdu::Kind::skipped) {
     if (fill) add_missing(p, packet, pinfo, tree);
-    tap_frame(p, nullptr, pinfo, nullptr);
+    tap_frame(p, sender, nullptr, pinfo, nullptr);
     return;
   }
+  mark_dependencies(p, pinfo);
   tvbuff_t* tvb;
   if (p.is_kept) {
     if (!fill && !info && !anybody_listens()) return;
     tvb = tvb_new_child_real_data(packet, whole_frame(*p.kept, p.bytes, packet, pinfo), p.bytes, static_cast<int>(p.bytes));
-    if (tree) add_new_data_source(pinfo, tvb, wmem_strdup_printf(pinfo->pool, "Kafka frame, %u bytes", p.bytes));
+    if (tree) add_new_data_source(pinfo, tvb, "Reassembled Kafka message");
   } else {
     tvb = tvb_new_subset_length(packet, static_cast<int>(p.at), static_cast<int>(p.bytes));
   }
   const Message* const message = p.message();
   const std::uint32_t body_at = p.body_at < p.bytes ? p.body_at : p.bytes;
 
-  if (info && message) {
-    wmem_strbuf_t* const text = wmem_strbuf_new(pinfo->pool, "");
-    append_summary(text, summarise(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), pinfo));
-    col_append_str(pinfo->cinfo, COL_INFO, wmem_strbuf_get_str(text));
-  }
+  if (info && message)
+    col_append_str(pinfo->cinfo, COL_INFO, summary_of(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), pinfo));
   if (fill) add_frame(p, message, body_at, tvb, pinfo, tree);
   const bool tells_client = p.kind == Pdu::Kind::request && !p.client_id_null && have_tap_listener(frame_tap);
-  tap_frame(p, tvb, pinfo, tells_client ? client_id_of(p, tvb, pinfo) : nullptr);
+  tap_frame(p, sender, tvb, pinfo, tells_client ? client_id_of(p, tvb, pinfo) : nullptr);
 }
 
-/// What the bytes of this packet are that belong to no frame; nullptr: nothing to say.
-const char* rest_of(const Shown& s, const char* foreign, bool not_kafka, packet_info* pinfo) {
-  if (s.tells) return wmem_strdup_printf(pinfo->pool, "[not Kafka: %s]", foreign);
+/// What the bytes of this packet are that belong to no frame in it; nullptr: nothing to say.
+const char* rest_of(const PacketContent& content, packet_info* pinfo) {
+  const Shown& s = content.shown;
+  if (s.tells || (s.rest == Shown::Rest::waiting && content.not_kafka && !s.first))
+    return wmem_strdup_printf(pinfo->pool, "[not Kafka: %s]", content.foreign);
+  if (s.completed_in == pinfo->num) return nullptr;  // shown among what came late
+  const char* const where = s.completed_in > 0 ? wmem_strdup_printf(pinfo->pool, " in packet %u", s.completed_in) : "";
   switch (s.rest) {
     case Shown::Rest::none:
+    case Shown::Rest::old:
       return nullptr;
     case Shown::Rest::early:
-      return wmem_strdup_printf(pinfo->pool, "[%u bytes before their turn]", s.rest_bytes);
-    case Shown::Rest::old:
-      return s.first ? nullptr : wmem_strdup_printf(pinfo->pool, "[%u bytes that were there already]", s.rest_bytes);
+      if (s.completed_in == 0) return wmem_strdup_printf(pinfo->pool, "[%u bytes that wait for an earlier segment]", s.rest_bytes);
+      return wmem_strdup_printf(pinfo->pool, "[Out-of-order segment: %u bytes of a message%s]", s.rest_bytes, where);
+    case Shown::Rest::skipped:
+      return wmem_strdup_printf(pinfo->pool, "[%u bytes of a message whose start is not in the capture]", s.rest_bytes);
     case Shown::Rest::waiting:
-      if (s.first) return nullptr;
-      if (not_kafka) return wmem_strdup_printf(pinfo->pool, "[not Kafka: %s]", foreign);
-      if (PINFO_FD_VISITED(pinfo) && *s.completed_in > 0)
-        return wmem_strdup_printf(pinfo->pool, "[%u bytes of a frame that ends in packet %u]", s.rest_bytes,
-                                  *s.completed_in);
-      return wmem_strdup_printf(pinfo->pool, "[%u bytes of a frame]", s.rest_bytes);
+      return wmem_strdup_printf(pinfo->pool, "[%u bytes of a message%s]", s.rest_bytes, where);
   }
   return nullptr;
 }
 
-void show_rest(const Shown& s, const char* foreign, bool not_kafka, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, bool info) {
-  if (!info && !tree) return;
-  if (s.rest == Shown::Rest::waiting && *s.completed_in == pinfo->num) return;  // shown among what came late
-  const char* const what = rest_of(s, foreign, not_kafka, pinfo);
-  if (info && what) append_info(pinfo, !s.first, what);
+/// `alone`: the packet shows no frame.
+void show_rest(const PacketContent& content, bool alone, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, bool info) {
+  const Shown& s = content.shown;
+  const char* const what = info || tree ? rest_of(content, pinfo) : nullptr;
+  if (!what) return;
+  if (info && (alone || s.tells)) append_info(pinfo, alone, what);
   if (!tree) return;
   const int length = static_cast<int>(tvb_captured_length(tvb));
-  if (s.rest == Shown::Rest::waiting && !not_kafka) {
-    const int waiting = static_cast<int>(s.rest_bytes) < length ? static_cast<int>(s.rest_bytes) : length;
-    proto_item* const item =
-        proto_tree_add_protocol_format(tree, proto_kparse, tvb, length - waiting, waiting,
-                                       "Kafka (kparse), %d bytes of a frame that goes on in a later packet", waiting);
-    proto_tree* const sub = proto_item_add_subtree(item, subtrees.frame);
-    proto_tree_add_item(sub, fields.segment_data, tvb, length - waiting, waiting, ENC_NA);
-    if (*s.completed_in > 0) generated(proto_tree_add_uint(sub, fields.reassembled_in, tvb, 0, 0, *s.completed_in));
-  } else if (what) {
-    proto_tree_add_protocol_format(tree, proto_kparse, tvb, 0, length, "Kafka (kparse), %s", what);
-  }
+  const bool part = !s.tells && !content.not_kafka;
+  const int size = part ? std::min(static_cast<int>(s.rest_bytes), length) : length;
+  proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, length - size, size, "Kafka (kparse), %s", what);
+  if (!part) return;
+  // tshark marks dependencies on its first pass only, which did not see this frame.
+  if (s.at_end && builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, length - size, size, ENC_NA));
+  proto_tree* const sub = proto_item_add_subtree(item, subtrees.frame);
+  proto_tree_add_item(sub, fields.segment_data, tvb, length - size, size, ENC_NA);
+  if (s.completed_in > 0) generated(proto_tree_add_uint(sub, fields.reassembled_in, tvb, 0, 0, s.completed_in));
 }
 
 }  // namespace
 
 void set_builtin_protocol(int proto) { builtin_protocol = proto; }
 
-void show_frames(const Shown& shown, const Shown* late, const char* foreign, bool not_kafka, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+void show_frames(const PacketContent& content, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
   const bool info = pinfo->cinfo && col_get_writable(pinfo->cinfo, COL_INFO);
   col_set_str(pinfo->cinfo, COL_PROTOCOL, "Kafka");
   col_clear(pinfo->cinfo, COL_INFO);
-  for (const Pdu* p = shown.first; p; p = p->next) show_frame(*p, tvb, pinfo, tree, info, p == shown.first);
-  for (const Pdu* p = late ? late->first : nullptr; p; p = p->next)
-    show_frame(*p, tvb, pinfo, tree, info, !shown.first && p == late->first);
-  show_rest(shown, foreign, not_kafka, tvb, pinfo, tree, info);
+  allow_as_dependency(pinfo);
+  bool first = true;
+  for (const Pdu* p = content.shown.first; p; p = p->next)
+    if (shown_in(*p, pinfo) == pinfo->num) show_frame(*p, content.sender, tvb, pinfo, tree, info, std::exchange(first, false));
+  for (const Pdu* p : content.late) show_frame(*p, content.sender, tvb, pinfo, tree, info, std::exchange(first, false));
+  show_rest(content, first, tvb, pinfo, tree, info);
   col_set_fence(pinfo->cinfo, COL_INFO);
 }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "item_writer.h"
 
+#include "fields.h"
+#include "text_line.h"
+
 namespace kparse::dissector {
 
 proto_item* ItemWriter::make(int field, int at, int length, std::int64_t v) const {
@@ -18,6 +21,31 @@ proto_item* ItemWriter::make(int field, int at, int length, std::int64_t v) cons
     default:
       return proto_tree_add_int(tree, field, tvb, at, length, static_cast<gint32>(v));
   }
+}
+
+// The released fields have no masks, and their types are too narrow for a mask of 16 bits.
+void ItemWriter::bits(int field, int at, int length, unsigned raw, unsigned mask, std::int64_t v) const {
+  proto_item* const item = number(field, at, length, v);
+  if (!item || !all) return;
+  TextLine line;
+  for (int bit = 8 * length - 1; bit >= 0; --bit) {
+    line.put((mask >> bit & 1) == 0 ? "." : (raw >> bit & 1) != 0 ? "1" : "0");
+    if (bit % 4 == 0) line.put(" ");
+  }
+  char label[ITEM_LABEL_LENGTH];
+#if KPARSE_WIRESHARK_AT_LEAST(4, 6)
+  proto_item_fill_label(PITEM_FINFO(item), label, nullptr);
+#else
+  proto_item_fill_label(PITEM_FINFO(item), label);
+#endif
+  proto_item_set_text(item, "%s= %s", line.text(), label);
+}
+
+void ItemWriter::undecoded(int at, int length) const {
+  if (length > 0 && hides)
+    (void)redacted(fields.undecoded, at);
+  else if (length > 0 && wants(fields.undecoded))
+    proto_tree_add_item(tree, fields.undecoded, tvb, at, length, ENC_NA);
 }
 
 void ItemWriter::twin_time(int field, int at, int length, std::int64_t ms) const {

@@ -11,6 +11,7 @@ struct ItemWriter {
   tvbuff_t* tvb;
   packet_info* pinfo;
   bool all;  ///< the tree is visible
+  bool hides = false;  ///< bytes that are not decoded may hold a secret
 
   [[nodiscard]] bool wants(int field) const { return all || asked_for(field); }
   [[nodiscard]] bool wants_twin(int field) const { return asked_for(field) || twins_fit(tree); }
@@ -22,6 +23,18 @@ struct ItemWriter {
   proto_item* made_up(int field, int at, int length, std::int64_t v) const {
     proto_item* const item = number(field, at, length, v);
     return item ? generated(item) : nullptr;
+  }
+  /// Hidden, but unlike a twin it is there in a tree of any size.
+  void unseen(int field, int at, int length, std::int64_t v) const {
+    if (wants(field)) hidden(make(field, at, length, v));
+  }
+  /// One row of a bit field of `length` bytes: ".... .011 = Codec: lz4 (3)".
+  void bits(int field, int at, int length, unsigned raw, unsigned mask, std::int64_t v) const;
+  /// Nothing if `length` is not positive.
+  void undecoded(int at, int length) const;
+  /// A writer for the items below `item`.
+  [[nodiscard]] ItemWriter below(proto_item* item, int subtree) const {
+    return {item && all ? proto_item_add_subtree(item, subtree) : tree, tvb, pinfo, all, hides};
   }
   void twin(int field, int at, int length, std::int64_t v) const {
     if (wants_twin(field)) hidden(make(field, at, length, v));

@@ -10,6 +10,7 @@
 #include "fields.h"
 #include "kparse/text.h"
 #include "protocol.h"
+#include "subdissectors.h"
 #include "text_line.h"
 
 namespace kparse::dissector {
@@ -49,7 +50,8 @@ const Watched& own_experts() {
     auto* found = new Watched;
     for (const expert_field* e :
          {&experts.malformed, &experts.note, &experts.remark, &experts.bad_crc, &experts.records,
-          &experts.unknown_magic, &experts.partial_batch, &experts.error_code, &experts.limit})
+          &experts.unknown_magic, &experts.partial_batch, &experts.error_code, &experts.error_serious,
+          &experts.error_transient, &experts.error_normal, &experts.draft, &experts.limit})
       if (e->hf > 0) found->add(proto_registrar_get_nth(static_cast<unsigned>(e->hf)));
     return found;
   }();
@@ -72,7 +74,7 @@ const Watched& all_experts() {
 bool filters_look() {
   // A field that a filter has marks its protocol too.
   static const header_field_info* const protocol = proto_registrar_get_nth(static_cast<unsigned>(proto_kparse));
-  return protocol->ref_type != HF_REF_TYPE_NONE;
+  return protocol->ref_type != HF_REF_TYPE_NONE || subdissectors_filtered();
 }
 
 bool any_asked_for() { return prints_named_fields_only() || filters_look(); }
@@ -170,7 +172,7 @@ void add_time(proto_tree* tree, proto_item* item, tvbuff_t* tvb, int at, int len
   line.put(ms);
   put_time(line, ms);
   proto_item_set_text(item, "%s", line.text());
-  generated(proto_tree_add_time(proto_item_add_subtree(item, subtrees.structure), fields.time, tvb, at, length, &time));
+  if (asked_for(fields.time) || twins_fit(tree)) hidden(proto_tree_add_time(tree, fields.time, tvb, at, length, &time));
 }
 
 }  // namespace kparse::dissector

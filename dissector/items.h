@@ -23,7 +23,7 @@ namespace kparse::dissector {
   return proto_registrar_get_nth(static_cast<unsigned>(field))->ref_type != HF_REF_TYPE_NONE || is_named(field);
 }
 
-/// A filter, a column or a colour rule has a field of ours, an expert item too, or the protocol itself. If none does,
+/// A filter, a column or a colour rule has a field of ours, an expert item too, the protocol itself, or something that a subdissector adds. If none does,
 /// what is asked for is the same for all packets.
 [[nodiscard]] bool filters_look();
 /// Any field of ours.
@@ -58,7 +58,7 @@ inline proto_item* generated(proto_item* item) {
 [[nodiscard]] const char* uuid_for_item(const std::uint8_t* id, packet_info*);
 
 [[nodiscard]] nstime_t time_of_ms(std::int64_t ms) noexcept;
-/// kparse.time below `item`, and the time in the item's own text; where the tree isn't visible kparse.time alone, if it
+/// kparse.time hidden beside `item`, and the time in the item's own text; where the tree isn't visible kparse.time alone, if it
 /// is asked for. Nothing for times that mean none (below 0).
 void add_time(proto_tree*, proto_item*, tvbuff_t*, int at, int length, std::int64_t ms);
 

@@ -52,14 +52,14 @@ void register_lint_items(int proto) {
       {&lint_fields.rule,
        {"Lint", "kparse.lint.rule", FT_STRING, BASE_NONE, nullptr, 0, "What kparse lint finds here, by the rule's id", HFILL}},
       {&lint_fields.packet,
-       {"About packet", "kparse.lint.packet", FT_FRAMENUM, BASE_NONE, nullptr, 0, "Where the frame that it is about begins",
+       {"About Packet", "kparse.lint.packet", FT_FRAMENUM, BASE_NONE, nullptr, 0, "Packet that shows the message of this finding",
         HFILL}}};
   proto_register_field_array(proto, rows, array_length(rows));
   static ei_register_info experts[] = {
-      {&found.error, {"kparse.lint.error", PI_PROTOCOL, PI_ERROR, "Lint: an error", EXPFILL}},
-      {&found.warning, {"kparse.lint.warning", PI_PROTOCOL, PI_WARN, "Lint: a warning", EXPFILL}},
-      {&found.note, {"kparse.lint.note", PI_PROTOCOL, PI_NOTE, "Lint: a notice", EXPFILL}},
-      {&found.chat, {"kparse.lint.chat", PI_PROTOCOL, PI_CHAT, "Lint: good to know", EXPFILL}}};
+      {&found.error, {"kparse.lint.error", PI_PROTOCOL, PI_ERROR, "Lint error", EXPFILL}},
+      {&found.warning, {"kparse.lint.warning", PI_PROTOCOL, PI_WARN, "Lint warning", EXPFILL}},
+      {&found.note, {"kparse.lint.note", PI_PROTOCOL, PI_NOTE, "Lint notice", EXPFILL}},
+      {&found.chat, {"kparse.lint.chat", PI_PROTOCOL, PI_CHAT, "Lint information", EXPFILL}}};
   expert_register_field_array(expert_register_protocol(proto), experts, array_length(experts));
 }
 

@@ -16,7 +16,7 @@ Capture* capture() {
 
 void close_capture() noexcept { delete std::exchange(current_capture, nullptr); }
 
-const char* keep(std::string_view word) { return capture()->words.emplace(word).first->c_str(); }
+std::string_view keep(std::string_view word) { return *capture()->words.emplace(word).first; }
 
 void* in_file_scope(std::size_t size) {
   constexpr std::size_t small = 1024, chunk = 256 * small, alignment = 8;

@@ -2,13 +2,16 @@
 // What the open capture has taught, and the memory that lasts as long as it is open.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <new>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_set>
+#include <utility>
 #include <vector>
 
 #include "conversation.h"
@@ -26,6 +29,8 @@ T* in_file_scope() {
   return new (in_file_scope(sizeof(T))) T;
 }
 
+using ServerKey = std::pair<std::uint32_t, std::array<std::uint8_t, 16>>;  ///< Port and IP address.
+
 struct Capture {
   Cluster cluster;
   std::unordered_set<std::string> words;  ///< that Pdus point to
@@ -33,12 +38,14 @@ struct Capture {
   std::vector<std::unique_ptr<Conversation>> conversations;
   std::uint8_t* spare = nullptr;  ///< for small things: file scope takes 16 to 32 bytes more for each call
   std::size_t spare_bytes = 0;
+  std::set<ServerKey> servers;  ///< Known to speak plaintext Kafka.
+  bool warned_of_builtin = false;
 };
 /// Made when it is first needed, which is before any packet is shown.
 Capture* capture();
 void close_capture() noexcept;
 
-/// Of equal words the same, until the capture is closed.
-const char* keep(std::string_view word);
+/// Of equal words the same, until the capture is closed. A zero follows it.
+std::string_view keep(std::string_view word);
 
 }  // namespace kparse::dissector

@@ -40,7 +40,8 @@ bool add_versioned(const Inside& in, const char* name, const PayloadGuide& guide
   if (!m || in.value.size() < 2) return false;
   if (visible(in.tree) || asked_for(fields.payload_value)) {
     const char* const text = wmem_strdup_printf(in.pinfo->pool, "version: %d", load_be<std::int16_t>(in.value.data()));
-    proto_tree_add_string_format(in.tree, fields.payload_value, in.tvb, in.at, 2, text, "%s", text);
+    proto_tree_add_string_format(in.tree, fields.payload_value, in.tvb, in.at, 2, text, "Version: %d",
+                                 load_be<std::int16_t>(in.value.data()));
   }
   BodyContext context = in.around.context;
   context.protocol_name = guide.protocol_name();
@@ -63,6 +64,10 @@ bool add_request(const Inside& in) {
     proto_tree_add_string(in.tree, fields.client_id, in.tvb, in.at + 8, 2 + static_cast<int>(h.client_id.size()),
                           text_for_item(h.client_id, in.pinfo));
   if (!h.api || !h.api->request || !h.known) return false;
+  if (h.client_id_null && h.size >= 10 && visible(in.tree))
+    proto_tree_add_subtree(in.tree, in.tvb, in.at + 8, 2, subtrees.header, nullptr, "Client ID: null");
+  add_header_tags({true, request_header_version(*h.api, h.version), in.value.first(h.size)}, *in.around.pdu,
+                  in.around.depth + 1, in.tvb, in.at, in.pinfo, in.tree);
   add_message(in, *h.api->request, h.version, h.size, in.around.context);
   return true;
 }
@@ -73,6 +78,8 @@ bool add_response(const Inside& in, const PayloadGuide& guide) {
   const ResponseHeader h = decode_response_header(in.value, response_header_version(*api, guide.inner_version()));
   if (h.error) return false;
   add_number(in, fields.correlation_id, 0, 4, h.correlation_id);
+  add_header_tags({false, response_header_version(*api, guide.inner_version()), in.value.first(h.size)}, *in.around.pdu,
+                  in.around.depth + 1, in.tvb, in.at, in.pinfo, in.tree);
   add_message(in, *api->response, guide.inner_version(), h.size, in.around.context);
   return true;
 }

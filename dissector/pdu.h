@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "kparse/connection.h"
 #include "kparse/error.h"
@@ -11,10 +12,12 @@
 
 namespace kparse::dissector {
 
-/// A request and its response. Frame numbers are Wireshark's; 0: not seen (yet).
+struct Pdu;
+
+/// A request and its response.
 struct Exchange {
-  std::uint32_t request_frame = 0;
-  std::uint32_t response_frame = 0;
+  const Pdu* request = nullptr;
+  const Pdu* response = nullptr;  ///< nullptr: not seen (yet)
   bool answer_expected = true;   ///< false: Produce with acks=0
   std::int16_t inner_api_key = -1, inner_version = -1;  ///< of the request inside an Envelope
   std::int32_t max_wait_ms = -1;  ///< how long a Fetch may wait for data; known once somebody listens to the taps
@@ -44,6 +47,7 @@ struct Kept {
 /// What earlier frames of a connection tell about payloads (BodyContext). "" unknown.
 struct Words {
   const char *protocol_type = "", *protocol_name = "", *mechanism = "";
+  std::string_view client_id{}, group{};  ///< Of the connection's latest request that had one.
 };
 
 /// One Kafka frame, or what stands in a frame's place. Millions of them are kept: small.
@@ -68,6 +72,8 @@ struct Pdu {
     std::int64_t latency_ns = 0;        ///< response: end of request to its own end
     std::uint64_t missing;              ///< of a gap: bytes; of skipped: bytes passed over
   };
+  std::uint32_t packet = 0;             ///< that completes it, and shows it from the second pass on
+  std::uint32_t known_in = 0;           ///< the packet that shows it on the first pass: `packet` or a later one
   std::uint32_t bytes = 0;              ///< that are there, the size field included
   std::uint32_t size = 0;               ///< value of the size field
   std::uint32_t body_at = 4;            ///< from the size field on
@@ -88,6 +94,7 @@ struct Pdu {
   bool matched : 1 = false;             ///< response: its request was seen
   bool expected : 1 = true;             ///< response: false when it answers acks=0
   bool client_id_null : 1 = true;
+  bool has_group : 1 = false;           ///< request: it is about exactly one group, `words->group`
 
   /// nullptr: key not in the tables, or not known.
   [[nodiscard]] const Api* api() const noexcept { return find_api(api_key); }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What Wireshark looks for in a plugin, and the order in which everything is registered.
 #include "compat.h"
+#include "compression_items.h"
+#include "convention_items.h"
 #include "dissect.h"
 #include "experts.h"
 #include "fields.h"
@@ -9,6 +11,7 @@
 #include "preferences.h"
 #include "protocol.h"
 #include "schema_fields.h"
+#include "subdissectors.h"
 #include "taps.h"
 
 namespace kparse::dissector {
@@ -19,12 +22,15 @@ dissector_handle_t tcp_handle, tls_handle;
 namespace {
 
 void register_protocol() {
-  proto_kparse = proto_register_protocol("Kafka (kparse)", "Kafka (kparse)", "kparse");
+  proto_kparse = proto_register_protocol("Apache Kafka", "Kafka (kparse)", "kparse");
   register_fields(proto_kparse);
   register_schema_fields(proto_kparse);
   register_legacy_fields(proto_kparse);
   register_experts(proto_kparse);
   register_lint_items(proto_kparse);
+  register_compression_fields(proto_kparse);
+  register_convention_fields(proto_kparse);
+  register_subdissector_tables(proto_kparse);
   register_preferences(proto_kparse);
   register_taps(proto_kparse);
   register_dissectors(proto_kparse);

@@ -2,6 +2,7 @@
 #include "preferences.h"
 
 #include "draft_items.h"
+#include "topic_formats.h"
 
 namespace kparse::dissector {
 
@@ -29,18 +30,21 @@ void changed() { load_header_register(preferences.header_register); }
 void register_preferences(int proto) {
   module_t* const m = prefs_register_protocol(proto, changed);
   prefs_register_bool_preference(m, "heuristic", "Look for Kafka on every TCP port and inside TLS",
-                                 "Kafka is recognised by its requests wherever nothing else claims the connection. The "
-                                 "ports above are Kafka's in any case.",
+                                 "Recognise Kafka by its requests on connections that no other dissector claims.",
                                  &preferences.heuristic);
   prefs_register_bool_preference(m, "give_way", "Leave the ports to Wireshark's own Kafka dissector",
-                                 "What comes on the ports above, or by Decode As, is handed to the dissector that "
-                                 "Wireshark brings along.",
+                                 "Pass the traffic of the plugin's ports, including those of Decode As, to the built-in "
+                                 "dissector.",
                                  &preferences.give_way);
-  prefs_register_bool_preference(m, "every_segment", "Put displaced TCP segments in order",
-                                 "Has TCP hand on segments that it takes for displaced or repeated: its preference "
-                                 "\"Reassemble out-of-order segments\" is turned on, for all protocols, while a "
-                                 "capture with Kafka is open. Without this, frames in such segments are missing.",
+  prefs_register_bool_preference(m, "every_segment", "Decode out-of-order and retransmitted TCP segments",
+                                 "Wireshark's TCP withholds these segments. Without them, their messages are missing. "
+                                 "No TCP preference is changed.",
                                  &preferences.every_segment);
+  prefs_register_bool_preference(m, "dissect_values", "Pass record values to other dissectors",
+                                 "Dissect JSON, XML and Protobuf values by their content-type header or by the table of "
+                                 "topics, and call dissectors that registered for topics, content types or headers.",
+                                 &preferences.dissect_values);
+  register_topic_formats(m);
   prefs_register_bool_preference(m, "verify_crc", "Check the CRC of record batches",
                                  "A batch whose CRC is wrong gets an expert item.", &preferences.verify_crc);
   prefs_register_uint_preference(m, "max_uncompressed", "Largest uncompressed batch (MiB)",
@@ -56,11 +60,11 @@ void register_preferences(int proto) {
                                  "SASL tokens, delegation token HMACs, SCRAM salts and keys, sensitive configuration "
                                  "values. Their bytes are in the capture all the same: the byte view shows them.",
                                  &preferences.show_secrets);
-  prefs_register_enum_preference(m, "draft_headers", "Messages of KIP-82's drafts",
+  prefs_register_enum_preference(m, "draft_headers", "KIP-82 draft profile",
                                  "Record headers as they were first proposed, with integer keys. No release of Kafka "
                                  "ever wrote such messages, so nothing looks for them unless a profile is named.",
                                  &preferences.draft_headers, profiles, FALSE);
-  prefs_register_filename_preference(m, "header_register", "Names of their header keys",
+  prefs_register_filename_preference(m, "header_register", "KIP-82 key registry file",
                                      "A file with lines \"key NUMBER NAME\", besides the drafts' own sample.",
                                      &preferences.header_register, FALSE);
 }

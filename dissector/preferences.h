@@ -9,7 +9,8 @@ namespace kparse::dissector {
 struct Preferences {
   Flag heuristic = TRUE;      ///< look for Kafka on all TCP ports, and inside TLS
   Flag give_way = FALSE;      ///< leave the port to Wireshark's own Kafka dissector
-  Flag every_segment = TRUE;  ///< have TCP hand on segments that it takes for displaced or repeated
+  Flag every_segment = TRUE;  ///< decode the segments that TCP withholds
+  Flag dissect_values = TRUE;
   Flag verify_crc = TRUE;
   unsigned max_uncompressed = 256;  ///< MiB a batch
   unsigned max_records = 0;         ///< shown of a batch; 0: all

@@ -52,7 +52,7 @@ bool begins_request(Bytes b) noexcept try {
 }
 
 void call_from_now_on(void* data, dissector_handle_t handle) {
-#if KPARSE_WIRESHARK_AT_LEAST(4, 4)
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
   if (data) *static_cast<tlsinfo*>(data)->app_handle = handle;
 #else
   if (data) *static_cast<dissector_handle_t*>(data) = handle;

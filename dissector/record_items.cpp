@@ -3,17 +3,16 @@
 
 #include <algorithm>
 
-#include "draft_items.h"
-#include "experts.h"
+#include "convention_items.h"
 #include "fields.h"
 #include "item_writer.h"
-#include "kparse/crc.h"
 #include "kparse/payload.h"
 #include "kparse/text.h"
 #include "kparse/varint.h"
 #include "payload_tree.h"
 #include "preferences.h"
 #include "record_names.h"
+#include "subdissectors.h"
 #include "text_line.h"
 
 namespace kparse::dissector {
@@ -37,15 +36,9 @@ void put_short(TextLine& line, Bytes v, bool secret, packet_info* pinfo) {
   if (end < all.size()) line.put("…");
 }
 
-/// What the library knows of a record's key and value.
-struct Decoded {
-  std::string_view key, value;  ///< JSON, "" none
-  bool key_secret = false, value_secret = false;
-};
-
 Decoded decode(const Batch& b, const Record& r, std::string_view topic) {
   Decoded d;
-  if (!b.control && topic.empty()) return d;
+  if (!b.control && !is_internal_topic(topic)) return d;
   const PayloadWriter w = payload_writer();
   if (b.control) {
     Error error;
@@ -76,7 +69,7 @@ struct Part {
   bool secret;
 };
 
-void add_part(const ItemWriter& out, const Part& p) {
+proto_item* add_part(const ItemWriter& out, const Part& p) {
   proto_item* item = nullptr;
   if (p.secret) {
     item = out.redacted(p.field, p.at);
@@ -87,56 +80,67 @@ void add_part(const ItemWriter& out, const Part& p) {
     const int size = static_cast<int>(p.bytes.size());
     out.twin_bytes(p.old_field, p.at - p.old_before, size + p.old_before, p.bytes);
   }
-  if (p.json.empty()) return;
+  if (p.json.empty()) return item;
   proto_tree* const inside = out.all && item ? proto_item_add_subtree(item, subtrees.payload) : out.tree;
   add_json(out.tvb, p.at, p.secret ? 0 : static_cast<int>(p.bytes.size()), p.json, out.pinfo, inside);
+  return item;
 }
 
-/// Where a key or value stands that may be null: then where it would be.
-int place(const RecordPlace& p, Bytes opened, Bytes v, int otherwise) noexcept {
-  return v.data() ? p.at + static_cast<int>(v.data() - opened.data()) : otherwise;
-}
+/// Steps through the fields of a record that the library has checked.
+struct RecordCursor {
+  struct Number {
+    int at, size;
+    std::int64_t value;
+  };
 
-void add_decoded(const ItemWriter& out, const Batch& b, const Record& r, const RecordPlace& p, Bytes opened, int key_at,
-                 int value_at, const Decoded& d) {
-  const Fields::Record& f = fields.record;
-  const OldRecordNames& old = old_record_names();
-  const int before = b.magic < 2 ? 4 : 0;
-  if (b.control) {
-    const std::string_view name = control_type_name(r.control_type);
-    (void)out.text(f.control, place(p, opened, r.key, key_at), static_cast<int>(r.key.size()), name);
+  Bytes bytes;
+  int base;  ///< of `bytes` in the tvb
+  std::size_t next;
+
+  [[nodiscard]] int at() const noexcept { return base + static_cast<int>(next); }
+
+  template <class T>
+  Number read(const std::uint8_t* (*reader)(const std::uint8_t*, const std::uint8_t*, T&) noexcept) noexcept {
+    T value = 0;
+    const std::uint8_t* const begin = bytes.data() + next;
+    const std::uint8_t* const end = reader(begin, bytes.data() + bytes.size(), value);
+    const Number number{at(), end ? static_cast<int>(end - begin) : 0, value};
+    next += static_cast<std::size_t>(number.size);
+    return number;
   }
-  add_part(out,
-           {f.key, f.key_text, old.message_key, r.key, place(p, opened, r.key, key_at), before, d.key, d.key_secret});
-  add_part(out, {f.value, f.value_text, old.message_value, r.value, place(p, opened, r.value, value_at), before,
-                 d.value, d.value_secret});
+  Number varint() noexcept { return read<std::int32_t>(read_varint); }
+  Number varlong() noexcept { return read<std::int64_t>(read_varlong); }
+};
+
+void add_layout(const RecordWants& w, const ItemWriter& out, int field, const RecordCursor::Number& n) {
+  if (w.layout) (void)out.number(field, n.at, n.size, n.value);
 }
 
-void add_headers(const ItemWriter& out, const Record& r, const RecordPlace& p, Bytes opened) {
+void add_headers(const RecordItems& items, RecordCursor in) {
   const Fields::Record& f = fields.record;
   const OldRecordNames& old = old_record_names();
-  ItemWriter inside = out;
-  if (out.all && r.header_count > 0)
-    inside.tree =
-        proto_tree_add_subtree_format(out.tree, out.tvb, p.at + static_cast<int>(r.headers.data() - opened.data()),
-                                      static_cast<int>(r.headers.size()), subtrees.record_headers, nullptr,
-                                      "headers: %d", static_cast<int>(r.header_count));
-  HeaderReader headers(r);
+  const ItemWriter& out = items.out;
+  add_layout(items.wants, out, f.header_count, in.varint());
+  HeaderReader headers(items.record);
   for (RecordHeader h; headers.next(h);) {
     if (full(out.tree)) return;
-    const int name_at = p.at + static_cast<int>(reinterpret_cast<const std::uint8_t*>(h.name.data()) - opened.data());
-    const int name_size = static_cast<int>(h.name.size());
-    const int value_at = place(p, opened, h.value, name_at + name_size);
-    const int end = value_at + static_cast<int>(h.value.size());
-    ItemWriter one = inside;
+    const RecordCursor::Number name_length = in.varint();
+    const int name_at = in.at(), name_size = static_cast<int>(h.name.size());
+    in.next += h.name.size();
+    const RecordCursor::Number value_length = in.varint();
+    const int value_at = in.at();
+    in.next += h.value.size();
+    ItemWriter one = out;
     if (out.wants(f.header) || out.wants_twin(old.header)) {
-      const auto pair = header_pair(h, p.pinfo);
-      proto_item* const item = inside.text(f.header, name_at, end - name_at, pair);
-      if (out.all) one.tree = proto_item_add_subtree(item, subtrees.record_headers);
-      one.twin_text(old.header, name_at, end - name_at, pair);
+      const auto pair = header_pair(h, out.pinfo);
+      one = out.below(out.text(f.header, name_length.at, in.at() - name_length.at, pair), subtrees.record_headers);
+      one.twin_text(old.header, name_at, in.at() - name_at, pair);
     }
+    add_layout(items.wants, one, f.header_key_length, name_length);
     (void)one.text(f.header_name, name_at, name_size, h.name);
-    (void)one.bytes(f.header_value, value_at, h.value);
+    add_layout(items.wants, one, f.header_value_length, value_length);
+    proto_item* const value = one.bytes(f.header_value, value_at, h.value);
+    if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
     one.twin_text(old.header_key, name_at, name_size, h.name);
     one.twin_bytes(old.header_value, value_at, static_cast<int>(h.value.size()), h.value);
   }
@@ -151,7 +155,7 @@ std::string_view message_name(std::string_view json) noexcept {
 }
 
 void put_label(TextLine& line, const Batch& b, const Record& r, const Decoded& d, packet_info* pinfo) {
-  line.put("[");
+  line.put("Record [");
   line.put(std::int64_t{r.index});
   line.put("] offset ");
   line.put(r.offset);
@@ -171,41 +175,6 @@ void put_label(TextLine& line, const Batch& b, const Record& r, const Decoded& d
   put_short(line, r.value, d.value_secret, pinfo);
 }
 
-/// The record's own subtree, where somebody sees it.
-proto_tree* subtree(const RecordWants& w, const Batch& b, const RecordRow& row, const RecordPlace& p, const Decoded& d,
-                    proto_tree* tree) {
-  if (!w.all) return tree;
-  const bool secret = d.key_secret || d.value_secret;
-  TextLine line;
-  put_label(line, b, row.record, d, p.pinfo);
-  return proto_tree_add_subtree(tree, p.tvb, p.at + static_cast<int>(row.at), secret ? 0 : static_cast<int>(row.size),
-                                subtrees.record, nullptr, line.text());
-}
-
-/// Where the parts of a record's beginning end, from `at` of the batch on.
-struct Beginning {
-  int size, attributes, timestamp, offset, key;
-};
-Beginning beginning_of(Bytes opened, std::uint32_t at) noexcept {
-  const std::uint8_t* const begin = opened.data();
-  const std::uint8_t* const end = begin + opened.size();
-  const std::uint8_t* p = begin + at;
-  const auto here = [&] { return static_cast<int>(p - begin); };
-  Beginning b{};
-  std::int32_t small = 0;
-  std::int64_t large = 0;
-  p = read_varint(p, end, small);
-  b.size = here();
-  b.attributes = here() + 1;
-  p = read_varlong(p + 1, end, large);
-  b.timestamp = here();
-  p = read_varint(p, end, small);
-  b.offset = here();
-  p = read_varint(p, end, small);
-  b.key = here();
-  return b;
-}
-
 }  // namespace
 
 std::string_view header_pair(const RecordHeader& h, packet_info* pinfo) {
@@ -219,73 +188,76 @@ std::string_view header_pair(const RecordHeader& h, packet_info* pinfo) {
   return {all, static_cast<std::size_t>(out - all)};
 }
 
-void add_content(const RecordWants& w, const Batch& b, const Record& r, const RecordPlace& p, Bytes opened,
-                 proto_tree* tree) {
-  if (!w.content) return;
-  const Decoded d = decode(b, r, p.topic);
-  add_decoded({tree, p.tvb, p.pinfo, w.all}, b, r, p, opened, p.at, p.at, d);
+ItemWriter RecordPlace::writer(proto_tree* tree, const RecordWants& wants) const {
+  return {tree, tvb, pinfo, wants.all, !preferences.show_secrets && is_internal_topic(topic)};
+}
+
+RecordItems::RecordItems(const RecordWants& w, const Batch& b, const Record& r, const RecordPlace& p, proto_tree* tree)
+    : wants(w), batch(b), record(r), place(p), decoded(w.content ? decode(b, r, p.topic) : Decoded{}),
+      out(p.writer(tree, w)) {}
+
+void RecordItems::open_row(const RecordRow& row) {
+  if (!wants.all) return;
+  const bool secret = decoded.key_secret || decoded.value_secret;
+  TextLine line;
+  put_label(line, batch, record, decoded, place.pinfo);
+  out.tree = proto_tree_add_subtree(out.tree, place.tvb, place.at + static_cast<int>(row.at),
+                                    secret ? 0 : static_cast<int>(row.size), subtrees.record, nullptr, line.text());
+}
+
+void RecordItems::add_key(int at) const {
+  if (!wants.content) return;
+  const Fields::Record& f = fields.record;
+  (void)add_part(out, {f.key, f.key_text, old_record_names().message_key, record.key, at, batch.magic < 2 ? 4 : 0,
+                       decoded.key, decoded.key_secret});
+  if (batch.control)
+    generated(out.text(f.control, at, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
+}
+
+void RecordItems::add_value(int at) const {
+  if (!wants.content) return;
+  const Fields::Record& f = fields.record;
+  proto_item* const item = add_part(out, {f.value, f.value_text, old_record_names().message_value, record.value, at,
+                                          batch.magic < 2 ? 4 : 0, decoded.value, decoded.value_secret});
+  if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(out, item, record, place.topic, at);
+}
+
+void RecordItems::add_conventions() const {
+  if (wants.conventions && !batch.control && !is_internal_topic(place.topic)) add_convention_items(out, record);
 }
 
 void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, const RecordPlace& p, proto_tree* tree) {
   const Record& r = row.record;
   const Fields::Record& f = fields.record;
   const OldRecordNames& old = old_record_names();
-  const Decoded d = w.content ? decode(b, r, p.topic) : Decoded{};
-  const ItemWriter out{subtree(w, b, row, p, d, tree), p.tvb, p.pinfo, w.all};
-  const Beginning at = beginning_of(b.opened, row.at);
-  const int begin = p.at + static_cast<int>(row.at);
-  const int attributes = b.opened[static_cast<std::size_t>(at.size)];
+  RecordItems items(w, b, r, p, tree);
+  items.open_row(row);
+  const ItemWriter& out = items.out;
+  RecordCursor in{b.opened, p.at, row.at};
 
-  (void)out.number(f.size, begin, p.at + at.size - begin, row.size - (static_cast<std::uint32_t>(at.size) - row.at));
-  (void)out.number(f.attributes, p.at + at.size, 1, attributes);
-  out.twin(old.record_attributes, p.at + at.size, 1, static_cast<std::int8_t>(attributes));
-  (void)out.number(f.offset, p.at + at.timestamp, at.offset - at.timestamp, r.offset);
-  out.time(f.timestamp, p.at + at.attributes, at.timestamp - at.attributes, r.timestamp);
-  out.twin_time(old.message_timestamp, p.at + at.attributes, at.timestamp - at.attributes, r.timestamp);
-  out.twin(old.offset, p.at + at.timestamp, at.offset - at.timestamp, r.offset);
-  if (r.sequence >= 0) (void)out.made_up(f.sequence, p.at + at.timestamp, at.offset - at.timestamp, r.sequence);
-  if (w.content) {
-    const int value_at = p.at + at.key + static_cast<int>(r.key.size());
-    add_decoded(out, b, r, p, b.opened, p.at + at.key, value_at, d);
-  }
-  if (w.headers) add_headers(out, r, p, b.opened);
-}
-
-void add_inner_message(const RecordWants& w, const Batch& b, const RecordRow& row, const RecordPlace& p,
-                       proto_tree* tree) {
-  const Record& r = row.record;
-  const Fields::Record& f = fields.record;
-  const OldRecordNames& old = old_record_names();
-  const Decoded d = w.content ? decode(b, r, p.topic) : Decoded{};
-  const ItemWriter out{subtree(w, b, row, p, d, tree), p.tvb, p.pinfo, w.all};
-  const int at = p.at + static_cast<int>(row.at);
-  if (row.size < 18) return;
-  const Bytes message = b.opened.subspan(row.at, row.size);
-  const std::uint8_t* const m = message.data();
-  const auto crc = load_be<std::uint32_t>(m + 12);
-
-  (void)out.number(f.offset, at, 8, r.offset);
-  out.twin(old.offset, at, 8, load_be<std::int64_t>(m));
-  (void)out.number(f.size, at + 8, 4, load_be<std::int32_t>(m + 8));
-  out.twin(old.message_size, at + 8, 4, load_be<std::int32_t>(m + 8));
-  proto_item* const crc_item = out.number(f.crc, at + 12, 4, crc);
-  if (b.inner_crc_bad > 0 && crc32(message.subspan(16)) != crc)
-    expert_add_info_format(p.pinfo, crc_item ? crc_item : out.tree, &experts.bad_crc,
-                           "The message's CRC is 0x%08x, not 0x%08x", crc32(message.subspan(16)), crc);
-  out.twin(old.message_crc, at + 12, 4, crc);
-  out.twin(old.message_magic, at + 16, 1, m[16]);
-  (void)out.number(f.attributes, at + 17, 1, m[17]);
-  out.twin(old.message_codec, at + 17, 1, m[17]);
-  out.twin(old.message_timestamp_type, at + 17, 1, m[17]);
-  if (m[16] != 0 && row.size >= 26) {
-    out.time(f.timestamp, at + 18, 8, r.timestamp);
-    out.twin_time(old.message_timestamp, at + 18, 8, load_be<std::int64_t>(m + 18));
-  }
-  if (w.content) {
-    const int key_at = at + (m[16] != 0 ? 30 : 22);
-    add_decoded(out, b, r, p, b.opened, key_at, key_at + static_cast<int>(r.key.size()) + 4, d);
-  }
-  if (b.draft && w.headers) add_draft_headers(out, message, at);
+  const RecordCursor::Number size = in.varint();
+  (void)out.number(f.size, size.at, size.size, size.value);
+  const std::uint8_t attributes = b.opened[in.next];
+  (void)out.number(f.attributes, in.at(), 1, attributes);
+  out.twin(old.record_attributes, in.at(), 1, static_cast<std::int8_t>(attributes));
+  ++in.next;
+  const RecordCursor::Number time = in.varlong();
+  add_layout(w, out, f.timestamp_delta, time);
+  add_time(out.tree, out.made_up(f.timestamp, time.at, time.size, r.timestamp), p.tvb, time.at, time.size, r.timestamp);
+  out.twin_time(old.message_timestamp, time.at, time.size, r.timestamp);
+  const RecordCursor::Number offset = in.varint();
+  add_layout(w, out, f.offset_delta, offset);
+  (void)out.made_up(f.offset, offset.at, offset.size, r.offset);
+  out.twin(old.offset, offset.at, offset.size, r.offset);
+  if (r.sequence >= 0) (void)out.made_up(f.sequence, offset.at, offset.size, r.sequence);
+  add_layout(w, out, f.key_length, in.varint());
+  items.add_key(in.at());
+  in.next += r.key.size();
+  add_layout(w, out, f.value_length, in.varint());
+  items.add_value(in.at());
+  in.next += r.value.size();
+  if (w.headers) add_headers(items, in);
+  items.add_conventions();
 }
 
 }  // namespace kparse::dissector

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "compat.h"
+#include "item_writer.h"
 #include "record_set.h"
 
 namespace kparse::dissector {
@@ -16,6 +16,10 @@ struct RecordWants {
   bool content = false;  ///< keys and values, or what is in them
   bool headers = false;  ///< of records
   bool sizes = false;    ///< what only an opened batch tells of itself, or expert items
+  bool layout = false;       ///< lengths, counts and deltas
+  bool compression = false;  ///< the framing of compressed records
+  bool conventions = false;  ///< trace ids, schema ids and the like
+  bool subdissect = false;   ///< what other dissectors find in values
 
   [[nodiscard]] static RecordWants of(proto_tree*);
 };
@@ -25,15 +29,37 @@ struct RecordPlace {
   tvbuff_t* tvb;
   int at;
   packet_info* pinfo;
-  std::string_view topic;  ///< an internal one, or ""
+  std::string_view topic;  ///< "" unknown
+
+  /// Hides undecoded bytes of Kafka's own topics, whose records may hold secrets.
+  [[nodiscard]] ItemWriter writer(proto_tree*, const RecordWants&) const;
 };
 /// "name: value", bytes that are no text in hex. Packet scope.
 [[nodiscard]] std::string_view header_pair(const RecordHeader&, packet_info*);
+/// What the library knows of a record's key and value.
+struct Decoded {
+  std::string_view key, value;  ///< JSON, "" none
+  bool key_secret = false, value_secret = false;
+};
+
+/// The items that records of all formats have. Use one at a time: they share the memory of `decoded`.
+struct RecordItems {
+  const RecordWants& wants;
+  const Batch& batch;
+  const Record& record;
+  const RecordPlace& place;
+  Decoded decoded;
+  ItemWriter out;
+
+  RecordItems(const RecordWants&, const Batch&, const Record&, const RecordPlace&, proto_tree*);
+  /// Later items go below a row for the record.
+  void open_row(const RecordRow&);
+  void add_key(int at) const;
+  void add_value(int at) const;
+  void add_conventions() const;
+};
+
 /// A record of magic 2.
 void add_record(const RecordWants&, const Batch&, const RecordRow&, const RecordPlace&, proto_tree*);
-/// A message inside a compressed one (magic 0, 1).
-void add_inner_message(const RecordWants&, const Batch&, const RecordRow&, const RecordPlace&, proto_tree*);
-/// Key and value, and what is in them. `place.at` is where `batch.opened` begins.
-void add_content(const RecordWants&, const Batch&, const Record&, const RecordPlace&, Bytes opened, proto_tree*);
 
 }  // namespace kparse::dissector

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "record_names.h"
 
+#include "compression_items.h"
+#include "convention_items.h"
 #include "fields.h"
 #include "items.h"
 #include "legacy.h"
+#include "preferences.h"
 #include "record_items.h"
 #include "record_tree.h"
+#include "subdissectors.h"
 
 namespace kparse::dissector {
 namespace {
@@ -44,6 +48,13 @@ bool batches_asked_for() {
               b.compressed,
               b.partial,
               b.partial_need,
+              b.draft,
+              b.draft_integers,
+              b.unused_attributes,
+              b.key_length,
+              b.key,
+              b.value_length,
+              fields.undecoded,
               fields.time}) ||
          any({o.message_size, o.leader_epoch, o.message_magic, o.batch_crc, o.batch_codec, o.batch_timestamp_type,
               o.batch_transactional, o.batch_control_batch, o.batch_last_offset_delta, o.batch_first_timestamp,
@@ -94,9 +105,15 @@ RecordWants wants_of(bool all) {
   const OldRecordNames& o = old_record_names();
   RecordWants w;
   w.all = all;
-  w.content = w.all || any({r.key, r.value, r.key_text, r.value_text, r.control, fields.payload, fields.payload_value,
+  w.subdissect = subdissectors_wanted();
+  w.conventions = convention_fields_asked_for();
+  w.compression = compression_fields_asked_for();
+  w.layout = any({r.timestamp_delta, r.offset_delta, r.key_length, r.value_length, r.header_count, r.header_key_length,
+                  r.header_value_length, r.magic, r.codec, r.timestamp_type, r.headers_present, r.no_key,
+                  r.headers_length, r.unused_attributes, fields.undecoded});
+  w.content = w.all || w.subdissect || w.conventions || any({r.key, r.value, r.key_text, r.value_text, r.control, fields.payload, fields.payload_value,
                             o.message_key, o.message_value});
-  w.headers = w.all || any({r.header, r.header_name, r.header_value, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
+  w.headers = w.all || w.subdissect || w.layout || any({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
   w.records = w.content || w.headers ||
               any({r.offset, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
                    o.record_attributes, o.message_timestamp, o.message_size, o.message_magic, o.message_crc,
@@ -108,7 +125,7 @@ RecordWants wants_of(bool all) {
 }  // namespace
 
 RecordWants RecordWants::of(proto_tree* tree) {
-  if (visible(tree)) return {true, true, true, true, true};
+  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0};
   if (filters_look() || experts_wanted()) return wants_of(false);
   static const RecordWants fixed = wants_of(false);
   return fixed;
@@ -116,7 +133,7 @@ RecordWants RecordWants::of(proto_tree* tree) {
 
 bool records_asked_for() {
   const RecordWants w = RecordWants::of(nullptr);
-  return w.records || w.sizes || batches_asked_for();
+  return w.records || w.sizes || w.compression || batches_asked_for();
 }
 
 }  // namespace kparse::dissector

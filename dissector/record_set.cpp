@@ -65,6 +65,10 @@ struct Rows : RecordSink {
     row.at = static_cast<std::uint32_t>(next_at);
     row.size = static_cast<std::uint32_t>(end - next_at);
     next_at = end;
+    if (b.draft) {  // The draft reader reuses the memory of the headers for the next message.
+      row.record.headers = {};
+      row.record.header_count = 0;
+    }
     if ((most > 0 && out.size() >= most) || !push(out, row)) ++result.left_out;
   }
   void end_batch(const Batch& b, const Error& e) noexcept {
@@ -73,7 +77,29 @@ struct Rows : RecordSink {
   }
 };
 
+struct Counter : RecordSink {
+  RecordCount& count;
+
+  explicit Counter(RecordCount& c) noexcept : count(c) {}
+
+  bool begin_batch(const Batch& b) noexcept {
+    if (b.magic < 2 || b.draft) return true;
+    if (b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
+    return false;
+  }
+  void record(const Batch&, const Record&) noexcept { ++count.records; }
+  void end_batch(const Batch& b, const Error& e) noexcept {
+    if (e) ++count.unreadable;
+    if (b.crc_checked && !b.crc_valid) ++count.bad_crc;
+  }
+};
+
 }  // namespace
+
+void count_records(Bytes set, const RecordOptions& options, RecordCount& count) {
+  Counter counter(count);
+  read_records(set, options, scratch(), counter);
+}
 
 BatchPlaces find_batches(Bytes set) {
   static std::vector<BatchPlace>& kept = *new std::vector<BatchPlace>;

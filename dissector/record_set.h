@@ -25,6 +25,13 @@ struct BatchPlaces {
 /// Opens nothing, checks no CRC.
 [[nodiscard]] BatchPlaces find_batches(Bytes set);
 
+struct RecordCount {
+  std::uint64_t records = 0;
+  std::uint64_t unreadable = 0, bad_crc = 0;  ///< batches
+};
+/// Adds a set's records to `count`. Decompresses only the formats whose header has no count: magic 0, 1 and drafts.
+void count_records(Bytes set, const RecordOptions&, RecordCount& count);
+
 struct RecordRow {
   Record record;
   std::uint32_t at = 0;  ///< of its first byte in the opened batch

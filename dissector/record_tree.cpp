@@ -2,12 +2,14 @@
 #include "record_tree.h"
 
 #include "batch_items.h"
+#include "compression_items.h"
 #include "draft_items.h"
 #include "experts.h"
 #include "fields.h"
 #include "item_writer.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
+#include "message_items.h"
 #include "preferences.h"
 #include "protocol.h"
 #include "record_items.h"
@@ -18,14 +20,6 @@ namespace kparse::dissector {
 namespace {
 
 constexpr guint32 opened_key = 0x6f70656e;  // of proto data, beside those of frames
-
-struct Counter : RecordSink {
-  std::int64_t records = 0;
-  bool begin_batch(const Batch& b) noexcept {
-    if (b.readable) records += b.magic < 2 ? 1 : b.count > 0 ? b.count : 0;
-    return false;
-  }
-};
 
 /// Bytes that may still be kept opened for this packet: as many as one batch may have.
 guint64& room_for_opened(packet_info* pinfo) {
@@ -60,22 +54,26 @@ bool keep_opened(const SetItems& s, Batch& b, RecordPlace& place) {
   if (s.wants.all) {
     const std::string_view codec = name_of(b.codec);
     add_new_data_source(s.pinfo, place.tvb,
-                        wmem_strdup_printf(s.pinfo->pool, "Decompressed %.*s, %u bytes", static_cast<int>(codec.size()),
-                                           codec.data(), static_cast<unsigned>(size)));
+                        wmem_strdup_printf(s.pinfo->pool, "Decompressed %.*s", static_cast<int>(codec.size()), codec.data()));
   }
   return true;
 }
 
-/// Returns how many records found no place in the tree.
+/// Returns how many records found no place in the tree. Their bytes, and those after an error, get one item.
 std::uint64_t add_rows(const SetItems& s, const OpenedBatch& o, const RecordPlace& place, proto_tree* tree) {
-  for (std::size_t i = 0; i < o.records.size(); ++i) {
-    if (full(tree)) return o.records.size() - i;
+  std::size_t added = 0;
+  std::uint32_t end = 0;
+  for (const RecordRow& row : o.records) {
+    if (full(tree)) break;
     if (o.batch.magic == 2 && !o.batch.draft)
-      add_record(s.wants, o.batch, o.records[i], place, tree);
+      add_record(s.wants, o.batch, row, place, tree);
     else
-      add_inner_message(s.wants, o.batch, o.records[i], place, tree);
+      add_inner_message(s.wants, o.batch, row, place, tree);
+    ++added;
+    end = row.at + row.size;
   }
-  return 0;
+  place.writer(tree, s.wants).undecoded(place.at + static_cast<int>(end), static_cast<int>(o.batch.opened.size() - end));
+  return o.records.size() - added;
 }
 
 void tell_left_out(const SetItems& s, const OpenedBatch& o, std::uint64_t no_room, proto_item* item) {
@@ -91,20 +89,28 @@ void tell_left_out(const SetItems& s, const OpenedBatch& o, std::uint64_t no_roo
                            static_cast<guint64>(o.left_out));
 }
 
+/// What follows the header of a readable batch on the wire, except for the uncompressed records of magic 2.
+void add_payload_bytes(const SetItems& s, const OpenedBatch& o, Bytes entry, int at, proto_tree* tree) {
+  const Batch& b = o.batch;
+  const RecordPlace place{s.tvb, at, s.pinfo, s.topic};
+  const ItemWriter out = place.writer(tree, s.wants);
+  if (b.magic < 2 || b.draft) {
+    // Without a codec the message is the record.
+    const Record* const record = b.codec == Codec::none && !o.records.empty() ? &o.records.front().record : nullptr;
+    return add_outer_message(s.wants, b, record, entry, place, tree);
+  }
+  const int size = static_cast<int>(b.payload.size()), payload_at = at + static_cast<int>(entry.size()) - size;
+  if (b.codec != Codec::none) {
+    if (s.wants.compression) add_compression(out, b.codec, b.payload, payload_at);
+  } else if (o.records.empty()) {
+    out.undecoded(payload_at, size);
+  }
+}
+
 void add_opened(const SetItems& s, OpenedBatch o, int at, proto_tree* tree, proto_item* item, unsigned most_rows) {
   const Batch& b = o.batch;
-  const RecordPlace here{s.tvb, at, s.pinfo, is_internal_topic(s.topic) ? s.topic : std::string_view{}};
-  if ((b.magic < 2 || b.draft) && b.codec == Codec::none) {
-    // The message is the record.
-    if (o.records.empty()) return;
-    add_outer_record(s.wants, b, o.records.front().record, here, s.set, s.at, tree);
-    const auto begin = static_cast<std::size_t>(at - s.at), size = static_cast<std::size_t>(b.batch_length) + 12;
-    if (b.draft && s.wants.headers)
-      add_draft_headers({tree, s.tvb, s.pinfo, s.wants.all}, s.set.subspan(begin, size), at);
-    return;
-  }
-  RecordPlace place = here;
-  if (o.records.empty()) return;
+  if (o.records.empty() || ((b.magic < 2 || b.draft) && b.codec == Codec::none)) return;
+  RecordPlace place{s.tvb, at, s.pinfo, s.topic};
   if (b.codec == Codec::none) {
     place.at = s.at + static_cast<int>(b.opened.data() - s.set.data());
   } else if (!keep_opened(s, o.batch, place)) {
@@ -141,14 +147,16 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
   if (s.wants.all)
     tree = proto_tree_add_subtree(s.tree, s.tvb, at, static_cast<int>(where.size), subtrees.batch, &item,
                                   batch_label(o.batch, index, s.pinfo));
-  const ItemWriter out{tree, s.tvb, s.pinfo, s.wants.all};
+  const ItemWriter out = RecordPlace{s.tvb, at, s.pinfo, s.topic}.writer(tree, s.wants);
   add_batch_header(out, o.batch, entry, at);
+  if (o.batch.readable) add_payload_bytes(s, o, entry, at, tree);
   if (options.open && !o.error) add_sizes(out, o.batch, at);
   if (o.error) {
     Error error = o.error;
     const bool here = error.offset < where.size;
     add_error(error, s.pinfo, item ? item : tree, s.tvb, here ? at + static_cast<int>(error.offset) : at, 0);
   }
+  if (o.batch.draft && o.error && !fits_profile(entry)) suggest_draft_profile(entry, s.pinfo, item ? item : tree);
   if (s.wants.records) add_opened(s, o, at, tree, item ? item : tree, most);
 }
 
@@ -166,15 +174,6 @@ void add_partial(const SetItems& s, const BatchPlaces& p) {
 }
 
 }  // namespace
-
-std::int64_t count_records(Bytes set) {
-  static Scratch& unused = *new Scratch;
-  RecordOptions options;
-  options.open = options.verify_crc = false;
-  Counter counter;
-  read_records(set, options, unused, counter);
-  return counter.records;
-}
 
 void add_records(tvbuff_t* tvb, int at, Bytes set, std::string_view topic, packet_info* pinfo, proto_tree* tree) {
   const SetItems s{tvb, at, set, topic, pinfo, tree, RecordWants::of(tree)};

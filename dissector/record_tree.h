@@ -9,9 +9,6 @@
 
 namespace kparse::dissector {
 
-/// Records that batch headers announce in a record set. Opens nothing.
-[[nodiscard]] std::int64_t count_records(Bytes set);
-
 /// Any field of batches or records is asked for, under a new or an old name.
 [[nodiscard]] bool records_asked_for();
 

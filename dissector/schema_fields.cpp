@@ -11,6 +11,7 @@
 #include "compat.h"
 #include "kparse/enums.h"
 #include "kparse/schema.h"
+#include "label.h"
 #include "value_strings.h"
 
 namespace kparse::dissector {
@@ -88,6 +89,13 @@ std::string help_of(const Field& f) {
   return text;
 }
 
+/// Message names stay as Kafka spells them: "ApiVersions Request".
+std::string message_label(std::string_view name) {
+  for (const std::string_view kind : {"Request", "Response"})
+    if (name.ends_with(kind)) return std::string(name.substr(0, name.size() - kind.size())).append(" ").append(kind);
+  return std::string(name);
+}
+
 class Registry {
  public:
   Registry() {
@@ -130,7 +138,7 @@ class Registry {
       return;
     }
     const bool root = below.empty();
-    rows_.push_back({&numbers[n], info(f, n, type, root ? keep(std::string(message)) : keep(std::string(f.name)),
+    rows_.push_back({&numbers[n], info(f, n, type, keep(root ? message_label(message) : label_of(f.name)),
                                        keep(name), root ? nullptr : keep(help_of(f)))});
   }
 
@@ -165,6 +173,8 @@ class Registry {
 }  // namespace
 
 int schema_field(NodeId n) noexcept { return n < numbers.size() ? numbers[n] : -1; }
+
+const char* schema_label(NodeId n) { return proto_registrar_get_name(schema_field(n)); }
 
 void register_schema_fields(int proto) {
   Registry registry;

@@ -13,6 +13,9 @@ namespace kparse::dissector {
 /// has one item for each element, of the element's type.
 [[nodiscard]] int schema_field(NodeId) noexcept;
 
+/// "Fetch Offset". The text is static.
+[[nodiscard]] const char* schema_label(NodeId);
+
 void register_schema_fields(int proto);
 
 }  // namespace kparse::dissector

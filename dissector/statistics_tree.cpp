@@ -45,7 +45,7 @@ void count_topics(stats_tree* st, const Pdu& p) {
   for (const char* topic : topics) {
     if (last && std::strcmp(last, topic) == 0) continue;
     last = topic;
-    const int all = tick(st, "Topics (frames that name them)", 0);
+    const int all = tick(st, "Topics (messages that name them)", 0);
     const int one = tick(st, topic, all);
     tick(st, p.kind == Pdu::Kind::request ? "Requests" : "Responses", one, true);
   }
@@ -95,7 +95,7 @@ tap_packet_status packet(stats_tree* st, packet_info* pinfo, epan_dissect_t*, co
       tick(st, "Places with bytes missing", 0, true);
       break;
     case Pdu::Kind::skipped:
-      tick(st, "Places where frames were found again", 0, true);
+      tick(st, "Places where messages were found again", 0, true);
       break;
   }
   return TAP_PACKET_REDRAW;

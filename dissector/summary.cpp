@@ -55,7 +55,7 @@ void Summary::request(const Pdu& p, packet_info* pinfo) {
   if (!p.exchange->answer_expected) {
     ++counts_.no_answer_due;
     ++r.no_answer_due;
-  } else if (p.exchange->response_frame == 0) {
+  } else if (p.exchange->response == nullptr) {
     open_.emplace(p.exchange, p.api_key);
   }
 }
@@ -150,7 +150,7 @@ void Summary::frame(const FrameTap& tap, packet_info* pinfo) {
 std::map<int, std::uint64_t> Summary::unanswered() const {
   std::map<int, std::uint64_t> by_api;
   for (const auto& [exchange, api_key] : open_)
-    if (exchange->response_frame == 0) ++by_api[api_key];
+    if (exchange->response == nullptr) ++by_api[api_key];
   return by_api;
 }
 

@@ -63,13 +63,13 @@ void Summary::print_totals(std::uint64_t unanswered) const {
   line("  bytes", c.response_bytes);
   line("  without their request", c.responses - c.matched);
   line_if("SASL tokens outside of requests", c.sasl_tokens);
-  line("Frames not decoded to their end", c.undecoded);
+  line("Messages not decoded to their end", c.undecoded);
   line_if("  because bytes of them are missing", c.incomplete);
   line_if("  requests of an unknown API or version", c.unknown);
   line("Bytes missing in the capture", c.lost_bytes);
   line_if("  cut off when it was taken", c.cut_bytes);
   line_if("  connections concerned", lossy_.size());
-  line_if("Bytes passed over to find frames again", c.skipped_bytes);
+  line_if("Bytes passed over to find messages again", c.skipped_bytes);
   line("Record batches", c.batches);
   line_if("  that could not be read", c.batches_unread);
   line_if("  with a wrong CRC", c.crc_bad);

@@ -30,10 +30,10 @@ Body body_of(const Pdu& p, tvbuff_t* frame) {
 
 }  // namespace
 
-void tap_frame(const Pdu& pdu, tvbuff_t* frame, packet_info* pinfo, const char* client_id) {
+void tap_frame(const Pdu& pdu, Side sender, tvbuff_t* frame, packet_info* pinfo, const char* client_id) {
   const bool frames = have_tap_listener(frame_tap), objects = have_tap_listener(object_tap);
   if (frames || objects) {
-    auto* tap = new (wmem_alloc(pinfo->pool, sizeof(FrameTap))) FrameTap{&pdu, body_of(pdu, frame), client_id};
+    auto* tap = new (wmem_alloc(pinfo->pool, sizeof(FrameTap))) FrameTap{&pdu, body_of(pdu, frame), client_id, sender};
     if (tap->body.message) note_wait(pdu, tap->body.bytes);
     if (frames) tap_queue_packet(frame_tap, pinfo, tap);
     if (objects) tap_queue_packet(object_tap, pinfo, tap);
@@ -49,6 +49,8 @@ void register_taps(int proto) {
   frame_tap = register_tap("kparse");
   follow_tap = register_tap("kparse_follow");
   register_statistics_tree();
+  register_header_statistics();
+  register_flow_graph(proto);
   register_response_time(proto);
   register_summary();
   register_export(proto);

@@ -13,6 +13,7 @@ struct FrameTap {
   const Pdu* pdu;
   Body body;              ///< body.message is nullptr where there is none; decoded again by each listener (decode_body)
   const char* client_id;  ///< of requests; nullptr
+  Side sender;            ///< of the packet, which on the first pass may not be the frame's
 };
 
 extern int frame_tap;   ///< FrameTap
@@ -21,7 +22,7 @@ extern int follow_tap;  ///< tvbuff_t: the bytes of a frame
 
 /// Queues what somebody listens to; costs nothing otherwise. `frame` begins with the size field; nullptr where there
 /// are no bytes (gaps).
-void tap_frame(const Pdu&, tvbuff_t* frame, packet_info*, const char* client_id);
+void tap_frame(const Pdu&, Side sender, tvbuff_t* frame, packet_info*, const char* client_id);
 
 /// To any of them.
 [[nodiscard]] bool anybody_listens() noexcept;

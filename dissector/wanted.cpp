@@ -14,7 +14,7 @@ namespace {
 
 /// What is asked for besides the fields of the schema.
 struct Asked {
-  bool old_names, topic, partition, error, time, payload, records, any_row, tagged;
+  bool old_names, topic, partition, group, error, time, payload, records, any_row, tagged;
 
   static Asked now() {
     static const int tag = legacy_field("kafka.tagged_field_tag"), data = legacy_field("kafka.tagged_field_data");
@@ -22,14 +22,15 @@ struct Asked {
     Asked a;
     a.old_names = old_name_asked_for();
     a.topic = asked_for(fields.topic);
+    a.group = asked_for(fields.group);
     a.partition = asked_for(fields.partition);
     a.error = experts || asked_for(fields.error_code) || asked_for(fields.error_name);
     a.time = asked_for(fields.time);
-    a.payload = asked_for(fields.payload) || asked_for(fields.payload_value);
-    a.records = experts || records_asked_for();
+    a.payload = asked_for(fields.field_length) || asked_for(fields.payload) || asked_for(fields.payload_value);
+    a.records = experts || asked_for(fields.field_length) || records_asked_for();
     a.tagged = a.old_names && (asked_for(tag) || asked_for(data));
     a.any_row =
-        experts || a.tagged || asked_for(fields.tag) || asked_for(fields.tag_data) || asked_for(fields.undecoded);
+        experts || a.tagged || asked_for(fields.tag) || asked_for(fields.tag_data) || framing_asked_for();
     return a;
   }
 };
@@ -53,6 +54,9 @@ std::uint8_t want(NodeId n, const Field& f, const Asked& asked) {
     case Mark::topic_id:
       if (asked.topic) w |= Want::meaning;
       break;
+    case Mark::group:
+      if (asked.group) w |= Want::meaning;
+      break;
     case Mark::partition:
       if (asked.partition) w |= Want::meaning;
       break;
@@ -67,7 +71,7 @@ std::uint8_t want(NodeId n, const Field& f, const Asked& asked) {
   if (f.type == Type::bytes &&
       (asked.payload || holds_message(f) || payload_wanted(f, f.mark == Mark::assignment ? assignment : subscription)))
     w |= Want::content;
-  if (f.type == Type::structure && asked.any_row) w |= Want::below;
+  if ((f.type == Type::structure || f.array) && asked.any_row) w |= Want::below;
   return w;
 }
 
@@ -106,6 +110,12 @@ const std::uint8_t* wanted_fields(NodeId root, bool all) {
 }
 
 bool wanted_below(const Message& m) { return wanted_fields(m.root, false)[m.root] != 0; }
+
+bool framing_asked_for() {
+  for (const int n : {fields.count, fields.present, fields.tag_count, fields.tag_number, fields.tag_size, fields.undecoded})
+    if (asked_for(n)) return true;
+  return false;
+}
 
 bool is_time(const Field& f) noexcept {
   return f.type == Type::int64 && (f.name.ends_with("imestamp") || f.name.ends_with("TimestampMs") ||

@@ -23,6 +23,9 @@ struct Want {
 /// Any of it.
 [[nodiscard]] bool wanted_below(const Message&);
 
+/// Any of the counts, tags and flags between the fields.
+[[nodiscard]] bool framing_asked_for();
+
 /// The field holds milliseconds since 1970.
 [[nodiscard]] bool is_time(const Field&) noexcept;
 

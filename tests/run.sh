@@ -215,6 +215,10 @@ check "production networks" expect.py "$shared/captures/field" --only area=captu
 check "specifications" expect.py "$shared/captures/spec" --only area=capture
 check "everyday captures" ordinary.py "$shared/captures/ordinary" 'any-*' 'both-ends*' sidecar redirected two-clients \
   nflog 'pktap*' 'etl2*' radiotap ppi '*link-type' '*snaplen*' '*-typo'
+if [ -e $plugin ]; then
+  check "Wireshark in the field" expect.py "$shared/captures/field" --only area=plugin \
+    --tshark "$(printf '%q ' "$PWD/tests/dissector/tshark.py" "$PWD/$plugin")"
+fi
 if $full; then
   wireshark "real captures" compare.py "$shared/captures/real"
   wireshark "odd captures" compare.py "$shared"/captures/{cases,probe,ooo,mock,mock-head} --two-pass

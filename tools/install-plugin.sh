@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 # Builds the Wireshark plugin and puts it where Wireshark looks for the plugins of the user who calls this; called by
 # root, where it looks for those of all users.
-#   tools/install-plugin.sh [--uninstall]
+# It offers the profile "Kafka" too: columns, colouring rules and filter buttons.
+#   tools/install-plugin.sh [--profile | --no-profile | --uninstall]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/packages.sh
@@ -33,9 +34,11 @@ version=$("$wireshark" --version 2>/dev/null | sed -nE '1s/^[^0-9]*([0-9]+\.[0-9
 # Wireshark ignores personal plugins (and WIRESHARK_PLUGIN_DIR) when root runs it.
 if [ "$(id -u)" -eq 0 ]; then
   place=$(folder "Global Plugins")
+  profile=$(folder "Global configuration")/profiles/Kafka
   whose="all users (as root, Wireshark ignores personal plugins)"
 else
   place=$(folder "Personal Plugins")
+  profile=$(folder "Personal configuration")/profiles/Kafka
   whose="$(id -un)"
 fi
 [ -n "$place" ] || die "$wireshark -G folders names no folder for plugins: was it built without them?"
@@ -48,10 +51,16 @@ case ${1:-} in
     [ -e "$plugin" ] || die "$plugin isn't there."
     rm "$plugin"
     echo "Removed $plugin"
+    if diff -rq -x recent dissector/profile "$profile" >/dev/null 2>&1; then
+      rm -r "$profile"
+      echo "Removed $profile"
+    elif [ -e "$profile" ]; then
+      echo "Kept $profile, which has your changes. Its filters need the plugin."
+    fi
     exit
     ;;
-  "") ;;
-  *) die "usage: tools/install-plugin.sh [--uninstall]" ;;
+  "" | --profile | --no-profile) ;;
+  *) die "usage: tools/install-plugin.sh [--profile | --no-profile | --uninstall]" ;;
 esac
 
 if command -v dpkg-query >/dev/null; then install_packages $build_packages wireshark-dev; fi
@@ -72,6 +81,21 @@ echo "  $plugin"
 if ! "$wireshark" -G plugins 2>/dev/null | grep '^kparse\.so'; then
   "$wireshark" -G plugins 2>&1 | grep -i kparse >&2 || true
   die "But $wireshark doesn't load it."
+fi
+
+choice=${1:-}
+if [ -z "$choice" ] && [ ! -e "$profile" ] && [ -t 0 ] && [ -t 1 ]; then
+  read -r -p "Add the Wireshark profile \"Kafka\" (columns, colouring rules, filter buttons)? [Y/n] " answer || answer=n
+  case $answer in "" | [yY]*) choice=--profile ;; *) choice=--no-profile ;; esac
+fi
+if [ "$choice" = --profile ] && [ -e "$profile" ]; then
+  echo "Kept the existing profile in $profile. Remove it to get a new copy."
+elif [ "$choice" = --profile ]; then
+  mkdir -p "$profile"
+  install -m 644 dissector/profile/* "$profile/"
+  echo "Added the profile in $profile. Choose it under Edit > Configuration Profiles, or run wireshark -C Kafka."
+elif [ -z "$choice" ] && [ ! -e "$profile" ]; then
+  echo "For a profile with Kafka columns, colouring rules and filter buttons: tools/install-plugin.sh --profile"
 fi
 echo
 echo "To check:  $(basename "$wireshark") -G plugins | grep kparse"

@@ -66,7 +66,7 @@ def test_cut_frame_comes_before_what_is_cut(c):
     pcap = craft.Pcap(path, 9092)
     pcap.packet(0, craft.request(3, 1, 1, struct.pack('>i', 1) + craft.text('orders')), cut=5)
     pcap.close()
-    assert ['Metadata v1 Request | 5 bytes cut by the snapshot length'] in c.fields(path, '_ws.col.Info'), c.fields(path, '_ws.col.Info')
+    assert ['Metadata v1 Request (id 1) | 5 bytes cut by the snapshot length'] in c.fields(path, '_ws.col.Info'), c.fields(path, '_ws.col.Info')
 
 
 def test_bytes_of_no_frame(c):
@@ -92,7 +92,7 @@ def items(c, path, *options):
 def lines(node):
     if node.name in LATER or LATER_EXPERT.search(node.label or ''):
         return
-    label = TOPIC_OF_ID.sub('', node.label or '')
+    label = TOPIC_OF_ID.sub('', node.label or '').split(' in packet ')[0].rstrip(']')
     yield node.name, label, node.show, node.value
     for child in node.children:
         yield from lines(child)
@@ -108,7 +108,7 @@ def test_passes(c):
         for number, rows in one.items():
             if number in cut:  # a frame whose rest isn't in the capture: known at its end
                 known = [row for row in rows if row not in two[number]]
-                assert all('goes on in a later packet' in row[1] or row[0] == 'kparse.segment_data' for row in known), known
+                assert all('bytes of a message' in row[1] or row[0] == 'kparse.segment_data' for row in known), known
                 assert len(two[number]) > len(rows) - len(known), f'{path}, packet {number}'
                 continue
             different = [(a, b) for a, b in zip(rows, two[number]) if a != b]

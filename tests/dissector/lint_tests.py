@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What lint finds: the same in Wireshark, at the same packets, as `kparse lint` says."""
+"""What lint finds: the same in Wireshark, at the same messages, as `kparse lint` says."""
 import collections
 import glob
 import json
@@ -7,6 +7,8 @@ import os
 import re
 import subprocess
 import textwrap
+
+import expect
 
 ON = ('-o', 'kparse.lint:TRUE')
 MOST_PLACES = 5  # that `kparse lint` names of a finding
@@ -46,8 +48,13 @@ def differences(c, path):
     expected, more = told(c, path)
     ours = shown(c, path, '-2')
     assert not OF_TCP & set(ours), ours
+    # The command names a message's first packet, and Wireshark the one that shows it.
+    ends = collections.defaultdict(set)
+    for line in expect.dump(c.kparse, path):
+        ends[line.get('packet')].add(line.get('lastPacket'))
     for rule in sorted((set(expected) | set(ours)) - OF_TCP):
-        missing, extra = expected[rule] - ours[rule], ours[rule] - expected[rule]
+        missing = {p for p in expected[rule] if not (ends[p] or {p}) & ours[rule]}
+        extra = ours[rule] - {end for p in expected[rule] for end in ends[p] or {p}}
         if rule in MOVED:
             missing, extra = set() if ours[rule] else missing, set() if expected[rule] else extra
         if rule in OF_ENDS:

@@ -79,6 +79,8 @@ def batch(want, fields, rows, where, problems, found):
             problems.append(f'{where}: kparse.batch.{member} is in the tree ({fields[f"kparse.batch.{member}"][0].show}), not in the dump')
     if want.get('codec') is not None and want.get('error', {}).get('code') != 'unknownCodec':
         one(fields, 'kparse.batch.codec', 'uint8', CODECS.get(want['codec'], want['codec']), where, problems, found)
+    if want.get('framing') is not None and 'error' not in want:
+        one(fields, 'kparse.batch.framing', 'string', want['framing'], where, problems, found)
     if want.get('timestampType') is not None:
         one(fields, 'kparse.batch.timestampType', 'int8', TYPES.get(want['timestampType'], want['timestampType']), where, problems, found)
     if want.get('crcValid') is not None:

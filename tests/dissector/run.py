@@ -8,23 +8,29 @@ Status 0: passed, 1: failed, 77: can't be run here (the last line says why). Wit
 """
 import argparse
 import glob
+import json
 import os
 import shutil
 import subprocess
 import sys
 
 import compare
+import connection_tests
+import coverage_tests
 import damage_tests
 import draft_tests
 import lint_tests
 import loading_tests
+import presentation_tests
 import record_tests
 import takeover_tests
+import value_tests
 from wireshark import Wireshark
 
 SKIPPED = 77
 TESTS = {}
-for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests):
+for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests, connection_tests,
+               coverage_tests, presentation_tests, value_tests):
     TESTS.update({name[5:]: getattr(module, name) for name in dir(module) if name.startswith('test_')})
 
 
@@ -59,6 +65,16 @@ class Context:
     def scratch(self, name):
         """A file that Wireshark can read."""
         return os.path.join(self.shark.folder('made'), name)
+
+    def craft(self, name, script):
+        """A capture from a script of `kparse craft`, given as Python data."""
+        path = self.scratch(name)
+        subprocess.run([self.kparse, 'craft', '--output', path, '-'], input=json.dumps(script), text=True, check=True)
+        os.chmod(path, 0o644)
+        return path
+
+    def sample(self, name):
+        return os.path.join(self.source, 'samples', 'captures', name)
 
     def fields(self, path, *names, options=(), filter=None):
         """A list for each packet: its fields, occurrences separated by commas."""

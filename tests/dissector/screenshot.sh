@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# A picture of Wireshark with the plugin, dissector/screenshot.png: a Produce request with its record headers unfolded.
+# A picture of Wireshark with the plugin, docs/wireshark.png: a Produce request with its record headers unfolded.
 # It proves that the plugin lives in the GUI too, where much is asked of it that tshark never does.
 #   tests/dissector/screenshot.sh [PICTURE [CAPTURE PACKET TEXT]]
 # TEXT: how the row begins that is chosen in the packet's tree, all of which is unfolded.
@@ -11,10 +11,10 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . tools/packages.sh
 install_packages wireshark xvfb xdotool imagemagick
 
-picture=${1:-dissector/screenshot.png}
-capture=${2:-samples/captures/librdkafka-snappy-ipv6.pcap}
+picture=${1:-docs/wireshark.png}
+capture=${2:-samples/captures/java-4.3-headers-lz4.pcap}
 packet=${3:-23}
-text=${4:-header: traceparent}
+text=${4:-Header: traceparent}
 plugin=${KPARSE_PLUGIN:-build/release/plugins/kparse.so}
 [ -e "$plugin" ] || { echo "$plugin isn't built" >&2; exit 1; }
 
@@ -33,11 +33,11 @@ config=$work/home/.config/wireshark
 mkdir -p "$work/plugins/$version/epan" "$config" "$work/run"
 cp "$plugin" "$work/plugins/$version/epan/"
 cp "$capture" "$work/"
-cat >"$config/preferences" <<EOF
+cp dissector/profile/* "$config/"
+cat >>"$config/preferences" <<EOF
 gui.update.enabled: FALSE
 gui.geometry.save.size: TRUE
 gui.geometry.save.position: TRUE
-gui.column.format: "No.", "%m", "Time", "%t", "Source", "%s", "Destination", "%d", "Protocol", "%p", "Info", "%i"
 gui.layout_type: 2
 gui.qt.font_name: DejaVu Sans Mono,10,-1,5,50,0,0,0,0,0
 EOF
@@ -48,9 +48,9 @@ gui.geometry_main_width: 1440
 gui.geometry_main_height: 960
 gui.geometry_main_maximized: FALSE
 EOF
-cat >"$config/recent" <<EOF
+cat >>"$config/recent" <<EOF
 gui.geometry_main_upper_pane: 190
-gui.geometry_main_lower_pane: 820
+gui.geometry_main_lower_pane: 760
 gui.toolbar_main_show: FALSE
 gui.statusbar_show: FALSE
 EOF
@@ -80,7 +80,7 @@ keys=$("${wireshark[@]/wireshark/tshark}" -2 -r "$work/$(basename "$capture")" -
     { closed = 0 }
     NR > 1 { printf "Down " }
     index(row, text) == 1 { found = 1; next }
-    row ~ /^(Header v|attributes: 0x0...|(baseT|maxT|t)imestamp: )/ { printf "Left "; closed = 1; inside = depth }
+    row ~ /^(\[Reassembled|Attributes: 0x0...|Framing: |Member: )/ { printf "Left "; closed = 1; inside = depth }
     END { exit !found }') || { echo "packet $packet has no row that begins with '$text'" >&2; exit 1; }
 
 # Waits until the window has come to rest: keys and pictures come no faster than it can follow.

@@ -6,6 +6,10 @@ kparse_test(kept_bytes_test SOURCES kept_bytes_test.cpp ../../dissector/kept_byt
 target_include_directories(kept_bytes_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
 kparse_test(value_kind_test SOURCES value_kind_test.cpp ../../dissector/value_kind.cpp USES kparse_dump)
 target_include_directories(value_kind_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
+kparse_test(plugin_parsers_test
+  SOURCES parsers_test.cpp ../../dissector/content_type.cpp ../../dissector/label.cpp ../../dissector/segment_search.cpp
+  USES kparse_headers)
+target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
 
 find_package(Python3 COMPONENTS Interpreter QUIET)
 if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
@@ -13,7 +17,11 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       port_9092 other_port_by_preference other_port_by_heuristic decode_as give_way old_filters not_kafka secrets
       odd_captures cut_frame_comes_before_what_is_cut bytes_of_no_frame damaged_copies passes filter_makes_no_difference fields_however_started tcp_reassembly_options
       samples samples_two_passes samples_with_secrets comparison_can_fail big_batches record_counts tls drafts draft_names lint lint_is_off
-      lint_items)
+      lint_items filter_and_save tcp_preferences_are_left_alone client_port_of_another_protocol builtin_is_announced
+      open_connections every_byte_has_an_item every_byte_of_odd_messages_has_an_item values_by_content_type values_by_topic
+      stored_topic_formats save_after_a_hole malformed_values undecoded_secrets
+      many_values_in_one_packet lua_example conventions labels info_column error_codes_and_context draft_details profile
+      header_statistics flow_graph)
   foreach(test ${tests})
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/run.py ${test}
              --kparse $<TARGET_FILE:kparse_command> --plugin $<TARGET_FILE:kparse_plugin>)

@@ -48,6 +48,8 @@ void craft(Bytes);
 void settings(Bytes);
 /// A serialised Summary: rendered, merged and serialised again.
 void summary(Bytes);
+/// The parsers of the Wireshark plugin.
+void plugin(Bytes);
 
 struct Target {
   std::string_view name;

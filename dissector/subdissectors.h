@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Passes record values and header values to other dissectors: Wireshark's JSON, XML and Protobuf, and those that
+// registered in the tables kparse.topic, kparse.content_type and kparse.header, or in the heuristic list kparse.
+#pragma once
+
+#include <string_view>
+
+#include "item_writer.h"
+#include "kparse/records.h"
+
+namespace kparse::dissector {
+
+void register_subdissector_tables(int proto);
+/// Looks at what is registered. Call it before each capture.
+void find_subdissectors();
+
+/// A filter or a column may look at something that they add, so that what is wanted can differ between packets.
+[[nodiscard]] bool subdissectors_filtered();
+/// They have to be called even if the tree is not visible.
+[[nodiscard]] bool subdissectors_wanted();
+/// One of them is running. The plugin is not reentrant.
+[[nodiscard]] bool inside_subdissector() noexcept;
+
+/// The value stands at `at`. What is found goes below `item`, which may be null.
+void dissect_value(const ItemWriter&, proto_item* item, const Record&, std::string_view topic, int at);
+void dissect_header_value(const ItemWriter&, proto_item* item, const RecordHeader&, int at);
+
+}  // namespace kparse::dissector
