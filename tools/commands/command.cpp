@@ -4,6 +4,8 @@
 #include <new>
 #include <stdexcept>
 
+#include "cli/terminal.h"
+
 namespace kparse::cli {
 
 int exit_status(const Status& status) {
@@ -24,9 +26,12 @@ int exit_status(const Status& status) {
   throw std::runtime_error(std::string(status.message()));
 }
 
+std::size_t Context::width() const noexcept { return out.is_terminal() ? terminal_size(1).columns : 0; }
+
 void Context::show(const Summary& summary, RenderOptions how) const {
   how.format = options.format;
   how.color = color();
+  how.width = width();
   (void)exit_status(render(summary, how, out));
 }
 

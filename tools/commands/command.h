@@ -30,6 +30,8 @@ struct Context {
   Diagnostics& diagnostics;
 
   [[nodiscard]] bool color() const noexcept { return wants_color(options.color, out.is_terminal()); }
+  /// Columns of the terminal that the output goes to, or 0 if it goes elsewhere.
+  [[nodiscard]] std::size_t width() const noexcept;
   /// Renders a view in the format and colour of the options.
   void show(const Summary&, RenderOptions) const;
 };

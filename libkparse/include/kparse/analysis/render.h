@@ -49,6 +49,8 @@ struct RenderOptions {
   /// The command-line words that selected the traffic, such as "--host", "10.0.0.1". The report shows them, and repeats
   /// them in the commands that it suggests.
   std::vector<std::string> selection = {};
+  /// Columns that text should fit, such as a terminal's. With 0, prose wraps at a fixed width and tables are not fitted.
+  std::size_t width = 0;
 };
 
 // All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or
