@@ -156,10 +156,22 @@ TEST(Storage, Version3OpensWhole) {
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-  if (Summary::format_version == 3) {
+  EXPECT_NE(rendered(summary, {}).find("snappy (raw)"), std::string::npos);
+}
+
+// Version 4 adds the error code and the cause of findings. The file has only the findings of tests/lint/fixtures/
+// KP-SASL-STATE.yaml, in which a SaslHandshake v1 fails with ILLEGAL_SASL_STATE.
+TEST(Storage, Version4OpensWhole) {
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v4.json");
+  const Summary summary = restored(text);
+  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
+  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
+  if (Summary::format_version == 4) {
     EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
   }
-  EXPECT_NE(rendered(summary, {}).find("snappy (raw)"), std::string::npos);
+  const kparse::Finding& finding = summary.shards.at(0).findings.value().findings.at(0);
+  EXPECT_EQ(finding.error_code, 34);
+  EXPECT_EQ(finding.cause, "SaslHandshake v1");
 }
 
 }  // namespace

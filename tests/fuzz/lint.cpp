@@ -3,6 +3,7 @@
 
 #include "lint/baseline.h"
 #include "analysis/findings/findings_out.h"
+#include "memory_file.h"
 #include "observed.h"
 #include "paper.h"
 #include "summaries.h"
@@ -23,7 +24,12 @@ std::string findings_of(const Talk& talk, bool short_cuts) {
   const analysis::Findings& found = summary.shards[0].findings.emplace(
       analysis::findings_of(linter, linter.finish({.time_ns = 1'700'000'100'000'000'000, .packet = 5000})));
   KPARSE_HOLDS(found.findings.size() <= options.max_findings);
-  KPARSE_HOLDS(is_json(findings::baseline_text(found.findings)));
+  const std::string written = findings::baseline_text(found.findings);
+  KPARSE_HOLDS(is_json(written));
+  const MemoryFile file(Bytes(reinterpret_cast<const std::uint8_t*>(written.data()), written.size()));
+  findings::Baseline known;
+  KPARSE_HOLDS(known.read(file.name()).empty());
+  for (const Finding& f : found.findings) KPARSE_HOLDS(known.has(f));
   return render_all(summary);
 }
 

@@ -165,7 +165,9 @@ def texts(out):
     register = b"# ours\nkey 4711 acme.tenant whom it belongs to\nkey 0x00110010 app.name\nkey -3 x\nheader x-acme-* acme our gateway's\n"
     config = b'[lint]\nselect = ["KP-CRC", "KP-BATCH-*"]\nignore = ["KP-SLOW"]\nfail-on = "warning"\nbaseline = "known.json"\ncompacted = ["a"]\n[lint.set]\n"KP-SLOW.ms" = 200\n[audit]\ntarget = "4.0"\n'
     baseline = b'{"schemaVersion":1,"kparse":"0.1.0","findings":[{"fingerprint":"KP-CRC|a|Produce|t||m","rule":"KP-CRC","message":"m"}]}'
-    for n, text in ((0, register), (1, config), (2, baseline)):
+    with_errors = b'{"schemaVersion":1,"findings":[{"rule":"KP-ERR-RETRY","message":"x NOT_COORDINATOR (16) is gone (INCONSISTENT_TOPIC_ID)."}]}'
+    version_2 = b'{"schemaVersion":2,"findings":[{"rule":"KP-SASL-STATE","client":"a","errorCode":34,"cause":"SaslHandshake v1"}]}'
+    for n, text in ((0, register), (1, config), (2, baseline), (2, with_errors), (2, version_2)):
         out.add("settings", bytes([n]) + text)
     for n in range(60):
         out.add("segments", bytes(rng.randrange(256) if i % 4 else rng.choice((0, 8, 1, 9, 0x40, 0x48)) for i in range(rng.randrange(8, 400))))

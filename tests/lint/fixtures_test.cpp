@@ -4,8 +4,10 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <fstream>
 #include <set>
 
+#include "kparse/schema.h"
 #include "support.h"
 
 namespace kparse::test {
@@ -47,6 +49,23 @@ TEST_P(Fixtures, Hit) {
   for (const std::string& id : fixture_.also)
     EXPECT_TRUE(std::any_of(findings.begin(), findings.end(), [&](const Finding& f) { return f.rule->id == id; }))
         << id << " is in `also` and not said";
+}
+
+// Baselines store these causes: a change makes findings that users have accepted appear again.
+TEST_P(Fixtures, CauseIsStable) {
+  ASSERT_NE(rule_, nullptr);
+  const std::vector<Finding> findings = lint(fixture_.hit, fixture_.options);
+  const auto own = std::find_if(findings.begin(), findings.end(), [&](const Finding& f) { return f.rule == rule_; });
+  ASSERT_NE(own, findings.end());
+  std::string expected;
+  std::ifstream causes(lint_folder("causes.txt"));
+  ASSERT_TRUE(causes.is_open());
+  for (std::string line; std::getline(causes, line);)
+    if (line.starts_with(GetParam() + ' ')) expected = line.substr(GetParam().size() + 1);
+  EXPECT_EQ(own->cause, expected);
+  if (own->error_code != 0) {
+    EXPECT_NE(own->message.find(error_name(own->error_code)), std::string::npos) << own->message;
+  }
 }
 
 TEST_P(Fixtures, Miss) {

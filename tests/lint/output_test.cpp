@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Findings and the catalogue, written; the baseline.
+// Findings and the catalogue, written.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -7,7 +7,6 @@
 #include <fstream>
 #include <sstream>
 
-#include "lint/baseline.h"
 #include "lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
 #include "kparse/analysis/render.h"
@@ -182,53 +181,21 @@ TEST(Sarif, UrisAreEncoded) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
 }
 
-// Numbers, addresses and ids differ from one capture to the next; what is wrong doesn't.
-TEST(Baseline, NumbersDontCount) {
-  const std::string known = fingerprint(finding("Batch at 12 of 1,234 bytes (10.0.0.1:9092, id 9f86d081884c): 3.5 ms over."));
-  EXPECT_EQ(known, fingerprint(finding("Batch at 7 of 99 bytes (192.168.7.1:19092, id 1b4f0e985197): 1 ms over.")));
-  EXPECT_NE(known, fingerprint(finding("Batch at 7 of 99 bytes (192.168.7.1:19092, id 1b4f0e985197): 1 ms under.")));
-  EXPECT_EQ(fingerprint(finding("[fd66:5::2]:6019 asks.")), fingerprint(finding("[2001:db8::ab]:7 asks.")));
+TEST(Sarif, TheSecondFingerprintSurvivesRewording) {
+  const auto print = [](const Finding& f, const std::string& version) {
+    const std::string text = rendered({.findings = {f}}, Format::sarif);
+    return text.substr(text.find("\"kparse/" + version + "\""), 30);
+  };
+  EXPECT_EQ(print(finding(), "v2"), print(finding("Other words."), "v2"));
+  EXPECT_NE(print(finding(), "v1"), print(finding("Other words."), "v1"));
+  EXPECT_EQ(print(finding("Batch at 12 of 1,234 bytes (10.0.0.1:9092, id 9f86d081884c): 3.5 ms over."), "v1"),
+            print(finding("Batch at 7 of 99 bytes ([2001:db8::ab]:7, id 1b4f0e985197): 1 ms over."), "v1"));
   Finding other = finding();
-  other.topic = "payments";
-  EXPECT_NE(fingerprint(finding()), fingerprint(other));
+  other.cause = "v2";
+  EXPECT_NE(print(finding(), "v2"), print(other, "v2"));
   other = finding();
-  other.client = "10.0.0.77:1";   // the same client id from another host
-  EXPECT_EQ(fingerprint(finding()), fingerprint(other));
-  other.client_id.clear();
-  EXPECT_NE(fingerprint(finding()), fingerprint(other));
-}
-
-// A version or an error's name is no number.
-TEST(Baseline, NamesWithDigitsCount) {
-  EXPECT_NE(fingerprint(finding("Produce v0 is old.")), fingerprint(finding("Produce v2 is old.")));
-}
-
-TEST(Baseline, IsReadBack) {
-  std::string name = (fs::temp_directory_path() / "kparse-baseline-XXXXXX").string();
-  close(mkstemp(name.data()));
-  Finding odd = finding("A \"quoted\" \\ and \x01 byte, ü, 5 times.");
-  odd.topic = "t\n\"";
-  const std::vector<Finding> all = {finding(), odd};
-  std::ofstream(name, std::ios::binary) << baseline_text(all);
-  Baseline known;
-  ASSERT_EQ(known.read(name), "");
-  EXPECT_EQ(known.size(), 2u);
-  EXPECT_TRUE(known.has(finding("Fetch took 9999 ms.")));
-  EXPECT_TRUE(known.has(odd));
-  EXPECT_FALSE(known.has(finding("Fetch took very long.")));
-  for (const char* wrong : {"", "[]", "{\"findings\":3}", "{\"findings\":[{}]}", "{\"findings\":[3]}", "{\"findings\":["}) {
-    std::ofstream(name, std::ios::binary | std::ios::trunc) << wrong;
-    Baseline none;
-    EXPECT_NE(none.read(name), "") << wrong;
-  }
-  fs::remove(name);
-  Baseline none;
-  EXPECT_NE(none.read(name), "");
-}
-
-TEST(Baseline, IsSorted) {
-  const Finding a = finding("A."), b = finding("B.");
-  EXPECT_EQ(baseline_text(std::vector{a, b}), baseline_text(std::vector{b, a}));
+  other.error_code = 6;
+  EXPECT_NE(print(finding(), "v2"), print(other, "v2"));
 }
 
 TEST(Wrap, BreaksAtBlanks) {

@@ -9,7 +9,7 @@ if(KPARSE_TOOLS)
     ${CMAKE_CURRENT_LIST_DIR}/variants/*.yaml)
   set_property(TARGET lint_fixtures_test APPEND PROPERTY LINK_DEPENDS ${fixtures})
 
-  kparse_test(lint_output_test SOURCES output_test.cpp settings_test.cpp USES kparse_tool_lint)
+  kparse_test(lint_output_test SOURCES baseline_test.cpp output_test.cpp settings_test.cpp USES kparse_tool_lint)
   kparse_test(audit_test SOURCES audit_test.cpp USES kparse_analysis_private)
 
   foreach(script reviewed audit)

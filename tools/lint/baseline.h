@@ -2,6 +2,7 @@
 // Findings that are known already, and stay quiet.
 #pragma once
 
+#include <map>
 #include <set>
 #include <span>
 #include <string>
@@ -16,11 +17,13 @@ class Baseline {
  public:
   /// "" or what is wrong with the file.
   [[nodiscard]] std::string read(const std::string& file);
-  [[nodiscard]] bool has(const Finding& f) const { return known_.contains(fingerprint(f)); }
-  [[nodiscard]] std::size_t size() const noexcept { return known_.size(); }
+  [[nodiscard]] bool has(const Finding& f) const;
+  [[nodiscard]] std::size_t size() const noexcept { return known_.size() + version_1_.size(); }
 
  private:
   std::set<std::string> known_;
+  /// Version 1 entries by rule, client, API, topic and group, with the error codes that their messages name (0: none).
+  std::map<std::string, std::set<int>> version_1_;
 };
 
 /// The content of a baseline file: JSON, sorted, so that a change shows in a diff.

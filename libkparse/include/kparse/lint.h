@@ -87,6 +87,10 @@ struct Finding {
   std::string api, topic, group;          ///< "" none
   std::int32_t partition = -1;            ///< -1 none
   std::size_t order = 0;                  ///< how many were found before it
+  std::int16_t error_code = 0;            ///< The Kafka error code that the message names; 0 if it names none.
+  /// With `error_code`, distinguishes findings of one rule for the same client, API, topic and group: for example an API
+  /// version, a field or a header name. Often empty. It is the same in every capture and is independent of `message`.
+  std::string cause{};
 };
 
 /// A table that was full: the rule says nothing of what found no place in it, or nothing at all where that could matter.

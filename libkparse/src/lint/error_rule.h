@@ -69,7 +69,8 @@ class ErrorRule : public Rule {
       key = {CoordinatorTold::Of::transaction, e.code, of_transaction_};
     const bool of_group = key.of == CoordinatorTold::Of::group && !key.key.empty();
     const std::string_view group = of_group ? std::string_view(key.key) : e.group;
-    hit({.topic = name, .partition = e.partition, .group = group, .api = api, .cause = cause, .instead = &a.instead},
+    hit({.topic = name, .partition = e.partition, .group = group, .api = api, .cause = cause, .instead = &a.instead,
+         .stable_cause = "", .error_code = e.code},
         [&](Text& t) {
           t << api << " to " << conn().server() << " answered " << a.name << " (" << e.code << ") for ";
           if (key.of == CoordinatorTold::Of::transaction) {

@@ -36,8 +36,9 @@ inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at
   f.count += p.count;
   if (f.places.size() < Finding::max_places && f.places.back() != at) f.places.push_back(at);
   last_ = row;
-  if (p.peak <= rows_[row].peak) return p.renewed;
-  rows_[row].peak = p.peak;
+  if (p.peak <= rows_[row].peak && !p.renewed) return false;
+  rows_[row].peak = std::max(rows_[row].peak, p.peak);
+  f.error_code = p.error_code;
   return true;
 }
 
@@ -99,6 +100,8 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   f.topic = p.topic;
   f.group = p.group;
   f.partition = p.partition;
+  f.error_code = p.error_code;
+  f.cause = p.stable_cause.value_or(p.cause);
   if (w) {
     f.in_conversation = true;
     f.conversation = w->conversation;
@@ -200,7 +203,9 @@ void FindingTable::name_topics(const TopicNames& names) {
     kept.finding.count += f.count;
     for (const Stamp& at : f.places)
       if (kept.finding.places.size() < Finding::max_places) kept.finding.places.push_back(at);
-    if (r.peak > kept.peak || r.renewed) kept.finding.message = std::move(f.message);
+    if (r.peak <= kept.peak && !r.renewed) continue;
+    kept.finding.message = std::move(f.message);
+    kept.finding.error_code = f.error_code;
   }
 }
 

@@ -60,6 +60,10 @@ struct Place {
   double peak = 0;
   /// In place of RuleInfo::instead, where it depends on the case.
   const std::span<const std::string_view>* instead = nullptr;
+  /// Finding::cause, if not `cause`. Baselines store it, so it must contain no message text and nothing that changes
+  /// between captures of the same problem (addresses, member ids, connection numbers).
+  std::optional<std::string_view> stable_cause{};
+  std::int16_t error_code = 0;          ///< The Kafka error code that the message names.
 };
 
 /// What the Linter does for its rules.

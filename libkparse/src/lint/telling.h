@@ -34,9 +34,19 @@ struct Subject {
   return {};
 }
 
+/// How messages name a request or response header.
+inline constexpr char header_text[] = "the header";
+
+/// A Place::stable_cause for a place in a message, such as "v12 request topics.name". `where` is a path(), or empty.
+[[nodiscard]] inline std::string field_cause(const Subject& s, std::string_view where) {
+  std::string cause = 'v' + std::to_string(s.version) + (s.answer ? " response" : " request");
+  if (!where.empty()) (cause += ' ') += where == header_text ? "header" : where;
+  return cause;
+}
+
 /// "topics.partitions.records"; of a message's root its name.
 [[nodiscard]] inline std::string path(NodeId n) {
-  if (n == no_node) return "the header";
+  if (n == no_node) return header_text;
   char room[256];
   const std::string_view p = path_of(n, room);
   return std::string(p.empty() ? field(n).name : p);

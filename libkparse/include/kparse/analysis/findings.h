@@ -18,8 +18,8 @@ struct Findings {
   std::vector<TableLimit> limits;  ///< Tables of rules that were full, named as in "KP-THROTTLE: clients of an API".
 };
 
-/// Identifies a finding across captures: its rule, client id (or host), API, topic, group, and its message without
-/// the numbers. Throws std::bad_alloc.
+/// Identifies a finding across captures: its rule, client id (or host), API, topic, group, error code and cause.
+/// The message has no part in it. Throws std::bad_alloc.
 [[nodiscard]] std::string fingerprint(const Finding& finding);
 
 }  // namespace kparse::analysis

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
+#include "analysis/findings/fingerprint.h"
 #include "render/human.h"
 #include "kparse/version.h"
 #include "kparse/json.h"
@@ -125,7 +126,8 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   number(json, "occurrenceCount", static_cast<std::int64_t>(f.count));
   json.key("partialFingerprints");
   json.begin_object();
-  text(json, "kparse/v1", hash_of(fingerprint(f)));
+  text(json, "kparse/v1", hash_of(message_fingerprint(f)));
+  text(json, "kparse/v2", hash_of(fingerprint(f)));
   json.end_object();
   json.key("properties");
   json.begin_object();

@@ -60,6 +60,14 @@ std::string shape(std::string_view message) {
   return out;
 }
 
+std::string lines_of_subject(const Finding& finding) {
+  const FindingParts parts = parts_of(finding);
+  std::string text;
+  for (const std::string* part : {&parts.rule, &parts.client, &parts.api, &parts.topic, &parts.group})
+    (text += *part) += '\n';
+  return text;
+}
+
 }  // namespace
 
 FindingParts parts_of(const Finding& f) {
@@ -68,16 +76,16 @@ FindingParts parts_of(const Finding& f) {
           f.api,
           f.topic,
           f.group,
-          f.message};
+          f.error_code,
+          f.cause};
 }
 
-std::string fingerprint(const FindingParts& parts) {
-  std::string text;
-  for (const std::string* part : {&parts.rule, &parts.client, &parts.api, &parts.topic, &parts.group})
-    (text += *part) += '\n';
-  return text + shape(parts.message) + '\n';
+std::string fingerprint(const Finding& finding) {
+  return lines_of_subject(finding) + std::to_string(finding.error_code) + '\n' + finding.cause + '\n';
 }
 
-std::string fingerprint(const Finding& finding) { return fingerprint(parts_of(finding)); }
+std::string message_fingerprint(const Finding& finding) {
+  return lines_of_subject(finding) + shape(finding.message) + '\n';
+}
 
 }  // namespace kparse::analysis

@@ -77,7 +77,7 @@ class Advertised final : public Rule {
     for (auto& [where, t] : told_) {
       const Tries* const n = failed_.find(where);
       if (!n || reached_.contains(where)) continue;
-      hit({.cause = where, .witness = &t.witness, .any_client = true}, [&, &t = t](Text& out) {
+      hit({.cause = where, .witness = &t.witness, .any_client = true, .stable_cause = t.host}, [&, &t = t](Text& out) {
         out << t.witness.server << " tells clients to go to " << Quoted{t.host, 255} << ":" << t.port << ": "
             << (n->refused ? "connections there are refused" : "nobody answers there") << " and none succeeds.";
       });
@@ -113,7 +113,7 @@ class Advertised final : public Rule {
 
   void say(const Conn& c, const Stamp& at, const BrokerSeen& b, const std::string& why) {
     const std::string where = endpoint(b.host, b.port);
-    hit({.cause = where, .conn = &c, .at = &at, .any_client = true}, [&](Text& t) {
+    hit({.cause = where, .conn = &c, .at = &at, .any_client = true, .stable_cause = b.host}, [&](Text& t) {
       t << c.server() << " tells clients to go to " << Quoted{b.host.empty() ? "\"\"" : b.host, 255} << ":" << b.port
         << ": " << why << ".";
     });

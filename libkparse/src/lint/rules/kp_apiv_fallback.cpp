@@ -35,7 +35,8 @@ class Fallback final : public Rule {
     const Refused* const r = refused_.find(c);
     if (!r) return;
     const std::string cause = std::string(c.server()) + ' ' + std::to_string(r->version);
-    hit({.api = "ApiVersions", .cause = cause, .conn = &c, .at = &r->at}, [&](Text& t) {
+    hit({.api = "ApiVersions", .cause = cause, .conn = &c, .at = &r->at,
+         .stable_cause = 'v' + std::to_string(r->version)}, [&](Text& t) {
       t << c.server() << " doesn't know ApiVersions v" << r->version << "; the client ";
       if (retry >= 0) {
         t << "went on with v" << retry << ".";

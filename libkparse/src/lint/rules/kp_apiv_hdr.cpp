@@ -19,7 +19,7 @@ class ApiVersionsHeader final : public Rule {
     const Bytes rest = r.frame.data.subspan(4);
     if (exactly(m, r.version, rest) || exactly(m, r.request_version, rest)) return;
     if (rest[0] != 0 || !exactly(m, r.request_version, rest.subspan(1))) return;
-    hit({.cause = c.server(), .any_client = true}, [&](Text& t) {
+    hit({.cause = c.server(), .any_client = true, .stable_cause = ""}, [&](Text& t) {
       t << c.server() << " wrote a tag buffer into the header of its ApiVersions v" << r.request_version << " answer.";
     });
   }

@@ -43,7 +43,8 @@ class BrokerFloor final : public AdvertisedRule {
     const VersionsTold* const fetch = find_range(told, api_key::fetch);
     if (!fetch || !find_range(told, api_key::produce) || !find_range(told, api_key::metadata)) return;
     const std::string cause = joined({c.server(), std::to_string(fetch->lowest), std::to_string(fetch->highest)});
-    hit({.cause = cause, .any_client = true},
+    hit({.cause = cause, .any_client = true,
+         .stable_cause = "Fetch v" + std::to_string(fetch->lowest) + '-' + std::to_string(fetch->highest)},
         [&](Text& t) { t << c.server() << " looks like Kafka " << generation(told, *fetch) << "."; });
   }
 

@@ -35,7 +35,7 @@ class ControllerListener final : public AdvertisedRule {
     if (!l) return;
     attend(c, Next::request);
     if (!find_range(l->ranges, r.api_key)) {
-      hit({.cause = c.server()}, [&](Text& t) { say(t, who(c), c.server()); });
+      hit({.cause = c.server(), .stable_cause = ""}, [&](Text& t) { say(t, who(c), c.server()); });
     } else if (r.api_key == api_key::sasl_handshake || r.api_key == api_key::sasl_authenticate) {
       ++l->requests;
     } else {
@@ -56,7 +56,7 @@ class ControllerListener final : public AdvertisedRule {
   void on_finish(const Stamp&) override {
     for (auto& [key, p] : pairs_) {
       if (users_.find(key.substr(0, key.rfind('\n')))) continue;
-      hit({.api = "ApiVersions", .cause = p.first.server, .witness = &p.first, .count = p.silent},
+      hit({.api = "ApiVersions", .cause = p.first.server, .witness = &p.first, .count = p.silent, .stable_cause = ""},
           [&, &p = p](Text& t) { say(t, who(p.first), p.first.server); });
     }
   }

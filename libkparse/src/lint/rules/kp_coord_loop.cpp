@@ -21,7 +21,7 @@ class CoordLoop final : public Rule {
     const std::string key = key_of(c.of, c.key);
     if (State* const s = states_[conn()].get(key, room_for_asked_)) {
       s->tries = c.error == not_available ? s->tries + 1 : 0;
-      speak(*s, s->tries, c.key, "FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15)");
+      speak(*s, s->tries, c.key, not_available, "FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15)");
     }
     Named* const n = c.error == 0 ? named_.get(client_key(conn()) + key, room_for_named_) : nullptr;
     if (!n) return;
@@ -29,7 +29,8 @@ class CoordLoop final : public Rule {
     n->refused = false;
     n->node = c.node;
     if (n->tries > 0)
-      speak(*n, n->tries, c.key, "broker " + std::to_string(c.node) + " is named and answers NOT_COORDINATOR (16)");
+      speak(*n, n->tries, c.key, not_coordinator,
+            "broker " + std::to_string(c.node) + " is named and answers NOT_COORDINATOR (16)");
   }
 
   void on_error(const ErrorSeen& e) override {
@@ -61,9 +62,9 @@ class CoordLoop final : public Rule {
     if (Named* const n = named_.find(client_key(conn()) + key_of(of, key))) n->refused = true;
   }
 
-  void speak(State& s, std::uint64_t tries, std::string_view key, std::string_view detail) {
+  void speak(State& s, std::uint64_t tries, std::string_view key, std::int16_t code, std::string_view detail) {
     if (static_cast<double>(tries) < option(0)) return;
-    hit({.group = key, .count = s.spoke ? 1 : tries, .peak = static_cast<double>(tries)},
+    hit({.group = key, .count = s.spoke ? 1 : tries, .peak = static_cast<double>(tries), .error_code = code},
         [&](Text& t) { t << Quoted{key} << ": no coordinator after " << tries << " tries (" << detail << ")."; });
     s.spoke = true;
   }

@@ -20,7 +20,7 @@ class Orphan final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     if (const Count* const n = count_.find(c); n && n->responses > 0) {
       const std::string cause = std::to_string(c.number);
-      hit({.cause = cause, .at = &n->first, .count = n->responses}, [&](Text& t) {
+      hit({.cause = cause, .at = &n->first, .count = n->responses, .stable_cause = ""}, [&](Text& t) {
         t << n->responses << (n->responses == 1 ? " response" : " responses") << " on " << c.client() << " to " << c.server()
           << (n->responses == 1 ? " has" : " have") << " no request in the capture.";
       });

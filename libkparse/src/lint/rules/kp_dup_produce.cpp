@@ -183,7 +183,8 @@ class DupProduce final : public Rule {
     return false;
   }
 
-  void say(const Place& place, const Who& client, std::int32_t count, std::int16_t code) {
+  void say(Place place, const Who& client, std::int32_t count, std::int16_t code) {
+    place.error_code = code;
     hit(place, [&](Text& t) {
       t << client << " produced the same ";
       if (count > 1) t << count << " ";

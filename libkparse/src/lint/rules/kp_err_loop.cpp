@@ -101,7 +101,9 @@ class ErrLoop final : public Rule {
                       .api = r.api->name,
                       .cause = cause,
                       .count = times,
-                      .renewed = s->first && more};
+                      .renewed = s->first && more,
+                      .stable_cause = "",
+                      .error_code = code};
     const bool told = hit(place, [&](Text& t) {
       t << s->who << " got " << a->name << " (" << code << ") from " << r.api->name << " for "
         << About{topic_name, -1, group} << " " << s->at.size() << " times in "

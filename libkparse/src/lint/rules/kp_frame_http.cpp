@@ -57,7 +57,7 @@ class Http final : public Rule {
 
   void say(const Found& f) {
     const bool ssh = f.text.starts_with("SSH-");
-    const std::string what = ssh ? "SSH" : "HTTP", cause = what + std::string(name_of_side(f.side));
+    const std::string what = ssh ? "SSH" : "HTTP", cause = what + ' ' + std::string(name_of_side(f.side));
     hit({.cause = cause, .witness = &f.witness}, [&](Text& t) {
       t << name_of_side(f.side) << " " << f.address << " speaks " << what
         << " on a Kafka port: the first bytes are \"" << Quoted{f.text} << "\" (read as a frame size: " << f.size << ").";

@@ -21,7 +21,7 @@ class Trail final : public Rule {
     const bool zeros = rest.size() == 4 && std::all_of(rest.begin(), rest.end(), [](std::uint8_t b) { return b == 0; });
     if (s.api_key == api_key::api_versions && s.version == 0 && !s.answer && zeros) return;   // librdkafka 0.11
     const std::string what = s.text(), cause = what + (s.answer ? " answer" : "");
-    hit({.cause = cause}, [&](Text& t) {
+    hit({.cause = cause, .stable_cause = field_cause(s, {})}, [&](Text& t) {
       t << what << (s.answer ? " answer" : "") << " has " << rest.size() << " bytes left over after its last field: "
         << Hex{rest} << ".";
     });

@@ -41,7 +41,7 @@ class Under final : public Rule {
     if (!past || e.need <= e.have) return;
     const Subject s = subject(frames());
     const std::string what = s.text() + (s.answer ? " answer" : ""), cause = what + ' ' + path(e.node);
-    hit({.cause = cause}, [&](Text& t) {
+    hit({.cause = cause, .stable_cause = field_cause(s, path(e.node))}, [&](Text& t) {
       if (e.code == Code::truncated) {
         t << what << " ends " << e.need - e.have << " bytes before field " << path(e.node) << " at offset " << e.offset
           << " is complete.";

@@ -71,7 +71,7 @@ class HbLate final : public Rule {
     const bool watched = std::exchange(m.heard_on, conn().number) == conn().number || m.joined_on == conn().number;
     const double ms = seconds_between(m.last, heard) * 1000;
     if (watched && !m.waits && ms > m.timeout_ms && !conn().lost[static_cast<int>(Side::client)]) {
-      hit({.group = group, .cause = member, .at = &heard}, [&](Text& t) {
+      hit({.group = group, .cause = member, .at = &heard, .stable_cause = ""}, [&](Text& t) {
         t << Quoted{group} << ": " << Quoted{member} << " sent no heartbeat for " << Decimal{ms, 0}
           << " ms; the session timeout is " << m.timeout_ms << " ms.";
       });

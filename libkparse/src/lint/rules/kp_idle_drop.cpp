@@ -54,7 +54,7 @@ class IdleDrop final : public Rule {
   };
 
   void say(const Conn& c, const State& st, std::string_view what) {
-    hit({.cause = c.server(), .at = &st.at}, [&](Text& t) {
+    hit({.cause = c.server(), .at = &st.at, .stable_cause = ""}, [&](Text& t) {
       t << "After " << Decimal{st.idle, 0} << " s of silence the next request on " << c.client() << " to " << c.server()
         << " got " << what << ".";
     });

@@ -64,7 +64,8 @@ class JoinGhost final : public Rule {
       }
       if (!other) continue;
       const Handed& ghost = handed_[i];
-      hit({.group = ghost.group, .api = "JoinGroup", .cause = ghost.member, .witness = &ghost.who}, [&](Text& t) {
+      hit({.group = ghost.group, .api = "JoinGroup", .cause = ghost.member, .witness = &ghost.who,
+           .stable_cause = ""}, [&](Text& t) {
         t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member} << " was handed out and never used";
         if (other->waited >= 0) t << "; the group waited " << Decimal{other->waited} << " s for it";
         t << ".";

@@ -47,7 +47,8 @@ class NotLeaderLoop final : public Rule {
     ++n->times;
     if (static_cast<double>(n->times) < option(0)) return;
     const std::string name = topic(e.topic);
-    hit({.topic = name, .partition = e.partition, .cause = conn().server(), .count = n->spoke ? 1 : n->times},
+    hit({.topic = name, .partition = e.partition, .cause = conn().server(), .count = n->spoke ? 1 : n->times,
+         .stable_cause = ""},
         [&](Text& t) {
           t << who(conn()) << " keeps asking " << conn().server() << " for " << Partition{name, e.partition};
           if (same_leader) {

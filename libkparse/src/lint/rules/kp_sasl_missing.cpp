@@ -65,7 +65,8 @@ class SaslMissing final : public AdvertisedRule {
       // Who lacks SASL tries again and again; one close may have any cause.
       if (const bool* const sure = open_.find(k.witness.server); sure && (*sure || k.connections < 2)) continue;
       if (!refusals_.servers().find(k.witness.server, api_key::sasl_handshake)) continue;
-      hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections}, [&, &k = k](Text& t) {
+      hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections,
+           .stable_cause = ""}, [&, &k = k](Text& t) {
         t << k.witness.server << " closed the connection on " << k.api << " from " << who(k.witness)
           << ": this listener wants SASL and the client didn't start it.";
       });

@@ -14,7 +14,7 @@ class SaslState final : public Rule {
   void on_error(const ErrorSeen& e) override {
     if (e.code != illegal_sasl_state || !desk_.conn()) return;
     const Subject s = subject(frames());
-    hit({.cause = s.text()}, [&](Text& t) {
+    hit({.cause = s.text(), .error_code = e.code}, [&](Text& t) {
       t << conn().server() << " says ILLEGAL_SASL_STATE to " << who(conn()) << ": ";
       if (s.api_key == api_key::sasl_handshake) {
         t << "it wants no SASL on this listener, or not at this point.";

@@ -26,7 +26,7 @@ class SessionErr final : public Rule {
  private:
   void say(std::int16_t code, std::int32_t session) {
     const ErrorAdvice* const a = error_advice(code);
-    hit({.cause = a->name}, [&](Text& t) {
+    hit({.cause = a->name, .stable_cause = "", .error_code = code}, [&](Text& t) {
       t << who(conn());
       if (session >= 0) {
         t << ": fetch session " << session;

@@ -27,13 +27,13 @@ class TagOrder final : public Rule {
       ordered = ordered && tag > before;
       before = tag;
     });
-    if (!ordered) say(tags, "the header");
+    if (!ordered) say(tags, header_text);
   }
 
   void say(Bytes tags, const std::string& where) {
     const std::string what = subject(frames()).text();
     const std::string cause = what + (subject(frames()).answer ? " < " : " > ") + where;
-    hit({.cause = cause}, [&](Text& t) {
+    hit({.cause = cause, .stable_cause = field_cause(subject(frames()), where)}, [&](Text& t) {
       t << what << ": tags ";
       int shown = 0;
       (void)each_tag(tags, [&](std::uint32_t tag, Bytes) {

@@ -19,7 +19,7 @@ class TagUnknown final : public Rule {
  private:
   void header(Bytes tags) {
     if (tags.size() < 3) return;   // no header has a tag in its schema
-    (void)each_tag(tags, [&](std::uint32_t tag, Bytes value) { say(tag, value.size(), "the header"); });
+    (void)each_tag(tags, [&](std::uint32_t tag, Bytes value) { say(tag, value.size(), header_text); });
   }
 
   /// One that the schema has comes this way where it stands twice.
@@ -35,7 +35,8 @@ class TagUnknown final : public Rule {
   void say(std::uint32_t tag, std::size_t size, const std::string& where) {
     const std::string what = subject(frames()).text();
     const std::string cause = what + (subject(frames()).answer ? " < " : " > ") + where + ' ' + std::to_string(tag);
-    hit({.cause = cause}, [&](Text& t) {
+    hit({.cause = cause,
+         .stable_cause = field_cause(subject(frames()), where) + ' ' + std::to_string(tag)}, [&](Text& t) {
       t << what << " has an unknown tagged field " << tag << " of " << size << " bytes in " << where << ".";
     });
   }

@@ -29,7 +29,7 @@ class Sealed final : public Rule {
     const TlsInfo* const tls = c.info->tls;
     const bool hellos = tls && tls->why() == TlsSealed::no && tls->version != 0 && tls->alert.empty();
     if (both && tls && !tls->opened() && (hellos || closed(tls->why()))) {
-      hit({.cause = c.server(), .at = &s->begun}, [&](Text& t) {
+      hit({.cause = c.server(), .at = &s->begun, .stable_cause = ""}, [&](Text& t) {
         t << "Connection " << c.client() << " to " << c.server() << " is ";
         const std::string version = tls_version_text(tls->version);
         t << (version.empty() ? std::string_view("TLS") : std::string_view(version));

@@ -31,7 +31,7 @@ class TopicIdUnknown final : public Rule {
     for (const auto& [id, s] : seen_) {
       if (!desk_.cluster().topic_name(id.data()).empty()) continue;
       const std::string name = topic({.name = {}, .id = id.data()});
-      hit({.topic = name, .cause = name, .witness = &s.first, .count = s.count, .any_client = true},
+      hit({.topic = name, .cause = name, .witness = &s.first, .count = s.count, .any_client = true, .stable_cause = ""},
           [&](Text& t) { t << "Topic id " << name << " has no name in this capture."; });
     }
   }

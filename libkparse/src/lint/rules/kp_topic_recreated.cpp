@@ -60,7 +60,7 @@ class TopicRecreated final : public Rule {
       if (known == id) return;
     if (!room_for_ids_.beside(ids->size())) return;
     const std::string name(t.name), old = text_of(ids->back()), now = text_of(id), cause = old + now;
-    hit({.topic = name, .cause = cause, .any_client = true}, [&](Text& text) {
+    hit({.topic = name, .cause = cause, .any_client = true, .stable_cause = ""}, [&](Text& text) {
       text << Quoted{name} << " was deleted and made anew: id " << old << ", then " << now << ".";
     });
     ids->push_back(id);

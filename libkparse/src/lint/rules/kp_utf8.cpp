@@ -52,7 +52,8 @@ class Utf8 final : public Rule {
 
   void say(const std::string& where, Bytes value, std::string_view topic_name = {}, std::int32_t partition = -1) {
     const std::string what = subject(frames()).text(), cause = what + ' ' + where;
-    hit({.topic = topic_name, .partition = partition, .cause = cause},
+    hit({.topic = topic_name, .partition = partition, .cause = cause,
+         .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
         [&](Text& t) { t << what << ": " << where << " isn't valid UTF-8: " << Hex{value, 32} << "."; });
   }
 };

@@ -30,14 +30,16 @@ class VarintOverlong final : public Rule {
     if (tags.size() < 2 || tags[0] < 0x80) return;
     std::size_t n = 1;
     while (n < tags.size() && n < 5 && tags[n - 1] >= 0x80) ++n;
-    if (tags[n - 1] == 0) say("the header", tags.first(n));
+    if (tags[n - 1] == 0) say(header_text, tags.first(n));
   }
 
   void say(const std::string& where, Bytes encoding, std::string_view topic_name = {}, std::int32_t partition = -1) {
     std::size_t needed = encoding.size() - 1;
     while (needed > 1 && (encoding[needed - 1] & 0x7f) == 0) --needed;
     const std::string cause = subject(frames()).text() + ' ' + where;
-    hit({.topic = topic_name, .partition = partition, .cause = cause}, [&](Text& t) {
+    hit({.topic = topic_name, .partition = partition, .cause = cause,
+         .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
+        [&](Text& t) {
       t << "Variable-length number at " << where << " is written with " << encoding.size() << " bytes where " << needed
         << (needed == 1 ? " does." : " do.");
     });

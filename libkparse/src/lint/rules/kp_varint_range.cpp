@@ -59,7 +59,9 @@ class VarintRange final : public Rule {
   void say(const std::string& where, Bytes bytes, const TopicRef& t = {}, std::int32_t partition = -1) {
     const std::string name = t.id || !t.name.empty() ? topic(t) : std::string();
     const std::string cause = subject(frames()).text() + ' ' + (name.empty() ? where : "record");
-    hit({.topic = name, .partition = partition, .cause = cause}, [&](Text& text) {
+    hit({.topic = name, .partition = partition, .cause = cause,
+         .stable_cause = field_cause(subject(frames()), name.empty() ? std::string_view(where) : "records")},
+        [&](Text& text) {
       text << "Variable-length number at " << where << " doesn't fit its type: " << Hex{bytes} << ".";
     });
   }

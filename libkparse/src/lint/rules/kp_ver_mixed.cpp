@@ -103,7 +103,7 @@ class Mixed final : public AdvertisedRule {
 
   void say(const std::string& a, const VersionsTold& of_a, const std::string& b, const VersionsTold& of_b, const Stamp& at) {
     const std::string cause = a + ' ' + b;
-    hit({.cause = cause, .at = &at, .any_client = true}, [&](Text& t) {
+    hit({.cause = cause, .at = &at, .any_client = true, .stable_cause = ""}, [&](Text& t) {
       const bool tops = of_a.highest != of_b.highest;
       t << "Brokers " << a << " and " << b << " advertise different versions (for example "
         << api_text(find_api(of_a.api_key), of_a.api_key) << (tops ? " up to " : " from ")
