@@ -108,7 +108,7 @@ TEST(Ndjson, WhatIsOfNoConversationHasNone) {
 TEST(Text, SaysWhatWhereAndWhatToDo) {
   const Findings found{.findings = {finding()}, .known = 2};
   const std::string text = rendered(found, Format::text);
-  for (const char* part : {"1 warning; 2 known, not shown.", "KP-SLOWLY  ×3", "Fetch took 612 ms.", "packets 12 of a b.pcap, 40 of c.pcap and 1 more",
+  for (const char* part : {"1 warning; 2 hidden by the baseline.", "KP-SLOWLY  ×3", "Fetch took 612 ms.", "packets 12 of a b.pcap, 40 of c.pcap and 1 more",
                            "10.0.0.1:5000 \"billing\" → 10.0.0.9:9092", "▸  Look at the broker's disks."})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
 }
@@ -142,9 +142,9 @@ Findings with_limits() {
 
 TEST(Limits, AreTheLastLinesOfText) {
   const std::string text = rendered(with_limits(), Format::text);
-  EXPECT_TRUE(text.ends_with("\n\nSeveral rules: their table of topics was full (10,000): 1 time there was no place, and that was not "
-                             "looked at.\nKP-SLOWLY: its table of clients of an API was full (10,000): 12,345 times there was no "
-                             "place, and that was not looked at.\n"))
+  EXPECT_TRUE(text.ends_with("\n\nSeveral rules: their table of topics reached its limit of 10,000, so 1 occurrence was not "
+                             "checked.\nKP-SLOWLY: its table of clients of an API reached its limit of 10,000, so 12,345 "
+                             "occurrences were not checked.\n"))
       << text;
 }
 
@@ -159,7 +159,7 @@ TEST(Limits, AreNoFindings) {
 TEST(Limits, AreNotificationsInSarif) {
   const std::string text = rendered(with_limits(), Format::sarif);
   EXPECT_NE(text.find("\"invocations\":[{\"executionSuccessful\":true,\"toolExecutionNotifications\":[{\"level\":\"warning\","
-                      "\"message\":{\"text\":\"Several rules: their table of topics was full"),
+                      "\"message\":{\"text\":\"Several rules: their table of topics reached its limit"),
             std::string::npos)
       << text;
   const Findings found{.findings = {finding()}};
@@ -208,9 +208,25 @@ TEST(Wrap, BreaksAtBlanks) {
 TEST(Rules, OneExplained) {
   const std::string text = written([&](cli::FileOutput& out) { print_rule(out, Painter(false), slow); });
   for (const char* part : {"KP-SLOWLY  warning", "It takes longer", "People wait.", "Look at", "Fetch took 612 ms.",
-                           "KP-SLOWLY.slow-ms = 500 ms: what takes longer is slow", "KP-SLOWLY.share = 0.05: of all", "where KP-BETTER says",
+                           "KP-SLOWLY.slow-ms = 500 ms: what takes longer is slow", "KP-SLOWLY.share = 0.05: of all", "the problem: KP-BETTER.",
                            "KIP-1; Kafka's RequestChannel"})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
+}
+
+TEST(Rules, FitANarrowTerminal) {
+  std::istringstream text(written([](cli::FileOutput& out) {
+    print_rules(out, Painter(false), rule_catalogue(), 80);
+    for (const RuleInfo* rule : rule_catalogue()) print_rule(out, Painter(false), *rule, 80);
+  }));
+  std::size_t lines = 0;
+  for (std::string line; std::getline(text, line); ++lines) EXPECT_LE(width_of(line), 80u) << line;
+  EXPECT_GT(lines, rule_catalogue().size());
+}
+
+TEST(Text, AdviceThatIsInTheMessageIsNotRepeated) {
+  Finding f = finding();
+  f.rule = find_rule("KP-ERR-REFUSED");
+  EXPECT_EQ(rendered({.findings = {f}}, Format::text).find("▸"), std::string::npos);
 }
 
 TEST(Rules, Values) {

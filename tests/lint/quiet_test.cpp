@@ -93,11 +93,11 @@ TEST(OneDirection, WhoClosedIsSaidOfACutFrame) {
   constexpr int fin = 1;
   const auto said = [&](auto drop) { return text_of(lint_files({without(whole, drop)}, fixture.options)); };
   const std::string all = said([](bool, int) { return false; });
-  EXPECT_NE(all.find("its sender ended the stream"), std::string::npos) << all;
+  EXPECT_NE(all.find("the sender closed the connection"), std::string::npos) << all;
   const std::string receiver = said([closed = false](bool, int flags) mutable {
     return std::exchange(closed, closed || (flags & fin) != 0);
   });
-  EXPECT_NE(receiver.find("its receiver had closed"), std::string::npos) << receiver;
+  EXPECT_NE(receiver.find("the receiver had closed"), std::string::npos) << receiver;
   const std::string nobody = said([closed = false](bool, int flags) mutable {
     return closed = closed || (flags & fin) != 0;
   });

@@ -33,9 +33,9 @@ std::string storm(const std::string& connections) { return said("KP-META-STORM",
 
 TEST(Rates, AStormBeginsJustAboveItsThresholds) {
   EXPECT_EQ(storm(to_broker(1, every(200, 60, metadata))), "");
-  EXPECT_EQ(storm(to_broker(1, every(190, 60, metadata))), "60: sends 5.3 Metadata requests a second (o).");
+  EXPECT_EQ(storm(to_broker(1, every(190, 60, metadata))), "60: sends 5.3 Metadata requests per second (topic o).");
   EXPECT_EQ(storm(to_broker(1, every(100, 50, metadata))), "");
-  EXPECT_EQ(storm(to_broker(1, every(100, 53, metadata))), "53: sends 10 Metadata requests a second (o).");
+  EXPECT_EQ(storm(to_broker(1, every(100, 53, metadata))), "53: sends 10 Metadata requests per second (topic o).");
   EXPECT_EQ(storm(to_broker(1, every(50, 85, metadata) + every(1, 1, metadata, 5900))), "");
 }
 
@@ -52,7 +52,7 @@ TEST(Rates, OneClientOfThreeBrokersIsNotThreeClientsOfOne) {
     one += to_broker(n, every(300, 27, metadata, 100 * n));
     three += to_broker(1, every(300, 27, metadata, 100 * n));
   }
-  EXPECT_EQ(storm(one), "81: sends 10 Metadata requests a second (o).");
+  EXPECT_EQ(storm(one), "81: sends 10 Metadata requests per second (topic o).");
   EXPECT_EQ(storm(three), "");
 }
 
@@ -60,7 +60,7 @@ TEST(Rates, CommitsAreToldAtTheirPeak) {
   const std::string commit =
       "request: OffsetCommit, version: 7, body: {groupId: g, topics: [{name: o, partitions: [{}]}]}, answer: {}";
   const std::string told = said("KP-COMMIT-RATE", "commits", to_broker(1, every(20, 500, commit)));
-  EXPECT_TRUE(told.starts_with("400: commits 50 times a second")) << told;
+  EXPECT_TRUE(told.starts_with("400: commits 50 times per second")) << told;
 }
 
 TEST(Rates, OneEarlyBatchHidesNoTinyOnes) {
@@ -68,7 +68,7 @@ TEST(Rates, OneEarlyBatchHidesNoTinyOnes) {
       "request: Produce, version: 9, body: {acks: 0, topicData: [{name: o, partitionData: [{records: [{records: "
       "[{value: v}]}]}]}]}";
   EXPECT_EQ(said("KP-TINY-BATCH", "sends", to_broker(1, every(1, 1, produce) + every(14, 500, produce, 2500))),
-            "358: sends 71 batches a second to o with 1 records each.");
+            "358: sends 71 batches per second to o (average records per batch: 1).");
 }
 
 }  // namespace

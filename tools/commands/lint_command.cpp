@@ -21,15 +21,16 @@ namespace {
 class LintCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "What is wrong or risky, by rule; with why and what to do",
+    return {.summary = "Find protocol errors and risky behavior, with advice",
             .examples =
                 "  kparse lint capture.pcap\n"
-                "  kparse lint --select 'KP-BATCH-*,KP-CRC' --set KP-SLOW.slow-ms=200 *.pcap\n"
+                "  kparse lint --select 'KP-BATCH-*,KP-CRC' *.pcap\n"
+                "  kparse lint --set KP-SLOW.slow-ms=200 capture.pcap\n"
                 "  kparse lint --write-baseline known.json monday.pcap\n"
                 "  kparse lint --baseline known.json --fail-on warning tuesday.pcap\n"
                 "  kparse lint --format sarif --output lint.sarif capture.pcap\n"
-                "  kparse lint --format ndjson *.pcap | jq -r 'select(.severity == \"error\").message'\n"
-                "  kparse rules KP-CRC                     what a rule means\n",
+                "  kparse lint --format ndjson *.pcap | jq -r .message\n"
+                "  kparse rules KP-CRC    # explain a rule\n",
             .formats = {Format::text, Format::json, Format::ndjson, Format::sarif},
             .takes = Takes::captures | Takes::limits | Takes::drafts};
   }
@@ -37,16 +38,16 @@ class LintCommand final : public Command {
   void add_options(CLI::App& app) override {
     rules_.add(app);
     config_.add(app);
-    app.add_option("--baseline", baseline_, "Findings that FILE has are known: not shown, not counted")
+    app.add_option("--baseline", baseline_, "Hide the findings listed in FILE; --fail-on ignores them too")
         ->type_name("FILE")
         ->group("Findings");
-    app.add_option("--write-baseline", write_baseline_, "Write what is found to FILE, for --baseline")
+    app.add_option("--write-baseline", write_baseline_, "Save the findings to FILE, for use with --baseline")
         ->type_name("FILE")
         ->group("Findings");
-    app.add_option("--fail-on", fail_on_, "Exit status 1 if something at least that bad is found: error|warning|notice|info|never")
+    app.add_option("--fail-on", fail_on_, "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never")
         ->type_name("SEVERITY")
         ->group("Findings");
-    app.add_flag("--all", all_, "Every finding in text, however many a rule has")->group("Output");
+    app.add_flag("--all", all_, "List every finding in text output (default: 5 per rule)")->group("Output");
   }
 
   int run(Context& context) override {
@@ -58,7 +59,7 @@ class LintCommand final : public Command {
     if (fail_on_) {
       const auto parsed = findings::parse_fail_on(*fail_on_);
       if (!parsed)
-        return usage_error(context, "lint", fmt::format("--fail-on: '{}' is none of error|warning|notice|info|never", *fail_on_));
+        return usage_error(context, "lint", fmt::format("--fail-on: invalid severity '{}' (expected error, warning, notice, info or never)", *fail_on_));
       fail_on = *parsed;
     }
     findings::Baseline known;
@@ -71,7 +72,7 @@ class LintCommand final : public Command {
       }
     }
     if (write_baseline_ == "-") {
-      context.diagnostics.error("", "--write-baseline needs a file: standard output has the findings");
+      context.diagnostics.error("", "--write-baseline needs a file name, because the findings go to standard output");
       return status_usage;
     }
     if (is_own_input(write_baseline_, context.options.captures, context.diagnostics)) return status_usage;

@@ -17,17 +17,17 @@ void add_list(CLI::App& app, const char* flag, const char* type, std::vector<std
 }  // namespace
 
 void ConfigOptions::add(CLI::App& app) {
-  app.add_option("--config", file_, "Read FILE instead of the nearest .kparse.toml (here or in a folder above)")
+  app.add_option("--config", file_, "Read FILE instead of the nearest .kparse.toml (in this or a parent directory)")
       ->type_name("FILE")
       ->group(rules_group);
-  app.add_flag("--no-config", none_, "Read no .kparse.toml")->group(rules_group);
+  app.add_flag("--no-config", none_, "Do not read .kparse.toml")->group(rules_group);
 }
 
 bool ConfigOptions::load(Context& context, findings::Config& config) const {
   if (none_) return true;
   const std::string file = file_.empty() ? findings::find_config(".") : file_;
   if (file.empty()) return true;
-  context.diagnostics.detail(file, "is the configuration");
+  context.diagnostics.detail(file, "using this configuration file");
   const findings::ConfigError error = findings::read_config(file, config);
   if (error.message.empty()) return true;
   context.diagnostics.error(file, error.line > 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message);
@@ -35,10 +35,10 @@ bool ConfigOptions::load(Context& context, findings::Config& config) const {
 }
 
 void RuleOptions::add(CLI::App& app) {
-  add_list(app, "--select", "RULE", select_, "Only these rules: ids, or beginnings of them like 'KP-BATCH-*'", true);
-  add_list(app, "--ignore", "RULE", ignore_, "Not these rules", true);
-  add_list(app, "--set", "RULE.OPTION=N", set_, "A rule's threshold; kparse rules RULE names them", false);
-  add_list(app, "--compacted", "TOPIC", compacted_, "This topic is compacted, for the rules that need to know", true);
+  add_list(app, "--select", "RULE", select_, "Run only these rules: ids, or prefixes such as 'KP-BATCH-*'", true);
+  add_list(app, "--ignore", "RULE", ignore_, "Skip these rules", true);
+  add_list(app, "--set", "RULE.OPTION=N", set_, "Set a rule's threshold; kparse rules RULE lists them", false);
+  add_list(app, "--compacted", "TOPIC", compacted_, "Treat this topic as compacted", true);
 }
 
 int RuleOptions::load(Context& context, std::string_view command, const findings::Config& config, LintOptions& to) const {

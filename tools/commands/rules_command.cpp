@@ -17,15 +17,15 @@ namespace {
 class RulesCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "The rules of lint; one explained: when, why, what to do, an example",
+    return {.summary = "List the lint rules, or explain one",
             .examples =
                 "  kparse rules\n"
                 "  kparse rules KP-CRC\n"
-                "  kparse rules --format json | jq -r '.rules[] | select(.severity == \"error\").id'\n",
+                "  kparse rules --format json | jq -r '.rules[].id'\n",
             .formats = {Format::text, Format::json, Format::markdown}};
   }
 
-  void add_options(CLI::App& app) override { app.add_option("RULE", rule_, "Only this rule, explained"); }
+  void add_options(CLI::App& app) override { app.add_option("RULE", rule_, "Explain this rule"); }
 
   int run(Context& context) override {
     std::vector<const RuleInfo*> rules(rule_catalogue().begin(), rule_catalogue().end());
@@ -37,7 +37,7 @@ class RulesCommand final : public Command {
         for (const RuleInfo* r : rules) ids.emplace_back(r->id);
         const std::string near = nearest(rule_, ids);
         return usage_error(context, "rules",
-                           "there is no rule '" + rule_ + "'" + (near.empty() ? "" : "; did you mean " + near + "?"));
+                           "unknown rule '" + rule_ + "'" + (near.empty() ? "" : "; did you mean " + near + "?"));
       }
       rules = {rule};
     }
@@ -52,9 +52,9 @@ class RulesCommand final : public Command {
     } else {
       const Painter paint(wants_color(context.options.color, context.out.is_terminal()));
       if (rule_.empty())
-        findings::print_rules(context.out, paint, rules);
+        findings::print_rules(context.out, paint, rules, context.width());
       else
-        findings::print_rule(context.out, paint, *rules[0]);
+        findings::print_rule(context.out, paint, *rules[0], context.width());
     }
     return status_done;
   }

@@ -13,6 +13,11 @@ namespace {
 
 using analysis::Style;
 
+/// With less room beside the rule ids, conditions go below them.
+constexpr std::size_t narrowest_condition = 60;
+
+std::size_t prose_width(std::size_t terminal) { return terminal == 0 ? analysis::text_width : std::min(terminal, analysis::text_width); }
+
 }  // namespace
 
 std::vector<std::string_view> sources_of(const RuleInfo& rule) {
@@ -33,21 +38,27 @@ std::string value_text(const RuleOption& option) {
   return option.unit.empty() ? text : fmt::format("{} {}", text, option.unit);
 }
 
-void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rules) {
+std::string_view scope_text(const RuleInfo& rule) { return rule.scope == RuleScope::frame ? "message" : name_of(rule.scope); }
+
+void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rules, std::size_t width) {
+  width = prose_width(width);
   std::size_t id = 0;
   for (const RuleInfo* r : rules) id = std::max(id, r->id.size());
-  for (const RuleInfo* r : rules)
-    out.write(analysis::wrapped(r->condition, id + 11,
-                      fmt::format("{}{}  {}{}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
-                                  paint(style_of(r->severity), name_of(r->severity)),
-                                  std::string(9 - name_of(r->severity).size(), ' '))));
-  out.print("\n{} rules. kparse rules RULE explains one: why, what to do, an example, its thresholds and sources.\n", rules.size());
+  const bool side_by_side = width >= id + 11 + narrowest_condition;
+  for (const RuleInfo* r : rules) {
+    const std::string head = fmt::format("{}{}  {}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
+                                         paint(style_of(r->severity), name_of(r->severity)));
+    out.write(side_by_side ? analysis::wrapped(r->condition, id + 11, head + std::string(9 - name_of(r->severity).size(), ' '), width)
+                           : head + '\n' + analysis::wrapped(r->condition, 4, {}, width));
+  }
+  out.print("\n{} rules. For details of one, run: kparse rules RULE\n", rules.size());
 }
 
-void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const RuleInfo& rule) {
+void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const RuleInfo& rule, std::size_t width) {
   const auto part = [&](std::string_view name, std::string_view text) {
     if (text.empty()) return;
-    out.write(analysis::wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' '))));
+    out.write(analysis::wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' ')),
+                                prose_width(width)));
   };
   out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));
   part("when", rule.condition);
@@ -59,10 +70,9 @@ void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const Rule
          fmt::format("{}.{} = {}: {}", rule.id, option.name, value_text(option), option.meaning));
   std::string instead;
   for (const std::string_view id : rule.instead) instead += fmt::format("{}{}", instead.empty() ? "" : ", ", id);
-  part("silent", instead.empty() ? std::string() : fmt::format("where {} {} the same more exactly", instead,
-                                                               rule.instead.size() == 1 ? "says" : "say"));
-  part("healthy", rule.healthy ? "traffic with nothing wrong may have it" : "");
-  part("scope", fmt::format("looks at a {}", name_of(rule.scope)));
+  part("unless", instead.empty() ? std::string() : fmt::format("A more specific rule reports the problem: {}.", instead));
+  part("note", rule.healthy ? "This can also occur in healthy traffic." : "");
+  part("scope", scope_text(rule));
   part("sources", rule.sources);
 }
 

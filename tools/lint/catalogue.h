@@ -22,9 +22,12 @@ using Rules = std::span<const RuleInfo* const>;
 /// "500 ms", "0.05", "104857600 bytes".
 [[nodiscard]] std::string value_text(const RuleOption&);
 
-/// One line each.
-void print_rules(cli::FileOutput&, const analysis::Painter&, Rules);
-void print_rule(cli::FileOutput&, const analysis::Painter&, const RuleInfo&);
+/// What a rule checks, in words for people: "message", "batch".
+[[nodiscard]] std::string_view scope_text(const RuleInfo&);
+
+/// Each rule with its condition. `width` is the terminal's number of columns, or 0 without a terminal.
+void print_rules(cli::FileOutput&, const analysis::Painter&, Rules, std::size_t width = 0);
+void print_rule(cli::FileOutput&, const analysis::Painter&, const RuleInfo&, std::size_t width = 0);
 /// The member "rules".
 void describe_rules(Fields&, Rules);
 /// The page docs/rules.md.

@@ -33,10 +33,10 @@ std::string rules_page(Rules rules) {
   std::string page =
       "<!-- Written by: kparse rules --format markdown -->\n"
       "# The rules of kparse lint\n\n"
-      "Each says one thing that is wrong or worth knowing in a capture. `kparse rules RULE` shows the same for one rule,\n"
-      "`kparse lint --set RULE.option=value` sets a threshold, `--ignore RULE` turns a rule off.\n\n"
-      "- **error**: data is corrupt, a request is refused, or a connection dies.\n"
-      "- **warning**: likely a fault, or a large cost.\n"
+      "Each rule reports one problem or notable fact in a capture. `kparse rules RULE` prints the entry for one rule.\n"
+      "`kparse lint --set RULE.option=value` sets a threshold, and `--ignore RULE` turns a rule off.\n\n"
+      "- **error**: data is corrupt, a request is rejected, or a connection fails.\n"
+      "- **warning**: probably a fault, or a significant cost.\n"
       "- **notice**: worth knowing.\n"
       "- **info**: a fact, never counted as a problem.\n\n";
   for (const Severity severity : worst_first) {
@@ -46,21 +46,21 @@ std::string rules_page(Rules rules) {
     if (!list.empty()) page += analysis::wrapped(list, 0, fmt::format("**{}** ", name_of(severity)), 120) + "\n";
   }
   for (const RuleInfo* r : rules) {
-    page += fmt::format("## {}\n\n**{}**, of a {}{}. ", r->id, name_of(r->severity), name_of(r->scope),
-                        r->healthy ? "; traffic with nothing wrong may have it" : "");
+    page += fmt::format("## {}\n\n**{}**, per {}{}. ", r->id, name_of(r->severity), scope_text(*r),
+                        r->healthy ? "; can occur in healthy traffic" : "");
     page += analysis::wrapped(escaped(r->condition), 0, " ", 120).substr(1);
     page += fmt::format("\n> {}\n\n", escaped(r->example));
     page += analysis::wrapped(escaped(r->why), 0, "**Why:** ", 120) + "\n";
     page += analysis::wrapped(escaped(r->fix), 0, "**To do:** ", 120);
     if (!r->options.empty()) {
-      page += "\n| option | default | |\n|---|---|---|\n";
+      page += "\n| option | default | meaning |\n|---|---|---|\n";
       for (const RuleOption& o : r->options)
         page += fmt::format("| `{}.{}` | {} | {} |\n", r->id, o.name, value_text(o), escaped(o.meaning));
     }
     if (!r->instead.empty()) {
       std::string ids;
       for (const std::string_view id : r->instead) ids += fmt::format("{}[{}](#{})", ids.empty() ? "" : ", ", id, anchor(id));
-      page += "\n" + analysis::wrapped(fmt::format("Silent where the same is said more exactly: {}.", ids), 0, {}, 120);
+      page += "\n" + analysis::wrapped(fmt::format("Not reported if a more specific rule applies: {}.", ids), 0, {}, 120);
     }
     page += "\n" + analysis::wrapped(escaped(r->sources), 0, "Sources: ", 120) + "\n";
   }

@@ -59,19 +59,19 @@ class Reader {
     } else if (key == "fail-on") {
       if (const auto text = string(key, value)) {
         const auto parsed = parse_fail_on(*text);
-        if (!parsed) return fail(value, fmt::format("fail-on: '{}' is none of error, warning, notice, info, never", *text));
+        if (!parsed) return fail(value, fmt::format("fail-on: invalid severity '{}' (expected error, warning, notice, info or never)", *text));
         to_.fail_on = *parsed;
       }
     } else if (key == "audit") {
       audit(value);
     } else {
-      fail(value, fmt::format("'{}' is none of select, ignore, set, compacted, baseline, fail-on, audit", key));
+      fail(value, fmt::format("unknown key '{}' (expected select, ignore, set, compacted, baseline, fail-on or audit)", key));
     }
   }
 
   std::optional<std::string> string(std::string_view key, const toml::node& value) {
     if (const auto* text = value.as_string()) return text->get();
-    fail(value, fmt::format("{} is a text in quotes", key));
+    fail(value, fmt::format("{} must be a quoted string", key));
     return std::nullopt;
   }
 
@@ -80,10 +80,10 @@ class Reader {
   void strings(std::string_view key, const toml::node& value, F each) {
     if (const auto* text = value.as_string()) return each(text->get(), value);
     const auto* list = value.as_array();
-    if (!list) return fail(value, fmt::format("{} is a list of texts in quotes", key));
+    if (!list) return fail(value, fmt::format("{} must be a list of quoted strings", key));
     for (const toml::node& item : *list) {
       const auto* text = item.as_string();
-      if (!text) return fail(item, fmt::format("{} is a list of texts in quotes", key));
+      if (!text) return fail(item, fmt::format("{} must be a list of quoted strings", key));
       each(text->get(), item);
     }
   }
@@ -100,7 +100,7 @@ class Reader {
   /// [set] with "KP-SLOW.slow-ms" = 500, or KP-SLOW.slow-ms = 500, which TOML reads as a table in a table.
   void settings(const toml::node& value) {
     const auto* table = value.as_table();
-    if (!table) return fail(value, "set is a table of RULE.option = value");
+    if (!table) return fail(value, "set must be a table of RULE.option = value");
     for (const auto& [key, node] : *table) {
       if (const auto* options = node.as_table()) {
         for (const auto& [option, number] : *options) setting(fmt::format("{}.{}", key.str(), option.str()), number);
@@ -112,28 +112,28 @@ class Reader {
 
   void setting(const std::string& name, const toml::node& node) {
     const std::optional<double> value = node.value<double>();
-    if (!value || !std::isfinite(*value) || *value < 0) return fail(node, fmt::format("{} is a number, 0 or more", name));
+    if (!value || !std::isfinite(*value) || *value < 0) return fail(node, fmt::format("{} must be a number, 0 or more", name));
     if (std::string wrong = add_setting(to_.lint, fmt::format("{}={}", name, *value)); !wrong.empty())
       fail(node, std::move(wrong));
   }
 
   void audit(const toml::node& value) {
     const auto* table = value.as_table();
-    if (!table) return fail(value, "audit is a table: [audit]");
+    if (!table) return fail(value, "audit must be a table: [audit]");
     for (const auto& [key, node] : *table) {
       if (key == "target") {
         const auto text = string("target", node);
         if (!text) return;
-        if (!find_release(*text)) return fail(node, fmt::format("audit: there is no Kafka release '{}' here", *text));
+        if (!find_release(*text)) return fail(node, fmt::format("audit: unknown Kafka release '{}'", *text));
         to_.audit_target = *text;
       } else if (key == "fail-on") {
         const auto text = string("fail-on", node);
         if (!text) return;
         if (*text != "refused" && *text != "unknown" && *text != "never")
-          return fail(node, fmt::format("audit: fail-on: '{}' is none of refused, unknown, never", *text));
+          return fail(node, fmt::format("audit: fail-on: invalid value '{}' (expected refused, unknown or never)", *text));
         to_.audit_fail_on = *text;
       } else {
-        return fail(node, fmt::format("audit: '{}' is none of target, fail-on", key.str()));
+        return fail(node, fmt::format("audit: unknown key '{}' (expected target or fail-on)", key.str()));
       }
     }
   }

@@ -81,7 +81,7 @@ class BigRequestRule : public Rule {
   }
 
  private:
-  Room room_{*this, "a connection's big requests without an answer", 64};
+  Room room_{*this, "a connection's large requests without a response", 64};
   ConnectionMap<std::vector<Asked>> open_;
 };
 

@@ -22,7 +22,7 @@ namespace kparse::lint {
 /// costs a few compares.
 class ClientTopics {
  public:
-  explicit ClientTopics(Desk& d) : room_for_topics_(d, "topics"), room_for_pairs_(d, "clients with a topic") {}
+  explicit ClientTopics(Desk& d) : room_for_topics_(d, "topics"), room_for_pairs_(d, "client and topic pairs") {}
 
   struct Topic {
     std::string name;  ///< "" when only its id is known

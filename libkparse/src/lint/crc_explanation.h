@@ -41,11 +41,12 @@ class CrcExplanation {
 
   std::string other_kind() {
     const std::uint32_t right = crc(range_);
-    if (stored_ == 0) return "none was written";
-    if (__builtin_bswap32(right) == stored_) return "the right value with its bytes in reverse order";
-    if (~right == stored_) return "the right value without the inversion at the end";
-    if (legacy_ && crc32c(range_) == stored_) return "that is CRC-32C of the same bytes, where messages have CRC-32";
-    if (!legacy_ && crc32(range_) == stored_) return "that is CRC-32 of the same bytes, where batches have CRC-32C";
+    if (stored_ == 0) return "no checksum was written";
+    if (__builtin_bswap32(right) == stored_) return "it is the correct value with its bytes reversed";
+    if (~right == stored_) return "it is the correct value without the final inversion";
+    if (legacy_ && crc32c(range_) == stored_)
+      return "it is the CRC-32C of the same bytes, but legacy messages use CRC-32";
+    if (!legacy_ && crc32(range_) == stored_) return "it is the CRC-32 of the same bytes, but batches use CRC-32C";
     return {};
   }
 
@@ -56,25 +57,25 @@ class CrcExplanation {
       std::string_view text;
     };
     const Range ranges[] = {
-        {from_ - 4, end, "it fits when the range begins 4 bytes early, with the checksum's own field"},
-        {from_ + 4, end, "it fits when the range begins 4 bytes late"},
-        {from_, end - 4, "it fits when the range ends 4 bytes early"},
-        {from_ + 1, end, "it fits when the range begins 1 byte late"},
-        {12, end, "it fits when the range begins at the leader epoch"},
-        {16, end, "it fits when the range begins at the magic byte"},
-        {8, end, "it fits when the range begins at the length"},
-        {0, end, "it fits when the range is the whole batch"},
+        {from_ - 4, end, "it matches if the range starts 4 bytes early, at the checksum field"},
+        {from_ + 4, end, "it matches if the range starts 4 bytes late"},
+        {from_, end - 4, "it matches if the range ends 4 bytes early"},
+        {from_ + 1, end, "it matches if the range starts 1 byte late"},
+        {12, end, "it matches if the range starts at the leader epoch"},
+        {16, end, "it matches if the range starts at the magic byte"},
+        {8, end, "it matches if the range starts at the length field"},
+        {0, end, "it matches if the range is the whole batch"},
     };
     for (const Range& r : ranges)
       if (r.from < r.to && r.to <= end && fits(entry_.subspan(r.from, r.to - r.from))) return std::string(r.text);
     if (rest_.size() >= end + 4 && fits(rest_.subspan(from_, end + 4 - from_)))
-      return "it fits when the range ends 4 bytes late, in what follows";
+      return "it matches if the range ends 4 bytes past the batch";
     if (!legacy_) {
       for (const std::size_t to :
            {std::size_t{17}, std::size_t{16}}) {  // what is before the field, and what is after it
         std::vector<std::uint8_t> joined(entry_.begin() + 12, entry_.begin() + static_cast<std::ptrdiff_t>(to));
         joined.insert(joined.end(), range_.begin(), range_.end());
-        if (fits(joined)) return "it fits when the leader epoch is in the range";
+        if (fits(joined)) return "it matches if the range includes the leader epoch";
       }
     }
     return {};
@@ -97,24 +98,27 @@ class CrcExplanation {
   std::string edited() {
     work_[1] ^= 8;
     if (fits(work_))
-      return "it fits when attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum";
+      return "it matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum was "
+             "computed";
     if (!legacy_ && with_time())
-      return "it fits with attribute bit 3 flipped and the records' largest time as maxTimestamp: the header was "
-             "edited after the checksum";
+      return "it matches if attribute bit 3 is flipped and maxTimestamp is the largest record timestamp: the header "
+             "was edited after the checksum was computed";
     work_[1] ^= 8;
     if (!legacy_ && with_time())
-      return "it fits with the records' largest time as maxTimestamp: it was edited after the checksum";
+      return "it matches if maxTimestamp is the largest record timestamp: that field was edited after the checksum "
+             "was computed";
     for (const Field& f : fields()) {
       if (f.at + f.size > work_.size()) break;
       for (const auto byte : {std::uint8_t{0}, std::uint8_t{0xff}})
         if (filled(f.at, f.size, byte))
-          return "it fits when " + std::string(f.name) + (byte ? " is -1" : " is 0") +
-                 ": that was written after the checksum";
+          return "it matches if " + std::string(f.name) + (byte ? " is -1" : " is 0") +
+                 ": that field was written after the checksum was computed";
     }
     if (!legacy_ && filled(22, 14, 0xff))
-      return "it fits without the producer's id, epoch and sequence: they were written after the checksum";
+      return "it matches without the producer id, epoch and sequence: they were written after the checksum was "
+             "computed";
     if (!legacy_ && filled(6, 16, 0x00))
-      return "it fits when both timestamps are 0: they were written after the checksum";
+      return "it matches if both timestamps are 0: they were written after the checksum was computed";
     return {};
   }
   bool with_time() {
@@ -139,13 +143,13 @@ class CrcExplanation {
   std::string one_bit() {
     constexpr std::size_t most = 16u << 20;
     const std::uint32_t change = stored_ ^ crc(range_);
-    if (std::popcount(change) == 1) return "one bit of the checksum's own field is flipped";
+    if (std::popcount(change) == 1) return "one bit of the checksum field is flipped";
     const std::uint32_t polynomial = legacy_ ? 0xedb88320u : 0x82f63b78u;
     std::uint32_t r = polynomial;
     for (std::size_t at = range_.size(); at > 0 && range_.size() <= most; --at) {
       for (int bit = 7; bit >= 0; --bit) {
         if (r == change)
-          return "it fits when bit " + std::to_string(bit) + " of byte " + std::to_string(from_ + at - 1) +
+          return "it matches if bit " + std::to_string(bit) + " of byte " + std::to_string(from_ + at - 1) +
                  " is flipped";
         r = (r >> 1) ^ (r & 1 ? polynomial : 0);
       }
@@ -164,7 +168,8 @@ class CrcExplanation {
       at += n + 1;
     }
     if (best < smallest) return {};
-    return std::to_string(best) + " bytes of it, from byte " + std::to_string(from_ + best_at) + " on, are zeros";
+    return std::to_string(best) + " bytes of the batch, starting at byte " + std::to_string(from_ + best_at) +
+           ", are zeros";
   }
 
   Bytes rest_, entry_, range_;

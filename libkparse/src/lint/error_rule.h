@@ -31,7 +31,7 @@ inline constexpr ErrorAdvice unknown_error{0,
                                            "unknown",
                                            "",
                                            {},
-                                           "No Kafka up to 4.4 has this code: see the server's documentation."};
+                                           "Kafka up to 4.4 does not define this code. See the server's documentation."};
 
 template <Severity severity>
 class ErrorRule : public Rule {
@@ -72,7 +72,7 @@ class ErrorRule : public Rule {
     hit({.topic = name, .partition = e.partition, .group = group, .api = api, .cause = cause, .instead = &a.instead,
          .stable_cause = "", .error_code = e.code},
         [&](Text& t) {
-          t << api << " to " << conn().server() << " answered " << a.name << " (" << e.code << ") for ";
+          t << api << " to " << conn().server() << " returned " << a.name << " (" << e.code << ") for ";
           if (key.of == CoordinatorTold::Of::transaction) {
             t << "transactional id " << Quoted{key.key};
           } else if (key.of == CoordinatorTold::Of::share) {

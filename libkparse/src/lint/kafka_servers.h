@@ -14,7 +14,7 @@ namespace kparse::lint {
 /// Servers that speak Kafka in the capture. Ask when all of it was seen.
 class KafkaServers {
  public:
-  explicit KafkaServers(Rule& r) : room_(r, "ports of Kafka") {}
+  explicit KafkaServers(Rule& r) : room_(r, "Kafka ports") {}
 
   void learn(const Conn& c) {
     if (!c.kafka) return;

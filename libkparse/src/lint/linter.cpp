@@ -193,7 +193,7 @@ struct Linter::Impl final : lint::Desk {
   lint::FindingTable findings_;
   lint::Compaction compaction_;
   lint::Conversations conversations_;
-  lint::Room room_for_waiting_{*this, "a connection's requests that wait", Conn::max_outstanding};
+  lint::Room room_for_waiting_{*this, "a connection's pending requests", Conn::max_outstanding};
   lint::BodyRules body_rules_;
   lint::Roster rules_;
   lint::BodyPass body_pass_;

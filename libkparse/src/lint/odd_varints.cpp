@@ -34,7 +34,7 @@ class NumberReader {
     std::int32_t delta = 0, headers = 0;
     if (!number(time, "a record's timestamp delta") || !number(delta, "a record's offset delta") ||
         !sized("a record's key length") || !sized("a record's value length") ||
-        !number(headers, "a record's number of headers"))
+        !number(headers, "a record's header count"))
       return false;
     for (; headers > 0; --headers)
       if (!sized("a header's name length") || !sized("a header's value length")) return false;

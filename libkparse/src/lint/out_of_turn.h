@@ -67,7 +67,7 @@ class OutOfTurnRule : public Rule {
     bool resynced = false;
     std::vector<PassedOver> passed;
   };
-  Room room_{*this, "a connection's requests that were passed over", 256};
+  Room room_{*this, "a connection's skipped requests", 256};
   ConnectionMap<State> state_;
 };
 

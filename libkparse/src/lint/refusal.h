@@ -14,7 +14,7 @@ namespace kparse::lint {
 /// answered tells whether that is likely.
 class Refusals {
  public:
-  explicit Refusals(Rule& r) : servers_(r), room_(r, "versions that brokers answered", 100'000) {}
+  explicit Refusals(Rule& r) : servers_(r), room_(r, "versions that brokers responded to", 100'000) {}
 
   void advertised(std::string_view server, const Ranges& r) { servers_.put(server, r); }
   void answered(std::string_view server, std::int16_t key, std::int16_t version) {

@@ -125,7 +125,7 @@ class TooLargeRule : public Rule {
   }
 
   Family<TooLargeRule> family_{*this, desk_, all_hooks};
-  Room room_{*this, "refused batches"};
+  Room room_{*this, "rejected batches"};
   ConnectionMap<RequestMap<SentBatches>> sent_;
   Bounded<PartitionKey, RefusedBatches, KeyHash> refused_;
   Bounded<PartitionKey, Stamp, KeyHash> split_;

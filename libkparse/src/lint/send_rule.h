@@ -106,7 +106,7 @@ class SendRule : public Rule {
     std::erase_if(pauses, [end](const Pause& p) { return p.offset < end; });
   }
 
-  Room room_{*this, "a connection's pauses before the end of a frame", 64};
+  Room room_{*this, "a connection's pauses within a message", 64};
   Family<SendRule> family_{*this, desk_, these(Hook::on_segment)};
   double least_ns_ = std::numeric_limits<double>::infinity();  ///< the shortest pause that any of them keeps
   ConnectionMap<std::array<Sending, 2>> sending_;

@@ -27,6 +27,12 @@ struct Decimal {
   int decimals = 1;
 };
 
+/// "1 batch", "2 batches"
+struct Counted {
+  std::uint64_t count;
+  std::string_view one, many;
+};
+
 class Text {
  public:
   /// Trusted text: literals, names of the protocol. What comes from the wire goes through Quoted.
@@ -39,6 +45,7 @@ class Text {
   Text& operator<<(const Quoted&);
   Text& operator<<(const Hex&);
   Text& operator<<(const Decimal&);
+  Text& operator<<(const Counted& c) { return *this << c.count << " " << (c.count == 1 ? c.one : c.many); }
 
   [[nodiscard]] std::string take() && { return std::move(text_); }
 

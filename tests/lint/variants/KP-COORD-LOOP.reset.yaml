@@ -73,5 +73,5 @@ miss:
       steps:
         - {request: ApiVersions, version: 3, body: {clientSoftwareName: t, clientSoftwareVersion: "1"}, answer: {apiKeys: [{apiKey: 0, maxVersion: 12}, {apiKey: 1, minVersion: 0, maxVersion: 12}, {apiKey: 2, maxVersion: 9}, {apiKey: 3, maxVersion: 12}, {apiKey: 10, maxVersion: 4}, {apiKey: 11, maxVersion: 9}, {apiKey: 12, maxVersion: 4}, {apiKey: 14, maxVersion: 5}, {apiKey: 18, maxVersion: 4}]}}
         - {request: FindCoordinator, version: 3, body: {key: g, keyType: 0}, answer: {errorCode: 15, nodeId: -1, host: "", port: -1}}
-message: "g: no coordinator after 7 tries (FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15))."
+message: "g: no coordinator after 7 attempts (FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15))."
 count: 7

@@ -20,5 +20,5 @@ hit:
         - {request: FindCoordinator, version: 2, at: 6s, body: {key: g}, answer: {errorCode: 15}}
         - {request: FindCoordinator, version: 2, at: 9s, body: {key: g}, answer: {errorCode: 15}}
         - {request: FindCoordinator, version: 2, at: 12s, body: {key: g}, answer: {errorCode: 15}}
-message: "g: no coordinator after 12 tries (FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15))."
+message: "g: no coordinator after 12 attempts (FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15))."
 count: 12

@@ -6,5 +6,5 @@ hit:
       steps:
         - {request: Metadata, version: 4, at: 10ms, body: {topics: [{name: o}]}, answer: {topics: [{name: o, errorCode: 0}]}}
         - {frame: "0000 0009 00000001 0002 7431 00 00 ffff 00007530 02 026f 02 00000000", size: 1073741824}
-message: "Request Produce of 1073741824 bytes exceeds the broker's socket.request.max.bytes (104857600); the broker closed the connection."
+message: "The Produce request of 1073741824 bytes exceeds the broker's socket.request.max.bytes (104857600); the broker closed the connection."
 count: 1

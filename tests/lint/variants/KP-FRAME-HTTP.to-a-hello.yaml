@@ -15,5 +15,5 @@ miss:
     - {bytes: "160301002d0100002903035a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a000002c02f0100"}
     - {bytes: "160303002a020000260303a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a500c02f00", from: server}
 also: [KP-FRAME-TLS]
-message: "server 10.0.0.2:9092 speaks HTTP on a Kafka port: the first bytes are \"HTTP/1.1 400 Bad Request\" (read as a frame size: 1213486160)."
+message: "server 10.0.0.2:9092 sends HTTP on a Kafka port: the first bytes are \"HTTP/1.1 400 Bad Request\" (read as a message size: 1213486160)."
 count: 1

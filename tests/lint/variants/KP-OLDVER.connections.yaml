@@ -13,5 +13,5 @@ hit:
       steps:
         - {request: OffsetCommit, version: 1, body: {groupId: g}, answer: {topics: []}}
         - {request: OffsetCommit, version: 1, body: {groupId: g}, answer: {topics: []}}
-message: "10.0.0.1:50000 (\"t1\") sends OffsetCommit v1 (4 times): Kafka 4 takes v2 and later only."
+message: "10.0.0.1:50000 (\"t1\") sends OffsetCommit v1 (4 times): Kafka 4 supports only v2 and later."
 count: 4

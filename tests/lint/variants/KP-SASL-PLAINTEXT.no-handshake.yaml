@@ -7,5 +7,5 @@ hit:
         - {request: Metadata, version: 9, body: {}, answer: {}}
       handshake: false
       begin: 0s
-message: 'alice authenticates with PLAIN without TLS: the secret is readable for anyone on the path.'
+message: 'alice authenticates with PLAIN without TLS: anyone on the network path can read the secret.'
 count: 1

@@ -311,5 +311,5 @@ hit:
         - {request: "Fetch", version: 12, pause: "500ms", body: {maxWaitMs: 500, topics: [{topic: "orders", partitions: [{partition: 0, partitionMaxBytes: 1000000}]}]}, answer: {responses: [{topic: "orders", partitions: [{partitionIndex: 0, records: []}]}]}}
         - {request: "Fetch", version: 12, pause: "500ms", body: {maxWaitMs: 500, topics: [{topic: "orders", partitions: [{partition: 0, partitionMaxBytes: 1000000}]}]}, answer: {responses: [{topic: "orders", partitions: [{partitionIndex: 0, records: []}]}]}}
         - {request: "Fetch", version: 12, pause: "500ms", body: {maxWaitMs: 500, topics: [{topic: "orders", partitions: [{partition: 0, partitionMaxBytes: 1000000}]}]}, answer: {responses: [{topic: "orders", partitions: [{partitionIndex: 0, records: []}]}]}}
-message: "Producer 7 epoch 0 on orders-0: sequence 5 where 1 is due."
+message: "Producer 7 epoch 0 on orders-0: sequence 5, expected 1."
 count: 1

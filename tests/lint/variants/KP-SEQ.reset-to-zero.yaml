@@ -24,5 +24,5 @@ hit:
         - {request: "Produce", version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: "orders", partitionData: [{index: 0, records: [{timestamp: 1767225600000, records: [{value: "v18"}], producerId: 7, producerEpoch: 0, baseSequence: 18}]}]}]}, answer: {responses: [{name: "orders", partitionResponses: [{index: 0, errorCode: 0}]}]}}
         - {request: "Produce", version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: "orders", partitionData: [{index: 0, records: [{timestamp: 1767225600000, records: [{value: "v19"}], producerId: 7, producerEpoch: 0, baseSequence: 19}]}]}]}, answer: {responses: [{name: "orders", partitionResponses: [{index: 0, errorCode: 0}]}]}}
         - {request: "Produce", version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: "orders", partitionData: [{index: 0, records: [{timestamp: 1767225600000, records: [{value: "new"}], producerId: 7, producerEpoch: 0, baseSequence: 0}]}]}]}, answer: {responses: [{name: "orders", partitionResponses: [{index: 0, errorCode: 45}]}]}}
-message: "Producer 7 epoch 0 on orders-0: sequence 0 where 20 is due."
+message: "Producer 7 epoch 0 on orders-0: sequence 0, expected 20."
 count: 1

@@ -23,5 +23,5 @@ hit:
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: 0, isolationLevel: 1}, answer: {responses: [{topic: "o", partitions: [{records: ""}]}], sessionId: 18}}
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: 0, isolationLevel: 1}, answer: {responses: [{topic: "o", partitions: [{records: ""}]}], sessionId: 19}}
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: 0, isolationLevel: 1}, answer: {responses: [{topic: "o", partitions: [{records: ""}]}], sessionId: 20}}
-message: "10.0.0.1:50000 (\"t1\") opens a new fetch session with every Fetch (20)."
+message: "10.0.0.1:50000 (\"t1\") opens a new fetch session with every Fetch (20 in a row)."
 count: 20

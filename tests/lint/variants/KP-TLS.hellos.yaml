@@ -13,5 +13,5 @@ miss:
   steps:
     - {bytes: "160301002d0100002903035a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a000002c02f0100"}
 also: [KP-FRAME-TLS]
-message: "Connection 10.0.0.1:50000 to 10.0.0.2:9092 is TLS 1.2; no more than its handshake is there."
+message: "Connection from 10.0.0.1:50000 to 10.0.0.2:9092 uses TLS 1.2; the capture has only its handshake."
 count: 1

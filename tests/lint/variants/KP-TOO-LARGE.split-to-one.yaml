@@ -7,5 +7,5 @@ hit:
         - {request: Produce, version: 9, pipelined: true, took: 10ms, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 180}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 10}]}]}}
         - {request: Produce, version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 20}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 0}]}]}}
         - {request: Produce, version: 9, pause: 50ms, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 20}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 0}]}]}}
-message: "10.0.0.1:50000 (\"t1\"): batch of 250 bytes (1 record, largest 180) for orders is too large: MESSAGE_TOO_LARGE (10), and one record can't be split."
+message: "10.0.0.1:50000 (\"t1\"): batch of 250 bytes (1 record, the largest 180 bytes) for orders is too large: MESSAGE_TOO_LARGE (10), and a single record cannot be split."
 count: 1

@@ -13,5 +13,5 @@ miss:
   steps:
     - {request: ApiVersions, version: 3, body: {clientSoftwareName: t, clientSoftwareVersion: "1"}, answer: {apiKeys: [{apiKey: 0, maxVersion: 12}, {apiKey: 1, minVersion: 0, maxVersion: 12}, {apiKey: 2, maxVersion: 9}, {apiKey: 3, maxVersion: 12}, {apiKey: 10, maxVersion: 4}, {apiKey: 11, maxVersion: 9}, {apiKey: 12, maxVersion: 4}, {apiKey: 14, maxVersion: 5}, {apiKey: 18, maxVersion: 4}]}}
     - {frame: "000300090000000100027431000101000000"}
-message: "Variable-length number at topics doesn't fit its type: ff ff ff ff 7f."
+message: "The varint for topics is too large for its type: ff ff ff ff 7f."
 count: 1

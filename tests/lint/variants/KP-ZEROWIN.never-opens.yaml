@@ -12,5 +12,5 @@ hit:
         - {window: 0, pause: 5s}
         - {window: 0, pause: 5s}
         - {window: 0, pause: 5s}
-message: "client 10.0.0.1:50000 closed its receive window once (20000 ms in all): it reads slower than data comes."
+message: "client 10.0.0.1:50000 advertised a zero receive window once (20000 ms in total): it reads more slowly than data arrives."
 count: 1

@@ -70,24 +70,28 @@ Style style_of(Severity s) {
   return Style::dim;
 }
 
+bool has_own_advice(const RuleInfo& rule) {
+  return rule.fix != "Nothing." && rule.id != "KP-ERR-REFUSED" && rule.id != "KP-ERR-DEGRADED";
+}
+
 std::vector<std::string> unsaid(const Findings& found) {
   std::vector<std::string> all;
   if (found.left_out > 0)
-    all.push_back(fmt::format("{} more different findings were left out: that many are no findings any more. --select narrows it down.",
-                              human_count(found.left_out)));
+    all.push_back(fmt::format("The limit on distinct findings was reached, so {} not listed. Use --select to run fewer rules.",
+                              plural(found.left_out, "occurrence is", "occurrences are")));
   for (const TableLimit& l : found.limits) {
     const std::string rule = l.name.substr(0, l.name.find(": "));
-    all.push_back(fmt::format("{} table of {} was full ({}): {} {} there was no place, and that was not looked at.",
+    all.push_back(fmt::format("{} table of {} reached its limit of {}, so {} not checked.",
                               rule.starts_with("KP-") ? rule + ": its" : "Several rules: their",
                               l.name.substr(std::min(rule.size() + 2, l.name.size())), human_count(l.limit),
-                              human_count(l.left_out), l.left_out == 1 ? "time" : "times"));
+                              plural(l.left_out, "occurrence was", "occurrences were")));
   }
   return all;
 }
 
 void compose(Page& page, const Found& found, bool all) {
   page.section("findings");
-  const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} known, not shown", human_count(found.all.known));
+  const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
   page.line(0, "{}{}.", found.all.findings.empty() ? "Nothing found" : counts(found), of_baseline);
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
@@ -111,14 +115,14 @@ void compose(Page& page, const Found& found, bool all) {
       }
       if (shown < findings.size()) {
         const std::size_t more = findings.size() - shown;
-        page.line(9, "{} more {} it (--all shows them)", human_count(more), more == 1 ? "finding has" : "findings have");
+        page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (rule->fix != "Nothing.") page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
+      if (has_own_advice(*rule)) page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
   const std::vector<std::string> more = unsaid(found.all);
   if (!more.empty()) page.blank();
-  for (const std::string& what : more) page.line(0, "{}", what);
+  for (const std::string& what : more) page.paragraph(what, 0);
 }
 
 void compose_top(Page& page, const Found& found, const RunStats& run) {
@@ -137,12 +141,12 @@ void compose_top(Page& page, const Found& found, const RunStats& run) {
   for (std::size_t i = 0; i < std::min(rules.size(), shown_at_the_top); ++i, ++shown) {
     const auto& [f, times] = rules[i];
     page.line(2, "{}  {}{}", time_of_day(f->places.front().time_ns, run), styled(style_of(f->rule->severity), f->rule->id),
-              times > 1 ? fmt::format(" ×{}, the first:", human_count(times)) : "");
+              times > 1 ? fmt::format(" ×{}, first occurrence:", human_count(times)) : "");
     page.paragraph(printable(f->message), 6);
     page.line(6, Style::dim, where(*f, found));
   }
   if (found.all.findings.size() > shown)
-    page.line(2, "{} more, with notices and advice: kparse lint", human_count(found.all.findings.size() - shown));
+    page.line(2, "{}; for all findings and advice, run kparse lint", plural(found.all.findings.size() - shown, "more finding"));
 }
 
 }  // namespace kparse::analysis

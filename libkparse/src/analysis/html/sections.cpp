@@ -104,7 +104,7 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
                       html_text(report::shown(client, 32)), html_text(message));
   html +=
       fmt::format("<details><summary>Show it, and fix it</summary><p>{}{}</p>{}", html_text(rule.why),
-                  rule.fix == "Nothing." ? "" : " " + html_text(rule.fix), wireshark_filter(f.places, found.captures));
+                  has_own_advice(rule) ? " " + html_text(rule.fix) : "", wireshark_filter(f.places, found.captures));
   html += fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", rule.id, input);
   if (f.in_conversation && selection.find("--conversation") == std::string::npos)
     html += fmt::format("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation, input);

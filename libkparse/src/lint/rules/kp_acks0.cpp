@@ -33,7 +33,7 @@ class Acks0 final : public Rule {
       const std::string name = topic(known.topic(known.pair(number).topic).ref());
       hit({.topic = name, .api = "Produce", .witness = &first, .count = p.requests}, [&](Text& t) {
         t << who(first) << " produces to " << Quoted{name, 249} << " with acks=0 (" << p.requests
-          << (p.requests == 1 ? " request" : " requests") << "): no answers will come.";
+          << (p.requests == 1 ? " request" : " requests") << "): the broker sends no responses.";
       });
     });
   }
@@ -51,10 +51,11 @@ class Acks0 final : public Rule {
 
 KPARSE_RULE(Acks0, .id = "KP-ACKS0", .severity = Severity::info, .scope = RuleScope::client,
             .condition = "A Produce request has acks 0. Counted by client and topic.",
-            .why = "There is no response on the wire at all: missing answers are right, and losses can't be seen.",
-            .fix = "Use acks=1 or all if losses matter.",
-            .example = "10.0.0.1:50000 (\"craft\") produces to orders with acks=0 (1 request): no answers will "
-                       "come.",
+            .why = "The broker sends no response at all, so missing responses are expected and lost records go "
+                   "unnoticed.",
+            .fix = "Use acks=1 or acks=all if losing records matters.",
+            .example = "10.0.0.1:50000 (\"craft\") produces to orders with acks=0 (1 request): the broker sends no "
+                       "responses.",
             .sources = "kafka-go#176; shotover#1188", .healthy = true);
 
 }  // namespace kparse::lint::kp_acks0

@@ -30,7 +30,7 @@ class Acks0Reply final : public Rule {
       if (std::find(s->ids.begin(), end, r.correlation_id) == end) return;
     }
     hit({.api = "Produce"}, [&](Text& t) {
-      t << c.server() << " answered a Produce with acks=0 (id " << r.correlation_id << ").";
+      t << c.server() << " responded to a Produce request with acks=0 (correlation id " << r.correlation_id << ").";
     });
   }
   void on_close(const Conn& c, const Stamp&) override { silent_.erase(c); }
@@ -47,8 +47,9 @@ class Acks0Reply final : public Rule {
 
 KPARSE_RULE(Acks0Reply, .id = "KP-ACKS0-REPLY", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A response has the correlation id of a Produce request with acks=0.",
-            .why = "Clients have no such request in flight any more and disconnect.",
-            .fix = "It is a bug of the server or proxy: acks=0 is never answered.",
-            .example = "10.0.0.9:9092 answered a Produce with acks=0 (id 0).", .sources = "kop#1875");
+            .why = "The client no longer has that request in flight, so it disconnects.",
+            .fix = "Fix the server or proxy: a Produce request with acks=0 must not get a response.",
+            .example = "10.0.0.9:9092 responded to a Produce request with acks=0 (correlation id 0).",
+            .sources = "kop#1875");
 
 }  // namespace kparse::lint::kp_acks0_reply

@@ -14,16 +14,18 @@ class AcksInvalid final : public Rule {
     const Request* const r = frames().request;
     if (!r || r->version < 2 || (acks >= -1 && acks <= 1)) return;
     const std::string cause = std::to_string(acks);
-    hit({.cause = cause}, [&](Text& t) { t << "Produce with acks " << acks << ": only -1 (all), 0 and 1 exist."; });
+    hit({.cause = cause}, [&](Text& t) { t << "Produce request has acks=" << acks
+        << ": only -1 (all), 0 and 1 are valid."; });
   }
 };
 
 }  // namespace
 
 KPARSE_RULE(AcksInvalid, .id = "KP-ACKS-INVALID", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "acks in a Produce request of version 2 or later isn't -1, 0 or 1 (before 0.9 larger numbers were "
-                         "legal).",
-            .why = "The broker answers INVALID_REQUIRED_ACKS (21).", .fix = "Set acks to all, 1 or 0.",
-            .example = "Produce with acks 2: only -1 (all), 0 and 1 exist.", .sources = "kop#1875; ProduceRequest.json");
+            .condition = "A Produce request of version 2 or later has an acks value other than -1, 0 or 1. Larger "
+                         "values were legal before Kafka 0.9.",
+            .why = "The broker returns INVALID_REQUIRED_ACKS (21).", .fix = "Set acks to all, 1 or 0.",
+            .example = "Produce request has acks=2: only -1 (all), 0 and 1 are valid.",
+            .sources = "kop#1875; ProduceRequest.json");
 
 }  // namespace kparse::lint::kp_acks_invalid

@@ -38,11 +38,11 @@ class Advertised final : public Rule {
     const Conn& c = conn();
     const std::string_view server = without_port(c.server());
     if (nowhere(b.host)) {
-      say(c, r->frame.first, b, "nobody can connect to that address");
+      say(c, r->frame.first, b, "clients cannot connect to that address");
     } else if (loopback(b.host)) {
       // On the broker's own host loopback leads to it.
       if (!loopback(server) && server != c.client_host())
-        say(c, r->frame.first, b, "that is the client's own host, the broker is at " + std::string(server));
+        say(c, r->frame.first, b, "that is the client's own host, but the broker is at " + std::string(server));
     } else if (Told* const t = told_.get(endpoint(b.host, b.port), room_for_told_); t && t->witness.server.empty()) {
       t->witness = witness_of(c, r->frame.first);
       t->host = b.host;
@@ -78,8 +78,9 @@ class Advertised final : public Rule {
       const Tries* const n = failed_.find(where);
       if (!n || reached_.contains(where)) continue;
       hit({.cause = where, .witness = &t.witness, .any_client = true, .stable_cause = t.host}, [&, &t = t](Text& out) {
-        out << t.witness.server << " tells clients to go to " << Quoted{t.host, 255} << ":" << t.port << ": "
-            << (n->refused ? "connections there are refused" : "nobody answers there") << " and none succeeds.";
+        out << t.witness.server << " advertises " << Quoted{t.host, 255} << ":" << t.port << ": "
+            << (n->refused ? "connections there are refused" : "connection attempts there get no response")
+            << ", and none succeeds.";
       });
     }
   }
@@ -114,14 +115,14 @@ class Advertised final : public Rule {
   void say(const Conn& c, const Stamp& at, const BrokerSeen& b, const std::string& why) {
     const std::string where = endpoint(b.host, b.port);
     hit({.cause = where, .conn = &c, .at = &at, .any_client = true, .stable_cause = b.host}, [&](Text& t) {
-      t << c.server() << " tells clients to go to " << Quoted{b.host.empty() ? "\"\"" : b.host, 255} << ":" << b.port
+      t << c.server() << " advertises " << Quoted{b.host.empty() ? "\"\"" : b.host, 255} << ":" << b.port
         << ": " << why << ".";
     });
   }
 
-  Room room_for_failed_{*this, "servers that don't answer"};
-  Room room_for_told_{*this, "addresses of brokers"};
-  Room room_for_reached_{*this, "servers that answer"};
+  Room room_for_failed_{*this, "unreachable servers"};
+  Room room_for_told_{*this, "broker addresses"};
+  Room room_for_reached_{*this, "reachable servers"};
   ConnectionMap<Try> trying_;
   Bounded<std::string, Tries> failed_;
   Bounded<std::string, Told> told_;
@@ -131,13 +132,14 @@ class Advertised final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Advertised, .id = "KP-ADVERTISED", .severity = Severity::error, .scope = RuleScope::capture,
-            .condition = "A broker in a Metadata, FindCoordinator or DescribeCluster answer has host localhost, 127.*, ::1, "
-                         "0.0.0.0, :: or an empty name, and the connection's server isn't on loopback or the client's own "
-                         "host; or it has an address to which SYNs in the capture fail and that nobody ever reached.",
-            .why = "Bootstrap works, everything after it is refused.",
+            .condition = "A Metadata, FindCoordinator or DescribeCluster response advertises a broker at 0.0.0.0, :: "
+                         "or an empty host name; or at localhost, 127.* or ::1 although the responding server is "
+                         "neither on loopback nor on the client's host; or at an address to which every connection "
+                         "attempt in the capture fails.",
+            .why = "Bootstrapping works, but every later connection fails.",
             .fix = "Set advertised.listeners to an address that clients can reach.",
-            .example = "10.0.0.9:9092 tells clients to go to localhost:9092: that is the client's own host, the "
-                       "broker is at 10.0.0.9.",
+            .example = "10.0.0.9:9092 advertises localhost:9092: that is the client's own host, but the broker is at "
+                       "10.0.0.9.",
             .sources = "kafkajs#769; kafka-ui#2021");
 
 }  // namespace kparse::lint::kp_advertised

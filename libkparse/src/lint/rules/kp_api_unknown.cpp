@@ -17,7 +17,7 @@ class ApiUnknown final : public Rule {
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
       t << "API key " << r.api_key << " v" << r.version << " from " << c.client()
-        << " isn't known here: only its header is shown.";
+        << " is unknown to kparse: only the header is decoded.";
     });
   }
 };
@@ -25,10 +25,11 @@ class ApiUnknown final : public Rule {
 }  // namespace
 
 KPARSE_RULE(ApiUnknown, .id = "KP-API-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
-            .condition = "A request with a plausible header has an API key that isn't in the tables.",
-            .why = "Newer than this program, or a private extension. Framing and latency are still right.",
+            .condition = "A request with a plausible header has an API key that kparse does not know.",
+            .why = "The API is newer than this kparse, or is a private extension. Message boundaries and latencies "
+                   "are still correct.",
             .fix = "Update kparse.",
-            .example = "API key 120 v0 from 10.0.0.1:50000 isn't known here: only its header is shown.",
+            .example = "API key 120 v0 from 10.0.0.1:50000 is unknown to kparse: only the header is decoded.",
             .sources = "kafka#23544", .instead = instead);
 
 }  // namespace kparse::lint::kp_api_unknown

@@ -37,11 +37,11 @@ class Fallback final : public Rule {
     const std::string cause = std::string(c.server()) + ' ' + std::to_string(r->version);
     hit({.api = "ApiVersions", .cause = cause, .conn = &c, .at = &r->at,
          .stable_cause = 'v' + std::to_string(r->version)}, [&](Text& t) {
-      t << c.server() << " doesn't know ApiVersions v" << r->version << "; the client ";
+      t << c.server() << " does not support ApiVersions v" << r->version << "; the client ";
       if (retry >= 0) {
-        t << "went on with v" << retry << ".";
+        t << "fell back to v" << retry << ".";
       } else {
-        t << "didn't ask again.";
+        t << "did not retry.";
       }
     });
     refused_.erase(c);
@@ -54,12 +54,12 @@ class Fallback final : public Rule {
 
 KPARSE_RULE(Fallback, .id = "KP-APIV-FALLBACK", .severity = Severity::info,
             .scope = RuleScope::connection,
-            .condition = "An ApiVersions answer has error 35: its body is version 0 whatever was asked, with no entry or one "
-                         "for ApiVersions.",
-            .why = "Normal when a newer client meets an older broker. If it falls back to version 0, brokers don't learn "
-                   "the client's software name and version.",
-            .fix = "Nothing; readers must decode the body as version 0.",
-            .example = "10.0.0.9:9092 doesn't know ApiVersions v4; the client went on with v3.",
+            .condition = "An ApiVersions response has UNSUPPORTED_VERSION (35). Its body is then version 0, whatever "
+                         "version was requested, and lists either no API or only ApiVersions.",
+            .why = "This is normal when a newer client connects to an older broker. If the client falls back to "
+                   "version 0, the broker does not learn its software name and version.",
+            .fix = "No action is needed. Client authors must decode this response as version 0.",
+            .example = "10.0.0.9:9092 does not support ApiVersions v4; the client fell back to v3.",
             .sources = "KIP-511; sarama#3328", .healthy = true);
 
 }  // namespace kparse::lint::kp_apiv_fallback

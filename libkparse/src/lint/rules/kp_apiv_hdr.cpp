@@ -20,7 +20,8 @@ class ApiVersionsHeader final : public Rule {
     if (exactly(m, r.version, rest) || exactly(m, r.request_version, rest)) return;
     if (rest[0] != 0 || !exactly(m, r.request_version, rest.subspan(1))) return;
     hit({.cause = c.server(), .any_client = true, .stable_cause = ""}, [&](Text& t) {
-      t << c.server() << " wrote a tag buffer into the header of its ApiVersions v" << r.request_version << " answer.";
+      t << c.server() << " wrote a tag buffer into the header of its ApiVersions v" << r.request_version
+        << " response.";
     });
   }
 };
@@ -28,11 +29,11 @@ class ApiVersionsHeader final : public Rule {
 }  // namespace
 
 KPARSE_RULE(ApiVersionsHeader, .id = "KP-APIV-HDR", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "An ApiVersions answer of version 3 or later can be read to its exact end only with a tag buffer in "
-                         "its header, though this API's answers always have header version 0.",
+            .condition = "An ApiVersions response of version 3 or later decodes to its exact end only if its header "
+                         "has a tag buffer. ApiVersions responses must always use header version 0, which has none.",
             .why = "Clients read the error code one byte too early and fail to start.",
-            .fix = "Server: write response header version 0 for ApiVersions in every version.",
-            .example = "10.0.0.9:9092 wrote a tag buffer into the header of its ApiVersions v3 answer.",
+            .fix = "In the server, write response header version 0 for every version of ApiVersions.",
+            .example = "10.0.0.9:9092 wrote a tag buffer into the header of its ApiVersions v3 response.",
             .sources = "KIP-511; kayrock#48");
 
 }  // namespace kparse::lint::kp_apiv_hdr

@@ -7,7 +7,7 @@
 namespace kparse::lint::kp_apiv_noreply {
 namespace {
 
-constexpr RuleOption options[] = {{"apiv-noreply-seconds", 10, "s", "how long an answer may take"}};
+constexpr RuleOption options[] = {{"apiv-noreply-seconds", 10, "s", "how long to wait for the response"}};
 constexpr std::string_view instead[] = {"KP-FRAME-HTTP", "KP-FRAME-TLS"};
 
 class NoReply final : public Rule {
@@ -30,7 +30,7 @@ class NoReply final : public Rule {
     for (const Asked& a : c.outstanding)
       if (a.api_key == api_key::api_versions) {
         waiting_[c].told = true;
-        return say(c, a, "what came is " + std::string(what));
+        return say(c, a, "the server sent " + std::string(what));
       }
   }
 
@@ -45,13 +45,13 @@ class NoReply final : public Rule {
     const double limit = option(0);
     const auto seconds = [&w](std::int64_t t) { return static_cast<double>(t - w.asked.completed.time_ns) / 1e9; };
     if (answered_later(c, w))
-      return say(c, w.asked, "later requests were answered instead");
+      return say(c, w.asked, "the server responded to later requests instead");
     if (ended_first(c, Side::server)) return say(c, w.asked, "the server closed the connection");
     const auto client = static_cast<std::size_t>(c.direction_of(Side::client));
     const bool gave_up = c.end[client] != End::open;
     const double waited = seconds(gave_up ? c.ended[client].time_ns : until);
     if (waited >= limit)
-      say(c, w.asked, (gave_up ? "the client gave up after " : "none within ") + text_of(waited) + " s");
+      say(c, w.asked, (gave_up ? "the client gave up after " : "nothing arrived within ") + text_of(waited) + " s");
   }
 
   /// It was given up since answers to later requests came; or there are more answers than requests before it.
@@ -67,7 +67,7 @@ class NoReply final : public Rule {
 
   void say(const Conn& c, const Asked& a, const std::string& detail) {
     hit({.api = "ApiVersions", .conn = &c, .at = &a.first}, [&](Text& t) {
-      t << "ApiVersions v" << a.version << " from " << c.client() << " got no answer: " << detail << ".";
+      t << "ApiVersions v" << a.version << " from " << c.client() << " got no response: " << detail << ".";
     });
   }
 
@@ -78,13 +78,15 @@ class NoReply final : public Rule {
 
 KPARSE_RULE(NoReply, .id = "KP-APIV-NOREPLY", .severity = Severity::warning,
             .scope = RuleScope::connection,
-            .condition = "An ApiVersions request has no Kafka answer: some seconds passed on the open connection, later "
-                         "requests were answered instead, the server closed, or its next bytes aren't Kafka. Not where "
-                         "bytes are missing or the capture ends too early.",
-            .why = "The broker is older than 0.10 (0.9 ignores the request, 0.8 closes), stalled, or no Kafka broker.",
-            .fix = "Check what listens there. For brokers before 0.10 set api.version.request=false (librdkafka), or the "
-                   "client's broker version by hand.",
-            .example = "ApiVersions v3 from 10.0.0.1:50000 got no answer: the client gave up after 12 s.",
+            .condition = "An ApiVersions request gets no Kafka response: apiv-noreply-seconds passed on the open "
+                         "connection, the server responded to later requests instead, it closed the connection, or "
+                         "its next bytes are not Kafka. Not reported if bytes are missing or the capture ends too "
+                         "early.",
+            .why = "The server is older than Kafka 0.10 (0.9 ignores the request, 0.8 closes the connection), has "
+                   "stalled, or is not a Kafka broker.",
+            .fix = "Check what is listening on that port. For brokers before 0.10, set api.version.request=false "
+                   "(librdkafka) or configure the broker version in the client.",
+            .example = "ApiVersions v3 from 10.0.0.1:50000 got no response: the client gave up after 12 s.",
             .sources = "KIP-35; fluent-bit#6399; kcat#67; aiokafka#91", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_apiv_noreply

@@ -25,8 +25,8 @@ class BatchCount final : public BatchRule {
  private:
   void told(const RecordsSeen& r, const BatchFacts& f, const Broken& broken) {
     found(r, [&](Text& t, const Partition& at) {
-      t << "Batch at " << at << " says " << f.batch.count << " records";
-      if (f.batch.count > 0) t << ", " << broken.record << " are there";
+      t << "Batch at " << at << " declares " << f.batch.count << " records";
+      if (f.batch.count > 0) t << ", " << broken.record << " found";
       t << " (" << broken.have << (f.batch.count > 0 || f.batch.codec == Codec::none ? "" : " compressed")
         << " bytes left).";
     });
@@ -37,15 +37,15 @@ class BatchCount final : public BatchRule {
 
 KPARSE_RULE(BatchCount, .id = "KP-BATCH-COUNT", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
-                "A batch has fewer or more records than its header says, bytes are left after the last, "
-                "or the number is negative; of produced ones 0 is wrong too. Fetched batches that "
-                "compaction has emptied (0 records, no bytes) are KP-COMPACTED, and records that can't "
-                "be read have rules of their own.",
-            .why = "The broker refuses it (87), or consumers miss records.",
+                "A batch has fewer or more records than its header declares, has bytes left after the last record, or "
+                "declares a negative count. In a produced batch, a count of 0 is also invalid. Fetched batches that "
+                "compaction has emptied (0 records, no bytes) are reported as KP-COMPACTED, and malformed records "
+                "have their own rules.",
+            .why = "The broker rejects the batch with INVALID_RECORD (87), or consumers miss records.",
             .fix =
-                "Write the number of records; see whether one was added or dropped after the header was "
-                "made.",
-            .example = "Batch at orders-0 says 3 records, 2 are there (0 bytes left).",
+                "Write the actual record count. Check whether a record was added or dropped after the header was "
+                "written.",
+            .example = "Batch at orders-0 declares 3 records, 2 found (0 bytes left).",
             .sources = "KAFKA-5031; kafka#3156");
 
 }  // namespace kparse::lint::kp_batch_count

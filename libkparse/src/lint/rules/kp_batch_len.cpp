@@ -15,9 +15,9 @@ class BatchLen final : public BatchRule {
       return;
     wrong_in_ = place_of(r);
     found(r, [&](Text& t, const Partition& at) {
-      t << "Batch at " << at << " says " << f.batch.batch_length << " bytes, "
+      t << "Batch at " << at << " declares " << f.batch.batch_length << " bytes, "
         << (r.records.size() - f.batch.position - std::min<std::uint64_t>(12, r.records.size() - f.batch.position))
-        << " are there; the least for magic " << f.batch.magic << " is "
+        << " are present; the minimum for magic " << f.batch.magic << " is "
         << (f.batch.magic == 2   ? 49
             : f.batch.magic == 1 ? 22
                                  : 14)
@@ -29,9 +29,10 @@ class BatchLen final : public BatchRule {
     if (!produced(r) || !frame().whole() || wrong_in_ == place_of(r)) return;
     found(r, [&](Text& t, const Partition& at) {
       if (need > 12) {
-        t << "Batch at " << at << " says " << need - 12 << " bytes, " << (bytes > 12 ? bytes - 12 : 0) << " are there.";
+        t << "Batch at " << at << " declares " << need - 12 << " bytes, but only " << (bytes > 12 ? bytes - 12 : 0)
+          << " are present.";
       } else {
-        t << "The records for " << at << " end with " << bytes << " bytes that are no batch.";
+        t << "The records for " << at << " end with " << bytes << " bytes that do not form a batch.";
       }
     });
   }
@@ -51,13 +52,13 @@ class BatchLen final : public BatchRule {
 
 KPARSE_RULE(BatchLen, .id = "KP-BATCH-LEN", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
-                "A batch's length is less than its format needs (49 for magic 2), or it reaches past the "
-                "records of its partition. At the end of what was fetched that is normal: KP-PARTIAL.",
-            .why = "Nobody can find the next batch.",
+                "A batch's length is below the minimum for its format (49 for magic 2), or extends past the records "
+                "of its partition. The latter is normal at the end of fetched data; see KP-PARTIAL.",
+            .why = "Readers cannot find the next batch.",
             .fix =
-                "Mend the writer's length: the bytes after the length field, 49 for a batch without "
-                "records.",
-            .example = "Batch at orders-0 says 40 bytes, 71 are there; the least for magic 2 is 49.",
+                "Fix the length in the writer: it counts the bytes after the length field, which is 49 for a batch "
+                "without records.",
+            .example = "Batch at orders-0 declares 40 bytes, 71 are present; the minimum for magic 2 is 49.",
             .sources = "DefaultRecordBatch");
 
 }  // namespace kparse::lint::kp_batch_len

@@ -19,7 +19,7 @@ class BatchLod final : public BatchRule {
       const std::int64_t last = std::int64_t{b.last_offset_delta} + 1;
       if (last == b.count || b.count <= 0 || (f.opened && !f.complete && last == f.records)) return;
       found(r, [&](Text& t, const Partition& at) {
-        t << "Batch for " << at << ": " << b.count << " records need lastOffsetDelta " << b.count - 1 << ", it is "
+        t << "Batch for " << at << ": " << b.count << " records need lastOffsetDelta " << b.count - 1 << ", but it is "
           << b.last_offset_delta << ".";
       });
       return;
@@ -28,7 +28,7 @@ class BatchLod final : public BatchRule {
     if (!f.opened || f.records == 0 || delta <= b.last_offset_delta) return;
     found(r, [&](Text& t, const Partition& at) {
       t << "Batch at " << at << " offset " << b.base_offset << ": a record has offsetDelta " << delta
-        << ", lastOffsetDelta is " << b.last_offset_delta << ".";
+        << ", but lastOffsetDelta is " << b.last_offset_delta << ".";
     });
   }
 };
@@ -37,11 +37,12 @@ class BatchLod final : public BatchRule {
 
 KPARSE_RULE(BatchLod, .id = "KP-BATCH-LOD", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
-                "Of a produced batch lastOffsetDelta + 1 isn't its number of records; of a fetched one a "
-                "record lies beyond lastOffsetDelta.",
-            .why = "Offsets overlap or consumers skip records; today's brokers refuse such a batch (87).",
-            .fix = "When producing, lastOffsetDelta is the number of records less 1.",
-            .example = "Batch for orders-0: 2 records need lastOffsetDelta 1, it is 0.",
+                "In a produced batch, lastOffsetDelta + 1 differs from the record count. In a fetched batch, a "
+                "record's offsetDelta exceeds lastOffsetDelta.",
+            .why = "Offsets overlap or consumers skip records. Current brokers reject such a batch with "
+                   "INVALID_RECORD (87).",
+            .fix = "When producing, set lastOffsetDelta to the record count minus 1.",
+            .example = "Batch for orders-0: 2 records need lastOffsetDelta 1, but it is 0.",
             .sources = "sarama#1026; sarama#1032");
 
 }  // namespace kparse::lint::kp_batch_lod

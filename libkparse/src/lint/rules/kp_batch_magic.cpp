@@ -14,7 +14,7 @@ class BatchMagic final : public BatchRule {
     lost_ = lost_ || (e.code == Code::badLength && !f.batch.readable);
     if (lost_ || e.code != Code::unknownMagic || f.batch.readable || f.batch.draft || !frame().whole()) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << "Batch at " << at << " has magic " << f.batch.magic << ": there are 0, 1 and 2.";
+      t << "Batch at " << at << " has magic " << f.batch.magic << ": only 0, 1 and 2 are valid.";
     });
   }
   void end_records(const RecordsSeen&, std::int32_t) override {
@@ -40,12 +40,13 @@ class BatchMagic final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(BatchMagic, .id = "KP-BATCH-MAGIC", .severity = Severity::error, .scope = RuleScope::batch,
-            .condition = "The magic byte isn't 0, 1 or 2; or the messages produced to one partition differ in it.",
+            .condition = "The magic byte is not 0, 1 or 2, or the batches produced to one partition have different "
+                         "magic bytes.",
             .why =
-                "This isn't a record format of Kafka: the writer is wrong, or the reader has lost its "
-                "place.",
-            .fix = "See whether the length of what stands before is right.",
-            .example = "Batch at orders-0 has magic 3: there are 0, 1 and 2.",
+                "This is not a Kafka record format: either the writer is wrong, or the reader is at the wrong "
+                "position.",
+            .fix = "Check that the length of the preceding batch is correct.",
+            .example = "Batch at orders-0 has magic 3: only 0, 1 and 2 are valid.",
             .sources = "LegacyRecord; DefaultRecordBatch");
 
 }  // namespace kparse::lint::kp_batch_magic

@@ -30,7 +30,7 @@ class BatchMaxts final : public BatchRule {
           r,
           [&](Text& t, const Partition& at) {
             t << "Batch at " << at << " offset " << b.base_offset << " has maxTimestamp " << b.max_timestamp
-              << ", its records' largest is " << f.max_time << ".";
+              << ", but its largest record timestamp is " << f.max_time << ".";
           },
           1, "fetched");
     }
@@ -41,8 +41,8 @@ class BatchMaxts final : public BatchRule {
       found_of_pair(
           n, w.batches.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << client << " writes maxTimestamp " << w.actual << " where its records' largest is " << w.expected
-              << " (" << topic << ", " << w.batches.count << " batches).";
+            t << client << " writes maxTimestamp " << w.actual << ", but the largest record timestamp is " << w.expected
+              << " (" << topic << ", " << Counted{w.batches.count, "batch", "batches"} << ").";
           },
           w.batches.count);
     });
@@ -61,16 +61,15 @@ class BatchMaxts final : public BatchRule {
 KPARSE_RULE(BatchMaxts, .id = "KP-BATCH-MAXTS", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
-                "A produced batch of magic 2 with CreateTime has another maxTimestamp than the largest "
-                "time of its records. Counted by client and topic. Of fetched batches only those that "
-                "compaction hasn't touched are looked at.",
+                "In a produced batch with magic 2 and CreateTime, maxTimestamp differs from the largest record "
+                "timestamp. Counted by client and topic. Fetched batches are checked only if compaction has not "
+                "changed them.",
             .why =
-                "Where the server trusts it, searches by time, retention and archiving go by "
-                "maxTimestamp.",
-            .fix = "Set maxTimestamp to the largest time of the batch's records.",
+                "A server that trusts maxTimestamp uses it for lookups by time, retention and archiving.",
+            .fix = "Set maxTimestamp to the largest record timestamp in the batch.",
             .example =
-                "10.0.0.2:50000 (\"billing\") writes maxTimestamp -1 where its records' largest is "
-                "1700000000000 (orders, 1 batches).",
+                "10.0.0.2:50000 (\"billing\") writes maxTimestamp -1, but the largest record timestamp is "
+                "1700000000000 (orders, 1 batch).",
             .sources = "sarama#3108; redpanda#25200", .healthy = true, .instead = instead);
 
 }  // namespace kparse::lint::kp_batch_maxts

@@ -19,7 +19,7 @@ class BatchTs final : public BatchRule {
         b.control || version() < 2 || !sound(b) || holds_old(b))
       return;
     found(r, [&](Text& t, const Partition& at) {
-      t << who(conn()) << " writes records without a time (" << f.min_time << ") to " << Quoted{at.topic} << ".";
+      t << who(conn()) << " writes records without a timestamp (" << f.min_time << ") to " << Quoted{at.topic} << ".";
     });
   }
 
@@ -37,13 +37,14 @@ class BatchTs final : public BatchRule {
 
 KPARSE_RULE(BatchTs, .id = "KP-BATCH-TS", .severity = Severity::warning, .scope = RuleScope::batch,
             .condition =
-                "Produce v2 or later writes a record whose own time (base plus delta; magic 1: its "
-                "timestamp) is negative, with CreateTime.",
+                "A Produce request of version 2 or later has a CreateTime record with a negative timestamp (base "
+                "timestamp plus delta; in magic 1, the message's timestamp).",
             .why =
-                "In topics with CreateTime retention takes such records at once, and with them what the "
-                "broker knows of an idempotent producer: OUT_OF_ORDER_SEQUENCE_NUMBER follows.",
-            .fix = "Set the record's time when producing.",
-            .example = "10.0.0.2:50000 (\"billing\") writes records without a time (-1) to orders.",
+                "In a CreateTime topic, Redpanda's retention deletes such records at once, along with its state for "
+                "an idempotent producer, and OUT_OF_ORDER_SEQUENCE_NUMBER follows. Apache Kafka uses the segment "
+                "file's time instead.",
+            .fix = "Set the record's timestamp when producing.",
+            .example = "10.0.0.2:50000 (\"billing\") writes records without a timestamp (-1) to orders.",
             .sources = "redpanda#3824", .instead = instead);
 
 }  // namespace kparse::lint::kp_batch_ts

@@ -8,7 +8,7 @@ namespace kparse::lint::kp_batch_tsrange {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"ts-future-hours", 24, "hours", "times further ahead than this are wrong"},
+    {"ts-future-hours", 24, "hours", "how far ahead a timestamp may be"},
 };
 
 class BatchTsrange final : public BatchRule {
@@ -24,7 +24,7 @@ class BatchTsrange final : public BatchRule {
     if (ahead <= option(0) * 3'600'000 || f.batch.magic < 1 || f.batch.control || !sound(f.batch)) return;
     found(r, [&](Text& t, const Partition& at) {
       t << who(conn()) << " writes records to " << Quoted{at.topic} << " dated " << date(f.max_time) << ", "
-        << span(ahead) << " after the capture's clock.";
+        << span(ahead) << " ahead of the capture's clock.";
     });
   }
 
@@ -57,15 +57,15 @@ class BatchTsrange final : public BatchRule {
 KPARSE_RULE(BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
-                "A produced record's time is more than ts-future-hours after the packet that brings it. "
-                "Fetched records aren't judged: they may be old.",
+                "A produced record's timestamp is more than ts-future-hours after the time of its packet. Fetched "
+                "records are not checked.",
             .why =
-                "Retention keeps such segments for ever. Often nanoseconds were taken for milliseconds, "
-                "or deltas counted twice.",
-            .fix = "Write milliseconds; see to the producer's clock.",
+                "Retention never deletes such segments. Common causes are nanoseconds written as milliseconds, and "
+                "deltas added twice.",
+            .fix = "Write timestamps in milliseconds, and check the producer's clock.",
             .example =
-                "10.0.0.2:50000 (\"billing\") writes records to orders dated 2026-01-03 00:00:00Z, 2 days "
-                "after the capture's clock.",
+                "10.0.0.2:50000 (\"billing\") writes records to orders dated 2026-01-03 00:00:00Z, 2 days ahead of "
+                "the capture's clock.",
             .sources = "kafka-go#266; sarama#1455", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_batch_tsrange

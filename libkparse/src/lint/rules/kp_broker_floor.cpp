@@ -72,10 +72,10 @@ class BrokerFloor final : public AdvertisedRule {
 
 KPARSE_RULE(BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = Severity::info, .scope = RuleScope::capture,
             .condition =
-                "An ApiVersions answer without error lists ranges that tell the broker's generation (Fetch "
-                "from 4 on is 4.x; Produce from 0 on says nothing: 4.x lists it on purpose). Once for each "
-                "server, and again when its versions of Fetch change.",
-            .why = "It tells which clients it can still serve.", .fix = "Nothing.",
+                "The version ranges in a successful ApiVersions response identify the broker's release. A lowest "
+                "Fetch version of 4 means 4.x; Produce v0 proves nothing, because 4.x lists it on purpose. Reported "
+                "once for each server, and again if its Fetch versions change.",
+            .why = "The release determines which clients the broker still supports.", .fix = "Nothing.",
             .example = "10.0.0.9:9092 looks like Kafka 4.1.", .sources = "KIP-896; kafka#18727", .healthy = true);
 
 }  // namespace kparse::lint::kp_broker_floor

@@ -54,9 +54,9 @@ class ClientIdDefault final : public Rule {
 
 KPARSE_RULE(ClientIdDefault, .id = "KP-CLIENTID-DEFAULT", .severity = Severity::info,
             .scope = RuleScope::client,
-            .condition = "The client id is one that a client library takes when none is set: rdkafka, sarama, kafkajs, kgo, "
-                         "kafka-python-*, aiokafka-*, producer-N, consumer-*-N, adminclient-N, pykafka and the like.",
-            .why = "Different programs can't be told apart in quotas, logs and here.",
+            .condition = "The client id is a library's default: rdkafka, sarama, kafkajs, kgo, kafka-python-*, "
+                         "aiokafka-*, producer-N, consumer-*-N, adminclient-N, pykafka or similar.",
+            .why = "Applications cannot be distinguished in quotas, in logs or in kparse's output.",
             .fix = "Set client.id to the application's name.",
             .example = "10.0.0.1:50000 uses the default client id \"consumer-billing-1\".",
             .sources = "Defaults of the client libraries", .healthy = true);

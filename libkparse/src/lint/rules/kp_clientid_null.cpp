@@ -23,8 +23,8 @@ KPARSE_RULE(ClientIdNull, .id = "KP-CLIENTID-NULL", .severity = Severity::notice
             .scope = RuleScope::connection,
             .condition = "The client id in a request header is null or empty (header version 1 or later), on a "
                          "connection not known to be between brokers.",
-            .why = "Quotas, logs and metrics can't name this client; some old brokers and new implementations trip over "
-                   "null.",
+            .why = "Quotas, logs and metrics cannot identify this client, and some old brokers and newer "
+                   "implementations fail on a null id.",
             .fix = "Set client.id.",
             .example = "10.0.0.1:50000 sends no client id.",
             .sources = "redpanda#6570; KAFKA-3088", .healthy = true);

@@ -23,7 +23,7 @@ class CodecMismatch final : public BatchRule {
       if (frame.wrong_as_legacy() || lz4_damage(b.payload, frame, b.opened) != Lz4Damage::none) return;
     }
     found(r, [&](Text& t, const Partition& at) {
-      t << "Batch at " << at << " offset " << b.base_offset << " says " << name_of(b.codec) << " but holds "
+      t << "Batch at " << at << " offset " << b.base_offset << " is marked as " << name_of(b.codec) << " but contains "
         << content(b, e) << ".";
     });
   }
@@ -43,9 +43,9 @@ class CodecMismatch final : public BatchRule {
                                                           : Codec::none;
     const std::string name(name_of(b.codec));
     if (seen == b.codec || (seen == Codec::none && !b.opened.empty()))
-      return (e.code == Code::truncated ? "a cut " : "a damaged ") + name + " stream";
+      return (e.code == Code::truncated ? "a truncated " : "a corrupt ") + name + " stream";
     if (seen != Codec::none) return std::string(name_of(seen));
-    if (is_plain(b)) return "plain records";
+    if (is_plain(b)) return "uncompressed records";
     if (b.codec != Codec::snappy) {
       Scratch scratch;
       const Error as_snappy = decompress(Codec::snappy, p, scratch, {.max_out = 16u << 20}).error;
@@ -73,11 +73,12 @@ class CodecMismatch final : public BatchRule {
 KPARSE_RULE(CodecMismatch, .id = "KP-CODEC-MISMATCH", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
-                "A batch says that it is compressed and its CRC is right, but it can't be decompressed: "
-                "it holds another codec, plain records, or no valid stream.",
-            .why = "Consumers stop there. A broken zstd plug-in of kafkajs, for one, wrote zeros.",
-            .fix = "Look at the producer's codec library, and at the attributes that it writes.",
-            .example = "Batch at orders-0 offset 0 says zstd but holds zeros only.",
+                "A batch is marked as compressed and its CRC is correct, but it cannot be decompressed: it contains "
+                "another codec's data, uncompressed records, or no valid stream.",
+            .why = "Consumers cannot get past this batch. For example, a faulty zstd plugin for kafkajs wrote only "
+                   "zeros.",
+            .fix = "Check the producer's compression library and the batch attributes that it writes.",
+            .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only.",
             .sources = "kafkajs#911; kafkajs#971");
 
 }  // namespace kparse::lint::kp_codec_mismatch

@@ -12,7 +12,7 @@ class CodecUnknown final : public BatchRule {
     const int codec = f.batch.attributes & 7;
     if (codec <= static_cast<int>(Codec::zstd) || !sound(f.batch)) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << "Batch at " << at << ": codec " << codec << " doesn't exist.";
+      t << "Batch at " << at << ": compression codec " << codec << " does not exist.";
     });
   }
 };
@@ -20,8 +20,9 @@ class CodecUnknown final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(CodecUnknown, .id = "KP-CODEC-UNKNOWN", .severity = Severity::error,
-            .scope = RuleScope::batch, .condition = "The codec in a batch's attributes is 5, 6 or 7.",
-            .why = "Nobody can open it.", .fix = "Mend the attributes: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.",
-            .example = "Batch at orders-0: codec 5 doesn't exist.", .sources = "Kafka CompressionType");
+            .scope = RuleScope::batch, .condition = "The compression codec in a batch's attributes is 5, 6 or 7.",
+            .why = "No reader can decompress the batch.",
+            .fix = "Fix the codec in the attributes: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.",
+            .example = "Batch at orders-0: compression codec 5 does not exist.", .sources = "Kafka CompressionType");
 
 }  // namespace kparse::lint::kp_codec_unknown

@@ -10,8 +10,8 @@ namespace kparse::lint::kp_commit_rate {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"commit-rate", 10, "commits a second", "more than this over 10 s"},
-    {"commit-same-share", 50, "%", "of a member's at least 20 commits, that change nothing"}};
+    {"commit-rate", 10, "commits per second", "highest acceptable rate over 10 s"},
+    {"commit-same-share", 50, "%", "highest acceptable share of commits that change nothing, out of at least 20"}};
 constexpr std::int64_t window = 10'000'000'000;
 constexpr std::uint64_t least = 20;
 constexpr std::size_t most_kept = 100'000;
@@ -75,7 +75,7 @@ class CommitRate final : public Rule {
 
   void say(const Conn& c, const Member& m, double rate, const Stamp& at) {
     hit({.group = m.group, .api = "OffsetCommit", .conn = &c, .at = &at, .peak = rate}, [&](Text& t) {
-      t << Quoted{m.group} << ": " << c.client() << " commits " << Decimal{rate} << " times a second (" << m.same
+      t << Quoted{m.group} << ": " << c.client() << " commits " << Decimal{rate} << " times per second (" << m.same
         << " of " << m.commits << " unchanged).";
     });
   }
@@ -89,10 +89,11 @@ class CommitRate final : public Rule {
 
 KPARSE_RULE(CommitRate, .id = "KP-COMMIT-RATE", .severity = Severity::notice, .scope = RuleScope::group,
             .condition =
-                "A member sends more than commit-rate OffsetCommit a second over 10 s, or more than commit-same-share "
-                "of its at least 20 commits on a connection repeat offsets that are committed already.",
-            .why = "Each commit is a replicated write.", .fix = "Commit per batch or by time.",
-            .example = "g: 10.0.0.1:50000 commits 2 times a second (19 of 20 unchanged).",
+                "A group member sends more than commit-rate OffsetCommit requests per second over 10 s; or it sends "
+                "at least 20 on a connection, and more than commit-same-share of them repeat offsets that are already "
+                "committed.",
+            .why = "Each commit is a replicated write.", .fix = "Commit once per batch or at an interval.",
+            .example = "g: 10.0.0.1:50000 commits 2 times per second (19 of 20 unchanged).",
             .sources = "OffsetCommit's cost", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_commit_rate

@@ -27,11 +27,11 @@ class Compacted final : public BatchRule {
 
 KPARSE_RULE(Compacted, .id = "KP-COMPACTED", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
-                "A fetched batch of magic 2 has fewer records than offsets, or none at all. Control "
-                "batches aren't looked at.",
+                "A fetched batch with magic 2 has fewer records than offsets, or none at all. Control batches are not "
+                "checked.",
             .why =
-                "The log cleaner took records out, as it should in compacted topics. A consumer goes on "
-                "at base offset + lastOffsetDelta + 1.",
+                "The log cleaner removed records, as expected in a compacted topic. A consumer continues at base "
+                "offset + lastOffsetDelta + 1.",
             .fix = "Nothing.",
             .example =
                 "Batch at orders-0 offset 100 was compacted: 3 records for 12 offsets; the next offset "

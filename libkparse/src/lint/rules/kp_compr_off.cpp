@@ -8,10 +8,10 @@ namespace kparse::lint::kp_compr_off {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"expect-compression", 0, "", "1: take every client for one that means to compress"},
-    {"compr-min-bytes", 4096, "bytes", "smaller batches don't count"},
+    {"expect-compression", 0, "", "if 1, expect every client to compress"},
+    {"compr-min-bytes", 4096, "bytes", "smaller batches are ignored"},
     {"compr-ratio", 2, "times", "how much a batch must shrink to be worth compressing"},
-    {"compr-min-batches", 10, "", "so many batches in a row"},
+    {"compr-min-batches", 10, "", "consecutive uncompressed batches needed for a finding"},
 };
 /// More of a batch isn't tried: its beginning is like the rest.
 constexpr std::size_t most_tried = 256u << 10;
@@ -55,8 +55,9 @@ class ComprOff final : public Rule {
     r->done = true;
     const std::string name = topic(seen.topic);
     hit({.topic = name, .at = &r->at, .count = r->batches}, [&](Text& t) {
-      t << who(c) << " sends uncompressed batches to " << Quoted{name} << " that would shrink " << Decimal{r->ratio}
-        << " times.";
+      t << who(c) << " sends uncompressed batches to " << Quoted{name} << " that would compress by a factor of "
+        << Decimal{r->ratio}
+        << ".";
     });
   }
 
@@ -79,7 +80,7 @@ class ComprOff final : public Rule {
     return static_cast<double>(part.size()) / static_cast<double>(packed_.size());
   }
 
-  Room room_{*this, "clients with a topic"};
+  Room room_{*this, "client and topic pairs"};
   Bounded<std::string, Row> rows_;
   Scratch scratch_;
   Writer packed_;
@@ -91,16 +92,15 @@ class ComprOff final : public Rule {
 KPARSE_RULE(
     ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
-        "A client that sent compressed batches to a topic earlier in the capture (or any, with "
-        "expect-compression) sends it many uncompressed ones in a row, each large and such that "
-        "zstd shrinks it much. Single uncompressed batches among compressed ones are normal "
-        "(kafka-python, franz-go). Of those after the finding one in 64 is tried, and counts for "
-        "the next.",
-    .why = "Compression was dropped silently, for example by librdkafka where a broker advertises Produce from 3.",
+        "A client that sent compressed batches to a topic earlier in the capture (or any client, with "
+        "expect-compression) sends it many consecutive uncompressed batches that are large and compress well with "
+        "zstd. Occasional uncompressed batches are normal (kafka-python, franz-go). After the finding, one batch in "
+        "64 is tested, and its result applies until the next test.",
+    .why = "Compression was silently turned off. For example, librdkafka does this if a broker's lowest Produce "
+           "version is 3.",
     .fix = "Update the client (librdkafka#4956); check compression.type.",
     .example =
-        "10.0.0.1:50000 (\"billing\") sends uncompressed batches to orders that would shrink 15.2 "
-        "times.",
+        "10.0.0.1:50000 (\"billing\") sends uncompressed batches to orders that would compress by a factor of 15.2.",
     .sources = "librdkafka#4956; KAFKA-18659; kafka#18727", .options = options);
 
 }  // namespace kparse::lint::kp_compr_off

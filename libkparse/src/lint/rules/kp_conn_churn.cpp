@@ -9,8 +9,9 @@
 namespace kparse::lint::kp_conn_churn {
 namespace {
 
-constexpr RuleOption options[] = {{"churn-per-minute", 20, "", "connections"},
-                                  {"churn-requests", 5, "", "answered requests of each, fewer than"}};
+constexpr RuleOption options[] = {{"churn-per-minute", 20, "",
+                                   "highest acceptable number of short connections in a minute"},
+                                  {"churn-requests", 5, "", "a connection with fewer responses than this is short"}};
 constexpr std::int64_t minute = 60'000'000'000;
 
 class Churn final : public Rule {
@@ -45,8 +46,9 @@ class Churn final : public Rule {
       hit({.cause = o.first.server, .witness = &o.first, .count = o.at.size(),
            .stable_cause = ""}, [&, &o = o](Text& t) {
         t << o.first.client << " (\"" << Quoted{o.first.client_id} << "\") opened " << best
-          << " connections in a minute, with " << Decimal{requests / static_cast<double>(best)}
-          << " requests each on average.";
+          << " connections in one minute (average requests per connection: "
+          << Decimal{requests / static_cast<double>(best)}
+          << ").";
       });
     }
   }
@@ -69,17 +71,16 @@ class Churn final : public Rule {
 
 KPARSE_RULE(Churn, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
-                "One client address with one client id (or none) opens more than churn-per-minute "
-                "connections to one server within a minute, each with fewer than churn-requests answered "
-                "requests. Connections refused before any byte don't count, nor those of which the capture "
-                "has no request, or no SYN. Where answers may be missing in the capture, requests count.",
+                "One client (address and client id, if any) opens more than churn-per-minute connections to one "
+                "server within a minute, and gets fewer than churn-requests responses on each. Connections count only "
+                "if the capture has their SYN and a request, so refused ones do not. If responses may be missing from "
+                "the capture, requests are counted instead.",
             .why =
-                "Each connection costs handshakes, threads and TIME_WAIT entries. Often it is a producer made for each "
-                "message, or a client that is refused for ever.",
-            .fix = "Share one client in a process. If they are refused, see the other findings of these connections.",
+                "Each connection costs handshakes, threads and a TIME_WAIT entry. Common causes are a new producer "
+                "for each record, and a client that is rejected on every attempt.",
+            .fix = "Reuse one client in each process. If the connections are being rejected, see their other findings.",
             .example =
-                "10.0.0.1:40000 (\"t1\") opened 21 connections in a minute, with 1 requests each on "
-                "average.",
+                "10.0.0.1:40000 (\"t1\") opened 21 connections in one minute (average requests per connection: 1).",
             .sources = "segmentio/kafka-go#1286; kafka#18291", .options = options);
 
 }  // namespace kparse::lint::kp_conn_churn

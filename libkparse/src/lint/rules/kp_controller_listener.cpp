@@ -74,7 +74,7 @@ class ControllerListener final : public AdvertisedRule {
 
   static std::string key_of(const Conn& c) { return client_key(c) + '\n' + std::string(c.server()); }
   static void say(Text& t, const Who& client, std::string_view server) {
-    t << client << " talks to the controller listener " << server << ", which serves no clients.";
+    t << client << " connects to the controller listener " << server << ", which does not serve clients.";
   }
 
   ConnectionMap<Listed> listed_;
@@ -88,13 +88,15 @@ class ControllerListener final : public AdvertisedRule {
 KPARSE_RULE(ControllerListener, .id = "KP-CONTROLLER-LISTENER", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition =
-                "An ApiVersions answer without error lists BrokerRegistration or Vote but neither Produce "
-                "nor Metadata, and the client then sends an API that isn't listed, or closes without any "
-                "request but SASL's and uses no controller elsewhere. Brokers use listed APIs.",
-            .why = "Produce and Metadata don't exist there: the client finds no usable version.",
-            .fix = "Use the brokers' listener in bootstrap.servers (bootstrap.controllers is for admin tools only).",
+                "A successful ApiVersions response lists BrokerRegistration or Vote but neither Produce nor Metadata. "
+                "The client then sends a request for an unlisted API, or closes the connection after sending nothing "
+                "but SASL requests and uses no other controller. Brokers are not reported, because they use listed "
+                "APIs.",
+            .why = "A controller listener supports neither Produce nor Metadata, so the client finds no usable "
+                   "version.",
+            .fix = "Use a broker listener in bootstrap.servers (bootstrap.controllers is for admin tools only).",
             .example =
-                "10.0.0.1:50000 (\"billing\") talks to the controller listener 10.0.0.9:9092, which serves no "
+                "10.0.0.1:50000 (\"billing\") connects to the controller listener 10.0.0.9:9092, which does not serve "
                 "clients.",
             .sources = "librdkafka#4203");
 

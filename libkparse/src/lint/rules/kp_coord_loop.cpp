@@ -6,7 +6,7 @@
 namespace kparse::lint::kp_coord_loop {
 namespace {
 
-constexpr RuleOption options[] = {{"coord-loop-min", 5, "times", "tries in a row without a coordinator"}};
+constexpr RuleOption options[] = {{"coord-loop-min", 5, "times", "consecutive failed attempts needed for a finding"}};
 constexpr std::int16_t not_available = 15, not_coordinator = 16;
 
 std::string key_of(CoordinatorTold::Of of, std::string_view key) {
@@ -21,7 +21,7 @@ class CoordLoop final : public Rule {
     const std::string key = key_of(c.of, c.key);
     if (State* const s = states_[conn()].get(key, room_for_asked_)) {
       s->tries = c.error == not_available ? s->tries + 1 : 0;
-      speak(*s, s->tries, c.key, not_available, "FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15)");
+      speak(*s, s->tries, c.key, not_available, "FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15)");
     }
     Named* const n = c.error == 0 ? named_.get(client_key(conn()) + key, room_for_named_) : nullptr;
     if (!n) return;
@@ -30,7 +30,7 @@ class CoordLoop final : public Rule {
     n->node = c.node;
     if (n->tries > 0)
       speak(*n, n->tries, c.key, not_coordinator,
-            "broker " + std::to_string(c.node) + " is named and answers NOT_COORDINATOR (16)");
+            "broker " + std::to_string(c.node) + " is named as coordinator but returns NOT_COORDINATOR (16)");
   }
 
   void on_error(const ErrorSeen& e) override {
@@ -65,7 +65,7 @@ class CoordLoop final : public Rule {
   void speak(State& s, std::uint64_t tries, std::string_view key, std::int16_t code, std::string_view detail) {
     if (static_cast<double>(tries) < option(0)) return;
     hit({.group = key, .count = s.spoke ? 1 : tries, .peak = static_cast<double>(tries), .error_code = code},
-        [&](Text& t) { t << Quoted{key} << ": no coordinator after " << tries << " tries (" << detail << ")."; });
+        [&](Text& t) { t << Quoted{key} << ": no coordinator after " << tries << " attempts (" << detail << ")."; });
     s.spoke = true;
   }
 
@@ -80,11 +80,12 @@ class CoordLoop final : public Rule {
 KPARSE_RULE(
     CoordLoop, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
-        "FindCoordinator answers a client COORDINATOR_NOT_AVAILABLE (15) coord-loop-min or more times in a row for one "
-        "group or transactional id, or names a broker that answers NOT_COORDINATOR (16) and names it again, as often.",
-    .why = "The offsets (or transaction state) topic isn't available: the consumer never starts.",
+        "For one client and one group or transactional id, FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15) at "
+        "least coord-loop-min times in a row, or just as often names the same broker again after that broker returned "
+        "NOT_COORDINATOR (16).",
+    .why = "The offsets topic (or the transaction state topic) is unavailable, so the client never starts.",
     .fix = "Check __consumer_offsets: its replication factor must not exceed the number of brokers.",
-    .example = "g: no coordinator after 5 tries (FindCoordinator answers COORDINATOR_NOT_AVAILABLE (15)).",
+    .example = "g: no coordinator after 5 attempts (FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15)).",
     .sources = "librdkafka#2086; librdkafka#2275", .options = options);
 
 }  // namespace kparse::lint::kp_coord_loop

@@ -14,8 +14,8 @@ class Corr final : public OutOfTurnRule {
 
   void late(const Conn& c, const PassedOver& p, const Response& r) override {
     hit({.cause = "reordered", .at = &p.at}, [&](Text& t) {
-      t << "Response with correlation id " << p.got << " where " << p.asked.correlation_id << " is due: " << c.server()
-        << " answers out of order, " << api_text(p.asked.api, p.asked.api_key) << " is answered after it, in packet "
+      t << "Response has correlation id " << p.got << ", expected " << p.asked.correlation_id << ": " << c.server()
+        << " responds out of order; the response to " << api_text(p.asked.api, p.asked.api_key) << " follows in packet "
         << r.frame.first.packet << ".";
     });
   }
@@ -29,13 +29,13 @@ class Corr final : public OutOfTurnRule {
     }
     if (!r.header_whole || st.tokens || st.odd || !c.from_syn || c.lost[0] || c.lost[1]) return;
     hit({.cause = "unknown"}, [&](Text& t) {
-      t << "Response with correlation id " << r.correlation_id << " where ";
+      t << "Response has correlation id " << r.correlation_id << ", expected ";
       if (c.outstanding.empty()) {
         t << "none";
       } else {
         t << c.outstanding.front().correlation_id;
       }
-      t << " is due: no request had this id.";
+      t << ": no request had this id.";
     });
   }
 
@@ -61,15 +61,16 @@ class Corr final : public OutOfTurnRule {
 }  // namespace
 
 KPARSE_RULE(Corr, .id = "KP-CORR", .severity = Severity::error, .scope = RuleScope::connection,
-            .condition = "A response's correlation id is that of a later request than the oldest that waits, which is answered "
-                         "afterwards; or it is no request's, though the connection is complete from its SYN. Not among raw "
-                         "SASL tokens, not for the answer of a Produce with acks=0, not where bytes are missing.",
-            .why = "Kafka answers strictly in order on a connection. A client that sees another id closes it and fails "
-                   "everything in flight.",
+            .condition = "A response has the correlation id of a later request than the oldest pending one, whose "
+                         "response arrives afterwards; or it matches no request, although the connection was captured "
+                         "completely from its SYN. Not reported among raw SASL tokens, for a response to a Produce "
+                         "request with acks=0, or if bytes are missing.",
+            .why = "Kafka responds strictly in order on a connection. A client that sees an unexpected id closes the "
+                   "connection and fails every request in flight.",
             .fix = "If two threads wrote requests out of order, fix the client; otherwise the server or a proxy broke the "
                    "order.",
-            .example = "Response with correlation id 11 where 10 is due: 10.0.0.9:9092 answers out of order, "
-                       "Heartbeat is answered after it, in packet 10.",
+            .example = "Response has correlation id 11, expected 10: 10.0.0.9:9092 responds out of order; the "
+                       "response to Heartbeat follows in packet 10.",
             .sources = "redpanda#25636; kop#199; kafka-python#1748", .instead = instead);
 
 }  // namespace kparse::lint::kp_corr

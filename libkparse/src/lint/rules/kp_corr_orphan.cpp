@@ -21,7 +21,8 @@ class Orphan final : public Rule {
     if (const Count* const n = count_.find(c); n && n->responses > 0) {
       const std::string cause = std::to_string(c.number);
       hit({.cause = cause, .at = &n->first, .count = n->responses, .stable_cause = ""}, [&](Text& t) {
-        t << n->responses << (n->responses == 1 ? " response" : " responses") << " on " << c.client() << " to " << c.server()
+        t << n->responses << (n->responses == 1 ? " response" : " responses") << " between " << c.client() << " and "
+          << c.server()
           << (n->responses == 1 ? " has" : " have") << " no request in the capture.";
       });
     }
@@ -39,11 +40,11 @@ class Orphan final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Orphan, .id = "KP-CORR-ORPHAN", .severity = Severity::info, .scope = RuleScope::connection,
-            .condition = "Responses have no request, since the capture began later or lost it. Once for a connection, with "
-                         "their number.",
-            .why = "Without the request the API isn't known, so the body isn't decoded.",
-            .fix = "Start the capture before the clients to see them.",
-            .example = "2 responses on 10.0.0.1:50000 to 10.0.0.9:9092 have no request in the capture.",
+            .condition = "Responses have no matching request, because the capture started later or lost packets. "
+                         "Reported once for each connection, with a count.",
+            .why = "Without the request the API is unknown, so the response body cannot be decoded.",
+            .fix = "Start the capture before the clients connect.",
+            .example = "2 responses between 10.0.0.1:50000 and 10.0.0.9:9092 have no request in the capture.",
             .sources = "Kafka's response header has no API key", .healthy = true, .instead = instead);
 
 }  // namespace kparse::lint::kp_corr_orphan

@@ -35,7 +35,7 @@ class Reauth final : public Rule {
     if (!s.busy || s.again) return;
     s.again = true;
     hit({}, [&](Text& t) {
-      t << c.client() << " authenticates again in mid-connection";
+      t << c.client() << " re-authenticates on an open connection";
       if (s.lifetime_ms > 0) t << " (session lifetime " << s.lifetime_ms << " ms)";
       t << ".";
     });
@@ -67,12 +67,12 @@ class Reauth final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Reauth, .id = "KP-CORR-REAUTH", .severity = Severity::notice, .scope = RuleScope::connection,
-            .condition = "SaslHandshake or SaslAuthenticate comes after other requests on a connection that has authenticated "
-                         "already (KIP-368).",
-            .why = "Its correlation ids are a sequence of their own and may repeat: a reader that expects one sequence mixes "
-                   "up answers.",
-            .fix = "Nothing for the user; treat SASL ids as a sequence of their own.",
-            .example = "10.0.0.1:50000 authenticates again in mid-connection (session lifetime 2500 ms).",
+            .condition = "SaslHandshake or SaslAuthenticate follows other requests on a connection that is already "
+                         "authenticated (KIP-368).",
+            .why = "SASL requests have their own sequence of correlation ids, which may repeat other ids. A reader "
+                   "that expects one sequence mismatches the responses.",
+            .fix = "Users need do nothing. In a proxy or decoder, treat SASL correlation ids as a separate sequence.",
+            .example = "10.0.0.1:50000 re-authenticates on an open connection (session lifetime 2500 ms).",
             .sources = "KAFKA-9854; kafka#8471; KIP-368", .healthy = true);
 
 }  // namespace kparse::lint::kp_corr_reauth

@@ -25,7 +25,7 @@ class SameId final : public Rule {
       if (a.correlation_id != r.correlation_id || a.serial == r.serial) continue;
       hit({}, [&](Text& t) {
         t << "Requests in packets " << a.first.packet << " and " << r.frame.first.packet
-          << " are both outstanding with correlation id " << r.correlation_id << ".";
+          << " are both in flight with correlation id " << r.correlation_id << ".";
       });
       return;
     }
@@ -35,11 +35,11 @@ class SameId final : public Rule {
 }  // namespace
 
 KPARSE_RULE(SameId, .id = "KP-CORR-REQ", .severity = Severity::notice, .scope = RuleScope::connection,
-            .condition = "Two requests that wait for their answers on one connection have the same correlation id. Ids that "
-                         "merely go backwards or have gaps are normal.",
-            .why = "Their answers can be told apart by order only (pykafka and the old SimpleConsumer always send 0).",
-            .fix = "Count correlation ids up on each connection.",
-            .example = "Requests in packets 4 and 6 are both outstanding with correlation id 7.",
+            .condition = "Two requests in flight on one connection have the same correlation id. Ids that only go "
+                         "backwards or have gaps are normal.",
+            .why = "Their responses can be matched only by order (pykafka and the old SimpleConsumer always send 0).",
+            .fix = "Increment the correlation id for each request on a connection.",
+            .example = "Requests in packets 4 and 6 are both in flight with correlation id 7.",
             .sources = "kafka-python#1748; pykafka", .healthy = true);
 
 }  // namespace kparse::lint::kp_corr_req

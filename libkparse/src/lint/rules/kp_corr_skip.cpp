@@ -13,8 +13,8 @@ class Skip final : public OutOfTurnRule {
     if (p.asked.api_key == api_key::api_versions || !p.asked.whole) return;
     const std::string what = api_text(p.asked.api, p.asked.api_key);
     hit({.api = what, .cause = what, .conn = &c, .at = &p.asked.first}, [&](Text& t) {
-      t << "Request " << what << " with correlation id " << p.asked.correlation_id
-        << " was skipped: later ones are answered.";
+      t << "The " << what << " request with correlation id " << p.asked.correlation_id
+        << " got no response, but later requests did.";
     });
   }
 };
@@ -22,12 +22,14 @@ class Skip final : public OutOfTurnRule {
 }  // namespace
 
 KPARSE_RULE(Skip, .id = "KP-CORR-SKIP", .severity = Severity::warning, .scope = RuleScope::connection,
-            .condition = "A response has the id of a later request than the oldest that waits, and the skipped one (not "
-                         "Produce with acks=0, not ApiVersions) is never answered. Not where bytes are missing.",
-            .why = "Either the server ignores that API, or one answer got lost. A client that pairs by order is wrong from "
-                   "there on.",
-            .fix = "Check that the server knows the API. In the client pair by id and fail the skipped request.",
-            .example = "Request Metadata with correlation id 10 was skipped: later ones are answered.",
+            .condition = "A response has the correlation id of a later request than the oldest pending one, and the "
+                         "skipped request never gets a response. Not reported for Produce with acks=0, for "
+                         "ApiVersions, or if bytes are missing.",
+            .why = "Either the server ignores that API, or a response was lost. A client that matches responses by "
+                   "order mismatches all later ones.",
+            .fix = "Check that the server supports the API. In the client, match responses by correlation id and fail "
+                   "the skipped request.",
+            .example = "The Metadata request with correlation id 10 got no response, but later requests did.",
             .sources = "KAFKA-4669; allegro/hermes#819; Kafka 0.9 ignores unknown APIs");
 
 }  // namespace kparse::lint::kp_corr_skip

@@ -22,7 +22,8 @@ class Crc final : public BatchRule {
     found(r, [&](Text& t, const Partition& at) {
       CrcExplanation x(r.records.subspan(b.position), f.bytes.size(), b.magic < 2, f.max_time);
       const std::string why = x.text();
-      t << "Checksum of the batch at " << at << " offset " << b.base_offset << " is " << hex(b.crc) << ", computed "
+      t << "Checksum of the batch at " << at << " offset " << b.base_offset << " is " << hex(b.crc)
+        << ", but the computed value is "
         << hex(x.computed());
       if (!why.empty()) t << " (" << why << ")";
       t << ".";
@@ -41,7 +42,7 @@ class Crc final : public BatchRule {
             const auto stored = load_be<std::uint32_t>(m.body.data());
             if (told || crc32(m.body.subspan(4)) == stored) return;
             told = true;
-            t << "; the first is " << hex(stored) << ", computed " << hex(crc32(m.body.subspan(4)));
+            t << "; the first is " << hex(stored) << ", but the computed value is " << hex(crc32(m.body.subspan(4)));
           });
           t << ".";
         },
@@ -58,20 +59,20 @@ class Crc final : public BatchRule {
 
 KPARSE_RULE(Crc, .id = "KP-CRC", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
-                "The stored checksum differs: magic 2 has CRC-32C from the attributes to the end, magic "
-                "0 and 1 CRC-32 from the magic byte to the end, messages inside a compressed one too. "
-                "Only of batches that were captured whole. When one of the usual mistakes or a later "
-                "edit explains the value, the message says so.",
+                "The stored checksum differs from the computed one. Magic 2 uses CRC-32C from the attributes to the "
+                "end. Magic 0 and 1 use CRC-32 from the magic byte to the end, also for the messages inside a "
+                "compressed message. Only completely captured batches are checked. If a common mistake or a later "
+                "edit explains the value, the finding says so.",
             .why =
-                "The bytes changed after the checksum was made, or it was made wrongly. Brokers refuse "
-                "the batch (CORRUPT_MESSAGE, 2); consumers stop at its offset.",
+                "The bytes changed after the checksum was computed, or it was computed incorrectly. Brokers reject "
+                "the batch with CORRUPT_MESSAGE (2), and consumers stop at its offset.",
             .fix =
-                "Where an explanation is given, look at the software that computes or edits that; else "
-                "look for failing memory or disks on the way.",
+                "If the finding gives an explanation, check the software that computes the checksum or edits that "
+                "field. Otherwise look for failing memory or disks along the path.",
             .example =
-                "Checksum of the batch at orders-0 offset 100 is 0xd97c4a65, computed 0x83db2e23 (it "
-                "fits when attribute bit 3 (LogAppendTime) is flipped: the header was edited after the "
-                "checksum).",
+                "Checksum of the batch at orders-0 offset 100 is 0xd97c4a65, but the computed value is 0x83db2e23 (it "
+                "matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum was "
+                "computed).",
             .sources = "redpanda#5685; redpanda#27671; KAFKA-8722");
 
 }  // namespace kparse::lint::kp_crc

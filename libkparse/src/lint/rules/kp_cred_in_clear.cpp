@@ -116,7 +116,8 @@ class CredInClear final : public Rule {
     if (sink.found == no_node) return;
     const std::string what = sink.config.empty() ? path(sink.found) : std::string(sink.config);
     const std::string cause = std::string(api.name) + ' ' + what;
-    hit({.cause = cause}, [&](Text& t) { t << api.name << " carries a secret in clear (" << Quoted{what} << ")."; });
+    hit({.cause = cause}, [&](Text& t) { t << api.name << " carries a secret in cleartext (" << Quoted{what}
+        << ")."; });
   }
 
   std::vector<bool> carriers_;
@@ -127,12 +128,14 @@ class CredInClear final : public Rule {
 
 KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition =
-                "On a connection without TLS: a salted password of AlterUserScramCredentials, a delegation "
-                "token's HMAC, or the value, neither null, hidden nor a ${provider:reference}, of a config "
-                "whose name makes kparse redact it, unless the name ends like that of a plain setting (.url, "
-                ".class, .ms, .file and the like). Values are never printed.",
-            .why = "Whoever can capture can use it.", .fix = "Use a TLS listener for administration.",
-            .example = "IncrementalAlterConfigs carries a secret in clear (listener.name.sasl.ssl.keystore.password).",
+                "A connection without TLS carries a salted password in AlterUserScramCredentials, a delegation "
+                "token's HMAC, or the value of a config that kparse redacts. Config values that are null, hidden or a "
+                "${provider:reference} are not reported, nor are names that end like an ordinary setting (.url, "
+                ".class, .ms, .file and similar). Values are never printed.",
+            .why = "Anyone who can capture the traffic can use the secret.",
+            .fix = "Use a TLS listener for administration.",
+            .example = "IncrementalAlterConfigs carries a secret in cleartext "
+                       "(listener.name.sasl.ssl.keystore.password).",
             .sources = "KIP-554; KIP-48; Kafka's message schemas", .healthy = true);
 
 }  // namespace kparse::lint::kp_cred_in_clear

@@ -20,9 +20,9 @@ class CtrlClient final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(CtrlClient, .id = "KP-CTRL-CLIENT", .severity = Severity::error, .scope = RuleScope::batch,
-            .condition = "A produced batch has the control bit.",
-            .why = "Markers are written by brokers only; the broker refuses the batch (87).",
-            .fix = "Mend the attributes: bit 5 belongs to the broker.",
+            .condition = "A produced batch has the control bit set.",
+            .why = "Only brokers write control batches. The broker rejects this one with INVALID_RECORD (87).",
+            .fix = "Clear bit 5 of the batch attributes: it is reserved for the broker.",
             .example = "10.0.0.2:50000 (\"billing\") sends a control batch to orders-0.",
             .sources = "DefaultRecordBatch; LogValidator");
 

@@ -13,7 +13,8 @@
 namespace kparse::lint::kp_dup_produce {
 namespace {
 
-constexpr RuleOption options[] = {{"dup-minutes", 5, "min", "what is sent again later isn't taken for a retry"}};
+constexpr RuleOption options[] = {{"dup-minutes", 5, "min",
+                                   "a batch repeated later than this is not treated as a retry"}};
 
 /// After these the batch may have been written.
 bool in_doubt(std::int16_t code) noexcept { return code == 7 || code == 13 || code == 19 || code == 20; }
@@ -190,7 +191,7 @@ class DupProduce final : public Rule {
       if (count > 1) t << count << " ";
       t << (count == 1 ? "record" : "records") << " to " << Partition{place.topic, place.partition} << " again after ";
       if (code == 0) {
-        t << "no answer.";
+        t << "getting no response.";
       } else {
         t << error_advice(code)->name << " (" << code << ").";
       }
@@ -199,7 +200,7 @@ class DupProduce final : public Rule {
 
   std::unordered_map<std::uint64_t, std::uint32_t> unnamed_;  ///< ids; no more than ClientTopics has
   ConnectionMap<RequestMap<Sent>> sent_;
-  Room room_{*this, "batches in doubt", 100'000};
+  Room room_{*this, "batches with an unknown outcome", 100'000};
   Bounded<Key, Doubt, Hash> doubts_;
   std::vector<Witness> gone_;   ///< the newest connections that are closed, by number
   std::vector<Newest> newest_;  ///< by their hash; a later one takes the place
@@ -210,13 +211,14 @@ class DupProduce final : public Rule {
 KPARSE_RULE(DupProduce, .id = "KP-DUP-PRODUCE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
-                "A batch without a producer id has the same records, count and base timestamp for the same partition "
-                "as one within dup-minutes before that got no answer, or REQUEST_TIMED_OUT (7), NETWORK_EXCEPTION "
-                "(13), NOT_ENOUGH_REPLICAS (19) or NOT_ENOUGH_REPLICAS_AFTER_APPEND (20). Also where it is sent before "
-                "it shows that the first gets no answer.",
-            .why = "The first may have been written: records come twice, in another order.",
+                "A batch without a producer id has the same partition, records, count and base timestamp as a batch "
+                "in the preceding dup-minutes that got no response, or got REQUEST_TIMED_OUT (7), NETWORK_EXCEPTION "
+                "(13), NOT_ENOUGH_REPLICAS (19) or NOT_ENOUGH_REPLICAS_AFTER_APPEND (20). This includes a retry that "
+                "is sent while the first attempt is still pending.",
+            .why = "The first attempt may have been written, so records can be duplicated and reordered.",
             .fix = "Enable idempotence (enable.idempotence=true).",
-            .example = "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after no answer.",
+            .example = "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after getting no "
+                       "response.",
             .sources = "librdkafka#1958; kafka-python#1118", .options = options);
 
 }  // namespace kparse::lint::kp_dup_produce

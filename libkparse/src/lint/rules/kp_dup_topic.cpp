@@ -94,9 +94,9 @@ class DupTopic final : public Rule {
 }  // namespace
 
 KPARSE_RULE(DupTopic, .id = "KP-DUP-TOPIC", .severity = Severity::notice, .scope = RuleScope::frame,
-            .condition = "Two elements of the array of topics of a Fetch or Produce request or response are the same topic.",
-            .why = "Legal, but a reader that puts topics into a map loses partitions.",
-            .fix = "Server: group partitions by topic. Client: read it as a list.",
+            .condition = "A Fetch or Produce request or response lists the same topic more than once.",
+            .why = "This is legal, but a reader that stores topics in a map loses partitions.",
+            .fix = "In the sender, group partitions by topic. In the receiver, read the topics as a list.",
             .example = "orders appears 2 times in one Fetch response.", .sources = "sarama#1905", .healthy = true);
 
 }  // namespace kparse::lint::kp_dup_topic

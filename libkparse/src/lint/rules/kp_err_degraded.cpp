@@ -11,13 +11,13 @@ using ErrDegraded = ErrorRule<Severity::warning>;
 KPARSE_RULE(ErrDegraded, .id = "KP-ERR-DEGRADED", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition =
-                "As KP-ERR-REFUSED for codes that are a warning for that API: missing replicas, limits, positions that "
-                "are gone; and for codes that no Kafka has.",
-            .why = "Something in the cluster or its limits isn't as it should be; it may pass.",
-            .fix = "As the message says for that code.",
+                "Like KP-ERR-REFUSED, for error codes that are a warning for that API, such as missing replicas, "
+                "exceeded limits and offsets that no longer exist. Also covers codes that Kafka does not define.",
+            .why = "The cluster is degraded or a limit was reached. The condition may be temporary.",
+            .fix = "Follow the advice at the end of the finding, which depends on the error code.",
             .example =
-                "Produce to 10.0.0.2:9092 answered NOT_ENOUGH_REPLICAS (19) for orders-0: Fewer in-sync replicas than "
-                "min.insync.replicas: bring replicas back; clients retry meanwhile.",
+                "Produce to 10.0.0.2:9092 returned NOT_ENOUGH_REPLICAS (19) for orders-0: There are fewer in-sync "
+                "replicas than min.insync.replicas. Restore the replicas; clients retry meanwhile.",
             .sources = "Kafka's Errors", .instead = error_rules_instead);
 
 }  // namespace kparse::lint::kp_err_degraded

@@ -13,8 +13,8 @@
 namespace kparse::lint::kp_err_loop {
 namespace {
 
-constexpr RuleOption options[] = {{"err-loop-min", 10, "times", "the same error so often is a loop"},
-                                  {"err-loop-seconds", 30, "s", "within this time"}};
+constexpr RuleOption options[] = {{"err-loop-min", 10, "times", "repetitions of one error needed for a finding"},
+                                  {"err-loop-seconds", 30, "s", "period in which they are counted"}};
 constexpr std::string_view instead[] = {"KP-COORD-LOOP", "KP-NOTLEADER-LOOP", "KP-JOIN-LOOP", "KP-META-STORM"};
 constexpr std::int16_t rebalance_in_progress = 27, not_attempted = 55, member_id_required = 79,
                        election_not_needed = 84;
@@ -124,13 +124,13 @@ class ErrLoop final : public Rule {
 KPARSE_RULE(
     ErrLoop, .id = "KP-ERR-LOOP", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
-        "A client gets the same error code of severity notice or info from the same API for the same topic or group "
-        "err-loop-min or more times within err-loop-seconds. Clients that share an address, an id and a broker aren't "
-        "added up; "
-        "Heartbeats of one rebalance, admin tools, brokers' own elections and new members' MEMBER_ID_REQUIRED don't "
-        "count.",
-    .why = "It doesn't heal by itself.",
-    .fix = "See the advice of the code (KP-ERR-RETRY); look at what the cluster says about the topic or group.",
+        "A client gets the same notice-level or info-level error code from the same API for the same topic or group "
+        "at least err-loop-min times within err-loop-seconds. Clients that share an address, a client id and a broker "
+        "are counted separately. Repeated Heartbeats in one rebalance, admin tools, elections among brokers and a new "
+        "member's MEMBER_ID_REQUIRED do not count.",
+    .why = "This error is normally transient, but here it persists.",
+    .fix = "See the advice for this error code under KP-ERR-RETRY, and check the state of the topic or group in the "
+           "cluster.",
     .example = "10.0.0.1:50000 (\"t1\") got UNSTABLE_OFFSET_COMMIT (88) from OffsetFetch for group g 4 times in 1.5 s.",
     .sources = "redpanda#6423", .options = options, .instead = instead);
 

@@ -9,11 +9,11 @@ using ErrNormal = ErrorRule<Severity::info>;
 }  // namespace
 
 KPARSE_RULE(ErrNormal, .id = "KP-ERR-NORMAL", .severity = Severity::info, .scope = RuleScope::frame,
-            .condition = "As KP-ERR-REFUSED for codes that belong to the protocol's ordinary course.",
-            .why = "Part of the protocol's ordinary course.", .fix = "Nothing.",
+            .condition = "Like KP-ERR-REFUSED, for error codes that are part of normal operation.",
+            .why = "The protocol uses these codes in normal operation.", .fix = "Nothing.",
             .example =
-                "Heartbeat to 10.0.0.2:9092 answered REBALANCE_IN_PROGRESS (27) for group g: A rebalance is under way: "
-                "the member joins again.",
+                "Heartbeat to 10.0.0.2:9092 returned REBALANCE_IN_PROGRESS (27) for group g: The group is "
+                "rebalancing, so the member rejoins.",
             .sources = "Kafka's Errors", .healthy = true, .instead = error_rules_instead);
 
 }  // namespace kparse::lint::kp_err_normal

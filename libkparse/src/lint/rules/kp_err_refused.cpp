@@ -10,13 +10,14 @@ using ErrRefused = ErrorRule<Severity::error>;
 
 KPARSE_RULE(ErrRefused, .id = "KP-ERR-REFUSED", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
-                "A response has an error code that is an error for that API (config, access, data, client, fencing), "
-                "and no rule says it more exactly. Folded by client, API, code and topic or group.",
-            .why = "The same request will be refused again until somebody changes something.",
-            .fix = "As the message says for that code.",
+                "A response has an error code that is serious for that API (configuration, authorization, invalid "
+                "data, a client bug or fencing), and no more specific rule applies. Findings are grouped by client, "
+                "API, error code, and topic or group.",
+            .why = "The same request will keep failing until the cause is fixed.",
+            .fix = "Follow the advice at the end of the finding, which depends on the error code.",
             .example =
-                "Produce to 10.0.0.2:9092 answered TOPIC_AUTHORIZATION_FAILED (29) for orders-0: Give the principal "
-                "the ACL for this topic.",
+                "Produce to 10.0.0.2:9092 returned TOPIC_AUTHORIZATION_FAILED (29) for orders-0: Grant the principal "
+                "the required ACL on this topic.",
             .sources = "Kafka's Errors", .instead = error_rules_instead);
 
 }  // namespace kparse::lint::kp_err_refused

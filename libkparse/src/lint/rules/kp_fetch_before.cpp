@@ -19,8 +19,8 @@ class FetchBefore final : public Rule {
     if (!range || p.asked_offset < 0 || range->first_ends >= p.asked_offset) return;
     const std::string name = topic(p.topic);
     hit({.topic = name, .partition = p.partition}, [&](Text& t) {
-      t << Partition{name, p.partition} << ": the answer to offset " << p.asked_offset
-        << " begins with a batch that ends at " << range->first_ends << ".";
+      t << Partition{name, p.partition} << ": the response to a fetch at offset " << p.asked_offset
+        << " starts with a batch that ends at offset " << range->first_ends << ".";
     });
   }
 
@@ -33,11 +33,11 @@ class FetchBefore final : public Rule {
 KPARSE_RULE(FetchBefore, .id = "KP-FETCH-BEFORE", .severity = Severity::notice,
             .scope = RuleScope::frame,
             .condition =
-                "A Fetch answer has a whole batch whose last offset is below the offset that was asked for. A batch "
-                "that contains it is normal.",
-            .why = "Old clients deliver these again as duplicates.",
-            .fix = "Consumer: drop records below the asked offset.",
-            .example = "orders-0: the answer to offset 5 begins with a batch that ends at 4.",
+                "A Fetch response has a complete batch whose last offset is below the requested offset. A batch that "
+                "contains the requested offset is normal.",
+            .why = "Old clients deliver these records again as duplicates.",
+            .fix = "In the consumer, drop records below the requested offset.",
+            .example = "orders-0: the response to a fetch at offset 5 starts with a batch that ends at offset 4.",
             .sources = "KAFKA-5360; kafka#3191");
 
 }  // namespace kparse::lint::kp_fetch_before

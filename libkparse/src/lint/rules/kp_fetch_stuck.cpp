@@ -11,7 +11,7 @@ namespace kparse::lint::kp_fetch_stuck {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"fetch-stuck-min", 3, "times", "the same offset in a row, with records in each answer"}};
+    {"fetch-stuck-min", 3, "times", "consecutive fetches at one offset that return records"}};
 
 class FetchStuck final : public Rule {
  public:
@@ -75,8 +75,8 @@ class FetchStuck final : public Rule {
                       .count = s->spoke ? 1 : s->times,
                       .renewed = s->first};
     const bool told = hit(place, [&](Text& t) {
-      t << s->who << " fetched " << Partition{name, p.partition} << " at offset " << p.asked_offset << " "
-        << s->times << " times and got records each time.";
+      t << s->who << " fetched " << Partition{name, p.partition} << " at offset " << p.asked_offset << " repeatedly ("
+        << s->times << " times), although each response had records.";
     });
     s->first = told;
     s->spoke = true;
@@ -132,13 +132,14 @@ class FetchStuck final : public Rule {
 
 KPARSE_RULE(FetchStuck, .id = "KP-FETCH-STUCK", .severity = Severity::error, .scope = RuleScope::client,
             .condition =
-                "A client fetches the same partition at the same offset fetch-stuck-min or more times in a row, on one "
-                "connection or one after the other (then not at offset 0, nor after a ListOffsets), each after the "
-                "answer to the one before, and each answer has a whole batch at or after that offset. Asking for another "
-                "offset in between (a seek back) ends the row.",
-            .why = "It can't read what it gets and asks for ever.",
-            .fix = "See KP-CRC, KP-COMPACTED and codec findings for that batch; update the client.",
-            .example = "10.0.0.1:50000 (\"t1\") fetched orders-0 at offset 5 3 times and got records each time.",
+                "A client fetches a partition at the same offset at least fetch-stuck-min times in a row, each time "
+                "after the previous response, and every response has a complete batch at or after that offset. The "
+                "fetches may be on consecutive connections, except at offset 0 or after a ListOffsets request. A "
+                "fetch at another offset in between (a seek back) resets the count.",
+            .why = "The client cannot read what it receives, so it repeats the fetch forever.",
+            .fix = "Look for KP-CRC, KP-COMPACTED and compression findings about that batch, and update the client.",
+            .example = "10.0.0.1:50000 (\"t1\") fetched orders-0 at offset 5 repeatedly (3 times), although each "
+                       "response had records.",
             .sources = "Dekaf#1717; Dekaf#1727", .options = options);
 
 }  // namespace kparse::lint::kp_fetch_stuck

@@ -95,7 +95,7 @@ class FetchTooSmall final : public Rule {
   void say(const Conn& c, const Small& s) {
     hit({.topic = s.topic, .partition = s.partition, .api = "Fetch", .conn = &c, .at = &s.at}, [&](Text& t) {
       t << Partition{s.topic, s.partition} << ": the record at offset " << s.limit.offset << " needs " << s.need
-        << " bytes, the fetch allows " << s.limit.max_bytes << ".";
+        << " bytes, but the fetch allows only " << s.limit.max_bytes << ".";
     });
   }
 
@@ -111,13 +111,13 @@ class FetchTooSmall final : public Rule {
 
 KPARSE_RULE(FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
-                "All that a Fetch answer has for a partition is the beginning of a batch or message that is "
-                "larger than the request allows for the partition, and the consumer asks for the same "
-                "offset with the same limit again, or not again. The filler of down-converted answers "
-                "doesn't count, nor from version 3 on what follows another partition's records.",
-            .why = "The consumer can never get past it (old Fetch versions).",
-            .fix = "Raise max.partition.fetch.bytes (fetch.message.max.bytes) to at least the bytes that are needed.",
-            .example = "orders-0: the record at offset 5 needs 83 bytes, the fetch allows 60.",
+                "A Fetch response has only the start of a batch or message for a partition, because it is larger than "
+                "the request's limit for that partition. The consumer then repeats the fetch with the same offset and "
+                "limit, or stops fetching. Padding in down-converted responses does not count, nor, from version 3 "
+                "on, data that follows another partition's records.",
+            .why = "With old Fetch versions, the consumer can never get past this record.",
+            .fix = "Raise max.partition.fetch.bytes (fetch.message.max.bytes) to at least the size in the finding.",
+            .example = "orders-0: the record at offset 5 needs 83 bytes, but the fetch allows only 60.",
             .sources = "ruby-kafka#429; pykafka#102; KAFKA-2515; KIP-74");
 
 }  // namespace kparse::lint::kp_fetch_too_small

@@ -40,7 +40,8 @@ class FetchUnsatisfiable final : public Rule {
       allowed = allowed < 0 ? limits->max_bytes : std::min<std::int64_t>(allowed, limits->max_bytes);
     if (allowed < 0 || limits->min_bytes <= allowed) return;
     hit({}, [&](Text& t) {
-      t << "Fetch of " << who(c) << " wants at least " << limits->min_bytes << " bytes but allows only " << allowed
+      t << "Fetch from " << who(c) << " waits for at least " << limits->min_bytes << " bytes but allows only "
+        << allowed
         << ".";
     });
   }
@@ -86,11 +87,11 @@ class FetchUnsatisfiable final : public Rule {
 KPARSE_RULE(FetchUnsatisfiable, .id = "KP-FETCH-UNSATISFIABLE", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
-                "min_bytes of a Fetch is above the sum of what it (or its session) allows for all its partitions, or "
-                "above its max_bytes, and at least one partition is fetched.",
-            .why = "It can only end by max_wait: every fetch takes that long.",
+                "A Fetch request for at least one partition has a min_bytes above its max_bytes, or above the sum of "
+                "the partition limits in the request or its fetch session.",
+            .why = "The minimum can never be reached, so every fetch waits for the full max_wait.",
             .fix = "Set fetch.min.bytes below max.partition.fetch.bytes.",
-            .example = "Fetch of 10.0.0.1:50000 (\"t1\") wants at least 4987 bytes but allows only 4096.",
+            .example = "Fetch from 10.0.0.1:50000 (\"t1\") waits for at least 4987 bytes but allows only 4096.",
             .sources = "kafka-python#73");
 
 }  // namespace kparse::lint::kp_fetch_unsatisfiable

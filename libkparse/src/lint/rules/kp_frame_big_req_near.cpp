@@ -13,7 +13,7 @@ class Near final : public BigRequestRule {
   void judge(const Conn& c, const BigRequest& b) override {
     if (b.refused) return;
     hit({.api = b.asked.api ? b.asked.api->name : std::string_view{}, .conn = &c, .at = &b.asked.first}, [&](Text& t) {
-      t << "Request " << api_text(b.asked.api, b.asked.api_key) << " of " << b.asked.size
+      t << "The " << api_text(b.asked.api, b.asked.api_key) << " request of " << b.asked.size
         << " bytes is larger than the default socket.request.max.bytes (" << Decimal{option(0), 0} << ").";
     });
   }
@@ -23,10 +23,11 @@ class Near final : public BigRequestRule {
 
 KPARSE_RULE(Near, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Severity::warning,
             .scope = RuleScope::frame,
-            .condition = "A request's size is above socket-request-max, and it is answered or the connection stays open.",
-            .why = "This broker allows it; another, or one with the default, would close the connection.",
+            .condition = "A request is larger than socket-request-max, and it gets a response or the connection stays "
+                         "open.",
+            .why = "This broker accepts the request, but a broker with the default limit would close the connection.",
             .fix = "Keep requests below 100 MiB unless every broker's limit is raised.",
-            .example = "Request Metadata of 20 bytes is larger than the default socket.request.max.bytes (19).",
+            .example = "The Metadata request of 20 bytes is larger than the default socket.request.max.bytes (19).",
             .sources = "metersphere#33006", .options = big_request_options, .instead = instead);
 
 }  // namespace kparse::lint::kp_frame_big_req_near

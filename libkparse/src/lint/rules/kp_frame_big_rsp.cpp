@@ -8,7 +8,8 @@ namespace kparse::lint::kp_frame_big_rsp {
 namespace {
 
 constexpr RuleOption options[] = {{"receive-max", 100000000, "bytes", "the client's receive.message.max.bytes"},
-                                  {"receive-grace-ms", 1000, "ms", "within which it hangs up"}};
+                                  {"receive-grace-ms", 1000, "ms",
+                                   "how soon after the response the client must disconnect"}};
 
 class BigResponse final : public Rule {
  public:
@@ -26,7 +27,7 @@ class BigResponse final : public Rule {
       if (seconds_between(b->last, ended) * 1e3 <= option(1)) {
         hit({.api = b->api ? b->api->name : std::string_view{}, .conn = &c, .at = &b->first}, [&](Text& t) {
           t << "Response of " << b->size << " bytes exceeds the client's receive limit (" << Decimal{option(0), 0}
-            << "); the client hung up and will probably ask for the same again.";
+            << "); the client disconnected and will probably repeat the request.";
         });
       }
     }
@@ -51,18 +52,17 @@ class BigResponse final : public Rule {
 KPARSE_RULE(
     BigResponse, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning, .scope = RuleScope::frame,
     .condition =
-        "A response's size is above receive-max, and the client closes or resets the connection "
-        "before, or within receive-grace-ms after, its last byte. Not where the server ends it "
-        "first, or a later request is answered.",
+        "A response is larger than receive-max, and the client closes or resets the connection before its last byte "
+        "or within receive-grace-ms after it. Not reported if the server closes first or a later request gets a "
+        "response.",
     .why =
-        "What may be fetched at once is more than the client accepts: it connects again for ever and never gets "
-        "the data.",
+        "The client fetches more at once than it accepts, so it reconnects forever and never gets the data.",
     .fix =
         "Raise the client's receive.message.max.bytes above fetch.max.bytes plus 512 bytes, or lower "
         "fetch.max.bytes.",
     .example =
-        "Response of 22 bytes exceeds the client's receive limit (20); the client hung up and "
-        "will probably ask for the same again.",
+        "Response of 22 bytes exceeds the client's receive limit (20); the client disconnected and will probably "
+        "repeat the request.",
     .sources = "librdkafka#1616; confluent-kafka-dotnet#90", .options = options);
 
 }  // namespace kparse::lint::kp_frame_big_rsp

@@ -7,7 +7,8 @@
 namespace kparse::lint::kp_frame_desync {
 namespace {
 
-constexpr RuleOption options[] = {{"max-frame", 104857600, "bytes", "a larger size field of printable letters is text"}};
+constexpr RuleOption options[] = {{"max-frame", 104857600, "bytes",
+                                   "a larger size field made of printable characters is treated as text"}};
 constexpr std::string_view instead[] = {"KP-FRAME-HTTP", "KP-FRAME-TLS"};
 
 class Desync final : public Rule {
@@ -33,14 +34,15 @@ class Desync final : public Rule {
         std::all_of(n.bytes.begin(), n.bytes.begin() + 4, [](std::uint8_t b) { return b >= 0x20 && b < 0x7f; });
     if (size >= 0 && (size <= option(0) || !letters)) return;
     hit({.cause = name_of_side(n.from), .at = &n.at}, [&](Text& t) {
-      t << "Frame alignment of " << name_of_side(n.from) << " " << address_of(c, n.from) << " lost at stream offset "
-        << n.offset << ": size field is " << size;
+      t << "The message boundary in data from " << name_of_side(n.from) << " " << address_of(c, n.from)
+        << " is lost at stream offset "
+        << n.offset << ": the size field is " << size;
       if (letters) t << " (\"" << Quoted{text(n.bytes.first(4))} << "\")";
-      t << "; the last good frame is ";
+      t << "; the last valid message is ";
       if (last.key >= 0) {
         t << api_text(last.api, last.key) << " v" << last.version;
       } else {
-        t << "an answer to an unknown request";
+        t << "a response to an unknown request";
       }
       t << " in packet " << packet << ".";
     });
@@ -60,15 +62,15 @@ class Desync final : public Rule {
 
 KPARSE_RULE(Desync, .id = "KP-FRAME-DESYNC", .severity = Severity::error,
             .scope = RuleScope::connection,
-            .condition = "After at least one good frame of that direction, and with nothing of it missing in the capture, the "
-                         "size field is negative, or above max-frame with four printable letters that are no word of "
-                         "KP-FRAME-HTTP.",
-            .why = "Payload stands where a length should be: the sender wrote fewer or more bytes than it announced, or two "
-                   "threads wrote at once.",
-            .fix = "Look at the last good frame: its announced size and its real end differ. Report it to the sender's "
-                   "library.",
-            .example = "Frame alignment of client 10.0.0.1:50000 lost at stream offset 24: size field is "
-                       "1819239265 (\"loca\"); the last good frame is Metadata v4 in packet 4.",
+            .condition = "After at least one valid message in the same direction, with no bytes missing from the "
+                         "capture, a size field is negative; or it is above max-frame and consists of four printable "
+                         "characters that KP-FRAME-HTTP does not recognize.",
+            .why = "There is payload where a size should be: the sender wrote fewer or more bytes than it declared, "
+                   "or two threads wrote at once.",
+            .fix = "Inspect the last valid message: its declared size differs from its real size. Report this to the "
+                   "maintainers of the sender's library.",
+            .example = "The message boundary in data from client 10.0.0.1:50000 is lost at stream offset 24: the size "
+                       "field is 1819239265 (\"loca\"); the last valid message is Metadata v4 in packet 4.",
             .sources = "librdkafka#1955", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_frame_desync

@@ -59,13 +59,14 @@ class Http final : public Rule {
     const bool ssh = f.text.starts_with("SSH-");
     const std::string what = ssh ? "SSH" : "HTTP", cause = what + ' ' + std::string(name_of_side(f.side));
     hit({.cause = cause, .witness = &f.witness}, [&](Text& t) {
-      t << name_of_side(f.side) << " " << f.address << " speaks " << what
-        << " on a Kafka port: the first bytes are \"" << Quoted{f.text} << "\" (read as a frame size: " << f.size << ").";
+      t << name_of_side(f.side) << " " << f.address << " sends " << what
+        << " on a Kafka port: the first bytes are \"" << Quoted{f.text} << "\" (read as a message size: " << f.size
+        << ").";
     });
   }
 
   KafkaServers servers_{*this};
-  Room room_{*this, "connections that may be Kafka's"};
+  Room room_{*this, "possible Kafka connections"};
   std::vector<Found> waiting_;
   Room room_for_brokers_{*this, "servers"};
   Bounded<std::string, bool> brokers_;
@@ -76,18 +77,18 @@ class Http final : public Rule {
 KPARSE_RULE(
     Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
     .condition =
-        "Where a frame should begin, never inside one, stands the first word of another protocol: "
-        "GET, POST, HEAD, PUT, HTTP, OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only on "
-        "ports that are Kafka's: somebody speaks it there, or 9092 to 9096 and 9098 (also 19092 and "
-        "so on). Where both sides speak that protocol, only on 9092 or at a server that speaks "
-        "Kafka too.",
+        "The first word of another protocol appears where a Kafka message should start: GET, POST, HEAD, PUT, HTTP, "
+        "OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only Kafka ports are checked: those with Kafka traffic "
+        "in the capture, 9092 to 9096, and 9098 (also 19092 and so on). If both sides use the other protocol, it is "
+        "reported only on port 9092 or for a server that also has Kafka traffic.",
     .why =
-        "Another protocol reached a Kafka port, or a Kafka client reached an HTTP or SSH endpoint. Read as a "
-        "size these letters are 1.1 to 1.4 GB.",
-    .fix = "Check port, route and proxy. Point the client at the broker's listener, the probe at the metrics port.",
+        "Another protocol reached a Kafka port, or a Kafka client reached an HTTP or SSH endpoint. Read as a message "
+        "size, these letters mean 1.1 to 1.4 GB.",
+    .fix = "Check the port, route and proxy. Point Kafka clients at the broker's listener, and HTTP probes at the "
+           "metrics port.",
     .example =
-        "client 10.0.0.1:50000 speaks HTTP on a Kafka port: the first bytes are \"GET /metrics "
-        "HTTP/1.1\" (read as a frame size: 1195725856).",
+        "client 10.0.0.1:50000 sends HTTP on a Kafka port: the first bytes are \"GET /metrics HTTP/1.1\" (read as a "
+        "message size: 1195725856).",
     .sources = "redpanda#2727; kroxylicious#3012; librdkafka#1616");
 
 }  // namespace kparse::lint::kp_frame_http

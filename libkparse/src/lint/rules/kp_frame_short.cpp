@@ -47,13 +47,13 @@ class Short final : public Rule {
 
   void say(const Found& f) {
     hit({.cause = name_of_side(f.side), .witness = &f.witness}, [&](Text& t) {
-      t << name_of_side(f.side) << " " << f.address << " sent a frame of " << f.size
+      t << name_of_side(f.side) << " " << f.address << " sent a message of " << f.size
         << " bytes: too short for a Kafka header.";
     });
   }
 
   KafkaServers servers_{*this};
-  Room room_{*this, "connections that may be Kafka's"};
+  Room room_{*this, "possible Kafka connections"};
   ConnectionMap<std::array<std::optional<std::uint64_t>, 2>> lost_;  ///< Conn::last_whole when the place was found again
   std::vector<Found> waiting_;
 };
@@ -61,11 +61,13 @@ class Short final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Short, .id = "KP-FRAME-SHORT", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "A request's size is 0 to 7 or a response's 0 to 3, on a connection that is Kafka's or a port that "
-                         "is; not where raw SASL tokens may stand, after SaslHandshake v0.",
-            .why = "A request's header has at least 8 bytes, a response's 4. The broker closes on such a frame.",
-            .fix = "Look for a health check or a scanner on the port; in a client it is a length computed wrongly.",
-            .example = "client 10.0.0.1:50000 sent a frame of 0 bytes: too short for a Kafka header.",
+            .condition = "On a Kafka connection or port, a request has a size of 0 to 7 bytes, or a response a size "
+                         "of 0 to 3. Not reported after SaslHandshake v0, where raw SASL tokens follow.",
+            .why = "A request header has at least 8 bytes, and a response header at least 4. The broker closes the "
+                   "connection on a shorter request.",
+            .fix = "Look for a health check or a port scanner. If the sender is a Kafka client, it computes the size "
+                   "incorrectly.",
+            .example = "client 10.0.0.1:50000 sent a message of 0 bytes: too short for a Kafka header.",
             .sources = "Kafka's RequestHeader, NetworkReceive", .instead = instead);
 
 }  // namespace kparse::lint::kp_frame_short

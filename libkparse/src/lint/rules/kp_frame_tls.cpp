@@ -25,7 +25,8 @@ class Tls final : public Rule {
     if (!n.kafka || !n.first || !record_header(n.bytes) || n.from != Side::server) return;
     const std::string_view what = n.bytes[0] == 0x15 ? "a TLS alert" : "a TLS record";
     hit({.cause = "server"}, [&](Text& t) {
-      t << "server " << c.server() << " speaks TLS but the other side doesn't: it answers plain requests with " << what
+      t << "server " << c.server() << " uses TLS but the client does not: it responds to plaintext requests with "
+        << what
         << ".";
     });
   }
@@ -55,8 +56,10 @@ class Tls final : public Rule {
     for (const Found& f : waiting_) {
       if (!servers_.likely(f.witness.server)) continue;
       hit({.cause = "client", .witness = &f.witness}, [&](Text& t) {
-        t << "client " << f.witness.client << " speaks TLS but the other side doesn't: no TLS answer to its hello"
-          << (!f.by_server ? "" : f.reset ? ", the server reset the connection" : ", the server closed the connection")
+        t << "client " << f.witness.client << " uses TLS but the server does not: its ClientHello got no TLS response"
+          << (!f.by_server ? ""
+              : f.reset    ? ", and the server reset the connection"
+                           : ", and the server closed the connection")
           << ".";
       });
     }
@@ -68,7 +71,7 @@ class Tls final : public Rule {
     Witness witness;
   };
   KafkaServers servers_{*this};
-  Room room_{*this, "connections that may be Kafka's"};
+  Room room_{*this, "possible Kafka connections"};
   struct State {
     Stamp begun;
     std::array<bool, 2> data{};
@@ -80,14 +83,15 @@ class Tls final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Tls, .id = "KP-FRAME-TLS", .severity = Severity::error, .scope = RuleScope::connection,
-            .condition = "The client begins with a TLS hello on a Kafka port and no TLS answer follows before the connection "
-                         "ends; or the server's first bytes, after plain requests, are a TLS record (an alert, mostly).",
-            .why = "TLS settings of client and listener differ. Read as a size, a TLS record makes clients allocate "
-                   "hundreds of megabytes.",
-            .fix = "If the client sent the hello: set its security.protocol to PLAINTEXT or SASL_PLAINTEXT, or use the TLS "
-                   "listener. If the server sent an alert: turn TLS on in the client.",
-            .example = "client 10.0.0.1:50000 speaks TLS but the other side doesn't: no TLS answer to its hello, "
-                       "the server closed the connection.",
+            .condition = "The client sends a TLS ClientHello to a Kafka port and gets no TLS response before the "
+                         "connection ends; or the server's first bytes after plaintext requests are a TLS record, "
+                         "usually an alert.",
+            .why = "The client and the listener disagree about TLS. A client that reads a TLS record as a message "
+                   "size allocates hundreds of megabytes.",
+            .fix = "If the client uses TLS, connect to the TLS listener, or set its security.protocol to PLAINTEXT or "
+                   "SASL_PLAINTEXT. If the server uses TLS, enable TLS in the client.",
+            .example = "client 10.0.0.1:50000 uses TLS but the server does not: its ClientHello got no TLS response, "
+                       "and the server closed the connection.",
             .sources = "kafka#5940; KAFKA-4493; kafkajs#1643; kroxylicious#997");
 
 }  // namespace kparse::lint::kp_frame_tls

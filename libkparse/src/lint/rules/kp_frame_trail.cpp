@@ -20,9 +20,9 @@ class Trail final : public Rule {
     const Subject s = subject(frames());
     const bool zeros = rest.size() == 4 && std::all_of(rest.begin(), rest.end(), [](std::uint8_t b) { return b == 0; });
     if (s.api_key == api_key::api_versions && s.version == 0 && !s.answer && zeros) return;   // librdkafka 0.11
-    const std::string what = s.text(), cause = what + (s.answer ? " answer" : "");
+    const std::string what = s.text(), cause = what + (s.answer ? " response" : "");
     hit({.cause = cause, .stable_cause = field_cause(s, {})}, [&](Text& t) {
-      t << what << (s.answer ? " answer" : "") << " has " << rest.size() << " bytes left over after its last field: "
+      t << what << (s.answer ? " response" : "") << " has " << rest.size() << " bytes left over after its last field: "
         << Hex{rest} << ".";
     });
   }
@@ -31,10 +31,10 @@ class Trail final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Trail, .id = "KP-FRAME-TRAIL", .severity = Severity::warning, .scope = RuleScope::frame,
-            .condition = "A whole frame has bytes behind its last field. Not an ApiVersions v0 request with four zero bytes "
-                         "(librdkafka 0.11), nor a SASL token.",
-            .why = "The sender encodes another version than it announces, or adds something. Brokers ignore it in "
-                   "requests, other readers may not.",
+            .condition = "A complete message has bytes after its last field. Not reported for an ApiVersions v0 "
+                         "request with four extra zero bytes (librdkafka 0.11), or for a SASL token.",
+            .why = "The sender encodes a different version than it declares, or appends data. Brokers ignore extra "
+                   "bytes in requests, but other readers may not.",
             .fix = "Compare the sender's encoder with the schema of that version.",
             .example = "Heartbeat v0 has 3 bytes left over after its last field: 01 02 03.",
             .sources = "librdkafka 0.11: ApiVersions v0", .instead = better);

@@ -22,14 +22,14 @@ class Trunc final : public Rule {
   void look(const Conn& c, const Frame& f, const std::string& what) {
     if (f.error.code != Code::cut || c.lost[static_cast<std::size_t>(f.from)]) return;
     hit({.cause = name_of_side(f.from)}, [&](Text& t) {
-      t << what << " frame ends early: " << f.size - f.data.size() << " of " << f.size << " bytes never came (";
+      t << what << " message is truncated: " << f.size - f.data.size() << " of " << f.size << " bytes never arrived (";
       const Side other = f.from == Side::client ? Side::server : Side::client;
       if (c.how_ended(f.from) == End::fin) {
-        t << "its sender ended the stream";
+        t << "the sender closed the connection";
       } else if (c.how_ended(f.from) == End::rst || c.how_ended(other) == End::rst) {
         t << "the connection was reset";
       } else if (c.how_ended(other) == End::fin) {  // what came after, a closed socket answers with RST
-        t << "its receiver had closed";
+        t << "the receiver had closed the connection";
       } else {
         t << "the capture ends";
       }
@@ -43,13 +43,13 @@ class Trunc final : public Rule {
 KPARSE_RULE(
     Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
     .condition =
-        "FIN, RST or the capture's end comes inside a frame (after its size), and none of that "
-        "direction's bytes before it are missing in the capture.",
+        "A FIN, a RST or the end of the capture occurs inside a message, after its size field, and no earlier bytes "
+        "in that direction are missing from the capture.",
     .why =
-        "The last frame of a client that closes, or of a capture, is often cut. Its fields behind the cut aren't "
+        "The last message of a closing client or of a capture is often truncated. Fields after that point are not "
         "shown.",
-    .fix = "Nothing, if the capture just ended; otherwise see who closed.",
-    .example = "Metadata frame ends early: 92 of 100 bytes never came (its sender ended the stream).",
+    .fix = "No action is needed if the capture ended. Otherwise check which side closed the connection.",
+    .example = "Metadata message is truncated: 92 of 100 bytes never arrived (the sender closed the connection).",
     .sources = "librdkafka ends with a partial frame", .healthy = true);
 
 }  // namespace kparse::lint::kp_frame_trunc

@@ -30,7 +30,7 @@ class Under final : public Rule {
     if (size < 10 || id_size <= size - 10 || !api || !api->request->versions.has(version)) return;
     if (load_be<std::int32_t>(&n.bytes[4]) == 0) return;  // zeros are everywhere
     hit({.api = api->name, .cause = "clientId", .conn = &c, .at = &n.at}, [&](Text& t) {
-      t << api->name << " v" << version << ": the header's client id wants to be " << id_size << " bytes long, "
+      t << api->name << " v" << version << ": the client id in the header declares " << id_size << " bytes, but only "
         << size - 10 << " bytes are left.";
     });
   }
@@ -40,14 +40,14 @@ class Under final : public Rule {
     const bool past = e.code == Code::truncated || e.code == Code::badCount || e.code == Code::badLength;
     if (!past || e.need <= e.have) return;
     const Subject s = subject(frames());
-    const std::string what = s.text() + (s.answer ? " answer" : ""), cause = what + ' ' + path(e.node);
+    const std::string what = s.text() + (s.answer ? " response" : ""), cause = what + ' ' + path(e.node);
     hit({.cause = cause, .stable_cause = field_cause(s, path(e.node))}, [&](Text& t) {
       if (e.code == Code::truncated) {
         t << what << " ends " << e.need - e.have << " bytes before field " << path(e.node) << " at offset " << e.offset
           << " is complete.";
       } else {
-        t << what << ": field " << path(e.node) << " at offset " << e.offset << " wants to be " << e.need
-          << (e.code == Code::badCount ? " elements" : " bytes") << " long, " << e.have << " bytes are left.";
+        t << what << ": field " << path(e.node) << " at offset " << e.offset << " declares " << e.need
+          << (e.code == Code::badCount ? " elements" : " bytes") << ", but only " << e.have << " bytes are left.";
       }
     });
   }
@@ -56,9 +56,10 @@ class Under final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Under, .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "A field of a whole frame, of an API and version that are known, reaches beyond the frame's end, and "
-                         "no rule says more of it.",
-            .why = "The sender left out a field or wrote a wrong length, or the answer's version isn't the request's.",
+            .condition = "In a complete message of a known API and version, a field extends past the end of the "
+                         "message, and no more specific rule applies.",
+            .why = "The sender omitted a field or wrote a wrong length, or the response has a different version than "
+                   "the request.",
             .fix = "Check the named field in the sender's encoder; for ApiVersions see KP-APIV-FALLBACK.",
             .example = "Heartbeat v0 ends 3 bytes before field memberId at offset 9 is complete.",
             .sources = "Kafka's message schemas", .instead = instead);

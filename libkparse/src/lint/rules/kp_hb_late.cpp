@@ -88,11 +88,11 @@ class HbLate final : public Rule {
 
 KPARSE_RULE(HbLate, .id = "KP-HB-LATE", .severity = Severity::warning, .scope = RuleScope::group,
             .condition =
-                "Between two requests of a member to its coordinator (Heartbeat, JoinGroup, SyncGroup, OffsetCommit), "
-                "on connections without loss, is more time than the session timeout of its JoinGroup; waiting for "
-                "the answer to a JoinGroup or SyncGroup doesn't count.",
-            .why = "The coordinator throws it out, and a rebalance follows.",
-            .fix = "Look at the client's pauses; raise session.timeout.ms.",
+                "The time between two requests from a member to its coordinator (Heartbeat, JoinGroup, SyncGroup or "
+                "OffsetCommit) exceeds the session timeout in its JoinGroup, on connections with no missing bytes. "
+                "Time spent waiting for a JoinGroup or SyncGroup response does not count.",
+            .why = "The coordinator removes the member from the group, and a rebalance follows.",
+            .fix = "Look for pauses in the client, or raise session.timeout.ms.",
             .example = "g: m-1 sent no heartbeat for 12001 ms; the session timeout is 10000 ms.", .sources = "KIP-62");
 
 }  // namespace kparse::lint::kp_hb_late

@@ -6,9 +6,9 @@ namespace kparse::lint::kp_hdr_big {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"hdr-bytes", 8192, "bytes", "headers that take more are big"},
-    {"hdr-share", 50, "%", "as are headers that take more of their record"},
-    {"hdr-min-bytes", 2048, "bytes", "... and at least this"},
+    {"hdr-bytes", 8192, "bytes", "largest acceptable size of a record's headers"},
+    {"hdr-share", 50, "%", "largest acceptable share of the record that is headers"},
+    {"hdr-min-bytes", 2048, "bytes", "hdr-share applies only to headers of at least this size"},
 };
 
 class HdrBig final : public BatchRule {
@@ -41,7 +41,7 @@ class HdrBig final : public BatchRule {
             if (h.name.size() + h.value.size() >= largest.name.size() + largest.value.size()) largest = h;
           t << "Headers take " << first.headers.size() << " bytes of a record in " << Quoted{where.topic} << " ("
             << Percent{static_cast<double>(first.headers.size()), static_cast<double>(size(first))}
-            << " of it; the largest is \"" << Quoted{largest.name} << "\").";
+            << " of the record; the largest is \"" << Quoted{largest.name} << "\").";
         },
         count);
   }
@@ -58,14 +58,13 @@ class HdrBig final : public BatchRule {
 
 KPARSE_RULE(HdrBig, .id = "KP-HDR-BIG", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
-                "The headers of a record take more than hdr-bytes, or at least hdr-min-bytes and more "
-                "than hdr-share of it.",
+                "A record's headers take more than hdr-bytes; or they take at least hdr-min-bytes and more than "
+                "hdr-share of the record.",
             .why =
-                "Headers are stored and sent with every record; stack traces in them grow with every "
-                "retry.",
+                "Headers are stored and sent with every record, and stack traces in them grow with every retry.",
             .fix = "Trim stack traces and keep headers short.",
             .example =
-                "Headers take 9014 bytes of a record in orders (97.8 % of it; the largest is "
+                "Headers take 9014 bytes of a record in orders (97.8 % of the record; the largest is "
                 "\"kafka_dlt-exception-stacktrace\").",
             .sources = "spring-kafka#1996", .healthy = true, .options = options);
 

@@ -46,7 +46,7 @@ class HdrCe final : public BatchRule {
             first = false;
           }
           if (missing_ != 0) t << ((missing_ & (missing_ - 1)) == 0 ? " is missing" : " are missing");
-          if (misnamed_) t << (missing_ != 0 ? ", and " : "") << "ce_datacontenttype stands in place of content-type";
+          if (misnamed_) t << (missing_ != 0 ? ", and " : "") << "ce_datacontenttype is used instead of content-type";
           t << ".";
         },
         records);
@@ -74,10 +74,10 @@ class HdrCe final : public BatchRule {
 
 KPARSE_RULE(HdrCe, .id = "KP-HDR-CE", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
-                "A record has a ce_* header but lacks ce_specversion, ce_id, ce_source or ce_type, or "
-                "has ce_datacontenttype where content-type belongs. One finding a client and topic.",
-            .why = "SDKs refuse such events.",
-            .fix = "Write all required attributes; the content's type goes into content-type.",
+                "A record has a ce_* header but lacks ce_specversion, ce_id, ce_source or ce_type, or it uses "
+                "ce_datacontenttype instead of content-type. Reported once for each client and topic.",
+            .why = "CloudEvents SDKs reject such events.",
+            .fix = "Write all required attributes, and put the media type in the content-type header.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes incomplete CloudEvents to orders: ce_source is "
                 "missing.",

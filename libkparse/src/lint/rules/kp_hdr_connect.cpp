@@ -19,7 +19,8 @@ class HdrConnect final : public MarkedTopics<FirstFailure> {
  private:
   static Quoted known(std::string_view s) noexcept { return {s.empty() ? std::string_view("?") : s}; }
   void tell(Text& t, const Quoted& topic, const FirstFailure& it) const override {
-    t << topic << ": dead letters of connector " << known(it.connector) << ", stage " << known(it.stage) << ", from "
+    t << topic << ": dead letters from connector " << known(it.connector) << ", stage " << known(it.stage)
+      << ", original topic "
       << known(it.original) << ".";
   }
   void remember(FirstFailure& it, const Record& record) const override {
@@ -39,9 +40,9 @@ class HdrConnect final : public MarkedTopics<FirstFailure> {
 
 KPARSE_RULE(HdrConnect, .id = "KP-HDR-CONNECT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition = "Records have __connect.errors.* headers. Counted by topic.",
-            .why = "They show what failed where in Kafka Connect.",
+            .why = "These headers show what failed in Kafka Connect, and at which stage.",
             .fix = "See the header __connect.errors.exception.message.",
-            .example = "dlq: dead letters of connector sink-1, stage VALUE_CONVERTER, from orders.",
+            .example = "dlq: dead letters from connector sink-1, stage VALUE_CONVERTER, original topic orders.",
             .sources = "KIP-298; kafka#5159", .healthy = true, .quotes_records = true);
 
 }  // namespace kparse::lint::kp_hdr_connect

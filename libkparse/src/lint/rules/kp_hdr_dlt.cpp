@@ -17,8 +17,9 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
 
  private:
   void tell(Text& t, const Quoted& topic, const FirstLetter& it) const override {
-    t << topic << " holds dead letters: from " << (it.original.empty() ? "an unnamed topic" : "") << Quoted{it.original};
-    if (!it.exception.empty()) t << ", " << Quoted{it.exception};
+    t << topic << " contains dead letters from " << (it.original.empty() ? "an unnamed topic" : "")
+      << Quoted{it.original};
+    if (!it.exception.empty()) t << ", caused by " << Quoted{it.exception};
     t << ".";
   }
   void remember(FirstLetter& it, const Record& record) const override {
@@ -42,8 +43,9 @@ KPARSE_RULE(HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = Rul
             .condition =
                 "Records have kafka_dlt-*, kafka_original-*, dead-letter-*, x-original-* or "
                 "retry_topic-* headers. Counted by topic.",
-            .why = "It shows where records that failed come from.", .fix = "Look at the headers about the exception.",
-            .example = "orders-dlt holds dead letters: from orders, java.lang.IllegalStateException.",
+            .why = "These headers show where the failed records came from.",
+            .fix = "See the exception headers of these records.",
+            .example = "orders-dlt contains dead letters from orders, caused by java.lang.IllegalStateException.",
             .sources = "spring-kafka#1995; smallrye#1913", .healthy = true, .quotes_records = true);
 
 }  // namespace kparse::lint::kp_hdr_dlt

@@ -10,8 +10,8 @@ namespace kparse::lint::kp_hdr_dlt_big {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"dlt-bytes", 16384, "bytes", "more of stack traces is too much"},
-    {"dlt-repeats", 10, "times", "a header that occurs more often is too much"},
+    {"dlt-bytes", 16384, "bytes", "largest acceptable size of the stack traces in a record"},
+    {"dlt-repeats", 10, "times", "how often one header may occur in a record"},
 };
 
 class HdrDltBig final : public BatchRule {
@@ -77,10 +77,10 @@ class HdrDltBig final : public BatchRule {
 KPARSE_RULE(HdrDltBig, .id = "KP-HDR-DLT-BIG", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
-                "The stack traces in a record's dead letter headers take more than dlt-bytes, or a "
-                "header of that family stands in a record more than dlt-repeats times.",
-            .why = "Each retry adds one more, until the record is too large.",
-            .fix = "Keep the last exception only, and strip stack traces.",
+                "The stack traces in a record's dead-letter headers take more than dlt-bytes, or one dead-letter "
+                "header occurs more than dlt-repeats times in a record.",
+            .why = "Each retry adds another copy, until the record is too large.",
+            .fix = "Keep only the last exception, and strip stack traces.",
             .example = "orders-dlt: a record carries 20500 bytes of stack traces (5 copies).",
             .sources = "spring-kafka#1996", .options = options);
 

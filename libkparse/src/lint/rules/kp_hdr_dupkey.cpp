@@ -20,7 +20,8 @@ class HdrDupkey final : public BatchRule {
       found_in_topic(
           topic,
           [&](Text& t, const Quoted& name) {
-            t << "Header \"" << Quoted{n.text} << "\" occurs up to " << n.most << " times a record in " << name << ".";
+            t << "Header \"" << Quoted{n.text} << "\" occurs up to " << n.most << " times per record in " << name
+              << ".";
           },
           n.tally.count, n.text);
     });
@@ -33,10 +34,10 @@ class HdrDupkey final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(HdrDupkey, .id = "KP-HDR-DUPKEY", .severity = Severity::info, .scope = RuleScope::record,
-            .condition = "A record has several headers of one name. Counted by topic and name.",
-            .why = "KIP-82 allows it, but readers that make a map of them keep one.",
-            .fix = "Read headers as a list, or take the last.",
-            .example = "Header \"retry\" occurs up to 3 times a record in orders.",
+            .condition = "A record has several headers with the same name. Counted by topic and name.",
+            .why = "KIP-82 allows this, but readers that store headers in a map keep only one of them.",
+            .fix = "Read headers as a list, or use the last one.",
+            .example = "Header \"retry\" occurs up to 3 times per record in orders.",
             .sources = "KIP-82; spring-kafka#1996", .healthy = true);
 
 }  // namespace kparse::lint::kp_hdr_dupkey

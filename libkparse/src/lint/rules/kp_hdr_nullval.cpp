@@ -17,7 +17,8 @@ class HdrNullval final : public BatchRule {
       found_in_topic(
           topic,
           [&](Text& t, const Quoted& name) {
-            t << "Header \"" << Quoted{n.text} << "\" in " << name << " has null values (" << n.tally.count << ").";
+            t << "Header \"" << Quoted{n.text} << "\" in " << name << " has null values (count: " << n.tally.count
+              << ").";
           },
           n.tally.count, n.text);
     });
@@ -30,10 +31,10 @@ class HdrNullval final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(HdrNullval, .id = "KP-HDR-NULLVAL", .severity = Severity::info, .scope = RuleScope::record,
-            .condition = "Headers of records have a null value. Counted by topic and name.",
-            .why = "It is allowed, but some clients throw on it or turn it into an empty value.",
-            .fix = "Avoid null values where the readers aren't known.",
-            .example = "Header \"h\" in orders has null values (1).",
+            .condition = "A record header has a null value. Counted by topic and name.",
+            .why = "This is allowed, but some clients throw an exception or turn it into an empty value.",
+            .fix = "Avoid null header values unless you know that all consumers handle them.",
+            .example = "Header \"h\" in orders has null values (count: 1).",
             .sources = "kafka-backup#155; kafkajs#1786; kafka-python#2004", .healthy = true);
 
 }  // namespace kparse::lint::kp_hdr_nullval

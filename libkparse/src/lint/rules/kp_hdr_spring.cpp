@@ -66,7 +66,7 @@ KPARSE_RULE(HdrSpring, .id = "KP-HDR-SPRING", .severity = Severity::info, .scope
             .condition =
                 "Records have headers that Spring for Apache Kafka writes: spring_json_header_types, "
                 "__TypeId__, __KeyTypeId__, __ContentTypeId__. Counted by topic.",
-            .why = "Readers other than Spring needn't know them.", .fix = "Nothing.",
+            .why = "Consumers that do not use Spring can ignore these headers.", .fix = "Nothing.",
             .example = "orders: Spring headers (spring_json_header_types, __TypeId__).", .sources = "spring-kafka#492",
             .healthy = true);
 

@@ -73,8 +73,8 @@ KPARSE_RULE(HdrSpringQuoted, .id = "KP-HDR-SPRING-QUOTED", .severity = Severity:
             .condition =
                 "A header that spring_json_header_types lists as java.lang.String has a value in JSON "
                 "quotes, or one like \"65,66,67\".",
-            .why = "Other readers see the quotes; trace ids don't match.",
-            .fix = "Let Spring map it as a raw header (setRawMappedHeaders).",
+            .why = "Consumers that do not use Spring see the quotes, so trace ids do not match.",
+            .fix = "Configure Spring to map it as a raw header (setRawMappedHeaders).",
             .example = "orders: header \"kind\" has a value in JSON quotes.",
             .sources = "spring-kafka#1013; spring-kafka#1346; brave#829", .healthy = true);
 

@@ -69,10 +69,9 @@ class HdrTrace final : public BatchRule {
 
 KPARSE_RULE(HdrTrace, .id = "KP-HDR-TRACE", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
-                "Records have a header with the context of a trace: traceparent, tracestate, baggage, "
-                "b3, X-B3-*, uber-trace-id, elasticapmtraceparent, x-datadog-*, sw8. Counted by topic, "
-                "with their share.",
-            .why = "It tells where traces can be followed.", .fix = "Nothing.",
+                "Records have a trace context header: traceparent, tracestate, baggage, b3, X-B3-*, uber-trace-id, "
+                "elasticapmtraceparent, x-datadog-* or sw8. Counted by topic, with the share of records that have it.",
+            .why = "This shows in which topics traces can be followed.", .fix = "Nothing.",
             .example = "50 % of the records in orders carry traceparent.",
             .sources = "apm#747; opentelemetry-java-instrumentation", .healthy = true);
 

@@ -23,7 +23,7 @@ class HdrTraceBad final : public BatchRule {
     malformed_ = differs || !valid_traceparent(h.header.value);
     if (!malformed_ || headers_++ > 0) return;
     found_in_records(r, [&](Text& t, const Partition& at) {
-      const std::string_view fault = differs ? "the second one in a record is different" : fault_of(value);
+      const std::string_view fault = differs ? "the record has a second one with a different value" : fault_of(value);
       t << who(conn())
         << (produced(r) ? " writes a malformed traceparent to " : " reads a malformed traceparent from ")
         << Quoted{at.topic} << ": \"" << Quoted{value} << "\" (" << fault << ").";
@@ -50,11 +50,11 @@ class HdrTraceBad final : public BatchRule {
   static std::string_view fault_of(std::string_view v) noexcept {
     if (v.starts_with('"')) return "in JSON quotes";
     if (v.size() < 55) return "too short";
-    if (v[2] != '-' || v[35] != '-' || v[52] != '-') return "its parts aren't 2, 32, 16 and 2 digits";
+    if (v[2] != '-' || v[35] != '-' || v[52] != '-') return "its parts are not 2, 32, 16 and 2 digits long";
     const std::string_view version = v.substr(0, 2), trace = v.substr(3, 32), span = v.substr(36, 16);
     if (!is_hex(version) || !is_hex(trace) || !is_hex(span) || !is_hex(v.substr(53, 2)))
       return "not lower-case hex digits";
-    if (version == "ff") return "there is no version ff";
+    if (version == "ff") return "version ff is invalid";
     if (v.size() > 55 && (version == "00" || v[55] != '-')) return "too long";
     if (is_zero(trace)) return "the trace id is zero";
     return is_zero(span) ? "the parent id is zero" : "";
@@ -71,10 +71,11 @@ class HdrTraceBad final : public BatchRule {
 KPARSE_RULE(HdrTraceBad, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
-                "A traceparent isn't version, 32, 16 and 2 lower-case hex digits with dashes between (55 "
-                "characters in version 00), has an id of zeros, is in JSON quotes, or stands in a record "
-                "twice with different values. One finding a client and topic.",
-            .why = "Tracers drop it: the trace breaks here.", .fix = "Write it as plain ASCII.",
+                "A traceparent header is not four dash-separated groups of 2, 32, 16 and 2 lower-case hex digits (55 "
+                "characters in version 00), has an all-zero id, is in JSON quotes, or occurs twice in a record with "
+                "different values. Reported once for each client and topic.",
+            .why = "Tracers discard the header, so the trace breaks here.",
+            .fix = "Write the header as plain ASCII in the W3C Trace Context format.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes a malformed traceparent to orders: "
                 "\"00-00000000000000000000000000000000-2222222222222222-01\" (the trace id is zero).",

@@ -100,7 +100,7 @@ class HdrTraceLost final : public BatchRule {
 
   bool here_ = false;
   std::uint64_t with_ = 0;
-  Room room_{*this, "records that were consumed"};
+  Room room_{*this, "consumed records"};
   FlatTable<std::size_t, bool> consumed_;
   BySpot<Client> pairs_;
 };
@@ -110,11 +110,10 @@ class HdrTraceLost final : public BatchRule {
 KPARSE_RULE(HdrTraceLost, .id = "KP-HDR-TRACE-LOST", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
-                "Of at least 10 records that a client writes to a topic some have a trace header and "
-                "some have none; or it writes a record without one whose key and value it consumed with "
-                "one.",
-            .why = "Traces break at this client on some of its paths.",
-            .fix = "Instrument the other path; copy headers when forwarding.",
+                "A client writes at least 10 records to a topic, and only some have a trace header; or it writes a "
+                "record without a trace header after consuming the same key and value with one.",
+            .why = "Traces break on some code paths of this client.",
+            .fix = "Instrument the remaining code paths, and copy headers when forwarding records.",
             .example = "10.0.0.2:50000 (\"billing\") writes trace headers in only 40 % of its records to orders.",
             .sources = "opentelemetry-java-instrumentation#4854", .healthy = true);
 

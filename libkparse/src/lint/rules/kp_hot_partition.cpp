@@ -8,8 +8,8 @@ namespace kparse::lint::kp_hot_partition {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"hot-factor", 3, "times", "the median: more is hot"},
-    {"hot-min-bytes", 1048576, "bytes", "... above this"},
+    {"hot-factor", 3, "times", "how many times the median a partition may receive"},
+    {"hot-min-bytes", 1048576, "bytes", "partitions that receive no more than this are ignored"},
 };
 
 class HotPartition final : public BatchRule {
@@ -41,7 +41,8 @@ class HotPartition final : public BatchRule {
       found_in_topic(
           n,
           [&](Text& t, const Quoted& name) {
-            t << name << "-" << hottest << " gets " << Decimal{factor} << " times as much as the others.";
+            t << name << "-" << hottest << " receives " << Decimal{factor}
+              << " times as many bytes as the median partition.";
           },
           1);
     });
@@ -57,10 +58,12 @@ class HotPartition final : public BatchRule {
 KPARSE_RULE(HotPartition, .id = "KP-HOT-PARTITION", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
-                "Of at least 3 partitions of a topic that are produced to, one gets more than "
-                "hot-min-bytes and more than hot-factor times the median.",
-            .why = "One broker and one consumer carry most of the load.", .fix = "Choose keys that spread.",
-            .example = "orders-0 gets 6.5 times as much as the others.", .sources = "BuiltInPartitioner",
+                "At least 3 partitions of a topic are produced to, and one receives more than hot-min-bytes and more "
+                "than hot-factor times the median.",
+            .why = "One broker and one consumer carry most of the load.",
+            .fix = "Choose keys that spread evenly across the partitions.",
+            .example = "orders-0 receives 6.5 times as many bytes as the median partition.",
+            .sources = "BuiltInPartitioner",
             .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_hot_partition

@@ -5,8 +5,8 @@
 namespace kparse::lint::kp_idle_drop {
 namespace {
 
-constexpr RuleOption options[] = {{"idle-seconds", 200, "s", "without any segment"},
-                                  {"idle-retrans", 2, "", "times that the request is sent again"}};
+constexpr RuleOption options[] = {{"idle-seconds", 200, "s", "time without any segment that counts as idle"},
+                                  {"idle-retrans", 2, "", "retransmissions of the request needed for a finding"}};
 
 class IdleDrop final : public Rule {
  public:
@@ -41,7 +41,7 @@ class IdleDrop final : public Rule {
 
   void on_close(const Conn& c, const Stamp&) override {
     if (const State* const st = state_.find(c); st && st->waiting && st->again > 0 && st->again >= option(1))
-      say(c, *st, "no answer and was sent " + std::to_string(st->again) + " times more");
+      say(c, *st, "no response (retransmissions: " + std::to_string(st->again) + ")");
     state_.erase(c);
   }
 
@@ -55,7 +55,7 @@ class IdleDrop final : public Rule {
 
   void say(const Conn& c, const State& st, std::string_view what) {
     hit({.cause = c.server(), .at = &st.at, .stable_cause = ""}, [&](Text& t) {
-      t << "After " << Decimal{st.idle, 0} << " s of silence the next request on " << c.client() << " to " << c.server()
+      t << "After " << Decimal{st.idle, 0} << " s idle, the next request from " << c.client() << " to " << c.server()
         << " got " << what << ".";
     });
   }
@@ -66,12 +66,12 @@ class IdleDrop final : public Rule {
 }  // namespace
 
 KPARSE_RULE(IdleDrop, .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
-            .condition = "After idle-seconds or more without any segment in either direction, a request hears nothing and is "
-                         "sent again idle-retrans or more times, or is answered with RST.",
-            .why = "A load balancer or firewall forgot the idle connection without telling anyone. The first request "
-                   "afterwards waits for a timeout.",
+            .condition = "After at least idle-seconds without a segment in either direction, a request gets a RST, or "
+                         "gets no response and is retransmitted at least idle-retrans times.",
+            .why = "A load balancer or firewall silently dropped the idle connection. The next request then waits for "
+                   "a timeout.",
             .fix = "Set connections.max.idle.ms (or socket keep-alives) below the middlebox's idle timeout.",
-            .example = "After 240 s of silence the next request on 10.0.0.1:50000 to 10.0.0.9:9092 got a reset.",
+            .example = "After 240 s idle, the next request from 10.0.0.1:50000 to 10.0.0.9:9092 got a reset.",
             .sources = "librdkafka#3109; azure-event-hubs-for-kafka#105", .options = options);
 
 }  // namespace kparse::lint::kp_idle_drop

@@ -10,7 +10,8 @@
 namespace kparse::lint::kp_join_ghost {
 namespace {
 
-constexpr RuleOption options[] = {{"ghost-ms", 1000, "ms", "member ids handed out within this time are one client's"}};
+constexpr RuleOption options[] = {{"ghost-ms", 1000, "ms",
+                                   "member ids issued within this time are attributed to one consumer"}};
 constexpr std::int16_t member_id_required = 79;
 
 class JoinGhost final : public Rule {
@@ -66,7 +67,7 @@ class JoinGhost final : public Rule {
       const Handed& ghost = handed_[i];
       hit({.group = ghost.group, .api = "JoinGroup", .cause = ghost.member, .witness = &ghost.who,
            .stable_cause = ""}, [&](Text& t) {
-        t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member} << " was handed out and never used";
+        t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member} << " was issued but never used";
         if (other->waited >= 0) t << "; the group waited " << Decimal{other->waited} << " s for it";
         t << ".";
       });
@@ -108,12 +109,13 @@ class JoinGhost final : public Rule {
 KPARSE_RULE(
     JoinGhost, .id = "KP-JOIN-GHOST", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
-        "Two JoinGroup answers with MEMBER_ID_REQUIRED (79) give one client (address and client id) two member ids "
-        "within ghost-ms, after requests without one on the same connection or on two of which one is closed, and only "
-        "one of the ids is used afterwards. Two consumers that both use theirs are fine.",
-    .why = "Where the coordinator counts the unused id as a member, the whole group waits for the rebalance timeout.",
+        "Two JoinGroup responses with MEMBER_ID_REQUIRED (79) issue two member ids to one client (address and client "
+        "id) within ghost-ms, and only one of the ids is used afterwards. Both requests had no member id and came on "
+        "the same connection, or on two connections of which one is closed. Two consumers that each use their id are "
+        "not reported.",
+    .why = "If the coordinator counts the unused id as a member, the whole group waits for the rebalance timeout.",
     .fix = "Update the client (librdkafka#5570).",
-    .example = "g: member id m-aaaa was handed out and never used; the group waited 45 s for it.",
+    .example = "g: member id m-aaaa was issued but never used; the group waited 45 s for it.",
     .sources = "librdkafka#5570; kafka-python#2598; KIP-394", .options = options);
 
 }  // namespace kparse::lint::kp_join_ghost

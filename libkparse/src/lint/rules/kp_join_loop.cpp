@@ -6,7 +6,8 @@
 namespace kparse::lint::kp_join_loop {
 namespace {
 
-constexpr RuleOption options[] = {{"join-loop-min", 3, "times", "joins without the id that was given, in a row"}};
+constexpr RuleOption options[] = {{"join-loop-min", 3, "times",
+                                   "consecutive JoinGroup requests without the issued member id"}};
 constexpr std::int16_t member_id_required = 79;
 
 class JoinLoop final : public Rule {
@@ -52,9 +53,9 @@ class JoinLoop final : public Rule {
 
 KPARSE_RULE(JoinLoop, .id = "KP-JOIN-LOOP", .severity = Severity::warning, .scope = RuleScope::group,
             .condition =
-                "After MEMBER_ID_REQUIRED (79) the same connection sends JoinGroup without a member id again, "
-                "join-loop-min or more times in a row.",
-            .why = "It never gets into the group.", .fix = "Send the member id of the answer (KIP-394).",
+                "After MEMBER_ID_REQUIRED (79), the client sends JoinGroup without a member id again on the same "
+                "connection, at least join-loop-min times in a row.",
+            .why = "The client never joins the group.", .fix = "Retry with the member id from the response (KIP-394).",
             .example = "g: 10.0.0.1:50000 ignores the member id that it was given (3 times).",
             .sources = "kafka-python#2598; KIP-394", .options = options);
 

@@ -25,8 +25,8 @@ class KeyNull final : public BatchRule {
       found_of_pair(
           n, k.without.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << topic << ": " << k.without.count << " records of " << client << " have no key, "
-              << (compacted ? "and it is compacted." : "others have one.");
+            t << topic << ": " << client << " wrote " << Counted{k.without.count, "record", "records"}
+              << " without a key, " << (compacted ? "and the topic is compacted." : "while others have one.");
           },
           k.without.count);
     });
@@ -44,13 +44,13 @@ class KeyNull final : public BatchRule {
 
 KPARSE_RULE(KeyNull, .id = "KP-KEY-NULL", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
-                "A client produces records with a null key and others with a key to one topic; or null "
-                "keys to a topic that is known to be compacted.",
+                "A client produces records both with and without a key to one topic, or produces null keys to a topic "
+                "that is known to be compacted.",
             .why =
-                "Records without a key are spread over the partitions, so their order is lost; a "
-                "compacted topic refuses them (87).",
+                "Records without a key are spread across partitions, so their order is lost. A compacted topic "
+                "rejects them with INVALID_RECORD (87).",
             .fix = "Set a key where order or compaction matters.",
-            .example = "orders: 3 records of 10.0.0.2:50000 (\"billing\") have no key, others have one.",
+            .example = "orders: 10.0.0.2:50000 (\"billing\") wrote 3 records without a key, while others have one.",
             .sources = "LogValidator", .healthy = true);
 
 }  // namespace kparse::lint::kp_key_null

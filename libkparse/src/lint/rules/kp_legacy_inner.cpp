@@ -33,9 +33,9 @@ class LegacyInner final : public BatchRule {
 KPARSE_RULE(LegacyInner, .id = "KP-LEGACY-INNER", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
-                "A compressed message of magic 1 with several messages inside is produced, and their "
-                "offsets aren't 0, 1, 2, ... In magic 0 that is usual and no fault.",
-            .why = "The broker has to compress every such batch anew; Kafka 2.4 refused it.",
+                "A produced compressed message with magic 1 contains several messages whose offsets are not 0, 1, 2 "
+                "and so on. With magic 0 this is normal.",
+            .why = "The broker has to recompress every such batch, and Kafka 2.4 rejected it.",
             .fix = "Number the inner messages from 0, or write record batches (magic 2).",
             .example = "10.0.0.2:50000 (\"billing\") writes inner offsets 0, 0 in a magic 1 wrapper to orders.",
             .sources = "sarama#903; KAFKA-9669; kafka-node#1226", .healthy = true);

@@ -18,7 +18,7 @@ class LegacyMagic final : public BatchRule {
     });
     if (odd < 0) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << "Wrapper of magic " << b.magic << " at " << at << " holds messages of magic " << odd << ".";
+      t << "Wrapper message with magic " << b.magic << " at " << at << " contains messages with magic " << odd << ".";
     });
   }
 };
@@ -27,9 +27,10 @@ class LegacyMagic final : public BatchRule {
 
 KPARSE_RULE(LegacyMagic, .id = "KP-LEGACY-MAGIC", .severity = Severity::error,
             .scope = RuleScope::batch,
-            .condition = "A message inside a compressed message of magic 0 or 1 has another magic.",
-            .why = "Log cleaners and consumers fail on it.", .fix = "Write both with the same magic.",
-            .example = "Wrapper of magic 1 at orders-0 holds messages of magic 0.",
+            .condition = "A compressed message with magic 0 or 1 contains a message with a different magic.",
+            .why = "Log cleaners and consumers fail on it.",
+            .fix = "Write the wrapper and its inner messages with the same magic.",
+            .example = "Wrapper message with magic 1 at orders-0 contains messages with magic 0.",
             .sources = "KAFKA-4298; kafka#2019");
 
 }  // namespace kparse::lint::kp_legacy_magic

@@ -8,7 +8,7 @@ namespace kparse::lint::kp_lso_stuck {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"lso-seconds", 60, "s", "a last stable offset that doesn't move for so long is stuck"}};
+    {"lso-seconds", 60, "s", "how long the last stable offset may stay unchanged"}};
 constexpr std::uint64_t least_answers = 3;
 
 class LsoStuck final : public Rule {
@@ -86,7 +86,7 @@ class LsoStuck final : public Rule {
     });
   }
 
-  Room room_for_open_{*this, "a session's partitions with open transactions", 1000};
+  Room room_for_open_{*this, "a fetch session's partitions with open transactions", 1000};
   ConnectionMap<Session> sessions_;
   std::uint64_t of_session_ = 0;  ///< the newest answer that was, by Desk::responses()
   Room room_{*this, "partitions with open transactions", 100'000};
@@ -98,9 +98,9 @@ class LsoStuck final : public Rule {
 KPARSE_RULE(
     LsoStuck, .id = "KP-LSO-STUCK", .severity = Severity::warning, .scope = RuleScope::topic,
     .condition =
-        "The last stable offset of a partition is below its high watermark and the same for lso-seconds, over at least "
-        "3 Fetch answers of one broker.",
-    .why = "An open transaction holds back every read_committed consumer.",
+        "A partition's last stable offset is below its high watermark and stays unchanged for lso-seconds, across at "
+        "least 3 Fetch responses from one broker.",
+    .why = "An open transaction blocks every read_committed consumer.",
     .fix = "Find the transaction (kafka-transactions.sh find-hanging) and end it; shorten transaction.timeout.ms.",
     .example = "orders-0: last stable offset stays at 5 while the high watermark is 9 (60 s).",
     .sources = "brod#659; redpanda#6423; KIP-664", .options = options);

@@ -26,12 +26,10 @@ class Lz4Contentck final : public BatchRule {
 KPARSE_RULE(Lz4Contentck, .id = "KP-LZ4-CONTENTCK", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
-                "An LZ4 frame has checksums of its content or of its blocks, and one differs from the "
-                "data.",
-            .why = "Java doesn't check that of the content, so damage goes unseen.",
+                "An LZ4 frame has a content checksum or block checksums, and one of them does not match the data.",
+            .why = "The Java client does not verify the content checksum, so the corruption goes unnoticed.",
             .fix =
-                "Look at the producer: the batch's CRC is right, so the data was damaged before it was "
-                "sent.",
+                "Check the producer: the batch's CRC is correct, so the data was corrupted before it was sent.",
             .example = "orders-0 offset 0: LZ4 content checksum is wrong.", .sources = "KAFKA-20528; kafka#22162");
 
 }  // namespace kparse::lint::kp_lz4_contentck

@@ -29,9 +29,8 @@ class Lz4ContentckSeen final : public BatchRule {
 KPARSE_RULE(Lz4ContentckSeen, .id = "KP-LZ4-CONTENTCK-SEEN", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
-                "LZ4 frames have checksums of their content or blocks, and they are right. Counted by "
-                "client and topic.",
-            .why = "It is allowed; Java doesn't look at those of the content.", .fix = "Nothing.",
+                "LZ4 frames have content or block checksums, and they are correct. Counted by client and topic.",
+            .why = "This is allowed. The Java client does not verify content checksums.", .fix = "Nothing.",
             .example = "orders: LZ4 frames carry content checksums.", .sources = "KAFKA-20528", .healthy = true);
 
 }  // namespace kparse::lint::kp_lz4_contentck_seen

@@ -18,7 +18,7 @@ class Lz4Dep final : public BatchRule {
         r,
         [&](Text& t, const Partition& at) {
           t << who(conn())
-            << (produced(r) ? " writes LZ4 with linked blocks to " : " is given LZ4 with linked blocks from ")
+            << (produced(r) ? " writes LZ4 with linked blocks to " : " receives LZ4 with linked blocks from ")
             << Quoted{at.topic} << ".";
         },
         1, produced(r) ? "" : "fetched");
@@ -28,9 +28,10 @@ class Lz4Dep final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(Lz4Dep, .id = "KP-LZ4-DEP", .severity = Severity::error, .scope = RuleScope::batch,
-            .condition = "An LZ4 frame has bit 5 of FLG clear: its blocks are linked.",
-            .why = "Java refuses it: the broker answers UNKNOWN_SERVER_ERROR (-1), consumers throw.",
-            .fix = "Write independent blocks (bit 5 of FLG).",
+            .condition = "An LZ4 frame has bit 5 of its FLG byte clear, which means that its blocks are linked.",
+            .why = "Kafka's Java code rejects linked blocks: the broker returns UNKNOWN_SERVER_ERROR (-1), and "
+                   "consumers throw an exception.",
+            .fix = "Write independent blocks (set bit 5 of FLG).",
             .example = "10.0.0.2:50000 (\"billing\") writes LZ4 with linked blocks to orders.",
             .sources = "kafka-python#1476; pykafka#914");
 

@@ -15,8 +15,8 @@ class Lz4Hc final : public BatchRule {
     const Lz4Frame frame = lz4_frame(b.payload);
     if (!frame.wrong_as_legacy()) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << at << ": LZ4 header checksum is computed over the magic too (" << Hex{{&frame.header_checksum, 1}}
-        << ", right is " << Hex{{&frame.right, 1}} << ").";
+      t << at << ": LZ4 header checksum wrongly includes the magic number (" << Hex{{&frame.header_checksum, 1}}
+        << ", expected " << Hex{{&frame.right, 1}} << ").";
     });
   }
 };
@@ -25,11 +25,11 @@ class Lz4Hc final : public BatchRule {
 
 KPARSE_RULE(Lz4Hc, .id = "KP-LZ4-HC", .severity = Severity::warning, .scope = RuleScope::batch,
             .condition =
-                "In magic 1 or 2 the header checksum of an LZ4 frame is that of magic number and "
-                "descriptor; it is to be that of the descriptor alone.",
-            .why = "Readers refuse such a frame. It was Kafka's own mistake, and is kept for magic 0 only.",
+                "In a batch with magic 1 or 2, the LZ4 header checksum covers the LZ4 magic number and the frame "
+                "descriptor. It must cover only the descriptor.",
+            .why = "Readers reject such a frame. Kafka itself once made this mistake, and keeps it only for magic 0.",
             .fix = "Compute the checksum over the descriptor only.",
-            .example = "orders-0: LZ4 header checksum is computed over the magic too (1a, right is 82).",
+            .example = "orders-0: LZ4 header checksum wrongly includes the magic number (1a, expected 82).",
             .sources = "KIP-57; kafka-python#522; sarama#875");
 
 }  // namespace kparse::lint::kp_lz4_hc

@@ -13,7 +13,7 @@ class Lz4HcLegacy final : public BatchRule {
     const Batch& b = f.batch;
     if (b.codec != Codec::lz4 || b.magic != 0 || !sound(b) || !lz4_frame(b.payload).wrong_as_legacy()) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << at << ": LZ4 with the old header checksum, as magic 0 has it.";
+      t << at << ": LZ4 has the legacy header checksum, as expected with magic 0.";
     });
   }
 };
@@ -23,10 +23,10 @@ class Lz4HcLegacy final : public BatchRule {
 KPARSE_RULE(Lz4HcLegacy, .id = "KP-LZ4-HC-LEGACY", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
-                "As KP-LZ4-HC in magic 0, where it is the rule; brokers write it too when they convert "
-                "down.",
-            .why = "A reader has to take both.", .fix = "Nothing.",
-            .example = "orders-0: LZ4 with the old header checksum, as magic 0 has it.", .sources = "KIP-57",
+                "Like KP-LZ4-HC, but with magic 0, where this checksum is expected. Brokers also write it when they "
+                "down-convert.",
+            .why = "Readers must accept both forms of the checksum.", .fix = "Nothing.",
+            .example = "orders-0: LZ4 has the legacy header checksum, as expected with magic 0.", .sources = "KIP-57",
             .healthy = true);
 
 }  // namespace kparse::lint::kp_lz4_hc_legacy

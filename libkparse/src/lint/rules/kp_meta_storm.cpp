@@ -10,8 +10,9 @@
 namespace kparse::lint::kp_meta_storm {
 namespace {
 
-constexpr RuleOption options[] = {{"meta-rate", 5, "requests a second", "more are a storm"},
-                                  {"meta-seconds", 5, "s", "if it goes on for longer than this"}};
+constexpr RuleOption options[] = {{"meta-rate", 5, "requests per second",
+                                   "highest acceptable rate of Metadata requests"},
+                                  {"meta-seconds", 5, "s", "how long the rate may be exceeded"}};
 constexpr std::int64_t second = 1'000'000'000, longest_lull = 2 * second;
 
 class MetaStorm final : public Rule {
@@ -40,11 +41,11 @@ class MetaStorm final : public Rule {
     const double rate = storm(s, r.frame.first.time_ns);
     if (rate == 0) return;
     hit({.count = s.requests - std::max(s.told, s.before), .peak = rate}, [&](Text& t) {
-      t << who(c) << " sends " << Decimal{rate} << " Metadata requests a second (";
+      t << who(c) << " sends " << Decimal{rate} << " Metadata requests per second (";
       if (topics_.empty()) {
         t << "no topic named";
       } else {
-        t << Quoted{topics_, 249};
+        t << "topic " << Quoted{topics_, 249};
         if (more_ > 0) t << " and " << more_ << " more";
       }
       t << ").";
@@ -91,12 +92,13 @@ class MetaStorm final : public Rule {
 
 KPARSE_RULE(MetaStorm, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
-                "A client sends more than meta-rate Metadata requests a second for longer than "
-                "meta-seconds, with no lull of more than 2 s. Clients that share an address, an id and a "
-                "broker aren't added up.",
-            .why = "Load on brokers that grows with the number of clients.",
-            .fix = "Set retry.backoff.ms and topic.metadata.refresh.interval.ms; create the missing topic.",
-            .example = "10.0.0.1:50000 (\"t1\") sends 9.9 Metadata requests a second (missing).",
+                "A client sends more than meta-rate Metadata requests per second for longer than meta-seconds, with "
+                "no pause of more than 2 s. Clients that share an address, a client id and a broker are counted "
+                "separately.",
+            .why = "These requests put load on the brokers, which grows with the number of clients.",
+            .fix = "Raise retry.backoff.ms and topic.metadata.refresh.interval.ms. If the topic does not exist, "
+                   "create it.",
+            .example = "10.0.0.1:50000 (\"t1\") sends 9.9 Metadata requests per second (topic missing).",
             .sources = "librdkafka#4577; KAFKA-7655", .options = options);
 
 }  // namespace kparse::lint::kp_meta_storm

@@ -6,8 +6,8 @@
 namespace kparse::lint::kp_nagle {
 namespace {
 
-constexpr RuleOption options[] = {{"nagle-ms", 35, "ms", "an ACK that comes so late was delayed"},
-                                  {"nagle-min", 3, "", "times, before it is told"}};
+constexpr RuleOption options[] = {{"nagle-ms", 35, "ms", "an ACK that takes at least this long counts as delayed"},
+                                  {"nagle-min", 3, "", "occurrences needed for a finding"}};
 
 class Nagle final : public SendRule {
  public:
@@ -34,7 +34,7 @@ class Nagle final : public SendRule {
         if (s.count == 0 || static_cast<double>(s.count) < option(1)) continue;
         hit({.cause = name_of_side(side), .conn = &c, .at = &s.first, .count = s.count}, [&](Text& t) {
           t << name_of_side(side) << " " << address_of(c, side)
-            << " waits for ACKs before it sends the last part of a frame: about "
+            << " waits for an ACK before it sends the last part of a message: about "
             << Decimal{s.ms / static_cast<double>(s.count), 0} << " ms each, " << s.count << " times.";
         });
       }
@@ -55,11 +55,12 @@ class Nagle final : public SendRule {
 }  // namespace
 
 KPARSE_RULE(Nagle, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
-            .condition = "At least nagle-min times a frame's last segment, shorter than the MSS, leaves only after an ACK that "
-                         "came nagle-ms or more after the segment before it. Not inside TLS.",
-            .why = "Nagle's algorithm and delayed ACKs together add some 40 ms to requests of certain sizes.",
+            .condition = "At least nagle-min times, the last segment of a message is shorter than the MSS and is sent "
+                         "only after an ACK that arrived nagle-ms or more after the previous segment. TLS connections "
+                         "are not checked.",
+            .why = "Nagle's algorithm and delayed ACKs together add about 40 ms to requests of certain sizes.",
             .fix = "Set TCP_NODELAY (socket.nagle.disable=true in librdkafka).",
-            .example = "client 10.0.0.1:50000 waits for ACKs before it sends the last part of a frame: about 40 "
+            .example = "client 10.0.0.1:50000 waits for an ACK before it sends the last part of a message: about 40 "
                        "ms each, 3 times.",
             .sources = "librdkafka#4986; confluent-kafka-dotnet#1734; RFC 1122", .options = options);
 

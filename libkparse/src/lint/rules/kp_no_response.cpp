@@ -9,7 +9,8 @@
 namespace kparse::lint::kp_no_response {
 namespace {
 
-constexpr RuleOption options[] = {{"no-response-seconds", 30, "s", "beside what the request asks to wait"}};
+constexpr RuleOption options[] = {{"no-response-seconds", 30, "s",
+                                   "how long to wait, in addition to the request's own wait time"}};
 constexpr std::string_view instead[] = {"KP-VER-DROPPED",   "KP-SASL-MISSING", "KP-APIV-NOREPLY",
                                         "KP-FRAME-BIG-REQ", "KP-IDLE-DROP",    "KP-CORR-SKIP",
                                         "KP-FRAME-HTTP",    "KP-FRAME-TLS"};
@@ -75,19 +76,20 @@ class NoResponse final : public Rule {
     const double limit = option(0) + static_cast<double>(wait_ms) / 1e3;
     if (waited < limit || seconds_between(state_[c].joined, until) < limit) return;
     Text t;
-    t << (gave_up ? "the client gave up after " : "none within ") << Decimal{waited} << " s";
+    t << (gave_up ? "the client gave up after " : "nothing arrived within ") << Decimal{waited} << " s";
     say(c, a, std::move(t).take());
   }
 
   void say(const Conn& c, const Asked& a, std::string_view detail) {
     const std::string what = api_text(a.api, a.api_key);
     hit({.api = what, .cause = what, .conn = &c, .at = &a.first}, [&](Text& t) {
-      t << what << " v" << a.version << " (id " << a.correlation_id << ") got no answer: " << detail << ".";
+      t << what << " v" << a.version << " (correlation id " << a.correlation_id << ") got no response: " << detail
+        << ".";
     });
   }
 
   Waits waits_;
-  Room room_{*this, "a connection's requests without an answer", Conn::max_outstanding};
+  Room room_{*this, "a connection's requests without a response", Conn::max_outstanding};
   ConnectionMap<State> state_;
 };
 
@@ -96,15 +98,14 @@ class NoResponse final : public Rule {
 KPARSE_RULE(
     NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
     .condition =
-        "A request (not Produce with acks=0, not ControlledShutdown) has no answer although "
-        "no-response-seconds and its own wait (or that of one before it) have passed on the open "
-        "connection, or the server closed or reset the connection first. Not where the client "
-        "closed before that or the capture ends, nor where bytes are missing.",
-    .why = "The client waits for request.timeout.ms and then drops the connection with all that is in flight.",
+        "A request gets no response within no-response-seconds plus its own wait time (or that of an earlier request) "
+        "on an open connection, or the server closes or resets the connection first. Not reported for Produce with "
+        "acks=0 or ControlledShutdown, if the client closes or the capture ends earlier, or if bytes are missing.",
+    .why = "The client waits for request.timeout.ms, then drops the connection and every request in flight.",
     .fix =
-        "Look at the broker's log at that time. A close without an answer is usually a request that it couldn't "
-        "parse.",
-    .example = "Metadata v4 (id 1) got no answer: the server closed the connection.",
+        "Check the broker's log at that time. A broker that closes the connection without responding usually could "
+        "not parse the request.",
+    .example = "Metadata v4 (correlation id 1) got no response: the server closed the connection.",
     .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_no_response

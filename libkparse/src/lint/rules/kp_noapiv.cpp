@@ -34,7 +34,7 @@ class NoApiVersions final : public Rule {
     for (auto& [key, k] : clients_) {
       if (k.asked || k.connections == 0) continue;
       hit({.witness = &k.first, .count = k.connections},
-          [&, &k = k](Text& t) { t << who(k.first) << " never asks for the broker's versions."; });
+          [&, &k = k](Text& t) { t << who(k.first) << " never sends ApiVersions."; });
     }
   }
 
@@ -52,12 +52,13 @@ class NoApiVersions final : public Rule {
 }  // namespace
 
 KPARSE_RULE(NoApiVersions, .id = "KP-NOAPIV", .severity = Severity::notice, .scope = RuleScope::client,
-            .condition = "A connection seen from its SYN sends requests and never ApiVersions, and no other connection of the "
-                         "same client address and client id sent it either.",
-            .why = "The client guesses: such clients break when old versions are removed. Second connections without "
-                   "ApiVersions (kafkajs, kafka-go) are normal and don't count.",
+            .condition = "A connection captured from its SYN has requests but no ApiVersions request, and no other "
+                         "connection with the same client address and client id has one either.",
+            .why = "The client assumes which versions the broker supports, so it breaks when old versions are "
+                   "removed. Additional connections without ApiVersions (kafkajs, kafka-go) are normal and are not "
+                   "reported.",
             .fix = "Update the client, or turn version negotiation on.",
-            .example = "10.0.0.1:50000 (\"legacy-agent\") never asks for the broker's versions.",
+            .example = "10.0.0.1:50000 (\"legacy-agent\") never sends ApiVersions.",
             .sources = "KIP-35; kafka#18291", .healthy = true);
 
 }  // namespace kparse::lint::kp_noapiv

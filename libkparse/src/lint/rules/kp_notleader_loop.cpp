@@ -8,7 +8,7 @@ namespace kparse::lint::kp_notleader_loop {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"notleader-min", 3, "times", "refusals by a broker after the client was told of another leader"}};
+    {"notleader-min", 3, "times", "errors from one broker after the client learned of a new leader"}};
 
 constexpr std::int16_t fenced_leader_epoch = 74;
 
@@ -50,11 +50,12 @@ class NotLeaderLoop final : public Rule {
     hit({.topic = name, .partition = e.partition, .cause = conn().server(), .count = n->spoke ? 1 : n->times,
          .stable_cause = ""},
         [&](Text& t) {
-          t << who(conn()) << " keeps asking " << conn().server() << " for " << Partition{name, e.partition};
+          t << who(conn()) << " keeps sending requests to " << conn().server() << " for "
+            << Partition{name, e.partition};
           if (same_leader) {
-            t << " in an old leader epoch though " << told->epoch << " has begun.";
+            t << " with an old leader epoch, although epoch " << told->epoch << " has begun.";
           } else {
-            t << " though broker " << told->leader << " leads it.";
+            t << ", although the leader is broker " << told->leader << ".";
           }
         });
     n->spoke = true;
@@ -117,7 +118,7 @@ class NotLeaderLoop final : public Rule {
   Bounded<std::int32_t, bool> brokers_;
   Room room_for_clients_{*this, "clients"};
   Room room_for_partitions_{*this, "a client's partitions"};
-  Room room_for_refusers_{*this, "brokers that refuse a partition", 32};
+  Room room_for_refusers_{*this, "brokers that reject a partition", 32};
   Bounded<std::string, Partitions> told_;
   PerClient<Bounded<PartitionKey, Count, KeyHash>> counts_{*this, "clients of a server"};
 };
@@ -127,11 +128,13 @@ class NotLeaderLoop final : public Rule {
 KPARSE_RULE(NotLeaderLoop, .id = "KP-NOTLEADER-LOOP", .severity = Severity::warning,
             .scope = RuleScope::client,
             .condition =
-                "A broker answers NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75) "
-                "for a partition notleader-min or more times to requests that the client sent after it was told of "
+                "A broker returns NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75) "
+                "for a partition at least notleader-min times, to requests that the client sent after it learned of "
                 "another leader or a newer epoch.",
-            .why = "The client doesn't use its new metadata.", .fix = "Update the client; restart it to recover.",
-            .example = "10.0.0.1:50000 (\"t1\") keeps asking 10.0.0.2:9092 for orders-0 though broker 2 leads it.",
+            .why = "The client is not using the new metadata that it received.",
+            .fix = "Update the client; restart it to recover.",
+            .example = "10.0.0.1:50000 (\"t1\") keeps sending requests to 10.0.0.2:9092 for orders-0, although the "
+                       "leader is broker 2.",
             .sources = "KIP-320; KIP-951", .options = options);
 
 }  // namespace kparse::lint::kp_notleader_loop

@@ -14,7 +14,8 @@ class NullArray final : public Rule {
     if (n.rule != Note::Rule::nullNotAllowed || n.node == no_node || !field(n.node).array) return;
     const std::string what = subject(frames()).text(), where = path(n.node), cause = what + ' ' + where;
     hit({.cause = cause}, [&](Text& t) {
-      t << what << ": " << where << " is null but may not be (compact arrays: 0 is null, 1 is empty).";
+      t << what << ": " << where << " is null but is not nullable (in a compact array, length 0 means null and 1 "
+                                    "means empty).";
     });
   }
 };
@@ -22,10 +23,12 @@ class NullArray final : public Rule {
 }  // namespace
 
 KPARSE_RULE(NullArray, .id = "KP-NULL-ARRAY", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "An array's length is null (-1, in compact form 0) where the schema of that version allows none.",
-            .why = "Strict readers fail on it. Typical: 0 written for an empty compact array.",
-            .fix = "Write 1 for an empty compact array, a 32-bit 0 for a classic one.",
-            .example = "ApiVersions v3: apiKeys is null but may not be (compact arrays: 0 is null, 1 is empty).",
+            .condition = "An array's length means null (-1, or 0 in the compact form), but the array is not nullable "
+                         "in that version.",
+            .why = "Strict readers fail on it. The usual cause is writing 0 for an empty compact array.",
+            .fix = "For an empty array, write length 1 in the compact form and a 32-bit 0 in the classic form.",
+            .example = "ApiVersions v3: apiKeys is null but is not nullable (in a compact array, length 0 means null "
+                       "and 1 means empty).",
             .sources = "KIP-482; kop#665; redpanda#11358; redpanda#296", .instead = instead);
 
 }  // namespace kparse::lint::kp_null_array

@@ -13,7 +13,8 @@ class NullEmpty final : public EmptyValues {
       found_of_pair(
           n, tally.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << client << " wrote " << tally.count << " empty values (length 0, not null) to " << topic << ".";
+            t << client << " wrote " << Counted{tally.count, "empty value", "empty values"}
+              << " (length 0, not null) to " << topic << ".";
           },
           tally.count);
     });
@@ -24,11 +25,11 @@ class NullEmpty final : public EmptyValues {
 
 KPARSE_RULE(NullEmpty, .id = "KP-NULL-EMPTY", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
-                "A client produces records with a key and a value of length 0, which isn't null. Counted "
-                "by client and topic; topics known to be compacted have KP-NULL-EMPTY-COMPACTED.",
-            .why = "An empty value is no tombstone: in a compacted topic the key stays.",
-            .fix = "To delete a key send null, length -1.",
-            .example = "10.0.0.2:50000 (\"billing\") wrote 1 empty values (length 0, not null) to orders.",
+                "A client produces records that have a key and an empty value (length 0, not null). Counted by client "
+                "and topic. Topics known to be compacted are reported as KP-NULL-EMPTY-COMPACTED.",
+            .why = "An empty value is not a tombstone: a compacted topic keeps the key.",
+            .fix = "To delete a key, send a null value (length -1).",
+            .example = "10.0.0.2:50000 (\"billing\") wrote 1 empty value (length 0, not null) to orders.",
             .sources = "platformatic#217", .healthy = true);
 
 }  // namespace kparse::lint::kp_null_empty

@@ -13,8 +13,8 @@ class NullEmptyCompacted final : public EmptyValues {
       found_of_pair(
           n, tally.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << client << " wrote " << tally.count << " empty values to " << topic
-              << ", which is compacted: they delete nothing.";
+            t << client << " wrote " << Counted{tally.count, "empty value", "empty values"} << " to " << topic
+              << ", which is compacted: an empty value does not delete its key.";
           },
           tally.count);
     });
@@ -26,15 +26,15 @@ class NullEmptyCompacted final : public EmptyValues {
 KPARSE_RULE(NullEmptyCompacted, .id = "KP-NULL-EMPTY-COMPACTED", .severity = Severity::warning,
             .scope = RuleScope::topic,
             .condition =
-                "As KP-NULL-EMPTY, in a topic that is named by --compacted or whose cleanup.policy with "
-                "\"compact\" is seen in CreateTopics or DescribeConfigs.",
+                "Like KP-NULL-EMPTY, for a topic that is named with --compacted, or whose cleanup.policy in "
+                "CreateTopics or DescribeConfigs includes \"compact\".",
             .why =
-                "Consumers see an empty document, converters of Connect throw, and the key is never "
+                "Consumers see an empty document, Kafka Connect converters throw an exception, and the key is never "
                 "removed.",
-            .fix = "Send null (length -1).",
+            .fix = "Send a null value (length -1).",
             .example =
-                "10.0.0.2:50000 (\"billing\") wrote 1 empty values to orders, which is compacted: they "
-                "delete nothing.",
+                "10.0.0.2:50000 (\"billing\") wrote 1 empty value to orders, which is compacted: an empty value does "
+                "not delete its key.",
             .sources = "platformatic#217");
 
 }  // namespace kparse::lint::kp_null_empty_compacted

@@ -68,8 +68,8 @@ class NullRecords final : public Rule {
     NullSink sink([&](const TopicRef& of, std::int32_t partition) {
       const std::string name = topic(of);
       hit({.topic = name, .partition = partition}, [&](Text& t) {
-        t << r.api->name << " answer for " << Quoted{name} << "-" << partition
-          << ": records are null without an error.";
+        t << r.api->name << " response for " << Quoted{name} << "-" << partition
+          << ": records is null, but there is no error code.";
       });
     });
     throw_if_no_memory(walk(programs_, layout_for(*r.api->response, r.version, r.body), r.body, sink));
@@ -83,11 +83,12 @@ class NullRecords final : public Rule {
 
 KPARSE_RULE(NullRecords, .id = "KP-NULL-RECORDS", .severity = Severity::warning,
             .scope = RuleScope::frame,
-            .condition = "A partition of a Fetch answer has null records and error code 0, or one of a ShareFetch answer "
-                         "that says it acquired some. Partitions with an error may have null.",
-            .why = "librdkafka drops the whole answer (\"invalid set size -1\").",
-            .fix = "Server: write empty records (length 0).",
-            .example = "Fetch answer for orders-0: records are null without an error.",
+            .condition = "A partition in a Fetch response has null records and error code 0. The same applies to a "
+                         "ShareFetch response that lists acquired records. Null is allowed for a partition with an "
+                         "error.",
+            .why = "librdkafka drops the whole response (\"invalid set size -1\").",
+            .fix = "In the server, write empty records (length 0).",
+            .example = "Fetch response for orders-0: records is null, but there is no error code.",
             .sources = "kafka#18726; KAFKA-18646; kafka#19131");
 
 }  // namespace kparse::lint::kp_null_records

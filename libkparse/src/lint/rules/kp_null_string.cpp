@@ -15,17 +15,17 @@ class NullString final : public Rule {
     const Type type = field(n.node).type;
     if (type != Type::string && type != Type::bytes) return;
     const std::string what = subject(frames()).text(), where = path(n.node), cause = what + ' ' + where;
-    hit({.cause = cause}, [&](Text& t) { t << what << ": " << where << " is null but may not be."; });
+    hit({.cause = cause}, [&](Text& t) { t << what << ": " << where << " is null but is not nullable."; });
   }
 };
 
 }  // namespace
 
 KPARSE_RULE(NullString, .id = "KP-NULL-STRING", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "The length of a string or of bytes is null where the schema of that version allows none.",
+            .condition = "A string or bytes field is null, but it is not nullable in that version.",
             .why = "Strict readers fail on it.",
-            .fix = "Write an empty string, or use a version in which the field may be null.",
-            .example = "Metadata v4: brokers.host is null but may not be.",
+            .fix = "Write an empty value, or use a version in which the field is nullable.",
+            .example = "Metadata v4: brokers.host is null but is not nullable.",
             .sources = "redpanda#5451",
             .instead = instead);
 

@@ -12,20 +12,21 @@ class OldVersion final : public OldCallRule {
  protected:
   bool is_old(const Api& api, int version) const override { return below_kafka4(api, version); }
   void tell(Text& t, const Api& api, std::uint64_t times) const override {
-    t << " (" << times << (times == 1 ? " time" : " times") << "): Kafka 4 takes v" << kafka4_floor(api)
-      << " and later only.";
+    t << " (" << times << (times == 1 ? " time" : " times") << "): Kafka 4 supports only v" << kafka4_floor(api)
+      << " and later.";
   }
 };
 
 }  // namespace
 
 KPARSE_RULE(OldVersion, .id = "KP-OLDVER", .severity = Severity::warning, .scope = RuleScope::client,
-            .condition = "A request's version is below what Kafka 4 serves (Produce 0 to 2 among them, though 4.x advertises "
-                         "them). One finding for each client address, client id, API and version. Not between brokers.",
+            .condition = "A request's version is older than Kafka 4 supports. This includes Produce v0 to v2, "
+                         "although 4.x advertises them. Reported once for each client address, client id, API and "
+                         "version. Traffic between brokers is not checked.",
             .why = "After an upgrade to Kafka 4 the broker closes this client's connections without an error.",
-            .fix = "Update this client before the upgrade; kparse audit lists all of them.",
-            .example = "10.0.0.1:50000 (\"legacy-agent\") sends OffsetCommit v1 (1 time): Kafka 4 takes v2 and later "
-                       "only.",
+            .fix = "Update this client before the upgrade. kparse audit lists all affected clients.",
+            .example = "10.0.0.1:50000 (\"legacy-agent\") sends OffsetCommit v1 (1 time): Kafka 4 supports only v2 "
+                       "and later.",
             .sources = "KIP-896", .healthy = true);
 
 }  // namespace kparse::lint::kp_oldver

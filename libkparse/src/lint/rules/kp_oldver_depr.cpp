@@ -12,7 +12,7 @@ class OldDeprecated final : public OldCallRule {
  protected:
   bool is_old(const Api& api, int version) const override { return deprecated_but_kept(api.key).has(version); }
   void tell(Text& t, const Api&, std::uint64_t) const override {
-    t << ", which 3.7 to 3.9 call deprecated; Kafka 4 still takes it.";
+    t << ", which Kafka 3.7 marks as deprecated; Kafka 4 still supports it.";
   }
 };
 
@@ -20,13 +20,14 @@ class OldDeprecated final : public OldCallRule {
 
 KPARSE_RULE(OldDeprecated, .id = "KP-OLDVER-DEPR", .severity = Severity::notice,
             .scope = RuleScope::client,
-            .condition = "A request's version is on the deprecated list of 3.7 to 3.9 but still served by Kafka 4: Produce 3 "
-                         "to 6, Metadata 0 to 3, FindCoordinator 0, JoinGroup 0 and 1, SaslHandshake 0, DeleteGroups 0. "
-                         "Not between brokers.",
-            .why = "Brokers count it in DeprecatedRequestsPerSec, but it won't break with Kafka 4.",
-            .fix = "No hurry; update with the next release.",
-            .example = "10.0.0.1:50000 (\"legacy-agent\") sends Metadata v3, which 3.7 to 3.9 call deprecated; Kafka "
-                       "4 still takes it.",
+            .condition = "A request's version is marked as deprecated in Kafka 3.7 (no longer in 3.9.2), but Kafka 4 "
+                         "still supports it: Produce 3 to 6, Metadata 0 to 3, FindCoordinator 0, JoinGroup 0 and 1, "
+                         "SaslHandshake 0, DeleteGroups 0. Traffic between brokers is not checked.",
+            .why = "Brokers that mark it as deprecated count it in DeprecatedRequestsPerSec, but it keeps working "
+                   "with Kafka 4.",
+            .fix = "This is not urgent. Update the client with your next release.",
+            .example = "10.0.0.1:50000 (\"legacy-agent\") sends Metadata v3, which Kafka 3.7 marks as deprecated; "
+                       "Kafka 4 still supports it.",
             .sources = "KIP-896; kafka-python-ng#208", .healthy = true);
 
 }  // namespace kparse::lint::kp_oldver_depr

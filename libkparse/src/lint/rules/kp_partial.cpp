@@ -11,14 +11,14 @@ class Partial final : public BatchRule {
   void on_partial(const RecordsSeen& r, std::uint64_t bytes, std::uint64_t need) override {
     if (!fetched(r) || !frame().whole()) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << at << ": the answer ends in a cut batch (" << bytes << " of ";
+      t << at << ": the response ends with a partial batch (" << bytes << " of ";
       if (need > 0) {
         t << need << " bytes)";
       } else {
-        t << "more bytes)";
+        t << "an unknown number of bytes)";
       }
       if (filler(r.records.last(static_cast<std::size_t>(bytes))))
-        t << ", which only fills up what was converted to an old format";
+        t << ", which is only padding after down-conversion";
       t << ".";
     });
   }
@@ -31,11 +31,11 @@ class Partial final : public BatchRule {
 
 KPARSE_RULE(Partial, .id = "KP-PARTIAL", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
-                "The last batch of a partition in a Fetch or ShareFetch answer is cut by the size limit, "
-                "or it is what a broker fills down-converted answers up with (offset -1, magic 0, "
-                "zeros).",
-            .why = "That is normal: the consumer drops it and asks again from its offset.", .fix = "Nothing.",
-            .example = "orders-0: the answer ends in a cut batch (60 of 83 bytes).",
+                "The last batch of a partition in a Fetch or ShareFetch response is truncated by the size limit, or "
+                "is the padding that a broker adds to down-converted responses (offset -1, magic 0, zeros).",
+            .why = "This is normal: the consumer discards the partial batch and fetches again from its offset.",
+            .fix = "Nothing.",
+            .example = "orders-0: the response ends with a partial batch (60 of 83 bytes).",
             .sources = "Dekaf#1716; franz-go#883; kafka-go#258", .healthy = true);
 
 }  // namespace kparse::lint::kp_partial

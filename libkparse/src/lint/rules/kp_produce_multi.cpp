@@ -59,10 +59,10 @@ class ProduceMulti final : public BatchRule {
 KPARSE_RULE(ProduceMulti, .id = "KP-PRODUCE-MULTI", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
-                "A partition of a Produce request of version 3 or later doesn't hold exactly one batch. "
-                "None counts too; batches with a wrong length or magic are left to their own rules.",
-            .why = "The broker answers INVALID_RECORD (87); old ones gave offsets to the first batch only.",
-            .fix = "Send one batch a partition and request.",
+                "A partition in a Produce request of version 3 or later has no batch or more than one. Batches with a "
+                "wrong length or magic have their own rules.",
+            .why = "The broker returns INVALID_RECORD (87). Old brokers assigned offsets to the first batch only.",
+            .fix = "Send one batch per partition in each request.",
             .example = "Produce v7 has 2 batches for orders-0: exactly one is allowed.",
             .sources = "KAFKA-8428; kafka#6816");
 

@@ -5,8 +5,8 @@ namespace kparse::lint::kp_ratio {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"ratio-share", 95, "%", "compressed batches that take more of their plain size save nothing"},
-    {"ratio-min-batches", 20, "batches", "so many are looked at, at least"},
+    {"ratio-share", 95, "%", "compressed size, as a share of the original, at which compression is not worthwhile"},
+    {"ratio-min-batches", 20, "batches", "compressed batches needed for a finding"},
 };
 
 class Ratio final : public BatchRule {
@@ -31,9 +31,9 @@ class Ratio final : public BatchRule {
           [&](Text& t, const Who& client, const Quoted& topic) {
             t << name_of(s.codec);
             if (s.packed < s.plain) {
-              t << " saves only " << Percent{s.plain - s.packed, s.plain};
+              t << " compression saves only " << Percent{s.plain - s.packed, s.plain};
             } else {
-              t << " saves nothing";
+              t << " compression saves nothing";
             }
             t << " in " << topic << " (" << client << ").";
           },
@@ -54,13 +54,14 @@ class Ratio final : public BatchRule {
 
 KPARSE_RULE(Ratio, .id = "KP-RATIO", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
-                "At least ratio-min-batches compressed batches that a client sent to a topic take "
-                "ratio-share or more of what they hold.",
+                "A client sends at least ratio-min-batches compressed batches to a topic, and they take ratio-share "
+                "or more of their uncompressed size.",
             .why =
-                "The CPU works for nothing: the data is compressed or encrypted already, or batches are "
+                "Compression wastes CPU time here: the data is already compressed or encrypted, or the batches are "
                 "too small.",
-            .fix = "Turn compression off in that topic, or make larger batches.",
-            .example = "gzip saves nothing in orders (10.0.0.2:50000 (\"billing\")).", .sources = "CompressionType",
+            .fix = "Turn compression off for that topic, or send larger batches.",
+            .example = "gzip compression saves nothing in orders (10.0.0.2:50000 (\"billing\")).",
+            .sources = "CompressionType",
             .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_ratio

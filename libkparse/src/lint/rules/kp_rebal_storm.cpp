@@ -8,8 +8,8 @@ namespace kparse::lint::kp_rebal_storm {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"storm-generations", 5, "times", "more rebalances in a minute are a storm"},
-    {"storm-grace-seconds", 30, "s", "from when the group is first seen: it may only be starting"}};
+    {"storm-generations", 5, "times", "highest acceptable number of rebalances in a minute"},
+    {"storm-grace-seconds", 30, "s", "time allowed for a group to start after it is first seen"}};
 constexpr double window = 60;
 
 class RebalStorm final : public Rule {
@@ -56,8 +56,8 @@ class RebalStorm final : public Rule {
     const std::size_t rebalances = twice ? (s->times.size() + 1) / 2 : s->times.size();
     if (static_cast<double>(rebalances) <= option(0)) return;
     hit({.group = asked.group, .any_client = true, .peak = static_cast<double>(rebalances)}, [&](Text& t) {
-      t << Quoted{asked.group} << ": " << rebalances << " rebalances in a minute (" << s->joins << " joins and "
-        << s->leaves << " leaves since it was first seen";
+      t << Quoted{asked.group} << ": " << rebalances << " rebalances in one minute (" << s->joins << " joins and "
+        << s->leaves << " leaves since the group was first seen";
       if (!s->reason.empty()) t << "; last reason: " << Quoted{s->reason, 200};
       t << ").";
     });
@@ -81,13 +81,15 @@ class RebalStorm final : public Rule {
 KPARSE_RULE(
     RebalStorm, .id = "KP-REBAL-STORM", .severity = Severity::warning, .scope = RuleScope::group,
     .condition =
-        "After its first storm-grace-seconds in the capture a group goes through more than storm-generations "
-        "generations (or epochs) within a minute. Two generations of the cooperative protocol are one rebalance.",
-    .why = "Consumers stop at each of them; often max.poll.interval.ms or too short sessions.",
+        "After its first storm-grace-seconds in the capture, a group goes through more than storm-generations "
+        "generations (or epochs) within a minute. With the cooperative protocol, two generations count as one "
+        "rebalance.",
+    .why = "Consumers pause during each rebalance. Common causes are an exceeded max.poll.interval.ms and a session "
+           "timeout that is too short.",
     .fix =
-        "Look at the reasons of LeaveGroup and JoinGroup; use static membership or the cooperative or KIP-848 "
-        "protocol.",
-    .example = "g: 6 rebalances in a minute (7 joins and 0 leaves since it was first seen).",
+        "Check the reasons in the LeaveGroup and JoinGroup requests. Use static membership, the cooperative protocol "
+        "or the KIP-848 protocol.",
+    .example = "g: 6 rebalances in one minute (7 joins and 0 leaves since the group was first seen).",
     .sources = "kafkajs#1361; KAFKA-9801", .options = options);
 
 }  // namespace kparse::lint::kp_rebal_storm

@@ -15,9 +15,9 @@ class RecHdr final : public BatchRule {
     found(r, [&](Text& t, const Partition& at) {
       t << "Record " << b.record << " of the batch at " << at << ": ";
       if (b.what == Broken::What::header_count) {
-        t << "header count " << b.value;
+        t << "the header count is " << b.value;
       } else {
-        t << "a header's name has length " << b.value;
+        t << "a header name has length " << b.value;
       }
       if (b.value >= 0) t << ", " << b.have << " bytes are left";
       t << ".";
@@ -29,10 +29,12 @@ class RecHdr final : public BatchRule {
 
 KPARSE_RULE(RecHdr, .id = "KP-REC-HDR", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
-                "A record's number of headers is negative or more than its bytes could hold, or a "
-                "header's name has a negative length or one past the record's end.",
-            .why = "The broker refuses the batch (87); readers that don't check go astray.",
-            .fix = "Write the number as a zig-zag varint, 0 for none. Names of headers can't be null.",
-            .example = "Record 0 of the batch at orders-0: header count -27.", .sources = "kafka-ts#7; kafkajs#911");
+                "A record's header count is negative or larger than its bytes could hold, or a header name has a "
+                "length that is negative or extends past the end of the record.",
+            .why = "The broker rejects the batch with INVALID_RECORD (87), and readers that do not validate it "
+                   "misread the rest.",
+            .fix = "Write the header count as a zig-zag varint, 0 if there are none. Header names must not be null.",
+            .example = "Record 0 of the batch at orders-0: the header count is -27.",
+            .sources = "kafka-ts#7; kafkajs#911");
 
 }  // namespace kparse::lint::kp_rec_hdr

@@ -13,16 +13,16 @@ class RecLen final : public BatchRule {
     const Broken b = find_broken(f, e);
     if (b.fault != Broken::Fault::length) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << "Record " << b.record << " of the batch at " << at << ": length " << b.value;
+      t << "Record " << b.record << " of the batch at " << at << ": its length is " << b.value;
       switch (b.what) {
         case Broken::What::fields_short:
-          t << ", its fields end " << b.have << " bytes before that.";
+          t << ", but its fields end " << b.have << " bytes earlier.";
           break;
         case Broken::What::fields_long:
-          t << ", its fields need more.";
+          t << ", but its fields need more bytes.";
           break;
         default:
-          t << ", " << b.have << " bytes are there.";
+          t << ", with " << b.have << " bytes left.";
       }
     });
   }
@@ -32,12 +32,12 @@ class RecLen final : public BatchRule {
 
 KPARSE_RULE(RecLen, .id = "KP-REC-LEN", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
-                "A record's length is negative or goes past the end of its batch, or its fields take "
-                "less or more. Where the headers are to blame it is KP-REC-HDR, where the compressed "
-                "content ends early KP-REC-TRUNC.",
-            .why = "Nothing after it can be read; the broker refuses the batch (87).",
-            .fix = "Mend the writer's length: it counts the bytes after the length itself.",
-            .example = "Record 1 of the batch at orders-0: length 40, 10 bytes are there.",
+                "A record's length is negative, extends past the end of its batch, or differs from the size of its "
+                "fields. Faults in the headers are reported as KP-REC-HDR, and decompressed data that ends early as "
+                "KP-REC-TRUNC.",
+            .why = "Nothing after this record can be read. The broker rejects the batch with INVALID_RECORD (87).",
+            .fix = "Fix the length in the writer: it counts the bytes after the length field.",
+            .example = "Record 1 of the batch at orders-0: its length is 40, with 10 bytes left.",
             .sources = "KAFKA-13149; kafka#11080");
 
 }  // namespace kparse::lint::kp_rec_len

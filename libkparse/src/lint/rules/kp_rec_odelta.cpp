@@ -21,8 +21,9 @@ class RecOdelta final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(RecOdelta, .id = "KP-REC-ODELTA", .severity = Severity::error, .scope = RuleScope::record,
-            .condition = "In a produced batch record i has another offsetDelta than i. One finding a batch.",
-            .why = "The broker refuses the batch or has to write it anew; offsets come out wrong.",
+            .condition = "In a produced batch, a record's offsetDelta differs from its index. Reported once for each "
+                         "batch.",
+            .why = "The broker rejects the batch or has to rewrite it, or the offsets come out wrong.",
             .fix = "Number the records of a batch 0, 1, 2, ...",
             .example = "Record 1 of the batch for orders-0 has offsetDelta 0.", .sources = "sarama#1013; kop#1992");
 

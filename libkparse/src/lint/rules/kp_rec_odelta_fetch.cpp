@@ -32,9 +32,10 @@ class RecOdeltaFetch final : public BatchRule {
 
 KPARSE_RULE(RecOdeltaFetch, .id = "KP-REC-ODELTA-FETCH", .severity = Severity::notice,
             .scope = RuleScope::record,
-            .condition = "In a fetched batch of magic 2 the offsetDeltas don't grow from record to record.",
-            .why = "Two records share an offset, or they are out of order: commits and seeks go wrong.",
-            .fix = "Look for what wrote this part of the log: a mirror, a restore, an odd broker.",
+            .condition = "In a fetched batch with magic 2, offsetDelta does not increase from one record to the next.",
+            .why = "Two records share an offset or are out of order, which breaks commits and seeks.",
+            .fix = "Find out what wrote this part of the log, such as a mirroring tool, a restore or a non-standard "
+                   "broker.",
             .example = "Record 1 of the batch at orders-0 offset 100 has offsetDelta 0 after 0.",
             .sources = "sarama#1015");
 

@@ -22,9 +22,9 @@ class RecTrunc final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(RecTrunc, .id = "KP-REC-TRUNC", .severity = Severity::error, .scope = RuleScope::record,
-            .condition = "What a whole compressed batch or message holds ends inside a record or inner message.",
-            .why = "Consumers can't get past it.",
-            .fix = "Look at the producer: it cut the content before compressing it.",
+            .condition = "The decompressed data of a complete batch or message ends inside a record or inner message.",
+            .why = "Consumers cannot get past this batch.",
+            .fix = "Check the producer: it truncated the data before compressing it.",
             .example = "The records in the batch at orders-0 offset 100 end in the middle of record 1.",
             .sources = "kafka-python#710; kafka-python#713");
 

@@ -5,8 +5,9 @@
 namespace kparse::lint::kp_retrans {
 namespace {
 
-constexpr RuleOption options[] = {{"retrans-share", 1, "%", "of the data segments of a direction"},
-                                  {"retrans-min", 5, "", "segments, at least"}};
+constexpr RuleOption options[] = {{"retrans-share", 1, "%", "highest acceptable share of retransmitted data segments "
+                                                            "in one direction"},
+                                  {"retrans-min", 5, "", "retransmitted segments needed for a finding"}};
 
 class Retrans final : public Rule {
  public:
@@ -29,7 +30,7 @@ class Retrans final : public Rule {
         if (n.again == 0 || again < option(1) || again * 100 <= option(0) * static_cast<double>(segments)) continue;
         hit({.cause = name_of_side(side), .at = &n.first, .count = n.again}, [&](Text& t) {
           t << n.again << " of " << segments << " segments from " << name_of_side(side) << " " << address_of(c, side)
-            << " were sent again.";
+            << " were retransmitted.";
         });
       }
     }
@@ -47,11 +48,13 @@ class Retrans final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Retrans, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
-            .condition = "More than retrans-share of a direction's data segments, and at least retrans-min, have bytes that "
-                         "were sent before. Keep-alives, and packets that the capture has twice, don't count.",
-            .why = "Loss or reordering on the path adds latency that isn't the broker's.",
-            .fix = "Compare with interface counters; see whether the capture itself has packets twice (two interfaces).",
-            .example = "5 of 10 segments from client 10.0.0.1:50000 were sent again.", .sources = "dpkp/kafka-python#73; RFC 9293",
+            .condition = "More than retrans-share of the data segments in one direction, and at least retrans-min, "
+                         "are retransmissions. Keep-alives and packets that were captured twice do not count.",
+            .why = "Packet loss or reordering on the network adds latency that the broker does not cause.",
+            .fix = "Compare with the interface counters, and check whether packets were captured twice (on two "
+                   "interfaces).",
+            .example = "5 of 10 segments from client 10.0.0.1:50000 were retransmitted.",
+            .sources = "dpkp/kafka-python#73; RFC 9293",
             .options = options);
 
 }  // namespace kparse::lint::kp_retrans

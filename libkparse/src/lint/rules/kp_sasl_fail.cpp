@@ -21,7 +21,7 @@ class SaslFail final : public Rule {
     const std::string cause = c.mechanism + ' ' + c.user;
     hit({.cause = cause}, [&](Text& t) {
       const std::string message = message_.read(*r.api->response, r.version, r.body);
-      t << c.server() << " refused ";
+      t << c.server() << " refused to authenticate ";
       if (c.user.empty()) {
         t << c.client();
       } else {
@@ -40,11 +40,11 @@ class SaslFail final : public Rule {
 }  // namespace
 
 KPARSE_RULE(SaslFail, .id = "KP-SASL-FAIL", .severity = Severity::error, .scope = RuleScope::connection,
-            .condition = "A SaslAuthenticate answer has error 58.",
-            .why = "Wrong user, password or token; the broker closes the connection afterwards.",
+            .condition = "A SaslAuthenticate response has SASL_AUTHENTICATION_FAILED (58).",
+            .why = "The user name, password or token is wrong. The broker then closes the connection.",
             .fix = "Check the credentials.",
-            .example = "10.0.0.9:9092 refused alice (SCRAM-SHA-256): Authentication failed during authentication due "
-                       "to invalid credentials with SASL mechanism SCRAM-SHA-256.",
+            .example = "10.0.0.9:9092 refused to authenticate alice (SCRAM-SHA-256): Authentication failed during "
+                       "authentication due to invalid credentials with SASL mechanism SCRAM-SHA-256.",
             .sources = "KIP-152; kaf#212");
 
 }  // namespace kparse::lint::kp_sasl_fail

@@ -41,7 +41,7 @@ class GssapiRaw final : public Rule {
     later = true;
     if (!gssapi(f.data, f.size)) return;
     hit({.conn = &c, .at = &f.first}, [&](Text& t) {
-      t << who(c) << " sends a GSSAPI token without SaslHandshake (read as API key it is "
+      t << who(c) << " sends a GSSAPI token without SaslHandshake (read as an API key: "
         << load_be<std::int16_t>(f.data.data()) << ").";
     });
   }
@@ -53,11 +53,12 @@ class GssapiRaw final : public Rule {
 
 KPARSE_RULE(GssapiRaw, .id = "KP-SASL-GSSAPI-RAW", .severity = Severity::error,
             .scope = RuleScope::connection,
-            .condition = "A frame of the client begins with 60 82, or with 60 and a DER length that matches, at the "
-                         "connection's start or right after ApiVersions, with no SaslHandshake before it.",
-            .why = "Only brokers before 4.0 take this; later ones close the connection.",
-            .fix = "Update the client; send SaslHandshake first.",
-            .example = "10.0.0.1:50000 (\"craft\") sends a GSSAPI token without SaslHandshake (read as API key it is "
+            .condition = "At the start of a connection or right after ApiVersions, and without a SaslHandshake, the "
+                         "client sends a message that starts with the bytes 60 82, or with 60 and a matching DER "
+                         "length.",
+            .why = "Only brokers before 4.0 accept this. Later ones close the connection.",
+            .fix = "Update the client so that it sends SaslHandshake first.",
+            .example = "10.0.0.1:50000 (\"craft\") sends a GSSAPI token without SaslHandshake (read as an API key: "
                        "24706).",
             .sources = "KIP-896; franz-go#1224; RFC 2743");
 

@@ -27,7 +27,7 @@ class SaslMechanism final : public Rule {
     const std::string mechanism = asked ? *asked : std::string("?");
     hit({.cause = mechanism}, [&](Text& t) {
       const std::string offered = response_.read(*r.api->response, r.version, r.body);
-      t << c.server() << " doesn't offer SASL mechanism " << Quoted{mechanism} << "; it offers "
+      t << c.server() << " does not offer SASL mechanism " << Quoted{mechanism} << "; it offers "
         << Quoted{offered.empty() ? "none" : offered, 200} << ".";
     });
   }
@@ -43,10 +43,12 @@ class SaslMechanism final : public Rule {
 }  // namespace
 
 KPARSE_RULE(SaslMechanism, .id = "KP-SASL-MECH", .severity = Severity::error,
-            .scope = RuleScope::connection, .condition = "A SaslHandshake answer has error 33.",
-            .why = "Authentication can't begin.",
-            .fix = "Set sasl.mechanism to one that is offered, or enable it on the listener.",
-            .example = "10.0.0.9:9092 doesn't offer SASL mechanism PLAIN; it offers SCRAM-SHA-256, SCRAM-SHA-512.",
+            .scope = RuleScope::connection, .condition = "A SaslHandshake response has UNSUPPORTED_SASL_MECHANISM "
+                                                         "(33).",
+            .why = "Authentication cannot start.",
+            .fix = "Set sasl.mechanism to one that the broker offers, or enable the client's mechanism on the "
+                   "listener.",
+            .example = "10.0.0.9:9092 does not offer SASL mechanism PLAIN; it offers SCRAM-SHA-256, SCRAM-SHA-512.",
             .sources = "kaf#212; KIP-43");
 
 }  // namespace kparse::lint::kp_sasl_mech

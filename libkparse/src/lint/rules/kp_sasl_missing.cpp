@@ -68,7 +68,7 @@ class SaslMissing final : public AdvertisedRule {
       hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections,
            .stable_cause = ""}, [&, &k = k](Text& t) {
         t << k.witness.server << " closed the connection on " << k.api << " from " << who(k.witness)
-          << ": this listener wants SASL and the client didn't start it.";
+          << ": this listener requires SASL, and the client did not authenticate.";
       });
     }
   }
@@ -85,7 +85,7 @@ class SaslMissing final : public AdvertisedRule {
   };
   Refusals refusals_{*this};
   Room room_for_open_{*this, "servers without SASL"};
-  Room room_for_suspects_{*this, "clients that were refused"};
+  Room room_for_suspects_{*this, "rejected clients"};
   Bounded<std::string, bool> open_;  ///< servers that answer without SASL; false: it may have been before the capture
   ConnectionMap<State> state_;
   Bounded<std::string, Suspect> suspects_;
@@ -96,16 +96,16 @@ class SaslMissing final : public AdvertisedRule {
 KPARSE_RULE(
     SaslMissing, .id = "KP-SASL-MISSING", .severity = Severity::error, .scope = RuleScope::connection,
     .condition =
-        "A connection seen from its SYN sends a request other than ApiVersions without any SASL "
-        "exchange, the server closes it without answering such a request, its advertised list has "
-        "SaslHandshake, the version isn't at fault, and no connection to the same server got such "
-        "an answer without SASL. Connections older than the capture don't count for that once the "
-        "client was closed on twice.",
-    .why = "The broker closes without an error code, so that the client only says \"disconnected\".",
+        "On a connection captured from its SYN, the client sends a request other than ApiVersions without any SASL "
+        "exchange, and the server closes the connection without responding. The server must advertise SaslHandshake "
+        "and support the request's version, and must not have served such a request without SASL on any other "
+        "connection. Once the client has been disconnected twice, connections older than the capture are ignored for "
+        "that test.",
+    .why = "The broker closes the connection without an error code, so the client reports only \"disconnected\".",
     .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener.",
     .example =
-        "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): this "
-        "listener wants SASL and the client didn't start it.",
+        "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): this listener requires "
+        "SASL, and the client did not authenticate.",
     .sources = "aiokafka#753; franz-go#16; brod#516", .instead = instead);
 
 }  // namespace kparse::lint::kp_sasl_missing

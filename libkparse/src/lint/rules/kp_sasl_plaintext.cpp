@@ -43,7 +43,7 @@ class SaslPlaintext final : public Rule {
       } else {
         t << Quoted{user};
       }
-      t << " authenticates with " << mechanism << " without TLS: the secret is readable for anyone on the path.";
+      t << " authenticates with " << mechanism << " without TLS: anyone on the network path can read the secret.";
     });
   }
 };
@@ -52,10 +52,10 @@ class SaslPlaintext final : public Rule {
 
 KPARSE_RULE(SaslPlaintext, .id = "KP-SASL-PLAINTEXT", .severity = Severity::warning,
             .scope = RuleScope::connection,
-            .condition = "A PLAIN or OAUTHBEARER token, raw or in SaslAuthenticate, is readable since the connection isn't "
-                         "TLS. The secret itself is never printed.",
-            .why = "Whoever can capture can log in.", .fix = "Use SASL_SSL, or SCRAM.",
-            .example = "alice authenticates with PLAIN without TLS: the secret is readable for anyone on the path.",
+            .condition = "A PLAIN or OAUTHBEARER token, raw or in SaslAuthenticate, is readable because the "
+                         "connection does not use TLS. The secret itself is never printed.",
+            .why = "Anyone who can capture the traffic can log in with it.", .fix = "Use SASL_SSL, or SCRAM.",
+            .example = "alice authenticates with PLAIN without TLS: anyone on the network path can read the secret.",
             .sources = "RFC 4616; RFC 7628; shotover#1574", .healthy = true);
 
 }  // namespace kparse::lint::kp_sasl_plaintext

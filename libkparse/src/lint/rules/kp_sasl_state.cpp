@@ -15,13 +15,13 @@ class SaslState final : public Rule {
     if (e.code != illegal_sasl_state || !desk_.conn()) return;
     const Subject s = subject(frames());
     hit({.cause = s.text(), .error_code = e.code}, [&](Text& t) {
-      t << conn().server() << " says ILLEGAL_SASL_STATE to " << who(conn()) << ": ";
+      t << conn().server() << " returned ILLEGAL_SASL_STATE to " << who(conn()) << ": ";
       if (s.api_key == api_key::sasl_handshake) {
-        t << "it wants no SASL on this listener, or not at this point.";
+        t << "this listener does not use SASL, or does not expect it at this point.";
       } else if (s.api_key == api_key::sasl_authenticate) {
-        t << "SaslAuthenticate without a handshake, or on a listener without SASL.";
+        t << "SaslAuthenticate was sent without a handshake, or to a listener without SASL.";
       } else {
-        t << "answer to " << s.text() << ".";
+        t << "the request was " << s.text() << ".";
       }
     });
   }
@@ -31,11 +31,11 @@ class SaslState final : public Rule {
 
 KPARSE_RULE(SaslState, .id = "KP-SASL-STATE", .severity = Severity::error,
             .scope = RuleScope::connection,
-            .condition = "Any answer has error 34: mostly that to SaslHandshake or SaslAuthenticate.",
-            .why = "A SASL client met a listener without SASL, or the steps came out of order.",
-            .fix = "Set security.protocol to that of the listener.",
-            .example = "10.0.0.9:9092 says ILLEGAL_SASL_STATE to 10.0.0.1:50000 (\"billing\"): it wants no SASL on "
-                       "this listener, or not at this point.",
+            .condition = "A response has ILLEGAL_SASL_STATE (34), usually to SaslHandshake or SaslAuthenticate.",
+            .why = "A SASL client connected to a listener without SASL, or the SASL steps came out of order.",
+            .fix = "Set the client's security.protocol to match the listener.",
+            .example = "10.0.0.9:9092 returned ILLEGAL_SASL_STATE to 10.0.0.1:50000 (\"billing\"): this listener does "
+                       "not use SASL, or does not expect it at this point.",
             .sources = "KIP-152; Kafka's KafkaApis.handleSaslHandshakeRequest");
 
 }  // namespace kparse::lint::kp_sasl_state

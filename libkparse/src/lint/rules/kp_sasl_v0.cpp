@@ -21,10 +21,10 @@ class SaslV0 final : public Rule {
 }  // namespace
 
 KPARSE_RULE(SaslV0, .id = "KP-SASL-V0", .severity = Severity::notice, .scope = RuleScope::connection,
-            .condition = "A SaslHandshake of version 0 is answered without error: the frames that follow are a size and a raw "
-                         "token, without a Kafka header.",
-            .why = "Readers and proxies must change to tokens until the next valid header; a wrong password closes the "
-                   "connection without a message.",
+            .condition = "A SaslHandshake v0 request succeeds. Each following SASL message is a size and a raw token, "
+                         "without a Kafka header.",
+            .why = "Decoders and proxies must read raw tokens until the next valid header. A wrong password closes "
+                   "the connection without an error message.",
             .fix = "Update the client to SaslHandshake v1 (KIP-152).",
             .example = "10.0.0.1:50000 (\"billing\") uses SaslHandshake v0: raw tokens follow.",
             .sources = "KIP-43; KIP-152; shotover#1574; kop#667", .healthy = true);

@@ -6,7 +6,7 @@
 namespace kparse::lint::kp_send_stall {
 namespace {
 
-constexpr RuleOption options[] = {{"stall-ms", 200, "ms", "a longer pause inside a frame is told"}};
+constexpr RuleOption options[] = {{"stall-ms", 200, "ms", "longest acceptable pause within a message"}};
 
 class Stall final : public SendRule {
  public:
@@ -24,8 +24,9 @@ class Stall final : public SendRule {
   void paused(const Conn& c, const Frame& f, const Api* api, const Pause& p) override {
     const std::string_view name = api ? api->name : f.from == Side::client ? "unknown" : "response";
     hit({.cause = name_of_side(f.from), .at = &p.before}, [&](Text& t) {
-      t << name_of_side(f.from) << " " << address_of(c, f.from) << " paused " << Decimal{p.ms, 0} << " ms inside the "
-        << name << " frame in packets " << f.first.packet << " to " << f.last.packet << ".";
+      t << name_of_side(f.from) << " " << address_of(c, f.from) << " paused " << Decimal{p.ms, 0}
+        << " ms while sending the "
+        << name << " message in packets " << f.first.packet << " to " << f.last.packet << ".";
     });
   }
 };
@@ -33,11 +34,12 @@ class Stall final : public SendRule {
 }  // namespace
 
 KPARSE_RULE(Stall, .id = "KP-SEND-STALL", .severity = Severity::notice, .scope = RuleScope::frame,
-            .condition = "Between two segments of one frame the sender paused longer than stall-ms, though the peer's window "
-                         "was open and all before was acknowledged. Not inside TLS.",
+            .condition = "The sender pauses for longer than stall-ms between two segments of one message, although "
+                         "the peer's window is open and all earlier data is acknowledged. TLS connections are not "
+                         "checked.",
             .why = "The delay is in the sending process (CPU, garbage collection, a lock), not on the network.",
-            .fix = "Look at the sender's CPU and pauses at that time.",
-            .example = "client 10.0.0.1:50000 paused 300 ms inside the Metadata frame in packets 4 to 6.",
+            .fix = "Check the sender's CPU load and pauses at that time.",
+            .example = "client 10.0.0.1:50000 paused 300 ms while sending the Metadata message in packets 4 to 6.",
             .sources = "librdkafka#4919", .options = options);
 
 }  // namespace kparse::lint::kp_send_stall

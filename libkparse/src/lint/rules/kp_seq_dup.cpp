@@ -13,7 +13,7 @@ class SeqDup final : public SequenceRule {
     if (v.what != SequenceVerdict::What::repeated) return;
     const std::string name = topic(b.topic);
     hit({.topic = name, .partition = b.partition}, [&](Text& t) {
-      t << "Producer " << b.batch.producer_id << " sent sequence " << b.batch.base_sequence << " of "
+      t << "Producer " << b.batch.producer_id << " sent sequence " << b.batch.base_sequence << " to "
         << Partition{name, b.partition} << " again (" << Records{b.batch.count} << ").";
     });
   }
@@ -24,10 +24,11 @@ class SeqDup final : public SequenceRule {
 KPARSE_RULE(
     SeqDup, .id = "KP-SEQ-DUP", .severity = Severity::notice, .scope = RuleScope::batch,
     .condition =
-        "A batch has the producer id, epoch, partition, base sequence, count and records of one before: a retry.",
-    .why = "Normal after a timeout or a leader change; the broker drops the second copy.",
-    .fix = "Nothing if rare; if often, see why answers are late.",
-    .example = "Producer 74 sent sequence 155 of orders-0 again (2 records).", .sources = "sarama#1070; KIP-98",
+        "A batch has the same producer id, epoch, partition, base sequence, count and records as an earlier one, so "
+        "it is a retry.",
+    .why = "This is normal after a timeout or a leader change. The broker discards the second copy.",
+    .fix = "No action is needed if this is rare. Otherwise find out why responses are late.",
+    .example = "Producer 74 sent sequence 155 to orders-0 again (2 records).", .sources = "sarama#1070; KIP-98",
     .healthy = true);
 
 }  // namespace kparse::lint::kp_seq_dup

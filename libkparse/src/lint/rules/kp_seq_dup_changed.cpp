@@ -13,8 +13,8 @@ class SeqDupChanged final : public SequenceRule {
     if (v.what != SequenceVerdict::What::changed) return;
     const std::string name = topic(b.topic);
     hit({.topic = name, .partition = b.partition}, [&](Text& t) {
-      t << "Producer " << b.batch.producer_id << " sent sequence " << b.batch.base_sequence << " of "
-        << Partition{name, b.partition} << " again with other contents.";
+      t << "Producer " << b.batch.producer_id << " sent sequence " << b.batch.base_sequence << " to "
+        << Partition{name, b.partition} << " again with different records.";
     });
   }
 };
@@ -25,10 +25,11 @@ KPARSE_RULE(
     SeqDupChanged, .id = "KP-SEQ-DUP-CHANGED", .severity = Severity::warning,
     .scope = RuleScope::batch,
     .condition =
-        "A batch has the producer id, epoch, partition, base sequence and count of one before, and other record bytes.",
-    .why = "The broker takes it for a copy and drops the new contents.",
-    .fix = "Never rebuild a batch under its old sequence.",
-    .example = "Producer 74 sent sequence 155 of orders-0 again with other contents.",
+        "A batch has the same producer id, epoch, partition, base sequence and count as an earlier one, but different "
+        "record bytes.",
+    .why = "The broker treats the batch as a duplicate and discards the new records.",
+    .fix = "Never rebuild a batch under its old sequence number.",
+    .example = "Producer 74 sent sequence 155 to orders-0 again with different records.",
     .sources = "sarama#1070; KIP-98");
 
 }  // namespace kparse::lint::kp_seq_dup_changed

@@ -22,9 +22,10 @@ class SeqNeg final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(SeqNeg, .id = "KP-SEQ-NEG", .severity = Severity::error, .scope = RuleScope::batch,
-            .condition = "A produced batch has a producer id, but a negative base sequence.",
-            .why = "The broker refuses it (87): only its own markers have -1.",
-            .fix = "Number the batches of an idempotent producer from 0.",
+            .condition = "A produced batch has a producer id but a negative base sequence.",
+            .why = "The broker rejects the batch with INVALID_RECORD (87). Only its own transaction markers have "
+                   "sequence -1.",
+            .fix = "Start an idempotent producer's sequence numbers at 0.",
             .example = "Producer 74 on orders-0 sends baseSequence -1.", .sources = "ProducerStateManager");
 
 }  // namespace kparse::lint::kp_seq_neg

@@ -6,7 +6,8 @@
 namespace kparse::lint::kp_session_churn {
 namespace {
 
-constexpr RuleOption options[] = {{"session-churn-min", 3, "fetches", "in a row that each open a session"}};
+constexpr RuleOption options[] = {{"session-churn-min", 3, "fetches",
+                                   "consecutive fetches that each open a new session"}};
 
 class SessionChurn final : public Rule {
  public:
@@ -20,7 +21,8 @@ class SessionChurn final : public Rule {
     s.session = a.session_id;
     if (static_cast<double>(s.row) < option(0)) return;
     hit({.count = s.row == static_cast<std::uint64_t>(option(0)) ? s.row : 1, .peak = static_cast<double>(s.row)},
-        [&](Text& t) { t << who(conn()) << " opens a new fetch session with every Fetch (" << s.row << ")."; });
+        [&](Text& t) { t << who(conn()) << " opens a new fetch session with every Fetch (" << s.row
+                         << " in a row)."; });
   }
 
   void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
@@ -38,11 +40,12 @@ class SessionChurn final : public Rule {
 KPARSE_RULE(
     SessionChurn, .id = "KP-SESSION-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
-        "session-churn-min or more Fetches in a row of one connection with session id 0 and epoch 0 are each answered "
-        "with another session id that isn't 0. Epoch -1 asks for none, and id 0 in the answer is a full cache.",
-    .why = "It pushes other clients' sessions out of the broker's cache.",
-    .fix = "Use the session id of the answer, or send epoch -1.",
-    .example = "10.0.0.1:50000 (\"t1\") opens a new fetch session with every Fetch (3).",
+        "At least session-churn-min consecutive Fetch requests on one connection have session id 0 and epoch 0, and "
+        "each gets a different nonzero session id. Epoch -1 requests no session, and session id 0 in the response "
+        "means that the broker's cache is full.",
+    .why = "This evicts other clients' sessions from the broker's cache.",
+    .fix = "Use the session id from the response, or send epoch -1.",
+    .example = "10.0.0.1:50000 (\"t1\") opens a new fetch session with every Fetch (3 in a row).",
     .sources = "sarama#1644; KAFKA-9137; KIP-227", .options = options);
 
 }  // namespace kparse::lint::kp_session_churn

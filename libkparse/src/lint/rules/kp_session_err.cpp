@@ -31,9 +31,9 @@ class SessionErr final : public Rule {
       if (session >= 0) {
         t << ": fetch session " << session;
       } else {
-        t << ": its share session";
+        t << ": the share session";
       }
-      t << " is gone (" << a->name << ").";
+      t << " is no longer valid (" << a->name << ").";
     });
   }
 };
@@ -43,11 +43,13 @@ class SessionErr final : public Rule {
 KPARSE_RULE(SessionErr, .id = "KP-SESSION-ERR", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition =
-                "A Fetch answer's own error code is 70, 71, 103 or 106, or that of ShareFetch or ShareAcknowledge is "
-                "122, 123 or 103.",
-            .why = "The client makes a full fetch next: costs a round, heals by itself.",
-            .fix = "If it comes often raise max.incremental.fetch.session.cache.slots.",
-            .example = "10.0.0.1:50000 (\"t1\"): fetch session 7 is gone (FETCH_SESSION_ID_NOT_FOUND).",
+                "The top-level error code of a Fetch response is FETCH_SESSION_ID_NOT_FOUND (70), "
+                "INVALID_FETCH_SESSION_EPOCH (71), INCONSISTENT_TOPIC_ID (103) or FETCH_SESSION_TOPIC_ID_ERROR (106); "
+                "or that of a ShareFetch or ShareAcknowledge response is SHARE_SESSION_NOT_FOUND (122), "
+                "INVALID_SHARE_SESSION_EPOCH (123) or 103.",
+            .why = "The client recovers with a full fetch, which costs one round trip.",
+            .fix = "If this happens often, raise max.incremental.fetch.session.cache.slots.",
+            .example = "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND).",
             .sources = "sarama#1644; KIP-227", .healthy = true);
 
 }  // namespace kparse::lint::kp_session_err

@@ -12,8 +12,9 @@
 namespace kparse::lint::kp_silent {
 namespace {
 
-constexpr RuleOption options[] = {{"silent-factor", 2, "times", "its heartbeat interval or fetch wait"},
-                                  {"silent-seconds", 60, "s", "at least"}};
+constexpr RuleOption options[] = {{"silent-factor", 2, "times", "shortest silence, as a multiple of the client's "
+                                                                "heartbeat or fetch interval"},
+                                  {"silent-seconds", 60, "s", "shortest silence that is reported"}};
 constexpr std::size_t pace = 10;
 
 /// What a client sends over and over while it lives: Fetch, ShareFetch, and the heartbeats of all kinds of groups.
@@ -120,7 +121,7 @@ class Silent final : public Rule {
     k->told_until_ns = until.time_ns;
     const Witness w = witness_of(c, from);
     hit({.witness = &w}, [&](Text& t) {
-      t << who(c) << " has sent nothing for " << Decimal{silence, 0} << " s; the connection is open.";
+      t << who(c) << " has sent nothing for " << Decimal{silence, 0} << " s, but its connection is still open.";
     });
   }
 
@@ -145,12 +146,13 @@ class Silent final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Silent, .id = "KP-SILENT", .severity = Severity::notice, .scope = RuleScope::client,
-            .condition = "A client that fetched or sent heartbeats at a steady pace, at least 10 times, sends nothing on any "
-                         "connection for silent-factor times that pace and at least silent-seconds, with nothing "
-                         "outstanding, while the connection stays open and the capture goes on.",
-            .why = "The broker is innocent: the client is stuck or does nothing.",
-            .fix = "Look at the client: thread dump, logs.",
-            .example = "10.0.0.1:50000 (\"t1\") has sent nothing for 90 s; the connection is open.",
+            .condition = "A client that sent at least 10 fetches or heartbeats at a steady interval then sends "
+                         "nothing on any connection for silent-factor times that interval and at least "
+                         "silent-seconds. It has no request in flight, its connection stays open, and the capture "
+                         "continues.",
+            .why = "The client is stuck or idle. The broker is not the cause.",
+            .fix = "Check the client's logs and take a thread dump.",
+            .example = "10.0.0.1:50000 (\"t1\") has sent nothing for 90 s, but its connection is still open.",
             .sources = "kafka-python#1310", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_silent

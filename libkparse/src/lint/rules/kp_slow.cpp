@@ -4,7 +4,7 @@
 namespace kparse::lint::kp_slow {
 namespace {
 
-constexpr RuleOption options[] = {{"slow-ms", 5000, "ms", "a request that takes longer is slow"}};
+constexpr RuleOption options[] = {{"slow-ms", 5000, "ms", "highest acceptable latency"}};
 
 class Slow final : public LatencyRule {
  public:
@@ -15,10 +15,10 @@ class Slow final : public LatencyRule {
     if (l.net() + (l.ahead_ms > option(0) ? 0 : l.queued_ms) <= option(0)) return;
     const std::string what = api_text(r.api, r.api_key);
     hit({.cause = what}, [&](Text& t) {
-      t << what << " v" << r.request_version << " took " << Decimal{l.ms, 0} << " ms (its answer began after "
+      t << what << " v" << r.request_version << " took " << Decimal{l.ms, 0} << " ms (the response started after "
         << Decimal{l.first_ms, 0} << " ms";
-      if (l.wait_ms > 0) t << "; it may wait " << Decimal{l.wait_ms, 0} << " ms";
-      if (l.behind_ms > 0) t << "; " << Decimal{l.behind_ms, 0} << " ms behind the request before it";
+      if (l.wait_ms > 0) t << "; the request allows a wait of " << Decimal{l.wait_ms, 0} << " ms";
+      if (l.behind_ms > 0) t << "; " << Decimal{l.behind_ms, 0} << " ms queued behind the previous request";
       t << ").";
     });
   }
@@ -27,13 +27,13 @@ class Slow final : public LatencyRule {
 }  // namespace
 
 KPARSE_RULE(Slow, .id = "KP-SLOW", .severity = Severity::warning, .scope = RuleScope::frame,
-            .condition = "A request's latency is above slow-ms after the waits that it asks for: Fetch's and ShareFetch's "
-                         "max wait, a rebalance in JoinGroup and SyncGroup, throttling, a Produce with acks=-1 that times "
-                         "out. Time behind earlier requests on the connection counts, unless one of them asked to wait or was "
-                         "slow itself.",
-            .why = "The client's timeout is near.",
-            .fix = "See whether it is the broker's time or the network's: report shows both.",
-            .example = "Metadata v4 took 6000 ms (its answer began after 6000 ms).",
+            .condition = "A request's latency exceeds slow-ms after subtracting expected waits: the max wait of Fetch "
+                         "and ShareFetch, a rebalance in JoinGroup and SyncGroup, throttling, and the timeout of a "
+                         "Produce request with acks=-1 that times out. Time queued behind earlier requests on the "
+                         "connection counts, unless one of them had an expected wait or was slow itself.",
+            .why = "Requests this slow risk exceeding the client's timeout.",
+            .fix = "Find out whether the time is spent in the broker or on the network: kparse report shows both.",
+            .example = "Metadata v4 took 6000 ms (the response started after 6000 ms).",
             .sources = "Allegro's post on tail latencies", .options = options);
 
 }  // namespace kparse::lint::kp_slow

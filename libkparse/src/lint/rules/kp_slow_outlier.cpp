@@ -9,8 +9,8 @@
 namespace kparse::lint::kp_slow_outlier {
 namespace {
 
-constexpr RuleOption options[] = {{"outlier-factor", 5, "times", "above the API's p99"},
-                                  {"outlier-min", 200, "", "requests of that API, at least"}};
+constexpr RuleOption options[] = {{"outlier-factor", 5, "times", "how many times the API's p99 a request may take"},
+                                  {"outlier-min", 200, "", "requests of that API needed for a finding"}};
 constexpr std::string_view instead[] = {"KP-SLOW"};
 constexpr std::span<const std::string_view> frame_only{};
 constexpr double least_ms = 100;
@@ -79,7 +79,7 @@ class Outlier final : public LatencyRule {
         if (o.ms <= p99 * option(0)) break;
         const std::string what = api_text(k.api, key);
         hit({.api = what, .cause = what, .witness = &o.witness, .instead = &frame_only}, [&](Text& t) {
-          t << what << " v" << o.version << " took " << Decimal{o.ms, 0} << " ms; 99 of 100 take at most "
+          t << what << " v" << o.version << " took " << Decimal{o.ms, 0} << " ms; the p99 for this API is "
             << Decimal{p99} << " ms.";
         });
       }
@@ -107,10 +107,12 @@ class Outlier final : public LatencyRule {
 }  // namespace
 
 KPARSE_RULE(Outlier, .id = "KP-SLOW-OUTLIER", .severity = Severity::notice, .scope = RuleScope::frame,
-            .condition = "A request's latency without its waits, as for KP-SLOW, is above outlier-factor times the p99 of its "
-                         "API and above 100 ms, with at least outlier-min requests of that API.",
-            .why = "A tail that averages hide.", .fix = "Look at the broker's disk and garbage collection at that time.",
-            .example = "Metadata v4 took 300 ms; 99 of 100 take at most 1 ms.",
+            .condition = "A request's latency, without the expected waits listed under KP-SLOW, exceeds both 100 ms "
+                         "and outlier-factor times the p99 of its API. The capture must have at least outlier-min "
+                         "requests of that API.",
+            .why = "Averages hide this kind of tail latency.",
+            .fix = "Check the broker's disks and garbage collection at that time.",
+            .example = "Metadata v4 took 300 ms; the p99 for this API is 1 ms.",
             .sources = "Allegro's post on tail latencies", .healthy = true, .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_slow_outlier

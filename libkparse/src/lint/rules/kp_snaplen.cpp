@@ -35,9 +35,9 @@ class Snaplen final : public Rule {
   void on_finish(const Stamp&) override {
     if (packets_ == 0) return;
     hit({.at = &first_.at, .count = packets_, .any_client = true}, [&](Text& t) {
-      t << packets_ << (packets_ == 1 ? " packet is cut" : " packets are cut");
+      t << packets_ << (packets_ == 1 ? " packet is truncated" : " packets are truncated");
       if (stored_ != 0) t << " to " << stored_ << " bytes";
-      t << "; what was cut can't be decoded.";
+      t << "; the missing bytes cannot be decoded.";
     });
   }
 
@@ -57,9 +57,10 @@ class Snaplen final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Snaplen, .id = "KP-SNAPLEN", .severity = Severity::notice, .scope = RuleScope::capture,
-            .condition = "At least one packet of a Kafka connection was captured shorter than it was on the wire.",
-            .why = "A snapshot length below the packet size loses the payload.", .fix = "Capture with -s 0.",
-            .example = "1 packet is cut to 64 bytes; what was cut can't be decoded.", .sources = "pcap",
+            .condition = "At least one packet of a Kafka connection was truncated during capture.",
+            .why = "A snapshot length below the packet size loses payload.",
+            .fix = "Capture whole packets (tcpdump -s 0).",
+            .example = "1 packet is truncated to 64 bytes; the missing bytes cannot be decoded.", .sources = "pcap",
             .healthy = true);
 
 }  // namespace kparse::lint::kp_snaplen

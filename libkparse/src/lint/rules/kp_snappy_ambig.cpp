@@ -15,7 +15,7 @@ class SnappyAmbig final : public BatchRule {
         !sound(b) || snappy_form(b.payload) != SnappyForm::raw)
       return;
     found(r, [&](Text& t, const Partition& at) {
-      t << Quoted{at.topic} << ": raw snappy that begins with 0x82 as a xerial header does.";
+      t << Quoted{at.topic} << ": a raw snappy payload starts with 0x82, like a xerial header.";
     });
   }
 };
@@ -25,11 +25,12 @@ class SnappyAmbig final : public BatchRule {
 KPARSE_RULE(SnappyAmbig, .id = "KP-SNAPPY-AMBIG", .severity = Severity::notice,
             .scope = RuleScope::batch,
             .condition =
-                "A raw snappy payload begins with 0x82, the first byte of snappy-java's framing, but not "
-                "with the rest of it.",
-            .why = "A reader that looks at one byte only takes it for framed, and fails at some sizes.",
-            .fix = "Compare all 8 bytes.",
-            .example = "orders: raw snappy that begins with 0x82 as a xerial header does.",
+                "A raw snappy payload starts with 0x82, the first byte of the xerial (snappy-java) header, but not "
+                "with the rest of that header.",
+            .why = "A reader that checks only the first byte mistakes it for xerial framing, and so fails on certain "
+                   "payload sizes.",
+            .fix = "In the reader, compare all 8 magic bytes of the xerial header.",
+            .example = "orders: a raw snappy payload starts with 0x82, like a xerial header.",
             .sources = "snappy-java#142", .healthy = true);
 
 }  // namespace kparse::lint::kp_snappy_ambig

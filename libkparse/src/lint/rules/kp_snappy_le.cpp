@@ -23,9 +23,9 @@ class SnappyLe final : public BatchRule {
 
 KPARSE_RULE(SnappyLe, .id = "KP-SNAPPY-LE", .severity = Severity::notice, .scope = RuleScope::batch,
             .condition =
-                "A snappy payload has the framing's 8 bytes, but version numbers that make sense in "
-                "little-endian only.",
-            .why = "A strict reader takes it for raw snappy and fails.",
+                "A snappy payload has the 8 magic bytes of xerial framing, but its version numbers make sense only as "
+                "little-endian.",
+            .why = "A strict reader mistakes it for raw snappy and fails.",
             .fix = "Write both version numbers big-endian.",
             .example = "orders: xerial header with byte-swapped version fields (01 00 00 00 01 00 00 00).",
             .sources = "kafka-python#2414");

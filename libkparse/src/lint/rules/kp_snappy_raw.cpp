@@ -16,7 +16,7 @@ class SnappyRaw final : public BatchRule {
     found(
         r,
         [&](Text& t, const Partition& at) {
-          t << who(conn()) << (produced(r) ? " writes raw snappy to " : " is given raw snappy from ")
+          t << who(conn()) << (produced(r) ? " writes raw snappy to " : " receives raw snappy from ")
             << Quoted{at.topic} << ".";
         },
         1, produced(r) ? "" : "fetched");
@@ -27,12 +27,11 @@ class SnappyRaw final : public BatchRule {
 
 KPARSE_RULE(SnappyRaw, .id = "KP-SNAPPY-RAW", .severity = Severity::notice, .scope = RuleScope::batch,
             .condition =
-                "A snappy payload is one raw block without snappy-java's framing. Counted by client and "
-                "topic.",
+                "A snappy payload is one raw block without xerial (snappy-java) framing. Counted by client and topic.",
             .why =
-                "librdkafka, franz-go, kafkajs and others write it. Java takes it, some other readers "
-                "take framed snappy only.",
-            .fix = "Nothing, if all readers take both.",
+                "librdkafka, franz-go, kafkajs and others write raw snappy. The Java client accepts it, but some "
+                "readers accept only framed snappy.",
+            .fix = "No action is needed if all consumers accept both forms.",
             .example = "10.0.0.2:50000 (\"billing\") writes raw snappy to orders.",
             .sources = "kafka-protocol-rs#79; kafka-go#306", .healthy = true);
 

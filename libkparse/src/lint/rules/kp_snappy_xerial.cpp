@@ -14,7 +14,7 @@ class SnappyXerial final : public BatchRule {
     if (b.codec != Codec::snappy || !sound(b) || snappy_form(b.payload) != SnappyForm::xerial) return;
     found(r, [&](Text& t, const Partition& at) {
       t << Quoted{at.topic} << ": snappy in xerial framing (version " << load_be<std::int32_t>(b.payload.data() + 8)
-        << ", " << snappy_blocks(b.payload) << " blocks).";
+        << ", " << Counted{static_cast<std::uint64_t>(snappy_blocks(b.payload)), "block", "blocks"} << ").";
     });
   }
 };
@@ -24,12 +24,12 @@ class SnappyXerial final : public BatchRule {
 KPARSE_RULE(SnappyXerial, .id = "KP-SNAPPY-XERIAL", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
-                "A snappy payload begins with the 8 bytes of snappy-java's framing and big-endian "
+                "A snappy payload starts with the 8 magic bytes of xerial (snappy-java) framing and big-endian "
                 "version numbers. Counted by client and topic.",
             .why =
-                "Java, kafka-python, aiokafka, sarama and kafka-go write it; some readers take raw "
-                "snappy only.",
-            .fix = "Nothing.", .example = "orders: snappy in xerial framing (version 1, 1 blocks).",
+                "The Java client, kafka-python, aiokafka, sarama and kafka-go write this framing, but some readers "
+                "accept only raw snappy.",
+            .fix = "Nothing.", .example = "orders: snappy in xerial framing (version 1, 1 block).",
             .sources = "kafka-python#127", .healthy = true);
 
 }  // namespace kparse::lint::kp_snappy_xerial

@@ -70,9 +70,11 @@ class SrHeader final : public BatchRule {
 
 KPARSE_RULE(SrHeader, .id = "KP-SR-HEADER", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
-                "Records have __value_schema_id or __key_schema_id: 0 and an int32, or 1 and a GUID. "
-                "Counted by topic.",
-            .why = "The value has no prefix then.", .fix = "Nothing.", .example = "orders: schema ids in headers (17).",
+                "Records have a __value_schema_id or __key_schema_id header that holds a 0 byte and an int32, or a 1 "
+                "byte and a GUID. Counted by topic.",
+            .why = "Such records have no schema id prefix in the value.",
+            .fix = "Nothing.",
+            .example = "orders: schema ids in headers (17).",
             .sources = "confluent-kafka-python#1978", .healthy = true);
 
 }  // namespace kparse::lint::kp_sr_header

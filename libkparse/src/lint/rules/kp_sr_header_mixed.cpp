@@ -37,8 +37,8 @@ class SrHeaderMixed final : public BatchRule {
       found_in_topic(
           n,
           [&](Text& t, const Quoted& topic) {
-            t << topic << " mixes schema ids in headers (" << it.headers.count << " records) and in the value ("
-              << it.prefixes.count << ").";
+            t << topic << " mixes schema ids in headers (" << Counted{it.headers.count, "record", "records"}
+              << ") and in the value (" << Counted{it.prefixes.count, "record", "records"} << ").";
           },
           it.prefixes.count);
     });
@@ -77,10 +77,11 @@ class SrHeaderMixed final : public BatchRule {
 
 KPARSE_RULE(SrHeaderMixed, .id = "KP-SR-HEADER-MIXED", .severity = Severity::notice,
             .scope = RuleScope::topic,
-            .condition = "A topic has records as in KP-SR-HEADER, and others whose value has a registry's prefix.",
-            .why = "Old deserializers can't read the former.",
-            .fix = "Move all producers at once, or update the consumers first.",
-            .example = "orders mixes schema ids in headers (1 records) and in the value (1).",
+            .condition = "A topic has both records with a schema id header (see KP-SR-HEADER) and records whose value "
+                         "has a Schema Registry prefix.",
+            .why = "Old deserializers cannot read records that have the schema id in a header.",
+            .fix = "Migrate all producers at once, or update the consumers first.",
+            .example = "orders mixes schema ids in headers (1 record) and in the value (1 record).",
             .sources = "confluent-kafka-python#1978; akhq#2550", .healthy = true);
 
 }  // namespace kparse::lint::kp_sr_header_mixed

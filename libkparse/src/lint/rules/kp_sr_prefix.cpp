@@ -16,7 +16,7 @@ class SrPrefix final : public SchemaTopics {
           [&](Text& t, const Quoted& name) {
             t << name << ": " << what << " carry schema ids ";
             for (std::size_t i = 0; i < part.ids.size(); ++i) t << (i > 0 ? ", " : "") << part.ids[i].id;
-            t << " (registry prefix).";
+            t << " (Schema Registry prefix).";
           },
           part.ids.found(), what);
     });
@@ -27,11 +27,12 @@ class SrPrefix final : public SchemaTopics {
 
 KPARSE_RULE(SrPrefix, .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
-                "At least 3 and 90 % of a topic's keys or values that aren't null begin with 0 and an int32 "
-                "between 1 and 10^7, of which there are a few only. Numbers of 8 bytes from 2^24 on look "
-                "the same; only those that may be times are left out.",
-            .why = "What follows these 5 bytes is Avro, Protobuf or JSON with a schema.", .fix = "Nothing.",
-            .example = "orders: values carry schema ids 17 (registry prefix).", .sources = "schema-registry#150",
+                "At least 3, and at least 90 %, of a topic's non-null keys or values start with a 0 byte and an int32 "
+                "between 1 and 10^7, and only a few distinct ids occur. 8-byte integers from 2^24 upward look the "
+                "same; only those that could be timestamps are excluded.",
+            .why = "The data after these 5 bytes is Avro, Protobuf or JSON with a registered schema.",
+            .fix = "Nothing.",
+            .example = "orders: values carry schema ids 17 (Schema Registry prefix).", .sources = "schema-registry#150",
             .healthy = true);
 
 }  // namespace kparse::lint::kp_sr_prefix

@@ -29,9 +29,9 @@ class SrPrefixMixed final : public SchemaTopics {
 
 KPARSE_RULE(SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
-                "Of at least 10 keys or values of a topic that aren't null, 10 to 90 % have the prefix of "
-                "KP-SR-PREFIX, and one id was seen 3 times.",
-            .why = "Deserializers throw on the others: \"Unknown magic byte\".",
+                "A topic has at least 10 non-null keys or values, 10 to 90 % of them have the prefix described under "
+                "KP-SR-PREFIX, and one schema id occurs at least 3 times.",
+            .why = "Deserializers fail on the records without a prefix, with \"Unknown magic byte\".",
             .fix = "Find the producer that writes without the serializer.",
             .example = "orders mixes values with and without a schema prefix (6 of 10 have one).",
             .sources = "kafka-connect-hdfs#202; apicurio-registry#4199", .healthy = true);

@@ -37,8 +37,8 @@ class StaticFenced final : public Rule {
     if (!fenced_) return;
     fenced_ = false;
     hit({.group = group_, .cause = instance_}, [&](Text& t) {
-      t << Quoted{group_} << ": instance " << Quoted{instance_.empty() ? "?" : std::string_view(instance_)}
-        << " was taken over by another member.";
+      t << Quoted{group_} << ": static member " << Quoted{instance_.empty() ? "?" : std::string_view(instance_)}
+        << " was fenced: another member uses its group.instance.id.";
     });
   }
 
@@ -61,8 +61,9 @@ class StaticFenced final : public Rule {
 KPARSE_RULE(
     StaticFenced, .id = "KP-STATIC-FENCED", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
-        "An answer has FENCED_INSTANCE_ID (82). A static member that comes back while its place is free gets none.",
-    .why = "Two processes run with the same group.instance.id.", .fix = "Give each process an id of its own.",
-    .example = "g: instance i-1 was taken over by another member.", .sources = "KIP-345");
+        "A response has FENCED_INSTANCE_ID (82). A static member that rejoins while no other member uses its id does "
+        "not get this error.",
+    .why = "Two processes run with the same group.instance.id.", .fix = "Give each process its own group.instance.id.",
+    .example = "g: static member i-1 was fenced: another member uses its group.instance.id.", .sources = "KIP-345");
 
 }  // namespace kparse::lint::kp_static_fenced

@@ -29,7 +29,7 @@ class SoftwareMissing final : public Rule {
     for (auto& [key, k] : clients_) {
       if (k.told) continue;
       hit({.api = "ApiVersions", .witness = &k.first, .count = k.requests}, [&, &k = k](Text& t) {
-        t << who(k.first) << " doesn't tell its software name and version (ApiVersions v" << k.version << ").";
+        t << who(k.first) << " does not send its software name and version (ApiVersions v" << k.version << ").";
       });
     }
   }
@@ -49,11 +49,12 @@ class SoftwareMissing final : public Rule {
 
 KPARSE_RULE(SoftwareMissing, .id = "KP-SW-MISSING", .severity = Severity::notice,
             .scope = RuleScope::client,
-            .condition = "All ApiVersions requests of a client address and client id are below version 3; not counting the "
-                         "version 0 that Java clients send before SASL. A retry after error 35 follows one that told.",
-            .why = "Broker metrics and upgrade audits can't tell what it is.",
+            .condition = "All ApiVersions requests with one client address and client id are below version 3. The "
+                         "version 0 request that Java clients send before SASL is ignored. A fallback after "
+                         "UNSUPPORTED_VERSION (35) is not reported, because the first request had the name.",
+            .why = "Broker metrics and upgrade audits cannot identify the client's software.",
             .fix = "Update the client to one that sends ApiVersions v3 (KIP-511).",
-            .example = "10.0.0.1:50000 (\"legacy-agent\") doesn't tell its software name and version (ApiVersions "
+            .example = "10.0.0.1:50000 (\"legacy-agent\") does not send its software name and version (ApiVersions "
                        "v2).",
             .sources = "KIP-511; platformatic#343", .healthy = true);
 

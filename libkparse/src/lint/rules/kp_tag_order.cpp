@@ -40,7 +40,7 @@ class TagOrder final : public Rule {
         if (shown < 8) t << (shown > 0 ? ", " : "") << tag;
         if (shown++ == 8) t << ", ...";
       });
-      t << " in " << where << " aren't in ascending order.";
+      t << " in " << where << " are not in ascending order.";
     });
   }
 };
@@ -48,10 +48,10 @@ class TagOrder final : public Rule {
 }  // namespace
 
 KPARSE_RULE(TagOrder, .id = "KP-TAG-ORDER", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "The numbers of the tagged fields of one struct aren't strictly ascending.",
-            .why = "KIP-482 demands ascending, unique tags; strict readers refuse others.",
+            .condition = "The tag numbers of a struct's tagged fields are not strictly ascending.",
+            .why = "KIP-482 requires unique tags in ascending order, and strict readers reject anything else.",
             .fix = "Sort tagged fields by number when writing.",
-            .example = "Metadata v12: tags 5, 1 in MetadataRequest aren't in ascending order.", .sources = "KIP-482",
+            .example = "Metadata v12: tags 5, 1 in MetadataRequest are not in ascending order.", .sources = "KIP-482",
             .instead = instead);
 
 }  // namespace kparse::lint::kp_tag_order

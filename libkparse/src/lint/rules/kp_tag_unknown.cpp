@@ -45,8 +45,9 @@ class TagUnknown final : public Rule {
 }  // namespace
 
 KPARSE_RULE(TagUnknown, .id = "KP-TAG-UNKNOWN", .severity = Severity::info, .scope = RuleScope::frame,
-            .condition = "A tagged field's number isn't in the schema of that version.",
-            .why = "Legal: readers skip it. The peer is newer than this program, or uses a private extension.",
+            .condition = "A tagged field's number is not in the schema of that version.",
+            .why = "This is legal, and readers skip the field. The sender is newer than this kparse, or uses a "
+                   "private extension.",
             .fix = "Nothing.",
             .example = "Metadata v12 has an unknown tagged field 7 of 3 bytes in MetadataRequest.",
             .sources = "KIP-482",

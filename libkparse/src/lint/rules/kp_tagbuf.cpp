@@ -72,15 +72,15 @@ class TagBuffer final : public Rule {
     if (due) {
       if (exactly(m, version, rest)) say(about.text(), about.answer, lacks, {});
     } else if (!rest.empty() && rest[0] == 0 && exactly(m, version, rest.subspan(1))) {
-      say(about.text(), about.answer, "has a tag buffer that this version doesn't have", {});
+      say(about.text(), about.answer, "has a tag buffer that this version does not allow", {});
     }
   }
 
   void say(const std::string& what, bool answer, const char* detail, Place where) {
     where.cause = what;
     hit(where, [&](Text& t) {
-      t << what << ": the " << (answer ? "answer's" : "request's") << " header " << detail
-        << " (flexible versions need one, others have none).";
+      t << what << ": the " << (answer ? "response" : "request") << " header " << detail
+        << " (only flexible versions have one).";
     });
   }
 
@@ -91,14 +91,13 @@ class TagBuffer final : public Rule {
 }  // namespace
 
 KPARSE_RULE(TagBuffer, .id = "KP-TAGBUF", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "A frame that can't be read to its exact end can be with a tag buffer less in its header (in a "
-                         "flexible version), or with one more (in another). Not of ApiVersions answers, whose header "
-                         "never has one.",
-            .why = "Everything after it is shifted by one byte for a strict reader.",
-            .fix = "Requests of flexible versions: header version 2, the client id as a classic nullable string, then the "
-                   "tag buffer. Their answers: header version 1 with a tag buffer.",
-            .example = "Metadata v12: the request's header lacks its tag buffer (flexible versions need one, others have "
-                       "none).",
+            .condition = "A message does not decode to its exact end as it is, but does if the header's tag buffer is "
+                         "assumed missing (in a flexible version) or present (in other versions). ApiVersions "
+                         "responses are not checked, because their header never has one.",
+            .why = "A strict reader sees everything after the header shifted by one byte.",
+            .fix = "In flexible versions, use request header version 2 (the client id as a classic nullable string, "
+                   "then the tag buffer) and response header version 1 (with a tag buffer).",
+            .example = "Metadata v12: the request header lacks its tag buffer (only flexible versions have one).",
             .sources = "KIP-482; kafkajs#1419; redpanda#6585");
 
 }  // namespace kparse::lint::kp_tagbuf

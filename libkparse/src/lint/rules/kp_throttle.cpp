@@ -7,7 +7,7 @@
 namespace kparse::lint::kp_throttle {
 namespace {
 
-constexpr RuleOption options[] = {{"throttle-ms", 1, "ms", "answers with at least this throttle time count"}};
+constexpr RuleOption options[] = {{"throttle-ms", 1, "ms", "shortest throttle time that counts"}};
 
 class Throttle final : public Rule {
  public:
@@ -30,7 +30,7 @@ class Throttle final : public Rule {
     for (const auto& [key, s] : sums_) {
       hit({.api = s.api, .cause = s.api, .witness = &s.who, .count = s.answers}, [&, &s = s](Text& t) {
         t << who(s.who) << " is throttled by " << s.who.server << (s.others ? " and other brokers: " : ": ") << s.ms
-          << " ms in " << s.answers << (s.answers == 1 ? " answer (" : " answers (") << s.api << ").";
+          << " ms in " << s.answers << (s.answers == 1 ? " response (" : " responses (") << s.api << ").";
       });
     }
   }
@@ -50,10 +50,11 @@ class Throttle final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Throttle, .id = "KP-THROTTLE", .severity = Severity::warning, .scope = RuleScope::client,
-            .condition = "Answers to a client have a throttle time of throttle-ms or more; summed by client and API.",
-            .why = "A quota is hit: the client slows down by design.",
-            .fix = "Raise the quota, or send and fetch less.",
-            .example = "10.0.0.1:50000 (\"t1\") is throttled by 10.0.0.2:9092: 3850 ms in 1 answer (Fetch).",
+            .condition = "Responses to a client have a throttle time of at least throttle-ms. Summed by client and "
+                         "API.",
+            .why = "The client exceeded a quota and is being slowed down on purpose.",
+            .fix = "Raise the quota, or produce and fetch less.",
+            .example = "10.0.0.1:50000 (\"t1\") is throttled by 10.0.0.2:9092: 3850 ms in 1 response (Fetch).",
             .sources = "librdkafka#5592; KIP-219", .options = options);
 
 }  // namespace kparse::lint::kp_throttle

@@ -59,7 +59,7 @@ class ThrottleIgnored final : public Rule {
     if (s->pipelined && seconds_between(s->from, now) * 1000 < in_flight_ms) return;
     const double early = static_cast<double>(s->until - now.time_ns) / 1e6;
     hit({}, [&](Text& t) {
-      t << who(c) << " sends again " << Decimal{early, 0} << " ms before its throttle time is over.";
+      t << who(c) << " sends another request " << Decimal{early, 0} << " ms before its throttle time ends.";
     });
   }
 
@@ -79,12 +79,12 @@ class ThrottleIgnored final : public Rule {
 KPARSE_RULE(ThrottleIgnored, .id = "KP-THROTTLE-IGNORED", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition =
-                "On the same connection the client sends another request (no Heartbeat, no ApiVersions) within the "
-                "throttle time of an answer in a version that leaves the waiting to the client. Requests that were "
-                "under way when the answer came don't count.",
-            .why = "The broker has muted the connection, so the request only waits there and looks slow.",
-            .fix = "Client: wait for throttle_time_ms.",
-            .example = "10.0.0.1:50000 (\"t1\") sends again 3750 ms before its throttle time is over.",
+                "The client sends another request (other than Heartbeat or ApiVersions) on the same connection within "
+                "the throttle time of a response, in an API version that requires the client to wait. Requests that "
+                "were already in flight when the response arrived do not count.",
+            .why = "The broker has muted the connection, so the request just waits and appears slow.",
+            .fix = "In the client, wait for throttle_time_ms before sending the next request.",
+            .example = "10.0.0.1:50000 (\"t1\") sends another request 3750 ms before its throttle time ends.",
             .sources = "brod#321; KIP-219");
 
 }  // namespace kparse::lint::kp_throttle_ignored

@@ -5,9 +5,9 @@ namespace kparse::lint::kp_tiny_batch {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"tiny-records", 2, "records", "a batch with so many or less is tiny"},
-    {"tiny-rate", 50, "batches a second", "more are too many"},
-    {"tiny-seconds", 5, "s", "... over this time"},
+    {"tiny-records", 2, "records", "a batch with at most this many records is tiny"},
+    {"tiny-rate", 50, "batches per second", "highest acceptable rate of batches"},
+    {"tiny-seconds", 5, "s", "period over which the rate is measured"},
 };
 
 class TinyBatch final : public BatchRule {
@@ -49,8 +49,9 @@ class TinyBatch final : public BatchRule {
     return w.small * 2 >= w.batches && rate > option(1) ? rate : 0;
   }
   static void tell(Text& t, const Who& client, double rate, const Quoted& topic, const Window& w) {
-    t << client << " sends " << Decimal{rate, 0} << " batches a second to " << topic << " with "
-      << Decimal{static_cast<double>(w.records) / static_cast<double>(w.batches)} << " records each.";
+    t << client << " sends " << Decimal{rate, 0} << " batches per second to " << topic
+      << " (average records per batch: "
+      << Decimal{static_cast<double>(w.records) / static_cast<double>(w.batches)} << ").";
   }
 
   BySpot<Window> pairs_;
@@ -60,13 +61,13 @@ class TinyBatch final : public BatchRule {
 
 KPARSE_RULE(TinyBatch, .id = "KP-TINY-BATCH", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
-                "Over tiny-seconds or longer a client sends more than tiny-rate batches (of magic 2) a second to a "
-                "topic, at least half of which have at most tiny-records records.",
+                "For at least tiny-seconds, a client sends more than tiny-rate batches (magic 2) per second to a "
+                "topic, and at least half of them have at most tiny-records records.",
             .why =
-                "Each batch costs 61 bytes and its share of a request; compression can do nothing for "
-                "it.",
+                "Each batch adds 61 bytes of overhead plus its share of a request, and tiny batches do not compress.",
             .fix = "Raise linger.ms and batch.size.",
-            .example = "10.0.0.2:50000 (\"billing\") sends 91 batches a second to orders with 1 records each.",
+            .example = "10.0.0.2:50000 (\"billing\") sends 91 batches per second to orders (average records per "
+                       "batch: 1).",
             .sources = "KafkaProducer; DefaultRecordBatch", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_tiny_batch

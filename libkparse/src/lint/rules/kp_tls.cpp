@@ -30,16 +30,16 @@ class Sealed final : public Rule {
     const bool hellos = tls && tls->why() == TlsSealed::no && tls->version != 0 && tls->alert.empty();
     if (both && tls && !tls->opened() && (hellos || closed(tls->why()))) {
       hit({.cause = c.server(), .at = &s->begun, .stable_cause = ""}, [&](Text& t) {
-        t << "Connection " << c.client() << " to " << c.server() << " is ";
+        t << "Connection from " << c.client() << " to " << c.server() << " uses ";
         const std::string version = tls_version_text(tls->version);
         t << (version.empty() ? std::string_view("TLS") : std::string_view(version));
         if (!tls->sni.empty()) t << " (" << Quoted{tls->sni} << ")";
         if (hellos) {
-          t << "; no more than its handshake is there.";
+          t << "; the capture has only its handshake.";
         } else if (tls->why() == TlsSealed::noSecret || tls->why() == TlsSealed::noHandshake) {
-          t << "; its contents can't be read without a key log.";
+          t << "; it cannot be decrypted without a key log.";
         } else {
-          t << "; its contents can't be read: " << reason_of(tls->why()) << ".";
+          t << "; it cannot be decrypted: " << reason_of(tls->why()) << ".";
         }
       });
     }
@@ -57,12 +57,12 @@ class Sealed final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Sealed, .id = "KP-TLS", .severity = Severity::info, .scope = RuleScope::connection,
-            .condition = "Both directions of a connection are TLS and nothing of it can be opened: the secrets aren't known, "
-                         "or don't fit.",
-            .why = "What is inside isn't counted anywhere else in the output.",
-            .fix = "Give --keylog FILE (SSLKEYLOGFILE format), or a pcapng with embedded secrets.",
-            .example = "Connection 10.0.0.1:50000 to 10.0.0.9:9093 is TLS 1.3; its contents can't be read "
-                       "without a key log.",
+            .condition = "Both directions of a connection use TLS, and none of it can be decrypted: the secrets are "
+                         "unknown or do not match.",
+            .why = "The encrypted traffic is not counted anywhere else in the output.",
+            .fix = "Pass --keylog FILE (SSLKEYLOGFILE format), or use a pcapng file with embedded secrets.",
+            .example = "Connection from 10.0.0.1:50000 to 10.0.0.9:9093 uses TLS 1.3; it cannot be decrypted without "
+                       "a key log.",
             .sources = "codecentric.de; kapturekafka.dev", .healthy = true);
 
 }  // namespace kparse::lint::kp_tls

@@ -14,13 +14,14 @@ class TooLarge final : public TooLargeRule {
     hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .witness = &b.first, .count = b.times,
          .error_code = b.code},
         [&](Text& t) {
-          t << who(b.first) << ": batch of " << b.bytes << " bytes (" << Records{b.records} << ", largest " << b.largest
-            << ") for " << Quoted{b.topic, 249}
+          t << who(b.first) << ": batch of " << b.bytes << " bytes (" << Records{b.records} << ", the largest "
+            << b.largest
+            << " bytes) for " << Quoted{b.topic, 249}
             << " is too large: " << (b.code == 10 ? "MESSAGE_TOO_LARGE (10)" : "RECORD_LIST_TOO_LARGE (18)");
           if (b.next_bytes >= 0) {
-            t << ", and the next has " << b.next_bytes << " bytes.";
+            t << ", and the next batch has " << b.next_bytes << " bytes.";
           } else {
-            t << (b.records == 1 ? ", and one record can't be split." : ", and nothing smaller follows.");
+            t << (b.records == 1 ? ", and a single record cannot be split." : ", and no smaller batch follows.");
           }
         });
   }
@@ -30,18 +31,17 @@ class TooLarge final : public TooLargeRule {
 
 KPARSE_RULE(TooLarge, .id = "KP-TOO-LARGE", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
-                "A partition of a Produce is answered MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18), and what "
-                "the client sends to it next isn't smaller, or nothing follows; where it was one "
-                "record, which can't be split, also if what comes next is refused as well, or it was left of a split. "
-                "A client that sends it once more "
-                "before it splits it is fine.",
-            .why = "A retry of the same size can't succeed; one large record takes its whole batch down.",
+                "A Produce response has MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18) for a partition, and the "
+                "client's next batch for it is no smaller, or none follows. A single record, which cannot be split, "
+                "is also reported if the next batch is rejected too, or if it was left over from a split. A client "
+                "that retries once before splitting is not reported.",
+            .why = "A retry of the same size cannot succeed, and one oversized record fails its whole batch.",
             .fix =
-                "Raise max.message.bytes of the topic, or lower max.request.size and batch.size; librdkafka and Java "
-                "split only batches of more than one record.",
+                "Raise the topic's max.message.bytes, or lower max.request.size and batch.size. The Java client "
+                "splits a batch only if it has more than one record.",
             .example =
-                "10.0.0.1:50000 (\"t1\"): batch of 83 bytes (2 records, largest 4) for orders is too large: "
-                "MESSAGE_TOO_LARGE (10), and the next has 83 bytes.",
+                "10.0.0.1:50000 (\"t1\"): batch of 83 bytes (2 records, the largest 4 bytes) for orders is too large: "
+                "MESSAGE_TOO_LARGE (10), and the next batch has 83 bytes.",
             .sources = "KAFKA-8350; kafka#20358; librdkafka#488");
 
 }  // namespace kparse::lint::kp_too_large

@@ -23,9 +23,9 @@ class TooLargeSplit final : public TooLargeRule {
 KPARSE_RULE(TooLargeSplit, .id = "KP-TOO-LARGE-SPLIT", .severity = Severity::notice,
             .scope = RuleScope::batch,
             .condition =
-                "A partition of a Produce is answered MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18), and what "
-                "the client sends to it next has fewer records: it splits.",
-            .why = "Heals by itself, but each split costs a refused request.",
+                "A Produce response has MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18) for a partition, and the "
+                "client's next batch for it has fewer records: the client split the batch.",
+            .why = "The client recovers on its own, but each split costs a rejected request.",
             .fix = "Lower batch.size below max.message.bytes.",
             .example = "10.0.0.1:50000 (\"t1\") splits a batch of 83 bytes for orders that was too large.",
             .sources = "KAFKA-8350; kafka#20358", .healthy = true);

@@ -39,7 +39,7 @@ class TopicIdZero final : public Rule {
     if (sink.zeros == 0) return;
     const std::string what = subject(frames()).text(), where = path(sink.first), cause = what + ' ' + where;
     hit({.cause = cause},
-        [&](Text& t) { t << what << " of " << who(c) << " has an all-zero topic id (" << where << ")."; });
+        [&](Text& t) { t << what << " from " << who(c) << " has an all-zero topic id (" << where << ")."; });
   }
 
  private:
@@ -50,11 +50,12 @@ class TopicIdZero final : public Rule {
 
 KPARSE_RULE(TopicIdZero, .id = "KP-TOPIC-ID-ZERO", .severity = Severity::error,
             .scope = RuleScope::frame,
-            .condition = "An all-zero topic id in the topics or the forgotten topics of a Fetch request of version 13 or "
-                         "later, or in a Produce request of version 13 or later.",
-            .why = "The broker answers UNKNOWN_TOPIC_ID (100) and the fetch session is spoilt.",
-            .fix = "Client: take ids from Metadata of version 10 or later; go back to Fetch v12 if they are zero.",
-            .example = "Fetch v13 of 10.0.0.1:50000 (\"billing\") has an all-zero topic id (topics.topicId).",
+            .condition = "A Fetch request of version 13 or later has an all-zero topic id among its topics or "
+                         "forgotten topics, or a Produce request of version 13 or later has one.",
+            .why = "The broker returns UNKNOWN_TOPIC_ID (100), and the fetch session becomes unusable.",
+            .fix = "In the client, take topic ids from Metadata v10 or later, and fall back to Fetch v12 if they are "
+                   "zero.",
+            .example = "Fetch v13 from 10.0.0.1:50000 (\"billing\") has an all-zero topic id (topics.topicId).",
             .sources = "KIP-516; Dekaf#815; kafka#9944");
 
 }  // namespace kparse::lint::kp_topic_id_zero

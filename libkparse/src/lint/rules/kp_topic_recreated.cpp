@@ -61,7 +61,7 @@ class TopicRecreated final : public Rule {
     if (!room_for_ids_.beside(ids->size())) return;
     const std::string name(t.name), old = text_of(ids->back()), now = text_of(id), cause = old + now;
     hit({.topic = name, .cause = cause, .any_client = true, .stable_cause = ""}, [&](Text& text) {
-      text << Quoted{name} << " was deleted and made anew: id " << old << ", then " << now << ".";
+      text << Quoted{name} << " was deleted and recreated: its id changed from " << old << " to " << now << ".";
     });
     ids->push_back(id);
   }
@@ -82,11 +82,12 @@ class TopicRecreated final : public Rule {
 
 KPARSE_RULE(TopicRecreated, .id = "KP-TOPIC-RECREATED", .severity = Severity::warning,
             .scope = RuleScope::topic,
-            .condition = "One name has two topic ids in the Metadata, DescribeTopicPartitions or CreateTopics answers of one "
-                         "cluster, one after the other.",
-            .why = "Clients spin on the old id, or commit the old topic's offsets to the new one.",
-            .fix = "Restart consumers of it and reset their offsets.",
-            .example = "orders was deleted and made anew: id QK0VpgQ5RyGbxMXwWqPxbA, then 9bX3m5tcQpOq8w1Xnc3l7A.",
+            .condition = "A topic name has two different topic ids, one after the other, in the Metadata, "
+                         "DescribeTopicPartitions or CreateTopics responses of one cluster.",
+            .why = "Clients keep retrying with the old id, or commit the old topic's offsets to the new topic.",
+            .fix = "Restart the topic's consumers and reset their offsets.",
+            .example = "orders was deleted and recreated: its id changed from QK0VpgQ5RyGbxMXwWqPxbA to "
+                       "9bX3m5tcQpOq8w1Xnc3l7A.",
             .sources = "KIP-516; franz-go#1426; KAFKA-12257");
 
 }  // namespace kparse::lint::kp_topic_recreated

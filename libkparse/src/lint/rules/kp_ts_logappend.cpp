@@ -19,7 +19,8 @@ class TsLogappend final : public BatchRule {
     topics_.each([&](std::uint32_t n, const Tally& tally) {
       if (tally.count == 0) return;
       found_in_topic(
-          n, [&](Text& t, const Quoted& topic) { t << topic << " uses LogAppendTime: times are the broker's."; },
+          n, [&](Text& t, const Quoted& topic) { t << topic
+              << " uses LogAppendTime: the broker sets the timestamps."; },
           tally.count);
     });
   }
@@ -33,10 +34,10 @@ class TsLogappend final : public BatchRule {
 KPARSE_RULE(TsLogappend, .id = "KP-TS-LOGAPPEND", .severity = Severity::info,
             .scope = RuleScope::topic,
             .condition =
-                "Fetched batches or messages have attribute bit 3: a record's time is the batch's "
-                "maxTimestamp, or the outer message's.",
-            .why = "The times that producers gave are still in the deltas and mean nothing.", .fix = "Nothing.",
-            .example = "orders uses LogAppendTime: times are the broker's.",
+                "Fetched batches or messages have attribute bit 3 set. A record's timestamp is then the batch's "
+                "maxTimestamp, or the wrapper message's timestamp.",
+            .why = "The producers' timestamps are still in the record deltas, but they are ignored.", .fix = "Nothing.",
+            .example = "orders uses LogAppendTime: the broker sets the timestamps.",
             .sources = "ruby-kafka#706; kafka_protocol#60", .healthy = true);
 
 }  // namespace kparse::lint::kp_ts_logappend

@@ -37,7 +37,8 @@ class TxnMarker final : public BatchRule {
           [&](Text& t, const Quoted& topic) {
             t << topic;
             if (m.one_partition) t << "-" << m.partition;
-            t << ": " << m.commits << " commits, " << m.all.count - m.commits << " aborts seen.";
+            t << ": " << Counted{m.commits, "commit marker", "commit markers"} << " and "
+              << Counted{m.all.count - m.commits, "abort marker", "abort markers"} << " fetched.";
           },
           m.all.count);
     });
@@ -57,12 +58,12 @@ class TxnMarker final : public BatchRule {
 
 KPARSE_RULE(TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
-                "Fetched control batches that commit or abort a transaction. Counted by topic, once for "
-                "each time that a consumer fetches them; followers' copies do not count.",
+                "Fetched control batches commit or abort a transaction. Counted by topic, each time that a consumer "
+                "fetches them. Fetches by followers do not count.",
             .why =
-                "A marker takes an offset but holds no data; since KIP-890 (TV2) it has the epoch after "
-                "that of the data.",
-            .fix = "Nothing.", .example = "orders-0: 2 commits, 1 aborts seen.",
+                "A marker takes an offset but holds no data. Since KIP-890 (transaction version 2), its epoch is one "
+                "higher than that of the data.",
+            .fix = "Nothing.", .example = "orders-0: 2 commit markers and 1 abort marker fetched.",
             .sources = "brod#659; platformatic#391; KIP-890", .healthy = true);
 
 }  // namespace kparse::lint::kp_txn_marker

@@ -29,10 +29,11 @@ class TxnNopid final : public BatchRule {
 
 KPARSE_RULE(TxnNopid, .id = "KP-TXN-NOPID", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
-                "A produced batch has the transactional bit, but no producer id; or its request (v3 or "
-                "later) names no transactional id.",
-            .why = "The broker refuses it.",
-            .fix = "Call InitProducerId first, and name the transactional id in the request.",
+                "A produced batch has the transactional bit set but no producer id, or its request (v3 or later) has "
+                "no transactional id.",
+            .why = "Without a transactional id, the broker returns TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53). Kafka "
+                   "4.4 accepts a batch that lacks only the producer id, although no transaction can own it.",
+            .fix = "Send InitProducerId first, and include the transactional id in the Produce request.",
             .example = "Transactional batch for orders-0 without a producer id.", .sources = "ProduceRequest; KIP-98");
 
 }  // namespace kparse::lint::kp_txn_nopid

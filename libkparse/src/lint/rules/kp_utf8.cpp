@@ -27,7 +27,7 @@ class Utf8 final : public Rule {
   void on_header(const RecordsSeen& seen, const Batch&, const HeaderSeen& h) override {
     const std::string name = topic(seen.topic);
     const std::string_view header = h.header.name;
-    say("a record header's name", {reinterpret_cast<const std::uint8_t*>(header.data()), header.size()}, name,
+    say("a record header name", {reinterpret_cast<const std::uint8_t*>(header.data()), header.size()}, name,
         seen.partition);
   }
 
@@ -54,17 +54,19 @@ class Utf8 final : public Rule {
     const std::string what = subject(frames()).text(), cause = what + ' ' + where;
     hit({.topic = topic_name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
-        [&](Text& t) { t << what << ": " << where << " isn't valid UTF-8: " << Hex{value, 32} << "."; });
+        [&](Text& t) { t << what << ": " << where << " is not valid UTF-8: " << Hex{value, 32} << "."; });
   }
 };
 
 }  // namespace
 
 KPARSE_RULE(Utf8, .id = "KP-UTF8", .severity = Severity::warning, .scope = RuleScope::frame,
-            .condition = "A string field (not bytes; of records the names of headers only) isn't valid UTF-8.",
-            .why = "Java reads it with replacement characters, others throw; names no longer match.",
-            .fix = "Write UTF-8.",
-            .example = "Metadata v4: topics.name isn't valid UTF-8: 6f 72 64 e9 72 73.",
+            .condition = "A string field or a record header name is not valid UTF-8. Bytes fields, record keys and "
+                         "values are not checked.",
+            .why = "Java substitutes replacement characters and other clients throw an exception, so names no longer "
+                   "match.",
+            .fix = "Encode strings as UTF-8.",
+            .example = "Metadata v4: topics.name is not valid UTF-8: 6f 72 64 e9 72 73.",
             .sources = "Kafka's protocol guide: strings are UTF-8", .instead = instead);
 
 }  // namespace kparse::lint::kp_utf8

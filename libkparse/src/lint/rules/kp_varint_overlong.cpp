@@ -40,8 +40,7 @@ class VarintOverlong final : public Rule {
     hit({.topic = topic_name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
         [&](Text& t) {
-      t << "Variable-length number at " << where << " is written with " << encoding.size() << " bytes where " << needed
-        << (needed == 1 ? " does." : " do.");
+      t << "The varint for " << where << " takes " << encoding.size() << " bytes but needs only " << needed << ".";
     });
   }
 };
@@ -50,10 +49,11 @@ class VarintOverlong final : public Rule {
 
 KPARSE_RULE(VarintOverlong, .id = "KP-VARINT-OVERLONG", .severity = Severity::notice,
             .scope = RuleScope::frame,
-            .condition = "A variable-length number has more bytes than it needs: its last byte is 0 and isn't its only one. In "
-                         "records: of a batch's first two; after 4096 batches, of one in 16.",
-            .why = "Legal for readers, but no known Kafka software writes it.", .fix = "Write varints as short as they go.",
-            .example = "Variable-length number at topics is written with 2 bytes where 1 does.",
+            .condition = "A varint has more bytes than it needs: it has several bytes, and the last is 0. In batches, "
+                         "only the first two records are checked, and after 4096 batches only one batch in 16.",
+            .why = "Readers accept this, but no known Kafka software writes it.",
+            .fix = "Write varints in their shortest form.",
+            .example = "The varint for topics takes 2 bytes but needs only 1.",
             .sources = "Protocol Buffers' encoding, which Kafka's varints follow");
 
 }  // namespace kparse::lint::kp_varint_overlong

@@ -31,13 +31,14 @@ class VarintRange final : public Rule {
 
   void end_batch(const RecordsSeen& seen, const BatchFacts& b, const Error& e) override {
     if (const OddVarints::Found& f = b.odd_varints.too_big; !f.encoding.empty()) {
-      const std::string before = f.record > 0 ? " (" + std::to_string(f.record) + " before it)" : std::string();
+      const std::string before = f.record > 0 ? " (" + std::to_string(f.record) + " records before it)" : std::string();
       return say(f.where + before, f.encoding, seen.topic, seen.partition);
     }
     if (e.code != Code::badVarint) return;
     // Inside compressed data the place counts from the first byte of what was packed.
     const Bytes all = b.batch.codec == Codec::none ? seen.records : b.batch.opened;
-    say("a record (" + std::to_string(b.records) + " before it)", from(all, e.offset), seen.topic, seen.partition);
+    say("a record (" + std::to_string(b.records) + " records before it)", from(all, e.offset), seen.topic,
+        seen.partition);
   }
 
  private:
@@ -62,7 +63,7 @@ class VarintRange final : public Rule {
     hit({.topic = name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), name.empty() ? std::string_view(where) : "records")},
         [&](Text& text) {
-      text << "Variable-length number at " << where << " doesn't fit its type: " << Hex{bytes} << ".";
+      text << "The varint for " << where << " is too large for its type: " << Hex{bytes} << ".";
     });
   }
 
@@ -72,12 +73,13 @@ class VarintRange final : public Rule {
 }  // namespace
 
 KPARSE_RULE(VarintRange, .id = "KP-VARINT-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "A variable-length number takes more than 5 bytes for 32 bits or 10 for 64, or its value doesn't "
-                         "fit (in records: of a batch's first two; after 4096 batches, of one in 16). Numbers of 64 bits "
-                         "(timestamp deltas) may take 10.",
-            .why = "The reader can't go on; most throw.",
-            .fix = "Write standard varints: unsigned in bodies, zig-zag in records, 32 bits, or 64 for timestamp deltas.",
-            .example = "Variable-length number at topics doesn't fit its type: ff ff ff ff ff 01.",
+            .condition = "A varint takes more than 5 bytes for a 32-bit field or more than 10 for a 64-bit field "
+                         "(timestamp deltas), or its value is out of range. In batches, the range is checked only in "
+                         "the first two records, and after 4096 batches only in one batch in 16.",
+            .why = "The reader cannot continue, and most throw an exception.",
+            .fix = "Write standard varints: unsigned in message bodies and zig-zag in records. They have 32 bits, or "
+                   "64 for timestamp deltas.",
+            .example = "The varint for topics is too large for its type: ff ff ff ff ff 01.",
             .sources = "franz-go#324; Kafka's ByteUtils");
 
 }  // namespace kparse::lint::kp_varint_range

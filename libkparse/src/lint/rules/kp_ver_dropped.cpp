@@ -34,7 +34,7 @@ class Dropped final : public AdvertisedRule {
       const std::string what = api_text(a.api, a.api_key) + " v" + std::to_string(a.version);
       hit({.api = a.api ? a.api->name : std::string_view{}, .cause = what, .conn = &c, .at = &a.first}, [&](Text& t) {
         t << c.server() << " closed the connection on " << what << " from " << who(c)
-          << " without an answer: it doesn't take this version.";
+          << " without responding: it does not support this version.";
       });
     }
     first_.erase(c);
@@ -53,14 +53,15 @@ class Dropped final : public AdvertisedRule {
 
 KPARSE_RULE(Dropped, .id = "KP-VER-DROPPED", .severity = Severity::error,
             .scope = RuleScope::connection,
-            .condition = "The last request before the server's FIN or RST has no answer, is not ApiVersions, and its version "
-                         "is below the Kafka 4 floor, unknown here, or outside what the server advertised; or its API is "
-                         "unknown. Not where the server answered such a request elsewhere in the capture.",
-            .why = "Brokers close without an error code when they can't parse a request, so that the client only sees "
-                   "\"disconnected\".",
+            .condition = "The last request before the server's FIN or RST gets no response and is not ApiVersions. "
+                         "Its API or version is unknown to kparse, or its version is older than Kafka 4 supports or "
+                         "outside the range that the server advertised. Not reported if the server responded to such "
+                         "a request elsewhere in the capture.",
+            .why = "A broker that cannot parse a request closes the connection without an error code, so the client "
+                   "sees only \"disconnected\".",
             .fix = "Update the client.",
-            .example = "10.0.0.9:9092 closed the connection on OffsetCommit v1 from 10.0.0.1:50000 "
-                       "(\"legacy-agent\") without an answer: it doesn't take this version.",
+            .example = "10.0.0.9:9092 closed the connection on OffsetCommit v1 from 10.0.0.1:50000 (\"legacy-agent\") "
+                       "without responding: it does not support this version.",
             .sources = "KIP-896; kafka#18291; kafka-proxy#221", .instead = instead);
 
 }  // namespace kparse::lint::kp_ver_dropped

@@ -106,9 +106,9 @@ class Mixed final : public AdvertisedRule {
     hit({.cause = cause, .at = &at, .any_client = true, .stable_cause = ""}, [&](Text& t) {
       const bool tops = of_a.highest != of_b.highest;
       t << "Brokers " << a << " and " << b << " advertise different versions (for example "
-        << api_text(find_api(of_a.api_key), of_a.api_key) << (tops ? " up to " : " from ")
-        << (tops ? of_a.highest : of_a.lowest) << " and " << (tops ? of_b.highest : of_b.lowest)
-        << "): an upgrade is under way, or a proxy answers.";
+        << api_text(find_api(of_a.api_key), of_a.api_key) << (tops ? " up to v" : " from v")
+        << (tops ? of_a.highest : of_a.lowest) << " and v" << (tops ? of_b.highest : of_b.lowest)
+        << "): an upgrade is in progress, or a proxy is responding.";
     });
   }
 
@@ -123,12 +123,12 @@ class Mixed final : public AdvertisedRule {
 }  // namespace
 
 KPARSE_RULE(Mixed, .id = "KP-VER-MIXED", .severity = Severity::notice, .scope = RuleScope::capture,
-            .condition = "Two brokers that one Metadata answer names advertise different ranges for an API on clients' "
-                         "listeners.",
-            .why = "A client that negotiates only once sends the wrong versions to some of them.",
-            .fix = "Finish the rolling upgrade. For clients that don't cope see KP-VER-RANGE.",
-            .example = "Brokers 10.0.0.8:9092 and 10.0.0.9:9092 advertise different versions (for example Fetch up "
-                       "to 17 and 16): an upgrade is under way, or a proxy answers.",
+            .condition = "Two brokers listed in one Metadata response advertise different version ranges for an API "
+                         "on their client listeners.",
+            .why = "A client that negotiates versions only once sends unsupported versions to some brokers.",
+            .fix = "Finish the rolling upgrade. KP-VER-RANGE reports the clients that are affected.",
+            .example = "Brokers 10.0.0.8:9092 and 10.0.0.9:9092 advertise different versions (for example Fetch up to "
+                       "v17 and v16): an upgrade is in progress, or a proxy is responding.",
             .sources = "kafkajs#1656", .healthy = true);
 
 }  // namespace kparse::lint::kp_ver_mixed

@@ -28,7 +28,8 @@ class VersionRange final : public AdvertisedRule {
     attend(c, Next::request);
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
-      t << what << " sent to " << c.server() << ", which advertised " << told->lowest << " to " << told->highest << ".";
+      t << what << " was sent to " << c.server() << ", which advertised only v" << told->lowest << " to v"
+        << told->highest << ".";
     });
   }
 
@@ -39,13 +40,13 @@ class VersionRange final : public AdvertisedRule {
 }  // namespace
 
 KPARSE_RULE(VersionRange, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
-            .condition = "A request, not ApiVersions, has a version outside the range that this server address advertised "
-                         "last in an ApiVersions answer without error, on any connection of the capture before it.",
-            .why = "The broker closes the connection or doesn't answer. The client ignored what it was told, or used another "
-                   "broker's ranges.",
-            .fix = "Negotiate with each broker and after every reconnect; update the client (librdkafka 2.6.0 had this "
-                   "fault).",
-            .example = "Fetch v12 sent to 10.0.0.9:9092, which advertised 4 to 11.",
+            .condition = "A request other than ApiVersions has a version outside the range in that server's latest "
+                         "successful ApiVersions response, on any earlier connection in the capture or on this one.",
+            .why = "The broker closes the connection or does not respond. The client ignored the advertised range, or "
+                   "used another broker's.",
+            .fix = "Negotiate versions with each broker and after every reconnect. Update the client (librdkafka "
+                   "2.6.0 had this bug).",
+            .example = "Fetch v12 was sent to 10.0.0.9:9092, which advertised only v4 to v11.",
             .sources = "KIP-35; librdkafka#4887; librdkafka#4870; kafkajs#1656; kroxylicious#441");
 
 }  // namespace kparse::lint::kp_ver_range

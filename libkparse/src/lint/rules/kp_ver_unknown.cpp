@@ -14,8 +14,8 @@ class VersionUnknown final : public Rule {
     if (!r.api || r.known || !r.api->request || r.version <= r.api->request->versions.hi) return;
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
-      t << what << " is newer than this program's tables (up to v" << r.api->request->versions.hi
-        << "): only its header is shown.";
+      t << what << " is newer than kparse supports (up to v" << r.api->request->versions.hi
+        << "): only the header is decoded.";
     });
   }
 };
@@ -24,10 +24,10 @@ class VersionUnknown final : public Rule {
 
 KPARSE_RULE(VersionUnknown, .id = "KP-VER-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition =
-                "A request's API is known, but its version is above the newest in the tables. A connection "
-                "that began before the capture is read from its first request of a known version on.",
-            .why = "The layout isn't known, so nothing is guessed.", .fix = "Update kparse.",
-            .example = "Metadata v99 is newer than this program's tables (up to v13): only its header is shown.",
+                "A request has a known API, but a newer version than kparse supports. A connection that started "
+                "before the capture is decoded from its first request of a known version.",
+            .why = "The layout of this version is unknown, and kparse does not guess it.", .fix = "Update kparse.",
+            .example = "Metadata v99 is newer than kparse supports (up to v13): only the header is decoded.",
             .sources = "KIP-1313");
 
 }  // namespace kparse::lint::kp_ver_unknown

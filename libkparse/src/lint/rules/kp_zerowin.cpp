@@ -8,8 +8,8 @@
 namespace kparse::lint::kp_zerowin {
 namespace {
 
-constexpr RuleOption options[] = {{"zerowin-min", 3, "", "times that the window closes"},
-                                  {"zerowin-ms", 200, "ms", "or once for longer than this"}};
+constexpr RuleOption options[] = {{"zerowin-min", 3, "", "zero windows needed for a finding"},
+                                  {"zerowin-ms", 200, "ms", "a single zero window longer than this is also reported"}};
 
 class ZeroWindow final : public Rule {
  public:
@@ -45,9 +45,9 @@ class ZeroWindow final : public Rule {
         const Reader& r = (*both)[static_cast<std::size_t>(c.direction_of(side))];
         if (r.count == 0 || (static_cast<double>(r.count) < option(0) && r.longest_ms <= option(1))) continue;
         hit({.cause = name_of_side(side), .at = &r.first, .count = r.count}, [&](Text& t) {
-          t << name_of_side(side) << " " << address_of(c, side) << " closed its receive window "
+          t << name_of_side(side) << " " << address_of(c, side) << " advertised a zero receive window "
             << (r.count == 1 ? std::string("once") : std::to_string(r.count) + " times") << " (" << Decimal{r.ms, 0}
-            << " ms in all): it reads slower than data comes.";
+            << " ms in total): it reads more slowly than data arrives.";
         });
       }
     }
@@ -82,19 +82,20 @@ class ZeroWindow final : public Rule {
     if (!r.times.empty()) attend_frames(c);
   }
 
-  Room room_{*this, "a connection's closed windows before the end of a frame", 1024};
+  Room room_{*this, "a connection's zero windows within a message", 1024};
   ConnectionMap<std::array<Reader, 2>> readers_;
 };
 
 }  // namespace
 
 KPARSE_RULE(ZeroWindow, .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
-            .condition = "While a frame is on its way its receiver announces window 0 at least zerowin-min times, or once for "
-                         "longer than zerowin-ms.",
-            .why = "A small receive buffer or a slow reader limits the throughput, not the broker or the network.",
-            .fix = "Raise receive.buffer.bytes, or let the application read faster.",
-            .example = "client 10.0.0.1:50000 closed its receive window once (300 ms in all): it reads slower "
-                       "than data comes.",
+            .condition = "While a message is in transit, its receiver advertises a zero window at least zerowin-min "
+                         "times, or once for longer than zerowin-ms.",
+            .why = "Throughput is limited by a small receive buffer or a slow reader, not by the broker or the "
+                   "network.",
+            .fix = "Raise receive.buffer.bytes, or make the application read faster.",
+            .example = "client 10.0.0.1:50000 advertised a zero receive window once (300 ms in total): it reads more "
+                       "slowly than data arrives.",
             .sources = "logstash-integration-kafka#209; RFC 9293", .options = options);
 
 }  // namespace kparse::lint::kp_zerowin

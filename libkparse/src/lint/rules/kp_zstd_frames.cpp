@@ -14,7 +14,7 @@ class ZstdFramesRule final : public BatchRule {
     const ZstdFrames z = zstd_frames(f.batch.payload);
     if (z.frames + z.skippable < 2) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << at << " offset " << f.batch.base_offset << ": " << z.frames + z.skippable << " zstd frames back to back.";
+      t << at << " offset " << f.batch.base_offset << ": " << z.frames + z.skippable << " concatenated zstd frames.";
     });
   }
 };
@@ -22,9 +22,11 @@ class ZstdFramesRule final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(ZstdFramesRule, .id = "KP-ZSTD-FRAMES", .severity = Severity::info,
-            .scope = RuleScope::batch, .condition = "A zstd payload has more than one frame, skippable ones counting.",
-            .why = "Readers that decode one frame only lose what follows.", .fix = "Decode to the end of the payload.",
-            .example = "orders-0 offset 0: 2 zstd frames back to back.", .sources = "kafka-python-ng#202",
+            .scope = RuleScope::batch, .condition = "A zstd payload has more than one frame, including skippable "
+                                                    "frames.",
+            .why = "Readers that decode only one frame lose the rest.",
+            .fix = "In the reader, decompress to the end of the payload.",
+            .example = "orders-0 offset 0: 2 concatenated zstd frames.", .sources = "kafka-python-ng#202",
             .healthy = true);
 
 }  // namespace kparse::lint::kp_zstd_frames

@@ -12,7 +12,7 @@ class ZstdVer final : public BatchRule {
   void end_packed_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.batch.codec != Codec::zstd || !produced(r) || version() >= 7 || !sound(f.batch)) return;
     found(r, [&](Text& t, const Partition& at) {
-      t << "Produce v" << version() << " and zstd on " << at << ": zstd needs Produce v7, Fetch v10.";
+      t << "Produce v" << version() << " with zstd on " << at << ": zstd requires Produce v7 and Fetch v10.";
     });
   }
   void on_error(const ErrorSeen& e) override {
@@ -21,8 +21,8 @@ class ZstdVer final : public BatchRule {
     if (e.code != unsupported_compression || !r || r->api_key != api_key::fetch || r->request_version >= 10) return;
     const std::string name = topic(e.topic);
     hit({.topic = name, .partition = e.partition}, [&](Text& t) {
-      t << "Fetch v" << r->request_version << " and zstd on " << Partition{name, e.partition}
-        << ": zstd needs Produce v7, Fetch v10.";
+      t << "Fetch v" << r->request_version << " with zstd on " << Partition{name, e.partition}
+        << ": zstd requires Produce v7 and Fetch v10.";
     });
   }
 };
@@ -31,12 +31,13 @@ class ZstdVer final : public BatchRule {
 
 KPARSE_RULE(ZstdVer, .id = "KP-ZSTD-VER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
-                "Produce before v7 sends zstd, or Fetch before v10 is answered with "
-                "UNSUPPORTED_COMPRESSION_TYPE (76). Zstd that is given to an old Fetch without an error "
-                "is no finding.",
-            .why = "The producer is refused (76), the consumer gets nothing.",
-            .fix = "Update the client, or use another codec in that topic.",
-            .example = "Produce v3 and zstd on orders-0: zstd needs Produce v7, Fetch v10.",
+                "A Produce request before v7 contains zstd, or a Fetch request before v10 gets "
+                "UNSUPPORTED_COMPRESSION_TYPE (76). zstd data that is returned to an old Fetch version without an "
+                "error is not reported.",
+            .why = "The producer is rejected with UNSUPPORTED_COMPRESSION_TYPE (76), and the consumer receives "
+                   "nothing.",
+            .fix = "Update the client, or use another codec for that topic.",
+            .example = "Produce v3 with zstd on orders-0: zstd requires Produce v7 and Fetch v10.",
             .sources = "librdkafka#4951; KIP-110");
 
 }  // namespace kparse::lint::kp_zstd_ver

@@ -6,7 +6,7 @@ namespace kparse::lint::kp_zstd_window {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"zstd-window", 8388608, "bytes", "larger windows are too large"},
+    {"zstd-window", 8388608, "bytes", "largest acceptable window size"},
 };
 
 class ZstdWindow final : public BatchRule {
@@ -26,8 +26,8 @@ class ZstdWindow final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(ZstdWindow, .id = "KP-ZSTD-WINDOW", .severity = Severity::warning,
-            .scope = RuleScope::batch, .condition = "The window of a zstd frame is larger than zstd-window.",
-            .why = "Readers with the usual limit of 8 MiB may refuse it.",
+            .scope = RuleScope::batch, .condition = "A zstd frame's window is larger than zstd-window.",
+            .why = "Readers with the usual limit of 8 MiB may reject the frame.",
             .fix = "Use a lower compression level, or a window log of at most 23.",
             .example = "orders-0 offset 0: zstd window of 16777216 bytes.", .sources = "RFC 8878", .options = options);
 
