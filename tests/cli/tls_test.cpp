@@ -266,18 +266,18 @@ TEST(Decrypt, closed_conversations_are_told) {
   const Folder folder;
   const Result r = run({"decrypt", capture, folder / "out.pcapng"});
   EXPECT_EQ(r.status, 0);
-  EXPECT_NE(r.err.find("content of 4 TLS connections: no secret for it in the key log"), std::string::npos)
+  EXPECT_NE(r.err.find("content of 4 TLS connections: no matching TLS secret"), std::string::npos)
       << r.err;
 }
 
 TEST(TlsReport, says_what_was_opened) {
   const Result text = run({"report", "--keylog", key_log, capture});
   EXPECT_NE(text.out.find("TLS 1.3  TLS_AES_256_GCM_SHA384"), std::string::npos) << text.out;
-  EXPECT_EQ(text.out.find("Not Kafka"), std::string::npos);
+  EXPECT_EQ(text.out.find("Not read as Kafka"), std::string::npos);
   EXPECT_NE(text.out.find("Nothing is missing"), std::string::npos) << text.out;
   const Result closed = run({"report", capture});
-  EXPECT_NE(closed.out.find("Not Kafka: 4 TLS (encrypted)"), std::string::npos) << closed.out;
-  EXPECT_NE(closed.out.find("content of 4 TLS connections: no secret for it in the key log"), std::string::npos)
+  EXPECT_NE(closed.out.find("Not read as Kafka: 4 TLS (encrypted)"), std::string::npos) << closed.out;
+  EXPECT_NE(closed.out.find("content of 4 TLS connections: no matching TLS secret"), std::string::npos)
       << closed.out;
 }
 

@@ -143,11 +143,9 @@ def check_doubts(captures):
     found = run.incidents("--to", "2026-03-01T10:00:25Z", captures["stall"])
     run.equal("--to in the middle of a stall", [(i["cause"], i["end"]) for i in found], [("broker-stall", None)])
     summary = run.incidents(captures["rare heartbeats"])[0]["summary"]
-    run.expect("rare heartbeats are heartbeats", "heartbeats went on" in summary, summary)
+    run.expect("rare heartbeats are heartbeats", "heartbeats continued" in summary, summary)
     text = run.run("report", "--filter", "dst port 9092", captures["stall"]).stdout
-    run.expect(
-        "requests alone prove little", "proves little" in text and "--filter 'dst port 9092'" in text, text[:600]
-    )
+    run.expect("requests alone prove little", "inconclusive" in text and "--filter 'dst port 9092'" in text, text[:600])
     # Nothing is known about the hour between two captures.
     later = run.craft("later", {**Cluster().script(), "start": "2026-03-01T11:00:00Z", "seed": 1})
     run.equal("two captures an hour apart", brief(run.incidents(captures["healthy"], later)), [])

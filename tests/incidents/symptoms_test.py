@@ -52,11 +52,13 @@ run.equal(
 text = run.run("txns", run.craft("txns", Cluster(open_transaction=(22, 28)).script())).stdout
 transactions, held = text.split("Last stable offset")
 for what, part in (("transactions", transactions), ("held offsets", held)):
-    run.expect(f"a shortened list of {what} keeps the longest", "more (--all)" in part and "10:00:22" in part, part)
+    run.expect(f"a shortened list of {what} keeps the longest", "more (see --all)" in part and "10:00:22" in part, part)
 
 join = {"request": "JoinGroup", "version": 4, "body": {"groupId": "g", "memberId": "m", "protocolType": "x"}}
 steps = [{**join, "answer": {"generationId": n, "memberId": "m"}} for n in range(1, 80)]
 steps.append({"request": "LeaveGroup", "version": 2, "body": {"groupId": "g", "memberId": "m"}, "answer": {}})
 text = run.run("groups", run.craft("groups", {"steps": steps})).stdout
-run.expect("a shortened list of events keeps the departure", "more (--all)" in text and "leaves" in text, text[-400:])
+run.expect(
+    "a shortened list of events keeps the departure", "more (see --all)" in text and " left" in text, text[-400:]
+)
 run.finish()

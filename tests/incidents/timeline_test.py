@@ -133,7 +133,7 @@ def check_tables():
     slowest = text[text.index("Slowest") :].splitlines()[1]
     run.expect("also in the text", "no response" in slowest and ">5." in slowest, slowest)
     run.expect("the controller is no broker", "3 brokers, 1 controller" in text.splitlines()[1], text[:300])
-    run.expect("followers are no consumers", "to broker-" not in text and "to analytics-1" in text)
+    run.expect("followers are no consumers", "fetched by broker-" not in text and "by analytics-1" in text)
 
 
 paths = [SAMPLE, *sorted((TESTS.parent / "samples" / "captures").rglob("*.pcap*"))]

@@ -49,7 +49,7 @@ TEST(Verdicts, SinceWhen) {
   ASSERT_TRUE(j.since);
   EXPECT_EQ(line_of(*j.since), "4.0");
   EXPECT_EQ(j.reason, Reason::too_old);
-  EXPECT_EQ(reason_text(call(0, 2), j, release("4.4")), "4.4, like 4.0 and all after it, takes v3 and later");
+  EXPECT_EQ(reason_text(call(0, 2), j, release("4.4")), "4.4 requires v3 or later (this version was removed in 4.0)");
 }
 
 // The client took what the broker had; with another broker it may take more.
@@ -123,8 +123,8 @@ TEST(Libraries, VersionsAreOrdered) {
 
 TEST(Libraries, Fixes) {
   EXPECT_EQ(fix_for(library_of("", "", "kafka-python-1.4.7")),
-            "kafka-python 2.0.2 or later, here 1.4.7 (as its client id says); without api_version");
-  EXPECT_NE(fix_for(library_of("sarama", "1.61.1", "")).find("is new enough: a setting holds it at old versions"), std::string::npos);
+            "upgrade to kafka-python 2.0.2 or later, from 1.4.7 (guessed from the client id); without api_version");
+  EXPECT_NE(fix_for(library_of("sarama", "1.61.1", "")).find("is new enough, but a setting pins it"), std::string::npos);
   EXPECT_NE(fix_for(library_of("", "", "pykafka")).find("another library"), std::string::npos);
   EXPECT_EQ(fix_for({}), "");
 }

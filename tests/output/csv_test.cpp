@@ -39,5 +39,16 @@ TEST(CsvTest, TextIsNeverAFormula) {
       "\"'=1+1\",\"'+1\",\"'-1\",\"'@x\",\"'\tx\",a=b\r\n");
 }
 
+// A spreadsheet that splits at semicolons takes the quote after a comma for text.
+TEST(CsvTest, NoFormulaFollowsASemicolonOrALineBreak) {
+  const auto cell = [](const char* text) { return written([text](Csv& csv) { csv.text(text); }); };
+  EXPECT_EQ(cell("a;b"), "\"a;b\"");
+  EXPECT_EQ(cell("a;=1+1;"), "\"a;'=1+1;\"");
+  EXPECT_EQ(cell(";+1;-1;@x"), "\";'+1;'-1;'@x\"");
+  EXPECT_EQ(cell("a;\"=1\""), "\"a;'\"\"=1\"\"\"");
+  EXPECT_EQ(cell("a\r\n=1\r=2"), "\"a\r\n'=1\r'=2\"");
+  EXPECT_EQ(cell("a\t=1"), "\"a\t=1\"");
+}
+
 }  // namespace
 }  // namespace kparse::cli

@@ -21,6 +21,8 @@ TEST(Human, Bytes) {
 
 TEST(Human, Durations) {
   EXPECT_EQ(human_duration(0), "0 ns");
+  EXPECT_EQ(human_interval(0), "~0");
+  EXPECT_EQ(human_interval(1), "1 ns");
   EXPECT_EQ(human_duration(999), "999 ns");
   EXPECT_EQ(human_duration(INT64_MAX), "106751 d 23 h");
   EXPECT_EQ(human_duration(1'250'000), "1.25 ms");

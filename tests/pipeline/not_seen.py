@@ -89,8 +89,8 @@ class NotSeen(unittest.TestCase):
 
     def test_snapshot_length(self):
         capture = self.write([replace(p, data=p.data[:128]) for p in self.packets])
-        self.assert_all_say("cut by the snapshot length", capture, commands=[*COMMANDS, "decrypt"])
-        self.assertIn(f"{sum(len(p.data) > 128 for p in self.packets)} packets of", self.said("records", capture))
+        self.assert_all_say("truncated by the snapshot length", capture, commands=[*COMMANDS, "decrypt"])
+        self.assertIn(f"{sum(len(p.data) > 128 for p in self.packets)} packets in", self.said("records", capture))
 
     def test_lost_bytes_also_under_a_selection(self):
         lost = max(self.packets[:40], key=lambda p: p.wire)
@@ -102,12 +102,12 @@ class NotSeen(unittest.TestCase):
     def test_one_direction(self):
         for missing, kept in (("responses", "target"), ("requests", "source")):
             capture = self.write([p for p in self.packets if getattr(segment_of(self.link, p), kept)[1] == 9092])
-            self.assert_all_say(f"the {missing} of 5 connections: only one direction", capture)
+            self.assert_all_say(f"{missing} on 5 connections: only packets from the", capture)
 
     def test_one_direction_that_is_not_recognised(self):
         segments = [(p, segment_of(self.link, p)) for p in self.packets]
         blank = [replace(p, data=p.data[: s.payload] + b"\xee" * s.wire) for p, s in segments if s.source[1] == 9092]
-        self.assert_all_say("of 5 connections: only one direction", self.write(blank))
+        self.assert_all_say("on 5 connections: only packets from one side", self.write(blank))
 
     def test_tls_without_keys(self):
         self.assert_all_say("--keylog", TLS, commands=[*COMMANDS, "decrypt"])

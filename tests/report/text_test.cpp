@@ -63,36 +63,37 @@ TEST(ReportText, ASmallObservation) {
   // By hand: 3 batches of 61 + 81 + 8 bytes (the header, a record with key, value of 4 and header of 11 + 55, one with a key
   // only); a record counts 1 + 4 + 66 bytes, or 1.
   const char* expected =
-      R"(dir/node1-*.pcap: 2 files, 1.52 KiB, 12,618 packets, 2026-11-30 02:41:07 – 02:46:31 UTC (5 min 24 s)
-1 Kafka conversation, 1 client, 1 broker address   ·   4 requests, 3 responses, 6 records
+      R"(dir/node1-1.pcap, dir/node1-2.pcap: 2 files, 1.52 KiB, 12,618 packets, 2026-11-30 02:41:07 – 02:46:31 UTC (5 min 24 s)
+1 Kafka connection, 1 client, 1 broker address, 4 requests, 3 responses, 6 records
 Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B in 3 headers
-Not Kafka: 1 TLS (encrypted)
-Not seen: 17,059 bytes lost in 1 connection · 1 request without an answer
+Not read as Kafka: 1 TLS (encrypted)
+Not seen: 17,059 bytes lost in 1 connection
+Incomplete: 1 request without a response
 
-Slowest        took  client    broker         request       packets
-Produce  v9  3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 of node1-2.pcap
-Produce  v9  2.00ms  checkout  10.1.0.1:9092  02:41:07.010  10,231 – 10,241 of node1-2.pcap
-Produce  v9  1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 of node1-2.pcap
+Slowest      latency  client    broker         sent at       packets
+Produce  v9   3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 of node1-2.pcap
+Produce  v9   2.00ms  checkout  10.1.0.1:9092  02:41:07.010  10,231 – 10,241 of node1-2.pcap
+Produce  v9   1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 
-Errors in answers
+Error responses
   NOT_LEADER_OR_FOLLOWER  ×1  Produce  orders-2 · client checkout · first at packet 10,241 of node1-2.pcap
 
-API       calls  no answer  err     p50     p99     max  versions
-Produce       3          –    1  2.00ms  3.00ms  3.00ms  v9
-Metadata      1          1    –       –       –       –  v12
+API       requests  no response  errors     p50     p99     max  versions
+Produce          3            –       1  2.00ms  3.00ms  3.00ms  v9
+Metadata         1            1       –       –       –       –  v12
 
-Topic   parts  produced  fetched  on the wire  codec  record p50   p99   max  a batch
-orders      1         6        –        450 B  none          1 B  71 B  71 B      2.0
-  orders  from checkout · 3 null values
+Topic   partitions  produced  fetched  on the wire  codec  size p50   p99   max  records/batch
+orders           1         6        –        450 B  none        1 B  71 B  71 B            2.0
+  orders  produced by checkout · 3 null values
 
-Headers   share of a topic's records that carry them
+Headers   share of each topic's records that have the header
   orders  traceparent 50.0 %, all valid
 
-Client    software          from      conns  calls  APIs and versions
-checkout  librdkafka 2.3.0  10.0.0.1      1      4  Produce 9, Metadata 12
+Client    software          host      conns  requests  APIs
+checkout  librdkafka 2.3.0  10.0.0.1      1         4  Produce v9, Metadata v12
 
-Broker         id  conns  requests  sent to it  sent by it  advertised as
-10.1.0.1:9092   –      1         4    3.02 KiB    3.00 KiB  –
+Broker         id  conns  requests  bytes in  bytes out  advertised as
+10.1.0.1:9092   –      1         4  3.02 KiB   3.00 KiB  –
 )";
   EXPECT_EQ(text_of(finish(observer), summary), expected);
 }
@@ -120,6 +121,7 @@ TEST(ReportText, NothingMissingIsSaidToo) {
   const std::string text = text_of(finish(observer), two_files());
   EXPECT_NE(text.find("Nothing is missing"), std::string::npos) << text;
   EXPECT_EQ(text.find("Not seen"), std::string::npos);
+  EXPECT_EQ(text.find("Incomplete"), std::string::npos);
 }
 
 // The other side was captured and sent no response, so no direction is missing.
@@ -130,8 +132,8 @@ TEST(ReportText, ASideWithoutFramesIsSaid) {
   script.request(t, {.key = 3, .version = 12, .client_id = "x"}, at(0, 1), [](Observer&) {});
   script.close(t);
   const std::string text = text_of(finish(observer), two_files());
-  EXPECT_NE(text.find("Not seen: 1 request without an answer"), std::string::npos) << text;
-  EXPECT_EQ(text.find("direction"), std::string::npos) << text;
+  EXPECT_NE(text.find("Incomplete: 1 request without a response"), std::string::npos) << text;
+  EXPECT_EQ(text.find("only packets from"), std::string::npos) << text;
 }
 
 TEST(ReportText, DamageAndLimitsAreSaid) {
@@ -145,8 +147,8 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
   s.tcp.held_limit = 5;
   s.tcp.held_direction_limit = 1;
   const std::string text = text_of(finish(observer), s);
-  for (const char* part : {"2 TCP conversations, none of them Kafka", "cut off inside a packet at byte 77", "3 packets of dir/node1-1.pcap cut", "stopped",
-                           "\"live connections\" was full", "4 conversations without a SYN", "5 waits ended at 33,554,432 bytes", "1 wait ended at 16,777,216 bytes"}) {
+  for (const char* part : {"2 TCP connections, no Kafka traffic found", "cut off inside a packet at byte 77", "3 packets in dir/node1-1.pcap truncated", "stopped",
+                           "too many live connections", "4 connections without a SYN", "5 times (the 32.0 MiB reorder buffer", "once (the 16.0 MiB reorder buffer"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
 }
@@ -160,7 +162,7 @@ TEST(ReportText, ListsThatWereCutAreSaid) {
     for (std::size_t n = 0; n < row.hosts.limit() + more; ++n) row.hosts.add(std::to_string(n));
   }
   const std::string text = text_of(d, two_files());
-  for (const char* part : {"APIs and versions of a client (2 lists cut at 4,096)", "hosts of a client (2 lists cut at 1,024)"})
+  for (const char* part : {"APIs and versions of a client: 2 lists truncated at 4,096", "hosts of a client: 2 lists truncated at 1,024"})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   EXPECT_EQ(text.find("servers of a client"), std::string::npos) << text;
 }
@@ -232,7 +234,7 @@ TEST(ReportText, EscapesFromTheCaptureAreHarmless) {
   EXPECT_EQ(text.find("\xe2\x80\xae"), std::string::npos) << "right-to-left override";
 }
 
-TEST(TextParts, FilesShareTheirName) {
+TEST(TextParts, FilesAreListedByName) {
   const auto shown_as = [](std::vector<std::string> names) {
     std::vector<capture::FileInfo> files(names.size());
     for (std::size_t i = 0; i < names.size(); ++i) files[i].name = names[i];
@@ -240,10 +242,8 @@ TEST(TextParts, FilesShareTheirName) {
   };
   EXPECT_EQ(shown_as({"a.pcap"}), "a.pcap");
   EXPECT_EQ(shown_as({"-"}), "standard input");
-  EXPECT_EQ(shown_as({"x-1.pcap", "x-2.pcap", "x-10.pcap"}), "x-*.pcap");
-  EXPECT_EQ(shown_as({"aa", "aaa"}), "aa*");
-  EXPECT_EQ(shown_as({"aba", "aa"}), "a*a");
-  EXPECT_EQ(shown_as({"abc", "xyz"}), "abc, …");
+  EXPECT_EQ(shown_as({"x-1.pcap", "x-2.pcap", "x-10.pcap"}), "x-1.pcap, x-2.pcap, x-10.pcap");
+  EXPECT_EQ(shown_as({"a", "-", "c", "d", "e"}), "a, standard input, c and 2 more");
 }
 
 TEST(ReportText, TlsThatStayedClosedIsSaid) {
@@ -263,9 +263,9 @@ TEST(ReportText, TlsThatStayedClosedIsSaid) {
   RunStats summary = two_files();
   summary.connections.encrypted[TlsSealed::noSecret] = 1;
   const std::string text = text_of(finish(observer), summary);
-  EXPECT_NE(text.find("Not Kafka: 1 TLS (encrypted)\n"), std::string::npos) << text;
-  EXPECT_NE(text.find("the encrypted content of 1 TLS connection: no secret for it in the key log"), std::string::npos) << text;
-  EXPECT_NE(text.find("10.1.0.1:9092      2       1  2.00 KiB       –  TLS 1.3  TLS_AES_128_GCM_SHA256"), std::string::npos) << text;
+  EXPECT_NE(text.find("Not read as Kafka: 1 TLS (encrypted)\n"), std::string::npos) << text;
+  EXPECT_NE(text.find("the encrypted content of 1 TLS connection: no matching TLS secret"), std::string::npos) << text;
+  EXPECT_NE(text.find("10.1.0.1:9092      2          1         2.00 KiB              –  TLS 1.3  TLS_AES_128_GCM_SHA256"), std::string::npos) << text;
 }
 
 }  // namespace

@@ -18,11 +18,11 @@ namespace {
 class AuditCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Which clients break on a broker upgrade (KIP-896), and what to do",
+    return {.summary = "Find the clients that a broker upgrade will break (KIP-896)",
             .examples =
-                "  kparse audit *.pcap                      against Kafka 4.4\n"
+                "  kparse audit *.pcap\n"
                 "  kparse audit --target 4.0 --fail-on refused day.pcap.zst\n"
-                "  kparse audit --target 3.0 new-clients.pcap     the other way round: new clients, old brokers\n"
+                "  kparse audit --target 3.0 new-clients.pcap\n"
                 "  kparse audit --format csv --output clients.csv *.pcap\n"
                 "  kparse audit --format json *.pcap | jq '.clients[] | select(.verdict == \"refused\") | [.clientId, .fix]'\n",
             .formats = {Format::text, Format::json, Format::csv},
@@ -30,10 +30,10 @@ class AuditCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
-    app.add_option("--target", target_, "The release that the brokers are to be (default: the newest that is known)")
+    app.add_option("--target", target_, "Kafka release to check against, newer or older than the current brokers (default: the newest known)")
         ->type_name("RELEASE")
         ->group("Upgrade");
-    app.add_option("--fail-on", fail_on_, "Exit status 1 if a client is refused, or if that can't be told: refused|unknown|never")
+    app.add_option("--fail-on", fail_on_, "Exit with status 1 on this verdict or a worse one: refused, unknown or never")
         ->type_name("VERDICT")
         ->group("Upgrade");
     config_.add(app);
@@ -47,14 +47,14 @@ class AuditCommand final : public Command {
     std::size_t release = current_release();
     if (target_ || !target.empty()) {
       const auto found = find_release(target);
-      if (!found) return usage_error(context, "audit", fmt::format("--target: there is no Kafka release '{}' here", target));
+      if (!found) return usage_error(context, "audit", fmt::format("--target: unknown Kafka release '{}'", target));
       release = *found;
     }
     // lint's word for what makes it fail is a severity: the same here.
     const bool on_unknown = fail_on == "unknown" || fail_on == "notice" || fail_on == "info";
     const bool on_refused = on_unknown || fail_on == "refused" || fail_on == "error" || fail_on == "warning";
     if (!on_refused && fail_on_ && fail_on != "never")
-      return usage_error(context, "audit", fmt::format("--fail-on: '{}' is none of refused|unknown|never", fail_on));
+      return usage_error(context, "audit", fmt::format("--fail-on: invalid value '{}' (expected refused, unknown or never)", fail_on));
 
     Summary summary;
     const int status =

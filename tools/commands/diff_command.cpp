@@ -15,7 +15,7 @@ namespace {
 class DiffCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "What changed between two captures, or two reports (report --format json)",
+    return {.summary = "Compare two captures, or two JSON reports",
             .examples =
                 "  kparse diff before.pcap after.pcap\n"
                 "  kparse diff java-client.pcap my-client.pcap --significance medium\n"
@@ -25,7 +25,7 @@ class DiffCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
-    app.add_option("--significance", least_, "Leave out what is below: low|medium|high (default low)")
+    app.add_option("--significance", least_, "Hide differences below this significance (default: low)")
         ->type_name("low|medium|high")
         ->group("Output");
   }
@@ -37,13 +37,13 @@ class DiffCommand final : public Command {
     } else if (least_ == "high") {
       least = diff::Significance::high;
     } else if (least_ != "low") {
-      return usage_error(context, "diff", fmt::format("--significance: '{}' is none of low|medium|high", least_));
+      return usage_error(context, "diff", fmt::format("--significance: invalid value '{}' (expected low, medium or high)", least_));
     }
     const auto& names = context.options.captures;
-    if (names.size() != 2) return usage_error(context, "diff", "two captures or reports are compared: OLD NEW");
+    if (names.size() != 2) return usage_error(context, "diff", "expected two captures or reports: OLD NEW");
     if (names[0] == "-" || names[1] == "-")
       return usage_error(context, "diff", "standard input can't be compared: it would have to be read twice");
-    const diff::Options how{least, context.options.format, context.color(), context.options.record_options()};
+    const diff::Options how{least, context.options.format, context.color(), context.options.record_options(), context.width()};
     std::size_t differences = 0;
     if (const int status = exit_status(diff::compare_files(names[0], names[1], context.options, how, context.out, differences)))
       return status;

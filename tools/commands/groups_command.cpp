@@ -5,6 +5,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
+#include "commands/has_result.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
@@ -13,7 +14,7 @@ namespace {
 class GroupsCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "What happened to groups: who joined and left and why, assignments, commits, lag",
+    return {.summary = "Show consumer groups: joins, leaves, rebalances, assignments, commits, lag",
             .examples =
                 "  kparse groups capture.pcap\n"
                 "  kparse groups --group orders --all node*.pcap\n"
@@ -23,13 +24,14 @@ class GroupsCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
-    app.add_flag("--all", all_, "All events, members and partitions in text, however many")->group("Output");
+    app.add_flag("--all", all_, "List every event, member and partition, not only the most important")->group("Output");
   }
 
   int run(Context& context) override {
     Summary summary;
     const Status status = Pipeline(context.options, {.report = false, .groups = true}).run(context.options.captures, summary);
-    if (exit_status(status) != status_usage) context.show(summary, {.view = View::groups, .all = all_});
+    if (exit_status(status) != status_usage && has_result(context, summary))
+      context.show(summary, {.view = View::groups, .all = all_});
     return exit_status(status);
   }
 

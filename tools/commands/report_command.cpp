@@ -9,6 +9,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
+#include "commands/has_result.h"
 #include "commands/header_setup.h"
 #include "commands/lint_setup.h"
 #include "kparse/analysis/pipeline.h"
@@ -20,7 +21,7 @@ namespace {
 class ReportCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "What happened: incidents, findings, latency, errors, topics, headers, clients",
+    return {.summary = "Summarise a capture: incidents, findings, latency, errors, topics, clients",
             .examples = "  kparse report capture.pcapng\n"
                         "  kparse report --format html -o report.html capture.pcapng\n"
                         "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
@@ -32,14 +33,15 @@ class ReportCommand final : public Command {
 
   void add_options(CLI::App& app) override {
     app_ = &app;
-    app.add_flag("--brief", brief_, "Only the counts, without incidents, findings and the timeline. It is several times as fast")
+    app.add_flag("--brief", brief_, "Print only the counts, without incidents, findings or the timeline (several times faster)")
         ->group("Output");
     app.add_flag("--details", detailed_,
-                 "Also groups, transactions, delay from producers to consumers, leaders, throttling, fetches that don't "
-                 "advance, network trouble")
+                 "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
+                 "network problems")
         ->group("Output");
+    app.add_flag("--all", all_, "List every table row and header name, not only the first few")->group("Output");
     asked_lint_ = app.add_flag("--lint,!--no-lint", lint_,
-                               "Findings: what is wrong or risky, as kparse lint has it. On by default, except with --brief")
+                               "Include lint findings (default: on, except with --brief)")
                       ->group("Output");
     rules_.add(app);
     config_.add(app);
@@ -68,19 +70,19 @@ class ReportCommand final : public Command {
     if (context.options.separate) return run_separately(context, analyzers);
     Summary summary;
     const int status = analyze(context, analyzers, context.options.captures, summary);
-    if (status != status_usage) context.show(summary, view());
+    if (status != status_usage && has_result(context, summary)) context.show(summary, view());
     return status;
   }
 
  private:
-  bool detailed_ = false, lint_ = false, brief_ = false;
+  bool detailed_ = false, lint_ = false, brief_ = false, all_ = false;
   CLI::Option* asked_lint_ = nullptr;
   const CLI::App* app_ = nullptr;
   RuleOptions rules_;
   ConfigOptions config_;
 
   [[nodiscard]] RenderOptions view() const {
-    RenderOptions how{.without_findings = brief_ ? "Incidents and findings were not looked for, and all counts include replication (--brief)." : ""};
+    RenderOptions how{.all = all_, .without_findings = brief_ ? "With --brief, incidents and findings are skipped, and all counts include replication traffic." : ""};
     for (const char* name : {"--filter", "--port", "--host", "--conversation", "--from", "--to", "--api", "--topic", "--group", "--client"}) {
       const CLI::Option* const option = app_->get_option_no_throw(name);
       if (option == nullptr) continue;
@@ -118,11 +120,11 @@ class ReportCommand final : public Command {
         json.begin({}, Nesting::object);
         (void)exit_status(describe(summary, view(), json));
         json.end(Nesting::object);
-      } else {
+      } else if (has_result(context, summary)) {
         if (!first) context.out.write("\n────────\n\n");
         context.show(summary, view());
+        first = false;
       }
-      first = false;
       if (summary.run.stopped) break;
     }
     if (as_json) {

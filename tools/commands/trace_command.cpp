@@ -6,6 +6,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
+#include "commands/has_result.h"
 #include "commands/parse.h"
 #include "kparse/analysis/pipeline.h"
 
@@ -15,7 +16,7 @@ namespace {
 class TraceCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "A record's way: produced where and when, fetched by whom and how much later",
+    return {.summary = "Follow records from producer to consumer, and measure the delay",
             .examples =
                 "  kparse trace capture.pcap\n"
                 "  kparse trace --topic orders --partition 2 --offset 1041 node*.pcap\n"
@@ -29,38 +30,38 @@ class TraceCommand final : public Command {
     constexpr const char* group = "What to look at";
     app.add_option("--partition", partition_, "Only this partition")->type_name("N")->group(group);
     app.add_option("--offset", offset_, "Only this offset")->type_name("N")->group(group);
-    app.add_option("--key", key_, "Only records with this key: through all topics")->type_name("KEY")->group(group);
+    app.add_option("--key", key_, "Only records with this key, in any topic")->type_name("KEY")->group(group);
     app.add_option("--trace-id", trace_id_,
-                   "Only records of this trace: traceparent, b3, Jaeger, Datadog, X-Ray, SkyWalking headers")
+                   "Only records with this trace id in a traceparent, B3, Jaeger, Datadog, X-Ray or SkyWalking header")
         ->type_name("ID")
         ->group(group);
-    app.add_option("--by", by_, "Records with the same key or trace id together: offset|key|trace (default offset)")
+    app.add_option("--by", by_, "Group records by offset, key or trace id (default: offset)")
         ->type_name("offset|key|trace")
         ->group("Output");
-    app.add_flag("--list", list_, "In text: each record, not just the delays")->group("Output");
-    app.add_option("--limit", limit_, "List at most so many records (default 100000)")->type_name("N")->group("Output");
+    app.add_flag("--list", list_, "List each record, not only the delays")->group("Output");
+    app.add_option("--limit", limit_, "List at most N records (default: 100000)")->type_name("N")->group("Output");
   }
 
   int run(Context& context) override {
     const CommonOptions& options = context.options;
     trace::Options what;
     if (!key_.empty() && !trace_id_.empty())
-      return usage_error(context, "trace", "--key and --trace-id don't go together");
+      return usage_error(context, "trace", "--key and --trace-id cannot be combined");
     if (by_ == "key" || !key_.empty()) {
       what.by = trace::Options::By::key;
     } else if (by_ == "trace" || !trace_id_.empty()) {
       what.by = trace::Options::By::trace_id;
     } else if (by_ != "offset") {
-      return usage_error(context, "trace", fmt::format("--by: '{}' is none of offset|key|trace", by_));
+      return usage_error(context, "trace", fmt::format("--by: invalid value '{}' (expected offset, key or trace)", by_));
     }
     if ((by_ == "key" && !trace_id_.empty()) || (by_ == "trace" && !key_.empty()))
-      return usage_error(context, "trace", "--by says one thing, --key or --trace-id another");
+      return usage_error(context, "trace", "--by conflicts with --key or --trace-id");
     what.only = key_.empty() ? trace_id_ : key_;
 
     Summary summary;
     const Status status = Pipeline(options, {.report = false, .trace = what, .records = options.record_options()})
                               .run(options.captures, summary);
-    if (exit_status(status) != status_usage)
+    if (exit_status(status) != status_usage && has_result(context, summary))
       context.show(summary, {.view = View::trace, .all = list_, .trace = {offset_, partition_, limit_}});
     return exit_status(status);
   }

@@ -5,6 +5,7 @@
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
+#include "commands/has_result.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
@@ -13,7 +14,7 @@ namespace {
 class TxnsCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Producers and transactions: what they wrote, how they ended, what is open, what is held back",
+    return {.summary = "Show producers and transactions: outcomes, errors, blocked partitions",
             .examples =
                 "  kparse txns capture.pcap\n"
                 "  kparse txns --all node*.pcap\n"
@@ -23,14 +24,15 @@ class TxnsCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
-    app.add_flag("--all", all_, "All producers and transactions in text, however many")->group("Output");
+    app.add_flag("--all", all_, "List every producer and transaction, not only the most important")->group("Output");
   }
 
   int run(Context& context) override {
     Summary summary;
     const Status status =
         Pipeline(context.options, {.report = false, .transactions = true}).run(context.options.captures, summary);
-    if (exit_status(status) != status_usage) context.show(summary, {.view = View::transactions, .all = all_});
+    if (exit_status(status) != status_usage && has_result(context, summary))
+      context.show(summary, {.view = View::transactions, .all = all_});
     return exit_status(status);
   }
 

@@ -40,12 +40,13 @@ std::string translation_note(const Paths& paths) {
 std::string proxy_note(const Paths& paths) {
   const ProxyRoute& first = paths.proxies.begin()->first;
   const std::string routes = examples(paths.proxies, [](const auto& row) {
-    return fmt::format("in at {}, out from {} to {}", row.first.front, row.first.source, row.first.server);
+    return fmt::format("clients connect to {}, and the proxy from {} to {}", row.first.front, row.first.source,
+                       row.first.server);
   });
   return fmt::format(
-      "both legs of a proxy were captured and carry the same messages ({}). At least {} of its own {} {}. The counts "
-      "of "
-      "connections, requests, responses, records, bytes and errors include both legs, as do latencies and findings; "
+      "both legs of a proxy were captured and carry the same messages ({}). At least {} of the proxy {} {}. The "
+      "counts of connections, requests, responses, records, bytes and errors include both legs, as do latencies and "
+      "findings; "
       "--host {} selects one leg",
       routes, plural(paths.repeated.connections, "connection"), paths.repeated.connections == 1 ? "repeats" : "repeat",
       plural(paths.repeated.requests, "request"), first.front == first.server ? first.source : first.front);
@@ -77,20 +78,21 @@ std::vector<CaptureNote> list_capture_notes(const RunStats& summary) {
   std::erase_if(offsets, [](const capture::ClockOffset& c) { return c.offset_ns == 0 || c.point != c.series; });
   if (!offsets.empty()) notes.push_back({clock_note(summary, offsets), true});
   if (const std::uint64_t n = summary.tcp.late_copies; summary.clocks.empty() && n >= least_late_copies) {
-    notes.push_back({plural(n, "packet") +
-                         " repeat earlier ones long after them, as when captures of both ends with different clocks "
-                         "are merged or piped. Such clocks are not corrected, and a connection may be counted twice: "
-                         "name the captures as separate files, or merge them with mergecap -I none",
-                     true});
+    notes.push_back(
+        {plural(n, "packet") +
+             " are late duplicates of earlier ones, as happens when captures of both ends with different clocks "
+             "are merged or piped. Such clocks are not corrected, and a connection may be counted twice: "
+             "pass the captures as separate files, or merge them with mergecap -I none",
+         true});
   }
 
   if (const std::uint64_t n = summary.streams.steps_back; n > 0)
     notes.push_back({fmt::format("{} out of time order by more than a second: the capture's clock went back, or the "
-                                 "message could be recognised only later",
+                                 "message was recognised late",
                                  plural(n, "message")),
                      true});
   if (const std::uint64_t n = summary.streams.unordered; n > 0) {
-    notes.push_back({fmt::format("{} may be out of order: more than {} waited for earlier ones", plural(n, "event"),
+    notes.push_back({fmt::format("{} may be out of order: the {} reorder buffer was full", plural(n, "event"),
                                  human_bytes(most_queued_bytes_ever)),
                      true});
   }

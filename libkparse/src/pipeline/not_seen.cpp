@@ -49,46 +49,49 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
     const std::string name = printable(f.name);
     if (!f.error.empty()) list.push_back({"unreadableFile", 1, name + ": not read: " + printable(f.error)});
     if (f.damage)
-      list.push_back({"damagedFile", 1, name + ": " + printable(text_of(*f.damage)) + "; what comes after is missing"});
+      list.push_back(
+          {"damagedFile", 1, name + ": " + printable(text_of(*f.damage)) + "; the rest of the file was not read"});
     cut += f.snaplen_cut;
     if (f.snaplen_cut > 0) cut_files.push_back(name);
   }
   if (cut > 0)
     list.push_back(
         {"snaplen", cut,
-         fmt::format("{} of {} cut by the snapshot length (capture with tcpdump -s 0)", plural(cut, "packet"),
+         fmt::format("{} in {} truncated by the snapshot length (capture with tcpdump -s 0)", plural(cut, "packet"),
                      cut_files.size() == 1 ? cut_files[0] : plural(cut_files.size(), "file"))});
   if (s.stopped) list.push_back({"stopped", 0, "the rest of the input: reading was stopped"});
 }
 
 std::string_view remedy(TlsSealed reason) noexcept {
-  if (reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret)
-    return " (give the secrets with --keylog FILE)";
-  return reason == TlsSealed::noHandshake ? " (--keylog needs it)" : "";
+  if (reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret) return " (pass --keylog FILE to decrypt)";
+  return reason == TlsSealed::noHandshake ? " (decryption needs the handshake)" : "";
 }
 
 void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   if (c.lost_bytes > 0) {
     std::string text = fmt::format("{} lost in {}", plural(c.lost_bytes, "byte"), plural(c.lossy, "connection"));
-    if (c.cut_bytes > 0) text += fmt::format(", {} of them cut by the snapshot length", human_count(c.cut_bytes));
+    if (c.cut_bytes > 0) text += fmt::format(", {} of them truncated by the snapshot length", human_count(c.cut_bytes));
     list.push_back({"lost", c.lost_bytes, std::move(text)});
   }
   if (const std::uint64_t n = c.unplaced_bytes; n > 0)
-    list.push_back({"unreadBytes", n, plural(n, "byte") + " of Kafka connections in which no valid message begins"});
-  const auto one_direction = [&list](const char* what, std::uint64_t n, std::string_view missing) {
+    list.push_back({"unreadBytes", n, plural(n, "byte") + " on Kafka connections where no message boundary was found"});
+  const auto one_direction = [&list](const char* what, std::uint64_t n, std::string_view missing,
+                                     std::string_view side) {
     if (n > 0)
       list.push_back(
-          {what, n, fmt::format("the {} of {}: only one direction was captured", missing, plural(n, "connection"))});
+          {what, n,
+           fmt::format("{} on {}: only packets from {} were captured", missing, plural(n, "connection"), side)});
   };
-  one_direction("requestsOnly", c.client_only, "responses");
-  one_direction("answersOnly", c.server_only, "requests");
+  one_direction("requestsOnly", c.client_only, "responses", "the client");
+  one_direction("answersOnly", c.server_only, "requests", "the server");
   // Responses without their requests may not be recognisable as Kafka. Beside Kafka traffic this would only be noise.
-  if (c.kafka == 0) one_direction("oneDirection", c.other_one_way, "other side");
+  if (c.kafka == 0) one_direction("oneDirection", c.other_one_way, "half of the traffic", "one side");
   for (const auto& [reason, n] : c.encrypted) {
     if (hides_data(reason))
-      list.push_back({"tls", n,
-                      fmt::format("the encrypted content of {}: {}{}", plural(n, "TLS connection"), reason_of(reason),
-                                  remedy(reason))});
+      list.push_back(
+          {"tls", n,
+           fmt::format("the encrypted content of {}: {}{}", plural(n, "TLS connection"),
+                       reason == TlsSealed::noSecret ? "no matching TLS secret" : reason_of(reason), remedy(reason))});
   }
   if (c.draft_messages)
     list.push_back({"draftMessages", 0,

@@ -9,6 +9,15 @@
 #include "render/text.h"
 
 namespace kparse::analysis {
+namespace {
+
+/// Whether a cell that begins with `text` could be a formula. A spreadsheet may drop quotes and tabs before it.
+bool begins_formula(std::string_view text) {
+  const std::size_t first = text.find_first_not_of("\"\t");
+  return first != std::string_view::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos;
+}
+
+}  // namespace
 
 Csv::Csv(Output& out) : out_(out), terminal_(out.is_terminal()) {}
 
@@ -25,12 +34,15 @@ Csv& Csv::raw(std::string_view cell) {
 
 Csv& Csv::text(std::string_view text) {
   const bool formula = !text.empty() && std::string_view("=+-@\t\r").find(text[0]) != std::string_view::npos;
-  if (!formula && text.find_first_of("\",\r\n") == std::string_view::npos) return raw(text);
+  if (!formula && text.find_first_of("\",;\t\r\n") == std::string_view::npos) return raw(text);
   cell_ = '"';
   if (formula) cell_ += '\'';
-  for (const char c : text) {
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
     if (c == '"') cell_ += '"';
     cell_ += c;
+    // A spreadsheet that splits only at semicolons ignores quotes after a comma, so it starts a new cell here.
+    if ((c == ';' || c == '\n' || c == '\r') && begins_formula(text.substr(i + 1))) cell_ += '\'';
   }
   cell_ += '"';
   return raw(cell_);

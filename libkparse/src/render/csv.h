@@ -11,7 +11,8 @@ namespace kparse::analysis {
 class Output;
 
 /// Writes rows cell by cell; lines end in CR LF. Text that a spreadsheet would run as a formula (it begins with = + -
-/// @, a tab or a carriage return) gets a ' in front (OWASP: CSV injection). Numbers are written as they are. Files and
+/// @, a tab or a carriage return) gets a ' in front (OWASP: CSV injection). So does a formula after a semicolon or a
+/// line break within the text, for spreadsheets that split at semicolons. Numbers are written as they are. Files and
 /// pipes get control characters as they are; a terminal gets them made printable.
 class Csv {
  public:

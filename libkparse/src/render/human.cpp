@@ -67,6 +67,8 @@ std::string human_duration(std::int64_t ns) {
   return fmt::format("{} d {} h", seconds / 86400, seconds / 3600 % 24);
 }
 
+std::string human_interval(std::int64_t ns) { return ns == 0 ? "~0" : human_duration(ns); }
+
 std::string human_count(std::uint64_t value) {
   std::string digits = std::to_string(value);
   for (std::size_t i = digits.size(); i > 3; i -= 3) digits.insert(i - 3, 1, ',');

@@ -14,6 +14,8 @@ namespace kparse::analysis {
 [[nodiscard]] std::string human_bytes(std::uint64_t bytes);
 /// "850 ns", "1.25 ms", "12.4 s", "3 min 20 s", "2 h 5 min", "4 d 3 h". Three significant digits below a minute.
 [[nodiscard]] std::string human_duration(std::int64_t ns);
+/// For the time between two packets: "~0" if their timestamps are equal, because it was too short to measure.
+[[nodiscard]] std::string human_interval(std::int64_t ns);
 /// "1,234,567".
 [[nodiscard]] std::string human_count(std::uint64_t);
 /// "1 packet", "1,200 packets". `many`: the plural, if it is not `one` with an s.

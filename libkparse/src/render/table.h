@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "render/text.h"
@@ -11,6 +12,19 @@
 namespace kparse::analysis {
 
 class Output;
+
+/// A column of words, which may wrap in a narrow terminal.
+[[nodiscard]] inline Column text_column(std::string title) { return {.title = std::move(title), .fit = Fit::text}; }
+/// A column of lists, which may wrap too, but stays a column.
+[[nodiscard]] inline Column list_column(std::string title) { return {.title = std::move(title), .fit = Fit::list}; }
+/// A column that identifies its row, together with the first one.
+[[nodiscard]] inline Column key_column(std::string title, Align align = Align::left) {
+  return {.title = std::move(title), .align = align, .fit = Fit::key};
+}
+/// A column of figures that belongs with the one before it, as p99 does with p50.
+[[nodiscard]] inline Column related_column(std::string title) {
+  return {.title = std::move(title), .align = Align::right, .fit = Fit::with_previous};
+}
 
 /// Collects rows and prints them with as little space as they need. Cells are text for people: pass what comes from
 /// captures through printable() first; cells may be painted. Memory: the rows.

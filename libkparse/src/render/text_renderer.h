@@ -2,6 +2,7 @@
 // A document as text for a terminal.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -13,7 +14,8 @@ namespace kparse::analysis {
 
 class TextRenderer final : public BlockVisitor {
  public:
-  TextRenderer(Output& out, bool color) noexcept : out_(out), paint_(color) {}
+  /// `width`: see RenderOptions::width.
+  TextRenderer(Output& out, bool color, std::size_t width = 0) noexcept : out_(out), paint_(color), width_(width) {}
 
   void section(std::string_view /*id*/) override {}
   void block(const Block& block) override;
@@ -26,10 +28,12 @@ class TextRenderer final : public BlockVisitor {
   void write(const Line& line) { write_line(line.indent, line.text); }
   void write(const Paragraph& paragraph);
   void write(const ItemList& list);
+  void write_fitted(const ItemList& list);
   void write(const TableBlock& block);
 
   Output& out_;
   Painter paint_;
+  std::size_t width_;
 };
 
 }  // namespace kparse::analysis

@@ -25,6 +25,7 @@ struct Options {
   Format format = Format::text;            ///< text or json
   bool color = false;
   RecordOptions records = {};
+  std::size_t width = 0;  ///< See RenderOptions::width.
 };
 
 /// Compares two files, writes the differences to `out` and sets their number. Each file is a capture, which is read

@@ -31,7 +31,7 @@ struct Heading {
   std::size_t indent = 0;
 };
 
-/// One line, which the text renderer never breaks.
+/// One line. The text renderer breaks it only if it is wider than RenderOptions::width.
 struct Line {
   Spans text;
   std::size_t indent = 0;
@@ -52,10 +52,20 @@ struct ItemList {
   std::size_t overhang = 0;  ///< Columns that count as part of the label when the items are laid out.
 };
 
+/// What happens to a column when its table is wider than RenderOptions::width.
+enum class Fit : std::uint8_t {
+  normal,         ///< It may move to a second table below the first.
+  with_previous,  ///< The same, but together with the column before it.
+  key,            ///< It identifies the row, so a second table repeats it. The first column is always a key.
+  list,           ///< Its cells may wrap, and it may move to a second table.
+  text,           ///< Its cells may wrap, or move below their rows.
+};
+
 struct Column {
   std::string title;
   Align align = Align::left;
-  std::size_t max_width = 0;  ///< The text renderer truncates longer cells. 0: no limit.
+  std::size_t max_width = 0;  ///< The text renderer truncates longer cells, unless it has a width. 0: no limit.
+  Fit fit = Fit::normal;
 };
 
 struct TableBlock {

@@ -42,14 +42,15 @@ struct RenderOptions {
   View view = View::report;
   Format format = Format::text;
   bool color = false;  ///< Text with ANSI colour sequences.
-  bool all = false;    ///< Text that lists all groups' events, transactions and findings, or each traced record.
+  bool all = false;    ///< Text that lists all rows, events, transactions and findings, or each traced record.
   trace::Selection trace = {};
   std::optional<std::size_t> audit_target = {};  ///< An index into releases(). Default: the newest release.
   std::string without_findings = {};             ///< A line for the report's text when lint did not run.
   /// The command-line words that selected the traffic, such as "--host", "10.0.0.1". The report shows them, and repeats
   /// them in the commands that it suggests.
   std::vector<std::string> selection = {};
-  /// Columns that text should fit, such as a terminal's. With 0, prose wraps at a fixed width and tables are not fitted.
+  /// Columns that text should fit, such as a terminal's. With 0, prose wraps at a fixed width and tables are not
+  /// fitted.
   std::size_t width = 0;
 };
 
@@ -61,6 +62,8 @@ Status render(const Summary& summary, const RenderOptions& options, Output& out)
 /// Builds the document that Format::text shows. Pass a Document to keep it.
 Status compose(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) noexcept;
 Status render_text(const Document& document, bool color, Output& out) noexcept;
+/// The same in lines of at most `width` columns: see RenderOptions::width.
+Status render_text(const Document& document, bool color, std::size_t width, Output& out) noexcept;
 
 /// Visits the members of the view's JSON document, without `schemaVersion` and `kparse`.
 Status describe(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) noexcept;

@@ -36,23 +36,23 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
   if (span_ns < a_month)
     add("span", 0,
         span_ns < 0 ? std::string("Nothing was captured.")
-                    : fmt::format("The capture spans {}: what comes less often (monthly jobs, admin tools) isn't in it.",
-                                  human_duration(span_ns)));
+                    : fmt::format("The capture spans {}: clients that connect less often (monthly jobs, admin tools) may be missing.",
+                                  human_interval(span_ns)));
   if (u.tls)
-    add("tls", u.tls, fmt::format("{}: who calls what inside can't be told without the secrets (--keylog).",
-                                  plural(u.tls, "conversation is TLS", "conversations are TLS")));
+    add("tls", u.tls, fmt::format("{} and could not be audited (pass --keylog FILE to decrypt).",
+                                  plural(u.tls, "connection is encrypted", "connections are encrypted")));
   if (u.answers_only)
-    add("answersOnly", u.answers_only, fmt::format("{} only answers: their requests weren't captured.",
-                                                   plural(u.answers_only, "conversation has", "conversations have")));
+    add("answersOnly", u.answers_only, fmt::format("{} only responses: the requests were not captured.",
+                                                   plural(u.answers_only, "connection has", "connections have")));
   if (u.requests_only)
-    add("requestsOnly", u.requests_only, fmt::format("{} only requests: whether they were served can't be told.",
-                                                     plural(u.requests_only, "conversation has", "conversations have")));
+    add("requestsOnly", u.requests_only, fmt::format("{} only requests: the capture does not show whether the broker accepted them.",
+                                                     plural(u.requests_only, "connection has", "connections have")));
   if (u.begun_before)
     add("begunBefore", u.begun_before,
-        fmt::format("{} before the capture: software and SASL user, told at the start, may be missing.",
-                    plural(u.begun_before, "conversation began", "conversations began")));
+        fmt::format("{} before the capture, so the client software and SASL user may be missing.",
+                    plural(u.begun_before, "connection began", "connections began")));
   if (u.lost_bytes)
-    add("lost", u.lost_bytes, fmt::format("{} are missing in the capture: requests may be among them.",
+    add("lost", u.lost_bytes, fmt::format("{} are missing from the capture and may have held requests.",
                                           human_bytes(u.lost_bytes)));
   std::uint64_t nameless = 0, limited = 0, too_new = 0;
   for (const JudgedClient& j : audit.clients) {
@@ -69,30 +69,30 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     too_new += later;
   }
   if (nameless)
-    add("software", nameless, fmt::format("{} what software they are: only ApiVersions 3 and later tell (KIP-511).",
-                                          plural(nameless, "client doesn't say", "clients don't say")));
+    add("software", nameless, fmt::format("The software of {} is unknown: only ApiVersions v3 and later report it (KIP-511).",
+                                          plural(nameless, "client")));
   if (limited)
     add("brokersLimit", limited,
-        fmt::format("{} the latest version that the broker takes: with a newer broker a later one may be sent.",
+        fmt::format("{} the newest version that the current broker supports, and may use a later one with a newer broker.",
                     plural(limited, "client uses", "clients use")));
   if (too_new)
     add("negotiated", too_new,
-        fmt::format("{} later versions than {} takes, but asked the brokers here for theirs, so older ones are expected there; "
-                    "a feature may need the later one.",
+        fmt::format("{} newer versions than Kafka {} supports, but negotiated them and should fall back to older ones. "
+                    "Features that need the newer versions will not work.",
                     plural(too_new, "client sends", "clients send"), line_of(audit.target)));
   if (line_of(audit.target) == "4.0")
     for (const JudgedClient& j : audit.clients)
       if (std::any_of(j.calls.begin(), j.calls.end(),
                       [](const auto& c) { return c.first->api_key == kparse::api_key::join_group && c.first->version < 2; })) {
-        add("joinGroup", 0, "4.0.0 itself refuses JoinGroup 0 and 1; 4.0.1 and later take them, and so this says.");
+        add("joinGroup", 0, "Kafka 4.0.0 refuses JoinGroup v0 and v1. This audit assumes 4.0.1 or later, which support them.");
         break;
       }
   if (u.other_requests)
-    add("cut", u.other_requests, fmt::format("{} without a whole header.", plural(u.other_requests, "request is", "requests are")));
+    add("cut", u.other_requests, fmt::format("{} an incomplete header.", plural(u.other_requests, "request has", "requests have")));
   if (u.clients_left_out)
-    add("clients", u.clients_left_out, fmt::format("{} left out: the table was full.", plural(u.clients_left_out, "client was", "clients were")));
+    add("clients", u.clients_left_out, fmt::format("{} omitted: the limit on the number of clients was reached.", plural(u.clients_left_out, "client was", "clients were")));
   if (u.calls_left_out)
-    add("calls", u.calls_left_out, fmt::format("{} left out: more different ones than a client has.", plural(u.calls_left_out, "call was", "calls were")));
+    add("calls", u.calls_left_out, fmt::format("{} omitted: the limit on API versions per client was reached.", plural(u.calls_left_out, "request was", "requests were")));
   return blind;
 }
 

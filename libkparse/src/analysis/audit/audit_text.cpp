@@ -50,7 +50,7 @@ void print_heading(Page& page, const JudgedClient& j) {
   if (j.client->hosts.size() > 4) from += fmt::format(" and {} more", j.client->hosts.size() - 4);
   std::string software = who.software.empty() ? std::string() : fmt::format("  ·  {} {}", printable(who.software), printable(who.software_version));
   if (who.software.empty() && j.library.library)
-    software = fmt::format("  ·  {}{}{}, by its client id", j.library.library->name,
+    software = fmt::format("  ·  {}{}{} (guessed from the client id)", j.library.library->name,
                            j.library.version.empty() ? "" : " ", printable(j.library.version));
   const std::string user = who.principal.empty() ? std::string() : fmt::format("  ·  user {}", printable(who.principal));
   page.blank();
@@ -59,7 +59,7 @@ void print_heading(Page& page, const JudgedClient& j) {
 
 void print_trouble(Page& page, const JudgedClient& j, std::size_t target) {
   print_heading(page, j);
-  Table table({{""}, {""}, {"", Align::right}, {""}, {""}});
+  Table table({{""}, {""}, {"", Align::right}, text_column(""), text_column("")});
   std::uint64_t fine = 0;
   for (const auto& [call, judged] : j.calls) {
     if (judged.verdict == Verdict::ok) {
@@ -73,8 +73,8 @@ void print_trouble(Page& page, const JudgedClient& j, std::size_t target) {
                reason_text(*call, judged, target)});
   }
   page.table(table, 2);
-  if (fine > 0) page.line(2, Style::dim, fmt::format("and {} {} that {} serves", human_count(fine), fine == 1 ? "call" : "calls", line_of(target)));
-  page.line(2, "served by {}", served_by(j));
+  if (fine > 0) page.line(2, Style::dim, fmt::format("and {} {} that {} supports", human_count(fine), fine == 1 ? "other request" : "other requests", line_of(target)));
+  page.line(2, "works with Kafka versions: {}", served_by(j));
   if (!j.fix.empty()) page.line(2, "{} {}", styled(Style::green, "▸"), printable(j.fix));
 }
 
@@ -82,15 +82,15 @@ std::string versions(const JudgedClient& j) {
   std::string text;
   std::int16_t before = -1;
   for (const auto& [call, judged] : j.calls) {
-    text += call->api_key == before ? fmt::format(",{}", call->version)
-                                    : fmt::format("{}{} {}", text.empty() ? "" : ", ", api_name(call->api_key), call->version);
+    text += call->api_key == before ? fmt::format("/v{}", call->version)
+                                    : fmt::format("{}{} v{}", text.empty() ? "" : ", ", api_name(call->api_key), call->version);
     before = call->api_key;
   }
   return text;
 }
 
 void print_fine(Page& page, const std::vector<const JudgedClient*>& clients) {
-  Table table({{"client"}, {"software"}, {"from"}, {"calls", Align::right}, {"APIs and versions", Align::left, 90}});
+  Table table({{"client"}, {"software"}, {"host"}, {"requests", Align::right}, text_column("APIs")});
   for (const JudgedClient* j : clients) {
     const Identity& who = j->client->who;
     std::uint64_t calls = 0;
@@ -118,14 +118,14 @@ void compose(Page& page, const Audit& audit) {
   page.section("audit");
   page.line(0, "Kafka {} refuses {} of {} {}{}.", line_of(audit.target), refused, trouble.size() + fine.size(),
             trouble.size() + fine.size() == 1 ? "client" : "clients",
-            unknown ? fmt::format("; of {} more the capture can't tell", unknown) : "");
+            unknown ? fmt::format("; the verdict is unknown for {} more", unknown) : "");
   for (const JudgedClient* j : trouble) print_trouble(page, *j, audit.target);
   if (!fine.empty()) {
-    page.title(fmt::format("Served by {}", line_of(audit.target)));
+    page.title(fmt::format("Compatible with Kafka {}", line_of(audit.target)));
     print_fine(page, fine);
   }
   if (!brokers.empty()) {
-    page.title("Between brokers: they are upgraded together, by the upgrade notes");
+    page.title("Inter-broker traffic (not judged: follow Kafka's upgrade notes)");
     print_fine(page, brokers);
   }
   compose_blind(page, audit);
@@ -133,7 +133,7 @@ void compose(Page& page, const Audit& audit) {
 
 void compose_blind(Page& page, const Audit& audit) {
   page.section("blind");
-  if (!audit.blind.empty()) page.title("What this capture can't tell");
+  if (!audit.blind.empty()) page.title("Limits of this audit");
   for (const Blind& b : audit.blind) page.line(2, "{}", b.message);
 }
 

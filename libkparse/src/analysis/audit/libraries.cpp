@@ -106,13 +106,13 @@ int compare_versions(std::string_view a, std::string_view b) noexcept {
 std::string fix_for(const Known& known) {
   if (!known.library) return {};
   const Library& l = *known.library;
-  const std::string guess = known.guessed ? " (as its client id says)" : "";
-  if (l.minimum.empty()) return fmt::format("another library: no release of {}{} speaks newer versions", l.name, guess);
+  const std::string guess = known.guessed ? " (guessed from the client id)" : "";
+  if (l.minimum.empty()) return fmt::format("switch to another library: no release of {}{} supports newer versions", l.name, guess);
   const bool enough = !known.version.empty() && compare_versions(known.version, l.minimum) >= 0;
   if (enough)
-    return fmt::format("{} {}{} is new enough: a setting holds it at old versions{}{}", l.name, known.version, guess,
+    return fmt::format("{} {}{} is new enough, but a setting pins it to old API versions{}{}", l.name, known.version, guess,
                        l.more.empty() ? "" : "; needed: ", l.more);
-  return fmt::format("{} {} or later{}{}{}", l.name, l.minimum, known.version.empty() ? guess : fmt::format(", here {}{}", known.version, guess),
+  return fmt::format("upgrade to {} {} or later{}{}{}", l.name, l.minimum, known.version.empty() ? guess : fmt::format(", from {}{}", known.version, guess),
                      l.more.empty() ? "" : "; ", l.more);
 }
 

@@ -124,18 +124,18 @@ std::string reason_text(const Call& call, const Judged& judged, std::size_t rele
   switch (judged.reason) {
     case Reason::none: break;
     case Reason::too_old:
-      return fmt::format("{}{} takes v{} and later", line_of(release), since == line_of(release) ? "" : fmt::format(", like {} and all after it,", since),
-                         support(*api, release).stable.lo);
-    case Reason::api_gone: return fmt::format("gone with {}", since);
-    case Reason::api_missing: return fmt::format("{} doesn't have it; {} does", line_of(release), since);
-    case Reason::too_new: return fmt::format("{} takes at most v{}, and the client doesn't ask", line_of(release), support(*api, release).stable.hi);
-    case Reason::brokers_limit: return "the broker here takes no later version: the client may speak one";
+      return fmt::format("{} requires v{} or later{}", line_of(release), support(*api, release).stable.lo,
+                         since == line_of(release) ? "" : fmt::format(" (this version was removed in {})", since));
+    case Reason::api_gone: return fmt::format("removed in {}", since);
+    case Reason::api_missing: return fmt::format("not in {}; available in {}", line_of(release), since);
+    case Reason::too_new: return fmt::format("{} supports at most v{}, and the client does not negotiate versions", line_of(release), support(*api, release).stable.hi);
+    case Reason::brokers_limit: return "this is the current broker's newest version: the client may support later ones";
     case Reason::start_unseen:
-      return fmt::format("{} takes at most v{}; the client may have asked where the capture has nothing",
+      return fmt::format("{} supports at most v{}; the client may have negotiated versions outside the capture",
                          line_of(release), support(*api, release).stable.hi);
     case Reason::clients_floor:
-      return fmt::format("this client needs brokers of {} or later", since);
-    case Reason::not_known: return "newer than this program's tables";
+      return fmt::format("this client requires Kafka {} or later", since);
+    case Reason::not_known: return "this version is unknown to kparse";
   }
   return {};
 }

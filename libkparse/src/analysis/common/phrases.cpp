@@ -23,13 +23,13 @@ std::string name_or_key(std::int16_t key) {
 
 std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& topics, std::size_t most) {
   normalize(keys, topics);
-  if (keys.empty()) return "nothing";
+  if (keys.empty()) return "no partitions";
   std::string out;
   std::size_t shown = 0;
   for (std::size_t i = 0; i < keys.size();) {
     if (++shown > most) return out + fmt::format(" and {} more", keys.size() - i);
     const TopicNumber now = keys[i].topic;
-    out += fmt::format("{}{} ", out.empty() ? "" : " · ", printable(topics.label(now).shown()));
+    out += fmt::format("{}{} [", out.empty() ? "" : ", ", printable(topics.label(now).shown()));
     for (bool first = true; i < keys.size() && keys[i].topic == now; first = false) {
       const std::int32_t from = keys[i].partition;
       std::int32_t to = from;
@@ -37,6 +37,7 @@ std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& t
       out += fmt::format("{}{}", first ? "" : ",", from);
       if (to > from) out += fmt::format("{}{}", to == from + 1 ? "," : "-", to);
     }
+    out += ']';
   }
   return out;
 }
@@ -56,7 +57,7 @@ void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::stri
     if (limit.left_out == 0) continue;
     page.blank();
     page.line(0, Style::yellow,
-              fmt::format("{}: {} (at most {}); {} left out.", lead, limit.name, human_count(limit.limit),
+              fmt::format("{}: too many {} (limit {}), {} omitted.", lead, limit.name, human_count(limit.limit),
                           human_count(limit.left_out)));
   }
 }

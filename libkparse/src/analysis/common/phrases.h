@@ -21,7 +21,7 @@ namespace kparse::analysis {
 /// The name, or else the key in digits.
 [[nodiscard]] std::string name_or_key(std::int16_t key);
 
-/// "orders 0-3,7 · payments 1", for at most `most` topics.
+/// "orders [0-3,7], payments [1]", for at most `most` topics.
 [[nodiscard]] std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& topics,
                                           std::size_t most = 8);
 
@@ -29,6 +29,7 @@ namespace kparse::analysis {
 [[nodiscard]] std::string time_of_day(std::int64_t time_ns, const RunStats& run);
 
 /// A warning for each limit that was reached.
-void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::string_view lead = "Full");
+void compose_limits(Page& page, const std::vector<TableLimit>& limits,
+                    std::string_view lead = "The results are incomplete");
 
 }  // namespace kparse::analysis

@@ -28,48 +28,48 @@ struct Printer {
     const auto& rows = all.groups.groups;
     if (rows.empty()) return;
     page.title("Groups");
-    Table table({{"group", Align::left, 40},
+    Table table({{"group"},
                       {"type"},
                       {"members", Align::right},
                       {"joins", Align::right},
                       {"fenced", Align::right},
-                      {"stood still", Align::right},
+                      {"paused", Align::right},
                       {"lag", Align::right}});
     for (std::size_t i = 0; i < std::min(shown, rows.size()); ++i) {
       const groups::Group& g = rows[i];
       const std::int64_t lag = total_lag(g, all.groups);
       table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–", number(g.members.size()),
                  number(count_events(g, groups::What::joined)), number(count_events(g, groups::What::fenced)),
-                 g.standstill_ns < 0 ? "–" : human_duration(g.standstill_ns),
+                 g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns),
                  lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(lag))});
     }
     page.table(table);
-    more(rows.size(), "kparse groups");
+    more(rows.size(), "see kparse groups");
   }
 
   void transactions() const {
     const auto [transactional, committed, aborted, others, open, repeated, gaps] = totals_of(all.txns);
     if (transactional == 0 && repeated == 0 && gaps == 0) return;
     page.title("Transactions");
-    page.line(2, "{} transactional producers: {} committed, {} aborted, {} ended otherwise, {} open at the end",
-              transactional, human_count(committed), human_count(aborted), human_count(others), human_count(open));
-    if (repeated > 0) page.line(2, "{} batches were sent again", human_count(repeated));
-    if (gaps > 0) page.line(2, "{} gaps in producers' sequences", human_count(gaps));
+    page.line(2, "{}: {} committed, {} aborted, {} fenced or unknown, {} open at the end",
+              plural(transactional, "transactional producer"), human_count(committed), human_count(aborted), human_count(others), human_count(open));
+    if (repeated > 0) page.line(2, "{} resent", plural(repeated, "batch", "batches"));
+    if (gaps > 0) page.line(2, "{} in producer sequence numbers", plural(gaps, "gap"));
     if (!all.txns.held.empty())
-      page.line(2, "the last stable offset was held back {} times (kparse txns)", human_count(all.txns.held.size()));
+      page.line(2, "the last stable offset fell behind the high watermark {} (see kparse txns)", plural(all.txns.held.size(), "time"));
   }
 
   void delays() const {
     std::vector<const trace::Delay*> rows = measured_delays(all);
     if (rows.empty()) return;
-    page.title("From the Produce request to the Fetch answer");
+    page.title("Delay from Produce request to Fetch response");
     const std::size_t total = rows.size();
     if (total > shown) {
       std::ranges::stable_sort(rows, std::greater{}, [](const trace::Delay* d) { return d->ns.max(); });
       rows.resize(shown);
     }
     trace::compose_delay_table(page, all.trace, rows);
-    more(total, "with shorter delays: kparse trace");
+    more(total, "with shorter delays: see kparse trace");
   }
 
   void partitions() const {
@@ -83,15 +83,14 @@ struct Printer {
     }
     if (by_leader.empty()) return;
     page.title("Leaders");
-    std::string line;
+    std::vector<std::string> leaders;
     for (const auto& [leader, n] : by_leader)
-      line += fmt::format("{}{} {} {}", line.empty() ? "" : " · ",
-                          leader < 0 ? "nobody" : fmt::format("broker {}", leader), leader < 0 ? "has" : "leads",
-                          plural(n, "partition"));
-    page.line(2, "{}", line);
+      leaders.push_back(leader < 0 ? plural(n, "partition") + " without a leader"
+                                   : fmt::format("broker {} leads {}", leader, plural(n, "partition")));
+    page.items(2, "", leaders);
     if (changes > 0)
-      page.line(2, Style::yellow, fmt::format("{} changes of leader", human_count(changes)));
-    if (errors > 0) page.line(2, "{} answers told of a leader with an error", human_count(errors));
+      page.line(2, Style::yellow, plural(changes, "leader change"));
+    if (errors > 0) page.line(2, "{} named a new leader", plural(errors, "error response"));
   }
 
   void fetches() const {
@@ -105,23 +104,23 @@ struct Printer {
     if (refused + lost + broken == 0 && d.stuck.empty() && d.throttled.empty()) return;
     page.title("Fetches and quotas");
     if (refused + lost + broken > 0)
-      page.line(2, "fetch sessions: {} refused (no room at the broker), {} lost (evicted, or a restart), {} broken",
-                number(refused), number(lost), number(broken));
+      page.line(2, "fetch sessions: {} not created (session cache full), {} lost (evicted, or the broker restarted), {} with other session errors",
+                human_count(refused), human_count(lost), human_count(broken));
     for (std::size_t i = 0; i < std::min(shown, d.stuck.size()); ++i) {
       const StuckFetch& f = d.stuck[i].fetch;
-      page.line(2, "{} at {} is stuck on {}-{} at offset {}: it got the same records {} times in {}, and is {} behind",
+      page.line(2, "{} at {} is stuck on {}-{} at offset {}: it received the same records {} times in {}, and its lag is {}",
                 printable(f.client_id), printable(host_of(f.host)), printable(d.stuck[i].topic.shown()),
                 f.partition, f.offset, human_count(f.responses),
                 human_duration(std::max<std::int64_t>(0, f.last.time_ns - f.first.time_ns)),
                 human_count(static_cast<std::uint64_t>(f.behind)));
     }
-    more(d.stuck.size(), "--format json");
+    more(d.stuck.size(), "see --format json");
     std::size_t n = 0;
     for (const auto& [key, t] : d.throttled) {
       if (n++ >= shown) break;
       const Api* api = find_api(key.first);
-      page.line(2, "{} of {} throttled {} times, {} in all, at most {}", api ? api->name : "?", printable(key.second),
-                human_count(t.answers), human_duration(t.sum_ms * 1'000'000), human_duration(t.most_ms * 1'000'000));
+      page.line(2, "{} requests of {} were throttled {}: {} in total, longest {}", api ? api->name : "?", printable(key.second),
+                plural(t.answers, "time"), human_duration(t.sum_ms * 1'000'000), human_duration(t.most_ms * 1'000'000));
     }
   }
 };
@@ -137,7 +136,7 @@ void compose(Page& page, const Everything& all) {
   p.partitions();
   p.fetches();
   if (all.with_network != nullptr) compose_network(page, *all.with_network);
-  compose_limits(page, limits_reached(all), "The details are incomplete. Limit reached");
+  compose_limits(page, limits_reached(all), "The details are incomplete");
 }
 
 }  // namespace kparse::analysis::details

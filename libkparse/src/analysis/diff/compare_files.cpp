@@ -88,7 +88,7 @@ Status compare_files(const std::string& before, const std::string& after, const 
     std::erase_if(all, [&](const Difference& d) { return d.significance < options.least; });
     differences = all.size();
 
-    TextRenderer text(out, options.color);
+    TextRenderer text(out, options.color, options.width);
     Page page(text);
     if (options.format == Format::json) {
       const std::vector<std::string> no_captures;

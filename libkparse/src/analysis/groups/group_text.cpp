@@ -44,13 +44,13 @@ struct Printer {
     const std::string& id = member.member;
     if (id.size() > 37 && id[id.size() - 37] == '-')
       return printable(id.substr(0, id.size() - 37)) + "-" + printable(id.substr(id.size() - 36, 8));
-    return printable(id.size() > 30 ? id.substr(0, 30) + "…" : id);
+    return printable(id);
   }
 
   std::string work(const Assignment& a) const {
     if (!a.told) return "";
-    if (a.cut) return "more than is kept";
-    if (!a.raw.empty()) return fmt::format("{} bytes for {}", a.raw.size(), printable(g.protocol_type));
+    if (a.cut) return "too many partitions to list";
+    if (!a.raw.empty()) return fmt::format("{} bytes of {} data", a.raw.size(), printable(g.protocol_type));
     if (!a.tasks.empty()) {
       std::string text;
       for (const Task& t : a.tasks)
@@ -61,65 +61,76 @@ struct Printer {
     return partitions_text(a.partitions, seen.topics);
   }
 
+  /// Groups other than classic ones join and leave with their heartbeat.
+  std::string api_of(const Event& e) const {
+    if (g.kinds.size() > 1) return e.call + " request";
+    if (g.kind == GroupKind::consumer) return "ConsumerGroupHeartbeat";
+    if (g.kind == GroupKind::share) return "ShareGroupHeartbeat";
+    if (g.kind == GroupKind::streams) return "StreamsGroupHeartbeat";
+    if (e.call == "join") return "JoinGroup";
+    if (e.call == "sync") return "SyncGroup";
+    return e.call == "leave" ? "LeaveGroup" : "Heartbeat";
+  }
+
   std::string what(const Event& e) const {
     const std::string times = e.count > 1 ? fmt::format(" ({} times)", human_count(e.count)) : "";
     switch (e.what) {
       case What::join:
-        return e.reason.empty() ? "asks to join" : "asks to join: " + printable(e.reason);
+        return e.reason.empty() ? "requested to join" : "requested to join: " + printable(e.reason);
       case What::member_id:
-        return "gets its member id";
+        return "received a member id";
       case What::joined: {
         const bool leads = !e.leader.empty() && e.member && g.members[e.member - 1].member == e.leader;
         return fmt::format("joined{}{}", leads ? " as leader" : "",
                            e.protocol.empty() ? "" : ", " + printable(e.protocol));
       }
       case What::assigned: {
-        std::string text = "is to do " + work(e.assignment);
-        if (!e.removed.empty()) text += "; gives up " + partitions_text(e.removed, seen.topics);
+        std::string text = "assigned " + work(e.assignment);
+        if (!e.removed.empty()) text += "; revoked " + partitions_text(e.removed, seen.topics);
         return text;
       }
       case What::owns:
-        return "has " + work(e.assignment);
+        return "owns " + work(e.assignment);
       case What::epoch:
-        return "is in this epoch now";
+        return fmt::format("moved to epoch {}", e.generation);
       case What::generation:
         return generation(e);
       case What::rebalance:
-        return "hears of a rebalance";
+        return "notified: REBALANCE_IN_PROGRESS";
       case What::subscribed:
-        return "wants " + printable(e.reason);
+        return "subscribed to " + printable(e.reason);
       case What::leave:
-        if (e.member == 0) return "somebody leaves or is removed: who isn't in the capture";
-        return e.reason.empty() ? "leaves" : "leaves: " + printable(e.reason);
+        if (e.member == 0) return "a member left or was removed (the capture does not show which)";
+        return e.reason.empty() ? "left" : "left: " + printable(e.reason);
       case What::static_leave:
-        return "leaves for a while";
+        return "left temporarily (static member)";
       case What::removed: {
-        const std::string by = e.by ? printable(g.people[e.by - 1].client_id) : "somebody";
-        return fmt::format("is removed by {}{}", by, e.reason.empty() ? "" : ": " + printable(e.reason));
+        const std::string by = e.by ? printable(g.people[e.by - 1].client_id) : "an unknown client";
+        return fmt::format("removed by {}{}", by, e.reason.empty() ? "" : ": " + printable(e.reason));
       }
       case What::not_listed:
-        return fmt::format("is no longer a member: not in the list of generation {}{}", e.generation,
+        return fmt::format("no longer a member: missing from generation {}{}", e.generation,
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")");
       case What::fenced:
-        return fmt::format("is no member any more: {} to its {}{}", error_text(e.error), e.call, times);
+        return fmt::format("fenced: {} returned {}{}", api_of(e), error_text(e.error), times);
       case What::status:
         return printable(e.reason);
       case What::error:
-        return fmt::format("{} to its {}{}{}", error_text(e.error), e.call,
+        return fmt::format("{} returned {}{}{}", api_of(e), error_text(e.error),
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")", times);
       case What::unanswered:
-        return fmt::format("no answer to its {} in the capture", e.reason);
+        return fmt::format("no {} response in the capture", e.reason);
     }
     return "";
   }
 
   std::string generation(const Event& e) const {
     std::string text = e.members > 0
-                           ? fmt::format("{} of {} members have their part", e.synced, e.members)
-                           : fmt::format("{} member{} seen to get their part", e.synced, e.synced == 1 ? "" : "s");
-    if (e.standstill_ns >= 0) text += fmt::format(", stood still for {}", human_duration(e.standstill_ns));
+                           ? fmt::format("rebalance {} ({}/{} synced)", e.synced >= e.members ? "complete" : "partly seen", e.synced, e.members)
+                           : fmt::format("rebalance partly seen ({} member{} synced)", e.synced, e.synced == 1 ? "" : "s");
+    if (e.standstill_ns >= 0) text += e.standstill_ns == 0 ? ", no pause" : ", paused " + human_duration(e.standstill_ns);
     if (e.moved_known)
-      text += e.moved.empty() ? ", nothing moved"
+      text += e.moved.empty() ? ", no partitions moved"
                               : fmt::format(", {} partition{} moved", e.moved.size(), e.moved.size() == 1 ? "" : "s");
     return text;
   }
@@ -146,13 +157,13 @@ struct Printer {
 
   void events() const {
     if (g.events.empty()) return;
-    page.title("What happened", 2);
+    page.title("Events", 2);
     const bool epochs = g.kind != GroupKind::classic;
     Table table({{"time"},
                       {"packet", Align::right},
-                      {epochs ? "epoch" : "gen.", Align::right},
-                      {"member", Align::left, 40},
-                      {""}});
+                      {epochs ? "epoch" : "generation", Align::right},
+                      {"member"},
+                      text_column("")});
     const std::size_t most = all ? g.events.size() : std::min(events_shown, g.events.size());
     for (const std::size_t i : most_important(g.events, most, importance)) {
       const Event& e = g.events[i];
@@ -162,18 +173,18 @@ struct Printer {
     }
     page.table(table, 4);
     if (most < g.events.size())
-      page.line(4, Style::dim, fmt::format("… {} more (--all)", human_count(g.events.size() - most)));
+      page.line(4, Style::dim, fmt::format("… {} more (see --all)", human_count(g.events.size() - most)));
   }
 
   void members() const {
     if (g.members.empty()) return;
     page.title("Members", 2);
-    Table table({{"member", Align::left, 40},
-                      {"client id", Align::left, 32},
+    Table table({{"member"},
+                      {"client id"},
                       {"address"},
-                      {"software", Align::left, 34},
-                      {"has", Align::left, 44},
-                      {""}});
+                      text_column("software"),
+                      text_column("assignment"),
+                      text_column("state")});
     std::size_t n = 0;
     for (const Member& m : g.members) {
       if (!all && n++ >= rows_shown) break;
@@ -182,7 +193,7 @@ struct Printer {
       a.told = m.assigned_known;
       a.partitions.assign(m.assigned.begin(), m.assigned.end());
       a.tasks.assign(m.tasks.begin(), m.tasks.end());
-      std::string state = m.gone;
+      std::string state = m.gone == "left for a while" ? "left temporarily" : m.gone;
       if (m.acquired > 0)
         state += fmt::format("{}{} records acquired", state.empty() ? "" : ", ", human_count(m.acquired));
       table.row({short_member(static_cast<std::uint32_t>(&m - g.members.data()) + 1), p ? printable(p->client_id) : "",
@@ -192,17 +203,17 @@ struct Printer {
     }
     page.table(table, 4);
     if (!all && g.members.size() > rows_shown)
-      page.line(4, Style::dim, fmt::format("… {} more (--all)", g.members.size() - rows_shown));
+      page.line(4, Style::dim, fmt::format("… {} more (see --all)", g.members.size() - rows_shown));
   }
 
   void offsets() const {
     std::vector<Lag> rows = lags(g, seen);
     if (rows.empty()) return;
     page.title("Offsets", 2);
-    Table table({{"topic", Align::left, 40},
-                      {"partition", Align::right},
+    Table table({{"topic"},
+                      key_column("partition", Align::right),
                       {"committed", Align::right},
-                      {"end", Align::right},
+                      {"end offset", Align::right},
                       {"lag", Align::right},
                       {"commits", Align::right},
                       {"failed", Align::right}});
@@ -217,21 +228,21 @@ struct Printer {
     }
     page.table(table, 4);
     if (!all && rows.size() > rows_shown)
-      page.line(4, Style::dim, fmt::format("… {} more (--all)", rows.size() - rows_shown));
+      page.line(4, Style::dim, fmt::format("… {} more (see --all)", rows.size() - rows_shown));
   }
 
   void deliveries() const {
     if (g.deliveries.empty()) return;
     page.title("Deliveries", 2);
-    Table table({{"topic", Align::left, 40},
-                      {"partition", Align::right},
+    Table table({{"topic"},
+                      key_column("partition", Align::right),
                       {"acquired", Align::right},
-                      {"again", Align::right},
+                      {"redelivered", Align::right},
                       {"accepted", Align::right},
                       {"released", Align::right},
                       {"rejected", Align::right},
                       {"renewed", Align::right},
-                      {"refused", Align::right}});
+                      {"failed acks", Align::right}});
     for (const auto& [key, d] : g.deliveries) {
       const auto of = [&d = d](std::int8_t type) {
         const auto it = d.acknowledged.find(type);
@@ -256,11 +267,15 @@ struct Printer {
     page.heading(head);
     if (g.generations > 0) {
       page.line(2, "{} generation{}{}", g.generations, g.generations == 1 ? "" : "s",
-                g.standstill_ns < 0 ? "" : fmt::format(", stood still for {} in all", human_duration(g.standstill_ns)));
-    } else if (g.kind == GroupKind::consumer && g.standstill_ns >= 0) {
-      page.line(2, "partitions had no owner for {} in all", human_duration(g.standstill_ns));
+                g.standstill_ns < 0    ? ""
+                : g.standstill_ns == 0 ? ", no pause"
+                                       : fmt::format(", paused {} in total", human_duration(g.standstill_ns)));
+    } else if (g.kind == GroupKind::consumer && g.standstill_ns == 0) {
+      page.line(2, "no partition was left without an owner");
+    } else if (g.kind == GroupKind::consumer && g.standstill_ns > 0) {
+      page.line(2, "partitions had no owner for {} in total", human_duration(g.standstill_ns));
     }
-    if (!g.kind_known) page.line(2, Style::dim, "No member's calls are in the capture.");
+    if (!g.kind_known) page.line(2, Style::dim, "The capture has no join or heartbeat requests of this group.");
     events();
     members();
     offsets();
@@ -272,7 +287,7 @@ struct Printer {
 
 void compose(Page& page, const GroupsSeen& seen, bool all) {
   page.section("nothing");
-  if (seen.groups.empty()) page.line(0, "No group was seen.");
+  if (seen.groups.empty()) page.line(0, "No groups were found.");
   bool first = true;
   for (const Group& g : seen.groups) {
     if (!first) page.blank();

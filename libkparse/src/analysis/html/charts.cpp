@@ -275,15 +275,15 @@ std::string charts(const timeline::View& view, const Incidents* incidents) {
   }
   Charts page(view, incidents);
   page.events();
-  page.lines("Responses a second", counts_by_broker(&Counts::responses), true, false);
+  page.lines("Responses per second", counts_by_broker(&Counts::responses), true, false);
   page.lines("Highest latency", by_broker([&](const timeline::Row& row) { return view.max_latency_ms(row); }), false,
              true);
   page.heat_map();
-  page.lines("Records produced a second", std::move(topics), true, false);
+  page.lines("Records produced per second", std::move(topics), true, false);
   page.lines("Consumer lag, in records", std::move(groups), false, false);
-  page.lines("Responses with an error a second", counts_by_broker(&Counts::errors), true, false);
+  page.lines("Error responses per second", counts_by_broker(&Counts::errors), true, false);
   page.lines("Throttle time", counts_by_broker(&Counts::throttle_ms), false, true);
-  page.lines("Bytes a second", std::move(bytes), true, false);
+  page.lines("Bytes per second", std::move(bytes), true, false);
   return page.take();
 }
 

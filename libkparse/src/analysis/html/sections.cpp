@@ -62,8 +62,8 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
       high ? "" : " low", number, html_text(incident.cause), incidents::period_text(incident, summary.run),
       high ? "high" : "low", incident.caused_by.empty() ? "" : ", caused by " + html_text(incident.caused_by),
       html_text(incident.summary));
-  if (!high) html += fmt::format("<dt>Doubt</dt><dd>{}</dd>", html_text(incident.doubt));
-  html += fmt::format("<dt>Next</dt><dd>{}</dd>", html_text(incident.next));
+  if (!high) html += fmt::format("<dt>Caveat</dt><dd>{}</dd>", html_text(incident.doubt));
+  html += fmt::format("<dt>Next step</dt><dd>{}</dd>", html_text(incident.next));
   if (!incident.affected.empty())
     html += fmt::format("<dt>Affected</dt><dd>{}</dd>", chips(incident.affected, incident.more_affected));
   if (!incident.symptoms.empty()) {
@@ -103,7 +103,7 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
                       time_of_day(f.places.front().time_ns, run), human_count(f.count),
                       html_text(report::shown(client, 32)), html_text(message));
   html +=
-      fmt::format("<details><summary>Show it, and fix it</summary><p>{}{}</p>{}", html_text(rule.why),
+      fmt::format("<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(rule.why),
                   has_own_advice(rule) ? " " + html_text(rule.fix) : "", wireshark_filter(f.places, found.captures));
   html += fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", rule.id, input);
   if (f.in_conversation && selection.find("--conversation") == std::string::npos)

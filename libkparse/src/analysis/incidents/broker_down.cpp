@@ -271,7 +271,7 @@ void judge_absence(Facts& facts, const Row& absence, std::vector<Candidate>& fou
   add_waiting_clients(facts, incident);
   incident.next = why_it_ended;
   if (absence.count < 2)
-    incident.doubt = "Nobody tried to connect to it meanwhile. A capture on that broker would settle it.";
+    incident.doubt = "No client tried to connect to it meanwhile. A capture on that broker would settle it.";
   found.push_back(std::move(incident));
 }
 

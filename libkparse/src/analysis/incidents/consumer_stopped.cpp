@@ -272,13 +272,13 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   const bool member = any_in(stop.consumer->beats, Period{period.from, period.from}.widened(10 * second, 0));
   incident.summary = fmt::format(
       "Consumer {}{} {} for {}.", client_name(who.client_id, who.host), group.empty() ? "" : " of group " + group,
-      stop.fetches_go_on ? "went on fetching records, but committed no progress" : "fetched nothing",
+      stop.fetches_go_on ? "kept fetching records, but its committed offsets did not advance" : "fetched nothing",
       duration_text(period.length()));
   if (rejoins_soon) {
     incident.summary += " For most of that time it was joining its group again.";
-    incident.next = "See why the group rebalanced, and whom it waited for (kparse groups).";
+    incident.next = "See why the group rebalanced, and which member it waited for (kparse groups).";
   } else if (alive) {
-    incident.summary += " Its heartbeats went on, so it is paused or its application is stuck.";
+    incident.summary += " Its heartbeats continued, so it is paused or its application is stuck.";
     incident.next = "Take a thread dump of that application, and look for calls of pause().";
   } else {
     if (member)
@@ -292,7 +292,7 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   }
   incident.evidence.push_back(
       {stop.gap.first, stop.fetches_go_on ? "Its last commit that advances an offset." : "Its last fetch ends."});
-  const char* const resumption = stop.fetches_go_on ? "It commits progress again." : "It fetches again.";
+  const char* const resumption = stop.fetches_go_on ? "Its committed offsets advance again." : "It fetches again.";
   if (!stop.gap.open)
     incident.evidence.push_back({stop.gap.last, stop.taken_over ? "Its group completes a rebalance." : resumption});
   if (lacks_traffic(facts, who, period)) {

@@ -200,7 +200,7 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
     incident.culprit.client_id = *row->clients.items().begin();
   }
   incident.summary = fmt::format(
-      "{}-{} was hot: it got {:.0f} % of the topic's records ({} partitions), {:.0f} a second{}.", topic.shown(),
+      "{}-{} was hot: it got {:.0f} % of the topic's records ({} partitions), {:.0f} per second{}.", topic.shown(),
       partition, 100 * static_cast<double>(hot.total) / static_cast<double>(std::max<std::uint64_t>(hot.count, 1)),
       hot.value, rate,
       incident.culprit.address.empty()
@@ -208,7 +208,7 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
           : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
   if (rise >= 1.5) incident.summary += fmt::format(" The topic got {:.1f} times its usual rate.", rise);
   incident.evidence = {{hot.first, "The skew begins."},
-                       {hot.last, incident.ongoing ? "The skew goes on." : "The skew ends."}};
+                       {hot.last, incident.ongoing ? "The skew continues." : "The skew ends."}};
   if (lag != nullptr) {
     const std::string& member = lag->client_id.empty() ? lag->group : lag->client_id;
     incident.summary +=
@@ -224,14 +224,15 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
         "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-id ID=NAME would "
         "settle it.";
   } else if (usual.repeats >= 2) {
-    incident.doubt = fmt::format(
-        "It was hot {} times, as with a periodic job. A capture of a good time would settle it.", usual.repeats + 1);
+    incident.doubt =
+        fmt::format("It was hot {} times, as with a periodic job. A capture of a healthy period would settle it.",
+                    usual.repeats + 1);
   } else if (taking_turns) {
     incident.doubt =
         "Other partitions were hot at other times, as with a sticky partitioner. The records' keys would settle it.";
   } else if (rise < 1.5 && !shifted) {
     incident.doubt =
-        "The capture has no time in which the topic was balanced, so the skew may be normal. A longer capture would "
+        "The capture has no period in which the topic was balanced, so the skew may be normal. A longer capture would "
         "settle it.";
   }
   const auto same = [&](const Candidate& other) {

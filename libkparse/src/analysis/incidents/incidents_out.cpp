@@ -28,19 +28,19 @@ void describe_culprit(Fields& f, const Culprit& c) {
 
 void compose_details(Page& page, const Incident& incident, const report::Report& report) {
   const auto entry = [&page](std::string_view label, const std::string& text) {
-    page.paragraph(printable(text), 12, styled(Style::dim, fmt::format("  {:<10}", label)));
+    page.paragraph(printable(text), 13, styled(Style::dim, fmt::format("  {:<11}", label)));
   };
-  if (!incident.doubt.empty()) entry("Doubt", incident.doubt);
+  if (!incident.doubt.empty()) entry("Caveat", incident.doubt);
   if (!incident.affected.empty())
     entry("Affected", report::listed(incident.affected, shown_clients, incident.more_affected));
   for (std::size_t i = 0; i < std::min(incident.symptoms.size(), shown_symptoms); ++i)
     entry(i == 0 ? "Symptoms" : "", incident.symptoms[i]);
   if (incident.symptoms.size() > shown_symptoms)
-    entry("", fmt::format("{} more (--format json has all).", incident.symptoms.size() - shown_symptoms));
+    entry("", fmt::format("{} more (see --format json).", incident.symptoms.size() - shown_symptoms));
   std::string_view label = "Evidence";
   for (const Evidence& e : incident.evidence)
     entry(std::exchange(label, ""), fmt::format("{}: {}", packet_text(report, e.packet), e.sentence));
-  entry("Next", incident.next);
+  entry("Next step", incident.next);
 }
 
 }  // namespace
@@ -69,7 +69,7 @@ std::string blind_spot(const Summary& summary) {
 std::string no_incident_text(const Summary& summary) {
   const std::string reason = blind_spot(summary);
   return reason.empty() ? "Nothing stood out: no incident was found."
-                        : fmt::format("No incident was found, but that proves little: {}.", reason);
+                        : fmt::format("No incident was found, but the result is inconclusive: {}.", reason);
 }
 
 std::string packet_text(const report::Report& report, const Stamp& packet) {
@@ -120,7 +120,7 @@ void compose(Page& page, const Incidents& found, const Summary& summary, const r
   }
   page.blank();
   if (found.list.size() > shown_at_all)
-    page.line(0, "{} (--format json has all)", plural(found.list.size() - shown_at_all, "more incident"));
+    page.line(0, "{} (see --format json)", plural(found.list.size() - shown_at_all, "more incident"));
 }
 
 }  // namespace kparse::analysis::incidents

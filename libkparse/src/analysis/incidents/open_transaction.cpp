@@ -284,7 +284,7 @@ Candidate describe_holds(Facts& facts, const RowList& rows, double usual) {
       partitions.size() > 1 ? " and " + plural(partitions.size() - 1, "other partition") : "",
       plural(static_cast<std::uint64_t>(std::max<std::int64_t>(all.peak, 0)), "record"));
   incident.evidence.push_back({main.first, fmt::format("The last stable offset stops at {}.", main.value)});
-  incident.evidence.push_back(main.open ? Evidence{main.peak_at, "The last stable offset is still there."}
+  incident.evidence.push_back(main.open ? Evidence{main.peak_at, "The last stable offset has still not advanced."}
                                         : Evidence{main.last, "The last stable offset advances again."});
 
   if (who.name.empty()) {
@@ -294,7 +294,7 @@ Candidate describe_holds(Facts& facts, const RowList& rows, double usual) {
         main.value);
   } else if (!is_confirmed(facts, main)) {
     incident.doubt =
-        "Nobody fetched the partition meanwhile, so the transaction may have ended earlier. A capture on the "
+        "No consumer fetched the partition meanwhile, so the transaction may have ended earlier. A capture on the "
         "producer's host would settle it.";
   } else if (usual < 0) {
     incident.doubt =
@@ -318,7 +318,7 @@ Candidate describe_idle(Facts& facts, const Row& row) {
         "It may have ended the transaction through a coordinator that the capture does not have. A capture on the "
         "partition's leader would settle it.";
   } else {
-    incident.evidence.push_back({row.last, "The producer ends the transaction, or starts anew."});
+    incident.evidence.push_back({row.last, "The producer ends the transaction, or restarts."});
   }
   return incident;
 }

@@ -210,7 +210,7 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row& all, const R
       fmt::format("The connections of {} lost packets: TCP had to recover {} ({:.1f} %) exchanged with {}.", name,
                   plural(all.count, "segment"), 100 * rate.share(),
                   suspect.peers.size() == 1 ? *suspect.peers.begin() : plural(suspect.peers.size(), "host"));
-  incident.evidence.push_back({all.first, "The first segment that had to be sent again."});
+  incident.evidence.push_back({all.first, "The first retransmitted segment."});
   if (all.peak_at != all.first)
     incident.evidence.push_back(
         {all.peak_at, fmt::format("The longest wait for a retransmission, {}.", duration_text(seconds(all.peak)))});
@@ -224,7 +224,7 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row& all, const R
         "Either end, or the path between them, may be at fault. A capture with both hosts' other connections would "
         "settle it.";
   } else if (rate.share() < 0.02) {
-    incident.doubt = "So little loss may be normal for this network. A capture of a good time would settle it.";
+    incident.doubt = "So little loss may be normal for this network. A capture of a healthy period would settle it.";
   }
   return incident;
 }
@@ -234,7 +234,7 @@ void add(std::vector<Candidate>& found, Candidate incident) {
   const auto same = std::ranges::find_if(
       found, [&](const Candidate& other) { return other.hosts == incident.hosts && !other.high_confidence(); });
   if (incident.high_confidence() || same == found.end()) return found.push_back(std::move(incident));
-  constexpr std::string_view more = " These are the figures of the worst of several stretches.";
+  constexpr std::string_view more = " These figures are for the worst of several periods.";
   if (!same->summary.ends_with(more)) same->summary += more;
   same->start_ns = std::min(same->start_ns, incident.start_ns);
   same->end_ns = std::max(same->end_ns, incident.end_ns);

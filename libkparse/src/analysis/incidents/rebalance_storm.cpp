@@ -186,7 +186,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
   for (const Row* row : rows) incident.hosts.insert(row->subject->host);
   incident.summary = fmt::format(
       "Group {} kept rebalancing: {} left it {} times{}.", who.name, client_name(who.client_id, who.host), worst.count,
-      rows.size() > 1 ? fmt::format(", and {} did likewise", plural(rows.size() - 1, "other member")) : "");
+      rows.size() > 1 ? fmt::format(", and {} did the same", plural(rows.size() - 1, "other member")) : "");
   incident.next =
       "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
       "session.timeout.ms.";

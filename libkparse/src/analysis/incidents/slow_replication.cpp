@@ -126,7 +126,7 @@ Candidate describe(Facts& facts, const RowList& pauses, const Row& worst, bool c
   incident.hosts = {all.subject->host};
   for (const Row* row : pauses) incident.servers.insert(row->subject->server);
   incident.summary = fmt::format(
-      "{} replicated slowly: as a follower it paused for up to {} between a response and its next Fetch, {} in all. "
+      "{} replicated slowly: as a follower it paused for up to {} between a response and its next Fetch, {} in total. "
       "Writes with acks=all and consumers wait for it while it is in sync.",
       facts.name_of(incident.culprit, true), duration_text(seconds(all.peak)), duration_text(seconds(worst.total)));
   incident.evidence.push_back({all.first, "The response before its first long pause."});

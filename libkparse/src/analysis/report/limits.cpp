@@ -103,19 +103,19 @@ std::string_view unit_of(const TableLimit& t) noexcept {
 std::string not_seen(const TableLimit& t) {
   switch (t.why) {
     case Why::long_key:
-      return fmt::format("{} of the table \"{}\", whose names have more than {}", human_count(t.left_out), t.name,
+      return fmt::format("{}: {} skipped because of names longer than {}", t.name, human_count(t.left_out),
                          human_bytes(t.limit));
-    case Why::cut: return fmt::format("the ends of names of more than {}", human_bytes(t.limit));
+    case Why::cut: return fmt::format("names longer than {} were truncated", human_bytes(t.limit));
     case Why::list:
-      return fmt::format("some {} ({} cut at {})", t.name, plural(t.left_out, "list"), human_count(t.limit));
+      return fmt::format("{}: {} truncated at {} entries", t.name, plural(t.left_out, "list"), human_count(t.limit));
     case Why::forgotten:
-      return fmt::format("whether {} without a SYN had been counted before (the last {} closed ones are remembered)",
-                         plural(t.left_out, "conversation"), human_count(t.limit));
+      return fmt::format("{} without a SYN may be counted twice (only the last {} closed connections are remembered)",
+                         plural(t.left_out, "connection"), human_count(t.limit));
     case Why::holes:
-      return fmt::format("late packets, if any: {} ended at {} {}", plural(t.left_out, "wait"), human_count(t.limit), t.name);
+      return fmt::format("stopped waiting for missing TCP segments {} (the {} reorder buffer was full)", t.left_out == 1 ? "once" : plural(t.left_out, "time"), human_bytes(t.limit));
     case Why::rows: break;
   }
-  return fmt::format("the table \"{}\" was full ({}): {} left out", t.name, human_count(t.limit), human_count(t.left_out));
+  return fmt::format("too many {} (limit {}): {} omitted", t.name, human_count(t.limit), human_count(t.left_out));
 }
 
 }  // namespace kparse::analysis::report

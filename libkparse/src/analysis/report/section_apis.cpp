@@ -34,7 +34,7 @@ bool slow_to_finish(const ApiRow& a) {
 
 std::vector<std::string> remarks(const ApiRow& a) {
   std::vector<std::string> out;
-  if (a.long_polls > 0) out.push_back(fmt::format("* {} empty long polls are not in these latencies", human_count(a.long_polls)));
+  if (a.long_polls > 0) out.push_back(fmt::format("* excludes {}", plural(a.long_polls, "empty long poll")));
   if (a.no_answer_due > 0) out.push_back(fmt::format("{} with acks=0", human_count(a.no_answer_due)));
   if (slow_to_finish(a)) {
     out.push_back(fmt::format("first byte after {} (p50), {} (p99)", brief_percentile(a.first_byte, 50), brief_percentile(a.first_byte, 99)));
@@ -73,9 +73,9 @@ void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> ro
   if (rows.empty()) return;
   std::stable_sort(rows.begin(), rows.end(), [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
   const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
-  std::vector<Column> columns = {{title, Align::left, 36}, {"calls", Align::right}, {"err", Align::right}, {"p50", Align::right},
-                                             {"p99", Align::right}, {"max", Align::right}, {"versions"}};
-  if (silence) columns.insert(columns.begin() + 2, {"no answer", Align::right});
+  std::vector<Column> columns = {{title}, {"requests", Align::right}, {"errors", Align::right}, {"p50", Align::right},
+                                             related_column("p99"), related_column("max"), list_column("versions")};
+  if (silence) columns.insert(columns.begin() + 2, {"no response", Align::right});
   Table table(std::move(columns));
   for (const ApiRow* a : rows) {
     const std::string star = a->long_polls > 0 && a->own_latency.count() > 0 ? "*" : "";

@@ -26,16 +26,16 @@ void describe_brokers(Fields& f, const Report& r) {
 
 void text_brokers(Page& page, const Report& r) {
   if (r.brokers.empty()) return;
-  Table table({{"Broker", Align::left, 40}, {"id", Align::right}, {"conns", Align::right}, {"requests", Align::right},
-                    {"sent to it", Align::right}, {"sent by it", Align::right}, {"advertised as"}});
+  Table table({{"Broker"}, {"id", Align::right}, {"conns", Align::right}, {"requests", Align::right},
+                    {"bytes in", Align::right}, related_column("bytes out"), {"advertised as"}});
   const std::size_t most = r.rows_shown(12);
   std::size_t n = 0;
   for (const NamedBroker& b : r.brokers) {
     if (n++ == most) break;
-    const std::string advertised = b.id ? fmt::format("{}:{}", shown(b.host, 40), b.port) : std::string(none);
+    const std::string advertised = b.id ? fmt::format("{}:{}", shown(b.host), b.port) : std::string(none);
     const std::string id = b.id ? std::to_string(*b.id) : std::string(none);
     if (!b.server) {
-      table.row({"(not talked to by this name)", id, std::string(none), std::string(none), std::string(none), std::string(none), advertised});
+      table.row({"(no traffic seen)", id, std::string(none), std::string(none), std::string(none), std::string(none), advertised});
     } else {
       table.row({shown(b.server->address) + (r.controllers.contains(b.server->address) ? " (controller)" : ""), id, human_count(b.server->connections), human_count(b.server->requests),
                  human_bytes(b.server->request_bytes), human_bytes(b.server->response_bytes), advertised});

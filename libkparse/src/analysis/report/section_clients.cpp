@@ -14,7 +14,7 @@
 namespace kparse::analysis::report {
 namespace {
 
-/// "Fetch 18, Produce 3/13, Metadata 13 and 4 more", most used first.
+/// "Fetch v18, Produce v3/v13, Metadata v13 and 4 more", most used first.
 std::string calls_shown(const Calls& calls, std::size_t most) {
   const auto by_api = calls.by_api();
   std::vector<std::pair<std::uint64_t, std::string>> apis;
@@ -22,7 +22,7 @@ std::string calls_shown(const Calls& calls, std::size_t most) {
     std::uint64_t total = 0;
     std::string text = name_or_key(key) + " ";
     for (const auto& [version, n] : versions) {
-      text += total == 0 ? std::to_string(version) : "/" + std::to_string(version);
+      text += (total == 0 ? "v" : "/v") + std::to_string(version);
       total += n;
     }
     apis.emplace_back(total, std::move(text));
@@ -34,15 +34,15 @@ std::string calls_shown(const Calls& calls, std::size_t most) {
 }
 
 std::string software_shown(const ClientIdentity& c) {
-  return c.software.empty() ? std::string(none) : shown(c.software_version.empty() ? c.software : c.software + " " + c.software_version, 34);
+  return c.software.empty() ? std::string(none) : shown(c.software_version.empty() ? c.software : c.software + " " + c.software_version);
 }
 
 std::string principal_shown(const ClientIdentity& c) {
   if (!c.authenticated) return std::string(none);
-  const std::string_view refused = c.refused ? ", refused" : "";
+  const std::string_view refused = c.refused ? ", rejected" : "";
   const std::string mechanism = c.mechanism.empty() ? "SASL" : c.mechanism;
-  return c.principal.empty() ? fmt::format("({}{})", shown(mechanism, 20), refused)
-                             : fmt::format("{} ({}{})", shown(c.principal, 30), shown(mechanism, 20), refused);
+  return c.principal.empty() ? fmt::format("({}{})", shown(mechanism), refused)
+                             : fmt::format("{} ({}{})", shown(c.principal), shown(mechanism), refused);
 }
 
 std::string hosts_shown(const ClientRow& c) {
@@ -50,7 +50,7 @@ std::string hosts_shown(const ClientRow& c) {
   for (const std::string& h : c.hosts.items()) names.push_back(shown(h));
   for (const std::string& h : c.proxied.items()) behind.push_back(shown(h));
   const std::string hosts = listed(names, 1, c.hosts.cut());
-  return behind.empty() ? hosts : fmt::format("{} through {}", listed(behind, 1, c.proxied.cut()), hosts);
+  return behind.empty() ? hosts : fmt::format("{} via {}", listed(behind, 1, c.proxied.cut()), hosts);
 }
 
 /// For people a client that never said its software on one connection is the one that did on another.
@@ -92,14 +92,14 @@ std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
 void text_client_table(Page& page, const Report& r, const char* title, std::span<const ClientRow> rows) {
   if (rows.empty()) return;
   const bool principals = std::any_of(rows.begin(), rows.end(), [](const ClientRow& c) { return c.identity.authenticated; });
-  std::vector<Column> columns = {{title, Align::left, 40}, {"software"}, {"from"}, {"conns", Align::right}, {"calls", Align::right}, {"APIs and versions"}};
+  std::vector<Column> columns = {{title}, {"software"}, {"host"}, {"conns", Align::right}, {"requests", Align::right}, list_column("APIs")};
   if (principals) columns.insert(columns.begin() + 2, {"principal"});
   Table table(std::move(columns));
   const std::size_t most = r.rows_shown(15);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const ClientRow& c = rows[i];
     std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c), human_count(c.connections),
-                                      human_count(c.calls.total()), calls_shown(c.calls, principals ? 2 : 3)};
+                                      human_count(c.calls.total()), calls_shown(c.calls, r.least_rows == SIZE_MAX ? SIZE_MAX : principals ? 2 : 3)};
     if (principals) cells.insert(cells.begin() + 2, principal_shown(c.identity));
     table.row(std::move(cells));
   }
@@ -143,7 +143,7 @@ void text_clients(Page& page, const Report& r) {
   std::vector<ClientRow> rows = folded(r.data.clients);
   const auto internal = std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
   text_client_table(page, r, "Client", {rows.begin(), internal});
-  text_client_table(page, r, "Brokers' own client", {internal, rows.end()});
+  text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
 }
 
 }  // namespace kparse::analysis::report

@@ -39,7 +39,7 @@ std::string where(const NamedError& e) {
 std::string_view normal(std::int16_t api_key, std::int16_t code) {
   constexpr std::int16_t unsupported_version = 35, member_id_required = 79;
   if (code == member_id_required) return "a normal step of joining";
-  if (api_key == kparse::api_key::api_versions && code == unsupported_version) return "normal: the client asks again in an older version";
+  if (api_key == kparse::api_key::api_versions && code == unsupported_version) return "normal: the client retries with an older version";
   return {};
 }
 
@@ -82,7 +82,7 @@ void describe_errors(Fields& f, const Report& r) {
 void text_errors(Page& page, const Report& r) {
   const std::vector<Kind> rows = kinds(r);
   if (rows.empty()) return;
-  title(page, "Errors in answers");
+  title(page, "Error responses");
   const std::size_t most = r.rows_shown(12);
   const std::size_t n = std::min(most, rows.size());
   std::size_t name_width = 0, count_width = 0, api_width = 0;
@@ -104,7 +104,7 @@ void text_errors(Page& page, const Report& r) {
                               fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
     page.items(2, label, words);
   }
-  and_more(page, most, rows.size(), "kinds of errors");
+  and_more(page, most, rows.size(), "error codes");
 }
 
 }  // namespace kparse::analysis::report

@@ -42,8 +42,8 @@ void text_groups(Page& page, const Report& r) {
   std::erase_if(rows, [](const GroupRow* g) { return g->calls.total() == 0; });
   if (rows.empty()) return;
   std::stable_sort(rows.begin(), rows.end(), [](const GroupRow* a, const GroupRow* b) { return a->calls.total() > b->calls.total(); });
-  Table table({{"Group", Align::left, 40}, {"calls", Align::right}, {"joins", Align::right}, {"commits", Align::right}, {"errors", Align::right},
-                    {"members", Align::right}, {"clients", Align::left, 44}, {"coordinator"}});
+  Table table({{"Group"}, {"requests", Align::right}, {"joins", Align::right}, {"commits", Align::right}, {"errors", Align::right},
+                    {"members", Align::right}, {"coordinator"}, list_column("clients")});
   const std::size_t most = r.rows_shown(12);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const GroupRow& g = *rows[i];
@@ -56,13 +56,13 @@ void text_groups(Page& page, const Report& r) {
     const std::uint64_t joined = calls_of(g, api_key::join_group);
     table.row({g.group.empty() ? "\"\"" : shown(g.group), human_count(g.calls.total()), brief_count(joined), brief_count(calls_of(g, api_key::offset_commit)),
                brief_count(g.errors), brief_count(g.members.items().size()) + (g.members.cut() ? "+" : ""),
-               listed(clients, 2, g.clients.cut()),
-               coordinators.empty() ? std::string(none) : listed(coordinators, 1, g.coordinators.cut())});
+               coordinators.empty() ? std::string(none) : listed(coordinators, 1, g.coordinators.cut()),
+               listed(clients, 2, g.clients.cut())});
   }
   page.blank();
   page.table(table, 0);
   and_more(page, most, rows.size(), "groups");
-  if (all > rows.size()) page.line(2, Style::dim, fmt::format("{} more named in answers only", human_count(all - rows.size())));
+  if (all > rows.size()) page.line(2, Style::dim, fmt::format("{} named only in responses", plural(all - rows.size(), "more group")));
 }
 
 }  // namespace kparse::analysis::report

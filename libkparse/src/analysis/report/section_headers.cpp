@@ -21,8 +21,8 @@ std::string share(std::uint64_t n, std::uint64_t records) {
 
 std::string name_shown(const NamedHeader& h) {
   if (h.name.empty()) return "\"\"";
-  if (!h.registered.empty()) return fmt::format("{} ({})", h.name, shown(h.registered, 40));
-  return shown(h.name, 40);
+  if (!h.registered.empty()) return fmt::format("{} ({})", h.name, shown(h.registered));
+  return shown(h.name);
 }
 
 /// The convention as people call it; a user's kind as he calls it; "" for what isn't worth a word.
@@ -41,7 +41,7 @@ std::string validity(const NamedHeader& h) {
 }
 
 /// Names of one convention that equally many records carry are one word: "CloudEvents: ce_id ce_source ce_type 100 %".
-std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records) {
+std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records, bool all_names) {
   constexpr std::size_t most_columns = 60;
   std::stable_sort(headers.begin(), headers.end(), [](const NamedHeader* a, const NamedHeader* b) { return a->records > b->records; });
   std::vector<std::string> out;
@@ -56,16 +56,16 @@ std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uin
       if (done[j] || headers[j]->kind != h.kind || headers[j]->records != h.records || h.name == "traceparent") continue;
       done[j] = true;
       const std::string more = " " + name_shown(*headers[j]);
-      if (hidden == 0 && width_of(names) + width_of(more) <= most_columns) {
+      if (all_names || (hidden == 0 && width_of(names) + width_of(more) <= most_columns)) {
         names += more;
       } else {
         ++hidden;
       }
     }
-    if (hidden > 0) names += fmt::format(" +{}", hidden);
+    if (hidden > 0) names += fmt::format(" and {} more (see --all)", hidden);
     std::string word = names + " " + share(h.records, records) + validity(h);
     if (!of.empty() && h.name != "traceparent") word += fmt::format(" ({})", of);
-    if (h.nulls > 0) word += fmt::format(", {} null", human_count(h.nulls));
+    if (h.nulls > 0) word += fmt::format(", {}", plural(h.nulls, "null value"));
     out.push_back(std::move(word));
   }
   return out;
@@ -90,25 +90,25 @@ void text_headers(Page& page, const Report& r) {
   if (r.headers.empty()) return;
   std::vector<std::pair<const NamedTopic*, const std::vector<NamedHeader>*>> rows;
   std::size_t width = 0;
-  constexpr std::size_t most_topics = 12, most_words = 10;
+  const std::size_t most_topics = r.rows_shown(12), most_words = r.rows_shown(20);
   for (const NamedTopic& t : r.topics) {
     const auto found = r.headers_by_topic.find(t.label.shown());
     if (found != r.headers_by_topic.end()) rows.emplace_back(&t, &found->second);
   }
   std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.first->row.with_headers > b.first->row.with_headers; });
-  title(page, "Headers", "share of a topic's records that carry them");
+  title(page, "Headers", "share of each topic's records that have the header");
   const std::size_t n = std::min(most_topics, rows.size());
-  for (std::size_t i = 0; i < n; ++i) width = std::max(width, width_of(shown(rows[i].first->label.shown(), 30)));
+  for (std::size_t i = 0; i < n; ++i) width = std::max(width, width_of(shown(rows[i].first->label.shown())));
   for (std::size_t i = 0; i < n; ++i) {
     std::vector<const NamedHeader*> headers;
     for (const NamedHeader& h : *rows[i].second) headers.push_back(&h);
-    std::vector<std::string> line = words(headers, rows[i].first->row.records());
+    std::vector<std::string> line = words(headers, rows[i].first->row.records(), r.least_rows > 0);
     if (line.size() > most_words) {
       const std::size_t more = line.size() - most_words;
       line.resize(most_words);
-      line.push_back(fmt::format("{} more", human_count(more)));
+      line.push_back(fmt::format("{} more (see --all)", human_count(more)));
     }
-    std::string topic = shown(rows[i].first->label.shown(), 30);
+    std::string topic = shown(rows[i].first->label.shown());
     topic.append(width - width_of(topic) + 2, ' ');
     page.items(2, topic, line);
   }

@@ -31,6 +31,7 @@ std::string span_of(const std::vector<capture::FileInfo>& inputs) {
     if (f.last_time && (!last || *f.last_time > *last)) last = f.last_time;
   }
   if (!first || !last) return {};
+  if (*first == *last) return human_time(*first).substr(0, 19) + " UTC";
   return fmt::format("{} – {} UTC ({})", human_time(*first).substr(0, 19), until(*first, *last), human_duration(*last - *first));
 }
 
@@ -57,6 +58,16 @@ std::string brokers_shown(const Report& r) {
   if (addresses == 0 && controllers > 0) return plural(controllers, "controller");
   return (all ? plural(brokers, "broker") : plural(addresses, "broker address", "broker addresses")) +
          (controllers > 0 ? ", " + plural(controllers, "controller") : "");
+}
+
+/// Encrypted connections may well be Kafka.
+std::string without_kafka(const Report& r) {
+  const Seen& s = r.data.seen;
+  const std::uint64_t all = std::max(r.summary.tcp.conversations, s.conversations);
+  const std::uint64_t encrypted = tls_conversations(s) - std::min(tls_conversations(s), s.tls_opened);
+  if (all == 0) return "No TCP connections";
+  if (encrypted == 0) return plural(all, "TCP connection") + ", no Kafka traffic found";
+  return fmt::format("{}, {} encrypted with TLS: no Kafka traffic could be read", plural(all, "TCP connection"), human_count(encrypted));
 }
 
 }  // namespace
@@ -157,13 +168,12 @@ void text_inputs(Page& page, const Report& r) {
 
   const Seen& s = r.data.seen;
   const std::uint64_t clients = distinct_clients(r);
-  line = fmt::format("{}", plural(s.kafka_conversations, "Kafka conversation"));
+  line = fmt::format("{}", plural(s.kafka_conversations, "Kafka connection"));
   if (s.kafka_conversations == 0) {
-    const std::uint64_t all = std::max(r.summary.tcp.conversations, s.conversations);
-    line = all == 0 ? std::string("No TCP conversation") : fmt::format("{}, none of them Kafka", plural(all, "TCP conversation"));
+    line = without_kafka(r);
   } else {
     line += fmt::format(", {}, {}", plural(clients, "client"), brokers_shown(r));
-    line += fmt::format("   ·   {}, {}", plural(s.requests, "request"), plural(s.responses, "response"));
+    line += fmt::format(", {}, {}", plural(s.requests, "request"), plural(s.responses, "response"));
     if (s.records > 0) line += fmt::format(", {}", plural(s.records, "record"));
   }
   page.line(0, "{}", line);
@@ -179,7 +189,7 @@ void text_inputs(Page& page, const Report& r) {
     if (s.headers > 0) line += fmt::format(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
     page.line(0, "{}", line);
     if (s.compressed_bytes > 0) {
-      page.line(0, "Compression: {} from {} ({:.1f} : 1)", human_bytes(s.compressed_bytes), human_bytes(s.uncompressed_bytes),
+      page.line(0, "Compression: {} compressed to {} ({:.1f}:1)", human_bytes(s.uncompressed_bytes), human_bytes(s.compressed_bytes),
                 static_cast<double>(s.uncompressed_bytes) / static_cast<double>(s.compressed_bytes));
     }
   }

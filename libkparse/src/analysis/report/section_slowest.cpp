@@ -49,7 +49,7 @@ std::string packets(const Report& r, const SlowExchange& e) {
 std::string remark(const SlowExchange& e) {
   if (!answered(e)) return "no response";
   if (e.api_key == api_key::join_group || e.api_key == api_key::sync_group) return "waits for the other members";
-  if (e.max_wait_ms > 0) return fmt::format("was to wait {} ms at most", e.max_wait_ms);
+  if (e.max_wait_ms > 0) return fmt::format("max wait was {} ms", e.max_wait_ms);
   if (e.latency_ns - e.first_byte_ns > e.latency_ns / 10) return "first byte after " + brief_duration(e.first_byte_ns);
   return {};
 }
@@ -79,7 +79,7 @@ void describe_slowest(Fields& f, const Report& r) {
 void text_slowest(Page& page, const Report& r) {
   const std::vector<SlowExchange> rows = with_unanswered(r);
   if (rows.empty()) return;
-  Table table({{"Slowest"}, {"", Align::right}, {"took", Align::right}, {"client", Align::left, 40}, {"broker"}, {"request", Align::left}, {"packets"}, {""}});
+  Table table({{"Slowest"}, key_column("", Align::right), key_column("latency", Align::right), {"client"}, {"broker"}, {"sent at"}, text_column("packets"), text_column("")});
   const std::size_t most = r.rows_shown(6);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const SlowExchange& e = rows[i];

@@ -44,13 +44,13 @@ void text_tls(Page& page, const Report& r) {
   if (rows.empty()) return;
   std::stable_sort(rows.begin(), rows.end(),
                    [](const TlsRow* a, const TlsRow* b) { return a->conversations > b->conversations; });
-  Table table({{"TLS", Align::left, 40},
+  Table table({{"TLS"},
                     {"conns", Align::right},
-                    {"opened", Align::right},
-                    {"inside", Align::right},
-                    {"closed", Align::right},
-                    {"version and suite", Align::left, 60},
-                    {"name asked for"}});
+                    {"decrypted", Align::right},
+                    {"bytes decrypted", Align::right},
+                    related_column("not decrypted"),
+                    {"version and cipher suite"},
+                    {"SNI"}});
   std::vector<std::vector<std::string>> of_row;
   const std::size_t most = r.rows_shown(12);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
@@ -60,16 +60,16 @@ void text_tls(Page& page, const Report& r) {
     table.row({shown(t.server), human_count(t.conversations), brief_count(t.opened),
                t.opened_bytes == 0 ? std::string(none) : human_bytes(t.opened_bytes),
                t.sealed_bytes == 0 ? std::string(none) : human_bytes(t.sealed_bytes), agreed,
-               t.sni.empty() ? std::string(none) : shown(t.sni, 40)});
+               t.sni.empty() ? std::string(none) : shown(t.sni)});
     std::vector<std::string>& remarks = of_row.emplace_back();
     if (t.resumed > 0) remarks.push_back(fmt::format("{} resumed", human_count(t.resumed)));
     if (t.key_updates > 0) remarks.push_back(plural(t.key_updates, "key update"));
     if (t.found_again > 0)
-      remarks.push_back(fmt::format("record number found again {} after lost bytes",
+      remarks.push_back(fmt::format("resynchronized {} after lost bytes",
                                     t.found_again == 1 ? "once" : human_count(t.found_again) + " times"));
     if (t.failed_records > 0)
-      remarks.push_back(fmt::format("{} not authenticated", plural(t.failed_records, "record")));
-    if (t.early_data > 0) remarks.push_back(fmt::format("{} of 0-RTT data left out", human_bytes(t.early_data)));
+      remarks.push_back(fmt::format("{} failed authentication", plural(t.failed_records, "TLS record")));
+    if (t.early_data > 0) remarks.push_back(fmt::format("{} of 0-RTT data skipped", human_bytes(t.early_data)));
     for (const auto& [alert, n] : t.alerts)
       remarks.push_back(fmt::format("alert {}{}", shown(alert), n == 1 ? "" : fmt::format(" ×{}", human_count(n))));
   }
@@ -77,7 +77,7 @@ void text_tls(Page& page, const Report& r) {
   page.table(table, 0);
   for (std::size_t i = 0; i < of_row.size(); ++i)
     if (!of_row[i].empty()) page.items(2, shown(rows[i]->server) + "  ", of_row[i]);
-  and_more(page, most, rows.size(), "kinds of TLS");
+  and_more(page, most, rows.size(), "TLS configurations");
 }
 
 }  // namespace kparse::analysis::report

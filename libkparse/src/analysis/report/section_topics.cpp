@@ -36,7 +36,7 @@ std::string codec_shown(const TopicRow& row, std::size_t codec) {
   return name;
 }
 
-/// "lz4", or "none ×12 · gzip ×3" where there are several.
+/// "lz4", or "none ×12, gzip ×3" where there are several.
 std::string codecs_shown(const TopicRow& row) {
   std::vector<std::pair<std::uint64_t, std::string>> used;
   for (std::size_t i = 0; i < row.codecs.size(); ++i) {
@@ -46,7 +46,7 @@ std::string codecs_shown(const TopicRow& row) {
   if (used.size() == 1) return used[0].second;
   std::stable_sort(used.begin(), used.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
   std::string out;
-  for (const auto& [n, name] : used) out += fmt::format("{}{} ×{}", out.empty() ? "" : " ", name, human_count(n));
+  for (const auto& [n, name] : used) out += fmt::format("{}{} ×{}", out.empty() ? "" : ", ", name, human_count(n));
   return out;
 }
 
@@ -73,7 +73,7 @@ std::vector<std::string> first_of(std::vector<std::string> names, std::size_t mo
   if (names.size() <= most) return names;
   const std::size_t more = names.size() - most;
   names.resize(most);
-  names.push_back(fmt::format("{} more", human_count(more)));
+  names.push_back(fmt::format("{} more (see --all)", human_count(more)));
   return names;
 }
 
@@ -154,16 +154,16 @@ void text_topics(Page& page, const Report& r) {
   }
   if (rows.empty()) {
     page.blank();
-    page.items(0, "Topics without records seen: ", first_of(std::move(silent), 12), 1);
+    page.items(0, "Topics with no records in the capture: ", first_of(std::move(silent), r.rows_shown(12)));
     return;
   }
   std::stable_sort(rows.begin(), rows.end(), [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
   const std::size_t most = r.rows_shown(15);
   std::map<std::string, std::uint64_t> replicated = replicated_records(r);
   const bool replicas = !replicated.empty();
-  std::vector<Column> columns({{"Topic", Align::left, 36}, {"parts", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
-                    {"on the wire", Align::right}, {"codec"}, {"record p50", Align::right}, {"p99", Align::right}, {"max", Align::right},
-                    {"a batch", Align::right}});
+  std::vector<Column> columns({{"Topic"}, {"partitions", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
+                    {"on the wire", Align::right}, list_column("codec"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
+                    {"records/batch", Align::right}});
   if (replicas) columns.insert(columns.begin() + 4, {"replicated", Align::right});
   Table table(std::move(columns));
   page.blank();
@@ -184,12 +184,12 @@ void text_topics(Page& page, const Report& r) {
     if (replicas) cells.insert(cells.begin() + 4, brief_count(copies));
     table.row(std::move(cells));
     std::vector<std::string> words;
-    if (const std::string from = who(r, row.produced.clients); !from.empty()) words.push_back("from " + from);
-    if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("to " + to);
+    if (const std::string from = who(r, row.produced.clients); !from.empty()) words.push_back("produced by " + from);
+    if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("fetched by " + to);
     if (row.null_values > 0) words.push_back(plural(row.null_values, "null value"));
     for (const CarrierTally::Agreed& a : looks_like(*rows[i])) words.push_back(looks_shown(a));
     if (words.empty()) continue;
-    const std::string label = shown(rows[i]->label.shown(), 36);
+    const std::string label = shown(rows[i]->label.shown());
     width = std::max(width, width_of(label));
     people.emplace_back(label, std::move(words));
   }
@@ -199,7 +199,7 @@ void text_topics(Page& page, const Report& r) {
     label.append(width - width_of(label) + 2, ' ');
     page.items(2, label, words);
   }
-  if (!silent.empty()) page.items(2, "without records: ", first_of(std::move(silent), 12));
+  if (!silent.empty()) page.items(2, "no records: ", first_of(std::move(silent), r.rows_shown(12)));
 }
 
 }  // namespace kparse::analysis::report

@@ -14,19 +14,19 @@ namespace {
 std::vector<std::string> of_the_streams(const Report& r) {
   const Seen& s = r.data.seen;
   std::vector<std::string> out;
-  if (s.incomplete > 0) out.push_back(fmt::format("the rest of {}", plural(s.incomplete, "frame")));
-  if (s.resyncs > 0) out.push_back(fmt::format("the start of a frame had to be searched {}", s.resyncs == 1 ? "once" : human_count(s.resyncs) + " times"));
-  if (s.responses > s.matched) out.push_back(fmt::format("{} without their request", plural(s.responses - s.matched, "response")));
-  if (s.unanswered() > 0) out.push_back(fmt::format("{} without an answer", plural(s.unanswered(), "request")));
+  if (s.incomplete > 0) out.push_back(plural(s.incomplete, "truncated message"));
+  if (s.resyncs > 0) out.push_back(fmt::format("resynchronized {}", s.resyncs == 1 ? "once" : human_count(s.resyncs) + " times"));
+  if (s.responses > s.matched) out.push_back(fmt::format("{} without a request", plural(s.responses - s.matched, "response")));
+  if (s.unanswered() > 0) out.push_back(fmt::format("{} without a response", plural(s.unanswered(), "request")));
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
-  if (broken > 0) out.push_back(fmt::format("{} not decoded to the end", plural(broken, "frame")));
-  if (s.unknown_frames > 0) out.push_back(fmt::format("{} of an API or version newer than this program", plural(s.unknown_frames, "frame")));
-  if (s.batches_unread > 0) out.push_back(fmt::format("{} not readable to the end", plural(s.batches_unread, "batch", "batches")));
+  if (broken > 0) out.push_back(fmt::format("{} only partly decoded", plural(broken, "message")));
+  if (s.unknown_frames > 0) out.push_back(fmt::format("{} with an API or version that kparse does not know", plural(s.unknown_frames, "message")));
+  if (s.batches_unread > 0) out.push_back(fmt::format("{} not fully readable", plural(s.batches_unread, "batch", "batches")));
   if (s.unread_snapshot_bytes > 0) out.push_back(fmt::format("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
   std::uint64_t nameless = 0;
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
-  if (nameless > 0) out.push_back(fmt::format("the names of {} (ids only)", plural(nameless, "topic")));
-  if (s.roles_guessed > 0) out.push_back(fmt::format("who is the client in {} (guessed)", plural(s.roles_guessed, "conversation")));
+  if (nameless > 0) out.push_back(fmt::format("{} known only by id", plural(nameless, "topic")));
+  if (s.roles_guessed > 0) out.push_back(fmt::format("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
   for (const TableLimit& t : r.full) out.push_back(not_seen(t));
   return out;
 }
@@ -35,20 +35,20 @@ std::vector<std::string> strange(const Report& r) {
   const Seen& s = r.data.seen;
   const capture::TcpStats& tcp = r.summary.tcp;
   std::vector<std::string> out;
-  if (s.crc_bad > 0) out.push_back(fmt::format("{} with a wrong checksum", plural(s.crc_bad, "batch", "batches")));
-  if (s.throttled > 0) out.push_back(fmt::format("{} said that the client is throttled", plural(s.throttled, "response")));
+  if (s.crc_bad > 0) out.push_back(fmt::format("{} with a wrong CRC", plural(s.crc_bad, "batch", "batches")));
+  if (s.throttled > 0) out.push_back(plural(s.throttled, "throttled response"));
   if (tcp.duplicate_packets > 0) out.push_back(fmt::format("{} captured twice (counted once)", plural(tcp.duplicate_packets, "packet")));
-  if (tcp.conflicting_bytes > 0) out.push_back(fmt::format("{} retransmitted with other content", plural(tcp.conflicting_bytes, "byte")));
+  if (tcp.conflicting_bytes > 0) out.push_back(fmt::format("{} retransmitted with different content", plural(tcp.conflicting_bytes, "byte")));
   std::map<TlsSealed, std::uint64_t> sealed;
   for (const auto& [key, row] : r.data.tls.by_key)
     for (const auto& [why, n] : row.sealed) sealed[why] += n;
   if (const auto found = sealed.find(TlsSealed::plainClient); found != sealed.end())
-    out.push_back(fmt::format("{} on a TLS port", plural(found->second, "plain-text client")));
+    out.push_back(fmt::format("{} on a TLS port", plural(found->second, "plaintext client")));
   if (const auto found = sealed.find(TlsSealed::noAnswer); found != sealed.end())
-    out.push_back(fmt::format("{} that got no answer in TLS (a plain-text port?)", plural(found->second, "TLS client")));
+    out.push_back(fmt::format("{} that got no TLS response (a plaintext listener?)", plural(found->second, "TLS client")));
   if (const auto found = sealed.find(TlsSealed::refused); found != sealed.end())
-    out.push_back(fmt::format("{} that failed", plural(found->second, "TLS handshake")));
-  if (s.proxied > 0) out.push_back(fmt::format("{} behind a PROXY header", plural(s.proxied, "conversation")));
+    out.push_back(plural(found->second, "failed TLS handshake"));
+  if (s.proxied > 0) out.push_back(fmt::format("{} with a PROXY protocol header", plural(s.proxied, "connection")));
   return out;
 }
 
@@ -60,18 +60,18 @@ void text_seen(Page& page, const Report& r) {
     const std::uint64_t opened = what == "TLS" ? std::min(n, r.data.seen.tls_opened) : 0;
     if (n > opened) others.push_back(fmt::format("{} {}", human_count(n - opened), what == "TLS" ? "TLS (encrypted)" : printable(what)));
   }
-  if (!others.empty()) page.items(0, "Not Kafka: ", others);
+  if (!others.empty()) page.items(0, "Not read as Kafka: ", others);
   const std::vector<std::string> odd = strange(r);
   if (!odd.empty()) page.items(0, "Note: ", odd);
   for (const CaptureNote& note : r.summary.notes) page.paragraph(note.message + ".", 6, "Note: ");
 
   std::vector<std::string> missing;
   for (const NotSeen& entry : r.summary.not_seen) missing.push_back(entry.message);
-  for (std::string& text : of_the_streams(r)) missing.push_back(std::move(text));
-  if (!missing.empty()) {
-    page.items(0, styled(Style::yellow, "Not seen:") + " ", missing);
-  } else if (r.data.seen.kafka_conversations > 0) {
-    page.line(0, Style::green, "Nothing is missing: no byte was lost, every frame decoded, every request answered.");
+  const std::vector<std::string> incomplete = of_the_streams(r);
+  if (!missing.empty()) page.items(0, styled(Style::yellow, "Not seen:") + " ", missing);
+  if (!incomplete.empty()) page.items(0, styled(Style::yellow, "Incomplete:") + " ", incomplete);
+  if (missing.empty() && incomplete.empty() && r.data.seen.kafka_conversations > 0) {
+    page.line(0, Style::green, "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
   }
 }
 

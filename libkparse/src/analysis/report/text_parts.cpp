@@ -17,19 +17,9 @@ std::string api_name(std::int16_t key) {
 
 std::string files_shown(const std::vector<capture::FileInfo>& files) {
   if (files.empty()) return "no capture";
-  const std::string& first = files[0].name;
-  if (files.size() == 1) return first == "-" ? "standard input" : printable(first);
-  std::size_t head = first.size(), tail = first.size();
-  for (const capture::FileInfo& f : files) {
-    const std::string& name = f.name;
-    head = std::min(head, static_cast<std::size_t>(std::mismatch(first.begin(), first.end(), name.begin(), name.end()).first - first.begin()));
-    tail = std::min(tail, static_cast<std::size_t>(std::mismatch(first.rbegin(), first.rend(), name.rbegin(), name.rend()).first - first.rbegin()));
-  }
-  std::size_t shortest = first.size();
-  for (const capture::FileInfo& f : files) shortest = std::min(shortest, f.name.size());
-  tail = std::min(tail, shortest - head);
-  if (head + tail == 0) return printable(first) + ", …";
-  return printable(first.substr(0, head)) + "*" + printable(first.substr(first.size() - tail));
+  std::vector<std::string> names;
+  for (const capture::FileInfo& f : files) names.push_back(f.name == "-" ? "standard input" : printable(f.name));
+  return listed(names, 3);
 }
 
 std::string capture_shown(const Report& r, const Stamp& stamp) {
@@ -37,9 +27,9 @@ std::string capture_shown(const Report& r, const Stamp& stamp) {
   std::string_view name = r.capture(stamp);
   const std::string_view folder = name.substr(0, name.rfind('/') + 1);
   for (const capture::FileInfo& f : files) {
-    if (!f.name.starts_with(folder) || f.name.find('/', folder.size()) != std::string::npos) return shown(name, 40);
+    if (!f.name.starts_with(folder) || f.name.find('/', folder.size()) != std::string::npos) return shown(name);
   }
-  return shown(name.substr(folder.size()), 40);
+  return shown(name.substr(folder.size()));
 }
 
 bool is_internal(const Report& r, const ClientRow& client) {
@@ -61,11 +51,11 @@ void title(Page& page, std::string_view name, std::string_view remark) {
 
 void and_more(Page& page, std::size_t shown, std::size_t all, std::string_view what) {
   if (shown >= all) return;
-  page.line(2, Style::dim, fmt::format("… {} more {} (--format json has all)", human_count(all - shown), what));
+  page.line(2, Style::dim, fmt::format("… {} more {} (see --all)", human_count(all - shown), what));
 }
 
 std::string brief_duration(std::int64_t ns) {
-  std::string text = human_duration(ns);
+  std::string text = human_interval(ns);
   const std::size_t blank = text.find(' ');
   if (blank != std::string::npos && text.find(' ', blank + 1) == std::string::npos) text.erase(blank, 1);
   return text;
@@ -79,7 +69,7 @@ std::string brief_count(std::uint64_t n) { return n == 0 ? std::string(none) : h
 
 std::string shown(const ClientName& client) {
   if (client.null) return "(null)";
-  return client.id.empty() ? "\"\"" : shown(client.id, 32);
+  return client.id.empty() ? "\"\"" : shown(client.id);
 }
 
 std::string shown(std::string_view name, std::size_t width) {

@@ -27,7 +27,7 @@ template <class Row>
 /// "API key 200" for one that is not in the tables.
 [[nodiscard]] std::string api_name(std::int16_t key);
 
-/// The name of one capture; of several what they have in common: "node1-*.pcap".
+/// The name of one capture; of several: "a.pcap, b.pcap, c.pcap and 2 more".
 [[nodiscard]] std::string files_shown(const std::vector<capture::FileInfo>&);
 
 /// The name of the capture that a stamp means, without the folder that all captures share.
@@ -42,7 +42,7 @@ template <class Row>
 /// An empty line and the section's title, with what is worth saying of all of it.
 void title(Page&, std::string_view name, std::string_view remark = {});
 
-/// "… 12 more (--format json has all)" when some rows aren't shown.
+/// "… 12 more topics (see --all)" when some rows aren't shown.
 void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what);
 
 /// Short, for columns: "850ns", "1.25ms", "2.4s".
@@ -54,8 +54,9 @@ void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what);
 
 /// A client id for people: quoted only where it is empty or null.
 [[nodiscard]] std::string shown(const ClientName&);
-/// Any name from the capture, harmless to a terminal, at most `width` columns.
-[[nodiscard]] std::string shown(std::string_view name, std::size_t width = 60);
+/// Any name from the capture, harmless to a terminal, at most `width` columns. The default has room for
+/// the longest topic name that Kafka allows.
+[[nodiscard]] std::string shown(std::string_view name, std::size_t width = 256);
 
 /// "a, b, c and 4 more", at most `limit` of them. `cut`: the items are of a list that didn't keep all.
 [[nodiscard]] std::string listed(const std::vector<std::string>& items, std::size_t limit, bool cut = false);

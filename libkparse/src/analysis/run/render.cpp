@@ -2,6 +2,7 @@
 #include "kparse/analysis/render.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -221,7 +222,11 @@ void compose_view(const Summary& summary, const RenderOptions& options, BlockVis
   Page page(visitor);
   const bool report = options.view == View::report;
   if (options.view == View::audit) return compose_audit(page, summary, JudgedSummary(summary, options).audit);
-  if (report && summary.traffic) compose_report(page, FullReport(summary), options);
+  if (report && summary.traffic) {
+    FullReport all(summary);
+    if (options.all) all.report.least_rows = SIZE_MAX;
+    compose_report(page, all, options);
+  }
   compose_rest(page, summary, options);
 }
 
@@ -237,7 +242,7 @@ void write_findings_ndjson(const Summary& summary, Output& out) {
 
 void write_html(const Summary& summary, const RenderOptions& options, Output& out) {
   FullReport all(summary);
-  all.report.least_rows = html::max_rows;
+  all.report.least_rows = options.all ? SIZE_MAX : html::max_rows;
   all.report.sparklines = false;
   Document text;
   Page page(text);
@@ -255,7 +260,7 @@ void write_html(const Summary& summary, const RenderOptions& options, Output& ou
 Status write_view(const Summary& summary, const RenderOptions& options, Output& out) {
   const bool findings = options.view == View::findings;
   if (options.format == Format::text) {
-    TextRenderer text(out, options.color);
+    TextRenderer text(out, options.color, options.width);
     compose_view(summary, options, text);
   } else if (options.format == Format::json) {
     JsonRenderer json(out);
@@ -308,8 +313,12 @@ Status describe(const Summary& summary, const RenderOptions& options, FieldVisit
 }
 
 Status render_text(const Document& document, bool color, Output& out) noexcept {
+  return render_text(document, color, 0, out);
+}
+
+Status render_text(const Document& document, bool color, std::size_t width, Output& out) noexcept {
   return guarded([&] {
-    TextRenderer text(out, color);
+    TextRenderer text(out, color, width);
     for (const Document::Section& section : document.sections)
       for (const Block& block : section.blocks) text.block(block);
     out.flush();

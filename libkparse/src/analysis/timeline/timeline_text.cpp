@@ -18,7 +18,7 @@ using report::brief_percentile;
 
 /// With fewer buckets a sparkline shows nothing.
 constexpr std::size_t least_buckets = 24;
-constexpr std::size_t spark_width = 24;
+constexpr std::size_t spark_width = 22;
 
 /// A table whose last columns are sparklines, which it leaves out for a short capture.
 Table table_with_sparklines(const View& view, std::vector<Column> columns,
@@ -54,7 +54,7 @@ void compose_roles(Page& page, const View& view) {
 }
 
 std::vector<Column> latency_columns(const char* title) {
-  return {{title, Align::left, 36}, {"p50", Align::right}, {"p99", Align::right}, {"max", Align::right}};
+  return {{title}, {"p50", Align::right}, related_column("p99"), related_column("max")};
 }
 
 void compose_brokers(Page& page, const View& view) {
@@ -105,13 +105,9 @@ void compose_topics(Page& page, const View& view) {
 void compose_lag(Page& page, const View& view) {
   if (view.groups.empty()) return;
   const std::size_t most = view.report.rows_shown(10);
-  Table table = table_with_sparklines(view,
-                                      {{"Lag by group", Align::left, 32},
-                                       {"peak", Align::right},
-                                       {"at"},
-                                       {"worst partition", Align::left, 32},
-                                       {"its peak", Align::right}},
-                                      {"lag over time"});
+  Table table = table_with_sparklines(
+      view, {{"Lag by group"}, {"peak", Align::right}, {"at"}, {"worst partition"}, {"its peak", Align::right}},
+      {"lag over time"});
   const auto records = [](std::int64_t n) { return human_count(static_cast<std::uint64_t>(n)); };
   for (std::size_t i = 0; i < std::min(most, view.groups.size()); ++i) {
     const GroupRow& group = view.groups[i];

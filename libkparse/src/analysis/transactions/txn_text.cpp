@@ -27,10 +27,21 @@ Style style(Outcome o) noexcept {
   return Style::plain;
 }
 
+std::string_view api_of(const Fault& f) {
+  if (f.call == "init") return "InitProducerId";
+  if (f.call == "addPartitions") return "AddPartitionsToTxn";
+  if (f.call == "addOffsets") return "AddOffsetsToTxn";
+  if (f.call == "commitOffsets") return "TxnOffsetCommit";
+  if (f.call == "end") return "EndTxn";
+  if (f.call == "writeMarkers") return "WriteTxnMarkers";
+  if (f.call == "produce") return "Produce";
+  return f.call;
+}
+
 std::string faults_text(const std::vector<Fault>& faults) {
   std::string text;
   for (const Fault& f : faults)
-    text += fmt::format("{}{} to {}{}", text.empty() ? "" : ", ", error_text(f.error), f.call,
+    text += fmt::format("{}{}: {}{}", text.empty() ? "" : "; ", api_of(f), error_text(f.error),
                         f.count > 1 ? fmt::format(" ({} times)", human_count(f.count)) : "");
   return text;
 }
@@ -46,7 +57,7 @@ struct Printer {
   bool all;
 
   void more(std::size_t shown, std::size_t of) const {
-    if (shown < of) page.line(4, Style::dim, fmt::format("… {} more (--all)", human_count(of - shown)));
+    if (shown < of) page.line(4, Style::dim, fmt::format("… {} more (see --all)", human_count(of - shown)));
   }
 
   void producer(const Producer& p) const {
@@ -59,34 +70,34 @@ struct Printer {
     page.section("producer");
     page.heading(head + "  " + epochs);
     for (const auto& [key, who] : p.people)
-      page.line(2, "by {} at {}{}", who.client_id_null ? "(no client id)" : printable(who.client_id),
+      page.line(2, "client {} at {}{}", who.client_id_null ? "(no client id)" : printable(who.client_id),
                 printable(who.address),
                 who.software.empty() ? "" : ", " + printable(who.software + " " + who.software_version));
     if (!p.requests_seen)
-      page.line(2, Style::dim, "Its requests are not in the capture; consumers got its markers.");
+      page.line(2, Style::dim, "Its requests are not in the capture, only its transaction markers in Fetch responses.");
     std::string line = fmt::format("{} in {}", plural(p.records, "record"), plural(p.batches, "batch", "batches"));
     if (p.committed + p.aborted + p.others > 0)
       line += fmt::format(", {} committed, {} aborted", human_count(p.committed), human_count(p.aborted));
-    if (p.others > 0) line += fmt::format(", {} ended otherwise", human_count(p.others));
-    if (p.repeated > 0) line += fmt::format(", {} sent again", plural(p.repeated, "batch", "batches"));
-    if (p.gaps > 0) line += fmt::format(", {} in the sequence", plural(p.gaps, "gap"));
-    if (p.old_epochs > 0) line += fmt::format(", {} of an old epoch", plural(p.old_epochs, "batch", "batches"));
-    if (p.own_adds) line += ", adds partitions itself";
+    if (p.others > 0) line += fmt::format(", {} fenced or unknown", human_count(p.others));
+    if (p.repeated > 0) line += fmt::format(", {} resent", plural(p.repeated, "batch", "batches"));
+    if (p.gaps > 0) line += fmt::format(", {}", plural(p.gaps, "sequence gap"));
+    if (p.old_epochs > 0) line += fmt::format(", {} with a stale epoch", plural(p.old_epochs, "batch", "batches"));
+    if (p.own_adds) line += ", sends AddPartitionsToTxn";
     if (p.implied_adds && !p.own_adds) line += ", partitions are added by the broker (KIP-890)";
     if (p.timeout_ms >= 0) line += fmt::format(", timeout {}", human_duration(std::int64_t{p.timeout_ms} * 1'000'000));
     page.line(2, "{}", line);
     if (!p.faults.empty()) page.line(2, Style::red, faults_text(p.faults));
-    if (!p.markers.empty()) page.line(2, "{} of transactions that were not seen", plural(p.markers.size(), "marker"));
+    if (!p.markers.empty()) page.line(2, "{} of transactions that are not in the capture", plural(p.markers.size(), "marker"));
     if (p.transactions.empty()) return;
     Table table({{"begin"},
                       {"packet", Align::right},
                       {"epoch", Align::right},
                       {"outcome"},
-                      {"after", Align::right},
+                      {"duration", Align::right},
                       {"records", Align::right},
-                      {"partitions", Align::left, 56},
-                      {"offsets of", Align::left, 24},
-                      {"errors"}});
+                      text_column("partitions"),
+                      text_column("group"),
+                      text_column("errors")});
     const std::size_t most = all ? p.transactions.size() : std::min(transactions_shown, p.transactions.size());
     const auto importance = [](const Txn& t) {
       return std::pair(t.outcome != Outcome::committed, t.begin_known && t.end_known ? t.end.time_ns - t.begin.time_ns : 0);
@@ -102,11 +113,11 @@ struct Printer {
       std::string groups;
       for (const std::string& g : t.groups) groups += (groups.empty() ? "" : ", ") + printable(g);
       std::string after = t.begin_known && t.end_known && t.whole
-                              ? human_duration(std::max<std::int64_t>(0, t.end.time_ns - t.begin.time_ns))
+                              ? human_interval(std::max<std::int64_t>(0, t.end.time_ns - t.begin.time_ns))
                               : "–";
       if (t.outcome == Outcome::open && t.begin_known)
         after =
-            fmt::format("{} so far", human_duration(std::max<std::int64_t>(0, seen.last.time_ns - t.begin.time_ns)));
+            fmt::format("{} so far", human_interval(std::max<std::int64_t>(0, seen.last.time_ns - t.begin.time_ns)));
       table.row(
           {t.begin_known ? human_time(t.begin.time_ns).substr(11) : "–",
            t.begin_known ? fmt::format("{}", t.begin_first.packet) : "", t.epoch < 0 ? "" : fmt::format("{}", t.epoch),
@@ -119,14 +130,14 @@ struct Printer {
 
   void held() const {
     if (seen.held.empty()) return;
-    page.title("Last stable offset held back (as fetches showed it)");
-    Table table({{"topic", Align::left, 40},
-                      {"partition", Align::right},
-                      {"offset", Align::right},
+    page.title("Last stable offset behind the high watermark (from Fetch responses)");
+    Table table({{"topic"},
+                      key_column("partition", Align::right),
+                      key_column("offset", Align::right),
                       {"since"},
-                      {"for", Align::right},
+                      {"duration", Align::right},
                       {"records", Align::right},
-                      {"by"}});
+                      text_column("blocked by")});
     const std::size_t most = all ? seen.held.size() : std::min(held_shown, seen.held.size());
     const auto length = [](const Held& h) { return h.until.time_ns - h.since.time_ns; };
     for (const std::size_t i : most_important(seen.held, most, length)) {
@@ -135,9 +146,9 @@ struct Printer {
       table.row(
           {printable(seen.topics.label(h.partition.topic).shown()), fmt::format("{}", h.partition.partition),
            fmt::format("{}", h.offset), human_time(h.since.time_ns).substr(11),
-           human_duration(std::max<std::int64_t>(0, h.until.time_ns - h.since.time_ns)) + (h.at_end ? " and on" : ""),
+           human_interval(std::max<std::int64_t>(0, h.until.time_ns - h.since.time_ns)) + (h.at_end ? " so far" : ""),
            human_count(static_cast<std::uint64_t>(h.most)),
-           by.producer < 0 ? "not seen" : name(seen.producers[static_cast<std::size_t>(by.producer)])});
+           by.producer < 0 ? "unknown" : name(seen.producers[static_cast<std::size_t>(by.producer)])});
     }
     page.table(table, 2);
     more(most, seen.held.size());
@@ -161,7 +172,7 @@ struct Printer {
 void compose(Page& page, const TxnsSeen& seen, bool all) {
   const Printer printer{page, seen, all};
   page.section("nothing");
-  if (seen.producers.empty()) page.line(0, "No producer with an id was seen.");
+  if (seen.producers.empty()) page.line(0, "No idempotent or transactional producers were found.");
   std::size_t shown = 0;
   for (const Producer& p : seen.producers) {
     if (!all && shown >= producers_shown) break;

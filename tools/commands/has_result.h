@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "commands/command.h"
+
+namespace kparse::cli {
+
+/// False if no input could be read and the output is text: an empty report would only distract from the error.
+[[nodiscard]] inline bool has_result(const Context& context, const Summary& summary) {
+  return context.options.format != Format::text || !read_nothing(summary.run);
+}
+
+}  // namespace kparse::cli
