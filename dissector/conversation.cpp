@@ -252,61 +252,6 @@ void Conversation::on_missing(int direction, std::uint64_t offset, std::uint64_t
   connection_->gap(direction, offset, bytes, cut, shown, now);
 }
 
-/// Everything before the frame's end belongs to what has been shown. Earlier packets learn what became of their bytes.
-void Conversation::claim(const Pdu& pdu) {
-  Direction& d = directions_[direction_of(pdu.from)];
-  d.done = std::max(d.done, pdu.offset + 4 + pdu.size);
-  for (const Arrived& a : d.arrived) {
-    if (a.offset >= d.done) break;
-    Shown& s = *a.shown;
-    if (&s == now_) continue;
-    const std::uint64_t end = a.offset + a.bytes;
-    if (end > d.done) {
-      if (s.rest == Shown::Rest::waiting) s.rest_bytes = static_cast<std::uint32_t>(end - d.done);
-    } else if (end > pdu.offset) {
-      s.completed_in = pdu.packet;
-      s.at_end = !now_;
-    } else if (s.rest == Shown::Rest::waiting) {
-      s.rest = Shown::Rest::skipped;
-    }
-  }
-  std::erase_if(d.arrived, [&](const Arrived& a) { return a.offset + a.bytes <= d.done; });
-}
-
-namespace {
-
-/// A frame is handed on after the gap that ends it, and comes before it.
-bool comes_before(const Pdu& pdu, const Pdu& other) noexcept {
-  return other.kind == Pdu::Kind::gap && pdu.kind != Pdu::Kind::gap && pdu.kind != Pdu::Kind::skipped &&
-         other.from == pdu.from && other.offset > pdu.offset;
-}
-
-}  // namespace
-
-void Conversation::show_late(const Pdu& pdu) {
-  std::vector<const Pdu*>& list = late_[pdu.packet];
-  auto place = list.end();
-  while (place != list.begin() && comes_before(pdu, **std::prev(place))) --place;
-  list.insert(place, &pdu);
-}
-
-void Conversation::append(Pdu* pdu) {
-  pdu->known_in = now_ ? packet_ : pdu->packet;
-  if (!now_ || pdu->packet != packet_) show_late(*pdu);
-  if (!now_) return;
-  Pdu** place = last_pdu_ && last_pdu_->kind != Pdu::Kind::gap ? &last_pdu_->next : &now_->first;
-  while (*place && !comes_before(*pdu, **place)) place = &(*place)->next;
-  pdu->next = *place;
-  *place = pdu;
-  if (!pdu->next) last_pdu_ = pdu;
-}
-
-/// A frame that lacks bytes is complete only when the wait for them ends, so its last captured packet stands for it.
-std::uint32_t Conversation::packet_of(const Frame& f) const noexcept {
-  const bool by_last = f.error.code == Code::lost || (!f.whole() && !now_);
-  return static_cast<std::uint32_t>((by_last ? f.last : f.completed).packet);
-}
-
 /// Findings cite a frame's first packet, and Wireshark shows the frame in another one.
 Frame Conversation::as_shown(const Frame& f) const noexcept {
   Frame shown = f;
@@ -316,50 +261,6 @@ Frame Conversation::as_shown(const Frame& f) const noexcept {
 
 void Conversation::RecordSets::on_records(const RecordsSeen& r) {
   if (!r.records.empty()) seen.push_back(r.records);
-}
-
-/// Where a frame's bytes are to be shown from.
-void Conversation::place(Pdu& pdu, const Frame& f) {
-  const int direction = direction_of(f.from);
-  const auto length = static_cast<std::uint32_t>(4 + f.data.size());
-  pdu.bytes = length;
-  const std::int64_t at = static_cast<std::int64_t>(f.offset) - bytes_offset_;
-  const std::int64_t end = at + length;
-  // What this packet has of it; the size field tells nothing that isn't known.
-  const std::int64_t there = std::min<std::int64_t>(static_cast<std::int64_t>(f.data.size()), end);
-  const bool ends_here = now_ && pdu.packet == packet_ && direction == bytes_direction_ && f.offset_exact && there >= 0 &&
-                         end <= static_cast<std::int64_t>(bytes_.size()) &&
-                         (there == 0 || std::memcmp(bytes_.data() + (end - there), f.data.data() + (length - 4 - there),
-                                                    static_cast<std::size_t>(there)) == 0);
-  if (ends_here && at >= 0) {
-    pdu.at = static_cast<std::uint32_t>(at);
-    return;
-  }
-  Kept* const kept = capture()->bytes.keep(f.size, f.data, record_sets_.seen, ends_here ? static_cast<std::uint32_t>(there) : 0);
-  find_pieces(*kept, f, direction, length);
-  pdu.kept = kept;
-  pdu.is_kept = true;
-}
-
-void Conversation::find_pieces(Kept& kept, const Frame& f, int direction, std::uint32_t length) {
-  const auto overlap = [&](const Arrived& a) {
-    const std::uint64_t from = std::max(a.offset, f.offset), to = std::min(a.offset + a.bytes, f.offset + length);
-    return from < to ? static_cast<std::uint32_t>(to - from) : 0;
-  };
-  const auto& arrived = directions_[direction].arrived;
-  std::uint32_t count = 0;
-  for (const Arrived& a : arrived) count += overlap(a) > 0;
-  if (count == 0) return;
-  auto* pieces = static_cast<Piece*>(in_file_scope(count * sizeof(Piece)));
-  kept.pieces = pieces;
-  for (const Arrived& a : arrived) {
-    const std::uint32_t bytes = overlap(a);
-    if (bytes == 0) continue;
-    if (kept.piece_count > 0 && pieces[kept.piece_count - 1].packet == a.shown->packet)
-      pieces[kept.piece_count - 1].bytes += bytes;
-    else
-      pieces[kept.piece_count++] = {a.shown->packet, bytes};
-  }
 }
 
 Pdu* Conversation::add(Pdu::Kind kind, const Frame& f) {

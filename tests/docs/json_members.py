@@ -41,7 +41,7 @@ OTHERS = {
 }
 # The keys inside these objects are data (names of topics, errors, releases) or Kafka's own field names.
 DATA = {
-    "report": {"versions", "errors", "codecs", "headers", "apis", "otherConversations", "sealed", "alerts"},
+    "report": {"versions", "errors", "codecs", "framings", "headers", "apis", "otherConversations", "sealed", "alerts"},
     "dump": {"body"},
     "records": {"keyDecoded", "valueDecoded", "fields"},
     "audit": {"releases"},

@@ -201,7 +201,7 @@ void draft_batch(const Item& batch, const Item& profile_name, std::int64_t now, 
 void MessageBuilder::batch(const Item& i, Writer& out) {
   i.only({"magic", "codec", "timestampType", "baseOffset", "partitionLeaderEpoch", "producerId", "producerEpoch",
           "baseSequence", "transactional", "control", "deleteHorizon", "lastOffsetDelta", "baseTimestamp", "maxTimestamp",
-          "timestamp", "count", "crcValid", "xerial", "xerialBlock", "wrong", "records", "draft", "draftIntegers",
+          "timestamp", "count", "crcValid", "framing", "xerial", "xerialBlock", "wrong", "records", "draft", "draftIntegers",
           // what dump prints besides, and follows from the others
           "batchLength", "crc"},
          "a batch");
@@ -224,6 +224,7 @@ void MessageBuilder::batch(const Item& i, Writer& out) {
   take(i, "lastOffsetDelta", b.last_offset_delta);
   take(i, "baseTimestamp", b.base_timestamp);
   take(i, "maxTimestamp", b.max_timestamp);
+  if (const Item* framing = i.find("framing")) b.compression.xerial = as_text(*framing) != "raw";
   take(i, "xerial", b.compression.xerial);
   take(i, "xerialBlock", b.compression.xerial_block);
   bool valid = true;
