@@ -3,6 +3,7 @@
 # no public header includes them. tests/layers checks which part may include which.
 
 pkg_check_modules(PCAP REQUIRED libpcap)
+pkg_check_modules(ARCHIVE REQUIRED libarchive)
 find_package(absl REQUIRED GLOBAL)
 find_package(fmt REQUIRED GLOBAL)
 find_package(RapidJSON REQUIRED)
@@ -14,7 +15,7 @@ set(analysis_sources ${CMAKE_CURRENT_SOURCE_DIR}/src)
 # Capture files to TCP streams. It needs nothing of Kafka, so tests can link it alone.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${analysis_sources}/capture/*.cpp)
 add_library(kparse_capture STATIC ${sources})
-target_include_directories(kparse_capture PUBLIC ${analysis_sources} PRIVATE ${PCAP_INCLUDE_DIRS})
+target_include_directories(kparse_capture PUBLIC ${analysis_sources} PRIVATE ${PCAP_INCLUDE_DIRS} ${ARCHIVE_INCLUDE_DIRS})
 target_link_libraries(kparse_capture
   PUBLIC kparse_wire absl::flat_hash_map Threads::Threads
   PRIVATE PkgConfig::ZSTD ZLIB::ZLIB ${CMAKE_DL_LIBS})
@@ -27,6 +28,9 @@ else()
   set(pcap_name ${PCAP_SHARED})
 endif()
 set_source_files_properties(src/capture/file/libpcap.cpp PROPERTIES COMPILE_DEFINITIONS "KPARSE_LIBPCAP=\"${pcap_name}\"")
+# capture/file/archive.cpp loads libarchive, whose major version has been 13 since 2013.
+target_compile_definitions(kparse_capture PRIVATE
+  "KPARSE_LIBARCHIVE=\"$<IF:$<PLATFORM_ID:Darwin>,libarchive.13.dylib,libarchive.so.13>\"")
 
 add_library(kparse_analysis STATIC $<TARGET_OBJECTS:kparse_capture>)
 add_library(kparse::analysis ALIAS kparse_analysis)

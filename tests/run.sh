@@ -213,8 +213,9 @@ check "incidents" incidents.py "$shared/captures/incidents"
 check "no incidents in healthy captures" incidents.py "$shared/captures/real"
 check "production networks" expect.py "$shared/captures/field" --only area=capture
 check "specifications" expect.py "$shared/captures/spec" --only area=capture
-check "everyday captures" ordinary.py "$shared/captures/ordinary" 'any-*' 'both-ends*' sidecar redirected two-clients \
-  nflog 'pktap*' 'etl2*' radiotap ppi '*link-type' '*snaplen*' '*-typo'
+check "everyday input" ordinary.py "$shared/captures/ordinary"
+check "input from bug reports" expect.py "$shared/captures/field" --only area=input
+check "input as specified" expect.py "$shared/captures/spec" --only area=input
 if [ -e $plugin ]; then
   check "Wireshark in the field" expect.py "$shared/captures/field" --only area=plugin \
     --tshark "$(printf '%q ' "$PWD/tests/dissector/tshark.py" "$PWD/$plugin")"

@@ -156,11 +156,9 @@ TEST(Source, WhatCannotBeRead) {
   EXPECT_EQ(read(f.path() + "/none").info.error, "No such file or directory");
   EXPECT_EQ(read(f.path()).info.error, "Is a directory");
   EXPECT_EQ(read(f.write("a", {})).info.error, "is empty");
-  EXPECT_EQ(read(f.write("a", bytes("ab"))).info.error, "is no capture: it ends at byte 2");
-  EXPECT_EQ(read(f.write("a", bytes("GET / HTTP/1.0"))).info.error,
-            "is no capture: unknown magic number 47455420 at byte 0");
-  EXPECT_EQ(read(f.write("a", gzip(bytes("hello world")))).info.error,
-            "is no capture: unknown magic number 68656c6c at byte 0");
+  EXPECT_EQ(read(f.write("a", bytes("ab"))).info.error, "is not a capture: it ends at byte 2");
+  EXPECT_TRUE(read(f.write("a", bytes("GET / HTTP/1.0"))).info.error.starts_with("is text, not a pcap"));
+  EXPECT_TRUE(read(f.write("a", gzip(bytes("hello world")))).info.error.starts_with("is text, not a pcap"));
   EXPECT_EQ(read(f.write("a", Raw{0x1f, 0x8b, 8, 0, 0})).info.error,
             "gzip data ends early at byte 5 of the compressed file");
 }
@@ -173,7 +171,7 @@ TEST(Source, LyingLengthsAreDamageAtTheirPlace) {
   const Read r = read(f.write("a", file));
   EXPECT_EQ(r.packets.size(), 2u);
   ASSERT_TRUE(r.info.damage);
-  EXPECT_EQ(r.info.damage->reason, "a packet length that can't be (4294967295)");
+  EXPECT_EQ(r.info.damage->reason, "an impossible packet length (4294967295)");
   EXPECT_EQ(r.info.damage->offset, third);
 }
 

@@ -114,7 +114,7 @@ TEST(EncodeCommand, WrongUsage) {
   refused({"--message", "MetadataRequset", "--version", "1"}, "did you mean MetadataRequest");
   refused({"--message", "MetadataRequest", "--version", "99"}, "has no version 99, only 0 to 13");
   refused({"--message", "OffsetCommitKey", "--version", "0", "--header"}, "it is no request or response");
-  refused({"--batch", "--raw"}, "exclude each other");
+  refused({"--batch", "--raw"}, "cannot be used together");
   EXPECT_EQ(run({"encode", "--message", "MetadataRequest", "--version", "1", "/no/such/file"}).status, 3);
 }
 

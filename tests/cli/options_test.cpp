@@ -126,8 +126,8 @@ TEST(Options, Values) {
             "");
   EXPECT_EQ(o.max_batch, 64u << 20);
   EXPECT_EQ(o.max_ratio, 10u);
-  EXPECT_EQ(o.from_ns, 1'714'521'600'000'000'000);
-  EXPECT_EQ(o.to_ns, 1'714'564'800'500'000'000);
+  EXPECT_EQ(o.from->ns, 1'714'521'600'000'000'000);
+  EXPECT_EQ(o.to->ns, 1'714'564'800'500'000'000);
   ASSERT_EQ(o.topic_ids.size(), 1u);
   EXPECT_EQ(o.topic_ids[0].name, "__cluster_metadata");
   EXPECT_EQ(o.topic_ids[0].id[15], 1);
@@ -139,13 +139,13 @@ TEST(Options, Values) {
 }
 
 TEST(Options, MistakesAreNamed) {
-  EXPECT_EQ(wrong_with({"--fromat", "json", "x"}), "there is no option '--fromat'; did you mean --format?");
-  EXPECT_EQ(wrong_with({"--zzzzzzz", "x"}), "there is no option '--zzzzzzz'");
+  EXPECT_EQ(wrong_with({"--fromat", "json", "x"}), "unknown option '--fromat'; did you mean --format?");
+  EXPECT_EQ(wrong_with({"--zzzzzzz", "x"}), "unknown option '--zzzzzzz'");
   EXPECT_EQ(wrong_with({"--top", "t", "x"}), "'--top' could be --topic or --topic-id");
-  EXPECT_EQ(wrong_with({"-x"}), "there is no option '-x'");
-  EXPECT_NE(wrong_with({"--format", "xml", "x"}).find("'xml' is none of text|json"), std::string::npos);
-  EXPECT_NE(wrong_with({"--max-batch", "much", "x"}).find("'much' is not a size"), std::string::npos);
-  EXPECT_NE(wrong_with({"--secrets", "hide", "x"}).find("'hide' is not 'show'"), std::string::npos);
+  EXPECT_EQ(wrong_with({"-x"}), "unknown option '-x'");
+  EXPECT_NE(wrong_with({"--format", "xml", "x"}).find("'xml' for --format (expected text or json)"), std::string::npos);
+  EXPECT_NE(wrong_with({"--max-batch", "much", "x"}).find("'much' for --max-batch (expected a size"), std::string::npos);
+  EXPECT_NE(wrong_with({"--secrets", "hide", "x"}).find("'hide' for --secrets (expected show)"), std::string::npos);
   EXPECT_NE(wrong_with({"--port-only", "x"}).find("--port"), std::string::npos);
   EXPECT_NE(wrong_with({"x", "--output"}), "");
 }
@@ -155,7 +155,7 @@ TEST(Options, DraftProfilesAreChecked) {
   ASSERT_EQ(parse({"--draft-headers", "kip82-varint", "--header-register", "ours.txt", "a.pcap"}, o), "");
   EXPECT_EQ(o.draft_headers, "kip82-varint");
   EXPECT_EQ(o.header_register, "ours.txt");
-  EXPECT_NE(wrong_with({"--draft-headers", "kip99", "x"}).find("'kip99' is none of kip82-varint|kip82-int32"), std::string::npos);
+  EXPECT_NE(wrong_with({"--draft-headers", "kip99", "x"}).find("'kip99' for --draft-headers (expected kip82-varint, kip82-int32"), std::string::npos);
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "cli/time_text.h"
 #include "commands/parse.h"
+#include "pipeline/selection_values.h"
 
 #include <gtest/gtest.h>
 
@@ -16,7 +18,8 @@ TEST(ParseSize, UnitsAndLimits) {
   EXPECT_EQ(parse_size("256MiB"), 268435456u);
   EXPECT_EQ(parse_size("2GB"), 2'000'000'000u);
   EXPECT_EQ(parse_size("18446744073709551615"), UINT64_MAX);
-  for (const char* wrong : {"", "M", "-1", "1.5M", "1X", "1Mi", "1 M", "18446744073709551616", "18446744073709551615K"})
+  for (const char* same : {"256m", "256 MiB", "256Mi", "0.25G"}) EXPECT_EQ(parse_size(same), 268435456u) << same;
+  for (const char* wrong : {"", "M", "-1", "1.5", "1X", "1.M", "1,5M", "18446744073709551616", "18446744073709551615K"})
     EXPECT_FALSE(parse_size(wrong)) << wrong;
 }
 
@@ -31,7 +34,15 @@ TEST(ParseTime, WaysToWriteOne) {
   EXPECT_EQ(parse_time("2024-05-01"), noon - 43'200'000'000'000);
   EXPECT_EQ(parse_time("1714564800"), noon);
   EXPECT_EQ(parse_time("1714564800.5"), noon + 500'000'000);
-  for (const char* wrong : {"", "now", "2024-13-01", "2024-02-30", "2024-05-01T25:00Z", "2024-05-01T12:00:00X",
+  for (const char* same : {"[2024-05-01 12:00:00,000]", "2024/05/01 12:00:00", "2024-05-01 12:00:00 UTC", "20240501T120000Z",
+                           "2024-05-01 14:00:00 +0200 CEST", "2024-05-01 13:00+01", "May  1, 2024 12:00:00.000000000 UTC",
+                           "Wed May 01 12:00:00 UTC 2024", "Wed, 01 May 2024 12:00:00 GMT", "1714564800000",
+                           "CreateTime:1714564800000", "1714564800000000", "1714564800000000000"})
+    EXPECT_EQ(parse_time(same), noon) << same;
+  EXPECT_EQ(parse_duration("3 min 20 s"), 200'000'000'000);
+  EXPECT_EQ(parse_duration("1.5ms"), 1'500'000);
+  for (const char* wrong : {"", "5", "1,500 ms", "s", "999999d"}) EXPECT_FALSE(parse_duration(wrong)) << wrong;
+  for (const char* wrong : {"2024-05-01 12:00:00 CST", "01/05/2024", "", "now", "2024-13-01", "2024-02-30", "2024-05-01T25:00Z", "2024-05-01T12:00:00X",
                             "2024-05-01T12:00:00+2", "1714564800.", "-5", "99999999999999", "9999-01-01"})
     EXPECT_FALSE(parse_time(wrong)) << wrong;
 }
@@ -48,15 +59,15 @@ TEST(ParsePorts, ListsAndRanges) {
 
 TEST(ParseTopicId, BothSpellings) {
   // Kafka's Uuid.METADATA_TOPIC_ID and its toString().
-  const auto id = parse_topic_id("AAAAAAAAAAAAAAAAAAAAAQ");
+  const auto id = topic_id_of("AAAAAAAAAAAAAAAAAAAAAQ");
   ASSERT_TRUE(id);
   EXPECT_EQ((*id)[15], 1);
   EXPECT_EQ((*id)[14], 0);
-  EXPECT_EQ(parse_topic_id("00000000-0000-0000-0000-000000000001"), id);
-  EXPECT_EQ(parse_topic_id("-_-_-_-_-_-_-_-_-_-_-w"), parse_topic_id("fbffbffbffbffbffbffbffbffbffbffb"));
-  for (const char* wrong : {"", "AAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAR", "AAAAAAAAAAAAAAAAAAAA+A",
+  EXPECT_EQ(topic_id_of("00000000-0000-0000-0000-000000000001"), id);
+  EXPECT_EQ(topic_id_of("-_-_-_-_-_-_-_-_-_-_-w"), topic_id_of("fbffbffbffbffbffbffbffbffbffbffb"));
+  for (const char* wrong : {"", "AAAAAAAAAAAAAAAAAAAAA", 
                             "000000000000000000000000000000001", "xyz"})
-    EXPECT_FALSE(parse_topic_id(wrong)) << wrong;
+    EXPECT_FALSE(topic_id_of(wrong)) << wrong;
 }
 
 }  // namespace

@@ -233,7 +233,6 @@ TEST(Decrypt, wrong_calls) {
                                              {"decrypt", capture},
                                              {"decrypt", "--embed-secrets", "--streams", "x", capture, "y"},
                                              {"decrypt", "--api", "Fetch", capture, "y"},
-                                             {"decrypt", "--embed-secrets", "-", "y"},
                                              {"decrypt", "--embed-secrets", capture, embedded, "y"}})
     EXPECT_EQ(run(call).status, 2) << testing::PrintToString(call);
 }

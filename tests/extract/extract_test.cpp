@@ -139,10 +139,10 @@ TEST_F(Extracted, InitialSequenceNumbersDifferBetweenFiles) {
   EXPECT_EQ(numbers.size(), 4u);
 }
 TEST_F(Extracted, NothingThere) {
-  EXPECT_NE(extract({"--packet", "1"}, 1).find("no Kafka frame is there"), std::string::npos);
+  EXPECT_NE(extract({"--packet", "1"}, 1).find("no Kafka message to extract"), std::string::npos);
   EXPECT_NE(extract({"--packet", "99999"}, 1).find("no such packet"), std::string::npos);
-  EXPECT_NE(extract({"--packet", "x"}, 2).find("is none of"), std::string::npos);
-  EXPECT_NE(extract({}, 2).find("what?"), std::string::npos);
+  EXPECT_NE(extract({"--packet", "x"}, 2).find("invalid value"), std::string::npos);
+  EXPECT_NE(extract({}, 2).find("say what to extract"), std::string::npos);
   EXPECT_FALSE(fs::exists(out));
 }
 TEST_F(Extracted, SeveralCaptures) {

@@ -112,7 +112,7 @@ TEST_P(Redacted, NothingPlantedIsLeft) {
     EXPECT_EQ(count(after, word), 0u) << word;
     EXPECT_EQ(count(raw, word), 0u) << word;
   }
-  EXPECT_NE(said.find("could not be read as records"), std::string::npos) << said;  // it says so
+  EXPECT_NE(said.find("could not be decoded"), std::string::npos) << said;  // it says so
   // base64 of PLANTED at each of three places
   for (const char* word : {"UExBTlRF", "QTEFOVEV", "MQU5URU"}) EXPECT_EQ(count(after, word), 0u) << word;
 }

@@ -7,7 +7,8 @@ std::span<const Target> targets() noexcept {
   static constexpr Target all[] = {{"frames", frames},         {"dialogue", dialogue}, {"lint", lint},         {"messages", messages},
                                    {"payloads", payloads},     {"records", records},   {"codecs", codecs},     {"capture_file", capture_file},
                                    {"packets", packets},       {"segments", segments}, {"encode", encode},     {"craft", craft},
-                                   {"settings", settings},     {"summary", summary},   {"plugin", plugin}};
+                                   {"settings", settings},     {"summary", summary},   {"plugin", plugin},
+                                   {"pasted", pasted},         {"option_values", option_values}, {"containers", containers}};
   return all;
 }
 

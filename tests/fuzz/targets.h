@@ -50,6 +50,12 @@ void settings(Bytes);
 void summary(Bytes);
 /// The parsers of the Wireshark plugin.
 void plugin(Bytes);
+/// Text or bytes for `kparse decode`, through to the annotated view.
+void pasted(Bytes);
+/// Times, durations, hosts, patterns, topic ids and templates.
+void option_values(Bytes);
+/// Archives, compressed and concatenated captures, and tcpdump's text.
+void containers(Bytes);
 
 struct Target {
   std::string_view name;

@@ -21,6 +21,7 @@ RUNS = {
     "lint": [["--all"], []],
     "audit": [[]],
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
+    "man": None, "completions": None,
     "decrypt": None,    # copies the inside of TLS: no text of its own
     "extract": [["--redact", "--from", "0"]],
 }

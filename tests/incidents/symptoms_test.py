@@ -50,7 +50,7 @@ run.equal(
 )
 
 text = run.run("txns", run.craft("txns", Cluster(open_transaction=(22, 28)).script())).stdout
-transactions, held = text.split("Last stable offset")
+transactions, held = text.split("Records hidden from read_committed")
 for what, part in (("transactions", transactions), ("held offsets", held)):
     run.expect(f"a shortened list of {what} keeps the longest", "more (see --all)" in part and "10:00:22" in part, part)
 

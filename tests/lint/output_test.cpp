@@ -108,7 +108,7 @@ TEST(Ndjson, WhatIsOfNoConversationHasNone) {
 TEST(Text, SaysWhatWhereAndWhatToDo) {
   const Findings found{.findings = {finding()}, .known = 2};
   const std::string text = rendered(found, Format::text);
-  for (const char* part : {"1 warning; 2 hidden by the baseline.", "KP-SLOWLY  ×3", "Fetch took 612 ms.", "packets 12 of a b.pcap, 40 of c.pcap and 1 more",
+  for (const char* part : {"1 warning; 2 hidden by the baseline.", "KP-SLOWLY  ×3", "Fetch took 612 ms.", "first in packets 12 of a b.pcap, 40 of c.pcap",
                            "10.0.0.1:5000 \"billing\" → 10.0.0.9:9092", "▸  Look at the broker's disks."})
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
 }

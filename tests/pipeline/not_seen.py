@@ -155,7 +155,7 @@ class NotSeen(unittest.TestCase):
             ("--client", "c", "Client ids seen: checkout-lz4, billing-1"),
             ("--api", "DeleteTopics", "APIs seen: ApiVersions, Fetch, FindCoordinator"),
             ("--host", "192.0.2.1", "Hosts seen: 10.66.2.101, 10.66.2.1:9092"),
-            ("--conversation", "7", "Conversations seen: 0 to 4"),
+            ("--conversation", "7", "Connection numbers seen: 0 to 4"),
             ("--port", "10092", "Server ports seen: 9092"),
             ("--to", "2001-01-01T00:00:00.000000000Z", "Times seen: 20"),
         ]:

@@ -5,9 +5,16 @@
 
 #include <string>
 
+#include "cli/terminal.h"
+#include "render/reflow.h"
 #include "render/text.h"
 
 namespace kparse::cli {
+
+std::string fit_to_standard_error(const std::string& line) {
+  const std::size_t columns = terminal_size(STDERR_FILENO).columns;
+  return columns == 0 ? line + '\n' : hanging("", line, 2, columns);
+}
 
 void Diagnostics::error(std::string_view file, std::string_view message) {
   errors_.fetch_add(1, std::memory_order_relaxed);
@@ -22,6 +29,19 @@ void Diagnostics::detail(std::string_view file, std::string_view message) {
   if (verbose_) print(file, message);
 }
 
+void Diagnostics::hold() {
+  const std::lock_guard lock(mutex_);
+  holding_ = true;
+  if (progress_) progress_->clear();
+}
+
+void Diagnostics::release() noexcept {
+  const std::lock_guard lock(mutex_);
+  holding_ = false;
+  [[maybe_unused]] const auto written = ::write(STDERR_FILENO, held_.data(), held_.size());
+  held_.clear();
+}
+
 void Diagnostics::print(std::string_view file, std::string_view message) {
   std::string line = "kparse: ";
   if (!file.empty()) {
@@ -29,8 +49,12 @@ void Diagnostics::print(std::string_view file, std::string_view message) {
     line += ": ";
   }
   append_printable(line, message);
-  line += '\n';
+  line = fit_to_standard_error(line);
   const std::lock_guard lock(mutex_);
+  if (holding_) {
+    held_ += line;
+    return;
+  }
   if (progress_) progress_->clear();
   // One write a message, so that messages of several processes don't mix. Nobody to tell when it fails.
   [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <mutex>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "cli/library.h"
@@ -13,6 +14,9 @@
 #include "kparse/analysis/options.h"
 
 namespace kparse::cli {
+
+/// Adds the line feed, and breaks the line if standard error is a terminal.
+[[nodiscard]] std::string fit_to_standard_error(const std::string& line);
 
 /// Thread-safe. Control characters in what is printed are shown as escapes (file names, text from captures).
 class Diagnostics final : public DiagnosticHandler {
@@ -35,11 +39,15 @@ class Diagnostics final : public DiagnosticHandler {
   /// Errors so far. A reader of many captures can tell from it whether all could be read.
   [[nodiscard]] std::uint64_t errors() const noexcept { return errors_; }
 
+  /// While a pager has the terminal, messages wait and the progress bar is hidden.
+  void hold();
+  void release() noexcept;
+
   // The progress bar, which takes itself away for each message.
   void set_progress(When when) noexcept { when_ = when; }
   void on_start(std::uint64_t total_bytes) override { progress_.emplace(when_, quiet_, total_bytes); }
   void on_progress(std::uint64_t bytes, std::uint64_t packets) override {
-    if (progress_) progress_->update(bytes, packets);
+    if (progress_ && !holding_) progress_->update(bytes, packets);
   }
   void on_end() override { progress_.reset(); }
 
@@ -47,6 +55,8 @@ class Diagnostics final : public DiagnosticHandler {
   void print(std::string_view file, std::string_view message);
 
   std::mutex mutex_;
+  std::atomic<bool> holding_{false};
+  std::string held_;
   When when_ = When::never;
   std::optional<Progress> progress_;
   std::atomic<std::uint64_t> errors_{0};

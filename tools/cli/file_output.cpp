@@ -68,10 +68,15 @@ bool FileOutput::open(const std::string& path) {
 }
 
 bool FileOutput::deliver(std::string_view text) {
+  if (std::exchange(may_page_, false) && is_terminal()) {
+    diagnostics_.hold();
+    pager_fd_ = pager_.start_for(text);
+    if (pager_fd_ < 0) diagnostics_.release();
+  }
   const char* data = text.data();
   std::size_t size = text.size();
   while (size > 0 && state_ == State::open) {
-    const ssize_t n = ::write(fd_, data, size);
+    const ssize_t n = ::write(pager_fd_ >= 0 ? pager_fd_ : fd_, data, size);
     if (n >= 0) {
       data += n;
       size -= static_cast<std::size_t>(n);
@@ -112,6 +117,10 @@ bool FileOutput::commit() {
 void FileOutput::discard() noexcept {
   if (state_ == State::open && path_.empty()) flush();
   reset(false);
+  if (std::exchange(pager_fd_, -1) >= 0) {
+    pager_.finish();
+    diagnostics_.release();
+  }
   if (fd_ > STDERR_FILENO) ::close(fd_);
   fd_ = -1;
   if (!temporary_.empty()) ::unlink(temporary_.c_str());

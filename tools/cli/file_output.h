@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cli/library.h"
+#include "cli/pager.h"
 #include "kparse/analysis/output.h"
 #include "render/print.h"
 
@@ -30,6 +31,9 @@ class FileOutput final : public Output {
     print_to(*this, format, std::forward<Args>(args)...);
   }
 
+  /// Text for a terminal goes through a pager if it is longer than the screen. Call it before the first write.
+  void allow_pager() noexcept { may_page_ = true; }
+
   /// Is standard output, and that is a terminal.
   [[nodiscard]] bool is_terminal() const noexcept override;
 
@@ -52,6 +56,9 @@ class FileOutput final : public Output {
   std::string target_;     ///< what is replaced: path_ with symbolic links followed
   std::string temporary_;  ///< "" when the file is written directly
   int fd_ = -1;
+  Pager pager_;
+  int pager_fd_ = -1;
+  bool may_page_ = false;
   State state_ = State::closed;
 };
 

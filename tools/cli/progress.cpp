@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "cli/library.h"
+#include "cli/terminal.h"
 #include "render/human.h"
 
 namespace kparse::cli {
@@ -38,16 +39,21 @@ void Progress::update(std::uint64_t done, std::uint64_t packets) {
   next_ = now + interval;
   const double seconds = std::max(1e-3, std::chrono::duration<double>(now - start_).count());
   const auto rate = human_bytes(static_cast<std::uint64_t>(static_cast<double>(done) / seconds));
-  if (total_ == 0) {
-    show(fmt::format("\r\x1b[K{}, {} packets, {}/s", human_bytes(done), human_count(packets), rate));
-  } else {
-    constexpr std::size_t width = 30;
-    const double share = std::min(1.0, static_cast<double>(done) / static_cast<double>(total_));
-    const auto filled = static_cast<std::size_t>(share * width);
-    show(fmt::format("\r\x1b[K[{}{}] {:3.0f} %  {} of {}, {} packets, {}/s", std::string(filled, '#'),
-                     std::string(width - filled, '.'), share * 100, human_bytes(done), human_bytes(total_),
-                     human_count(packets), rate));
+  const double share = total_ == 0 ? 0 : std::min(1.0, static_cast<double>(done) / static_cast<double>(total_));
+  std::string line = total_ == 0 ? human_bytes(done)
+                                 : fmt::format("{:3.0f} %  {} of {}", share * 100, human_bytes(done), human_bytes(total_));
+  line += fmt::format(", {} packets, {}/s", human_count(packets), rate);
+  // A line that wraps cannot be overwritten.
+  const std::size_t columns = terminal_size(STDERR_FILENO).columns;
+  const std::size_t room = (columns == 0 ? 80 : columns) - 1;
+  constexpr std::size_t longest_text = 63;  // keeps the bar's width steady while the figures grow
+  if (const std::size_t taken = std::max(line.size(), longest_text) + 3; total_ > 0 && room >= taken + 10) {
+    const std::size_t width = std::min<std::size_t>(30, room - taken);
+    const auto filled = static_cast<std::size_t>(share * static_cast<double>(width));
+    line = fmt::format("[{}{}] {}", std::string(filled, '#'), std::string(width - filled, '.'), line);
   }
+  while (line.size() > room) line.resize(line.rfind(", ") == std::string::npos ? room : line.rfind(", "));
+  show("\r\x1b[K" + line);
   shown_ = true;
 }
 

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "kparse/convert.h"
 #include "render/human.h"
 
 namespace kparse::cli {
@@ -21,7 +22,9 @@ std::string read_whole(const std::string& path, std::string& to, std::uint64_t m
     if (to.size() + n > most) return fmt::format("it has more than {}", human_bytes(most));
     to.append(block, n);
   }
-  return std::ferror(file.get()) ? std::strerror(errno) : "";
+  if (std::ferror(file.get())) return std::strerror(errno);
+  to = text_file_to_utf8(std::move(to));
+  return "";
 }
 
 }  // namespace kparse::cli

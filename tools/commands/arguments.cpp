@@ -2,6 +2,7 @@
 #include "commands/arguments.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include <fmt/format.h>
 #include <CLI/App.hpp>
@@ -28,6 +29,33 @@ std::size_t distance(std::string_view a, std::string_view b) {
 bool takes_value(const CLI::App& app, const std::string& name) {
   const CLI::Option* option = app.get_option_no_throw("--" + name);
   return option != nullptr && option->get_items_expected_min() > 0;
+}
+
+/// An abbreviation that was unique in a release keeps its meaning, so these options lose against the others.
+bool was_added_later(std::string_view command, std::string_view option) {
+  const auto among = [option](std::initializer_list<std::string_view> names) {
+    return std::ranges::find(names, option) != names.end();
+  };
+  return among({"annotate", "binary", "brief", "count", "errors", "no-pager", "recognize", "slower-than", "template",
+                "value"}) ||
+         (command == "records" && among({"header", "key", "offset", "partition"})) ||
+         (command == "report" && option == "all") || (command == "decode" && option == "frame") || (command != "extract" && option == "packet");
+}
+
+std::vector<std::string> completions_of(const CLI::App& app, const std::vector<std::string>& names,
+                                        std::string_view typed) {
+  std::vector<std::string> meant;
+  std::ranges::copy_if(names, std::back_inserter(meant), [typed](const auto& name) { return name.starts_with(typed); });
+  std::ranges::sort(meant);
+  std::vector<std::string> earlier = meant;
+  std::erase_if(earlier, [&app](const std::string& name) { return was_added_later(app.get_name(), name); });
+  return earlier.size() == 1 ? earlier : meant;
+}
+
+/// --key and --header are rarely meant as abbreviations of --keylog and --header-register.
+bool is_record_filter(std::string_view name, std::string_view value) {
+  std::error_code ignored;
+  return (name == "key" || name == "header") && value != "-" && !std::filesystem::exists(value, ignored);
 }
 
 }  // namespace
@@ -59,21 +87,21 @@ std::string expand_options(const CLI::App& app, std::vector<std::string>& args) 
       const auto options = app.get_options();
       const auto known =
           std::find_if(options.begin(), options.end(), [&](const CLI::Option* o) { return o->check_sname(name); });
-      if (known == options.end()) return fmt::format("there is no option '-{}'", name);
+      if (known == options.end()) return fmt::format("unknown option '-{}'", name);
       if ((*known)->get_items_expected_min() > 0 && arg.size() == 2) ++i;
       continue;
     }
     const auto equals = arg.find('=');
     std::string name = arg.substr(2, equals == std::string::npos ? equals : equals - 2);
     if (std::find(names.begin(), names.end(), name) == names.end()) {
-      std::vector<std::string> meant;
-      for (const auto& full : names)
-        if (full.starts_with(name)) meant.push_back(full);
-      std::sort(meant.begin(), meant.end());
+      const std::vector<std::string> meant = completions_of(app, names, name);
+      const std::string value = equals != std::string::npos ? arg.substr(equals + 1) : i + 1 < args.size() ? args[i + 1] : "";
+      if (is_record_filter(name, value))
+        return fmt::format("unknown option '--{0}'; to find records, use kparse records --{0}", name);
       if (meant.size() > 1) return fmt::format("'--{}' could be --{}", name, fmt::join(meant, " or --"));
       if (meant.empty()) {
         const std::string near = nearest(name, names);
-        return fmt::format("there is no option '--{}'{}", name,
+        return fmt::format("unknown option '--{}'{}", name,
                            near.empty() ? "" : fmt::format("; did you mean --{}?", near));
       }
       arg.replace(2, name.size(), meant[0]);

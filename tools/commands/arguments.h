@@ -16,7 +16,7 @@ namespace kparse::cli {
 [[nodiscard]] std::string nearest(std::string_view typed, const std::vector<std::string>& names);
 
 /// Writes shortened long options in `args` (those of a command, without program and command name) in full.
-/// Returns "" or what is wrong with an option.
+/// The name of `app` is that of the command. Returns "" or what is wrong with an option.
 [[nodiscard]] std::string expand_options(const CLI::App& app, std::vector<std::string>& args);
 
 }  // namespace kparse::cli

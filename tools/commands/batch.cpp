@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "commands/batch.h"
 
+#include "commands/byte_input.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cmath>
@@ -124,11 +126,9 @@ void say_error(JsonWriter& out, std::string_view error) {
 
 void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
                    const std::function<void(const Json&, JsonWriter&)>& answer) {
-  char* line = nullptr;
-  std::size_t capacity = 0;
   JsonWriter out;
-  for (ssize_t size; to.wanted() && (size = getline(&line, &capacity, in)) >= 0;) {
-    std::string_view text(line, static_cast<std::size_t>(size));
+  LineReader lines(in);
+  for (std::string_view text; to.wanted() && lines.next(text);) {
     while (!text.empty() && (text.back() == '\n' || text.back() == '\r')) text.remove_suffix(1);
     if (text.find_first_not_of(" \t") == std::string_view::npos) continue;
     out.clear();
@@ -146,7 +146,7 @@ void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
     out.newline();
     to.write(out.view());
   }
-  std::free(line);
+  
 }
 
 }  // namespace kparse::cli

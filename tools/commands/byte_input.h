@@ -24,6 +24,26 @@ using InputFile = std::unique_ptr<std::FILE, CloseFile>;
 /// False: errno tells why not.
 [[nodiscard]] bool read_all(std::FILE*, std::vector<std::uint8_t>& to);
 
+/// Reads a text file line by line as UTF-8. A file in UTF-16 is read whole first.
+class LineReader {
+ public:
+  explicit LineReader(std::FILE* file) noexcept : file_(file) {}
+  ~LineReader();
+  LineReader(const LineReader&) = delete;
+  LineReader& operator=(const LineReader&) = delete;
+
+  /// The line keeps its line end, and is valid until the next call. False at the end, or after a read error.
+  [[nodiscard]] bool next(std::string_view& line);
+
+ private:
+  std::FILE* file_;
+  char* buffer_ = nullptr;
+  std::size_t capacity_ = 0;
+  bool started_ = false;
+  std::string converted_;
+  std::string_view pending_;
+};
+
 /// Bytes of hex digits, blanks between them ignored; nothing if it is something else.
 [[nodiscard]] std::optional<std::vector<std::uint8_t>> parse_hex(std::string_view);
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -19,9 +20,12 @@ enum ExitStatus : int { status_done = 0, status_findings = 1, status_usage = 2, 
 /// What every command says of itself.
 struct CommandInfo {
   std::string_view summary;      ///< one line, in `kparse --help`
-  std::string_view examples;     ///< lines for the end of `kparse NAME --help`
+  /// Lines for the end of `kparse NAME --help`: a command, with an optional comment after two spaces; a line that is
+  /// shown as it is, after "> "; or a paragraph.
+  std::string_view examples;
   std::vector<Format> formats;   ///< what --format may be; the first is the default
   Takes takes = Takes::nothing;  ///< groups of common options
+  std::string_view arguments = {};  ///< For the usage line, where the declared arguments do not say enough.
 };
 
 struct Context {
@@ -47,6 +51,11 @@ class Command {
   /// The command's own options; values go to members. Options that take a list need `allow_extra_args(false)`, else
   /// they swallow the captures.
   virtual void add_options(CLI::App&) {}
+  /// Called before the captures are looked at. It may take the name of its result out of them. Returns what is wrong
+  /// with the call, or "".
+  [[nodiscard]] virtual std::string check_arguments(CommonOptions&) { return ""; }
+  /// Pipes are then read into memory first.
+  [[nodiscard]] virtual bool reads_twice() const noexcept { return false; }
   /// Returns a ExitStatus. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should
   /// end early when `out.wanted()` is false (closed pipe, full disk).
   virtual int run(Context&) = 0;

@@ -11,6 +11,7 @@
 #include "capture/file/pcapng_writer.h"
 #include "commands/byte_input.h"
 #include "commands/command.h"
+#include "kparse/convert.h"
 #include "commands/own_input.h"
 #include "craft/item.h"
 #include "craft/script.h"
@@ -24,28 +25,32 @@ namespace {
 class CraftCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "A capture from a script of requests and answers",
+    return {.summary = "Build a capture from a script of requests and responses",
             .examples =
                 "  kparse craft hello.yaml -o hello.pcapng\n"
                 "  kparse craft hello.yaml hello.pcapng               the same\n"
                 "  kparse craft hello.yaml -o - | kparse dump -\n"
                 "A script, YAML or JSON:\n"
-                "  clientId: demo\n"
-                "  steps:\n"
-                "    - request: ApiVersions\n"
-                "      version: 3\n"
-                "      body: {clientSoftwareName: demo, clientSoftwareVersion: '1'}\n"
-                "      answer: {apiKeys: [{apiKey: 0, minVersion: 0, maxVersion: 9}]}\n"
-                "    - request: Produce\n"
-                "      version: 9\n"
-                "      body:\n"
-                "        acks: -1\n"
-                "        topicData:\n"
-                "          - name: orders\n"
-                "            partitionData:\n"
-                "              - records: [{codec: lz4, records: [{key: k, value: v, headers: [[trace, '42']]}]}]\n"
-                "      answer: {responses: [{name: orders, partitionResponses: [{index: 0, baseOffset: 7}]}]}\n"
-                "  docs/commands/craft.md has all of it: several connections, old record formats, loss, SASL, raw bytes.\n",
+                "> clientId: demo\n"
+                "> steps:\n"
+                ">   - request: ApiVersions\n"
+                ">     version: 3\n"
+                ">     body: {clientSoftwareName: demo, clientSoftwareVersion: '1'}\n"
+                ">     answer: {apiKeys: [{apiKey: 0, minVersion: 0, maxVersion: 9}]}\n"
+                ">   - request: Produce\n"
+                ">     version: 9\n"
+                ">     body:\n"
+                ">       acks: -1\n"
+                ">       topicData:\n"
+                ">         - name: orders\n"
+                ">           partitionData:\n"
+                ">             - records:\n"
+                ">                 - codec: lz4\n"
+                ">                   records: [{key: k, value: v, headers: [[trace, '42']]}]\n"
+                ">     answer:\n"
+                ">       responses:\n"
+                ">         - {name: orders, partitionResponses: [{index: 0, baseOffset: 7}]}\n"
+                "docs/commands/craft.md describes the rest: several connections, old record formats, loss, SASL, raw bytes.\n",
             .formats = {},
             .takes = Takes::nothing};
   }
@@ -69,7 +74,7 @@ class CraftCommand final : public Command {
     }
     craft::Script script;
     try {
-      script = craft::read_script(std::string(bytes.begin(), bytes.end()));
+      script = craft::read_script(text_file_to_utf8({bytes.begin(), bytes.end()}));
     } catch (const craft::ScriptError& e) {
       context.diagnostics.error(e.line() > 0 ? fmt::format("{}:{}", name, e.line()) : name, e.reason());
       context.out.discard();

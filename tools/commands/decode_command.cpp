@@ -2,9 +2,10 @@
 // kparse decode: message bytes, record batches and payloads to JSON, without a capture.
 #include "commands/decode_command.h"
 
+#include <unistd.h>
+
 #include <cerrno>
 #include <cstring>
-#include <filesystem>
 #include <memory>
 
 #include <fmt/format.h>
@@ -13,7 +14,12 @@
 
 #include "commands/byte_input.h"
 #include "commands/command.h"
+#include "commands/decode_input.h"
+#include "commands/decode_printer.h"
 #include "commands/header_setup.h"
+#include "commands/message_name.h"
+#include "commands/option_kinds.h"
+#include "commands/schema_find.h"
 
 namespace kparse::cli {
 namespace {
@@ -21,33 +27,49 @@ namespace {
 class Decode final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Message bytes to Kafka's JSON, no capture needed",
+    return {.summary = "Decode message bytes that you paste or save, without a capture",
             .examples =
-                "  kparse decode --message ApiVersionsRequest --version 3 0b6c696272646b61666b6106322e332e3000\n"
-                "  kparse decode --message FetchResponse --version 12 --header response.bin\n"
-                "  kparse decode --records 00000000000000000001.log\n"
-                "  kparse decode --payload connect-assignment 0000...\n"
-                "  kparse decode --batch < messages.ndjson\n",
-            .formats = {Format::json},
-            .takes = Takes::values | Takes::secrets | Takes::headers};
+                "kparse decode 0000000e0012000000000007000464656d6f    a request\n"
+                "kparse decode --annotate request.txt response.txt\n"
+                "kparse decode --message FetchResponse --version 12 response.bin\n"
+                "kparse decode --records 00000000000000000001.log\n"
+                "kparse decode --payload connect-assignment assignment.bin\n"
+                "kparse decode --batch < messages.ndjson\n",
+            .formats = {Format::json, Format::text},
+            .takes = Takes::values | Takes::secrets | Takes::headers,
+            .arguments = "[BYTES|FILE]..."};
   }
 
   void add_options(CLI::App& app) override {
-    app.add_option("--message", job_.name, "Kafka's name of the message: FetchRequest, OffsetCommitValue, ...")
+    app.add_flag("--annotate,-x", annotate_, "Show each field beside its bytes; the same as --format text");
+    app.add_option("--message", job_.name, "The message or its API, such as FetchResponse. Needed for a response without its request, and for a body without a header")
         ->type_name("NAME");
-    app.add_option("--version", job_.version, "Its version")->type_name("N");
-    app.add_flag("--header", job_.header, "The bytes begin with the request or response header");
+    add_message_version(app, "The message's version (default: the newest that fits)", job_.version);
+    app.add_flag("--header", job_.header, "The bytes include the request or response header (default: detected)");
+    app.add_flag("--frame", frame_, "The bytes start with the size prefix (default: detected)");
+    app.add_flag("--binary", binary_, "The file holds the bytes themselves, even if it looks like text");
     app.add_flag("--records", records_, "The bytes are record batches");
-    app.add_option("--payload", kind_, "The bytes are a payload known from inside fields; nothing in it is redacted")
-        ->type_name("KIND")
-        ->expected(0, 1);
-    app.add_option("--api-key", job_.api_key, "Of a coordinator value: the type of its key")->type_name("N");
-    app.add_flag("--batch", batch_, "ndjson in and out, a line for each");
+    payload_ = app.add_option("--payload", kind_, "The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted")
+                   ->type_name("KIND")
+                   ->expected(0, 1);
+    app.add_option("--api-key", job_.api_key, "With --payload coordinator-value: the record type in its key")->type_name("N");
+    app.add_flag("--batch", batch_, "Read and write ndjson, one line for each message");
     app.add_flag("--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
-    app.add_flag("--raw-records", raw_records_, "Show records fields unopened, in base64: encode takes them back");
-    app.add_option("input", input_, "Hex digits, a file (hex or bytes), or - for standard input")
-        ->type_name("HEX|FILE|-");
-    payload_ = app.get_option("--payload");
+    app.add_flag("--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
+    // Not a vector, which would split "[0, 3, 0]" at its commas. Further arguments come as extras.
+    app_ = app.allow_extras();
+    app.add_option("input", first_input_, "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)")
+        ->type_name("BYTES|FILE");
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    inputs_ = app_->remaining();
+    std::erase(inputs_, "--");
+    if (!first_input_.empty()) inputs_.insert(inputs_.begin(), first_input_);
+    if (annotate_) options.format = Format::text;
+    if (options.format == Format::text && (batch_ || payload_->count() > 0)) return "--batch and --payload have only JSON output";
+    if (batch_ && (inputs_.size() > 1 || frame_)) return "--batch takes one file, and no --frame";
+    return "";
   }
 
   int run(Context& context) override {
@@ -68,73 +90,58 @@ class Decode final : public Command {
     JobDecoder decoder(json);
 
     const bool payload = payload_->count() > 0;
-    if (records_ && payload) return usage_error(context, "decode", "--records and --payload exclude each other");
+    if (records_ && payload) return usage_error(context, "decode", "--records and --payload cannot be used together");
     if ((records_ || payload) && !job_.name.empty())
-      return usage_error(context, "decode", "--message goes with neither --records nor --payload");
+      return usage_error(context, "decode", "--message cannot be used with --records or --payload");
     if (records_) job_.what = DecodeWhat::records;
     if (payload) {
       job_.what = DecodeWhat::payload;
       job_.name = kind_;
     }
-    return batch_ ? many(context, decoder) : one(context, decoder);
+    return batch_ ? many(context, decoder) : one(context, decoder, json.record_limits);
   }
 
  private:
-  int unreadable(Context& context) {
-    context.diagnostics.error(input_ == "-" ? "standard input" : input_, std::strerror(errno));
+  int many(Context& context, JobDecoder& decoder) {
+    const std::string name = inputs_.empty() ? "-" : inputs_[0];
+    const InputFile in = open_input(name);
+    if (in) decode_batch(in.get(), job_, decoder, context.out);
+    if (in && std::ferror(in.get()) == 0) return status_done;
+    context.diagnostics.error(name == "-" ? "standard input" : name, std::strerror(errno));
     return status_input;
   }
 
-  int many(Context& context, JobDecoder& decoder) {
-    if (input_.empty()) input_ = "-";
-    const InputFile in = open_input(input_);
-    if (!in) return unreadable(context);
-    decode_batch(in.get(), job_, decoder, context.out);
-    return std::ferror(in.get()) == 0 ? status_done : unreadable(context);
+  int one(Context& context, JobDecoder& decoder, const RecordOptions& records) {
+    if (job_.what == DecodeWhat::payload && job_.name.empty()) return usage_error(context, "decode", "--payload needs a KIND");
+    MessageHints hints{.version = job_.version, .header = job_.header, .size_prefix = frame_};
+    if (job_.what == DecodeWhat::message && !job_.name.empty())
+      if (const std::string wrong = resolve_hints(hints); !wrong.empty()) return usage_error(context, "decode", wrong);
+    if (inputs_.empty() && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");
+    std::vector<Paste> pastes;
+    if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;
+    DecodePrinter printer(context, decoder, records);
+    if (job_.what == DecodeWhat::message) return printer.messages(std::move(pastes), hints);
+    return printer.data(job_, pastes);
   }
 
-  int one(Context& context, JobDecoder& decoder) {
-    if (job_.what != DecodeWhat::records && job_.name.empty())
-      return usage_error(context, "decode", "one of --message, --records, --payload KIND and --batch is needed");
-    if (job_.what == DecodeWhat::message && job_.version < 0)
-      return usage_error(context, "decode", "--version is needed");
-    std::vector<std::uint8_t> bytes;
-    std::error_code none;
-    auto hex = parse_hex(input_);
-    if (!input_.empty() && input_ != "-" && hex && !std::filesystem::exists(input_, none)) {
-      bytes = std::move(*hex);
-    } else {
-      if (input_.empty()) input_ = "-";
-      const InputFile in = open_input(input_);
-      if (!in || !read_all(in.get(), bytes)) return unreadable(context);
-      if (hex = parse_hex({reinterpret_cast<const char*>(bytes.data()), bytes.size()}); hex) bytes = std::move(*hex);
-    }
-    JsonWriter out;
-    if (const std::string wrong = decoder.run(job_, bytes, out); !wrong.empty())
-      return usage_error(context, "decode", wrong);
-    out.newline();
-    if (out.size() > 1) context.out.write(out.view());
-    for (const Note& n : decoder.notes()) tell(context, n);
-    if (decoder.error()) tell(context, decoder.error());
-    return decoder.failed() ? status_findings : status_done;
-  }
-
-  std::string place(NodeId node, std::uint64_t offset) const {
-    char path[256];
-    const std::string_view name = node == no_node ? std::string_view{} : path_of(node, path);
-    return name.empty() ? fmt::format("byte {}", offset) : fmt::format("{}, byte {}", name, offset);
-  }
-  void tell(Context& context, const Note& n) const {
-    context.diagnostics.warning(job_.name, fmt::format("{} at {}", name_of(n.rule), place(n.node, n.offset)));
-  }
-  void tell(Context& context, const Error& e) const {
-    context.diagnostics.error(job_.name, fmt::format("{} at {}: {} bytes needed, {} there", name_of(e.code),
-                                                     place(e.node, e.offset), e.need, e.have));
+  std::string resolve_hints(MessageHints& hints) const {
+    const SchemaMatch match = find_in_schema(job_.name);
+    hints.api = match.api;
+    const std::string_view name = match.api ? match.api->request->name : match.message ? match.message->name : job_.name;
+    const Message* message = find_message(name);
+    const int version = job_.version < 0 && message ? message->versions.hi : job_.version;
+    if (std::string wrong = resolve_message(name, version, message); !wrong.empty()) return wrong;
+    if (!match.api) hints.message = message;
+    HeaderOf header;
+    return job_.header || frame_ ? resolve_header(*message, version, header) : "";
   }
 
   DecodeJob job_;
-  std::string kind_, input_;
+  std::string kind_, first_input_;
+  CLI::App* app_ = nullptr;
+  std::vector<std::string> inputs_;
   bool records_ = false, batch_ = false, unknown_tags_ = false, raw_records_ = false;
+  bool annotate_ = false, frame_ = false, binary_ = false;
   CLI::Option* payload_ = nullptr;
 };
 

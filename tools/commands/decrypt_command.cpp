@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 // kparse decrypt: the inside of TLS as a plain capture, or as files; or a capture with its secrets inside.
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,7 +11,7 @@
 #include "capture/file/secrets.h"
 #include "capture/net/segment_writer.h"
 #include "commands/command.h"
-#include "commands/own_input.h"
+#include "commands/result_name.h"
 #include "decrypt/embed.h"
 #include "decrypt/inner_capture.h"
 #include "decrypt/packets.h"
@@ -80,76 +79,62 @@ void tell(const OpenedCounts& counts, Diagnostics& diagnostics) {
   };
   for (const auto& [why, n] : counts.unread.encrypted) {
     if (!hides_data(why))
-      say(n, fmt::format("TLS conversation{} stayed closed: {}", n == 1 ? "" : "s",
+      say(n, fmt::format("TLS connection{} not decrypted: {}", n == 1 ? "" : "s",
                          why == TlsSealed::no ? "no data was seen" : reason_of(why)));
   }
-  if (counts.opened == 0) diagnostics.warning("", "no TLS conversation was opened: the result is empty");
+  if (counts.opened == 0) diagnostics.warning("", "no TLS connection was decrypted, so the result is empty");
   diagnostics.detail(
-      "", fmt::format("{} opened; {} without TLS left out", human_count(counts.opened), human_count(counts.plain)));
+      "", fmt::format("{} decrypted; {} without TLS left out", human_count(counts.opened), human_count(counts.plain)));
 }
 
 class DecryptCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "The inside of TLS as a plain capture",
+    return {.summary = "Decrypt TLS to a plaintext capture",
             .examples =
                 "  kparse decrypt --keylog keys.txt in.pcap out.pcapng\n"
                 "  kparse decrypt --keylog keys.txt --streams streams in.pcap    # streams/0-client.bin, ...\n"
                 "  kparse decrypt --keylog keys.txt --embed-secrets in.pcap out.pcapng\n"
-                "  The last name is what is written, unless --output or --streams says where.\n",
+                "  Without --output or --streams, the last name is that of the result.\n",
             .formats = {Format::text},
-            .takes = Takes::captures};
+            .takes = Takes::captures,
+            .arguments = "CAPTURE... [RESULT]"};
   }
 
   void add_options(CLI::App& app) override {
     app.add_option("--streams", streams_,
-                   "Write the inner bytes of each direction to DIR/N-client.bin and DIR/N-server.bin (N: conversation)")
+                   "Write the plaintext of connection N to DIR/N-client.bin and DIR/N-server.bin")
         ->type_name("DIR");
-    app.add_flag("--embed-secrets", embed_, "Write the same capture, with the secrets of its connections inside");
+    app.add_flag("--embed-secrets", embed_, "Copy the capture, and embed the TLS secrets of its connections");
   }
 
-  int run(Context& context) override {
-    CommonOptions options = context.options;
+  std::string check_arguments(CommonOptions& options) override {
     const FilterOptions& f = options.filter;
     if (!(f.apis.empty() && f.topics.empty() && f.groups.empty() && f.clients.empty() && f.hosts.empty()) ||
-        options.from_ns || options.to_ns || options.names_first || !options.topic_ids.empty())
-      return usage_error(context, "decrypt",
-                         "of what narrows it down only --conversation, --port and --filter go with it");
-    if (embed_ && !streams_.empty())
-      return usage_error(context, "decrypt", "--streams and --embed-secrets do not go together");
+        options.from || options.to || options.names_first || !options.topic_ids.empty())
+      return "the only filters that work here are --conversation, --port and --filter";
+    if (embed_ && !streams_.empty()) return "--streams and --embed-secrets cannot be used together";
     if (embed_ && (!f.conversations.empty() || !options.ports.empty() || !options.packet_filter.empty()))
-      return usage_error(context, "decrypt", "--embed-secrets copies the whole capture");
+      return "--embed-secrets copies the whole capture, and takes no filter";
+    if (!options.output_file.empty() || (!streams_.empty() && options.captures.size() == 1)) return "";
+    if (!embed_ || options.captures.size() != 2) return take_result_name(options);
+    // The copy looks like any capture, so an earlier result cannot be told from an input.
+    options.output_file = options.captures.back();
+    options.captures.pop_back();
+    return "";
+  }
+  bool reads_twice() const noexcept override { return embed_; }
 
-    std::string to;
-    const bool named = !options.output_file.empty() || (!streams_.empty() && options.captures.size() == 1);
-    if (!named) {
-      if (options.captures.size() < 2)
-        return usage_error(context, "decrypt", "it takes a capture and the name of the result");
-      to = options.captures.back();
-      options.captures.pop_back();
-    }
+  int run(Context& context) override {
+    const CommonOptions& options = context.options;
     if (embed_ && options.captures.size() != 1)
       return usage_error(context, "decrypt", "--embed-secrets takes one capture");
-    if (embed_ && options.captures[0] == "-")
-      return usage_error(context, "decrypt", "--embed-secrets reads the capture twice, which standard input can't be");
-
-    const bool packets = !named || !options.output_file.empty();
-    std::optional<FileOutput> own;
-    FileOutput* out = &context.out;
-    if (!named && to != "-") {
-      own.emplace(context.diagnostics);
-      if (is_own_input(to, options.captures, context.diagnostics) ||
-          is_own_input(to, options.key_logs, context.diagnostics))
-        return status_usage;
-      if (!own->open(to)) return status_input;
-      out = &*own;
-    }
     SecretStore secrets(options, options.captures);
-    const int status =
-        embed_ ? embed(context, options, secrets, *out) : write(context, options, secrets, packets ? out : nullptr);
+    const int status = embed_ ? embed(context, options, secrets, context.out)
+                              : write(context, options, secrets, options.output_file.empty() ? nullptr : &context.out);
     secrets.finish();
-    if (!own || !written_) return status;
-    return own->commit() ? status : status_input;
+    if (!written_) context.out.discard();
+    return status;
   }
 
  private:

@@ -30,6 +30,8 @@ class DiffCommand final : public Command {
         ->group("Output");
   }
 
+  bool reads_twice() const noexcept override { return true; }
+
   int run(Context& context) override {
     diff::Significance least = diff::Significance::low;
     if (least_ == "medium") {
@@ -41,8 +43,7 @@ class DiffCommand final : public Command {
     }
     const auto& names = context.options.captures;
     if (names.size() != 2) return usage_error(context, "diff", "expected two captures or reports: OLD NEW");
-    if (names[0] == "-" || names[1] == "-")
-      return usage_error(context, "diff", "standard input can't be compared: it would have to be read twice");
+    
     const diff::Options how{least, context.options.format, context.color(), context.options.record_options(), context.width()};
     std::size_t differences = 0;
     if (const int status = exit_status(diff::compare_files(names[0], names[1], context.options, how, context.out, differences)))

@@ -4,6 +4,7 @@
 
 #include "commands/command.h"
 #include "commands/header_setup.h"
+#include "commands/packet_option.h"
 
 namespace kparse::cli {
 namespace {
@@ -11,18 +12,31 @@ namespace {
 class DumpCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Every frame decoded to the last field",
+    return {.summary = "Show every field of each message",
             .examples =
                 "kparse dump node1.pcap\n"
+                "kparse dump --packet 20 node1.pcap  the message that a finding cites\n"
                 "kparse dump --format ndjson --records batches *.pcap | jq 'select(.error)'\n"
                 "kparse dump --api JoinGroup --client checkout node1.pcap",
             .formats = {Format::text, Format::ndjson},
             .takes = Takes::captures | Takes::values | Takes::secrets | Takes::records | Takes::headers};
   }
 
-  int run(Context& context) override {
-    return run_listing(context, {.listing = Listing::dump});
+  void add_options(CLI::App& app) override {
+    packets_.add_to(app);
+    add_count_option(app, "messages", listing_.count);
   }
+
+  bool reads_twice() const noexcept override { return !packets_.empty(); }
+
+  int run(Context& context) override {
+    const std::string wrong = packets_.resolve(context.options.captures, listing_.message_filter.packets);
+    return wrong.empty() ? run_listing(context, listing_) : usage_error(context, "dump", wrong);
+  }
+
+ private:
+  ListingOptions listing_{.listing = Listing::dump};
+  PacketOption packets_;
 };
 
 }  // namespace

@@ -12,6 +12,8 @@
 #include "commands/batch.h"
 #include "commands/byte_input.h"
 #include "commands/command.h"
+#include "commands/option_kinds.h"
+#include "kparse/convert.h"
 
 namespace kparse::cli {
 namespace {
@@ -19,7 +21,7 @@ namespace {
 class Encode final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Kafka's JSON to message bytes",
+    return {.summary = "Encode a message from JSON",
             .examples =
                 "  kparse encode --message ListGroupsRequest --version 4 '{\"statesFilter\":[\"Stable\"]}'\n"
                 "  kparse encode --message MetadataRequest --version 12 --raw request.json > request.bin\n"
@@ -33,20 +35,20 @@ class Encode final : public Command {
   void add_options(CLI::App& app) override {
     app.add_option("--message", job_.name, "Kafka's name of the message: FetchRequest, OffsetCommitValue, ...")
         ->type_name("NAME");
-    app.add_option("--version", job_.version, "Its version")->type_name("N");
+    add_message_version(app, "The message's version", job_.version);
     app.add_flag(
         "--header", job_.header,
-        "A request or response with its header: {\"header\":{...},\"body\":{...}}, as decode --header prints it");
-    app.add_flag("--frame", job_.frame, "The same, and the four bytes of size before it: ready for a socket");
+        "Include the header. The JSON is then {\"header\":{...},\"body\":{...}}, as decode --header prints it");
+    app.add_flag("--frame", job_.frame, "Include the header and the size prefix, ready for a socket");
     app.add_flag("--raw", raw_, "Write the bytes, not their hex digits");
-    app.add_flag("--batch", batch_, "ndjson in and out, a line for each: {\"message\",\"version\",\"json\"}");
-    app.add_flag("--unknown-tags", unknown_tags_, "As for decode; members \"$tags\" are always written back");
+    app.add_flag("--batch", batch_, "Read and write ndjson. Each line has {\"message\",\"version\",\"json\"}");
+    app.add_flag("--unknown-tags", unknown_tags_, "Accepted as in kparse decode; members \"$tags\" are always written back");
     app.add_option("input", input_, "A file with JSON, - for standard input, or the JSON object itself")
         ->type_name("JSON|FILE|-");
   }
 
   int run(Context& context) override {
-    if (batch_ && raw_) return usage_error(context, "encode", "--batch and --raw exclude each other");
+    if (batch_ && raw_) return usage_error(context, "encode", "--batch and --raw cannot be used together");
     JobEncoder encoder;
     return batch_ ? many(context, encoder) : one(context, encoder);
   }
@@ -82,7 +84,7 @@ class Encode final : public Command {
       if (input_ == "-") input_ = "standard input";
     }
     rapidjson::Document d;
-    if (const std::string wrong = parse_json({reinterpret_cast<const char*>(text.data()), text.size()}, d);
+    if (const std::string wrong = parse_json(text_file_to_utf8({text.begin(), text.end()}), d);
         !wrong.empty()) {
       context.diagnostics.error(input_, wrong);
       return status_findings;

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // kparse extract: a small capture out of a big one.
-#include <sys/mman.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -14,8 +11,10 @@
 
 #include "capture/file/pcapng_writer.h"
 #include "capture/net/segment_writer.h"
+#include "cli/memory_file.h"
 #include "commands/command.h"
-#include "commands/own_input.h"
+#include "commands/packet_option.h"
+#include "commands/result_name.h"
 #include "extract/copier.h"
 #include "extract/selection.h"
 #include "kparse/draft_headers.h"
@@ -27,37 +26,6 @@ namespace kparse::cli {
 namespace {
 
 constexpr std::uint64_t max_checked = 256u << 20;
-
-/// The result once more in memory, so that it can be read before it is given away.
-class MemoryFile {
- public:
-  MemoryFile() : fd_(::memfd_create("kparse-extract", MFD_CLOEXEC)) {}
-  ~MemoryFile() {
-    if (fd_ >= 0) ::close(fd_);
-  }
-  MemoryFile(const MemoryFile&) = delete;
-  MemoryFile& operator=(const MemoryFile&) = delete;
-
-  void write(std::string_view text) {
-    if (fd_ < 0 || size_ + text.size() > max_checked) whole_ = false;
-    size_ += text.size();
-    while (whole_ && !text.empty()) {
-      const ssize_t n = ::write(fd_, text.data(), text.size());
-      if (n <= 0) {
-        whole_ = false;
-      } else {
-        text.remove_prefix(static_cast<std::size_t>(n));
-      }
-    }
-  }
-  [[nodiscard]] bool whole() const noexcept { return whole_; }
-  [[nodiscard]] std::string name() const { return fmt::format("/proc/self/fd/{}", fd_); }
-
- private:
-  int fd_;
-  std::uint64_t size_ = 0;
-  bool whole_ = true;
-};
 
 std::uint64_t differing(const FramePrints& a, const FramePrints& b) {
   std::uint64_t wrong = 0;
@@ -75,73 +43,43 @@ std::uint64_t differing(const FramePrints& a, const FramePrints& b) {
 class ExtractCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "A small capture out of a big one, to pass on",
+    return {.summary = "Copy some messages into a small capture, optionally redacted",
             .examples =
-                "  kparse extract --packet 1234 big.pcap -o frame.pcapng         a frame, and what its decoding needs\n"
-                "  kparse extract --packet 1234-1240 --redact big.pcap -o bug.pcapng\n"
-                "  kparse extract --conversation 3 big.pcap conversation.pcapng\n"
-                "  kparse extract --api Fetch --topic orders --redact big.pcap bug.pcapng\n"
-                "  The last name is what is written, unless --output says where.\n"
-                "Redaction (lengths stay):\n"
-                "  --redact    keys, values, header values, SASL tokens, keys and hashes, values of configs, other\n"
-                "              opaque bytes, metadata of offsets, error messages; names, ids and numbers stay\n"
-                "  --redact-names    these too: topics, groups, clients, users, hosts, addresses, header names\n"
-                "  Compressed batches are compressed again: only these get another length. Checksums are mended.\n",
+                "kparse extract --packet 1234 big.pcap -o one.pcapng  one message, and those that are needed to decode it\n"
+                "kparse extract --packet 1234-1240 --redact big.pcap -o bug.pcapng\n"
+                "kparse extract --conversation 3 big.pcap connection.pcapng\n"
+                "kparse extract --api Fetch --topic orders --redact big.pcap bug.pcapng\n"
+                "Without --output, the last name is that of the result. Redaction keeps all lengths, except those of "
+                "compressed batches, and corrects the checksums.\n",
             .formats = {},
-            .takes = Takes::captures | Takes::limits | Takes::headers};
+            .takes = Takes::captures | Takes::limits | Takes::headers,
+            .arguments = "CAPTURE... [RESULT]"};
   }
 
   void add_options(CLI::App& app) override {
-    app.add_option("--packet", packets_, "Frames that have bytes in this packet: N, N-M, or FILE:N of several captures; may be given again")
-        ->type_name("N")
-        ->allow_extra_args(false);
-    app.add_flag("--redact", redact_, "Leave out what the records and secrets say");
-    app.add_flag("--redact-names", redact_names_, "Leave out names and addresses, too");
+    packets_.add_to(app);
+    app.add_flag("--redact", redact_,
+                 "Replace keys, values, header values, secrets, configuration values, offset metadata, error messages "
+                 "and other opaque bytes. Names, ids and numbers stay");
+    app.add_flag("--redact-names", redact_names_,
+                 "Also replace topics, groups, client ids, users, hosts, addresses and header names");
   }
 
-  int run(Context& context) override {
-    CommonOptions options = context.options;
-    std::string to;
-    const bool named = !options.output_file.empty();
-    if (!named) {
-      if (options.captures.size() < 2) return usage_error(context, "extract", "it takes a capture and the name of the result");
-      to = options.captures.back();
-      options.captures.pop_back();
-    }
-    std::vector<PacketRange> ranges;
-    for (const std::string& text : packets_) {
-      const auto range = parse_packets(text);
-      if (!range) return usage_error(context, "extract", fmt::format("--packet: '{}' is none of N, N-M, FILE:N", text));
-      if (range->file >= options.captures.size())
-        return usage_error(context, "extract", fmt::format("--packet: there is no capture {}", range->file + 1));
-      if (options.captures.size() > 1 && text.find(':') == text.npos)
-        return usage_error(context, "extract", fmt::format("--packet: of which capture? 1:{} is one of the first", text));
-      ranges.push_back(*range);
-    }
-    if (ranges.empty() && !options.filter.any() && !options.from_ns && !options.to_ns)
-      return usage_error(context, "extract", "what? --packet, --conversation, --api, --topic, --group, --client, --host, --from or --to says it");
-    if (std::find(options.captures.begin(), options.captures.end(), "-") != options.captures.end())
-      return usage_error(context, "extract", "the captures are read twice, which standard input can't be");
-    if (!ranges.empty() && !options.packet_filter.empty())
-      return usage_error(context, "extract", "--packet and --filter do not go together");
+  std::string check_arguments(CommonOptions& options) override {
+    if (packets_.empty() && !options.filter.any() && !options.from && !options.to)
+      return "say what to extract with --packet, --conversation, --api, --topic, --group, --client, --host, --from or --to";
+    if (!packets_.empty() && !options.packet_filter.empty()) return "--packet and --filter cannot be used together";
+    return options.output_file.empty() ? take_result_name(options) : "";
+  }
+  bool reads_twice() const noexcept override { return true; }
 
-    std::optional<FileOutput> own;
-    FileOutput* out = &context.out;
-    if (!named && to != "-") {
-      own.emplace(context.diagnostics);
-      if (is_own_input(to, options.captures, context.diagnostics) ||
-          is_own_input(to, options.key_logs, context.diagnostics))
-        return status_usage;
-      if (!own->open(to)) return status_input;
-      out = &*own;
-    }
-    written_ = false;
-    const int status = extract(context, options, ranges, *out);
-    if (!written_) {
-      out->discard();
-      return status;
-    }
-    return !own || own->commit() ? status : status_input;
+  int run(Context& context) override {
+    std::vector<PacketRange> ranges;
+    if (const std::string wrong = packets_.resolve(context.options.captures, ranges); !wrong.empty())
+      return usage_error(context, "extract", wrong);
+    const int status = extract(context, context.options, ranges, context.out);
+    if (!written_) context.out.discard();
+    return status;
   }
 
  private:
@@ -170,7 +108,7 @@ class ExtractCommand final : public Command {
       Observer nobody;
       (void)run_quietly(context, all, cluster, nobody);
     }
-    const std::vector<AskedPacket> packets = look_up(ranges, options.captures);
+    const std::vector<AskedPacket> packets = look_up(ranges, options.captures, options.archive_limits);
     if (!ranges.empty() && packets.empty()) {
       context.diagnostics.error("", "the captures have no such packet");
       return status_findings;
@@ -188,7 +126,7 @@ class ExtractCommand final : public Command {
 
     const auto profile = find_draft_profile(options.draft_headers);
     FrameRedactor redactor(how, {.max_batch = options.max_batch, .max_ratio = options.max_ratio, .draft = profile});
-    MemoryFile copy;
+    MemoryFile copy(max_checked);
     capture::PcapngWriter blocks([&](std::string_view block) {
       out.write(block);
       copy.write(block);
@@ -206,9 +144,9 @@ class ExtractCommand final : public Command {
   }
 
   static std::string nothing_there(const Selection& selection) {
-    std::string text = "no Kafka frame is there to extract";
+    std::string text = "there is no Kafka message to extract";
     for (const std::string& other : selection.others())
-      text += fmt::format("; {}", other == "TLS" ? "there is TLS that stays closed (--keylog)" : "there is " + other);
+      text += fmt::format("; {}", other == "TLS" ? "there is encrypted traffic (pass --keylog FILE to decrypt it)" : "there is " + other);
     return text;
   }
 
@@ -223,13 +161,13 @@ class ExtractCommand final : public Command {
 
   static void tell(Context& context, const Selection& selection, const Copier& copier, const FrameRedactor& redactor, Redact how) {
     context.diagnostics.detail(
-        "", fmt::format("{} frames of {} conversations; {} were asked for", human_count(selection.all()),
+        "", fmt::format("{} messages of {} connections, of which {} were selected", human_count(selection.all()),
                         human_count(copier.conversations()), human_count(selection.asked())));
     if (how == Redact::nothing) return;
     if (const auto n = redactor.records().recompressed(); n > 0)
-      context.diagnostics.detail("", fmt::format("{} batches were compressed again: their length is another", human_count(n)));
+      context.diagnostics.detail("", fmt::format("{} batches were recompressed, which changed their length", human_count(n)));
     if (const auto n = redactor.records().closed(); n > 0)
-      context.diagnostics.warning("", fmt::format("{} batches could not be read as records: their content became filling", human_count(n)));
+      context.diagnostics.warning("", fmt::format("{} batches could not be decoded, and were overwritten with filler bytes", human_count(n)));
   }
 
   /// Reads the result and compares it frame by frame with what was written.
@@ -245,12 +183,12 @@ class ExtractCommand final : public Command {
     (void)run_quietly(context, plain, cluster, taken);
     const std::uint64_t wrong = differing(copier.prints(), taken.prints());
     if (wrong == 0) return status_done;
-    context.diagnostics.error("", fmt::format("{} frame{} of the result {} read as in the capture", human_count(wrong),
-                                              wrong == 1 ? "" : "s", wrong == 1 ? "is not" : "are not"));
+    context.diagnostics.error("", fmt::format("{} message{} in the result {} from the capture", human_count(wrong),
+                                              wrong == 1 ? "" : "s", wrong == 1 ? "differs" : "differ"));
     return status_findings;
   }
 
-  std::vector<std::string> packets_;
+  PacketOption packets_;
   bool redact_ = false, redact_names_ = false, written_ = false;
 };
 

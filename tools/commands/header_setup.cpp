@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include "cli/whole_file.h"
+#include "commands/option_kinds.h"
+#include "commands/parse.h"
 
 namespace kparse::cli {
 
@@ -28,12 +30,18 @@ int HeaderSetup::load(Context& context) {
   return status_done;
 }
 
+void add_count_option(CLI::App& app, std::string_view entries, std::uint64_t& count) {
+  add_value(app, {"--count,-c", "N", fmt::format("Stop after N {}", entries), option_group::own, "a positive number"},
+            [&count](const std::string& text) { return (count = parse_size(text).value_or(0)) > 0; });
+}
+
 int run_listing(Context& context, ListingOptions listing) {
   const CommonOptions& o = context.options;
   HeaderSetup headers;
   if (const int wrong = headers.load(context)) return wrong;
   listing.format = o.format;
   listing.color = context.color();
+  listing.width = context.width();
   listing.show_secrets = o.show_secrets;
   listing.bytes = o.bytes;
   listing.records = o.record_options(headers.decoder());

@@ -33,21 +33,21 @@ std::string text_of_scheme(const KeyRange& r, std::int64_t key) {
 class HeadersCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Header names and wrappers that are recognised; the key register",
+    return {.summary = "List the header conventions and wrappers that kparse recognises",
             .examples =
                 "  kparse headers\n"
                 "  kparse headers --register\n"
                 "  kparse headers --register --header-register ours.txt\n"
                 "\n"
-                "  a register file has lines like:\n"
-                "    key     4711      acme.tenant  whom a message belongs to   # an integer key of the drafts\n"
-                "    header  x-acme-*  acme         our gateway's               # the kind of header names\n",
+                "A registry file names integer keys of the drafts, and groups of headers:\n"
+                "> key     4711      acme.tenant  the owner of a message\n"
+                "> header  x-acme-*  acme         set by our gateway\n",
             .formats = {Format::text, Format::json},
             .takes = Takes::register_file};
   }
 
   void add_options(CLI::App& app) override {
-    app.add_flag("--register", register_, "The register of integer keys that KIP-82's drafts had, and your own");
+    app.add_flag("--register", register_, "List the integer header keys of KIP-82's drafts, and your own");
   }
 
   int run(Context& context) override {

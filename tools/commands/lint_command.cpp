@@ -21,7 +21,7 @@ namespace {
 class LintCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Find protocol errors and risky behavior, with advice",
+    return {.summary = "Find protocol errors and risky behaviour, with advice",
             .examples =
                 "  kparse lint capture.pcap\n"
                 "  kparse lint --select 'KP-BATCH-*,KP-CRC' *.pcap\n"

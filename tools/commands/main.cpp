@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 // The kparse command: finds the command, has its options parsed, runs it, and turns what happened into an exit status.
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <filesystem>
 #include <memory>
 #include <new>
 #include <string>
@@ -16,49 +19,39 @@
 
 #include "commands/arguments.h"
 #include "commands/command.h"
+#include "commands/help.h"
+#include "commands/inputs.h"
+#include "commands/option_kinds.h"
 #include "commands/own_input.h"
 #include "commands/usage.h"
 #include "kparse/cpu.h"
 #include "cli/interrupt.h"
 #include "cli/large_heap.h"
+#include "cli/memory_file.h"
+#include "cli/terminal.h"
 #include "render/text.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {
 
-constexpr std::string_view general_examples =
-    "  kparse report capture.pcap              what happened\n"
-    "  kparse report --topic orders *.pcapng   what happened to one topic, in rotated captures\n"
-    "  tcpdump -U -w - port 9092 | kparse report -\n"
-    "  kparse report --help                    all options of one command\n";
-
-std::string general_help() {
-  std::string text =
-      "kparse analyses Kafka traffic in packet captures.\n\nUsage: kparse COMMAND [OPTION]... "
-      "[CAPTURE]...\n\nCommands:\n";
-  for (const auto& row : command_table()) text += fmt::format("  {:<9} {}\n", row.name, row.make()->info().summary);
-  text +=
-      "\nOptions:\n  --help     this text; after a command: its options\n  --version  the version; --format json for "
-      "scripts\n";
-  return text + fmt::format("\nExamples:\n{}", general_examples) +
-         "\nExit status: 0 done, 1 something was found wrong, 2 wrong usage, 3 an input could not be read or the "
-         "output not written.\n";
-}
-
 /// Prints a text that isn't a command's result.
-int say(std::string_view text) {
+int say(std::string_view text, bool may_page = false) {
   Diagnostics diagnostics;
   FileOutput out(diagnostics);
   if (!out.open("")) return status_input;
+  if (may_page) out.allow_pager();
+  handle_interrupts();
   out.write(text);
   return out.commit() ? status_done : status_input;
 }
 
+std::string help_for(const CommandSpec& spec, int fd) { return help_text(spec, terminal_size(fd).columns); }
+
 int say_version(const std::vector<std::string>& args) {
   std::string format = "text";
   for (std::size_t i = 0; i < args.size(); ++i) {
-    if (args[i] == "--version") continue;
+    if (args[i] == "--version" || args[i] == "-V") continue;
     if (args[i] == "--format" && i + 1 < args.size()) {
       format = args[++i];
     } else if (args[i].starts_with("--format=")) {
@@ -69,26 +62,15 @@ int say_version(const std::vector<std::string>& args) {
   }
   if (format == "json")
     return say(fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\"}}\n", schema_version, KPARSE_VERSION_STRING));
-  if (format != "text") return usage("", fmt::format("--format: '{}' is none of text|json", format));
+  if (format != "text") return usage("", invalid_value("--format", format, "text or json"));
   return say(fmt::format("kparse {}\n", KPARSE_VERSION_STRING));
-}
-
-/// Each line of `text` after two blanks.
-std::string indented(std::string_view text) {
-  std::string result;
-  while (!text.empty()) {
-    const auto end = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, end);
-    if (!line.empty()) result += line.starts_with("  ") ? "" : "  ";
-    result.append(line);
-    result += '\n';
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return result;
 }
 
 /// Usage errors of CLI11 in one line.
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+/// Commands that write bytes or scripts have at most one format.
+bool is_for_reading(const CommandInfo& info) { return info.formats.size() > 1; }
 
 FileOutput* unfinished = nullptr;  ///< for an end without destructors
 
@@ -99,27 +81,23 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   CommonOptions options;
   if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
   if (const char* cpu = std::getenv("KPARSE_CPU"); cpu && std::string_view(cpu) == "baseline") use_baseline_cpu();
-  CLI::App app(std::string(info.summary), "kparse " + name);
-  app.get_formatter()->column_width(34);
-  app.set_help_flag("--help,-h", "This text");
-  app.option_defaults()->always_capture_default(false);
-  command->add_options(app);
-  add_common_options(app, options, info.takes, info.formats);
-  if (!info.examples.empty()) app.footer("Examples:\n" + indented(info.examples));
+  CLI::App app("", name);
+  declare_options(app, *command, options);
 
   if (const std::string wrong = expand_options(app, args); !wrong.empty()) return usage(name, wrong);
   try {
     std::vector<std::string> reversed(args.rbegin(), args.rend());
     app.parse(std::move(reversed));
   } catch (const CLI::CallForHelp&) {
-    return say(app.help());
+    return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
   } catch (const CLI::ParseError& error) {
     return usage(name, first_line(error.what()));
   }
   if ((info.takes & Takes::captures) && options.captures.empty())
-    return usage(name, "no capture was named (- is standard input)");
+    return usage(name, "missing capture file (use - for standard input)");
+  if (const std::string wrong = command->check_arguments(options); !wrong.empty()) return usage(name, wrong);
   if (std::count(options.captures.begin(), options.captures.end(), "-") > 1)
-    return usage(name, "- (standard input) can be named once only");
+    return usage(name, "- (standard input) can be given only once");
 
   Diagnostics diagnostics;
   diagnostics.set_quiet(options.quiet);
@@ -129,16 +107,23 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   options.stop = &stop_flag();
   options.memory_hook = tune_heap;
   if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = key_log;
+  options.archive_limits = {.max_out = options.max_batch, .max_ratio = options.max_ratio};
+  handle_interrupts();
+  const std::vector<std::string> named = options.captures;
+  const bool live = !command->reads_twice() && std::ranges::any_of(named, is_pipe);
+  const PreparedInputs inputs = named.empty() ? PreparedInputs{} : prepare_inputs(options, command->reads_twice(), diagnostics);
+  if (!inputs.readable) return inputs.status;
   FileOutput out(diagnostics);
-  if (is_own_input(options.output_file, options.captures, diagnostics) ||
+  if (is_own_input(options.output_file, named, diagnostics) || is_own_input(options.output_file, options.captures, diagnostics) ||
       is_own_input(options.output_file, options.key_logs, diagnostics))
     return status_usage;
   if (!out.open(options.output_file)) return status_input;
-  handle_interrupts();
+  if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !live) out.allow_pager();
   Context context{options, out, diagnostics};
   unfinished = &out;
   const std::unique_ptr<FileOutput, void (*)(FileOutput*)> until_here(&out, [](FileOutput*) { unfinished = nullptr; });
-  const int status = command->run(context);
+  int status = command->run(context);
+  if (status != status_usage) status = std::max(status, inputs.status);
   if (status == status_usage) {
     out.discard();
     return status;
@@ -147,24 +132,35 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   return out.commit() ? status : status_input;
 }
 
+/// A file that is missing counts too, so that the error is about the file.
+bool names_a_capture(const std::string& word) {
+  std::error_code ignored;
+  return word == "-" || word.find_first_of("./") != std::string::npos || std::filesystem::exists(word, ignored);
+}
+
 int run(std::vector<std::string> args) {
   if (args.empty()) {
-    fmt::print(stderr, "{}", general_help());
+    fmt::print(stderr, "{}", help_for(spec_of_kparse(), STDERR_FILENO));
     return status_usage;
   }
   if (args[0] == "help" && args.size() == 2) args = {args[1], "--help"};
-  if (args[0] == "--help" || args[0] == "-h" || args[0] == "help") return say(general_help());
-  if (args[0] == "--version" || (args[0].starts_with("--format") && args.back() == "--version"))
+  if (args[0] == "--help" || args[0] == "-h" || args[0] == "help") return say(help_for(spec_of_kparse(), STDOUT_FILENO));
+  if (args[0] == "--version" || args[0] == "-V" || (args[0].starts_with("--format") && args.back() == "--version"))
     return say_version(args);
-  if (args[0].starts_with("-")) return usage("", fmt::format("'{}' comes after a command", args[0]));
-
   std::vector<std::string> names;
   for (const auto& row : command_table()) {
     if (row.name == args[0]) return run_command(row, {args.begin() + 1, args.end()});
     names.emplace_back(row.name);
   }
+  const auto is_command = [&names](const std::string& word) { return std::ranges::count(names, word) > 0; };
+  const bool option_first = args[0].size() > 1 && args[0][0] == '-';
+  if (option_first && std::ranges::any_of(args, is_command))
+    return usage("", fmt::format("options come after the command: move '{}'", args[0]));
+  if (option_first ? std::ranges::any_of(args, names_a_capture) : names_a_capture(args[0]))
+    return run_command(command_table().front(), args);
+  if (option_first) return usage("", fmt::format("unknown option '{}'", args[0]));
   const std::string near = nearest(args[0], names);
-  return usage("", fmt::format("there is no command '{}'{}", args[0],
+  return usage("", fmt::format("unknown command '{}'{}", args[0],
                                near.empty() ? "" : fmt::format("; did you mean '{}'?", near)));
 }
 

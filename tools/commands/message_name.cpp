@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "commands/arguments.h"
+#include "commands/schema_find.h"
 
 namespace kparse::cli {
 
@@ -15,6 +16,9 @@ std::string did_you_mean(std::string_view typed, const std::vector<std::string>&
 std::string resolve_message(std::string_view name, int version, const Message*& to) {
   if (name.empty()) return "no message was named";
   const Message* m = find_message(name);
+  if (!m) m = find_in_schema(name).message;
+  if (const Api* api = m ? nullptr : find_in_schema(name).api)
+    return fmt::format("{0} is an API; its messages are {0}Request and {0}Response", api->name);
   if (!m) {
     std::vector<std::string> names;
     for (const Message& one : messages()) names.emplace_back(one.name);

@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: MIT
 #include "commands/options.h"
 
-#include <algorithm>
-#include <cctype>
-#include <charconv>
 #include <limits>
-#include <thread>
 
 #include <fmt/format.h>
 #include <CLI/App.hpp>
 
+#include "commands/option_kinds.h"
 #include "commands/parse.h"
+#include "commands/schema_find.h"
 #include "kparse/draft_headers.h"
-#include "kparse/schema.h"
+#include "pipeline/selection_values.h"
 
 namespace kparse::cli {
 namespace {
 
-constexpr const char* results = "Output";
-constexpr const char* reading = "Captures";
-constexpr const char* selecting = "What to look at";
+using option_group::filters, option_group::limits, option_group::output, option_group::reading;
 
 template <class T>
 struct Choice {
@@ -37,92 +33,37 @@ constexpr Choice<RecordsAs> records_modes[] = {
     {"none", RecordsAs::nothing}, {"batches", RecordsAs::batches}, {"full", RecordsAs::full}};
 constexpr Choice<When> whens[] = {{"auto", When::automatic}, {"always", When::always}, {"never", When::never}};
 
-template <class T>
-std::string names_of(const std::vector<Choice<T>>& choices) {
-  std::string names;
-  for (const auto& choice : choices) names += fmt::format("{}{}", names.empty() ? "" : "|", choice.name);
-  return names;
+template <class T, class Choices>
+void add_enum(CLI::App& app, const OptionText& text, T& to, const Choices& choices) {
+  std::vector<std::string_view> names;
+  std::vector<T> values;
+  for (const Choice<T>& choice : choices) {
+    names.push_back(choice.name);
+    values.push_back(choice.value);
+  }
+  add_choice(app, text, names, [&to, values](std::size_t index) { to = values[index]; });
 }
 
-template <class T>
-CLI::Option* add_choice(CLI::App& app, const std::string& flag, T& to, std::vector<Choice<T>> choices,
-                        const std::string& help, const char* group) {
-  const std::string names = names_of(choices);
-  return app
-      .add_option_function<std::string>(
-          flag,
-          [&to, choices = std::move(choices), names, flag](const std::string& text) {
-            const auto choice =
-                std::find_if(choices.begin(), choices.end(), [&](const auto& c) { return c.name == text; });
-            if (choice == choices.end())
-              throw CLI::ValidationError(flag, fmt::format("'{}' is none of {}", text, names));
-            to = choice->value;
-          },
-          help)
-      ->type_name(names)
-      ->group(group);
-}
-
-/// An option whose text `parse` turns into a value; it returns false when it can't.
-template <class Parse>
-CLI::Option* add_parsed(CLI::App& app, const std::string& flag, const std::string& type, const std::string& wanted,
-                        Parse parse, const std::string& help, const char* group) {
-  return app
-      .add_option_function<std::string>(
-          flag,
-          [parse, wanted, flag](const std::string& text) {
-            if (!parse(text)) throw CLI::ValidationError(flag, fmt::format("'{}' is not {}", text, wanted));
-          },
-          help)
-      ->type_name(type)
-      ->group(group);
-}
-
-/// The same, any number of times.
-template <class Parse>
-CLI::Option* add_list(CLI::App& app, const std::string& flag, const std::string& type, const std::string& wanted,
-                      Parse parse, const std::string& help, const char* group, bool commas) {
-  auto* option = app.add_option_function<std::vector<std::string>>(
-      flag,
-      [parse, wanted, flag](const std::vector<std::string>& texts) {
-        for (const auto& text : texts)
-          if (!parse(text)) throw CLI::ValidationError(flag, fmt::format("'{}' is not {}", text, wanted));
-      },
-      help);
-  // Without this the option would take the captures after it, too.
-  option->allow_extra_args(false)->type_name(type)->group(group);
-  if (commas) option->delimiter(',');
-  return option;
-}
-
-void add_names(CLI::App& app, const std::string& flag, const std::string& type, std::vector<std::string>& to,
-               const std::string& help, bool commas) {
-  add_list(
-      app, flag, type, "a name",
-      [&to](const std::string& text) {
-        to.push_back(text);
-        return true;
-      },
-      help, selecting, commas);
-}
-
-/// Adds the name as Kafka writes it, whatever the case, or the former one; of a key that the tables don't have, the
-/// key.
-bool add_api(std::string_view text, std::vector<std::string>& to) {
-  const auto same = [text](std::string_view name) {
-    return std::equal(text.begin(), text.end(), name.begin(), name.end(),
-                      [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); });
+ValueParser append_to(std::vector<std::string>& list) {
+  return [&list](const std::string& text) {
+    list.push_back(text);
+    return true;
   };
-  for (const Api& api : apis()) {
-    if (!same(api.name) && (api.former_name.empty() || !same(api.former_name)) && text != std::to_string(api.key))
-      continue;
-    to.emplace_back(api.name);
+}
+
+/// Adds the name as Kafka writes it; of a key that the tables don't have, the key.
+bool add_api(const std::string& text, std::vector<std::string>& to) {
+  const SchemaMatch match = find_in_schema(text);
+  const bool on_wire = match.message && (match.message->kind == Kind::request || match.message->kind == Kind::response);
+  if (const Api* api = on_wire ? find_api(match.message->api_key) : match.api) {
+    to.emplace_back(api->name);
     return true;
   }
-  int key = -1;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), key);
-  if (error != std::errc{} || end != text.data() + text.size() || key < 0 || key > 32767) return false;
-  to.emplace_back(text);
+  if (!match.nearest.empty())
+    throw CLI::ValidationError(fmt::format("unknown API '{}' for --api; did you mean {}?", text, match.nearest));
+  const auto key = parse_range(text);
+  if (!key || key->first != key->last || key->first > INT16_MAX) return false;
+  to.push_back(std::to_string(key->first));
   return true;
 }
 
@@ -131,129 +72,122 @@ void add_output_options(CLI::App& app, CommonOptions& o, const std::vector<Forma
     std::vector<Choice<Format>> choices;
     for (const Format f : formats) choices.push_back({name_of(f), f});
     o.format = formats.front();
-    add_choice(app, "--format", o.format, choices,
-               fmt::format("How the result is written (default {})", name_of(formats.front())), results);
+    add_enum(app, {"--format", "", fmt::format("Output format (default: {})", name_of(o.format)), output}, o.format,
+             choices);
   }
-  app.add_option("--output,-o", o.output_file, "Write to FILE instead of standard output: whole, or not at all")
+  app.add_option("--output,-o", o.output_file, "Write to FILE, which is replaced only when the output is complete")
       ->type_name("FILE")
-      ->group(results);
-  add_choice(app, "--color", o.color, {std::begin(whens), std::end(whens)}, "Colours in text (NO_COLOR is heeded)",
-             results);
-  app.add_flag("--quiet,-q", o.quiet, "Only errors on standard error")->group(results);
-  app.add_flag("--verbose,-v", o.verbose, "More on standard error")->group(results);
+      ->group(output);
+  add_enum(app, {"--color", "", "Use colours (default: auto, on a terminal unless NO_COLOR is set)", output}, o.color,
+           whens);
+  app.add_flag("--no-pager", o.no_pager, "Do not show long text in a pager")->group(output);
+  app.add_flag("--quiet,-q", o.quiet, "Print no warnings")->group(output);
+  app.add_flag("--verbose,-v", o.verbose, "Print more detail on standard error")->group(output);
 }
 
-void add_capture_options(CLI::App& app, CommonOptions& o) {
-  app.add_option("CAPTURE", o.captures,
-                 "pcap or pcapng files, also .gz and .zst; - is standard input. Several are one observation")
-      ->type_name("");
-  add_list(
-      app, "--port", "PORTS", "a port or a range of ports (1 to 65535)",
-      [&o](const std::string& text) { return parse_ports(text, o.ports); },
-      "Look only at these TCP ports: 9092,19092-19094", reading, true);
-  auto* only =
-      app.add_flag("--port-only", o.port_only, "What is on --port is Kafka, whatever it looks like")->group(reading);
-  only->needs(app.get_option("--port"));
-  add_choice(app, "--names", o.names_first, {std::begin(names_modes), std::end(names_modes)},
-             "all: read the captures twice, so that topic ids have their names from the start", reading);
-  add_list(
-      app, "--topic-id", "ID=NAME", "a topic id, '=' and a name",
-      [&o](const std::string& text) {
-        const auto equals = text.find('=');
-        const auto id =
-            equals == std::string::npos ? std::nullopt : parse_topic_id(std::string_view(text).substr(0, equals));
-        if (!id || equals + 1 == text.size()) return false;
-        o.topic_ids.push_back({*id, text.substr(equals + 1)});
-        return true;
-      },
-      "The name of a topic id that the capture doesn't name", reading, false);
-  add_list(
-      app, "--keylog", "FILE", "the name of a file",
-      [&o](const std::string& text) {
-        o.key_logs.push_back(text);
-        return !text.empty();
-      },
-      "Secrets that open TLS: an NSS key log; may be given again. Also SSLKEYLOGFILE, and blocks in pcapng files", reading,
-      false);
-  add_parsed(
-      app, "--threads", "N", "a number from 0 to 1024",
-      [&o](const std::string& text) {
-        const auto n = parse_size(text);
-        if (!n || *n > 1024) return false;
-        o.threads = static_cast<unsigned>(*n);
-        return true;
-      },
-      "Threads to work with (from 2 on, files may be read ahead); 0 = as many as there are processors", reading);
-  add_choice(app, "--progress", o.progress, {std::begin(whens), std::end(whens)},
-             "A bar on standard error; auto: on a terminal, when it takes over a second", reading);
+bool add_topic_id(const std::string& text, std::vector<NamedTopicId>& to) {
+  const auto equals = text.rfind('=');  // The id may end in padding.
+  const auto id = equals == std::string::npos ? std::nullopt : topic_id_of(std::string_view(text).substr(0, equals));
+  if (!id || equals + 1 == text.size()) return false;
+  to.push_back({*id, text.substr(equals + 1)});
+  return true;
+}
 
+void add_reading_options(CLI::App& app, CommonOptions& o) {
+  app.add_option("CAPTURE", o.captures,
+                 "A pcap or pcapng file (also compressed), an archive, a directory, or - for standard input. Multiple "
+                 "files are merged into one timeline")
+      ->type_name("");
+  add_comma_list(app,
+           {"--port", "PORTS", "Read only these TCP ports, such as 9092,19092-19094", reading,
+            "a port or a range of ports, from 1 to 65535"},
+           [&o](const std::string& text) { return parse_ports(text, o.ports); });
+  auto* only = app.add_flag("--port-only", o.port_only, "Treat all traffic on --port as Kafka, without detection");
+  only->group(reading)->needs(app.get_option("--port"));
+  add_enum(app,
+           {"--names", "", "With all, read the captures twice, so that topic ids have names from the start", reading},
+           o.names_first, names_modes);
+  add_repeated(app,
+               {"--topic-id", "ID=NAME", "Name a topic id that the capture does not name", reading,
+                "a topic id in base64 or hex, '=' and a name"},
+               [&o](const std::string& text) { return add_topic_id(text, o.topic_ids); });
+  add_repeated(app,
+               {"--keylog", "FILE", "Decrypt TLS with this key log. SSLKEYLOGFILE and secrets in pcapng files are used too",
+                reading, "a file name"},
+               [&o](const std::string& text) { return append_to(o.key_logs)(text) && !text.empty(); });
+  add_value(app, {"--threads", "N", "Number of threads (default: 0, one for each processor)", reading, "a number from 0 to 1024"},
+            [&o](const std::string& text) {
+              const auto n = parse_size(text);
+              if (!n || *n > 1024) return false;
+              o.threads = static_cast<unsigned>(*n);
+              return true;
+            });
+  add_enum(app, {"--progress", "", "Show a progress bar (default: auto, on a terminal after one second)", reading},
+           o.progress, whens);
+}
+
+void add_filter_options(CLI::App& app, CommonOptions& o) {
   auto& f = o.filter;
-  add_list(
-      app, "--api", "API", "the name or key of an API (kparse schema has them)",
-      [&f](const std::string& text) { return add_api(text, f.apis); }, "Only these APIs, by name or key", selecting,
-      true);
-  add_names(app, "--topic", "TOPIC", f.topics, "Only what concerns these topics, by name or id", true);
-  add_names(app, "--group", "GROUP", f.groups, "Only what concerns this group; may be given again", false);
-  add_names(app, "--client", "ID", f.clients, "Only what this client id sent, and the answers; may be given again",
-            false);
-  add_names(app, "--host", "HOST", f.hosts, "Only conversations with this address, ip or ip:port, on either side",
-            true);
-  add_list(
-      app, "--conversation", "N", "the number of a conversation",
-      [&f](const std::string& text) {
-        const auto n = parse_size(text);
-        if (n) f.conversations.push_back(*n);
-        return n.has_value();
-      },
-      "Only these conversations, by number", selecting, true);
-  const auto add_time = [&](const char* flag, std::optional<std::int64_t>& to, const char* help) {
-    add_parsed(
-        app, flag, "TIME", "a time (2024-05-01T12:00:00Z, or seconds since 1970)",
-        [&to](const std::string& text) {
-          to = parse_time(text);
-          return to.has_value();
-        },
-        help, selecting);
+  add_comma_list(app, {"--api", "API", "Only these APIs, by name or key", filters, "an API's name or key; kparse schema lists them"},
+           [&f](const std::string& text) { return add_api(text, f.apis); });
+  add_comma_list(app, {"--topic", "TOPIC", "Only these topics, by name, id or a pattern such as 'orders.*'", filters},
+           append_to(f.topics));
+  add_repeated(app, {"--group", "GROUP", "Only this consumer group; may be repeated", filters}, append_to(f.groups));
+  add_repeated(app, {"--client", "ID", "Only this client id; may be repeated", filters}, append_to(f.clients));
+  add_comma_list(app, {"--host", "HOST", "Only connections with this IP, IP:PORT or network (10.0.0.0/24) at either end", filters},
+           append_to(f.hosts));
+  add_comma_list(app, {"--conversation", "N", "Only these connections, by the numbers that kparse frames shows", filters, "a number"},
+           [&f](const std::string& text) {
+             const auto n = parse_size(text);
+             if (n) f.conversations.push_back(*n);
+             return n.has_value();
+           });
+  const auto add_time = [&](const char* name, std::optional<TypedTime>& to, const char* help) {
+    add_value(app,
+              {name, "TIME", help, filters,
+               "a time such as '2024-05-01 12:00:00', 12:00:00, a Unix time, +30s or -5m; a time zone must be UTC or "
+               "an offset such as +01:00"},
+              [&to](const std::string& text) { return (to = parse_typed_time(text)).has_value(); });
   };
-  add_time("--from", o.from_ns,
-           "Only frames that were complete at this time or later: 2024-05-01T12:00:00Z, or seconds since 1970");
-  add_time("--to", o.to_ns, "Only frames that were complete up to this time");
-  app.add_option("--filter", o.packet_filter, "Only packets that this pcap-filter(7) expression lets through")
+  add_time("--from", o.from,
+           "Only messages from this time on: '2024-05-01 12:00:00' or 12:00:00 (UTC unless a zone follows), a Unix "
+           "time, +30s after the first packet, or -5m before the last");
+  add_time("--to", o.to, "Only messages up to this time");
+  app.add_option("--filter", o.packet_filter, "Only packets that match this capture filter, in tcpdump's syntax")
       ->type_name("BPF")
-      ->group(selecting);
+      ->group(filters);
 }
 
 void add_limit_options(CLI::App& app, CommonOptions& o) {
-  add_parsed(
-      app, "--max-batch", "SIZE", "a size (4096, 64K, 256M, 1G)",
-      [&o](const std::string& text) {
-        const auto size = parse_size(text);
-        if (size) o.max_batch = *size;
-        return size.has_value();
-      },
-      "Largest uncompressed record batch that is opened (default 256M)", results);
-  add_parsed(
-      app, "--max-ratio", "N", "a positive number",
-      [&o](const std::string& text) {
-        const auto n = parse_size(text);
-        if (!n || *n == 0 || *n > std::numeric_limits<std::uint32_t>::max()) return false;
-        o.max_ratio = static_cast<std::uint32_t>(*n);
-        return true;
-      },
-      "Largest compression ratio that is believed (default 2000)", results);
+  add_value(app,
+            {"--max-batch", "SIZE", "Skip batches, and stop reading archives, that expand beyond SIZE (default: 256M)",
+             limits, "a size such as 4096, 64K, 256M or 1G"},
+            [&o](const std::string& text) {
+              const auto size = parse_size(text);
+              if (size) o.max_batch = *size;
+              return size.has_value();
+            });
+  add_value(app,
+            {"--max-ratio", "N", "Skip batches, and stop reading archives, that expand more than N times (default: 2000)", limits,
+             "a positive number"},
+            [&o](const std::string& text) {
+              const auto n = parse_size(text);
+              if (!n || *n == 0 || *n > std::numeric_limits<std::uint32_t>::max()) return false;
+              o.max_ratio = static_cast<std::uint32_t>(*n);
+              return true;
+            });
 }
 
 void add_header_options(CLI::App& app, CommonOptions& o, bool drafts) {
   if (drafts) {
     std::vector<Choice<std::string>> profiles;
     for (const DraftProfileInfo& p : draft_profiles()) profiles.push_back({p.name, std::string(p.name)});
-    add_choice(app, "--draft-headers", o.draft_headers, std::move(profiles),
-               "Read messages of KIP-82's drafts, which no release wrote (kparse headers tells the profiles)", results)
-        ->type_name("PROFILE");
+    add_enum(app, {"--draft-headers", "PROFILE", "Decode record headers as in a draft of KIP-82; kparse headers lists the profiles", output},
+             o.draft_headers, profiles);
   }
-  app.add_option("--header-register", o.header_register, "Names of header keys and kinds of header names, from FILE")
+  app.add_option("--header-register", o.header_register, "Read the names of your own headers and header keys from FILE")
       ->type_name("FILE")
-      ->group(results);
+      ->group(output);
 }
 
 }  // namespace
@@ -267,21 +201,22 @@ std::string_view name_of(Format format) noexcept {
 void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, const std::vector<Format>& formats) {
   add_output_options(app, options, formats);
   if (takes & Takes::bytes)
-    add_choice(app, "--bytes", options.bytes, {std::begin(bytes_modes), std::end(bytes_modes)},
-               "How keys, values and header values are shown", results);
-  if (takes & Takes::limits) add_limit_options(app, options);
+    add_enum(app, {"--bytes", "", "How to show keys, values and header values (default: auto, text where possible)", output},
+             options.bytes, bytes_modes);
   if (takes & Takes::register_file) add_header_options(app, options, takes & Takes::drafts);
   if (takes & Takes::records)
-    add_choice(app, "--records", options.records, {std::begin(records_modes), std::end(records_modes)},
-               "How much of record batches is shown (default full)", results);
+    add_enum(app, {"--records", "", "How much of record batches to show (default: full)", output}, options.records,
+             records_modes);
   if (takes & Takes::secrets)
-    add_parsed(
-        app, "--secrets", "show", "'show'",
-        [&options](const std::string& text) { return options.show_secrets = text == "show"; },
-        "Show passwords, tokens and keys, which are redacted otherwise", results);
-  if (takes & Takes::captures) add_capture_options(app, options);
+    add_choice(app, {"--secrets", "", "Show passwords, tokens and keys instead of redacting them", output}, {"show"},
+               [&options](std::size_t) { options.show_secrets = true; });
+  if (takes & Takes::captures) {
+    add_filter_options(app, options);
+    add_reading_options(app, options);
+  }
   if (takes & Takes::separate)
-    app.add_flag("--separate", options.separate, "Each capture is an observation of its own");
+    app.add_flag("--separate", options.separate, "Write one report for each capture")->group(reading);
+  if (takes & (Takes::limits | Takes::captures)) add_limit_options(app, options);
 }
 
 }  // namespace kparse::cli

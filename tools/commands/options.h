@@ -9,6 +9,7 @@
 
 #include "cli/color.h"
 #include "cli/library.h"
+#include "cli/time_text.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/render.h"
 #include "kparse/json.h"
@@ -36,6 +37,8 @@ struct CommonOptions : PipelineOptions {
   bool separate = false;        ///< each capture is an observation of its own
   When color = When::automatic;
   When progress = When::automatic;
+  std::optional<TypedTime> from, to;  ///< As typed. resolve_times() sets from_ns and to_ns.
+  bool no_pager = false;
   bool quiet = false;
   bool verbose = false;
 
@@ -47,7 +50,7 @@ struct CommonOptions : PipelineOptions {
 /// Groups of common options that a command takes. An option outside of them is unknown to it: nothing is ignored.
 enum class Takes : std::uint8_t {
   nothing = 0,
-  captures = 1,   ///< captures, filters, --port, --threads, --names, --progress
+  captures = 1,   ///< captures, filters, --port, --threads, --names, --progress, and the limits
   bytes = 2,      ///< --bytes
   secrets = 4,    ///< --secrets
   records = 8,    ///< --records

@@ -12,7 +12,7 @@ bool is_own_input(const std::string& to, const std::vector<std::string>& inputs,
     struct stat read {};
     if (input == "-" || ::stat(input.c_str(), &read) != 0) continue;
     if (read.st_dev != written.st_dev || read.st_ino != written.st_ino) continue;
-    diagnostics.error(to, "is read here: the result needs another name");
+    diagnostics.error(to, "is also an input; the result needs another name");
     return true;
   }
   return false;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 # Commands, in the order of `kparse --help`: each is commands/NAME_command.cpp, which defines make_NAME_command().
-set(kparse_commands report frames dump records decode encode schema headers xerial groups txns trace diff lint audit rules decrypt craft extract)
+set(kparse_commands report frames dump records decode encode schema headers xerial groups txns trace diff lint audit rules decrypt craft extract
+  man completions)
 
 set(declarations "")
 set(rows "")
@@ -29,7 +30,8 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.cpp)
 list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/commands/main.cpp)
 add_library(kparse_tool_commands STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp)
 target_include_directories(kparse_tool_commands PUBLIC ${PROJECT_SOURCE_DIR}/tools)
-target_link_libraries(kparse_tool_commands PUBLIC kparse_tool_decrypt kparse_tool_craft kparse_tool_extract kparse_tool_lint CLI11::CLI11)
+target_link_libraries(kparse_tool_commands PUBLIC kparse_tool_decrypt kparse_tool_craft kparse_tool_extract kparse_tool_lint
+  kparse_tool_paste CLI11::CLI11)
 
 add_executable(kparse_command commands/main.cpp)
 set_target_properties(kparse_command PROPERTIES OUTPUT_NAME kparse)
@@ -42,3 +44,23 @@ if(NOT KPARSE_SANITIZE)  # a quicker start, as in libkparse/archives.cmake; for 
   endif()
 endif()
 install(TARGETS kparse_command RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+
+# The command writes its own manual pages and completions, so a cross build has none.
+if(NOT CMAKE_CROSSCOMPILING)
+  set(generated "")
+  macro(kparse_generate file destination)
+    set(path ${PROJECT_BINARY_DIR}/manual/${file})
+    add_custom_command(OUTPUT ${path} COMMAND kparse_command ${ARGN} -o ${path} DEPENDS kparse_command VERBATIM)
+    list(APPEND generated ${path})
+    install(FILES ${path} DESTINATION ${destination} OPTIONAL)
+  endmacro()
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/manual)
+  kparse_generate(kparse.1 ${CMAKE_INSTALL_MANDIR}/man1 man)
+  foreach(command ${kparse_commands})
+    kparse_generate(kparse-${command}.1 ${CMAKE_INSTALL_MANDIR}/man1 man ${command})
+  endforeach()
+  kparse_generate(kparse ${CMAKE_INSTALL_DATADIR}/bash-completion/completions completions bash)
+  kparse_generate(_kparse ${CMAKE_INSTALL_DATADIR}/zsh/site-functions completions zsh)
+  kparse_generate(kparse.fish ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d completions fish)
+  add_custom_target(kparse_manual ALL DEPENDS ${generated})
+endif()

@@ -2,10 +2,13 @@
 // kparse records: every record that was produced or fetched, with its headers.
 #include <memory>
 
+#include <fmt/format.h>
 #include <CLI/App.hpp>
 
 #include "commands/command.h"
 #include "commands/header_setup.h"
+#include "commands/option_kinds.h"
+#include "commands/parse.h"
 
 namespace kparse::cli {
 namespace {
@@ -13,25 +16,68 @@ namespace {
 class RecordsCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Every record that was produced or fetched, with its headers",
-            .examples = "  kparse records --topic orders node1.pcap\n"
-                        "  kparse records --format ndjson --names all *.pcap | jq 'select(.key == \"order-17\")'\n"
-                        "  kparse records --format csv --bytes none node1.pcap\n",
+    return {.summary = "List produced and fetched records, with their headers",
+            .examples =
+                "kparse records --topic orders node1.pcap\n"
+                "kparse records --key order-17 --header 'tenant=acme*' captures/\n"
+                "kparse records -p 2 --offset 1040- -c 10 -f '%o %k %s\\n' node1.pcap\n"
+                "kparse records --format ndjson --names all *.pcap | jq .headers\n"
+                "A template has these tokens, besides \\n, \\r, \\t, \\0, \\\\, \\xNN and %%:\n"
+                "> %t topic      %k key     %K key size     %h all headers\n"
+                "> %p partition  %s value   %S value size   %H{NAME} one header\n"
+                "> %o offset     %T record time in ms       %R value size in 4 bytes\n"
+                "> %c client id  %C capture time  %n packet  %v produce or fetch\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
             .takes = Takes::captures | Takes::values | Takes::secrets | Takes::headers};
   }
 
   void add_options(CLI::App& app) override {
-    app.add_flag("--recognise", recognise_,
-                 "Say what headers and values look like: trace contexts, CloudEvents, schema ids, wrappers (carrier)");
+    const auto add_text = [&app](const OptionText& text, std::vector<std::string>& to) {
+      add_repeated(app, text, [&to](const std::string& value) {
+        to.push_back(value);
+        return true;
+      });
+    };
+    const auto add_ranges = [&app](OptionText text, std::vector<NumberRange>& to, auto add) {
+      text.expected = "N, N-M or N-";
+      add(app, text, [&to](const std::string& value) {
+        const auto range = parse_range(value);
+        if (range) to.push_back(*range);
+        return range.has_value();
+      });
+    };
+    RecordFilter& filter = listing_.record_filter;
+    add_text({"--key", "KEY", "Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null"}, filter.keys);
+    add_text({"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, filter.values);
+    add_text({"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, filter.headers);
+    add_ranges({"--partition,-p", "N", "Only these partitions, such as 0,3-5"}, filter.partitions, add_comma_list);
+    add_ranges({"--offset", "N", "Only offset N, N-M, or N- and later"}, filter.offsets, add_repeated);
+    add_count_option(app, "records", listing_.count);
+    app.add_option("--template,-f", listing_.record_template, "Write each record in this layout, as with kcat -f")
+        ->type_name("FORMAT");
+    app.add_flag("--recognise,--recognize", listing_.recognise,
+                 "Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers");
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (!listing_.record_template) return "";
+    if (options.format != Format::text) return "--template and --format cannot be used together";
+    if (listing_.recognise) return "--template and --recognise cannot be used together";
+    const std::string& text = *listing_.record_template;
+    if (text.find('%') == std::string::npos)
+      return fmt::format("--template '{}' has no token such as %s; did you mean --format?", text);
+    const std::string wrong = check_record_template(text);
+    return wrong.empty() ? "" : "--template: " + wrong;
   }
 
   int run(Context& context) override {
-    return run_listing(context, {.listing = Listing::records, .recognise = recognise_});
+    if (const std::string& file = context.options.output_file; file == "beginning" || file == "end" || parse_range(file))
+      context.diagnostics.warning(file, "the records are written to this file; unlike in kcat, -o is --output, not --offset");
+    return run_listing(context, listing_);
   }
 
  private:
-  bool recognise_ = false;
+  ListingOptions listing_{.listing = Listing::records};
 };
 
 }  // namespace

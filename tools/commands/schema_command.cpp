@@ -16,7 +16,7 @@ namespace {
 class SchemaCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "The table of APIs, or the layout of one message",
+    return {.summary = "List the APIs, or show the layout of a message",
             .examples =
                 "  kparse schema                              all APIs with their versions\n"
                 "  kparse schema Fetch                        request and response, all versions\n"
@@ -27,8 +27,8 @@ class SchemaCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
-    app.add_option("name", name_, "an API (name or key) or a message");
-    app.add_option("version", version_, "only this version of it");
+    app.add_option("name", name_, "An API, by name or key, or a message")->type_name("NAME");
+    app.add_option("version", version_, "Only this version")->type_name("VERSION");
   }
 
   int run(Context& context) override {

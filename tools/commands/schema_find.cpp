@@ -2,19 +2,20 @@
 #include "commands/schema_find.h"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <vector>
 
+#include "cli/words.h"
 #include "commands/arguments.h"
 
 namespace kparse::cli {
 namespace {
 
+/// "API_VERSIONS", "api-versions" and Java's "ApiKeys.API_VERSIONS" all become "apiversions".
 std::string lower(std::string_view text) {
-  std::string out(text);
-  std::transform(out.begin(), out.end(), out.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::string out;
+  for (const char c : text.substr(text.rfind('.') + 1))
+    if (c != '_' && c != '-' && c != ' ') out += to_lower(c);
   return out;
 }
 
@@ -40,7 +41,7 @@ SchemaMatch find_in_schema(std::string_view name) {
     return found;
   }
   for (const Message& m : messages()) {
-    if (!fits(m.name)) continue;
+    if (!fits(m.name) && names.back() + "data" != wanted) continue;  // Java's classes end in Data.
     found.message = &m;
     return found;
   }

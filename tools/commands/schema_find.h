@@ -16,7 +16,8 @@ struct SchemaMatch {
   std::string nearest;
 };
 
-/// "Fetch", "fetch", "1" and former names ("AlterIsr") are APIs; "FetchRequest", "offsetcommitkey" are messages.
+/// "Fetch", "FETCH", "1" and former names ("AlterIsr") are APIs; "FetchRequest", "offsetcommitkey" are messages.
+/// Case, underscores, hyphens and a Java package or class in front make no difference.
 [[nodiscard]] SchemaMatch find_in_schema(std::string_view name);
 
 }  // namespace kparse::cli

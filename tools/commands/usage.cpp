@@ -12,7 +12,8 @@ namespace kparse::cli {
 
 int usage(const std::string& command, std::string_view message) {
   const std::string help = command.empty() ? "kparse --help" : fmt::format("kparse {} --help", command);
-  fmt::print(stderr, "kparse{}{}: {}\nTry '{}'.\n", command.empty() ? "" : " ", command, printable(message), help);
+  const std::string line = fmt::format("kparse{}{}: {}", command.empty() ? "" : " ", command, printable(message));
+  fmt::print(stderr, "{}Try '{}'.\n", fit_to_standard_error(line), help);
   return status_usage;
 }
 

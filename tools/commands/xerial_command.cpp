@@ -24,11 +24,11 @@ std::string_view as_text(Bytes b) { return text(b); }
 class XerialCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Snappy in xerial framing, as Java clients write it: encode, decode",
+    return {.summary = "Compress or decompress snappy in Java's xerial framing",
             .examples =
                 "  kparse xerial encode payload.bin --output payload.snappy\n"
-                "  kparse xerial decode payload.snappy        framed or one raw block, told apart by 8 bytes\n"
-                "  kparse xerial encode --block-size 1K < in > out    blocks as Java's producer of 0.8.2 to 0.10.2\n"
+                "  kparse xerial decode payload.snappy        detects framed and raw data\n"
+                "  kparse xerial encode --block-size 1K < in > out    as Java producers 0.8.2 to 0.10.2 did\n"
                 "  kparse xerial decode --hex <<< '82534e415050590000000001000000010000000705 10 68656c6c6f'\n",
             .formats = {},
             .takes = Takes::limits};
@@ -37,11 +37,11 @@ class XerialCommand final : public Command {
   void add_options(CLI::App& app) override {
     app.add_option("what", what_, "encode or decode")->type_name("encode|decode");
     app.add_option("input", input_, "A file, or - for standard input (the default)")->type_name("FILE|-");
-    app.add_option("--block-size", block_size_, "encode: largest block before compression (default 32K)")
+    app.add_option("--block-size", block_size_, "The largest block before compression (default: 32K)")
         ->type_name("SIZE");
-    app.add_flag("--raw", raw_, "encode: one raw block without framing, as librdkafka and others write it");
+    app.add_flag("--raw", raw_, "Write one block without framing, as librdkafka does");
     app.add_flag("--little-endian", little_endian_,
-                 "encode: version fields the wrong way round, as Redpanda once wrote them");
+                 "Write the version fields in little-endian order, as Redpanda once did");
     app.add_flag("--hex", hex_, "Input and output are hex digits");
   }
 

@@ -6,7 +6,7 @@
 
 namespace kparse::craft {
 
-/// "2026-01-02T03:04:05.678Z" (RFC 3339, UTC), the date alone too: nanoseconds since 1970. Throws ScriptError.
+/// Nanoseconds since 1970, from a date with or without a time, as --from takes it. Throws ScriptError.
 [[nodiscard]] std::int64_t parse_start(const std::string& text, int line);
 
 }  // namespace kparse::craft

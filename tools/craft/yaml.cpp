@@ -58,9 +58,9 @@ void scalar(const YAML::Node& node, Item& to) {
     const std::string& t = to.text;
     if (t == "null" || t == "~" || t.empty()) {
       to.kind = Item::Kind::null;
-    } else if (t == "true" || t == "false") {
+    } else if (t == "true" || t == "True" || t == "TRUE" || t == "false" || t == "False" || t == "FALSE") {
       to.kind = Item::Kind::boolean;
-      to.boolean = t == "true";
+      to.boolean = t[0] == 't' || t[0] == 'T';
     } else {
       (void)number(t, to);
     }

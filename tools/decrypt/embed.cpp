@@ -5,6 +5,7 @@
 
 #include "capture/file/pcapng_writer.h"
 #include "capture/file/secrets.h"
+#include "capture/file/head.h"
 #include "capture/file/source.h"
 #include "capture/file/window.h"
 #include "kparse/convert.h"
@@ -81,12 +82,10 @@ std::string embed_secrets(const std::string& name, std::string_view lines, const
   if (!source.info().format.starts_with("pcapng")) return copy_packets(source, lines, sink);
   capture::RawSource raw(name, nullptr);
   if (std::string why = raw.open(); !why.empty()) return why;
-  std::uint8_t head[4];
-  std::size_t n = 0;
-  for (std::size_t got = 0; n < 4 && (got = raw.read(head + n, 4 - n)) != 0;) n += got;
-  raw.unread({head, n});
-  const std::unique_ptr<capture::ByteSource> unpacked = capture::unpacker(capture::packing_of({head, n}), raw);
-  capture::Window window(unpacked ? *unpacked : raw);
+  capture::UnpackedInput unwrapped(raw, capture::any_size);
+  capture::Window window(unwrapped.bytes());
+  (void)window.need(capture::head_size);
+  window.consume(capture::leading_text_size(window.rest()));
   return copy_blocks(window, lines, sink);
 }
 

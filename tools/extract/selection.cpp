@@ -2,10 +2,6 @@
 #include "extract/selection.h"
 
 #include <algorithm>
-#include <charconv>
-
-#include "capture/net/decoder.h"
-#include "capture/file/source.h"
 
 #include "kparse/api_key.h"
 
@@ -15,67 +11,10 @@ namespace {
 using api_key::join_group, api_key::sasl_authenticate, api_key::sasl_handshake, api_key::sync_group;
 constexpr std::size_t max_named = Cluster::default_limit;
 
-std::optional<std::uint64_t> number(std::string_view t) {
-  std::uint64_t v = 0;
-  const auto [end, error] = std::from_chars(t.data(), t.data() + t.size(), v);
-  if (error != std::errc{} || end != t.data() + t.size() || v == 0) return std::nullopt;
-  return v;
-}
-
 }  // namespace
 
-std::optional<PacketRange> parse_packets(std::string_view text) {
-  PacketRange r;
-  if (const auto colon = text.find(':'); colon != text.npos) {
-    const auto file = number(text.substr(0, colon));
-    if (!file || *file > 0xffffffff) return std::nullopt;
-    r.file = static_cast<std::uint32_t>(*file - 1);
-    text.remove_prefix(colon + 1);
-  }
-  const auto dash = text.find('-');
-  const auto first = number(text.substr(0, dash));
-  const auto last = dash == text.npos ? first : number(text.substr(dash + 1));
-  if (!first || !last || *last < *first || *last - *first > 1'000'000) return std::nullopt;
-  r.first = *first;
-  r.last = *last;
-  return r;
-}
-
-std::vector<AskedPacket> look_up(const std::vector<PacketRange>& ranges, const std::vector<std::string>& captures) {
-  std::vector<AskedPacket> found;
-  for (std::uint32_t file = 0; file < captures.size(); ++file) {
-    std::uint64_t last = 0;
-    for (const PacketRange& r : ranges)
-      if (r.file == file) last = std::max(last, r.last);
-    capture::Source source(captures[file], file);
-    if (last == 0 || !source.open()) continue;
-    capture::Decoder decoder;
-    capture::Packet p;
-    capture::Segment s;
-    while (source.next(p) && p.stamp.packet <= last) {
-      const bool tcp = decoder.decode(p, s) == capture::Decoded::tcp;
-      const bool wanted = std::any_of(ranges.begin(), ranges.end(), [&](const PacketRange& r) {
-        return r.file == file && r.first <= p.stamp.packet && p.stamp.packet <= r.last;
-      });
-      if (!wanted) continue;
-      found.push_back({file, p.stamp.packet, tcp ? s.source.text() : "", tcp ? s.destination.text() : ""});
-    }
-  }
-  return found;
-}
-
 bool Selection::touched(const ConversationInfo& c, const Frame& f) const {
-  if (packets_.empty()) return true;
-  const bool up = f.from == Side::client;
-  return std::any_of(packets_.begin(), packets_.end(), [&](const AskedPacket& p) {
-    const std::string &client = up ? p.source : p.destination, &server = up ? p.destination : p.source;
-    const bool same_way = !p.source.empty() && (client == c.client || client == c.translated_client) &&
-                          (server == c.server || server == c.translated_server);
-    const auto is = [&p](const Stamp& s) { return s.file == p.file && s.packet == p.number; };
-    if (is(f.first) || is(f.last)) return p.source.empty() || same_way;
-    const auto place = std::pair(p.file, p.number);
-    return same_way && std::pair(f.first.file, f.first.packet) < place && place < std::pair(f.last.file, f.last.packet);
-  });
+  return packets_.empty() || touches(packets_, c, f);
 }
 
 void Selection::begin(const ConversationInfo& c, const Frame& f) {

@@ -14,6 +14,7 @@
 #include "cli/library.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
+#include "pipeline/asked_packets.h"
 #include "pipeline/filter.h"
 #include "kparse/analysis/options.h"
 
@@ -29,23 +30,6 @@ struct FrameKey {
 [[nodiscard]] inline FrameKey key_of(const ConversationInfo& c, const Frame& f) noexcept {
   return {c.number, f.from, f.offset};
 }
-
-/// `--packet`: packets of one of the captures, both ends included.
-struct PacketRange {
-  std::uint32_t file = 0;
-  std::uint64_t first = 0, last = 0;
-};
-/// "17", "17-20", "2:17" (of the second capture).
-[[nodiscard]] std::optional<PacketRange> parse_packets(std::string_view);
-
-/// A packet asked for, and between which ends it went; "" when it is no TCP packet of its own (a fragment).
-struct AskedPacket {
-  std::uint32_t file = 0;
-  std::uint64_t number = 0;
-  std::string source, destination;
-};
-/// Looks the packets up. Those that the captures don't have are left out.
-[[nodiscard]] std::vector<AskedPacket> look_up(const std::vector<PacketRange>&, const std::vector<std::string>& captures);
 
 /// Hears everything; what passes the filters of `options` and touches one of `packets` (none: whatever) is selected.
 /// Memory: a set of numbers for each selected frame, for what each conversation may need later, and for each topic id.

@@ -7,6 +7,7 @@
 
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/diff.h"
+#include "kparse/analysis/inputs.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/analysis/packet_source.h"
 #include "kparse/analysis/pipeline.h"

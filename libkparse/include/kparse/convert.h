@@ -107,4 +107,8 @@ char* write_dashed_uuid(const std::uint8_t* id, char* out) noexcept;
   return host.starts_with('[') && host.ends_with(']') ? host.substr(1, host.size() - 2) : host;
 }
 
+/// A text file's content as UTF-8: without a byte order mark, and converted if it has that of UTF-16, as files from
+/// Windows PowerShell do. Broken UTF-16 becomes U+FFFD. Anything else is returned unchanged. Throws std::bad_alloc.
+[[nodiscard]] std::string text_file_to_utf8(std::string content);
+
 }  // namespace kparse

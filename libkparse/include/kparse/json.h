@@ -151,6 +151,7 @@ enum class BytesAs : std::uint8_t {
   base64,
   hex,
   nothing,  ///< the member is left out
+  lines,    ///< like `text`, but tabs and line ends count as printable
 };
 /// What of a records field is shown, besides its size.
 enum class RecordsAs : std::uint8_t {
@@ -202,6 +203,8 @@ void write_headers(JsonWriter&, const Batch&, const Record&, BytesAs, const Draf
 void write_error(JsonWriter&, const Error&) noexcept;
 /// {"rule","field","offset","message"}.
 void write_note(JsonWriter&, const Note&) noexcept;
+/// The explanation that write_note() writes. The text is static.
+[[nodiscard]] std::string_view message_of(Note::Rule) noexcept;
 
 /// Writes bodies and record sets. Keeps programs and buffers: one per thread, reused. Allocates nothing per body after
 /// warm-up but for decompression. Without memory the error is Code::noMemory, the writer is not ok(), and its text is

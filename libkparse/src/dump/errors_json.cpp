@@ -18,6 +18,18 @@ void write_place(JsonWriter& out, NodeId node, std::uint64_t offset) noexcept {
   out.unsigned_integer(offset);
 }
 
+bool is_multiline_text(std::string_view text) noexcept {
+  for (std::size_t at = 0; at < text.size();) {
+    const Utf8Piece piece = utf8_piece(text, at);
+    const bool control = piece.code < 0x20 || (piece.code >= 0x7f && piece.code < 0xa0);
+    if (!piece.valid || (control && piece.code != '\n' && piece.code != '\r' && piece.code != '\t')) return false;
+    at += piece.size;
+  }
+  return true;
+}
+
+}  // namespace
+
 std::string_view message_of(Note::Rule r) noexcept {
   switch (r) {
     case Note::Rule::surplusBytes:
@@ -38,8 +50,6 @@ std::string_view message_of(Note::Rule r) noexcept {
   }
   return "";
 }
-
-}  // namespace
 
 void write_error(JsonWriter& out, const Error& e) noexcept {
   out.begin_object();
@@ -82,6 +92,9 @@ void write_bytes(JsonWriter& out, Bytes b, BytesAs as) noexcept {
       return out.base64(b);
     case BytesAs::hex:
       return out.hex(b);
+    case BytesAs::lines:
+      if (is_multiline_text(text(b))) return (void)out.string(text(b));
+      break;
     case BytesAs::nothing:
     case BytesAs::text:
       break;

@@ -140,7 +140,8 @@ std::string_view range_of(std::int32_t key, KeyScheme scheme) noexcept {
 std::span<const RegisteredKey> sample_keys() noexcept { return samples; }
 
 HeaderRegister::Problem HeaderRegister::parse(std::string_view text) noexcept {
-  const std::size_t lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) + 1;
+  const char line_end = text.find('\n') == text.npos ? '\r' : '\n';
+  const std::size_t lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), line_end)) + 1;
   std::unique_ptr<char[]> copy(new (std::nothrow) char[text.size() + 1]);
   std::unique_ptr<RegisteredKey[]> keys(new (std::nothrow) RegisteredKey[lines]);
   std::unique_ptr<Header[]> headers(new (std::nothrow) Header[lines]);
@@ -152,7 +153,7 @@ HeaderRegister::Problem HeaderRegister::parse(std::string_view text) noexcept {
 
   std::size_t key_count = 0, header_count = 0, number = 0;
   for (std::size_t at = 0; at <= text.size(); ++number) {
-    const std::size_t end = std::min(text.find('\n', at), text.size());
+    const std::size_t end = std::min(text.find(line_end, at), text.size());
     Line line;
     Problem problem = read_line(text.substr(at, end - at), line);
     if (problem) {

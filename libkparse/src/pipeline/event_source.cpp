@@ -63,7 +63,7 @@ void EventSource::learn_names() {
   });
   if (!rereadable) {
     return diagnostics_of(options_).warning(
-        "", "standard input can't be read twice: topics named by id have their names from when they are learnt");
+        "", "a pipe cannot be read twice, so a topic id has no name until a Metadata response has named it");
   }
   Observer nobody;
   Pass first(*this, nobody, false);
@@ -114,8 +114,8 @@ RunStats EventSource::finish() {
   stats.bad_filter = filter_fails(*pass_);
   if (!stats.bad_filter) {
     if (cluster_.names_cut() > 0)
-      diagnostics.warning(
-          "", "names of more than " + std::to_string(max_name) + " bytes may be cut there; dump has them whole");
+      diagnostics.warning("", "names longer than " + std::to_string(max_name) +
+                                  " bytes may be truncated; kparse dump shows them in full");
     SelectionCheck& selection = pass_->coverage.selection();
     if (stats.unmatched.empty())
       stats.unmatched =

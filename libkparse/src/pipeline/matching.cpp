@@ -13,11 +13,6 @@ bool lists(const std::vector<std::string>& list, std::string_view what) {
   return std::ranges::find(list, kept_name(what), kept_name) != list.end();
 }
 
-/// "10.0.0.1" fits "10.0.0.1:9092"; "[::1]" and "::1" fit "[::1]:9092".
-bool host_fits(std::string_view wanted, std::string_view address) {
-  return wanted == address || wanted == without_port(address) || wanted == host_of(address);
-}
-
 Interest content_interest() {
   Interest i = Interest::nothing();
   i.add(Mark::topic);
@@ -39,7 +34,9 @@ Criteria::Criteria(const PipelineOptions& options, const Cluster& cluster)
       cluster_(cluster) {
   for (const std::string& t : options_.topics)
     // A topic may have a name that looks like an id: it is taken for both.
-    if (const auto id = uuid_from_text(t)) topic_ids_.push_back(*id);
+    if (const auto id = topic_id_of(t)) topic_ids_.push_back(*id);
+  std::ranges::copy_if(options_.topics, std::back_inserter(topic_patterns_), is_topic_pattern);
+  for (const std::string& host : options_.hosts) hosts_.emplace_back(host);
 }
 
 bool Criteria::number(std::uint64_t conversation) const {
@@ -48,9 +45,9 @@ bool Criteria::number(std::uint64_t conversation) const {
 }
 
 bool Criteria::host(const ConversationInfo& connection) const {
-  return options_.hosts.empty() || std::any_of(options_.hosts.begin(), options_.hosts.end(), [&](const std::string& h) {
-           return host_fits(h, connection.client) || host_fits(h, connection.server) ||
-                  host_fits(h, connection.translated_client) || host_fits(h, connection.translated_server);
+  return hosts_.empty() || std::ranges::any_of(hosts_, [&](const HostPattern& h) {
+           return h.matches(connection.client) || h.matches(connection.server) ||
+                  h.matches(connection.translated_client) || h.matches(connection.translated_server);
          });
 }
 
@@ -65,7 +62,8 @@ bool Criteria::client(std::string_view client_id) const {
 bool Criteria::topic(const TopicRef& topic) const {
   if (options_.topics.empty()) return true;
   const std::string_view name = topic.name.empty() && topic.id ? cluster_.topic_name(topic.id) : topic.name;
-  return lists(options_.topics, name) || (topic.id && has(topic_ids_, topic.id));
+  return lists(options_.topics, name) || (topic.id && has(topic_ids_, topic.id)) ||
+         std::ranges::any_of(topic_patterns_, [name](const std::string& p) { return matches_pattern(p, name); });
 }
 
 bool Criteria::group(std::string_view group) const { return options_.groups.empty() || lists(options_.groups, group); }

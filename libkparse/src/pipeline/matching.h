@@ -12,6 +12,7 @@
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
+#include "pipeline/selection_values.h"
 
 namespace kparse::analysis {
 
@@ -33,6 +34,8 @@ class Criteria {
  private:
   FilterOptions options_;
   std::vector<std::array<std::uint8_t, 16>> topic_ids_;  ///< those of options_.topics that are ids
+  std::vector<std::string> topic_patterns_;
+  std::vector<HostPattern> hosts_;
   std::int64_t from_ns_, to_ns_;
   const Cluster& cluster_;
 };

@@ -20,6 +20,10 @@ void tell(const capture::FileInfo& f, DiagnosticHandler& diagnostics) {
   } else if (f.damage) {
     diagnostics.warning(f.name, capture::text_of(*f.damage) + "; what came before it is analysed");
   }
+  if (f.format.starts_with("tcpdump-text"))
+    diagnostics.warning(f.name,
+                        "is text that tcpdump printed. Its local times are taken as UTC, and as on 1970-01-01 if they "
+                        "have no date; missing times are 0. tcpdump -w FILE saves exact ones");
 }
 
 /// Several captures are one observation: a limit that they reach together is of none of them.
@@ -27,11 +31,10 @@ void tell_limits(const RunStats& s, DiagnosticHandler& diagnostics) {
   const std::string file = s.inputs.size() == 1 ? s.inputs[0].name : "";
   if (s.tcp.maybe_old > 0)
     diagnostics.warning(file,
-                        "conversations without a SYN that may repeat a connection which closed too long before to be "
-                        "remembered: " + std::to_string(s.tcp.maybe_old));
+                        "connections without a SYN that may be retransmissions of one that closed long before: " + std::to_string(s.tcp.maybe_old));
   if (s.tcp.held_limit + s.tcp.held_direction_limit + s.tcp.order_limit > 0)
     diagnostics.warning(
-        file, "too much waited behind holes in TCP streams: packets that count as lost may only have been late");
+        file, "the buffer for out-of-order TCP segments was full: packets that count as lost may only have been late");
 }
 
 }  // namespace
@@ -61,7 +64,8 @@ Reading::Reading(const PipelineOptions& options, const std::vector<std::string>&
     : options_(options),
       size_(size_of(files)),
       side_work_(side_work),
-      reader_(files, streams, {.stop = options.stop, .read_ahead = threads_of(options) > 1 && !side_work},
+      reader_(files, streams, {.stop = options.stop, .read_ahead = threads_of(options) > 1 && !side_work,
+                               .archive_limits = options.archive_limits},
               {.short_cut = options.short_cuts,
                .idle_timeout_ns = options.idle_timeout_ns,
                .memory_hook = options.memory_hook}),

@@ -90,7 +90,7 @@ SelectionCheck::SelectionCheck(const PipelineOptions& options, const Cluster& cl
   if (topic_.open || group_.open) names_.emplace();
   for (Option* option : {&client_, &topic_, &group_})
     if (option->given.size() > 1) option->absent.insert(option->given.begin(), option->given.end());
-  std::erase_if(topic_.absent, [](const std::string& name) { return name.size() == uuid_text_size; });
+  std::erase_if(topic_.absent, [](const std::string& name) { return topic_id_of(name) || is_topic_pattern(name); });
 }
 
 bool SelectionCheck::admits(const capture::Conn& connection) {
@@ -187,7 +187,7 @@ std::vector<std::string> SelectionCheck::unmatched(bool kafka_read, bool none_pa
   if (first_number_ > last_number_) return sentences;
   check("connections", host_);
   if (conversation_.open)
-    sentences.push_back(fmt::format("No connections match{}. Conversations seen: {}{}", conversation_.as_typed(),
+    sentences.push_back(fmt::format("No connections match{}. Connection numbers seen: {}{}", conversation_.as_typed(),
                                     first_number_,
                                     last_number_ > first_number_ ? fmt::format(" to {}", last_number_) : ""));
   if (!kafka_read) return sentences;
@@ -195,8 +195,9 @@ std::vector<std::string> SelectionCheck::unmatched(bool kafka_read, bool none_pa
   name_topic_ids();
   for (const Option* option : {&api_, &client_, &topic_, &group_}) check("requests", *option);
   if (time_open_ && first_ns_ <= last_ns_)
-    sentences.push_back(fmt::format("No requests match{}. Times seen: {} to {}", time_as_typed(), rfc3339(first_ns_),
-                                    rfc3339(last_ns_)));
+    sentences.push_back(fmt::format("No requests match{}{}. Times seen: {} to {}", time_as_typed(),
+                                    options_.from_ns > last_ns_ ? ", which is after the last message" : "",
+                                    rfc3339(first_ns_), rfc3339(last_ns_)));
   if (sentences.empty() && none_passed) {
     std::string all;
     for (const Option* option : {&host_, &conversation_, &api_, &client_, &topic_, &group_}) all += option->as_typed();

@@ -4,7 +4,9 @@
 #include <rapidjson/memorystream.h>
 #include <rapidjson/reader.h>
 
+#include "kparse/schema.h"
 #include "render/json_dom.h"
+#include "render/short_escapes.h"
 
 #include <charconv>
 #include <cstdint>
@@ -50,13 +52,18 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
 
   bool Null() { return scalar("null"); }
   bool Bool(bool v) { return scalar(v ? "true" : "false"); }
-  bool Int(int v) { return number(v); }
-  bool Uint(unsigned v) { return number(v); }
+  bool Int(int v) { return error_code_ && v != 0 ? named_error(v) : number(v); }
+  bool Uint(unsigned v) { return v <= INT16_MAX ? Int(static_cast<int>(v)) : number(v); }
   bool Int64(std::int64_t v) { return number(v); }
   bool Uint64(std::uint64_t v) { return number(v); }
   bool Double(double v) { return number(v); }
-  bool String(const char* at, SizeType size, bool) { return scalar(size > 0 ? printable({at, size}) : "\"\""); }
+  bool String(const char* at, SizeType size, bool) {
+    const std::string_view text(at, size);
+    if (open_.back().shape == Shape::object && text.find('\n') != text.npos) return lines(text);
+    return scalar(size > 0 ? printable(text) : "\"\"");
+  }
   bool Key(const char* at, SizeType size, bool) {
+    error_code_ = std::string_view(at, size).ends_with("rrorCode");
     begin_line();
     out_.write(paint_(Style::cyan, printable({at, size})));
     return true;
@@ -110,6 +117,19 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
     if (!in_line) out_.write('\n');
     return true;
   }
+  /// The bar keeps a value's lines from passing for fields.
+  bool lines(std::string_view text) {
+    out_.write('\n');
+    for (std::size_t end = 0; !text.empty(); text.remove_prefix(std::min(end + 1, text.size()))) {
+      end = std::min(text.find('\n'), text.size());
+      out_.write(std::string(open_.back().indent + 2, ' ') + "| " + with_short_escapes(text.substr(0, end)) + '\n');
+    }
+    return true;
+  }
+  bool named_error(int code) {
+    const std::string_view name = error_name(code);
+    return name.empty() ? number(code) : scalar(std::to_string(code).append(" (").append(name) + ')');
+  }
   bool number(auto v) {
     char digits[32];
     return scalar({digits, std::to_chars(digits, digits + sizeof digits, v).ptr});
@@ -120,6 +140,7 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
   const Painter& paint_;
   std::vector<Open> open_;
   std::string blanks_;
+  bool error_code_ = false;  ///< the last key is that of a Kafka error code
   bool dash_ = false;   ///< the next line is the first of a list's element
   bool comma_ = false;  ///< the line has an element already
 };

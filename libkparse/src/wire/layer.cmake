@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
 kparse_layer(wire
-  SOURCES convert.cpp cpu.cpp crc.cpp error.cpp json_scan.cpp tls_info.cpp varint.cpp writer.cpp
+  SOURCES convert.cpp cpu.cpp crc.cpp error.cpp json_scan.cpp text_file.cpp tls_info.cpp varint.cpp writer.cpp
   LIBRARIES PkgConfig::ISAL
 )

@@ -15,14 +15,14 @@ struct Reason {
 
 constexpr Reason reasons[] = {
     {"no", ""},
-    {"noSecret", "no secret for it in the key log"},
+    {"noSecret", "no secret for it; pass a key log with --keylog FILE"},
     {"noHandshake", "the start of the handshake was not captured"},
     {"noAnswer", "the server did not answer in TLS"},
     {"plainClient", "a plain-text client on a TLS port"},
     {"badVersion", "a version other than TLS 1.2 and 1.3"},
-    {"badSuite", "a cipher suite that can't be opened"},
-    {"wrongSecret", "the secret in the key log does not fit"},
-    {"lost", "not understood any more after lost bytes"},
+    {"badSuite", "an unsupported cipher suite"},
+    {"wrongSecret", "the secret in the key log is wrong"},
+    {"lost", "decryption did not resume after lost bytes"},
     {"renegotiation", "renegotiation is not supported"},
     {"refused", "the handshake failed"},
     {"noMemory", "out of memory"},

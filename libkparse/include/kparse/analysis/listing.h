@@ -2,7 +2,9 @@
 // One entry for each message or record, written while the captures are read: the commands frames, dump and records.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +23,35 @@ enum class Listing : std::uint8_t {
   records,  ///< Each produced or fetched record. Formats: text, ndjson, csv.
 };
 
+/// Both ends are included.
+struct NumberRange {
+  std::int64_t first = 0, last = 0;
+};
+
+/// Packets of one capture, counted from 1. Both ends are included.
+struct PacketRange {
+  std::uint32_t file = 0;  ///< Its index in the list of files.
+  std::uint64_t first = 0, last = 0;
+};
+
+/// Which records Listing::records shows. An empty list lets all through; within a list one match suffices.
+/// Keys and values that start with "0x" also match the bytes that their digits stand for.
+struct RecordFilter {
+  std::vector<std::string> keys = {};     ///< The whole key; * and ? are wildcards.
+  std::vector<std::string> values = {};   ///< A part of the value.
+  std::vector<std::string> headers = {};  ///< "NAME" or "NAME=VALUE", with wildcards in both.
+  std::vector<NumberRange> partitions = {};
+  std::vector<NumberRange> offsets = {};  ///< A produced record without a successful response has no offset.
+};
+
+/// Which messages are shown. All conditions must hold.
+struct MessageFilter {
+  /// Messages with bytes in one of these packets, for `frames` and `dump`. The files are then read twice.
+  std::vector<PacketRange> packets = {};
+  bool errors = false;  ///< For `frames`: messages that have an error code, or could not be decoded.
+  std::optional<std::int64_t> slower_than_ns = {};  ///< For `frames`: responses that took longer.
+};
+
 struct ListingOptions {
   Listing listing = Listing::frames;
   Format format = Format::text;
@@ -30,7 +61,17 @@ struct ListingOptions {
   RecordOptions records = {};              ///< Limits for decompression, and a decoder for KIP-82 drafts.
   RecordsAs records_as = RecordsAs::full;  ///< How much of a record set `dump` shows.
   bool recognise = false;                  ///< Whether `records` names the conventions that headers and values follow.
+  std::size_t width = 0;                   ///< Terminal columns for the text of `frames` and `records`. 0: no limit.
+  RecordFilter record_filter = {};
+  MessageFilter message_filter = {};
+  std::uint64_t count = 0;  ///< Stop reading after this many records or messages. 0: no limit.
+  /// If set, `records` writes this in place of a line of text. See check_record_template().
+  std::optional<std::string> record_template = {};
 };
+
+/// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in docs/commands/frames.md.
+/// Throws std::bad_alloc.
+[[nodiscard]] std::string check_record_template(std::string_view text);
 
 /// Reads the files as Pipeline::run() does, and ends early when `out` is no longer wanted. What could not be read goes
 /// to PipelineOptions::diagnostics.

@@ -14,6 +14,7 @@
 #include "kparse/analysis/memory_hint.h"
 #include "kparse/analysis/output.h"
 #include "kparse/cluster.h"
+#include "kparse/compress.h"
 
 namespace kparse::analysis {
 
@@ -37,10 +38,10 @@ class DiagnosticHandler {
 /// An empty list lets everything through; within a list one match suffices; lists must all agree.
 struct FilterOptions {
   std::vector<std::string> apis = {};    ///< names or keys
-  std::vector<std::string> topics = {};  ///< names, or ids in base64url
+  std::vector<std::string> topics = {};  ///< names, patterns with * and ?, or ids in base64 or hex
   std::vector<std::string> groups = {};
   std::vector<std::string> clients = {};  ///< client ids
-  std::vector<std::string> hosts = {};    ///< "ip" or "ip:port", of either side
+  std::vector<std::string> hosts = {};    ///< "ip", "ip:port" or "network/bits", of either side
   std::vector<std::uint64_t> conversations = {};
 
   [[nodiscard]] bool any() const noexcept {
@@ -103,6 +104,8 @@ struct PipelineOptions {
   /// Where topic ids and brokers are collected, for observers that look them up. Null: in the Pipeline itself.
   Cluster* cluster = nullptr;
   capture::MemoryHook memory_hook = nullptr;
+  /// How far an archive, or a file compressed with xz, bzip2 or lz4, may expand. Plain .gz and .zst files are exempt.
+  DecompressLimits archive_limits = {};
 };
 
 }  // namespace kparse::analysis

@@ -9,6 +9,7 @@
 #include "analysis/diff/diff_out.h"
 #include "kparse/analysis/diff.h"
 #include "kparse/analysis/pipeline.h"
+#include "kparse/convert.h"
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
 #include "render/guard.h"
@@ -26,12 +27,13 @@ std::string json_of(const std::string& name) {
   char buffer[65536];
   for (std::size_t n; (n = std::fread(buffer, 1, sizeof buffer, file.get())) > 0;) {
     if (text.empty()) {
-      const auto first = std::string_view(buffer, n).find_first_not_of(" \t\r\n");
-      if (first == std::string_view::npos || buffer[first] != '{') return {};
+      const std::string start = text_file_to_utf8({buffer, std::min<std::size_t>(n, 4096)});
+      const auto first = start.find_first_not_of(" \t\r\n");
+      if (first == std::string::npos || start[first] != '{') return {};
     }
     text.append(buffer, n);
   }
-  return text;
+  return text_file_to_utf8(std::move(text));
 }
 
 /// Gives the JSON report of a capture, and its profile. `nothing_analysed` is set if it has no Kafka traffic.

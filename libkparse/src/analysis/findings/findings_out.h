@@ -28,8 +28,8 @@ struct Found {
 [[nodiscard]] Findings findings_of(const Linter&, std::vector<Finding> findings);
 
 [[nodiscard]] Style style_of(Severity);
-/// Whether RuleInfo::fix adds anything to a finding. It does not if there is nothing to do, or if the advice depends on the
-/// error code and is in the message.
+/// Whether RuleInfo::fix adds anything to a finding. It does not if there is nothing to do, or if the advice depends on
+/// the error code and is in the message.
 [[nodiscard]] bool has_own_advice(const RuleInfo&);
 /// The first packets of a finding, each once: several frames may be in one.
 [[nodiscard]] std::vector<Stamp> packets_of(const Finding&);

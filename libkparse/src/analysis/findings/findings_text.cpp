@@ -28,7 +28,7 @@ std::string counts(const Found& found) {
   return text;
 }
 
-/// "packet 12", "packets 12, 40, 53 and 9 more", with the file's name where there are several.
+/// "packet 12", "first in packets 12, 40, 53", with the file's name where there are several.
 std::string places(const Finding& f, const Found& found) {
   const bool several = found.captures.size() > 1;
   const std::vector<Stamp> packets = packets_of(f);
@@ -40,8 +40,7 @@ std::string places(const Finding& f, const Found& found) {
     if (several && (i + 1 == packets.size() || packets[i + 1].file != at.file))
       text += fmt::format(" of {}", printable(found.capture(at)));
   }
-  if (f.count > f.places.size()) text += fmt::format(" and {} more", human_count(f.count - f.places.size()));
-  return text;
+  return f.count > f.places.size() ? "first in " + text : text;
 }
 
 std::string where(const Finding& f, const Found& found) {

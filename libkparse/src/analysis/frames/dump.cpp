@@ -6,11 +6,14 @@
 
 #include "analysis/frames/frame_line.h"
 #include "analysis/frames/frame_rows.h"
+#include "analysis/frames/message_selection.h"
+#include "kparse/api_key.h"
 #include "kparse/connection_map.h"
 #include "kparse/json.h"
 #include "kparse/request_map.h"
 #include "render/human.h"
 #include "render/json_text.h"
+#include "render/reflow.h"
 #include "render/text.h"
 
 namespace kparse::analysis {
@@ -20,7 +23,7 @@ JsonOptions json_options(const ListingOptions& o) {
   JsonOptions j;
   j.show_secrets = o.show_secrets;
   j.records = o.records_as;
-  j.bytes = o.bytes;
+  j.bytes = o.format == Format::text && o.bytes == BytesAs::text ? BytesAs::lines : o.bytes;
   j.record_limits.max_batch = o.records.max_batch;
   j.max_listed = std::max(j.max_listed, o.records.max_batch);
   j.record_limits.max_ratio = o.records.max_ratio;
@@ -30,11 +33,16 @@ JsonOptions json_options(const ListingOptions& o) {
 
 class Dump final : public Observer {
  public:
-  Dump(const ListingSetup& options, const Cluster& cluster, Output& out)
-      : options_(options), cluster_(cluster), out_(out), json_(json_options(options)), paint_(options.color) {}
+  Dump(const ListingSetup& options, const Cluster& cluster, Output& out, MessageSelection* selection)
+      : options_(options),
+        cluster_(cluster),
+        out_(out),
+        selection_(selection),
+        json_(json_options(options)),
+        paint_(options.color) {}
 
   void end_request(const ConversationInfo& c, const Request& r, const Error& error) override {
-    start();
+    if (!start(c, r.frame) && !gives_context(r.api)) return;
     append_request_members(w_, options_.captures, c, r);
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
     if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
@@ -46,13 +54,13 @@ class Dump final : public Observer {
   }
 
   void end_response(const ConversationInfo& c, const Response& r, const Error& error) override {
-    start();
+    if (!start(c, r.frame) && !gives_context(r.api)) return;
     append_response_members(w_, options_.captures, c, r);
     heading(c, r.frame, "response", r.api, r.api_key, r.request_version, r.correlation_id);
     if (options_.format == Format::text && r.matched)
-      heading_ += r.timed() ? fmt::format("  to packet {}, {:.3f} ms", r.request_first.packet,
+      heading_ += r.timed() ? fmt::format("  request in packet {}, {:.3f} ms", r.request_first.packet,
                                           static_cast<double>(r.latency_ns) / 1e6)
-                            : fmt::format("  to packet {}", r.request_first.packet);
+                            : fmt::format("  request in packet {}", r.request_first.packet);
     Context& context = contexts_[c];
     std::pair<int, int> inner{-1, -1};
     if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
@@ -70,7 +78,7 @@ class Dump final : public Observer {
   }
 
   void on_sasl(const ConversationInfo& c, const SaslToken& t) override {
-    start();
+    if (!start(c, t.frame)) return;
     append_sasl_members(w_, options_.captures, c, t, options_.show_secrets);
     heading(c, t.frame.from, t.frame.first, t.frame.completed.time_ns,
             fmt::format("SASL token, {} bytes", t.frame.size));
@@ -79,7 +87,7 @@ class Dump final : public Observer {
   }
 
   void on_gap(const ConversationInfo& c, const Gap& g) override {
-    start();
+    if (!start(!selection_ || selection_->shows_remarks())) return;
     append_gap_members(w_, options_.captures, c, g);
     heading(c, g.from, g.at, g.at.time_ns,
             fmt::format("{} bytes {} at offset {}", g.bytes, g.cut ? "cut" : "lost", g.offset));
@@ -87,7 +95,7 @@ class Dump final : public Observer {
   }
 
   void on_other(const ConversationInfo& c, Side from, std::string_view what, Stamp at) override {
-    start();
+    if (!start(!selection_ || selection_->shows_remarks())) return;
     append_other_members(w_, options_.captures, c, from, what, at);
     heading(c, from, at, at.time_ns, other_text(c, what));
     finish();
@@ -102,10 +110,18 @@ class Dump final : public Observer {
     RequestMap<std::pair<int, int>> inner;  ///< of Envelope requests without an answer yet
   };
 
-  void start() {
+  /// These are decoded even if they are not shown, because later messages depend on them.
+  static bool gives_context(const Api* api) noexcept {
+    return api && (api->key == api_key::join_group || api->key == api_key::sync_group ||
+                   api->key == api_key::sasl_handshake || api->key == api_key::envelope);
+  }
+
+  bool start(const ConversationInfo& c, const Frame& f) { return start(!selection_ || selection_->admit(c, f)); }
+  bool start(bool shown) {
     w_.clear();
     w_.begin_object();
     facts_ = {};
+    return shown_ = shown;
   }
 
   /// For text: everything about a frame but its body, in one line.
@@ -113,7 +129,7 @@ class Dump final : public Observer {
     if (options_.format != Format::text) return;
     w_.truncate(1);  // the heading stands for the members so far
     const bool up = from == Side::client;
-    heading_ = fmt::format("packet {}  {}  conversation {}  {} > {}  ", first.packet, human_time(time_ns), c.number,
+    heading_ = fmt::format("packet {}  {} UTC  connection {}  {} > {}  ", first.packet, human_time(time_ns), c.number,
                            up ? c.client : c.server, up ? c.server : c.client);
     heading_ += printable(what);
   }
@@ -162,11 +178,13 @@ class Dump final : public Observer {
   }
 
   void finish() {
+    if (!shown_) return;
     w_.end_object();
     if (options_.format != Format::text) w_.newline();
     if (!w_.ok()) throw_no_memory();
     if (options_.format == Format::text) {
-      out_.write(paint_(Style::bold, heading_) + '\n');
+      const std::string heading = paint_(Style::bold, heading_);
+      out_.write(options_.width == 0 ? heading + '\n' : hanging("", heading, 0, options_.width));
       write_json_as_text(out_, w_.view(), 2, paint_);
       out_.write('\n');
     } else {
@@ -179,6 +197,8 @@ class Dump final : public Observer {
   const ListingSetup& options_;
   const Cluster& cluster_;
   Output& out_;
+  MessageSelection* selection_;
+  bool shown_ = true;
   JsonWriter w_;
   JsonDump json_;
   BodyFacts facts_;
@@ -189,8 +209,9 @@ class Dump final : public Observer {
 
 }  // namespace
 
-std::unique_ptr<Observer> make_dump(const ListingSetup& options, const Cluster& cluster, Output& out) {
-  return std::make_unique<Dump>(options, cluster, out);
+std::unique_ptr<Observer> make_dump(const ListingSetup& options, const Cluster& cluster, Output& out,
+                                    MessageSelection* selection) {
+  return std::make_unique<Dump>(options, cluster, out, selection);
 }
 
 }  // namespace kparse::analysis

@@ -17,6 +17,8 @@ struct ListingSetup : ListingOptions {
   const std::vector<std::string>& captures;
 };
 
+class MessageSelection;
+
 class FrameRows {
  public:
   virtual ~FrameRows() = default;
@@ -32,6 +34,7 @@ class FrameRows {
 [[nodiscard]] std::unique_ptr<FrameRows> make_frame_csv(const ListingSetup&, Output&);
 
 /// The observer that writes `kparse dump`.
-[[nodiscard]] std::unique_ptr<Observer> make_dump(const ListingSetup&, const Cluster&, Output&);
+[[nodiscard]] std::unique_ptr<Observer> make_dump(const ListingSetup&, const Cluster&, Output&,
+                                                  MessageSelection* = nullptr);
 
 }  // namespace kparse::analysis

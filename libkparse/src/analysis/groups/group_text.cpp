@@ -96,7 +96,7 @@ struct Printer {
       case What::generation:
         return generation(e);
       case What::rebalance:
-        return "notified: REBALANCE_IN_PROGRESS";
+        return "told to rejoin: REBALANCE_IN_PROGRESS";
       case What::subscribed:
         return "subscribed to " + printable(e.reason);
       case What::leave:
@@ -269,7 +269,7 @@ struct Printer {
       page.line(2, "{} generation{}{}", g.generations, g.generations == 1 ? "" : "s",
                 g.standstill_ns < 0    ? ""
                 : g.standstill_ns == 0 ? ", no pause"
-                                       : fmt::format(", paused {} in total", human_duration(g.standstill_ns)));
+                                       : fmt::format(", paused {} in total from first rejoin to last sync", human_duration(g.standstill_ns)));
     } else if (g.kind == GroupKind::consumer && g.standstill_ns == 0) {
       page.line(2, "no partition was left without an owner");
     } else if (g.kind == GroupKind::consumer && g.standstill_ns > 0) {

@@ -200,7 +200,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
     incident.next = "Find what takes that consumer so long. Lower max.poll.records, or raise max.poll.interval.ms.";
   }
   incident.evidence = {
-      {worst.first, "Its first departure."},
+      {worst.first, "The first time that it left the group."},
       {worst.peak_at, worst.note.empty() ? "Its last departure." : fmt::format("Its last departure: {}.", worst.note)}};
   SmallSet<std::string> members(Episode::max_clients);
   for (const Row* row : facts.rows(signals::rebalancing))

@@ -2,40 +2,45 @@
 #include "analysis/records/record_text.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
 #include "render/human.h"
-#include "render/print.h"
+#include "render/short_escapes.h"
 
 namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t key_width = 32, value_width = 80;
 
-/// Written for topics whose name nobody told: the id, as Kafka prints it.
+
 }  // namespace
 
-RecordText::RecordText(Output& out, BytesAs bytes, Painter paint, bool show_secrets, RecordExtras extras)
-    : out_(out), bytes_(bytes), extras_(extras), internal_(show_secrets), paint_(paint) {}
+RecordText::RecordText(Output& out, BytesAs bytes, Painter paint, bool show_secrets, RecordExtras extras, std::size_t width)
+    : bytes_(bytes), extras_(extras), internal_(show_secrets), paint_(paint), line_(out, width, paint) {}
 
 void RecordText::begin_field(const RecordsPlace& p) {
-  place_ = fmt::format("{}  {:<10}", human_time(p.at.time_ns), name_of(p.via));
+  time_ns_ = p.at.time_ns;
+  via_ = name_of(p.via);
   topic_ = fmt::format("{}-{}", printable(p.topic.empty() && p.topic_id ? uuid_text(p.topic_id) : std::string(p.topic)), p.partition);
   internal_.set_topic(p.topic);
 }
 
 std::string RecordText::shown(Bytes bytes, std::size_t width) {
   if (!bytes.data()) return "null";
-  const Bytes head = bytes.first(std::min(bytes.size(), width * 4));
+  std::size_t size = std::min(bytes.size(), width * 4);
+  // Half a character would make text look binary.
+  for (int i = 0; i < 3 && size < bytes.size() && (bytes[size] & 0xc0) == 0x80; ++i) --size;
+  const Bytes head = bytes.first(size);
   scratch_.clear();
-  write_bytes(scratch_, head, bytes_);
+  write_bytes(scratch_, head, bytes_ == BytesAs::text ? BytesAs::lines : bytes_);
   if (!scratch_.ok()) throw_no_memory();
   const bool is_text = bytes_ == BytesAs::text && scratch_.view().front() == '"';
   std::string s;
   if (is_text) {
-    s = printable(text(head));
+    s = with_short_escapes(text(head));
   } else if (bytes_ == BytesAs::base64 || bytes_ == BytesAs::hex) {
     s = std::string(scratch_.view().substr(1, scratch_.view().size() - 2));
   } else {
@@ -54,27 +59,45 @@ std::string RecordText::shown(Bytes bytes, std::size_t width) {
 void RecordText::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
   const bool secret = internal_.decode(b, r);
   const std::string at = offset ? fmt::format("{}@{}", topic_, *offset) : topic_ + "@?";
-  print_to(out_, "{}  {:<28}  ", place_, at);
-  if (b.control) {
-    print_to(out_, "{}\n", paint_(Style::dim, control_type_name(r.control_type)));
-    return;
+  const auto columns = [this](std::string_view via, std::string_view place, Style style) {
+    line_.add(paint_(style, fmt::format("{:<{}}", via, line_.narrow() ? 7 : 10)));
+    line_.add(paint_(style, fmt::format("{:<{}}", place, line_.narrow() ? 22 : 28)));
+  };
+  if (!std::exchange(has_heads_, true)) {
+    line_.begin(paint_(Style::bold, fmt::format("{:<{}}", "time (UTC)", line_.time_width())));
+    columns("via", "topic-partition@offset", Style::bold);
+    line_.add(paint_(Style::bold, "key = value  header=value"));
+    line_.end();
   }
+  line_.begin(time_ns_);
+  columns(via_, at, Style::plain);
+  if (b.control) {
+    line_.add(paint_(Style::dim, control_type_name(r.control_type)));
+    return line_.end();
+  }
+  // What is left of a line for a value after `used` columns and the mark of a cut.
+  const auto room = [this](std::size_t most, std::size_t used) {
+    return std::clamp<std::size_t>(line_.room() - std::min(line_.room(), used + 1), 8, most);
+  };
   if (bytes_ == BytesAs::nothing) {
-    print_to(out_, "key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
-               r.value.data() ? static_cast<std::int64_t>(r.value.size()) : -1);
+    line_.add(fmt::format("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
+                          r.value.data() ? static_cast<std::int64_t>(r.value.size()) : -1));
   } else {
-    print_to(out_, "{} = {}", paint_(Style::cyan, shown(r.key, key_width)), secret ? "(redacted)" : shown(r.value, value_width));
+    const std::string key = paint_(Style::cyan, shown(r.key, room(key_width, 12))) + " = ";
+    line_.add(key + (secret ? "(redacted)" : shown(r.value, room(value_width, width_of(key)))));
   }
   HeaderReader headers(r);
   for (RecordHeader h; headers.next(h);) {
     const std::string_view name = b.draft && extras_.draft ? extras_.draft->key_name(h.name) : std::string_view{};
-    print_to(out_, "  {}", paint_(Style::dim, printable(name.empty() ? std::string(h.name) : fmt::format("{}({})", h.name, name))));
-    if (bytes_ != BytesAs::nothing) print_to(out_, "={}", shown(h.value, key_width));
+    std::string item = paint_(Style::dim, printable(name.empty() ? std::string(h.name) : fmt::format("{}({})", h.name, name)));
+    if (bytes_ != BytesAs::nothing) item += '=' + shown(h.value, room(key_width, width_of(item) + 1));
+    line_.add(item);
   }
   if (extras_.recognise && !internal_.internal()) {
-    if (const std::string found = carriers_text(r); !found.empty()) print_to(out_, "  [{}]", printable(found));
+    if (const std::string found = carriers_text(r); !found.empty())
+      line_.add_words(fmt::format("[{}]", printable(found)), Style::plain);
   }
-  out_.write('\n');
+  line_.end();
 }
 
 }  // namespace kparse::analysis

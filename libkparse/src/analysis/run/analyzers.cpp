@@ -60,9 +60,8 @@ void warn_of_late_names(const Linter& linter, DiagnosticHandler& diagnostics) {
   const std::uint64_t n = linter.topics_in_two_parts();
   if (n == 0) return;
   diagnostics.warning(
-      "", fmt::format("{} used before the capture showed which topic {}, so rates in findings may cover only part of a "
-                      "topic's traffic (use --names all to resolve topic ids first)",
-                      n == 1 ? "1 topic id was" : fmt::format("{} topic ids were", n), n == 1 ? "it is" : "each is"));
+      "", fmt::format("{} known only by id at first, so rates in findings may be too low (--names all avoids this)",
+                      n == 1 ? "1 topic was" : fmt::format("{} topics were", n)));
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/analysis/listing.h"
 
+#include <algorithm>
 #include <memory>
 
 #include <fmt/format.h>
@@ -9,7 +10,10 @@
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_observer.h"
 #include "analysis/records/record_rows.h"
+#include "analysis/records/record_selection.h"
+#include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
+#include "pipeline/asked_packets.h"
 #include "pipeline/event_source.h"
 #include "pipeline/reading.h"
 #include "render/csv_renderer.h"
@@ -26,20 +30,51 @@ Status read_into(Observer& observer, const PipelineOptions& pipeline, const List
   return status;
 }
 
-Status list_frames(const PipelineOptions& pipeline, const ListingSetup& setup, Output& out) {
-  const auto make = setup.format == Format::ndjson ? make_frame_json
-                    : setup.format == Format::csv  ? make_frame_csv
-                                                   : make_frame_text;
-  const std::unique_ptr<FrameRows> rows = make(setup, out);
-  Frames frames(*rows);
-  return read_into(frames, pipeline, setup);
+std::string no_message_matches(const MessageFilter& filter, std::uint64_t seen) {
+  if (!filter.errors && !filter.slower_than_ns)
+    return "No messages match --packet: it has no bytes of a Kafka message, or only repeats them";
+  std::string options = filter.packets.empty() ? "" : " --packet";
+  if (filter.errors) options += " --errors";
+  if (filter.slower_than_ns) options += fmt::format(" --slower-than '{}'", human_duration(*filter.slower_than_ns));
+  return fmt::format("No messages match{}. Messages searched: {}", options, human_count(seen));
+}
+
+Status list_messages(const PipelineOptions& pipeline, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+  const MessageFilter& filter = setup.message_filter;
+  if (!filter.packets.empty() && std::ranges::count(setup.captures, "-") > 0)
+    return {Failure::bad_argument, "packets cannot be selected in standard input, which can be read only once"};
+  const std::vector<AskedPacket> packets = look_up(filter.packets, setup.captures, pipeline.archive_limits);
+  MessageSelection selection(
+      filter, [&packets](const ConversationInfo& c, const Frame& f) { return touches(packets, c, f); }, limit);
+  MessageSelection* const selected = selection.filters() || setup.count > 0 ? &selection : nullptr;
+  Status status;
+  if (setup.listing == Listing::dump) {
+    status = read_into(*make_dump(setup, *pipeline.cluster, out, selected), pipeline, setup);
+  } else {
+    const auto make = setup.format == Format::ndjson ? make_frame_json
+                      : setup.format == Format::csv  ? make_frame_csv
+                                                     : make_frame_text;
+    const std::unique_ptr<FrameRows> rows = make(setup, out);
+    Frames frames(*rows, selected);
+    status = read_into(frames, pipeline, setup);
+  }
+  if (selection.seen() > 0 && limit.entries() == 0)
+    diagnostics_of(pipeline).warning("", !filter.packets.empty() && packets.empty()
+                                             ? "--packet: the capture has no such packet"
+                                             : no_message_matches(filter, selection.seen()));
+  return status;
 }
 
 std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordExtras& extras, Output& out,
                                            CsvRenderer& csv) {
+  if (o.record_template) {
+    std::vector<TemplatePart> parts;
+    (void)parse_record_template(*o.record_template, parts);  // list() has checked it
+    return std::make_unique<RecordTemplate>(out, std::move(parts), o.bytes, o.show_secrets);
+  }
   if (o.format == Format::ndjson) return std::make_unique<RecordJson>(out, o.captures, o.bytes, o.show_secrets, extras);
   if (o.format == Format::csv) return std::make_unique<RecordRows>(csv, o.captures, o.bytes, o.show_secrets, extras);
-  return std::make_unique<RecordText>(out, o.bytes, Painter(o.color), o.show_secrets, extras);
+  return std::make_unique<RecordText>(out, o.bytes, Painter(o.color), o.show_secrets, extras, o.width);
 }
 
 void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, DiagnosticHandler& diagnostics) {
@@ -49,30 +84,34 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
   if (unread.wrong_crcs > 0) {
     diagnostics.warning(
         file_of(unread.wrong_crc_at),
-        fmt::format("{} batch{} with a wrong CRC, the first in the frame of packet {}: records may be damaged",
+        fmt::format("{} batch{} with a wrong CRC, the first in the message at packet {}: records may be damaged",
                     human_count(unread.wrong_crcs), unread.wrong_crcs == 1 ? "" : "es", unread.wrong_crc_at.packet));
   }
   if (unread.batches > 0) {
     const Stamp at = unread.at;
-    diagnostics.warning(file_of(at),
-                        fmt::format("{} batch{} could not be read to the end, the first in the frame of packet {}: {}",
-                                    human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet,
-                                    name_of(unread.error.code)));
+    diagnostics.warning(
+        file_of(at), fmt::format("{} batch{} could not be read to the end, the first in the message at packet {}: {}",
+                                 human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet,
+                                 name_of(unread.error.code)));
   }
   if (unread.snapshot_bytes > 0) {
-    diagnostics.warning("", fmt::format("{} of snapshots could not be read: what goes before it is not in the captures",
-                                        human_bytes(unread.snapshot_bytes)));
+    diagnostics.warning(
+        "", fmt::format("{} of KRaft snapshots could not be read, because their start is not in the captures",
+                        human_bytes(unread.snapshot_bytes)));
   }
 }
 
-Status list_records(const PipelineOptions& pipeline, const ListingSetup& setup, Output& out) {
+Status list_records(const PipelineOptions& pipeline, const ListingSetup& setup, EntryLimit& limit, Output& out) {
   CsvRenderer csv(out);
   const std::unique_ptr<RecordOut> lines = make_record_out(
       setup, {.recognise = setup.recognise, .draft = setup.records.draft, .short_cuts = pipeline.short_cuts}, out, csv);
-  RecordObserver observer(*pipeline.cluster, setup.records, *lines, pipeline.short_cuts, ProduceHold::default_limit,
-                          pipeline.memory_hook);
+  RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines);
+  const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
+  RecordObserver observer(*pipeline.cluster, setup.records, selects ? selection : *lines, pipeline.short_cuts,
+                          ProduceHold::default_limit, pipeline.memory_hook);
   Status status = read_into(observer, pipeline, setup);
   lines->flush();
+  for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
   warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
 }
@@ -86,15 +125,15 @@ Status list(const std::vector<std::string>& files, const PipelineOptions& pipeli
     if (format != Format::text && format != Format::ndjson &&
         (format != Format::csv || options.listing == Listing::dump))
       return {Failure::bad_argument, "this listing cannot be written in this format"};
+    if (std::string wrong = check_record_template(options.record_template.value_or("")); !wrong.empty())
+      return {Failure::bad_argument, std::move(wrong)};
     Cluster cluster;
+    EntryLimit limit(options.count, out);
     PipelineOptions reading = pipeline;
-    reading.output = &out;
+    reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
     const ListingSetup setup{options, files};
-    Status status = options.listing == Listing::frames ? list_frames(reading, setup, out)
-                    : options.listing == Listing::records
-                        ? list_records(reading, setup, out)
-                        : read_into(*make_dump(setup, *reading.cluster, out), reading, setup);
+    Status status = (options.listing == Listing::records ? list_records : list_messages)(reading, setup, limit, out);
     out.flush();
     return status;
   });

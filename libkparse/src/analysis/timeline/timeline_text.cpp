@@ -106,7 +106,7 @@ void compose_lag(Page& page, const View& view) {
   if (view.groups.empty()) return;
   const std::size_t most = view.report.rows_shown(10);
   Table table = table_with_sparklines(
-      view, {{"Lag by group"}, {"peak", Align::right}, {"at"}, {"worst partition"}, {"its peak", Align::right}},
+      view, {{"Lag by group"}, {"peak", Align::right}, {"at"}, {"worst partition"}, {"its lag", Align::right}},
       {"lag over time"});
   const auto records = [](std::int64_t n) { return human_count(static_cast<std::uint64_t>(n)); };
   for (std::size_t i = 0; i < std::min(most, view.groups.size()); ++i) {

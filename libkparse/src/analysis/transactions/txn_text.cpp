@@ -77,17 +77,17 @@ struct Printer {
       page.line(2, Style::dim, "Its requests are not in the capture, only its transaction markers in Fetch responses.");
     std::string line = fmt::format("{} in {}", plural(p.records, "record"), plural(p.batches, "batch", "batches"));
     if (p.committed + p.aborted + p.others > 0)
-      line += fmt::format(", {} committed, {} aborted", human_count(p.committed), human_count(p.aborted));
+      line += fmt::format("; transactions: {} committed, {} aborted", human_count(p.committed), human_count(p.aborted));
     if (p.others > 0) line += fmt::format(", {} fenced or unknown", human_count(p.others));
     if (p.repeated > 0) line += fmt::format(", {} resent", plural(p.repeated, "batch", "batches"));
     if (p.gaps > 0) line += fmt::format(", {}", plural(p.gaps, "sequence gap"));
     if (p.old_epochs > 0) line += fmt::format(", {} with a stale epoch", plural(p.old_epochs, "batch", "batches"));
-    if (p.own_adds) line += ", sends AddPartitionsToTxn";
-    if (p.implied_adds && !p.own_adds) line += ", partitions are added by the broker (KIP-890)";
+    if (p.own_adds) line += "; the client adds its partitions (AddPartitionsToTxn)";
+    if (p.implied_adds && !p.own_adds) line += "; the broker adds its partitions (KIP-890)";
     if (p.timeout_ms >= 0) line += fmt::format(", timeout {}", human_duration(std::int64_t{p.timeout_ms} * 1'000'000));
     page.line(2, "{}", line);
-    if (!p.faults.empty()) page.line(2, Style::red, faults_text(p.faults));
-    if (!p.markers.empty()) page.line(2, "{} of transactions that are not in the capture", plural(p.markers.size(), "marker"));
+    if (!p.faults.empty()) page.line(2, Style::red, "Errors outside transactions: " + faults_text(p.faults));
+    if (!p.markers.empty()) page.line(2, "{} could not be matched to a transaction", plural(p.markers.size(), "commit or abort marker"));
     if (p.transactions.empty()) return;
     Table table({{"begin"},
                       {"packet", Align::right},
@@ -130,7 +130,7 @@ struct Printer {
 
   void held() const {
     if (seen.held.empty()) return;
-    page.title("Last stable offset behind the high watermark (from Fetch responses)");
+    page.title("Records hidden from read_committed consumers until a transaction ended");
     Table table({{"topic"},
                       key_column("partition", Align::right),
                       key_column("offset", Align::right),

@@ -22,6 +22,13 @@ RawSource::~RawSource() {
 std::string RawSource::open() {
   if (fd_ >= 0) return {};
   fd_ = name_ == "-" ? 0 : ::open(name_.c_str(), O_RDONLY | O_CLOEXEC);
+  // "captures.zip/broker1/a.pcap"
+  for (std::size_t slash = name_.size(); fd_ < 0 && errno == ENOTDIR && (slash = name_.rfind('/', slash - 1)) != std::string::npos && slash > 0;) {
+    fd_ = ::open(name_.substr(0, slash).c_str(), O_RDONLY | O_CLOEXEC);
+    if (fd_ < 0) continue;
+    member_ = name_.substr(slash + 1);
+    name_.resize(slash);
+  }
   if (fd_ < 0) return std::strerror(errno);
   struct stat s {};
   if (::fstat(fd_, &s) != 0) return std::strerror(errno);
@@ -71,6 +78,13 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
     fd_ = -1;
   }
   return static_cast<std::size_t>(n);
+}
+
+bool RawSource::skip(std::uint64_t bytes) {
+  if (!regular_ || again_at_ < again_.size()) return false;
+  offset_ += bytes;
+  if (fd_ >= 0) ::lseek(fd_, static_cast<off_t>(offset_), SEEK_SET);
+  return true;
 }
 
 void RawSource::unread(Bytes b) {

@@ -20,6 +20,8 @@ class ByteSource {
   virtual ~ByteSource() = default;
   /// Up to `room` bytes; 0 = the end, or damage().
   virtual std::size_t read(std::uint8_t* to, std::size_t room) = 0;
+  /// Moves on without reading. False: this source cannot, and nothing has changed.
+  virtual bool skip(std::uint64_t /*bytes*/) { return false; }
   /// Why read() gave 0 although there should be more.
   [[nodiscard]] const std::optional<Damage>& damage() const noexcept { return damage_; }
 
@@ -39,6 +41,11 @@ class RawSource : public ByteSource {
   /// Empty, or why it can't be opened.
   [[nodiscard]] std::string open();
   std::size_t read(std::uint8_t* to, std::size_t room) override;
+  bool skip(std::uint64_t bytes) override;
+  /// Bytes of the file that were read or skipped.
+  [[nodiscard]] std::uint64_t offset() const noexcept { return offset_; }
+  /// The path within an archive, if the name goes on after that of a regular file. Set by open().
+  [[nodiscard]] const std::string& member() const noexcept { return member_; }
   /// Gives these bytes again before any others.
   void unread(Bytes);
   /// Can be opened a second time and gives the same bytes (pipes don't).
@@ -49,7 +56,7 @@ class RawSource : public ByteSource {
  private:
   [[nodiscard]] bool wait_for_data() const noexcept;
 
-  std::string name_;
+  std::string name_, member_;
   const std::atomic<bool>* stop_;
   int fd_ = -1;
   bool regular_ = false;

@@ -80,25 +80,4 @@ OpenReader open_with_libpcap(Window& w) {
   return {std::make_unique<LibpcapReader>(w, file, *pcap, p), "pcap", {}};
 }
 
-OpenReader open_reader(Window& w) {
-  if (w.need(4) == nullptr) {
-    const std::size_t n = w.rest().size();
-    if (w.damage()) return {nullptr, {}, text_of(*w.damage())};
-    if (n == 0) return {nullptr, {}, "is empty"};
-    return {nullptr, {}, "is no capture: it ends at byte " + std::to_string(n)};
-  }
-  OpenReader r = open_pcap(w);
-  if (r.reader == nullptr && r.error.empty()) r = open_pcapng(w);
-  if (r.reader == nullptr && r.error.empty()) {
-    char magic[16];
-    std::snprintf(magic, sizeof magic, "%08x", load_be<std::uint32_t>(w.need(4)));
-    r = open_with_libpcap(w);
-    if (r.reader == nullptr) r.error = std::string("is no capture: unknown magic number ") + magic + " at byte 0";
-    std::string unavailable;
-    if (r.reader == nullptr && libpcap(unavailable) == nullptr) r.error += ", and " + unavailable;
-  }
-  if (r.reader == nullptr && w.damage()) r.error = text_of(*w.damage());
-  return r;
-}
-
 }  // namespace kparse::capture

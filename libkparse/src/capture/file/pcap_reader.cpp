@@ -2,6 +2,7 @@
 // https://www.ietf.org/archive/id/draft-ietf-opsawg-pcap-04.html
 #include <algorithm>
 
+#include "capture/file/head.h"
 #include "capture/file/reader.h"
 
 namespace kparse::capture {
@@ -23,7 +24,7 @@ class PcapReader final : public Reader {
     if (rest.size() < 16 || minor_ <= 3 || !little_endian_ || damage_) [[unlikely]]
       return next_any(p);
     const auto caplen = word<std::uint32_t>(&rest[8]);
-    if (caplen > rest.size() - 16 || caplen > limit_) [[unlikely]]
+    if (caplen == 0 || caplen > rest.size() - 16 || caplen > limit_) [[unlikely]]
       return next_any(p);
     return give(rest.data(), caplen, word<std::uint32_t>(&rest[12]), p);
   }
@@ -46,6 +47,8 @@ class PcapReader final : public Reader {
     const std::uint8_t* h = w_.need(16);
     const std::uint64_t at = w_.offset();
     if (h == nullptr) return w_.rest().empty() ? ended(w_) : cut(w_, "a packet header", at);
+    // A file header has its time zone here, which is 0.
+    if (word<std::uint32_t>(h + 8) == 0 && starts_capture({h, 16})) return stop("another file header", at);
     auto caplen = word<std::uint32_t>(h + 8);
     auto length = word<std::uint32_t>(h + 12);
     // Up to format 2.3 some writers had the two lengths the other way round.
@@ -68,7 +71,7 @@ class PcapReader final : public Reader {
   }
 
   [[gnu::cold, gnu::noinline]] bool bad_length(std::uint32_t length, std::uint64_t at) {
-    return stop("a packet length that can't be (" + std::to_string(length) + ")", at);
+    return stop("an impossible packet length (" + std::to_string(length) + ")", at);
   }
 
   template <class T>

@@ -28,6 +28,8 @@ class Reader {
   [[nodiscard]] const std::optional<Damage>& damage() const noexcept { return damage_; }
   /// Secrets blocks met so far.
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return secrets_; }
+  /// For a capture that follows another in the same file.
+  void inherit_secrets(Reader& before) noexcept { secrets_.swap(before.secrets_); }
 
  protected:
   bool stop(std::string reason, std::uint64_t offset) {
@@ -60,6 +62,7 @@ struct OpenReader {
 
 [[nodiscard]] OpenReader open_pcap(Window&);
 [[nodiscard]] OpenReader open_pcapng(Window&);
+[[nodiscard]] OpenReader open_tcpdump_text(Window&);
 /// What libpcap knows and we don't: modified and other odd pcap headers.
 [[nodiscard]] OpenReader open_with_libpcap(Window&);
 

@@ -3,35 +3,48 @@
 
 #include <algorithm>
 
+#include "capture/file/head.h"
+
 namespace kparse::capture {
 
-Source::Source(std::string name, std::uint32_t number, const std::atomic<bool>* stop, std::size_t read_size)
-    : number_(number), stop_(stop), read_size_(read_size), raw_(name, stop) {
+Source::Source(std::string name, std::uint32_t number, const std::atomic<bool>* stop, std::size_t read_size,
+               const DecompressLimits& archive_limits)
+    : number_(number), stop_(stop), read_size_(read_size), raw_(name, stop), archive_limits_(archive_limits) {
   info_.name = std::move(name);
 }
 
 bool Source::open() {
   info_.error = raw_.open();
   if (!info_.error.empty()) return false;
-  std::uint8_t head[4];
-  std::size_t n = 0;
-  for (std::size_t got = 0; n < 4 && (got = raw_.read(head + n, 4 - n)) != 0;) n += got;
-  raw_.unread({head, n});
-  const Packing packing = packing_of({head, n});
-  unpacked_ = unpacker(packing, raw_);
+  unwrapped_ = std::make_unique<UnpackedInput>(raw_, archive_limits_);
+  info_.error = unwrapped_->error();
+  if (!info_.error.empty()) return false;
   // What can't be opened again is read to its end by this one, also where it was meant for a first look.
-  window_ = std::make_unique<Window>(unpacked_ ? *unpacked_ : raw_, raw_.regular() ? read_size_ : Window::large_read);
+  window_ = std::make_unique<Window>(unwrapped_->bytes(), raw_.regular() ? read_size_ : Window::large_read);
   OpenReader r = open_reader(*window_);
   reader_ = std::move(r.reader);
   info_.error = std::move(r.error);
   info_.format = std::move(r.format);
-  if (!info_.format.empty() && packing != Packing::none) info_.format += packing == Packing::gzip ? ".gz" : ".zst";
+  if (!info_.format.empty()) info_.format += unwrapped_->suffix();
   return reader_ != nullptr;
 }
 
-void Source::ended() {
+bool Source::next_of_another(Packet& p) {
+  while (reader_->damage() && reader_->damage()->offset == window_->offset() && !window_->damage()) {
+    if (!starts_capture(window_->rest())) (void)window_->need(head_size);
+    const Bytes rest = window_->rest();
+    if (is_closing_text(rest)) return false;
+    if (!starts_capture(rest) && leading_text_size(rest) == 0) break;
+    const std::uint64_t start = window_->offset();
+    OpenReader another = open_reader(*window_);
+    if (!another.reader || window_->offset() == start) break;
+    another.reader->inherit_secrets(*reader_);
+    reader_ = std::move(another.reader);
+    if (reader_->next(p)) return true;
+  }
   const bool stopped = stop_ != nullptr && stop_->load(std::memory_order_relaxed);
   if (!stopped) info_.damage = reader_->damage();  // who ends the reading himself didn't find damage
+  return false;
 }
 
 }  // namespace kparse::capture

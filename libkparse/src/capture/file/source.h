@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// One capture file: pcap or pcapng, plain or packed, or standard input.
+// One capture file: pcap, pcapng or tcpdump's text, plain or packed, or standard input.
 #pragma once
 
 #include <atomic>
@@ -10,6 +10,7 @@
 #include "kparse/analysis/file_info.h"
 #include "kparse/analysis/packet.h"
 #include "capture/file/reader.h"
+#include "capture/file/unwrap.h"
 #include "capture/file/window.h"
 
 namespace kparse::capture {
@@ -20,7 +21,7 @@ class Source {
  public:
   /// `number` goes into Stamp::file. `stop` (may be null): when it becomes true, reading ends as if the file did.
   Source(std::string name, std::uint32_t number, const std::atomic<bool>* stop = nullptr,
-         std::size_t read_size = Window::large_read);
+         std::size_t read_size = Window::large_read, const DecompressLimits& archive_limits = any_size);
   Source(const Source&) = delete;
   Source& operator=(const Source&) = delete;
 
@@ -35,7 +36,7 @@ class Source {
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return reader_->secrets(); }
   /// Can be read again from its start.
   [[nodiscard]] bool regular() const noexcept { return raw_.regular(); }
-  [[nodiscard]] bool packed() const noexcept { return unpacked_ != nullptr; }
+  [[nodiscard]] bool packed() const noexcept { return unwrapped_ && !unwrapped_->suffix().empty(); }
   /// Holds no descriptor between reads; for when very many files are open.
   void close_between_reads() noexcept {
     raw_.close_between_reads();
@@ -49,7 +50,8 @@ class Source {
   [[nodiscard]] bool holds() const noexcept { return holds_; }
 
  private:
-  [[gnu::cold]] void ended();
+  /// The reader has stopped. True if another capture follows in the same file, and `p` is its first packet.
+  [[gnu::cold]] bool next_of_another(Packet& p);
 
   FileInfo info_;
   bool holds_ = true;
@@ -57,7 +59,8 @@ class Source {
   const std::atomic<bool>* stop_;
   std::size_t read_size_;
   RawSource raw_;
-  std::unique_ptr<ByteSource> unpacked_;
+  DecompressLimits archive_limits_;
+  std::unique_ptr<UnpackedInput> unwrapped_;
   std::unique_ptr<Window> window_;
   std::unique_ptr<Reader> reader_;
 };
@@ -73,10 +76,7 @@ class Source {
 }
 
 [[gnu::always_inline]] inline bool Source::next(Packet& p) {
-  if (!reader_->next(p)) {
-    ended();
-    return false;
-  }
+  if (!reader_->next(p) && !next_of_another(p)) return false;
   p.stamp.packet = ++info_.packets;
   p.stamp.file = number_;
   count_bytes(p, info_);

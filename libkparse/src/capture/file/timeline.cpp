@@ -52,7 +52,7 @@ void Timeline::sort_unopened() {
 void Timeline::peek(Input& in) {
   constexpr std::size_t small = 4u << 10;
   FileInfo& info = files_[in.number];
-  auto s = std::make_unique<Source>(info.name, in.number, options_.stop, small);
+  auto s = std::make_unique<Source>(info.name, in.number, options_.stop, small, options_.archive_limits);
   const bool packet = s->open() && s->next(in.head);
   if (packet) {
     in.first_time = in.head.stamp.time_ns;
@@ -87,7 +87,7 @@ bool Timeline::start(Input& in) {
   // With very many files open at once each gets less memory as well.
   const bool crowded = holding_ >= options_.max_open;
   in.source = std::make_unique<Source>(files_[in.number].name, in.number, options_.stop,
-                                       crowded ? 64u << 10 : Window::large_read);
+                                       crowded ? 64u << 10 : Window::large_read, options_.archive_limits);
   if (crowded) {
     in.source->close_between_reads();
   } else {

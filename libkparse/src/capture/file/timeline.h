@@ -18,6 +18,7 @@ struct TimelineOptions {
   const std::atomic<bool>* stop = nullptr;  ///< see Source
   std::size_t max_open = 64;                ///< files held open at once; more that overlap are opened for each read
   bool read_ahead = false;                  ///< by a thread for a file, at most two at a time
+  DecompressLimits archive_limits = {};
 };
 
 /// Order: files that don't overlap follow one another by the time of their first packets; overlapping ones are merged

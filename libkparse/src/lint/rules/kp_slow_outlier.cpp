@@ -79,7 +79,8 @@ class Outlier final : public LatencyRule {
         if (o.ms <= p99 * option(0)) break;
         const std::string what = api_text(k.api, key);
         hit({.api = what, .cause = what, .witness = &o.witness, .instead = &frame_only}, [&](Text& t) {
-          t << what << " v" << o.version << " took " << Decimal{o.ms, 0} << " ms; the p99 for this API is "
+          t << what << " v" << o.version << " took " << Decimal{o.ms, 0} << (what.ends_with("Fetch") && what != "OffsetFetch" ? " ms, not counting its max wait" : " ms")
+            << "; the p99 for this API is "
             << Decimal{p99} << " ms.";
         });
       }

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/records/record_template.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "kparse/analysis/listing.h"
+#include "kparse/convert.h"
+#include "render/human.h"
+#include "render/print.h"
+#include "render/short_escapes.h"
+
+namespace kparse::analysis {
+namespace {
+
+/// `text` starts after the backslash.
+std::optional<char> take_template_escape(std::string_view& text) {
+  if (std::uint8_t byte = 0; text.size() >= 3 && text[0] == 'x' && read_hex(text.substr(1, 2), &byte)) {
+    text.remove_prefix(3);
+    return static_cast<char>(byte);
+  }
+  const std::size_t known = text.empty() ? std::string_view::npos : std::string_view("nrt\\0").find(text[0]);
+  if (known == std::string_view::npos) return std::nullopt;
+  text.remove_prefix(1);
+  return "\n\r\t\\"[known];
+}
+
+std::int64_t nullable_size(Bytes bytes) noexcept {
+  return bytes.data() != nullptr ? static_cast<std::int64_t>(bytes.size()) : -1;
+}
+
+}  // namespace
+
+std::string parse_record_template(std::string_view text, std::vector<TemplatePart>& parts) {
+  while (!text.empty()) {
+    std::optional<char> literal = text[0];
+    text.remove_prefix(1);
+    if (literal == '\\') {
+      literal = take_template_escape(text);
+      if (!literal)
+        return fmt::format(R"(unknown escape '\{}' (expected \n, \r, \t, \0, \\ or \xNN))", text.substr(0, 1));
+    } else if (literal == '%' && text.starts_with("H{") && text.find('}') != std::string_view::npos) {
+      parts.push_back({'H', std::string(text.substr(2, text.find('}') - 2))});
+      text.remove_prefix(text.find('}') + 1);
+      continue;
+    } else if (literal == '%') {
+      if (text.empty() || std::string_view("%tpokKsSRhTcvnC").find(text[0]) == std::string_view::npos)
+        return fmt::format("unknown token '%{}' (expected %t %p %o %k %K %s %S %R %h %H{{NAME}} %T %c %v %n %C or %%)",
+                           text.substr(0, 1));
+      const char token = text[0];
+      text.remove_prefix(1);
+      if (token != '%') {
+        parts.push_back({token, ""});
+        continue;
+      }
+    }
+    if (parts.empty() || parts.back().token != 0) parts.emplace_back();
+    parts.back().text += *literal;
+  }
+  return "";
+}
+
+std::string check_record_template(std::string_view text) {
+  std::vector<TemplatePart> parts;
+  return parse_record_template(text, parts);
+}
+
+RecordTemplate::RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets)
+    : out_(out), parts_(std::move(parts)), bytes_(bytes), terminal_(out.is_terminal()), internal_(show_secrets) {}
+
+void RecordTemplate::begin_field(const RecordsPlace& place) {
+  topic_ = place.topic.empty() && place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string(place.topic);
+  client_id_ = place.client_id;
+  via_ = name_of(place.via);
+  partition_ = place.partition;
+  at_ = place.at;
+  internal_.set_topic(place.topic);
+}
+
+void RecordTemplate::write_text(std::string_view text) {
+  if (terminal_) return out_.write(with_short_escapes(text));
+  out_.write(text);
+}
+
+void RecordTemplate::write_value(Bytes bytes) {
+  if (bytes_ == BytesAs::hex) return out_.write(to_hex(bytes));
+  if (bytes_ == BytesAs::base64) return out_.write(base64_text(bytes));
+  if (bytes_ != BytesAs::nothing) write_text(text(bytes));
+}
+
+void RecordTemplate::write_headers(const Record& record) {
+  HeaderReader reader(record);
+  std::string_view separator;
+  for (RecordHeader header; reader.next(header); separator = ",") {
+    out_.write(separator);
+    write_text(header.name);
+    out_.write(header.value.data() != nullptr ? "=" : "=NULL");
+    write_value(header.value);
+  }
+}
+
+/// The last header of a name counts, as in Kafka's Headers.lastHeader().
+void RecordTemplate::write_header(const Record& record, std::string_view name) {
+  HeaderReader reader(record);
+  Bytes value;
+  for (RecordHeader header; reader.next(header);)
+    if (header.name == name) value = header.value;
+  write_value(value);
+}
+
+void RecordTemplate::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
+  constexpr std::string_view redacted_text = "(redacted)";
+  const Bytes redacted(reinterpret_cast<const std::uint8_t*>(redacted_text.data()), redacted_text.size());
+  const Bytes value = internal_.decode(batch, record) ? redacted : record.value;
+  for (const auto& [token, literal] : parts_) {
+    switch (token) {
+      case 't':
+        write_text(topic_);
+        break;
+      case 'p':
+        print_to(out_, "{}", partition_);
+        break;
+      case 'o':
+        print_to(out_, "{}", offset.value_or(-1));
+        break;
+      case 'k':
+        write_value(record.key);
+        break;
+      case 'K':
+        print_to(out_, "{}", nullable_size(record.key));
+        break;
+      case 's':
+        write_value(value);
+        break;
+      case 'S':
+        print_to(out_, "{}", nullable_size(value));
+        break;
+      case 'R':
+        for (int shift = 24; shift >= 0; shift -= 8)
+          write_text(std::string(1, static_cast<char>(nullable_size(value) >> shift)));
+        break;
+      case 'h':
+        write_headers(record);
+        break;
+      case 'H':
+        write_header(record, literal);
+        break;
+      case 'T':
+        print_to(out_, "{}", record.timestamp);
+        break;
+      case 'c':
+        write_text(client_id_);
+        break;
+      case 'v':
+        out_.write(via_);
+        break;
+      case 'n':
+        print_to(out_, "{}", at_.packet);
+        break;
+      case 'C':
+        out_.write(rfc3339(at_.time_ns));
+        break;
+      default:
+        out_.write(literal);
+    }
+  }
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: MIT
+#include "kparse/analysis/inputs.h"
+
+#include <glob.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "capture/file/head.h"
+#include "capture/file/unwrap.h"
+#include "pipeline/reading.h"
+#include "render/guard.h"
+#include "render/human.h"
+
+namespace kparse::analysis {
+namespace {
+
+/// Each member of a compressed tar file is decompressed from the archive's start, which must stay affordable.
+constexpr std::size_t most_compressed_members = 32, most_members = 1000;
+
+class InputExpander {
+ public:
+  explicit InputExpander(const PipelineOptions& options) : options_(options), diagnostics_(diagnostics_of(options)) {}
+
+  void add(const std::string& name) {
+    std::error_code ignored;
+    const std::filesystem::file_status kind = std::filesystem::status(name, ignored);
+    if (name != "-" && is_directory(kind)) return add_directory(name);
+    if (name != "-" && is_regular_file(kind)) return add_file(name);
+    if (!exists(kind) && name.find_first_of("*?[") != std::string::npos && add_matches(name)) return;
+    names.push_back(name);
+  }
+
+  std::vector<std::string> names;
+  Status status;
+
+ private:
+  void refuse(const std::string& name, const std::string& why) {
+    diagnostics_.error(name, why);
+    if (status.ok()) status = {Failure::unreadable_input, name + ": " + why};
+  }
+
+  void warn_of_others(const std::string& name, const std::vector<std::string>& others) {
+    if (others.empty()) return;
+    const auto shown = static_cast<std::ptrdiff_t>(std::min<std::size_t>(others.size(), 5));
+    diagnostics_.warning(
+        name, fmt::format("skipped {}: {}{}",
+                          plural(others.size(), "file that is not a capture", "files that are not captures"),
+                          fmt::join(others.begin(), others.begin() + shown, ", "), others.size() > 5 ? ", ..." : ""));
+  }
+
+  bool add_matches(const std::string& pattern) {
+    glob_t matches{};
+    const std::unique_ptr<glob_t, void (*)(glob_t*)> owner(&matches, globfree);
+    if (glob(pattern.c_str(), 0, nullptr, &matches) != 0) return false;
+    for (std::size_t i = 0; i < matches.gl_pathc; ++i) add_file(matches.gl_pathv[i]);
+    return true;
+  }
+
+  /// A file that cannot be opened counts as a capture, so that reading it reports the reason.
+  static bool holds_capture(const std::string& name) {
+    capture::RawSource raw(name, nullptr);
+    if (!raw.open().empty()) return true;
+    capture::UnpackedInput unwrapped(raw, {});
+    std::vector<std::uint8_t> head(capture::head_size);
+    std::size_t size = 0;
+    for (std::size_t got = 1; got > 0 && size < head.size(); size += got)
+      got = unwrapped.bytes().read(&head[size], head.size() - size);
+    return !unwrapped.error().empty() || capture::may_be_capture(Bytes(head).first(size)) ||
+           capture::is_named_like_capture(name);
+  }
+
+  void add_directory(const std::string& name) {
+    std::error_code error;
+    std::vector<std::string> captures, others;
+    for (std::filesystem::directory_iterator it(name, error), end; !error && it != end; it.increment(error)) {
+      std::error_code ignored;
+      if (it->path().filename().string().starts_with('.')) continue;
+      if (it->is_regular_file(ignored) && holds_capture(it->path().string()))
+        captures.push_back(it->path().string());
+      else
+        others.push_back(it->path().filename().string() + (it->is_directory(ignored) ? "/" : ""));
+    }
+    if (error) return refuse(name, error.message());
+    std::sort(captures.begin(), captures.end());
+    std::sort(others.begin(), others.end());
+    warn_of_others(name, others);
+    if (captures.empty()) refuse(name, "is a directory without captures (subdirectories are not searched)");
+    for (const std::string& capture : captures) add_file(capture);
+  }
+
+  void add_file(const std::string& name) {
+    capture::RawSource raw(name, options_.stop);
+    capture::UnpackedInput::Listing listing;
+    if (raw.open().empty()) listing = capture::UnpackedInput::list(raw, options_.archive_limits);
+    warn_of_others(name, listing.others);
+    if (listing.captures.size() < 2) return names.push_back(name);
+    if (const std::size_t most = listing.compressed_whole ? most_compressed_members : most_members;
+        listing.captures.size() > most)
+      return refuse(name, fmt::format("has more than {} captures. Extract it, and name the directory", most));
+    if (listing.damage)
+      refuse(name, listing.damage->reason + "; captures after " + listing.captures.back() + " are not read");
+    std::set<std::string> seen;
+    for (const std::string& member : listing.captures) {
+      if (seen.insert(member).second)
+        names.push_back(fmt::format("{}/{}", name, member));
+      else
+        refuse(name, fmt::format("has {} more than once; only the first is read", member));
+    }
+  }
+
+  const PipelineOptions& options_;
+  DiagnosticHandler& diagnostics_;
+};
+
+}  // namespace
+
+Status expand_inputs(std::vector<std::string>& names, const PipelineOptions& options) noexcept {
+  return guarded([&]() -> Status {
+    InputExpander expander(options);
+    for (const std::string& name : names) expander.add(name);
+    names = std::move(expander.names);
+    return std::move(expander.status);
+  });
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+// What people paste and type, and the containers that captures come in.
+#include <string>
+
+#include "analysis/records/record_template.h"
+#include "capture/file/source.h"
+#include "cli/time_text.h"
+#include "kparse/analysis/inputs.h"
+#include "kparse/convert.h"
+#include "memory_file.h"
+#include "paste/hex_view.h"
+#include "paste/paste.h"
+#include "pipeline/selection_values.h"
+#include "targets.h"
+
+namespace kparse::fuzz {
+namespace {
+
+void annotate(const cli::Paste& paste) {
+  std::string joined;
+  const cli::Interpretation found = cli::find_messages(paste.chunks, {}, joined);
+  analysis::StringOutput out;
+  cli::HexView view(out, analysis::Painter(false), 80, {.max_batch = 1U << 20});
+  std::size_t covered = 0;
+  for (const cli::FoundMessage& message : found.messages) {
+    covered += message.bytes.size() + (message.size ? 4 : 0);
+    view.message(message, covered % 2 == 0);
+  }
+  KPARSE_HOLDS(covered == joined.size() || found.fit == cli::Fit::none);
+  view.record_batches(cli::bytes_of(joined));
+  KPARSE_HOLDS(out.text().find('\x1b') == std::string::npos);
+}
+
+}  // namespace
+
+void pasted(Bytes input) {
+  const cli::PasteResult result = cli::read_pasted_file(std::string(text(input)));
+  KPARSE_HOLDS(result.readings.empty() != result.error.empty());
+  for (cli::Paste paste : result.readings) {
+    std::size_t size = 0;
+    cli::strip_packet_headers(paste.chunks);
+    for (const std::string& chunk : paste.chunks) size += chunk.size();
+    if (size <= 1U << 16) annotate(paste);
+  }
+  const cli::PasteResult hex = cli::read_paste(to_hex(input));
+  KPARSE_HOLDS(!hex.readings.empty() && hex.readings[0].chunks == std::vector{std::string(text(input))});
+}
+
+void option_values(Bytes input) {
+  const std::string_view typed = text(input);
+  if (const auto time = cli::parse_typed_time(typed))
+    KPARSE_HOLDS(time->ns >= 0 || time->kind == cli::TypedTime::Kind::absolute ||
+                 time->kind == cli::TypedTime::Kind::time_of_day);
+  KPARSE_HOLDS(cli::parse_duration(typed).value_or(0) >= 0);
+  (void)analysis::topic_id_of(typed);
+  (void)analysis::HostPattern(typed).matches("10.0.0.1:9092");
+  KPARSE_HOLDS(analysis::matches_pattern(typed, typed));
+  std::vector<analysis::TemplatePart> parts;
+  (void)analysis::parse_record_template(typed, parts);
+  KPARSE_HOLDS(parts.size() <= typed.size());
+}
+
+void containers(Bytes input) {
+  const MemoryFile file(input);
+  std::vector<std::string> names{file.name()};
+  const analysis::PipelineOptions options{.archive_limits = {.max_out = 1U << 20}};
+  const bool listed = analysis::expand_inputs(names, options).ok();
+  KPARSE_HOLDS(!listed || !names.empty());
+  for (const std::string& name : names) {
+    capture::Source source(name, 0, nullptr, capture::Window::large_read, options.archive_limits);
+    if (!source.open()) continue;
+    std::uint64_t count = 0;
+    for (capture::Packet packet; source.next(packet); count = packet.stamp.packet)
+      KPARSE_HOLDS(packet.stamp.packet > count);
+  }
+}
+
+}  // namespace kparse::fuzz

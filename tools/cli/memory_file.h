@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: MIT
+// Data in memory that can be opened by name, any number of times.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace kparse::cli {
+
+class MemoryFile {
+ public:
+  explicit MemoryFile(std::uint64_t limit) noexcept;
+  ~MemoryFile();
+  MemoryFile(const MemoryFile&) = delete;
+  MemoryFile& operator=(const MemoryFile&) = delete;
+
+  void write(std::string_view text) noexcept;
+  /// False once the limit was passed or a write failed.
+  [[nodiscard]] bool whole() const noexcept { return whole_; }
+  [[nodiscard]] int fd() const noexcept { return fd_; }
+  [[nodiscard]] std::string name() const;
+
+ private:
+  int fd_;
+  std::uint64_t room_;
+  bool whole_;
+};
+
+/// If `name` is a pipe, reads it into memory and changes `name` to one that can be read repeatedly until the process
+/// ends. Returns why that failed, or "".
+[[nodiscard]] std::string make_rereadable(std::string& name);
+/// "-" with anything but a file as standard input, a named pipe, or a shell's <(...).
+[[nodiscard]] bool is_pipe(const std::string& name) noexcept;
+
+}  // namespace kparse::cli

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: MIT
+// Shows long text one screen at a time.
+#pragma once
+
+#include <sys/types.h>
+
+#include <string_view>
+
+namespace kparse::cli {
+
+class Pager {
+ public:
+  Pager() = default;
+  ~Pager() { finish(); }
+  Pager(const Pager&) = delete;
+  Pager& operator=(const Pager&) = delete;
+
+  /// Starts KPARSE_PAGER, PAGER or less, unless `text` fits the terminal or there is no pager. Returns the descriptor
+  /// to write to, which stays owned by this object, or -1.
+  [[nodiscard]] int start_for(std::string_view text);
+  /// Waits until the user has left the pager.
+  void finish() noexcept;
+
+ private:
+  int fd_ = -1;
+  pid_t pid_ = -1;
+};
+
+}  // namespace kparse::cli

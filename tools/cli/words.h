@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: MIT
+// Small helpers for text that was typed or pasted. They know only ASCII, and ignore the locale.
+#pragma once
+
+#include <algorithm>
+#include <string_view>
+
+namespace kparse::cli {
+
+[[nodiscard]] constexpr bool is_digit(char c) noexcept { return c >= '0' && c <= '9'; }
+[[nodiscard]] constexpr char to_lower(char c) noexcept { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; }
+[[nodiscard]] constexpr bool is_letter(char c) noexcept { return to_lower(c) >= 'a' && to_lower(c) <= 'z'; }
+[[nodiscard]] constexpr bool contains(std::string_view text, std::string_view part) noexcept {
+  return text.find(part) != std::string_view::npos;
+}
+
+[[nodiscard]] constexpr bool equal_ignoring_case(std::string_view a, std::string_view b) noexcept {
+  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) { return to_lower(x) == to_lower(y); });
+}
+
+[[nodiscard]] constexpr std::string_view trimmed(std::string_view text, std::string_view what = " \t\r\n") noexcept {
+  text.remove_prefix(std::min(text.find_first_not_of(what), text.size()));
+  return text.substr(0, text.find_last_not_of(what) + 1);
+}
+
+/// Removes `prefix` from `text` if it is there.
+constexpr bool take_prefix(std::string_view& text, std::string_view prefix) noexcept {
+  if (!text.starts_with(prefix)) return false;
+  text.remove_prefix(prefix.size());
+  return true;
+}
+
+/// Removes and returns the leading characters that pass `test`.
+template <class Test>
+constexpr std::string_view take_while(std::string_view& text, Test test) noexcept {
+  const std::string_view run = text.substr(0, std::find_if_not(text.begin(), text.end(), test) - text.begin());
+  text.remove_prefix(run.size());
+  return run;
+}
+
+/// Removes a line and returns it without its line feed.
+constexpr std::string_view take_line(std::string_view& text) noexcept {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(line.size() + 1, text.size()));
+  return line;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+// From the names and times on the command line to what the library reads.
+#pragma once
+
+#include "commands/options.h"
+
+namespace kparse::cli {
+
+class Diagnostics;
+
+struct PreparedInputs {
+  int status = 0;        ///< An ExitStatus. Errors have been printed.
+  bool readable = true;  ///< Something is left to read, even if `status` is an error.
+};
+
+/// Expands directories and archives, and turns --from and --to into absolute times. If `read_twice` is set or a time
+/// depends on the capture, pipes are first read into memory.
+[[nodiscard]] PreparedInputs prepare_inputs(CommonOptions& options, bool read_twice, Diagnostics& diagnostics);
+
+}  // namespace kparse::cli

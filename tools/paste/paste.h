@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+// Bytes from the text that tools and programming languages print them as.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace kparse::cli {
+
+/// One way to read a text.
+struct Paste {
+  std::string_view form;            ///< "hex", "a hex dump", ...
+  std::vector<std::string> chunks;  ///< The bytes of each dump, array or literal.
+  std::string warning = {};
+};
+
+struct PasteResult {
+  std::vector<Paste> readings;  ///< The likeliest first. Empty if there is an error.
+  std::string error;
+  /// A short dump with nothing to tell its offsets from bytes.
+  bool may_be_plain_hex = false;
+  bool recognised = true;  ///< False if the text is in none of the forms, as opposed to a broken one.
+};
+
+/// `text` is UTF-8. The forms are listed in docs/commands/decode.md.
+[[nodiscard]] PasteResult read_paste(std::string_view text);
+/// The same for a file's content, which may have a byte order mark. Content that is not text is its own bytes.
+[[nodiscard]] PasteResult read_pasted_file(std::string content);
+
+// The forms. Each returns nothing if the text is not of its kind.
+
+/// Lines that start with an offset: Wireshark, tcpdump, xxd, hexdump, od, Netty.
+[[nodiscard]] std::optional<PasteResult> read_hex_dump(std::string_view text);
+/// Strings with backslash escapes.
+[[nodiscard]] std::optional<PasteResult> read_string_literals(std::string_view text);
+/// Numbers in brackets or braces.
+[[nodiscard]] std::optional<PasteResult> read_arrays(std::string_view text);
+/// Hex or decimal numbers with any separators. `decimal_first` says which is likelier if both fit.
+[[nodiscard]] std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_first);
+
+[[nodiscard]] inline PasteResult paste_error(std::string why) { return {{}, std::move(why)}; }
+
+}  // namespace kparse::cli

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+// Finds the messages in bytes whose layout the user did not fully state.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kparse/bytes.h"
+#include "kparse/schema.h"
+
+namespace kparse::cli {
+
+/// What the options say. A name is either a message or an API.
+struct MessageHints {
+  const Message* message = nullptr;
+  const Api* api = nullptr;
+  int version = -1;
+  bool header = false;
+  bool size_prefix = false;
+};
+
+struct FoundMessage {
+  const Message* message = nullptr;  ///< Null if it could not be identified.
+  int version = -1;
+  bool header = false;
+  std::optional<std::uint32_t> size = {};  ///< The size prefix, which may promise more than `bytes` has.
+  Bytes bytes = {};                        ///< After the size prefix.
+  std::string doubt = {};                  ///< Another reading that fits as well, or why it is unidentified.
+
+  [[nodiscard]] std::size_t missing() const noexcept { return size ? *size - bytes.size() : 0; }
+};
+
+enum class Fit : std::uint8_t {
+  none,
+  stated,  ///< Only the options speak for it.
+  likely,  ///< Its size prefix or header fit, but it does not decode to its end.
+  exact,
+};
+
+struct Interpretation {
+  std::vector<FoundMessage> messages;
+  Fit fit = Fit::none;
+  std::string doubt = {};  ///< Another layout that fits as well, or the request that contradicts the hints.
+};
+
+/// The views in the result point into `chunks`, or into `joined`, which this fills. Each chunk is first tried as whole
+/// messages, and then all of them as one stream.
+[[nodiscard]] Interpretation find_messages(const std::vector<std::string>& chunks, const MessageHints& hints,
+                                           std::string& joined);
+
+/// Replaces each chunk that is a whole TCP packet by its payload, and drops empty and retransmitted ones. Returns the
+/// number of connections that the packets belong to.
+std::size_t strip_packet_headers(std::vector<std::string>& chunks);
+
+[[nodiscard]] inline Bytes bytes_of(std::string_view text) noexcept {
+  return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
+}
+
+}  // namespace kparse::cli
