@@ -21,6 +21,7 @@ namespace {
 // clang-format on
 
 struct Libarchive {
+// NOLINTNEXTLINE(bugprone-macro-parentheses): it is the name of a member
 #define KPARSE_DECLARE(name) decltype(&archive_##name) name = nullptr;
   KPARSE_ARCHIVE_FUNCTIONS(KPARSE_DECLARE)
 #undef KPARSE_DECLARE
