@@ -95,6 +95,9 @@ class Paste(KparseCase):
         self.assertEqual(self.said, "")
 
     def test_every_form(self):
+        for tool in {tool.split()[0] for tool in TOOLS}:
+            if not shutil.which(tool):
+                print(f"skipped: {tool} is not installed")
         chance = random.Random(7)
         for length in (0, 1, 5, 8, 13, 70):
             group = "".join(chance.choices("abcdef01 |[]'\"\\.", k=length)) if length < 70 else "a" * length
