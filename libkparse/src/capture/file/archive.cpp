@@ -48,8 +48,7 @@ const Libarchive& libarchive() noexcept {
 }
 
 /// False if libarchive lacks the codec. It would then start an external program.
-bool enable(archive* handle, Container container) noexcept {
-  const Libarchive& lib = libarchive();
+bool enable(const Libarchive& lib, archive* handle, Container container) noexcept {
   if (container == Container::tar) return lib.read_support_format_tar(handle) == ARCHIVE_OK;
   if (container == Container::zip) return lib.read_support_format_zip_streamable(handle) == ARCHIVE_OK;
   const auto filter = container == Container::xz      ? lib.read_support_filter_xz
@@ -92,7 +91,7 @@ struct Archive::State {
 Archive::Archive(Container container, ByteSource& from) : state_(new State{from}) {
   const Libarchive& lib = libarchive();
   if (lib.loaded) state_->handle = lib.read_new();
-  if (state_->handle == nullptr || !enable(state_->handle, container))
+  if (!lib.loaded || state_->handle == nullptr || !enable(lib, state_->handle, container))
     damage_ = Damage{"reading it needs libarchive (" KPARSE_LIBARCHIVE "), or extract it first", 0, true};
   else if (lib.read_open2(state_->handle, state_.get(), nullptr, State::read, State::skip, nullptr) != ARCHIVE_OK)
     damage_ = from.damage().value_or(Damage{"the archive is truncated or damaged", state_->consumed, true});
