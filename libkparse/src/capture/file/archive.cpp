@@ -111,7 +111,7 @@ void Archive::fail() {
 
 std::optional<Archive::Member> Archive::next_member() {
   const Libarchive& lib = libarchive();
-  while (!damage_) {
+  while (lib.loaded && !damage_) {
     archive_entry* entry = nullptr;
     const int result = lib.read_next_header(state_->handle, &entry);
     if (result == ARCHIVE_EOF) break;
@@ -132,8 +132,9 @@ std::size_t Archive::read(std::uint8_t* to, std::size_t room) {
   // In small steps, because libarchive drops what a call has read if it then fails.
   constexpr std::size_t step = 2048;
   std::size_t filled = 0;
-  while (!damage_ && filled < room) {
-    const la_ssize_t size = libarchive().read_data(state_->handle, to + filled, std::min(room - filled, step));
+  const Libarchive& lib = libarchive();
+  while (lib.loaded && !damage_ && filled < room) {
+    const la_ssize_t size = lib.read_data(state_->handle, to + filled, std::min(room - filled, step));
     if (size < 0) fail();
     if (size <= 0) break;
     filled += static_cast<std::size_t>(size);
