@@ -103,7 +103,8 @@ Archive::~Archive() {
 
 void Archive::fail() {
   if (state_->exception) std::rethrow_exception(state_->exception);
-  const char* const message = libarchive().error_string(state_->handle);
+  const Libarchive& lib = libarchive();
+  const char* const message = lib.loaded ? lib.error_string(state_->handle) : nullptr;
   std::string why = message != nullptr ? message : "no reason given";
   why.erase(why.find_last_not_of("\n. ") + 1);
   damage_ = state_->from.damage().value_or(Damage{"the archive cannot be read (" + why + ")", state_->consumed, true});
