@@ -98,13 +98,12 @@ Archive::Archive(Container container, ByteSource& from) : state_(new State{from}
 }
 
 Archive::~Archive() {
-  if (state_->handle != nullptr) libarchive().read_free(state_->handle);
+  if (const Libarchive& lib = libarchive(); lib.loaded && state_->handle != nullptr) lib.read_free(state_->handle);
 }
 
 void Archive::fail() {
   if (state_->exception) std::rethrow_exception(state_->exception);
-  const Libarchive& lib = libarchive();
-  const char* const message = lib.loaded ? lib.error_string(state_->handle) : nullptr;
+  const char* const message = libarchive().error_string(state_->handle);
   std::string why = message != nullptr ? message : "no reason given";
   why.erase(why.find_last_not_of("\n. ") + 1);
   damage_ = state_->from.damage().value_or(Damage{"the archive cannot be read (" + why + ")", state_->consumed, true});
