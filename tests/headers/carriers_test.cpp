@@ -82,6 +82,9 @@ TEST(Carriers, HeaderNames) {
                                                      {"spring_json_header_types", "spring"},
                                                      {"kafka_correlationId", "spring"},
                                                      {"kafka_dlt-original-topic", "dead-letter"},
+                                                     {"__streams.errors.offset", "dead-letter"},
+                                                     {"__Key_ContentTypeId__", "spring"},
+                                                     {"__Key_KeyTypeId__", "spring"},
                                                      {"retry_topic-attempts", "retry"},
                                                      {"__connect.errors.stage", "connect"},
                                                      {"__value_schema_id", "schema-registry"},
@@ -178,6 +181,10 @@ TEST(Carriers, SchemaPrefixes) {
             "schema-registry: valueSchemaGuid=00112233-4455-6677-8899-aabbccddeeff");
   EXPECT_EQ(found_in({{"__key_schema_id", std::string("\0\0\0\0\7", 5)}}), "schema-registry: keySchemaId=7");
   EXPECT_EQ(found_in({{"__value_schema_id", "7"}}), "");
+  // Protobuf's message indexes follow the id: [0], [1, 0], and a list that is cut short.
+  EXPECT_EQ(found_in({{"__value_schema_id", guid + '\0'}}), found_in({{"__value_schema_id", guid}}));
+  EXPECT_EQ(found_in({{"__key_schema_id", std::string("\0\0\0\0\7\4\2\0", 8)}}), "schema-registry: keySchemaId=7");
+  EXPECT_EQ(found_in({{"__key_schema_id", std::string("\0\0\0\0\7\4\2", 7)}}), "");
   EXPECT_EQ(in_value(view(guid + "{\"a\":1}")),
             "confluent-guid: schemaGuid=00112233-4455-6677-8899-aabbccddeeff format=json payloadSize=7");
   EXPECT_EQ(in_value(view(guid + "abc")), "");  // only by agreement

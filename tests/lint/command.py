@@ -90,6 +90,23 @@ status, _, err = run('lint', capture)
 check('a folder in the place of the config', status == 2 and '.kparse.toml: Is a directory' in err, (status, err))
 os.rmdir(path('.kparse.toml'))
 
+def metadata_with(name, body):
+    steps = [{'frame': f'0003 000d 00000001 0001 61 00 {body}'}]
+    run('craft', path(f'{name}.yaml', json.dumps({'steps': steps})), path(f'{name}.pcapng'))
+    return path(f'{name}.pcapng')
+
+habit, fault = metadata_with('habit', '00000000 010000'), metadata_with('fault', '01010000 070707')
+out = run('lint', habit)[1]
+check('infos are folded', 'KP-FRAME-TRAIL' not in out and '1 info finding from 1 rule not shown' in out, out)
+for args in ['--all'], ['--select', 'KP-FRAME-TRAIL'], ['--fail-on', 'info']:
+    out = run('lint', *args, habit)[1]
+    check(f'{args} lists infos', 'info     KP-FRAME-TRAIL' in out and 'not shown' not in out, out)
+check('a harmless finding is no warning', [run('lint', '--fail-on', 'warning', c)[0] for c in (habit, fault)] == [0, 1])
+for accepted, statuses in (habit, [0, 1]), (fault, [0, 0]):
+    run('lint', '--write-baseline', base, accepted)
+    got = [run('lint', '--baseline', base, '--fail-on', 'info', c)[0] for c in (habit, fault)]
+    check('a harmless entry hides only harmless findings, and any other entry hides both', got == statuses, got)
+
 status, out, err = run('audit', '--target', '4.0', '--format', 'json', capture)
 audit = json.loads(out)
 check('audit', status == 0 and audit['target'] == '4.0' and audit['clients'], (status, err))

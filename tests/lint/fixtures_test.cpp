@@ -19,7 +19,7 @@ std::string test_name(const testing::TestParamInfo<std::string>& info) {
   return name;
 }
 
-bool grave(const Finding& f) { return f.rule->severity >= Severity::warning; }
+bool grave(const Finding& f) { return f.severity() >= Severity::warning; }
 bool is_in(const std::vector<std::string>& list, std::string_view id) {
   return std::find(list.begin(), list.end(), id) != list.end();
 }

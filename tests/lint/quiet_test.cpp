@@ -23,7 +23,7 @@ TEST_P(Quiet, NothingToComplainOf) {
   ASSERT_FALSE(fixture.miss.empty());
   const std::vector<Finding> findings = lint(fixture.miss, fixture.options);
   for (const Finding& f : findings)
-    EXPECT_LT(f.rule->severity, Severity::warning) << text_of({f});
+    EXPECT_LT(f.severity(), Severity::warning) << text_of({f});
 }
 
 INSTANTIATE_TEST_SUITE_P(Traffic, Quiet, testing::ValuesIn(fixtures_of("quiet")), quiet_name);
@@ -74,7 +74,7 @@ TEST(Borders, CutsAreNobodysFault) {
     const std::string before = whole.substr(0, blocks[cut]), after = head + whole.substr(blocks[cut]);
     for (const auto& captures : {std::vector{before, after}, std::vector{after}, std::vector{before}})
       for (const Finding& f : lint_files(captures, {}))
-        EXPECT_LT(f.rule->severity, Severity::warning)
+        EXPECT_LT(f.severity(), Severity::warning)
             << (captures.size() == 2 ? "in two files" : captures[0].size() == after.size() ? "without the start" : "without the end")
             << ", cut at block " << cut << ": " << text_of({f});
   }

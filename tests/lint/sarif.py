@@ -11,7 +11,7 @@ MEMBERS = {
     'rule': {'id', 'shortDescription', 'fullDescription', 'help', 'defaultConfiguration', 'properties'},
     'result': {'ruleId', 'ruleIndex', 'kind', 'level', 'message', 'locations', 'relatedLocations', 'occurrenceCount',
                'partialFingerprints', 'properties'},
-    'location': {'physicalLocation', 'logicalLocations'}, 'logical': {'name', 'fullyQualifiedName', 'kind'},
+    'location': {'id', 'physicalLocation', 'logicalLocations'}, 'logical': {'name', 'fullyQualifiedName', 'kind'},
 }
 
 def check(doc, findings):
@@ -36,6 +36,10 @@ def check(doc, findings):
         need(r['defaultConfiguration']['level'] in LEVELS.values(), f'level of {r["id"]}')
         for text in 'shortDescription', 'fullDescription', 'help':
             need(isinstance(r[text]['text'], str) and r[text]['text'], f'{text} of {r["id"]}')
+    uris = [a['location']['uri'] for a in run['artifacts']]
+    need(len(set(uris)) == len(uris), 'artifacts are unique')
+    hashes = [r['partialFingerprints'].get('primaryLocationLineHash') for r in run['results']]
+    need(all(hashes) and len(set(hashes)) == len(hashes), 'GitHub needs a distinct primaryLocationLineHash')
     for a in run['artifacts']:
         need(re.fullmatch(r'(?:[A-Za-z0-9._~/-]|%[0-9A-F]{2})+', a['location']['uri']), f'uri {a}')
     need(len(run['results']) == len(findings), f'{len(run["results"])} results, {len(findings)} findings')
@@ -51,7 +55,11 @@ def check(doc, findings):
         places = result['locations'] + result.get('relatedLocations', [])
         need([p['logicalLocations'][0]['name'] for p in places] == [f'packet {p["packet"]}' for p in finding['packets']],
              f'{where}: places')
-        for p in places:
+        need(len({json.dumps(p) for p in places}) == len(places), f'{where}: locations are unique')
+        for p, packet in zip(places, finding['packets']):
+            line = packet['packet']
+            need(p['physicalLocation'].get('region') == {'startLine': line, 'startColumn': 1, 'endLine': line, 'endColumn': 1},
+                 f'{where}: GitHub needs a region')
             only(p, 'location')
             only(p['logicalLocations'][0], 'logical')
             artifact = p['physicalLocation']['artifactLocation']
@@ -65,10 +73,10 @@ def main():
     kparse, folder = sys.argv[1:]
     files = sorted(f for f in os.listdir(folder) if '.pcap' in f)
     wrong = 0
-    def lint(name, form):
-        return subprocess.run([kparse, 'lint', '--no-config', '--format', form, os.path.join(folder, name)], capture_output=True,
-                              check=True).stdout
-    for name in files:
+    def lint(names, form):
+        paths = [os.path.join(folder, name) for name in names]
+        return subprocess.run([kparse, 'lint', '--no-config', '--format', form, *paths], capture_output=True, check=True).stdout
+    for name in [[name] for name in files] + [files[:1] * 2 + files[1:2]]:  # the last names a file twice
         findings = [json.loads(line) for line in lint(name, 'ndjson').splitlines()]
         problems = check(json.loads(lint(name, 'sarif')), findings)
         wrong += bool(problems)

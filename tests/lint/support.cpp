@@ -88,10 +88,11 @@ Fixture read_fixture(const std::string& file) {
   f.miss = block(yaml, "miss");
   try {
     const craft::Item all = craft::parse_script(yaml);
-    all.only({"hit", "miss", "also", "message", "count", "options", "compacted"}, "a fixture");
+    all.only({"hit", "miss", "also", "message", "severity", "count", "options", "compacted"}, "a fixture");
     if (const auto* also = all.find("also"))
       for (const craft::Item& id : also->items) f.also.push_back(craft::as_text(id));
     if (const auto* message = all.find("message")) f.message = craft::as_text(*message);
+    if (const auto* severity = all.find("severity")) f.severity = craft::as_text(*severity);
     if (const auto* count = all.find("count")) f.count = std::stoull(count->text);
     if (const auto* topics = all.find("compacted"))
       for (const craft::Item& topic : topics->items) f.options.compacted.push_back(craft::as_text(topic));
@@ -138,7 +139,7 @@ std::vector<Finding> lint(const std::string& script, const LintOptions& options)
 std::string text_of(const std::vector<Finding>& findings) {
   std::string text;
   for (const Finding& f : findings)
-    text += std::string(name_of(f.rule->severity)) + " " + std::string(f.rule->id) + ": " + f.message + "\n";
+    text += std::string(name_of(f.severity())) + " " + std::string(f.rule->id) + ": " + f.message + "\n";
   return text;
 }
 

@@ -15,6 +15,7 @@ struct Fixture {
   std::string hit, miss;                ///< scripts for craft; "" absent
   std::vector<std::string> also;        ///< other rules that speak rightly
   std::string message;                  ///< "" not given
+  std::string severity;                 ///< Of the hit's finding; "" for that of its rule.
   std::uint64_t count = 0;              ///< 0 not given
   LintOptions options;
 };

@@ -25,7 +25,7 @@ class Variants : public testing::TestWithParam<std::string> {
   void nothing_else(const std::vector<Finding>& findings) const {
     for (const Finding& f : findings) {
       const bool may = std::find(fixture_.also.begin(), fixture_.also.end(), f.rule->id) != fixture_.also.end();
-      EXPECT_TRUE(f.rule == rule_ || may || f.rule->severity < Severity::warning) << text_of({f});
+      EXPECT_TRUE(f.rule == rule_ || may || f.severity() < Severity::warning) << text_of({f});
     }
   }
   const RuleInfo* rule_ = nullptr;
@@ -41,6 +41,7 @@ TEST_P(Variants, Hit) {
   if (!fixture_.message.empty()) {
     EXPECT_EQ(own->message, fixture_.message);
   }
+  EXPECT_EQ(name_of(own->severity()), fixture_.severity.empty() ? name_of(rule_->severity) : fixture_.severity);
   if (fixture_.count > 0) {
     EXPECT_EQ(own->count, fixture_.count);
   }

@@ -40,8 +40,12 @@ def check_agreement(test, kparse, capture):
     )
     for row in traced:
         test.assertLessEqual(row["matched"], row["records"])
-    resent = count_findings(kparse, "KP-SEQ-DUP", capture)
-    test.assertEqual(details["transactions"]["repeatedBatches"], resent)
+    resent = details["transactions"]["repeatedBatches"]
+    duplicates = count_findings(kparse, "KP-SEQ-DUP", capture)
+    # KP-SEQ-DUP leaves out the retry of a refused batch.
+    errors = document(kparse, "report", capture, "--no-lint")["errors"]
+    failures = sum(e["count"] for e in errors if e["api"] == "Produce")
+    test.assertTrue(duplicates <= resent <= duplicates + failures, (duplicates, resent, failures))
     test.assertEqual(sum(p["sequences"]["repeated"] for p in document(kparse, "txns", capture)["txns"]), resent)
     test.assertEqual(sum(row["answers"] for row in details["stuck"]), count_findings(kparse, "KP-FETCH-STUCK", capture))
     return details

@@ -47,7 +47,7 @@ class LintCommand final : public Command {
     app.add_option("--fail-on", fail_on_, "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never")
         ->type_name("SEVERITY")
         ->group("Findings");
-    app.add_flag("--all", all_, "List every finding in text output (default: 5 per rule)")->group("Output");
+    app.add_flag("--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)")->group("Output");
   }
 
   int run(Context& context) override {
@@ -92,7 +92,8 @@ class LintCommand final : public Command {
     if (read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
     if (context.options.format == Format::ndjson)
       for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
-    context.show(summary, {.view = View::findings, .all = all_});
+    const bool list_infos = !options.select.empty() || fail_on.at_least == Severity::info;
+    context.show(summary, {.view = View::findings, .all = all_, .list_infos = list_infos});
     if (!write_baseline_.empty()) {
       FileOutput file(context.diagnostics);
       if (!file.open(write_baseline_)) return status_input;
@@ -101,7 +102,7 @@ class LintCommand final : public Command {
     }
     if (status != status_done) return status;
     const bool fails = fail_on.at_least && std::any_of(found.findings.begin(), found.findings.end(), [&](const Finding& f) {
-      return f.rule->severity >= *fail_on.at_least;
+      return f.severity() >= *fail_on.at_least;
     });
     return fail_on.at_least ? fail_on_status(context, summary.run, fails) : status_done;
   }

@@ -44,7 +44,7 @@ void add_text(JsonWriter& json, std::string_view name, std::string_view value) {
 }
 
 /// An entry as it is written. Entries are compared in this form too, because JSON replaces invalid UTF-8.
-std::string entry_text(const FindingParts& parts, std::string_view message = {}) {
+std::string entry_text(const FindingParts& parts, std::string_view message = {}, bool harmless = false) {
   JsonWriter json;
   json.begin_object();
   add_text(json, "rule", parts.rule);
@@ -57,6 +57,10 @@ std::string entry_text(const FindingParts& parts, std::string_view message = {})
     json.integer(parts.error_code);
   }
   add_text(json, "cause", parts.cause);
+  if (harmless) {
+    json.key("harmless");
+    json.boolean(true);
+  }
   add_text(json, "message", message);
   json.end_object();
   if (!json.ok()) throw std::bad_alloc();
@@ -115,7 +119,8 @@ std::string Baseline::read(const std::string& file) {
     if (*version == 1) {
       version_1_[version_1_key(parts)].insert(error_code_in(text_of(f, "message")));
     } else {
-      known_.insert(entry_text(parts));
+      const auto harmless = f.FindMember("harmless");
+      (harmless != f.MemberEnd() && harmless->value.IsTrue() ? harmless_ : known_).insert(entry_text(parts));
     }
   }
   return {};
@@ -123,20 +128,24 @@ std::string Baseline::read(const std::string& file) {
 
 bool Baseline::has(const Finding& f) const {
   const FindingParts parts = analysis::parts_of(f);
-  if (known_.contains(entry_text(parts))) return true;
+  const std::string entry = entry_text(parts);
+  if (known_.contains(entry) || (f.harmless && harmless_.contains(entry))) return true;
   const auto old = version_1_.find(version_1_key(parts));
   return old != version_1_.end() && (old->second.contains(0) || old->second.contains(f.error_code));
 }
 
 std::string baseline_text(std::span<const Finding> findings) {
   std::map<std::string, const Finding*> sorted;
-  for (const Finding& f : findings) sorted.emplace(fingerprint(f), &f);
+  for (const Finding& f : findings) {
+    const Finding*& entry = sorted[fingerprint(f)];
+    if (!entry || (entry->harmless && !f.harmless)) entry = &f;
+  }
   std::string text = fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\",\"findings\":[", baseline_version, KPARSE_VERSION_STRING);
   bool first = true;
   for (const auto& [key, f] : sorted) {
     text += first ? "\n" : ",\n";
     first = false;
-    text += entry_text(analysis::parts_of(*f), f->message);
+    text += entry_text(analysis::parts_of(*f), f->message, f->harmless);
   }
   return text + "\n]}\n";
 }

@@ -18,10 +18,11 @@ class Baseline {
   /// "" or what is wrong with the file.
   [[nodiscard]] std::string read(const std::string& file);
   [[nodiscard]] bool has(const Finding& f) const;
-  [[nodiscard]] std::size_t size() const noexcept { return known_.size() + version_1_.size(); }
+  [[nodiscard]] std::size_t size() const noexcept { return known_.size() + harmless_.size() + version_1_.size(); }
 
  private:
   std::set<std::string> known_;
+  std::set<std::string> harmless_;  ///< Entries that hide only harmless findings.
   /// Version 1 entries by rule, client, API, topic and group, with the error codes that their messages name (0: none).
   std::map<std::string, std::set<int>> version_1_;
 };

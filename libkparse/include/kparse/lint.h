@@ -41,7 +41,7 @@ struct RuleOption {
 /// An entry of the catalogue. Lives for ever.
 struct RuleInfo {
   std::string_view id;          ///< "KP-CRC"
-  Severity severity;
+  Severity severity;            ///< Of its findings, except harmless ones: see Finding::severity().
   RuleScope scope;
   std::string_view condition;   ///< when it speaks, and when it doesn't
   std::string_view why;         ///< what it means for the user
@@ -91,6 +91,12 @@ struct Finding {
   /// With `error_code`, distinguishes findings of one rule for the same client, API, topic and group: for example an API
   /// version, a field or a header name. Often empty. It is the same in every capture and is independent of `message`.
   std::string cause{};
+  /// A harmless form of what the rule describes, such as a known habit of a client. It is never combined with a harmful
+  /// occurrence.
+  bool harmless = false;
+
+  /// Severity::info if it is harmless, and otherwise the rule's severity.
+  [[nodiscard]] Severity severity() const noexcept { return harmless ? Severity::info : rule->severity; }
 };
 
 /// A table that was full: the rule says nothing of what found no place in it, or nothing at all where that could matter.

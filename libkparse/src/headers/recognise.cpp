@@ -39,10 +39,11 @@ bool value_fits(const HeaderConvention& c, std::string_view name, Bytes value) n
       return !value.empty();
     case Carrier::schema_header: {
       SchemaPrefix p;
+      MessageIndexes indexes;
       if (name.size() > 9 && fits_pattern(name, "apicurio.*")) return true;
       return (read_schema_prefix(value, SchemaPrefix::Form::confluent_guid, p) ||
               read_schema_prefix(value, SchemaPrefix::Form::confluent, p)) &&
-             p.payload.empty();
+             (p.payload.empty() || (read_message_indexes(p.payload, indexes) && indexes.message.empty()));
     }
     case Carrier::large_message: {
       LinkedInSegment s;

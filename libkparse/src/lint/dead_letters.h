@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Headers of records that somebody failed to process, and sent to a topic of dead letters or of retries.
-// Source: Spring for Apache Kafka, Spring Cloud Stream, SmallRye Reactive Messaging.
+// Source: Spring for Apache Kafka, Spring Cloud Stream, SmallRye Reactive Messaging, Kafka Streams (KIP-1034).
 #pragma once
 
 #include <string_view>
@@ -8,7 +8,8 @@
 namespace kparse::lint {
 
 [[nodiscard]] inline bool is_dead_letter_header(std::string_view name) noexcept {
-  for (const std::string_view family : {"kafka_dlt-", "kafka_original-", "dead-letter-", "x-original-", "retry_topic-"})
+  for (const std::string_view family :
+       {"kafka_dlt-", "kafka_original-", "dead-letter-", "x-original-", "retry_topic-", "__streams.errors."})
     if (name.starts_with(family)) return true;
   return false;
 }

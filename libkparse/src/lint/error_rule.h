@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
 #include "kparse/api_key.h"
+#include "lint/concurrent_transactions.h"
 #include "lint/error_severity.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -33,10 +35,28 @@ inline constexpr ErrorAdvice unknown_error{0,
                                            {},
                                            "Kafka up to 4.4 does not define this code. See the server's documentation."};
 
+/// The table's advice, unless the API allows more exact advice.
+[[nodiscard]] inline std::string_view advice_for(const ErrorAdvice& a, std::string_view api) noexcept {
+  constexpr std::int16_t group_max_size_reached = 81;
+  if (a.code != group_max_size_reached) return a.advice;
+  if (api == "JoinGroup") return "The group is full. Raise group.max.size or use fewer members.";
+  if (api == "ConsumerGroupHeartbeat") return "The group is full. Raise group.consumer.max.size or use fewer members.";
+  if (api == "ShareGroupHeartbeat") return "The group is full. Raise group.share.max.size or use fewer members.";
+  if (api == "StreamsGroupHeartbeat") return "The group is full. Raise group.streams.max.size or use fewer members.";
+  return a.advice;
+}
+
+/// CONCURRENT_TRANSACTIONS is a notice, so only that rule needs to follow it.
 template <Severity severity>
-class ErrorRule : public Rule {
+using ErrorRuleBase = std::conditional_t<severity == Severity::notice, ConcurrentTransactionsRule, Rule>;
+
+template <Severity severity>
+class ErrorRule : public ErrorRuleBase<severity> {
+  using Base = ErrorRuleBase<severity>;
+  using Base::conn, Base::frames, Base::hit, Base::topic;
+
  public:
-  using Rule::Rule;
+  using Base::Base;
 
   void on_coordinator(const CoordinatorTold& c) override {
     if (c.error == 0 || !frames().response) return;
@@ -47,6 +67,7 @@ class ErrorRule : public Rule {
   }
 
   void on_txn_answer(const TxnCall& asked, const TxnAnswer& a) override {
+    Base::on_txn_answer(asked, a);
     if (a.error == 0 || asked.transactional_id.empty() || !frames().response) return;
     of_transaction_ = asked.transactional_id;
     txn_serial_ = frames().response->serial;
@@ -69,8 +90,10 @@ class ErrorRule : public Rule {
       key = {CoordinatorTold::Of::transaction, e.code, of_transaction_};
     const bool of_group = key.of == CoordinatorTold::Of::group && !key.key.empty();
     const std::string_view group = of_group ? std::string_view(key.key) : e.group;
+    bool harmless = false;
+    if constexpr (severity == Severity::notice) harmless = this->is_brief_wait(e.code);
     hit({.topic = name, .partition = e.partition, .group = group, .api = api, .cause = cause, .instead = &a.instead,
-         .stable_cause = "", .error_code = e.code},
+         .stable_cause = "", .error_code = e.code, .harmless = harmless},
         [&](Text& t) {
           t << api << " to " << conn().server() << " returned " << a.name << " (" << e.code << ") for ";
           if (key.of == CoordinatorTold::Of::transaction) {
@@ -80,7 +103,7 @@ class ErrorRule : public Rule {
           } else {
             t << About{name, e.partition, group};
           }
-          t << ": " << a.advice;
+          t << ": " << advice_for(a, api);
         });
   }
 

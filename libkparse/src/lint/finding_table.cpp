@@ -50,7 +50,8 @@ bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const C
   Recent& recent = recent_[(cache_place(p.topic, recent_bits) + 61 * client + 7 * p.cause.size() + number) % recent_.size()];
   if (recent.client == client) {
     const Row& r = rows_[recent.row];
-    if (r.number == number && same_name(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause)
+    if (r.number == number && same_name(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause &&
+        r.finding.harmless == p.harmless)
       return again(recent.row, p, at);
   }
   const bool first = look_up(rule, number, p, conn, api, at);
@@ -76,6 +77,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   part(p.topic);
   part(p.group);
   part(p.cause);
+  if (p.harmless) key_ += 'h';
   if (const auto known = places_.find(key_); known != places_.end()) return again(known->second, p, at);
   if (rows_.size() >= limit_) {
     left_out_ += p.count;
@@ -101,6 +103,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   f.group = p.group;
   f.partition = p.partition;
   f.error_code = p.error_code;
+  f.harmless = p.harmless;
   f.cause = p.stable_cause.value_or(p.cause);
   if (w) {
     f.in_conversation = true;
@@ -193,7 +196,8 @@ void FindingTable::name_topics(const TopicNames& names) {
         f.message.replace(at, f.topic.size(), std::move(shown).take());
       f.topic = name;
     }
-    const std::string key = joined({f.rule->id, r.any_client ? "" : client_of(r.host, f), f.topic, f.group, r.cause});
+    const std::string key = joined({f.rule->id, r.any_client ? "" : client_of(r.host, f), f.topic, f.group, r.cause,
+                                    name_of(f.severity())});
     const auto [place, first] = places_.try_emplace(key, rows_.size());
     if (first) {
       rows_.push_back(std::move(r));
@@ -218,7 +222,7 @@ std::vector<Finding> FindingTable::take() {
   places_.clear();
   recent_ = {};
   std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
-    if (a.rule->severity != b.rule->severity) return a.rule->severity > b.rule->severity;
+    if (a.severity() != b.severity()) return a.severity() > b.severity();
     if (a.places.front() != b.places.front()) return before(a.places.front(), b.places.front());
     return std::tie(a.rule->id, a.message) < std::tie(b.rule->id, b.message);
   });

@@ -20,6 +20,7 @@ class HeaderTallies {
     std::string text;
     std::int32_t most = 0;  ///< in one record
     Tally tally;
+    std::uint64_t produced = 0;  ///< The part of `tally` that was in Produce requests.
   };
 
   Name* get(std::uint32_t topic, std::string_view name) {

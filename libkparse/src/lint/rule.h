@@ -64,6 +64,7 @@ struct Place {
   /// between captures of the same problem (addresses, member ids, connection numbers).
   std::optional<std::string_view> stable_cause{};
   std::int16_t error_code = 0;          ///< The Kafka error code that the message names.
+  bool harmless = false;                ///< Report it as an info, whatever the rule's severity.
 };
 
 /// What the Linter does for its rules.

@@ -77,6 +77,7 @@ class SequenceRule : public Rule {
     ++p->batches;
     Sent* s = find(*p, batch);
     const std::int32_t doubted = s && !s->done && !s->refused ? s->doubted : -1;
+    const bool follows_rejection = s && s->rejected;
     if (!s) s = &p->sent[p->next_place++ % p->sent.size()];
     *s = {.base = batch.base_sequence, .count = batch.count, .order = p->batches};
     const std::pair request(conn().number, r->serial);
@@ -97,6 +98,7 @@ class SequenceRule : public Rule {
       doubtful ? doubt(v.due, losses()) : tell(in_place_of(v.due));
     } else if (v.what != SequenceVerdict::What::fine) {
       if (doubted >= 0) doubt(doubted, std::nullopt);
+      if (v.what == SequenceVerdict::What::repeated && follows_rejection) return;  // not a second copy
       for (SequenceRule* rule : family_) rule->judged(b, v);
     }
   }
@@ -118,8 +120,11 @@ class SequenceRule : public Rule {
       if (a.error != 0) {
         p->loose = true;
         p->loose_from = p->batches;
-        for (Sent& s : p->sent)
-          if (s.order == order) s.refused = refused_for_good(a.error);
+        for (Sent& s : p->sent) {
+          if (s.order != order) continue;
+          s.refused = refused_for_good(a.error);
+          s.rejected = !may_be_written(a.error);
+        }
       } else {
         for (Sent& s : p->sent) {
           if (s.order != order) continue;
@@ -183,6 +188,7 @@ class SequenceRule : public Rule {
     std::int32_t doubted = -1;  ///< what seemed due in its place
     bool done = false;     ///< answered without an error
     bool refused = false;  ///< and was not written: its sequences are free
+    bool rejected = false;  ///< The broker did not accept it, whether or not a retry can succeed.
   };
   struct Producer {
     std::int16_t epoch = -1;
@@ -230,6 +236,17 @@ class SequenceRule : public Rule {
     constexpr std::int16_t duplicate_sequence_number = 46;
     const auto known = std::ranges::find(errors(), code, &ErrorName::code);
     return code != 0 && known != errors().end() && !known->retriable && code != duplicate_sequence_number;
+  }
+
+  /// Errors that leave it open whether the broker has the batch, or say that it does.
+  static bool may_be_written(std::int16_t code) noexcept {
+    constexpr std::int16_t codes[] = {-1,   // UNKNOWN_SERVER_ERROR
+                                      7,    // REQUEST_TIMED_OUT
+                                      13,   // NETWORK_EXCEPTION
+                                      20,   // NOT_ENOUGH_REPLICAS_AFTER_APPEND
+                                      46,   // DUPLICATE_SEQUENCE_NUMBER
+                                      56};  // KAFKA_STORAGE_ERROR
+    return std::ranges::find(codes, code) != std::end(codes);
   }
 
   static Sent* find(Producer& p, const Batch& b) noexcept {

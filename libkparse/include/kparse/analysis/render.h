@@ -52,6 +52,7 @@ struct RenderOptions {
   /// Columns that text should fit, such as a terminal's. With 0, prose wraps at a fixed width and tables are not
   /// fitted.
   std::size_t width = 0;
+  bool list_infos = false;  ///< Text that lists info findings even without `all`. Otherwise one line counts them.
 };
 
 // All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or

@@ -26,7 +26,7 @@ std::vector<Stamp> packets_of(const Finding& f) {
 void describe(Fields& f, const Finding& finding) {
   const Stamp& first = finding.places.front();
   f.text("rule", finding.rule->id);
-  f.text("severity", kparse::name_of(finding.rule->severity));
+  f.text("severity", kparse::name_of(finding.severity()));
   f.capture("capture", first);
   f.count("packet", first.packet);
   f.time("time", first.time_ns);

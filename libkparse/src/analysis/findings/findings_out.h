@@ -44,7 +44,8 @@ void describe(Fields&, const Findings&);
 /// SARIF 2.1.0, with one run for each; unsaid() as notifications.
 void write_sarif(Output&, const std::vector<Found>&);
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
-void compose(Page&, const Found&, bool all);
+/// Without `all` or `list_infos`, info findings are only counted.
+void compose(Page&, const Found&, bool all, bool list_infos);
 /// For a report: the first warning or error of each rule, with its time of day.
 void compose_top(Page&, const Found&, const RunStats&);
 

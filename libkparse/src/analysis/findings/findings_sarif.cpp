@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
-// SARIF 2.1.0 (OASIS, March 2020): what code scanning and editors show. A packet has no line, so places are logical
-// locations in an artifact.
+// SARIF 2.1.0 (OASIS, March 2020): what code scanning and editors show. A place is a logical location in an
+// artifact. GitHub also requires a region, so the packet number stands in for a line number.
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -82,15 +83,52 @@ void rule(JsonWriter& json, const RuleInfo& r) {
   json.end_object();
 }
 
-void location(JsonWriter& json, const Stamp& at, const Finding& f, const Found& found) {
+/// The URIs of the captures. SARIF forbids duplicates, so a file that was named twice is listed once.
+class Artifacts {
+ public:
+  explicit Artifacts(const std::vector<std::string>& captures) {
+    std::map<std::string, std::size_t> seen;
+    for (const std::string& capture : captures) {
+      const auto [entry, is_new] = seen.try_emplace(uri_of(capture), uris_.size());
+      if (is_new) uris_.push_back(entry->first);
+      index_of_file_.push_back(static_cast<std::int64_t>(entry->second));
+    }
+  }
+  [[nodiscard]] const std::vector<std::string>& uris() const noexcept { return uris_; }
+  /// -1, which is SARIF's "unknown", for a file without a name.
+  [[nodiscard]] std::int64_t index(const Stamp& at) const noexcept {
+    return at.file < index_of_file_.size() ? index_of_file_[at.file] : -1;
+  }
+
+ private:
+  std::vector<std::string> uris_;
+  std::vector<std::int64_t> index_of_file_;
+};
+
+void region(JsonWriter& json, const Stamp& at) {
+  const std::int64_t line = std::max<std::int64_t>(static_cast<std::int64_t>(at.packet), 1);
+  json.key("region");
   json.begin_object();
+  number(json, "startLine", line);
+  number(json, "startColumn", 1);
+  number(json, "endLine", line);
+  number(json, "endColumn", 1);
+  json.end_object();
+}
+
+/// `id` numbers the related locations from 1, which also keeps them distinct. It is 0 for the primary location.
+void location(JsonWriter& json, std::size_t id, const Stamp& at, const Finding& f, const Found& found,
+              const Artifacts& artifacts) {
+  json.begin_object();
+  if (id > 0) number(json, "id", static_cast<std::int64_t>(id));
   json.key("physicalLocation");
   json.begin_object();
   json.key("artifactLocation");
   json.begin_object();
   text(json, "uri", uri_of(found.capture(at)));
-  number(json, "index", at.file);
+  number(json, "index", artifacts.index(at));
   json.end_object();
+  region(json, at);
   json.end_object();
   json.key("logicalLocations");
   json.begin_array();
@@ -105,33 +143,39 @@ void location(JsonWriter& json, const Stamp& at, const Finding& f, const Found& 
   json.end_object();
 }
 
-void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Found& found) {
+/// `hashes` counts the fingerprints so far. GitHub merges results whose primaryLocationLineHash is equal.
+void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Found& found, const Artifacts& artifacts,
+            std::map<std::string, std::size_t>& hashes) {
   json.begin_object();
   text(json, "ruleId", f.rule->id);
   number(json, "ruleIndex", static_cast<std::int64_t>(rule_index));
-  text(json, "kind", f.rule->severity == Severity::info ? "informational" : "fail");
-  text(json, "level", level(f.rule->severity));
+  text(json, "kind", f.severity() == Severity::info ? "informational" : "fail");
+  text(json, "level", level(f.severity()));
   message(json, "message", f.message);
   json.key("locations");
   json.begin_array();
   const std::vector<Stamp> packets = packets_of(f);
-  location(json, packets.front(), f, found);
+  location(json, 0, packets.front(), f, found, artifacts);
   json.end_array();
   if (packets.size() > 1) {
     json.key("relatedLocations");
     json.begin_array();
-    for (std::size_t i = 1; i < packets.size(); ++i) location(json, packets[i], f, found);
+    for (std::size_t i = 1; i < packets.size(); ++i) location(json, i, packets[i], f, found, artifacts);
     json.end_array();
   }
   number(json, "occurrenceCount", static_cast<std::int64_t>(f.count));
   json.key("partialFingerprints");
   json.begin_object();
   text(json, "kparse/v1", hash_of(message_fingerprint(f)));
-  text(json, "kparse/v2", hash_of(fingerprint(f)));
+  const std::string hash = hash_of(fingerprint(f));
+  text(json, "kparse/v2", hash);
+  // A dismissed alert about a harmless finding must not hide a harmful one.
+  const std::string line_hash = f.harmless ? hash_of(hash + "harmless") : hash;
+  text(json, "primaryLocationLineHash", fmt::format("{}:{}", line_hash, ++hashes[line_hash]));
   json.end_object();
   json.key("properties");
   json.begin_object();
-  text(json, "severity", name_of(f.rule->severity));
+  text(json, "severity", name_of(f.severity()));
   text(json, "time", rfc3339(f.places.front().time_ns));
   const auto given = [&](std::string_view name, std::string_view value) {
     if (!value.empty()) text(json, name, value);
@@ -172,20 +216,22 @@ void write_run(JsonWriter& json, const Found& found) {
   json.end_object();
   json.key("artifacts");
   json.begin_array();
-  for (const std::string& capture : found.captures) {
+  const Artifacts artifacts(found.captures);
+  for (const std::string& uri : artifacts.uris()) {
     json.begin_object();
     json.key("location");
     json.begin_object();
-    text(json, "uri", uri_of(capture));
+    text(json, "uri", uri);
     json.end_object();
     json.end_object();
   }
   json.end_array();
   json.key("results");
   json.begin_array();
+  std::map<std::string, std::size_t> hashes;
   for (const Finding& f : found.all.findings) {
     const auto at = std::lower_bound(rules.begin(), rules.end(), f.rule, by_id);
-    result(json, f, static_cast<std::size_t>(at - rules.begin()), found);
+    result(json, f, static_cast<std::size_t>(at - rules.begin()), found, artifacts, hashes);
   }
   json.end_array();
   if (const std::vector<std::string> more = unsaid(found.all); !more.empty()) {

@@ -20,7 +20,7 @@ std::string counts(const Found& found) {
   std::string text;
   for (const Severity s : worst_first) {
     const auto n = std::count_if(found.all.findings.begin(), found.all.findings.end(),
-                                 [s](const Finding& f) { return f.rule->severity == s; });
+                                 [s](const Finding& f) { return f.severity() == s; });
     if (n == 0) continue;
     text += fmt::format("{}{} {}{}", text.empty() ? "" : ", ", human_count(static_cast<std::uint64_t>(n)), name_of(s),
                         n > 1 && s != Severity::info ? "s" : "");
@@ -51,9 +51,9 @@ std::string where(const Finding& f, const Found& found) {
   return text;
 }
 
-std::string heading(const RuleInfo& rule, std::uint64_t times) {
-  const std::string_view severity = name_of(rule.severity);
-  return fmt::format("{}{:{}}  {}{}", styled(style_of(rule.severity), severity), "", 7 - severity.size(), styled(Style::bold, rule.id),
+std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
+  const std::string_view severity = name_of(level);
+  return fmt::format("{}{:{}}  {}{}", styled(style_of(level), severity), "", 7 - severity.size(), styled(Style::bold, rule.id),
                      times > 1 ? styled(Style::dim, fmt::format("  ×{}", human_count(times))) : "");
 }
 
@@ -88,23 +88,31 @@ std::vector<std::string> unsaid(const Findings& found) {
   return all;
 }
 
-void compose(Page& page, const Found& found, bool all) {
+void compose(Page& page, const Found& found, bool all, bool list_infos) {
   page.section("findings");
   const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
   page.line(0, "{}{}.", found.all.findings.empty() ? "Nothing found" : counts(found), of_baseline);
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
     for (const Finding& f : found.all.findings) {
-      if (f.rule->severity != severity) continue;
+      if (f.severity() != severity) continue;
       auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first == f.rule; });
       if (at == rules.end()) at = rules.insert(rules.end(), {f.rule, {}});
       at->second.push_back(&f);
+    }
+    if (severity == Severity::info && !all && !list_infos && !rules.empty()) {
+      std::size_t folded = 0;
+      for (const auto& of_rule : rules) folded += of_rule.second.size();
+      page.blank();
+      page.line(0, "{} from {} not shown (use --all to list every finding)", plural(folded, "info finding"),
+                plural(rules.size(), "rule"));
+      continue;
     }
     for (const auto& [rule, findings] : rules) {
       std::uint64_t times = 0;
       for (const Finding* f : findings) times += f->count;
       page.blank();
-      page.heading(heading(*rule, times));
+      page.heading(heading(*rule, severity, times));
       std::size_t shown = 0;
       for (const Finding* f : findings) {
         if (!all && shown == shown_of_a_rule) break;
@@ -116,7 +124,8 @@ void compose(Page& page, const Found& found, bool all) {
         const std::size_t more = findings.size() - shown;
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (has_own_advice(*rule)) page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
+      if (has_own_advice(*rule) && !findings.front()->harmless)
+        page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
   const std::vector<std::string> more = unsaid(found.all);
@@ -127,7 +136,7 @@ void compose(Page& page, const Found& found, bool all) {
 void compose_top(Page& page, const Found& found, const RunStats& run) {
   std::vector<std::pair<const Finding*, std::uint64_t>> rules;  // the first finding of each, and the rule's count
   for (const Finding& f : found.all.findings) {
-    if (f.rule->severity < Severity::warning) continue;
+    if (f.severity() < Severity::warning) continue;
     auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first->rule == f.rule; });
     if (at == rules.end()) at = rules.insert(rules.end(), {&f, 0});
     if (f.places.front().time_ns < at->first->places.front().time_ns) at->first = &f;
@@ -139,7 +148,7 @@ void compose_top(Page& page, const Found& found, const RunStats& run) {
   std::uint64_t shown = 0;
   for (std::size_t i = 0; i < std::min(rules.size(), shown_at_the_top); ++i, ++shown) {
     const auto& [f, times] = rules[i];
-    page.line(2, "{}  {}{}", time_of_day(f->places.front().time_ns, run), styled(style_of(f->rule->severity), f->rule->id),
+    page.line(2, "{}  {}{}", time_of_day(f->places.front().time_ns, run), styled(style_of(f->severity()), f->rule->id),
               times > 1 ? fmt::format(" ×{}, first occurrence:", human_count(times)) : "");
     page.paragraph(printable(f->message), 6);
     page.line(6, Style::dim, where(*f, found));

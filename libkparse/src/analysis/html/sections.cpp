@@ -98,13 +98,13 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
   const std::string message = rule.quotes_records ? fmt::format("{}: {}", f.topic, rule.condition) : f.message;
   const std::string input = html_text(selection + capture_words(found.captures));
   std::string html = fmt::format(R"(<tr><td data-sort="{0}"><span class="severity {1}">{1}</span></td>)",
-                                 static_cast<int>(rule.severity), name_of(rule.severity));
+                                 static_cast<int>(f.severity()), name_of(f.severity()));
   html += fmt::format(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td>{}</td><td class="wide">{})", rule.id,
                       time_of_day(f.places.front().time_ns, run), human_count(f.count),
                       html_text(report::shown(client, 32)), html_text(message));
-  html +=
-      fmt::format("<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(rule.why),
-                  has_own_advice(rule) ? " " + html_text(rule.fix) : "", wireshark_filter(f.places, found.captures));
+  html += fmt::format("<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(rule.why),
+                      has_own_advice(rule) && !f.harmless ? " " + html_text(rule.fix) : "",
+                      wireshark_filter(f.places, found.captures));
   html += fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", rule.id, input);
   if (f.in_conversation && selection.find("--conversation") == std::string::npos)
     html += fmt::format("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation, input);
@@ -180,7 +180,7 @@ std::string findings_table(const Summary& summary, const std::vector<std::string
       ++all;
       if (shown >= 3 * max_rows || ++of_rule[finding.rule] > findings_of_a_rule) continue;
       ++shown;
-      const bool is_serious = finding.rule->severity >= Severity::warning && of_rule[finding.rule] <= 3;
+      const bool is_serious = finding.severity() >= Severity::warning && of_rule[finding.rule] <= 3;
       advice_rows += is_serious ? 0 : 1;
       (is_serious ? serious : advice) +=
           finding_row(finding, {*shard.findings, shard.captures}, summary.run, shell_words(selection));

@@ -186,7 +186,8 @@ void text_topics(Page& page, const Report& r) {
     std::vector<std::string> words;
     if (const std::string from = who(r, row.produced.clients); !from.empty()) words.push_back("produced by " + from);
     if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("fetched by " + to);
-    if (row.null_values > 0) words.push_back(plural(row.null_values, "null value"));
+    if (row.null_values > 0)
+      words.push_back(plural(row.null_values, "null value") + (row.fetched.records > 0 ? ", counting each copy" : ""));
     for (const CarrierTally::Agreed& a : looks_like(*rows[i])) words.push_back(looks_shown(a));
     if (words.empty()) continue;
     const std::string label = shown(rows[i]->label.shown());

@@ -152,7 +152,8 @@ void compose_shard(Page& page, const Summary& summary, const Shard& shard, const
   if (options.view == View::groups) compose(page, shard.groups.value(), options.all);
   if (options.view == View::transactions) compose(page, shard.transactions.value(), options.all);
   if (options.view == View::trace) compose(page, shard.trace.value(), options.trace, options.all);
-  if (options.view == View::findings) compose(page, Found{shard.findings.value(), shard.captures}, options.all);
+  if (options.view == View::findings)
+    compose(page, Found{shard.findings.value(), shard.captures}, options.all, options.list_infos);
   if (options.view != View::report) return;
   if (shard.findings && (summary.shards.size() > 1 || !summary.traffic))
     compose_top(page, Found{*shard.findings, shard.captures}, summary.run);

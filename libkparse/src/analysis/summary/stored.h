@@ -162,7 +162,7 @@ KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 
 KPARSE_STORED(Findings, findings, known, left_out, limits);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
-              api, topic, group, partition, order, error_code, cause);
+              api, topic, group, partition, order, error_code, cause, harmless);
 
 template <class Row>
 struct Stored<Rows<Row>> {

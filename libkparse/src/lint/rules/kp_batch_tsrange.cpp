@@ -8,7 +8,7 @@ namespace kparse::lint::kp_batch_tsrange {
 namespace {
 
 constexpr RuleOption options[] = {
-    {"ts-future-hours", 24, "hours", "how far ahead a timestamp may be"},
+    {"ts-future-hours", 1, "hours", "how far ahead a timestamp may be"},
 };
 
 class BatchTsrange final : public BatchRule {
@@ -45,8 +45,10 @@ class BatchTsrange final : public BatchRule {
       t << Decimal{days / 365.25, 0} << " years";
     } else if (days >= 1.95) {
       t << Decimal{days} << " days";
-    } else {
+    } else if (days * 24 >= 1.95) {
       t << Decimal{days * 24} << " hours";
+    } else {
+      t << Decimal{ms / 60'000} << " minutes";
     }
     return std::move(t).take();
   }
@@ -60,12 +62,14 @@ KPARSE_RULE(BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warnin
                 "A produced record's timestamp is more than ts-future-hours after the time of its packet. Fetched "
                 "records are not checked.",
             .why =
-                "Retention never deletes such segments. Common causes are nanoseconds written as milliseconds, and "
-                "deltas added twice.",
+                "By default, Kafka 4 rejects a record that is more than one hour ahead with INVALID_TIMESTAMP (32); see "
+                "log.message.timestamp.after.max.ms. Where it is accepted, retention keeps its segment until that "
+                "time has passed. Common causes are local time written as UTC, nanoseconds written as milliseconds, "
+                "and deltas added twice.",
             .fix = "Write timestamps in milliseconds, and check the producer's clock.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes records to orders dated 2026-01-03 00:00:00Z, 2 days ahead of "
                 "the capture's clock.",
-            .sources = "kafka-go#266; sarama#1455", .healthy = true, .options = options);
+            .sources = "kafka-go#266; sarama#1455; KIP-1030", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_batch_tsrange

@@ -5,6 +5,7 @@
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 #include "lint/inner_messages.h"
+#include "lint/lz4_content_size.h"
 #include "lint/lz4_frame.h"
 
 namespace kparse::lint::kp_codec_mismatch {
@@ -21,6 +22,7 @@ class CodecMismatch final : public BatchRule {
     if (b.codec == Codec::lz4) {  // these have rules of their own
       const Lz4Frame frame = lz4_frame(b.payload);
       if (frame.wrong_as_legacy() || lz4_damage(b.payload, frame, b.opened) != Lz4Damage::none) return;
+      if (wrong_lz4_content_size(b.payload, b.opened)) return;
     }
     found(r, [&](Text& t, const Partition& at) {
       t << "Batch at " << at << " offset " << b.base_offset << " is marked as " << name_of(b.codec) << " but contains "

@@ -3,7 +3,10 @@
 #include <string>
 #include <vector>
 
+#include "kparse/api_key.h"
+#include "kparse/node.h"
 #include "kparse/payload.h"
+#include "kparse/request_map.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_cred_in_clear {
@@ -94,34 +97,79 @@ struct SecretSink : Sink {
   NodeId value = no_node;
 };
 
+Interest envelope_interest() {
+  Interest i = Interest::nothing();
+  i.add(node::envelope_request::request_data);
+  i.add(node::envelope_response::response_data);
+  return i;
+}
+
+/// The header and body of the request or response inside an Envelope.
+struct EnvelopeSink : Sink {
+  Bytes data;
+  void bytes(NodeId, Bytes v, Bytes) noexcept { data = v; }
+};
+
 class CredInClear final : public Rule {
  public:
   CredInClear(Desk& d, const RuleInfo& i, const double* o)
-      : Rule(d, i, o), carriers_(carriers(interest())), programs_(interest()) {}
+      : Rule(d, i, o), carriers_(carriers(interest())), programs_(interest()), envelopes_(envelope_interest()) {}
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.known && r.header_whole && c.in_clear()) look(*r.api->request, r.version, r.body, *r.api);
+    if (!r.known || !r.header_whole || !c.in_clear()) return;
+    if (r.api_key != api_key::envelope) return look(*r.api->request, r.version, r.body, *r.api, "");
+    const Bytes data = inside(*r.api->request, r.version, r.body);
+    const RequestHeader inner = decode_request_header(data);
+    if (inner.error || !inner.known) return;
+    look(*inner.api->request, inner.version, data.subspan(inner.size), *inner.api, forwarded);
+    if (carriers_[inner.api->response->root]) pending_[c].add(r.serial, {inner.api, inner.version});
   }
   void begin_response(const Conn& c, const Response& r) override {
-    if (r.matched && r.known && r.header_whole && c.in_clear()) look(*r.api->response, r.version, r.body, *r.api);
+    if (!r.matched || !r.known || !r.header_whole || !c.in_clear()) return;
+    if (r.api_key != api_key::envelope) return look(*r.api->response, r.version, r.body, *r.api, "");
+    auto* const pending = pending_.find(c);
+    const Inner* const found = pending ? pending->find(r.serial) : nullptr;
+    if (!found) return;
+    const Inner inner = *found;
+    pending->erase(r.serial);
+    const Bytes data = inside(*r.api->response, r.version, r.body);
+    const ResponseHeader header = decode_response_header(data, response_header_version(*inner.api, inner.version));
+    if (!header.error) look(*inner.api->response, inner.version, data.subspan(header.size), *inner.api, forwarded);
   }
+  void on_unanswered(const Conn& c, const Asked& a) override {
+    if (auto* const pending = pending_.find(c)) pending->erase(a.serial);
+  }
+  void on_close(const Conn& c, const Stamp&) override { pending_.erase(c); }
 
  private:
-  void look(const Message& m, int version, Bytes body, const Api& api) {
+  struct Inner {
+    const Api* api = nullptr;
+    std::int16_t version = 0;
+  };
+  static constexpr std::string_view forwarded = " inside an Envelope";
+
+  Bytes inside(const Message& envelope, int version, Bytes body) {
+    EnvelopeSink sink;
+    (void)walk(envelopes_.require(envelope, version), body, sink);
+    return sink.data;
+  }
+
+  void look(const Message& m, int version, Bytes body, const Api& api, std::string_view where) {
     if (!carriers_[m.root]) return;
     SecretSink sink;
     (void)walk(programs_.require(m, version), body, sink);
     if (sink.found == no_node) return;
     const std::string what = sink.config.empty() ? path(sink.found) : std::string(sink.config);
     const std::string cause = std::string(api.name) + ' ' + what;
-    hit({.cause = cause}, [&](Text& t) { t << api.name << " carries a secret in cleartext (" << Quoted{what}
-        << ")."; });
+    hit({.cause = cause},
+        [&](Text& t) { t << api.name << where << " carries a secret in cleartext (" << Quoted{what} << ")."; });
   }
 
   std::vector<bool> carriers_;
-  ProgramSet programs_;
+  ProgramSet programs_, envelopes_;
+  ConnectionMap<RequestMap<Inner>> pending_;  ///< Forwarded requests whose response may hold a secret.
 };
 
 }  // namespace
@@ -131,11 +179,12 @@ KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning
                 "A connection without TLS carries a salted password in AlterUserScramCredentials, a delegation "
                 "token's HMAC, or the value of a config that kparse redacts. Config values that are null, hidden or a "
                 "${provider:reference} are not reported, nor are names that end like an ordinary setting (.url, "
-                ".class, .ms, .file and similar). Values are never printed.",
+                ".class, .ms, .file and similar). Requests and responses that a broker forwards inside an Envelope "
+                "are checked too. Values are never printed.",
             .why = "Anyone who can capture the traffic can use the secret.",
-            .fix = "Use a TLS listener for administration.",
+            .fix = "Use a TLS listener for administration, and for the controllers, to which brokers forward it.",
             .example = "IncrementalAlterConfigs carries a secret in cleartext "
                        "(listener.name.sasl.ssl.keystore.password).",
-            .sources = "KIP-554; KIP-48; Kafka's message schemas", .healthy = true);
+            .sources = "KIP-554; KIP-48; KIP-590; Kafka's message schemas", .healthy = true);
 
 }  // namespace kparse::lint::kp_cred_in_clear

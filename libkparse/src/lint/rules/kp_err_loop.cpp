@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "kparse/api_key.h"
+#include "lint/concurrent_transactions.h"
 #include "lint/error_severity.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
@@ -37,9 +38,9 @@ bool heals(const ErrorAdvice& a, std::string_view api) noexcept {
   return a.code != not_attempted && a.code != member_id_required && a.code != election_not_needed;
 }
 
-class ErrLoop final : public Rule {
+class ErrLoop final : public ConcurrentTransactionsRule {
  public:
-  using Rule::Rule;
+  using ConcurrentTransactionsRule::ConcurrentTransactionsRule;
 
   void on_error(const ErrorSeen& e) override {
     const Response* const r = frames().response;
@@ -59,7 +60,8 @@ class ErrLoop final : public Rule {
     count(a.error, {}, asked.group, *r);
   }
 
-  void on_close(const Conn& c, const Stamp&) override {
+  void on_close(const Conn& c, const Stamp& at) override {
+    ConcurrentTransactionsRule::on_close(c, at);
     seen_.close(c);
     generations_.close(c);
   }
@@ -87,7 +89,7 @@ class ErrLoop final : public Rule {
     const Stamp& now = r.frame.first;
     s->at.push_back(now);
     while (s->at.size() > most_kept || seconds_between(s->at.front(), now) > option(1)) s->at.pop_front();
-    if (static_cast<double>(s->at.size()) < option(0)) return;
+    if (static_cast<double>(s->at.size()) < option(0) || is_brief_wait(code)) return;
     const std::uint64_t times = s->spoke ? 1 : s->at.size();
     s->spoke = true;
     if (s->told == 0) {
@@ -127,7 +129,8 @@ KPARSE_RULE(
         "A client gets the same notice-level or info-level error code from the same API for the same topic or group "
         "at least err-loop-min times within err-loop-seconds. Clients that share an address, a client id and a broker "
         "are counted separately. Repeated Heartbeats in one rebalance, admin tools, elections among brokers and a new "
-        "member's MEMBER_ID_REQUIRED do not count.",
+        "member's MEMBER_ID_REQUIRED do not count. CONCURRENT_TRANSACTIONS is reported only if retries get it for a "
+        "second without a success.",
     .why = "This error is normally transient, but here it persists.",
     .fix = "See the advice for this error code under KP-ERR-RETRY, and check the state of the topic or group in the "
            "cluster.",

@@ -36,11 +36,10 @@ class FetchUnsatisfiable final : public Rule {
       if (s->whole) allowed = s->sum;
     }
     if (fetched == 0 || limits->min_bytes <= 0) return;
-    if (limits->max_bytes >= 0)
-      allowed = allowed < 0 ? limits->max_bytes : std::min<std::int64_t>(allowed, limits->max_bytes);
-    if (allowed < 0 || limits->min_bytes <= allowed) return;
+    const std::int32_t min_bytes = effective_min_bytes(*limits);
+    if (allowed < 0 || min_bytes <= allowed) return;
     hit({}, [&](Text& t) {
-      t << "Fetch from " << who(c) << " waits for at least " << limits->min_bytes << " bytes but allows only "
+      t << "Fetch from " << who(c) << " waits for at least " << min_bytes << " bytes but allows only "
         << allowed
         << ".";
     });
@@ -58,10 +57,14 @@ class FetchUnsatisfiable final : public Rule {
     bool whole = true;
   };
 
+  /// The broker lowers min_bytes to max_bytes (KafkaApis.handleFetchRequest).
+  [[nodiscard]] static std::int32_t effective_min_bytes(const FetchLimits& f) noexcept {
+    return f.max_bytes < 0 ? f.min_bytes : std::min(f.min_bytes, f.max_bytes);
+  }
   /// Any one partition may bring all that is asked for: then no sum is needed.
   [[nodiscard]] bool each_is_enough(const FetchLimits& f) const noexcept {
-    return f.partitions.size() <= room_.most() && (f.max_bytes < 0 || f.max_bytes >= f.min_bytes) &&
-           std::ranges::all_of(f.partitions, [&](const FetchLimit& l) { return l.max_bytes >= f.min_bytes; });
+    return f.partitions.size() <= room_.most() &&
+           std::ranges::all_of(f.partitions, [&](const FetchLimit& l) { return l.max_bytes >= effective_min_bytes(f); });
   }
   void put(Session& s, const FetchLimit& l) {
     std::int32_t* const there = s.limits.get(l.key, room_);
@@ -87,11 +90,12 @@ class FetchUnsatisfiable final : public Rule {
 KPARSE_RULE(FetchUnsatisfiable, .id = "KP-FETCH-UNSATISFIABLE", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
-                "A Fetch request for at least one partition has a min_bytes above its max_bytes, or above the sum of "
-                "the partition limits in the request or its fetch session.",
+                "A Fetch request for at least one partition has a min_bytes above the sum of the partition limits in "
+                "the request or its fetch session. A min_bytes above max_bytes counts as max_bytes, as it does in the "
+                "broker.",
             .why = "The minimum can never be reached, so every fetch waits for the full max_wait.",
             .fix = "Set fetch.min.bytes below max.partition.fetch.bytes.",
             .example = "Fetch from 10.0.0.1:50000 (\"t1\") waits for at least 4987 bytes but allows only 4096.",
-            .sources = "kafka-python#73");
+            .sources = "kafka-python#73; KafkaApis");
 
 }  // namespace kparse::lint::kp_fetch_unsatisfiable

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
+#include "lint/dead_letters.h"
 
 namespace kparse::lint::kp_hdr_big {
 namespace {
@@ -50,7 +51,21 @@ class HdrBig final : public BatchRule {
   static std::size_t size(const Record& r) noexcept { return r.key.size() + r.value.size() + r.headers.size(); }
   [[nodiscard]] bool is_big(const Record& r) const noexcept {
     const auto headers = static_cast<double>(r.headers.size());
-    return headers > option(0) || (headers >= option(2) && headers * 100 > option(1) * static_cast<double>(size(r)));
+    if (headers > option(0)) return true;
+    if (headers < option(2)) return false;
+    const double counted = headers - static_cast<double>(only_stack_trace(r));
+    return counted >= option(2) && counted * 100 > option(1) * static_cast<double>(size(r));
+  }
+  /// The size of the record's stack trace if it has exactly one, as dead letters do by default; otherwise 0.
+  static std::size_t only_stack_trace(const Record& r) noexcept {
+    std::size_t bytes = 0, traces = 0;
+    HeaderReader reader(r);
+    for (RecordHeader h; reader.next(h);) {
+      if (!is_stack_trace(h.name)) continue;
+      bytes = h.value.size();
+      ++traces;
+    }
+    return traces == 1 ? bytes : 0;
   }
 };
 
@@ -59,7 +74,7 @@ class HdrBig final : public BatchRule {
 KPARSE_RULE(HdrBig, .id = "KP-HDR-BIG", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
                 "A record's headers take more than hdr-bytes; or they take at least hdr-min-bytes and more than "
-                "hdr-share of the record.",
+                "hdr-share of the record, not counting a dead letter's single stack trace.",
             .why =
                 "Headers are stored and sent with every record, and stack traces in them grow with every retry.",
             .fix = "Trim stack traces and keep headers short.",

@@ -48,8 +48,9 @@ class HdrSpring final : public BatchRule {
   }
 
  private:
-  static constexpr std::array<std::string_view, 4> names{"spring_json_header_types", "__TypeId__", "__KeyTypeId__",
-                                                         "__ContentTypeId__"};
+  static constexpr std::array<std::string_view, 7> names{
+      "spring_json_header_types", "__TypeId__",            "__KeyTypeId__",    "__ContentTypeId__",
+      "__Key_TypeId__",           "__Key_ContentTypeId__", "__Key_KeyTypeId__"};
   struct Topic {
     Tally records;
     std::uint32_t names = 0;
@@ -65,7 +66,8 @@ class HdrSpring final : public BatchRule {
 KPARSE_RULE(HdrSpring, .id = "KP-HDR-SPRING", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have headers that Spring for Apache Kafka writes: spring_json_header_types, "
-                "__TypeId__, __KeyTypeId__, __ContentTypeId__. Counted by topic.",
+                "__TypeId__, __KeyTypeId__, __ContentTypeId__, and for keys __Key_TypeId__, __Key_ContentTypeId__ and "
+                "__Key_KeyTypeId__. Counted by topic.",
             .why = "Consumers that do not use Spring can ignore these headers.", .fix = "Nothing.",
             .example = "orders: Spring headers (spring_json_header_types, __TypeId__).", .sources = "spring-kafka#492",
             .healthy = true);

@@ -25,8 +25,9 @@ KPARSE_RULE(
     SeqDup, .id = "KP-SEQ-DUP", .severity = Severity::notice, .scope = RuleScope::batch,
     .condition =
         "A batch has the same producer id, epoch, partition, base sequence, count and records as an earlier one, so "
-        "it is a retry.",
-    .why = "This is normal after a timeout or a leader change. The broker discards the second copy.",
+        "it is a retry. A retry after the broker refused the batch, as with CONCURRENT_TRANSACTIONS or "
+        "NOT_LEADER_OR_FOLLOWER, is not reported.",
+    .why = "This is normal after a timeout or a lost connection. The broker discards the second copy.",
     .fix = "No action is needed if this is rare. Otherwise find out why responses are late.",
     .example = "Producer 74 sent sequence 155 to orders-0 again (2 records).", .sources = "sarama#1070; KIP-98",
     .healthy = true);

@@ -16,8 +16,8 @@ class SrHeader final : public BatchRule {
 
   bool wants_header(std::string_view name) override { return is_schema_header(name); }
   void on_header(const RecordsSeen& r, const Batch&, const HeaderSeen& h) override {
-    const Bytes v = h.header.value;
-    if (!is_schema_id(v)) return;
+    const Bytes v = schema_id_of(h.header.value);
+    if (v.empty()) return;
     Topic* const t = topics_.get(spot(r).topic);
     if (!t) return;
     t->headers.add(frame().first);
@@ -71,7 +71,7 @@ class SrHeader final : public BatchRule {
 KPARSE_RULE(SrHeader, .id = "KP-SR-HEADER", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have a __value_schema_id or __key_schema_id header that holds a 0 byte and an int32, or a 1 "
-                "byte and a GUID. Counted by topic.",
+                "byte and a GUID, followed by message indexes for Protobuf. Counted by topic.",
             .why = "Such records have no schema id prefix in the value.",
             .fix = "Nothing.",
             .example = "orders: schema ids in headers (17).",

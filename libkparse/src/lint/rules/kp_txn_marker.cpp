@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include <map>
+#include <string>
+
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 
@@ -30,18 +33,29 @@ class TxnMarker final : public BatchRule {
     if (type == 1) ++m->commits;
   }
   void on_finish(const Stamp&) override {
+    // A topic has two numbers if its id was seen before its name.
+    std::map<std::string, std::pair<std::uint32_t, Markers>> by_name;
     topics_.each([&](std::uint32_t n, const Markers& m) {
       if (m.all.count == 0) return;
+      const auto [entry, is_new] = by_name.try_emplace(topic(topic_at(n).ref()), n, m);
+      if (is_new) return;
+      Markers& sum = entry->second.second;
+      sum.all.count += m.all.count;
+      sum.commits += m.commits;
+      sum.one_partition = sum.one_partition && m.one_partition && sum.partition == m.partition;
+    });
+    for (const auto& entry : by_name) {
+      const Markers& m = entry.second.second;
       found_in_topic(
-          n,
+          entry.second.first,
           [&](Text& t, const Quoted& topic) {
             t << topic;
             if (m.one_partition) t << "-" << m.partition;
             t << ": " << Counted{m.commits, "commit marker", "commit markers"} << " and "
-              << Counted{m.all.count - m.commits, "abort marker", "abort markers"} << " fetched.";
+              << Counted{m.all.count - m.commits, "abort marker", "abort markers"} << " fetched, counting repeated fetches.";
           },
           m.all.count);
-    });
+    }
   }
 
  private:
@@ -63,7 +77,7 @@ KPARSE_RULE(TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope
             .why =
                 "A marker takes an offset but holds no data. Since KIP-890 (transaction version 2), its epoch is one "
                 "higher than that of the data.",
-            .fix = "Nothing.", .example = "orders-0: 2 commit markers and 1 abort marker fetched.",
+            .fix = "Nothing.", .example = "orders-0: 2 commit markers and 1 abort marker fetched, counting repeated fetches.",
             .sources = "brod#659; platformatic#391; KIP-890", .healthy = true);
 
 }  // namespace kparse::lint::kp_txn_marker

@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: MIT
+# Kafka's GroupMetadataManager has one limit for each type of group.
+hit:
+  steps:
+    - {request: JoinGroup, version: 5, body: {groupId: g}, answer: {errorCode: 81}}
+message: "JoinGroup to 10.0.0.9:9092 returned GROUP_MAX_SIZE_REACHED (81) for group g: The group is full. Raise group.max.size or use fewer members."
