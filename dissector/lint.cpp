@@ -24,7 +24,9 @@ std::unique_ptr<Lint>& open() {
 /// them speak where they mustn't.
 constexpr const char* of_tcp[] = {"KP-ADVERTISED",   "KP-APIV-NOREPLY", "KP-CONN-CHURN", "KP-FRAME-TLS", "KP-IDLE-DROP",
                                   "KP-NAGLE",        "KP-RETRANS",      "KP-SASL-MISSING", "KP-SEND-STALL",
-                                  "KP-SNAPLEN",      "KP-TLS",          "KP-VER-DROPPED", "KP-ZEROWIN"};
+                                  "KP-SNAPLEN",      "KP-TLS",          "KP-VER-DROPPED", "KP-ZEROWIN",
+                                  "KP-MTU",          "KP-ONE-WAY",      "KP-SASL-CLOSED", "KP-SASL-RAW",
+                                  "KP-TLS-ALERT",    "KP-TLS-CLOSED",   "KP-TLS-NO-SNI"};
 
 LintOptions options() {
   LintOptions o;

@@ -24,6 +24,7 @@ OWN = {
     "culprit": {"broker": 2, "address": "10.20.0.12:9092"},
 }
 NAMED_IN_REAL = {
+    "brokers/k01001-sasl-plain.pcap": [("authentication-failed", {"clientId": "bad-password"})],
     "kafka4/b-cluster-broker-restart.pcap": [("broker-down", {"broker": 3})],
     "kafka4/b-cluster-controller-kill.pcap": [("broker-down", {"broker": 1}), ("controller-failover", {"broker": 1})],
     "kafka4/b-cluster-not-enough-replicas.pcap": [

@@ -127,6 +127,32 @@ def check_authentication():
         found = run.incidents(run.craft("sasl", {"clientId": "a", "steps": [handshake, attempt]}))
         run.equal(f"authentication with error {error}", brief(found), wanted)
     run.expect("the user is named, and the password is not", "alice" in str(found) and "hunter2" not in str(found))
+    token = {"token": "\0alice\0hunter2"}
+    for name, steps in (
+        ("SaslAuthenticate", [handshake, {"request": "SaslAuthenticate", "version": 1, "body": body}]),
+        ("a bare token", [{**handshake, "version": 0}, token]),
+        ("a token without a handshake", [token]),
+    ):
+        for closer, causes in (("server", ["authentication-failed"]), ("client", [])):
+            found = run.incidents(run.craft("closed", {"closedBy": closer, "steps": steps}))
+            run.equal(f"the {closer} closes after {name}", [i["cause"] for i in found], causes)
+            run.expect("the password is hidden", "hunter2" not in str(found))
+
+
+def check_black_hole():
+    def connection(begin, limit):
+        small = {"request": "Metadata", "version": 4, "answer": {}}
+        large = {"request": "Metadata", "version": 4, "body": {"topics": [{"name": "t" * 200}] * 20}}
+        steps = [small, large if limit > 1000 else {**large, "body": {"topics": [{"name": "t" * 200}]}}, {"pause": "30s"}]
+        return {"begin": begin, "acks": False, "close": "reset", "trouble": {"blackHole": limit}, "steps": steps}
+
+    for name, connections, wanted in (
+        ("one connection", [connection("0s", 1400)], [("mtu-black-hole", "low")]),
+        ("two connections", [connection("0s", 1400), connection("31s", 1400)], [("mtu-black-hole", "high")]),
+        ("small segments are lost too", [connection("0s", 1400), connection("1s", 100)], [("broker-down", "low")]),
+    ):
+        found = run.incidents(run.craft("mtu", {"connections": connections}))
+        run.equal(f"black hole, {name}", [entry[:2] for entry in brief(found)], wanted)
 
 
 def check_doubts(captures):
@@ -165,5 +191,6 @@ for name, (_, found, by_host) in results.items():
 check_outages(results["shutdown"][0])
 check_failover()
 check_authentication()
+check_black_hole()
 check_doubts({name: result[0] for name, result in results.items()})
 run.finish()

@@ -2,6 +2,7 @@
 // A conversation as a script tells it, its messages already bytes. docs/commands/craft.md describes the format.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -17,6 +18,7 @@ struct Trouble {
   double retransmit = 0;  ///< it is seen again 200 ms later
   double duplicate = 0;   ///< the same packet is captured twice
   double reorder = 0;     ///< it comes after the next one of its direction
+  std::size_t black_hole = 0;  ///< Not a share: segments with more bytes never reach the other end. 0 for no limit.
 };
 
 /// Bytes that one side sends, in stream order.

@@ -37,11 +37,12 @@ std::optional<std::string> client_id(const Item& i) {
 }
 
 Trouble trouble(const Item& i, Trouble t) {
-  i.only({"loss", "retransmit", "duplicate", "reorder"}, "trouble");
+  i.only({"loss", "retransmit", "duplicate", "reorder", "blackHole"}, "trouble");
   if (const Item* v = i.find("loss")) t.loss = as_share(*v);
   if (const Item* v = i.find("retransmit")) t.retransmit = as_share(*v);
   if (const Item* v = i.find("duplicate")) t.duplicate = as_share(*v);
   if (const Item* v = i.find("reorder")) t.reorder = as_share(*v);
+  if (const Item* v = i.find("blackHole")) t.black_hole = static_cast<std::size_t>(as_integer(*v, 1, 32768));
   return t;
 }
 

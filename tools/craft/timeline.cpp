@@ -2,6 +2,9 @@
 #include "craft/timeline.h"
 
 #include <algorithm>
+#include <array>
+#include <limits>
+#include <optional>
 #include <random>
 
 #include "capture/net/segment_writer.h"
@@ -128,6 +131,33 @@ void number(std::vector<Draft>& all, std::size_t conversations, std::mt19937_64&
   }
 }
 
+/// The first segment of a direction that is too large is never acknowledged. Its sender retransmits it, doubling the
+/// timeout each time, until the connection ends.
+void add_black_holes(const Script& script, std::vector<Draft>& all) {
+  constexpr int most_retransmissions = 7;
+  std::vector<std::array<std::optional<Draft>, 2>> stuck(script.conversations.size());
+  std::vector<std::int64_t> end_ns(script.conversations.size(), std::numeric_limits<std::int64_t>::max());
+  for (Draft& d : all) {
+    const std::size_t limit = script.conversations[d.conversation].trouble.black_hole;
+    if (limit == 0) continue;
+    std::optional<Draft>& own = stuck[d.conversation][d.from_client ? 0 : 1];
+    if (const std::optional<Draft>& other = stuck[d.conversation][d.from_client ? 1 : 0]) d.acknowledged = other->seq;
+    if (!own && d.payload.size() > limit) own = d;
+    if ((d.flags & (Segment::fin | Segment::rst)) != 0)
+      end_ns[d.conversation] = std::min(end_ns[d.conversation], d.time_ns);
+  }
+  for (const auto& directions : stuck) {
+    for (std::optional<Draft> d : directions) {
+      for (int n = 0; d && n < most_retransmissions; ++n) {
+        d->time_ns += retransmission << n;
+        d->ip_id = static_cast<std::uint16_t>(d->ip_id + 0x1000);
+        if (d->time_ns < end_ns[d->conversation]) all.push_back(*d);
+      }
+    }
+  }
+  sort(all);
+}
+
 bool happens(double share, std::mt19937_64& chance) {
   // std::bernoulli_distribution may differ from library to library; this doesn't.
   return static_cast<double>(chance() >> 11) * 0x1p-53 < share;
@@ -206,6 +236,7 @@ Written write_packets(const Script& script, const std::string& application, capt
   sort(all);
   number(all, script.conversations.size(), chance);
   std::erase_if(all, [](const Draft& d) { return d.missing > 0; });
+  add_black_holes(script, all);
   all = with_trouble(script, std::move(all), chance, w);
 
   to.section(script.comment, application);

@@ -122,6 +122,7 @@ Prelude::Start Prelude::starts_request(SideState& s, bool last) const {
   }
   if (is_gssapi_token(data, size)) return Start::yes;
   if (size < 8) return Start::no;
+  if (data.size() == size && looks_like_token(Side::client, data)) return Start::yes;  // sent without a handshake
   const RequestHead h = read_request_head(data, size);
   if (h.state == RequestHead::State::bad || !textual(h.client_id)) return Start::no;
   if (!h.fixed_part) return final ? Start::no : Start::wait;

@@ -28,6 +28,7 @@ bool looks_like_token(Side from, Bytes b) noexcept {
   if (from == Side::server) return s.empty() || ((begins("r=") || begins("v=") || begins("e=")) && printable(s));
   if (b.size() >= 2 && b[0] == 0 && b[1] < ' ') return false;  // as most requests begin
   if (begins("n,,") || begins("y,,")) return true;
+  if (begins("n,a=") && s.find(",\x01") != std::string_view::npos) return true;  // OAUTHBEARER
   if (begins("c=") || begins("n,a=") || begins("p=")) return printable(s);
   // PLAIN: authorization id, user, password, with NUL between.
   const std::size_t first = s.find('\0');

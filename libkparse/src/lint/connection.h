@@ -35,11 +35,14 @@ struct Spot {
   std::uint32_t pair = none;  ///< this client (host and client id) and this topic
 };
 
+class Delivery;
+
 enum class End : std::uint8_t { open, fin, rst };
 
 /// Kept by the Linter from a connection's first packet until after its on_close.
 struct Conn {
   const ConversationInfo* info = nullptr;
+  const Delivery* delivery = nullptr;  ///< what TCP has delivered in each direction (delivery.h)
   std::uint64_t number = 0;
   std::uint32_t slot = 0;            ///< small: no other open connection has it
   std::string client_id;             ///< of the newest request that had one

@@ -48,6 +48,7 @@ Held& Conversations::look_up(const ConversationInfo& info) {
   if (!h) {
     h = std::make_unique<Held>();
     h->conn.info = &info;
+    h->conn.delivery = &h->delivery;
     h->conn.number = info.number;
     if (free_slots_.empty()) {
       h->conn.slot = slots_++;
@@ -86,6 +87,7 @@ Routine Conversations::segment(Held& h, const SegmentSeen& s) {
   Conn& c = h.conn;
   const auto d = static_cast<std::size_t>(s.direction);
   c.last = s.at;
+  h.delivery.add(s);
   if (s.reset_ignored) [[unlikely]]
     std::ranges::replace(c.end, End::rst, End::open);
   if (!s.duplicate) {

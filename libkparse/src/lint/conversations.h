@@ -13,6 +13,7 @@
 #include "kparse/decode.h"
 #include "kparse/request_map.h"
 #include "lint/connection.h"
+#include "lint/delivery.h"
 #include "lint/registry.h"
 
 namespace kparse::lint {
@@ -20,6 +21,7 @@ namespace kparse::lint {
 /// A connection, and which rules spoke of its requests.
 struct Held {
   Conn conn;
+  Delivery delivery;
   RequestMap<std::bitset<max_rules>> said_of;   ///< requests that wait for an answer
   bool syn[2] = {false, false};
   bool started[2] = {false, false};   ///< a direction's first segment was seen

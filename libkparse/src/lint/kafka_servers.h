@@ -25,13 +25,22 @@ class KafkaServers {
   [[nodiscard]] bool likely(std::string_view server) const {
     const std::string_view port = port_of(server);
     if (ports_.contains(port)) return true;
-    int n = 0;
-    std::from_chars(port.data(), port.data() + port.size(), n);
-    n %= 10'000;
+    const int n = number_of(port) % 10'000;
     return (n >= 9092 && n <= 9096) || n == 9098;
+  }
+  /// For encrypted connections, which may be Kafka on any port. Beside Kafka traffic, the ports of other well-known
+  /// services are taken to be theirs.
+  [[nodiscard]] bool possible(std::string_view server) const {
+    const int n = number_of(port_of(server));
+    return ports_.empty() || (n >= 1024 && n != 8443) || likely(server);
   }
 
  private:
+  static int number_of(std::string_view port) {
+    int n = 0;
+    std::from_chars(port.data(), port.data() + port.size(), n);
+    return n;
+  }
   static std::string_view port_of(std::string_view endpoint) { return endpoint.substr(endpoint.rfind(':') + 1); }
   std::set<std::string, std::less<>> ports_;
   Room room_;

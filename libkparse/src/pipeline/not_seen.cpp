@@ -78,9 +78,9 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   const auto one_direction = [&list](const char* what, std::uint64_t n, std::string_view missing,
                                      std::string_view side) {
     if (n > 0)
-      list.push_back(
-          {what, n,
-           fmt::format("{} on {}: only packets from {} were captured", missing, plural(n, "connection"), side)});
+      list.push_back({what, n,
+                      fmt::format("{} on {}: only packets from {} were captured (check the capture filter)", missing,
+                                  plural(n, "connection"), side)});
   };
   one_direction("requestsOnly", c.client_only, "responses", "the client");
   one_direction("answersOnly", c.server_only, "requests", "the server");

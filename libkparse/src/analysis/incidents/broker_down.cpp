@@ -297,6 +297,16 @@ Candidate describe_timeouts(Facts& facts, const RowList& outages) {
   return incident;
 }
 
+/// Whether all these retransmissions came from hosts whose large segments do not fit the path to the server.
+bool is_black_hole(Facts& facts, const Row& timeouts) {
+  const RowList holes = facts.rows(signals::black_hole, [&](const Row& row) {
+    return row.subject->server == timeouts.subject->server && row.period().touches(timeouts.period());
+  });
+  return !holes.empty() && std::ranges::all_of(timeouts.clients.items(), [&](const std::string& host) {
+    return std::ranges::any_of(holes, [&](const Row* row) { return row->subject->host == host; });
+  });
+}
+
 void judge(Facts& facts, std::vector<Candidate>& found) {
   const auto related = [&](const Row& a, const Row& b) { return same_node(facts, a, b); };
   const auto outages_of = [&](const SignalType& type) {
@@ -311,8 +321,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     if (all.count >= 2 || all.value > 0) found.push_back(describe_refusals(facts, outages));
   }
   for (const RowList& outages : outages_of(signals::unreachable)) {
-    const bool long_enough =
-        std::ranges::any_of(outages, [](const Row* row) { return row->count >= 3 && row->period().length() >= 2.5; });
+    const bool long_enough = std::ranges::any_of(outages, [&](const Row* row) {
+      return row->count >= 3 && row->period().length() >= 2.5 && !is_black_hole(facts, *row);
+    });
     if (long_enough) found.push_back(describe_timeouts(facts, outages));
   }
   for (const Row* absence : facts.suspects(gone, [](const Row& /*row*/) { return true; }))

@@ -89,8 +89,21 @@ bool happens_during(const Candidate& root, const Candidate& other) {
   return other.cause == "consumer-stopped" && std::ranges::includes(root.servers, other.servers);
 }
 
+/// A black hole looks like a slow or silent server, but only to the clients behind it.
+bool is_behind(const Candidate& black_hole, const Candidate& other) {
+  if (!black_hole.period().widened(second, second).touches(other.period())) return false;
+  if (other.cause == "packet-loss") return other.hosts == black_hole.hosts;
+  if (other.cause == "consumer-stopped") return black_hole.hosts.contains(other.culprit.address);
+  if (!is_unexplained(other) && !(other.cause == "broker-stall" && black_hole.servers.contains(other.culprit.address)))
+    return false;
+  return std::ranges::all_of(
+      other.affected, [&](const std::string& name) { return std::ranges::count(black_hole.affected, name) > 0; });
+}
+
 bool explains(const Candidate& root, const Candidate& other) {
   if (&root == &other || is_unexplained(root) || !root.causes_others) return false;
+  if (root.cause == "mtu-black-hole") return is_behind(root, other);
+  if (other.cause == "mtu-black-hole") return false;
   if (is_unexplained(other)) {
     const bool delays = is_outage(root) || root.cause == "slow-replication" || root.cause == "packet-loss" ||
                         root.cause == "controller-failover";

@@ -17,6 +17,9 @@ inline constexpr SignalType late_replicated{"late-replicated", 3 * second, 2 * s
 inline constexpr SignalType missing{"missing", 0, 60 * second};
 /// A server acknowledges nothing. Subject: server. count, total: retransmissions. clients: hosts.
 inline constexpr SignalType unreachable{"unreachable", 0, 3};
+/// Large segments are lost, and small ones are not. Subject: server, host of the client, and as name the sender,
+/// "client" or "server". count: connections. total: those that rule out an outage. peak: the bytes that got stuck.
+inline constexpr SignalType black_hole{"black-hole", 300 * second};
 /// A follower fetches. Subject: host and number of the follower, server of the leader. count: prompt fetches. total:
 /// the pauses before them in ns.
 inline constexpr SignalType following{"following", 5 * second};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // What the report can't know: said right at the top, so that nobody takes the numbers below for the whole.
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -31,6 +32,16 @@ std::vector<std::string> of_the_streams(const Report& r) {
   return out;
 }
 
+/// Whether a server that left a ClientHello without a response has completed no other handshake.
+bool may_have_plaintext_listener(const Report& r) {
+  std::set<std::string_view> silent, speaking;
+  for (const auto& [key, row] : r.data.tls.by_key) {
+    if (row.sealed.contains(TlsSealed::noAnswer)) silent.insert(row.server);
+    if (row.version != 0) speaking.insert(row.server);
+  }
+  return !std::ranges::includes(speaking, silent);
+}
+
 std::vector<std::string> strange(const Report& r) {
   const Seen& s = r.data.seen;
   const capture::TcpStats& tcp = r.summary.tcp;
@@ -45,7 +56,8 @@ std::vector<std::string> strange(const Report& r) {
   if (const auto found = sealed.find(TlsSealed::plainClient); found != sealed.end())
     out.push_back(fmt::format("{} on a TLS port", plural(found->second, "plaintext client")));
   if (const auto found = sealed.find(TlsSealed::noAnswer); found != sealed.end())
-    out.push_back(fmt::format("{} that got no TLS response (a plaintext listener?)", plural(found->second, "TLS client")));
+    out.push_back(fmt::format("{} that got no TLS response{}", plural(found->second, "TLS client"),
+                              may_have_plaintext_listener(r) ? " (a plaintext listener?)" : ""));
   if (const auto found = sealed.find(TlsSealed::refused); found != sealed.end())
     out.push_back(plural(found->second, "failed TLS handshake"));
   if (s.proxied > 0) out.push_back(fmt::format("{} with a PROXY protocol header", plural(s.proxied, "connection")));

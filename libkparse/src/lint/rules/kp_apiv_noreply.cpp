@@ -8,7 +8,7 @@ namespace kparse::lint::kp_apiv_noreply {
 namespace {
 
 constexpr RuleOption options[] = {{"apiv-noreply-seconds", 10, "s", "how long to wait for the response"}};
-constexpr std::string_view instead[] = {"KP-FRAME-HTTP", "KP-FRAME-TLS"};
+constexpr std::string_view instead[] = {"KP-FRAME-HTTP", "KP-FRAME-TLS", "KP-TLS-ALERT"};
 
 class NoReply final : public Rule {
  public:

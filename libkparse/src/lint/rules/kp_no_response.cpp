@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "kparse/api_key.h"
+#include "lint/delivery.h"
 #include "lint/keys.h"
 #include "lint/telling.h"
 #include "lint/waits.h"
@@ -13,9 +14,16 @@ constexpr RuleOption options[] = {{"no-response-seconds", 30, "s",
                                    "how long to wait, in addition to the request's own wait time"}};
 constexpr std::string_view instead[] = {"KP-VER-DROPPED",   "KP-SASL-MISSING", "KP-APIV-NOREPLY",
                                         "KP-FRAME-BIG-REQ", "KP-IDLE-DROP",    "KP-CORR-SKIP",
-                                        "KP-FRAME-HTTP",    "KP-FRAME-TLS"};
+                                        "KP-FRAME-HTTP",    "KP-FRAME-TLS",    "KP-MTU",
+                                        "KP-SASL-CLOSED", "KP-TLS-ALERT"};
 
 bool of_group(std::int16_t key) noexcept { return key == api_key::join_group || key == api_key::sync_group; }
+
+/// Offsets inside TLS are not those of the TCP stream.
+bool never_arrived(const Conn& c, const Asked& a) noexcept {
+  const Stall* const stall = c.delivery->flow(c.direction_of(Side::client)).stall.get();
+  return !c.tls && stall && !stall->recovered && stall->retransmissions >= 2 && stall->offset < a.offset + 4 + a.size;
+}
 
 class NoResponse final : public Rule {
  public:
@@ -77,6 +85,7 @@ class NoResponse final : public Rule {
     if (waited < limit || seconds_between(state_[c].joined, until) < limit) return;
     Text t;
     t << (gave_up ? "the client gave up after " : "nothing arrived within ") << Decimal{waited} << " s";
+    if (never_arrived(c, a)) t << ", and the server's TCP never acknowledged the request";
     say(c, a, std::move(t).take());
   }
 
@@ -104,7 +113,7 @@ KPARSE_RULE(
     .why = "The client waits for request.timeout.ms, then drops the connection and every request in flight.",
     .fix =
         "Check the broker's log at that time. A broker that closes the connection without responding usually could "
-        "not parse the request.",
+        "not parse the request. If the request was never acknowledged, check the network and the broker's host.",
     .example = "Metadata v4 (correlation id 1) got no response: the server closed the connection.",
     .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
 

@@ -1,20 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
 #include "kparse/payload.h"
+#include "lint/sasl_tokens.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_plaintext {
 namespace {
 
 bool readable(std::string_view mechanism) { return mechanism == "PLAIN" || mechanism == "OAUTHBEARER"; }
-
-/// Where no handshake named it.
-std::string_view mechanism_of(const SaslToken& t) {
-  if (!t.mechanism.empty()) return t.mechanism;
-  const std::string_view s = text(t.frame.data);
-  if (s.find("auth=Bearer") != s.npos) return "OAUTHBEARER";
-  return s.starts_with('\0') && s.find('\0', 1) != s.npos ? "PLAIN" : "";
-}
 
 class SaslPlaintext final : public Rule {
  public:

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: MIT
+#include <string>
+
+#include "kparse/payload.h"
+#include "lint/sasl_login.h"
+#include "lint/sasl_tokens.h"
+#include "lint/telling.h"
+
+namespace kparse::lint::kp_sasl_closed {
+namespace {
+
+constexpr std::string_view instead[] = {"KP-SASL-RAW",   "KP-SASL-GSSAPI-RAW", "KP-SASL-MECH",
+                                        "KP-SASL-STATE", "KP-VER-DROPPED",     "KP-SASL-FAIL"};
+
+class Closed final : public Rule {
+ public:
+  using Rule::Rule;
+
+  [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override { return all_hooks; }
+
+  void begin_request(const Conn& c, const Request& r) override {
+    if (State* const s = SaslLogin::begins_with(r) ? &state_[c] : state_.find(c)) s->login.request(r);
+  }
+  void begin_response(const Conn& c, const Response& /*response*/) override { replied(c); }
+  void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
+    if (n.from == Side::server) replied(c);
+  }
+  void on_sasl(const Conn& c, const SaslToken& token) override {
+    State& s = state_[c];
+    s.login.token(token);
+    if (token.frame.from != Side::client || !s.mechanism.empty()) return;
+    s.mechanism = mechanism_of(token);
+    s.user = sasl_user(s.mechanism, token.frame.data).substr(0, max_user);
+  }
+
+  void on_close(const Conn& c, const Stamp& /*at*/) override {
+    const auto s = state_.take(c);
+    if (!s || !ended_first(c, Side::server) || c.lost[0] || c.lost[1]) return;
+    if (!s->login.failed(c.ended[static_cast<std::size_t>(c.direction_of(Side::server))])) return;
+    const std::string& mechanism = s->login.bare() ? s->mechanism : c.mechanism;
+    const std::string& user = s->login.bare() ? s->user : c.user;
+    const std::string cause = mechanism + ' ' + user;
+    hit({.api = s->login.bare() ? "" : "SaslAuthenticate", .cause = cause, .at = &s->login.token_at()}, [&](Text& t) {
+      t << c.server() << (c.how_ended(Side::server) == End::rst ? " reset" : " closed")
+        << " the connection without replying to the SASL ";
+      if (!mechanism.empty()) t << Quoted{mechanism} << " ";
+      t << "token of ";
+      if (user.empty()) {
+        t << who(c);
+      } else {
+        t << Quoted{user};
+      }
+      t << ": the login failed.";
+    });
+  }
+
+ private:
+  static constexpr std::size_t max_user = 256;
+  struct State {
+    SaslLogin login;
+    std::string mechanism, user;  ///< From the first bare token.
+  };
+
+  void replied(const Conn& c) {
+    if (State* const s = state_.find(c)) s->login.reply();
+  }
+
+  ConnectionMap<State> state_;
+};
+
+}  // namespace
+
+KPARSE_RULE(Closed, .id = "KP-SASL-CLOSED", .severity = Severity::error, .scope = RuleScope::connection,
+            .condition =
+                "The server closes or resets the connection after a client's SASL token, bare or in "
+                "SaslAuthenticate, without replying to it. Not reported if bytes are missing.",
+            .why =
+                "After SaslHandshake v0, this is the only way in which a broker can reject credentials. Some "
+                "proxies and gateways do the same after SaslAuthenticate. The client reports only a disconnect.",
+            .fix =
+                "Check the user name, password or token, and the server's log. With SaslHandshake v1, a Kafka "
+                "broker returns the reason.",
+            .example =
+                "10.0.0.9:9092 closed the connection without replying to the SASL SCRAM-SHA-256 token of "
+                "alice: the login failed.",
+            .sources = "KIP-43; KIP-152", .instead = instead);
+
+}  // namespace kparse::lint::kp_sasl_closed

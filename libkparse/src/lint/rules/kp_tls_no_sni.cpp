@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+#include "lint/tls_handshakes.h"
+
+namespace kparse::lint::kp_tls_no_sni {
+namespace {
+
+class NoServerName final : public TlsHandshakeRule {
+ public:
+  using TlsHandshakeRule::TlsHandshakeRule;
+
+ private:
+  void judge(const FailedHandshake& h, TlsFault fault) override {
+    if (fault != TlsFault::no_server_name) return;
+    hit({.cause = h.witness.server, .witness = &h.witness, .stable_cause = ""}, [&](Text& t) {
+      t << "The TLS ClientHello from " << h.witness.client << " has no server name (SNI), and " << h.witness.server;
+      if (h.alert.empty()) {
+        t << (h.reset ? " reset" : " closed") << " the connection";
+      } else {
+        t << " sent the alert " << h.alert;
+      }
+      t << ": this address speaks TLS, but appears to require a server name.";
+    });
+  }
+};
+
+}  // namespace
+
+KPARSE_RULE(NoServerName, .id = "KP-TLS-NO-SNI", .severity = Severity::error, .scope = RuleScope::connection,
+            .condition =
+                "A server rejects a ClientHello without a server name by a reset, a close or an alert, and "
+                "accepts no such hello in the capture. The address must speak TLS on another connection, "
+                "have port 443, or send the alert unrecognized_name.",
+            .why =
+                "An ingress, load balancer or cloud service picks the broker by the server name (SNI). Without "
+                "one it drops the connection, and the client reports only a disconnect.",
+            .fix =
+                "Connect by host name and not by IP address, in bootstrap.servers and in advertised.listeners. If "
+                "the client does, enable SNI in its TLS settings or update it. Keep TLS turned on.",
+            .example =
+                "The TLS ClientHello from 10.0.0.1:50001 has no server name (SNI), and 10.0.0.9:9093 reset "
+                "the connection: this address speaks TLS, but appears to require a server name.",
+            .sources = "RFC 6066, section 3");
+
+}  // namespace kparse::lint::kp_tls_no_sni

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: MIT
+// Collects the TLS handshakes that failed. Why they failed often shows only in other connections to the same address.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "lint/kafka_servers.h"
+#include "lint/rule.h"
+
+namespace kparse::lint {
+
+enum class TlsFault : std::uint8_t {
+  none,
+  plaintext_server,  ///< Nothing shows that the address speaks TLS.
+  no_server_name,
+  alert,
+  closed,  ///< The address speaks TLS, but closed this connection without an alert.
+};
+
+struct FailedHandshake {
+  Witness witness;
+  std::string server_name;
+  std::string alert;  ///< Empty if there was none, or if it is encrypted.
+  bool encrypted_alert = false;
+  bool by_server = false;   ///< The server sent the alert, or else closed first.
+  bool reset = false;       ///< The server closed with a RST.
+  bool lacks_name = false;  ///< The whole ClientHello was captured, and has no server name.
+  bool server_hello = false;
+  bool server_silent = false;  ///< It sent no TLS at all.
+};
+
+/// A base class for the rules that report one TlsFault each.
+class TlsHandshakeRule : public Rule {
+ public:
+  using Rule::Rule;
+
+  [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override { return all_hooks; }
+  void on_conversation(const Conn& c) override { kafka_.learn(c); }
+  void on_segment(const Conn& c, const SegmentSeen& s) override;
+  void on_other(const Conn& c, Side from, std::string_view what, const Stamp& at) override;
+  void on_close(const Conn& c, const Stamp& at) override;
+  void on_finish(const Stamp& end) override;
+
+ protected:
+  /// Called at the end of the capture for each failed handshake.
+  virtual void judge(const FailedHandshake& handshake, TlsFault fault) = 0;
+
+ private:
+  /// A flight is what one side sends before the other side sends again.
+  struct State {
+    Stamp begun;
+    std::array<std::uint64_t, 2> end{};      ///< By direction: how far the stream has come.
+    std::array<std::uint64_t, 4> flights{};  ///< The sizes of the first ones.
+    std::size_t flight_count = 0;
+    int sender = -1;
+    std::uint32_t last_of_third = 0;  ///< The size of the last segment of the third flight.
+    std::int64_t third_ns = 0, fourth_ns = 0;
+  };
+  struct Address {
+    bool speaks_tls = false;
+    bool accepts_name = false, accepts_no_name = false;
+  };
+
+  void learn(const Conn& c, const TlsInfo& tls, const State& state);
+  [[nodiscard]] static bool find_encrypted_alert(const Conn& c, const State& state, FailedHandshake& handshake);
+  [[nodiscard]] TlsFault fault_of(const FailedHandshake& handshake);
+
+  KafkaServers kafka_{*this};
+  Room room_for_failures_{*this, "failed TLS handshakes"};
+  Room room_for_addresses_{*this, "TLS servers"};
+  ConnectionMap<State> state_;
+  Bounded<std::string, Address> addresses_;
+  std::vector<FailedHandshake> failures_;
+};
+
+}  // namespace kparse::lint

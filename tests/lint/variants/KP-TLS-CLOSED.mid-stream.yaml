@@ -1,0 +1,13 @@
+# Without the start of the connection, the server's response may be missing from the capture.
+miss:
+  server: 10.0.0.9:9093
+  connections:
+    - steps:
+        - {bytes: "16030300430100003f03035a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a0000041301c02f010000120000000e000c000009612e6578616d706c65"}
+        - {bytes: "160303002a020000260303a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a500c02f00", from: server}
+    - begin: 1s
+      close: reset
+      closedBy: server
+      handshake: false
+      steps:
+        - {bytes: "16030300430100003f03035a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a0000041301c02f010000120000000e000c000009622e6578616d706c65"}
