@@ -143,7 +143,11 @@ def check_black_hole():
     def connection(begin, limit):
         small = {"request": "Metadata", "version": 4, "answer": {}}
         large = {"request": "Metadata", "version": 4, "body": {"topics": [{"name": "t" * 200}] * 20}}
-        steps = [small, large if limit > 1000 else {**large, "body": {"topics": [{"name": "t" * 200}]}}, {"pause": "30s"}]
+        steps = [
+            small,
+            large if limit > 1000 else {**large, "body": {"topics": [{"name": "t" * 200}]}},
+            {"pause": "30s"},
+        ]
         return {"begin": begin, "acks": False, "close": "reset", "trouble": {"blackHole": limit}, "steps": steps}
 
     for name, connections, wanted in (

@@ -55,7 +55,7 @@ namespace upgrade_detail {
 struct Kept {
   std::int16_t key, lo, hi;
 };
-/// On the deprecated list of 3.7 to 3.9, and served by Kafka 4 all the same.
+/// On the deprecated list of 3.7, and served by Kafka 4 all the same.
 inline constexpr Kept kept[] = {
     {0, 3, 6},    // Produce
     {3, 0, 3},    // Metadata: kafka-python asks so
@@ -68,7 +68,7 @@ inline constexpr Kept kept[] = {
 inline constexpr std::int16_t unlisted[] = {27, 56};   // WriteTxnMarkers, AlterPartition
 }  // namespace upgrade_detail
 
-/// Deprecated for 3.7 to 3.9, but still served by Kafka 4: no hurry.
+/// Deprecated in 3.7, but still served by Kafka 4: no hurry.
 [[nodiscard]] constexpr Versions deprecated_but_kept(int api_key) noexcept {
   for (const upgrade_detail::Kept& k : upgrade_detail::kept)
     if (k.key == api_key) return {k.lo, k.hi};

@@ -3,6 +3,7 @@
 #include <bitset>
 #include <new>
 
+#include "decode/fit.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 
@@ -18,12 +19,6 @@ struct Fit : Sink {
 ProgramSet& silent_programs() {
   thread_local ProgramSet programs(Interest::nothing());
   return programs;
-}
-
-bool fits(const Program& program, Bytes body) {
-  throw_if_no_memory(program.error());
-  Fit fit;
-  return !walk(program, body, fit) && !fit.surplus;
 }
 
 /// Brokers of 0.9 answer a failed Produce or Fetch of version 1 as if it had been version 0.
@@ -47,16 +42,16 @@ bool has_alternatives(const Message& m) noexcept {
   Layout newest{.message = &m, .version = version};
   const bool old_broker = answered_as_version_0(m, version);
   ProgramSet& programs = silent_programs();
-  if (fits(programs.get(m, version), body)) return newest;
+  if (fits_exactly(programs.get(m, version), body)) return newest;
   if (old_broker) {
-    if (!fits(programs.get(m, 0), body)) return newest;
+    if (!fits_exactly(programs.get(m, 0), body)) return newest;
     return {.message = &m,
             .version = 0,
             .differs = true,
             .note = {.rule = Note::Rule::otherVersion, .node = m.root, .have = 0, .need = 1}};
   }
   for (const AltLayout& alt : alt_layouts()) {
-    if (alt.version != version || alt.message != m.name || !fits(programs.get_alt(alt), body)) continue;
+    if (alt.version != version || alt.message != m.name || !fits_exactly(programs.get_alt(alt), body)) continue;
     return {.message = &m,
             .version = version,
             .alt = &alt,
@@ -69,6 +64,12 @@ bool has_alternatives(const Message& m) noexcept {
 }
 
 }  // namespace
+
+bool fits_exactly(const Program& program, Bytes body) {
+  throw_if_no_memory(program.error());
+  Fit fit;
+  return !walk(program, body, fit) && !fit.surplus;
+}
 
 Layout layout_for(const Message& m, int version, Bytes body) noexcept {
   if (answered_as_version_0(m, version) || has_alternatives(m)) return layout_that_fits(m, version, body);

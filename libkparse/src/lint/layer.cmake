@@ -10,7 +10,7 @@ file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc 
 
 kparse_layer(lint
   SOURCES body_pass.cpp compaction.cpp conversations.cpp finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
-          record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
+          partitioners.cpp record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
           ${lint_rule_files}
   USES session headers
 )

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: MIT
 // DetailReader: calls of the group protocols and their answers.
-#include <algorithm>
-
 #include "kparse/api_key.h"
 #include "session/detail_walk.h"
 
@@ -33,18 +31,6 @@ GroupKind group_kind(int api_key) noexcept {
       return GroupKind::classic;
   }
 }
-
-/// Partitions of a ConsumerProtocolAssignment.
-struct AssignmentSink : Sink {
-  Listing<PartitionRef>& partitions;
-  std::string_view topic;
-
-  explicit AssignmentSink(Listing<PartitionRef>& p) noexcept : partitions(p) {}
-  void string(NodeId, std::string_view v, Bytes) noexcept { topic = kept_name(v); }
-  void integer(NodeId, std::int64_t v, Bytes) {
-    partitions.push({.topic = {.name = topic, .id = nullptr}, .partition = static_cast<std::int32_t>(v)});
-  }
-};
 
 }  // namespace
 
@@ -81,16 +67,11 @@ void DetailReader::group_call(const Message& m, int version, Bytes body, const S
   observer_.on_group_call(call);
 }
 
-// Newer versions of the assignment only add at its end (PROTOCOL: quirk 28).
 void DetailReader::assigned(GroupAnswer& a, std::string_view protocol_type) {
   p_.partitions.clear();
-  if (!a.assignment_told || !p_.assignment || (!protocol_type.empty() && protocol_type != "consumer")) return;
-  if (a.assignment.size() < 2) return;
-  const int version = load_be<std::int16_t>(a.assignment.data());
-  if (version < 0) return;
-  AssignmentSink sink(p_.partitions);
-  const int known = std::min<int>(version, p_.assignment->versions.hi);
-  const Error error = walk(p_.assignments.require(*p_.assignment, known), a.assignment.subspan(2), sink);
+  if (!a.assignment_told || (!protocol_type.empty() && protocol_type != "consumer")) return;
+  const Error error = p_.consumer_protocol.read(ConsumerProtocol::Payload::assignment, a.assignment,
+                                                [this](const PartitionRef& p) { p_.partitions.push(p); });
   // Where nothing says that it is one, only what reads as one to its last byte is taken for it.
   if (error && protocol_type.empty()) p_.partitions.clear();
   a.assigned = p_.partitions.view();

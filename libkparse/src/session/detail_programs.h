@@ -6,6 +6,7 @@
 
 #include "kparse/compress.h"
 #include "kparse/decode.h"
+#include "session/consumer_protocol.h"
 #include "session/fetch_sink.h"
 #include "session/group_sink.h"
 #include "session/parts.h"
@@ -19,8 +20,7 @@ struct DetailPrograms {
 
   std::vector<Part> parts;
   ProgramSet programs;
-  ProgramSet assignments;  ///< ConsumerProtocolAssignment, all of it
-  const Message* assignment;
+  ConsumerProtocol consumer_protocol;
   GroupFacts asked_group, answered_group;
   RowFacts asked_rows, answered_rows;
   /// Of the Fetch requests that were read last: their answers need them again.

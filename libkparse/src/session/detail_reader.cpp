@@ -21,9 +21,7 @@ Interest detail_interest(const std::vector<Part>& parts) {
 
 DetailPrograms::DetailPrograms()
     : parts(make_parts()),
-      programs(detail_interest(parts)),
-      assignments(Interest::everything()),
-      assignment(find_message("ConsumerProtocolAssignment")) {}
+      programs(detail_interest(parts)) {}
 
 std::uint64_t DetailPrograms::left_out() const noexcept {
   std::uint64_t of_fetches = 0;

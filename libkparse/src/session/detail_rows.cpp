@@ -99,16 +99,16 @@ void DetailReader::txn_calls(int api_key, std::int16_t version, const Stamp& fir
 }
 
 // Rows of an answer come in the order of the request, so the search mostly ends at once.
-std::int16_t DetailReader::result_of(const Row& row, std::size_t& hint) const noexcept {
+const Row* DetailReader::result_of(const Row& row, std::size_t& hint) const noexcept {
   const auto rows = p_.answered_rows.rows.view();
   constexpr std::size_t patience = 256;
   for (std::size_t i = 0; i < rows.size() && i < patience; ++i) {
     const std::size_t at = (hint + i) % rows.size();
     if (rows[at].partition != row.partition || !same_topic(rows[at].topic, row.topic)) continue;
     hint = at + 1;
-    return rows[at].error;
+    return &rows[at];
   }
-  return 0;
+  return nullptr;
 }
 
 void DetailReader::txn_answer(const Response& r, const KeptRequest* asked) {
@@ -164,6 +164,7 @@ void DetailReader::commits(const KeptRequest& asked, bool answered) {
   std::size_t hint = 0;
   for (const Section& s : p_.asked_rows.sections.view()) {
     for (const Row& row : p_.asked_rows.rows_of(s)) {
+      const Row* const result = answered ? result_of(row, hint) : nullptr;
       observer_.on_offset_commit({.serial = asked.serial,
                                   .first = asked.first,
                                   .at = asked.completed,
@@ -180,8 +181,8 @@ void DetailReader::commits(const KeptRequest& asked, bool answered) {
                                   .offset = row.offset,
                                   .leader_epoch = row.leader_epoch,
                                   .metadata = row.metadata,
-                                  .answered = answered,
-                                  .error = answered ? result_of(row, hint) : std::int16_t{0}});
+                                  .answered = result != nullptr,
+                                  .error = result ? result->error : std::int16_t{0}});
     }
   }
 }

@@ -6,6 +6,7 @@
 #include "analysis/groups/group_state.h"
 
 #include "kparse/saturate.h"
+#include "session/consumer_protocol.h"
 
 namespace kparse::analysis::groups {
 namespace {
@@ -109,11 +110,16 @@ void GroupState::gone_unsaid(const GroupAnswer& a, const Speaker& s) {
   }
 }
 
+static bool undecodable(const GroupAnswer& answer) {
+  thread_local ConsumerProtocol protocol;
+  return static_cast<bool>(protocol.read(ConsumerProtocol::Payload::assignment, answer.assignment, [](const auto&) {}));
+}
+
 void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {
   const std::uint32_t m = member(c.member, c.instance, &s, s.at);
   if (!a.protocol_type.empty() && group_.protocol_type.empty())
     group_.protocol_type = clipped(a.protocol_type, 128);
-  Assignment assignment = assignment_of(a, a.protocol_type != "consumer" && a.assigned.empty());
+  Assignment assignment = assignment_of(a, a.assigned.empty() && (a.protocol_type != "consumer" || undecodable(a)));
   if (Member* r = row(m)) {
     r->generation = c.generation;
     r->gone.clear();

@@ -182,7 +182,7 @@ void GroupState::assign(std::uint32_t number, const Assignment& a, Event* event,
   if (group_.kind == GroupKind::classic && cooperative())
     for (const PartitionKey& p : m->assigned)
       if (!to.contains(p)) owner(p, 0, at);
-  m->assigned_known = true;
+  m->assigned_known = a.raw.empty() || group_.protocol_type != "consumer";
   m->assigned = to;
   m->tasks = {a.tasks.begin(), a.tasks.end()};
   if (group_.kind == GroupKind::consumer || (group_.kind == GroupKind::classic && cooperative()))

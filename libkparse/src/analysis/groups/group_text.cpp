@@ -50,6 +50,8 @@ struct Printer {
   std::string work(const Assignment& a) const {
     if (!a.told) return "";
     if (a.cut) return "too many partitions to list";
+    if (!a.raw.empty() && g.protocol_type == "consumer")
+      return fmt::format("{} bytes that cannot be decoded (see kparse lint)", a.raw.size());
     if (!a.raw.empty()) return fmt::format("{} bytes of {} data", a.raw.size(), printable(g.protocol_type));
     if (!a.tasks.empty()) {
       std::string text;
@@ -132,7 +134,18 @@ struct Printer {
     if (e.moved_known)
       text += e.moved.empty() ? ", no partitions moved"
                               : fmt::format(", {} partition{} moved", e.moved.size(), e.moved.size() == 1 ? "" : "s");
+    if (const std::vector<PartitionKey> twice = assigned_twice(e); !twice.empty())
+      text += "; assigned to two members: " + partitions_text(twice, seen.topics);
     return text;
+  }
+
+  static std::vector<PartitionKey> assigned_twice(const Event& generation) {
+    std::map<PartitionKey, std::uint32_t> owners;
+    Partitions twice;
+    for (const auto& [member, assignment] : generation.plan)
+      for (const PartitionKey& p : assignment.partitions)
+        if (owners.try_emplace(p, member).first->second != member) twice.insert(p);
+    return {twice.begin(), twice.end()};
   }
 
   Style style(const Event& e) const {

@@ -16,7 +16,8 @@ namespace {
 
 constexpr RuleOption options[] = {{"err-loop-min", 10, "times", "repetitions of one error needed for a finding"},
                                   {"err-loop-seconds", 30, "s", "period in which they are counted"}};
-constexpr std::string_view instead[] = {"KP-COORD-LOOP", "KP-NOTLEADER-LOOP", "KP-JOIN-LOOP", "KP-META-STORM"};
+constexpr std::string_view instead[] = {"KP-COORD-LOOP", "KP-NOTLEADER-LOOP", "KP-JOIN-LOOP", "KP-META-STORM",
+                                        "KP-LEADER-DENIES"};
 constexpr std::int16_t rebalance_in_progress = 27, not_attempted = 55, member_id_required = 79,
                        election_not_needed = 84;
 constexpr std::size_t most_kept = 1000;

@@ -8,7 +8,7 @@
 namespace kparse::lint::kp_frame_trail {
 namespace {
 
-constexpr std::string_view better[] = {"KP-APIV-HDR", "KP-TAGBUF"};
+constexpr std::string_view better[] = {"KP-APIV-HDR", "KP-TAGBUF", "KP-RESPONSE-VERSION"};
 
 /// To ask for all topics, librdkafka writes four zero bytes where a flexible version has a one-byte array length.
 bool is_librdkafka_metadata(const Subject& s, Bytes body, Bytes rest) noexcept {

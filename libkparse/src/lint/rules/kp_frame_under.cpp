@@ -6,7 +6,7 @@ namespace kparse::lint::kp_frame_under {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-NULL-ARRAY",   "KP-NULL-STRING", "KP-NULL-RECORDS", "KP-TAGBUF",
-                                        "KP-VARINT-RANGE", "KP-APIV-HDR",    "KP-APIV-FALLBACK"};
+                                        "KP-VARINT-RANGE", "KP-APIV-HDR",    "KP-APIV-FALLBACK", "KP-RESPONSE-VERSION"};
 
 class Under final : public Rule {
  public:

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "lint/broker_addresses.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -29,7 +30,7 @@ class NotLeaderLoop final : public Rule {
     if (!std::exchange(told->seen, true)) {
       // Another client may have been told of the new leader already.
       const Cluster::Leader* const before = desk_.cluster().leader(e.topic, e.partition);
-      if (before && !(serves(before->node, conn().server()) == Serves::no && is_advertised(conn().server()))) {
+      if (before && !brokers_.is_another_broker(before->node, conn().server())) {
         told->leader = told->was = before->node;
         told->epoch = before->epoch;
       }
@@ -37,7 +38,7 @@ class NotLeaderLoop final : public Rule {
     // What was sent before the news came is no loop.
     if (!told->other || r->request_first.time_ns <= told->at.time_ns) return;
     // The same leader in a newer epoch: only who still names the old one has to be told.
-    const bool same_leader = told->only_epoch || serves(told->leader, conn().server()) == Serves::yes;
+    const bool same_leader = told->only_epoch || brokers_.serves(told->leader, conn().server()) == Serves::yes;
     if (same_leader && e.code != fenced_leader_epoch) return;
     Count* const n = counts_[conn()].get(key, room_for_partitions_);
     if (!n) return;
@@ -69,14 +70,14 @@ class NotLeaderLoop final : public Rule {
     for (auto& [server, told] : *refusers) {
       if (l.leader == told.leader && l.leader_epoch <= told.epoch) continue;  // no news
       told.only_epoch = l.leader == told.was;
-      told.other = told.leader >= 0 || serves(l.leader, server) == Serves::no;
+      told.other = told.leader >= 0 || brokers_.serves(l.leader, server) == Serves::no;
       told.leader = l.leader;
       told.epoch = l.leader_epoch;
       told.at = frames().response->frame.first;
     }
   }
 
-  void on_broker(const BrokerSeen& b) override { brokers_.get(b.id, room_for_brokers_); }
+  void on_broker(const BrokerSeen& b) override { brokers_.add(b); }
   void on_close(const Conn& c, const Stamp&) override { counts_.close(c); }
 
  private:
@@ -93,29 +94,9 @@ class NotLeaderLoop final : public Rule {
   };
   using Refusers = Bounded<std::string, Told>;  ///< by server
   using Partitions = Bounded<PartitionKey, Refusers, KeyHash>;
-  enum class Serves { yes, no, unknown };
+  using Serves = BrokerAddresses::Serves;
 
-  /// Is broker `node` at `server` ("ip:port")? Names of hosts can't be compared with addresses.
-  Serves serves(std::int32_t node, std::string_view server) const {
-    const Cluster::Endpoint* const e = desk_.cluster().broker(node);
-    if (!e) return Serves::unknown;
-    const std::string port = ':' + std::to_string(e->port);
-    if (!server.ends_with(port)) return Serves::no;
-    std::string_view host = server.substr(0, server.size() - port.size());
-    if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-    if (host == e->host) return Serves::yes;
-    const bool address =
-        e->host.find_first_not_of("0123456789.") == std::string::npos || e->host.find(':') != std::string::npos;
-    return address ? Serves::no : Serves::unknown;
-  }
-
-  /// Not so behind NAT, where no broker seems to be at any server.
-  bool is_advertised(std::string_view server) {
-    return std::ranges::any_of(brokers_, [&](const auto& b) { return serves(b.first, server) == Serves::yes; });
-  }
-
-  Room room_for_brokers_{*this, "brokers", 1000};
-  Bounded<std::int32_t, bool> brokers_;
+  BrokerAddresses brokers_{*this, desk_};
   Room room_for_clients_{*this, "clients"};
   Room room_for_partitions_{*this, "a client's partitions"};
   Room room_for_refusers_{*this, "brokers that reject a partition", 32};

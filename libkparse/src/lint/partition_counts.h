@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+// How many partitions each topic has, according to Metadata responses.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
+
+#include "lint/flat_table.h"
+#include "lint/keys.h"
+#include "lint/rule.h"
+
+namespace kparse::lint {
+
+/// Counts are kept by client, because clients learn of new partitions at different times, and two clusters in one
+/// capture may have topics of the same name. The rule that owns it passes on on_leader().
+class PartitionCounts {
+ public:
+  PartitionCounts(Rule& rule, const Desk& desk) : desk_(desk), room_(rule, "partition counts", 200'000) {}
+
+  void add(const LeaderTold& leader) {
+    if (leader.source != LeaderTold::Source::metadata || leader.partition < 0 || leader.partition >= max_partitions)
+      return;
+    const std::uint64_t topic = text_hash(leader.topic.name);
+    for (const std::uint64_t key : {topic, mixed(topic, client_hash(*desk_.conn()))}) {
+      Count* const count = counts_.get(key, room_);
+      if (count == nullptr) continue;
+      if (count->response != desk_.responses()) *count = {.response = desk_.responses()};
+      count->partitions = std::max(count->partitions, leader.partition + 1);
+    }
+  }
+
+  /// As last given to this connection's client, or else to any client. 0 if unknown.
+  [[nodiscard]] std::int32_t of(const Conn& connection, std::string_view topic_name) {
+    const std::uint64_t topic = text_hash(topic_name);
+    const Count* count = counts_.find(mixed(topic, client_hash(connection)));
+    if (count == nullptr) count = counts_.find(topic);
+    return count != nullptr ? count->partitions : 0;
+  }
+
+ private:
+  static constexpr std::int32_t max_partitions = 1'000'000;
+  struct Count {
+    std::uint64_t response = 0;
+    std::int32_t partitions = 0;
+  };
+
+  const Desk& desk_;
+  Room room_;
+  FlatTable<std::uint64_t, Count> counts_;
+};
+
+}  // namespace kparse::lint

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: MIT
+#include "lint/flat_table.h"
+#include "lint/keys.h"
+#include "lint/subject.h"
+#include "lint/telling.h"
+
+namespace kparse::lint::kp_commit_back {
+namespace {
+
+class CommitBack final : public Rule {
+ public:
+  using Rule::Rule;
+
+  void on_offset_commit(const OffsetCommit& commit) override {
+    if (commit.error != 0 || !commit.answered) return;
+    PartitionKey key = named_key(commit.topic, commit.partition);
+    // Two clusters may have groups of the same name.
+    key.topic = mixed(key.topic, mixed(text_hash(commit.group), text_hash(conn().server())));
+    // A transaction's offsets are void if it aborts.
+    if (commit.transactional || commit.offset < 0) return committed_.erase(key);
+    Committed* const last = committed_.get(key, room_);
+    if (last == nullptr) return;
+    const bool same_connection = last->connection == conn().number;
+    // Commits on two connections that overlap in time may have been applied in either order.
+    const bool later = same_connection || commit.first.time_ns >= last->answered_ns;
+    // Tools that reset offsets are not members, and open their own connection.
+    const bool by_tool = commit.generation < 0 && !same_connection;
+    if (commit.offset < last->offset && later && !by_tool) report(commit, *last, same_connection);
+    *last = {.offset = commit.offset,
+             .connection = conn().number,
+             .answered_ns = frames().response != nullptr ? frames().response->frame.last.time_ns : commit.at.time_ns};
+  }
+
+ private:
+  struct Committed {
+    std::int64_t offset = -1;
+    std::uint64_t connection = 0;
+    std::int64_t answered_ns = 0;
+  };
+
+  void report(const OffsetCommit& commit, const Committed& last, bool same_connection) {
+    const std::string name = topic(commit.topic);
+    hit({.topic = name, .partition = commit.partition, .group = commit.group, .at = &commit.first}, [&](Text& t) {
+      t << Quoted{commit.group} << ": " << who(conn()) << " moved the committed offset of "
+        << Partition{name, commit.partition} << " back from " << last.offset
+        << (same_connection ? "" : " (committed on another connection)") << " to " << commit.offset << ".";
+    });
+  }
+
+  Room room_{*this, "groups' partitions", 200'000};
+  FlatTable<PartitionKey, Committed, KeyHash> committed_;
+};
+
+}  // namespace
+
+KPARSE_RULE(
+    CommitBack, .id = "KP-COMMIT-BACK", .severity = Severity::notice, .scope = RuleScope::group,
+    .condition =
+        "The coordinator accepts an OffsetCommit with a lower offset than the group's previous one for that partition. "
+        "Transactional commits, and a first commit from outside the group (a tool that resets offsets), do not count.",
+    .why =
+        "Unless the application seeks back on purpose, the records in between are processed again after the next "
+        "restart or rebalance.",
+    .fix =
+        "Look for an asynchronous commit that is retried late, threads that commit out of order, or a position kept "
+        "from before a rebalance.",
+    .example = "g: 10.0.0.1:50000 (\"t1\") moved the committed offset of orders-0 back from 29243 to 4100.",
+    .sources = "KafkaConsumer.commitAsync", .healthy = true);
+
+}  // namespace kparse::lint::kp_commit_back

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "lint/broker_addresses.h"
+#include "lint/keys.h"
+#include "lint/subject.h"
+#include "lint/telling.h"
+
+namespace kparse::lint::kp_leader_denies {
+namespace {
+
+constexpr RuleOption options[] = {{"denies-min", 4, "times", "refusals, each after the same leader was named again"},
+                                  {"denies-seconds", 5, "s", "duration after which it is reported even if it ends"}};
+constexpr std::int16_t not_leader = 6;
+/// A new leader needs a moment to take over, and a capture may end in that moment.
+constexpr double min_unresolved_s = 0.5;
+
+class LeaderDenies final : public Rule {
+ public:
+  using Rule::Rule;
+
+  void on_broker(const BrokerSeen& broker) override { brokers_.add(broker); }
+
+  void on_error(const ErrorSeen& error) override {
+    const Response* const response = frames().response;
+    if (error.code != not_leader || error.partition < 0 || response == nullptr || !response->matched) return;
+    Run* const run = runs_.get(key_of(error.topic, error.partition), room_);
+    if (run == nullptr) return;
+    if (run->first.server != conn().server()) {
+      *run = {};
+      run->first = witness_of(conn(), response->frame.first);
+      run->topic = topic(error.topic);
+      run->partition = error.partition;
+      run->api = api_text(response->api, response->api_key);
+    }
+    // A request that was sent before the leader was named again proves nothing.
+    if (!run->named_again || response->request_first.time_ns < run->named_ns) return;
+    run->named_again = false;
+    if (brokers_.is_another_broker(run->leader, conn().server())) return;
+    ++run->refusals;
+    run->seconds = seconds_between(run->first.at, response->frame.first);
+    if (run->seconds >= option(1)) report(*run);
+  }
+
+  void on_leader(const LeaderTold& told) override {
+    if (runs_.empty()) return;
+    const PartitionKey key = key_of(told.topic, told.partition);
+    Run* const run = runs_.find(key);
+    if (run == nullptr) return;
+    const bool changed = run->leader >= 0 && (told.leader != run->leader || told.leader_epoch != run->epoch);
+    if (told.leader < 0 || changed) return runs_.erase(key);
+    run->leader = told.leader;
+    run->epoch = told.leader_epoch;
+    if (!std::exchange(run->named_again, true)) run->named_ns = frames().response->frame.first.time_ns;
+  }
+
+  void on_partition_fetched(const PartitionFetched& p) override {
+    if (p.error == 0 && !runs_.empty()) runs_.erase(key_of(p.topic, p.partition));
+  }
+  void on_produce_answered(const ProduceAnswered& p) override {
+    if (p.error == 0 && !runs_.empty()) runs_.erase(key_of(p.topic, p.partition));
+  }
+
+  void on_finish(const Stamp& /*end*/) override {
+    std::vector<Run*> unresolved;
+    for (auto& [key, run] : runs_)
+      if (run.seconds >= min_unresolved_s) unresolved.push_back(&run);
+    std::ranges::sort(unresolved, {}, [](const Run* run) { return std::pair(run->first.at.time_ns, run->partition); });
+    for (Run* const run : unresolved) report(*run);
+  }
+
+ private:
+  /// Refusals of one client and partition by one server, while the named leader and its epoch stay the same.
+  struct Run {
+    Witness first;
+    std::string topic, api;
+    std::int32_t partition = -1, leader = -1, epoch = -1;
+    bool named_again = false;
+    std::int64_t named_ns = 0;
+    std::uint64_t refusals = 0, reported = 0;
+    double seconds = 0;
+  };
+
+  [[nodiscard]] PartitionKey key_of(const TopicRef& topic, std::int32_t partition) const noexcept {
+    return {mixed(named_key(topic, partition).topic, client_hash(conn())), partition};
+  }
+
+  void report(Run& run) {
+    if (static_cast<double>(run.refusals) < option(0) || run.reported == run.refusals) return;
+    const std::uint64_t count = run.refusals - std::exchange(run.reported, run.refusals);
+    hit({.topic = run.topic,
+         .partition = run.partition,
+         .api = run.api,
+         .cause = run.first.server,
+         .witness = &run.first,
+         .count = count,
+         .peak = static_cast<double>(run.refusals),
+         .stable_cause = "",
+         .error_code = not_leader},
+        [&](Text& t) {
+          t << "Metadata named broker " << run.leader << " as the leader of " << Partition{run.topic, run.partition}
+            << " " << run.refusals << " times in " << Decimal{run.seconds} << " s, and each time " << run.first.server
+            << " returned NOT_LEADER_OR_FOLLOWER (6): that address is probably routed to another broker.";
+        });
+  }
+
+  BrokerAddresses brokers_{*this, desk_};
+  Room room_{*this, "clients' partitions"};
+  Bounded<PartitionKey, Run, KeyHash> runs_;
+};
+
+constexpr std::string_view instead[] = {"KP-NOTLEADER-LOOP"};
+
+}  // namespace
+
+KPARSE_RULE(
+    LeaderDenies, .id = "KP-LEADER-DENIES", .severity = Severity::warning, .scope = RuleScope::client,
+    .condition =
+        "A client gets NOT_LEADER_OR_FOLLOWER (6), is given the same leader and epoch again, and is refused again at "
+        "the same address, at least denies-min times. Reported if this lasts denies-seconds, or at least 0.5 s without "
+        "a success or a new leader afterwards. Not reported if the address is advertised for another broker.",
+    .why = "The client follows its metadata and still cannot reach the partition, so retries do not help.",
+    .fix =
+        "Give each broker its own address in advertised.listeners, and make sure that no load balancer, service mesh "
+        "or port forward sends it to another broker. If the route is right, see that broker's log: it has not taken "
+        "over the partition.",
+    .example =
+        "Metadata named broker 1 as the leader of orders-0 4 times in 2 s, and each time 10.0.0.2:9092 returned "
+        "NOT_LEADER_OR_FOLLOWER (6): that address is probably routed to another broker.",
+    .sources = "Broker configuration: advertised.listeners", .options = options, .instead = instead);
+
+}  // namespace kparse::lint::kp_leader_denies

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "kparse/api_key.h"
+#include "kparse/node.h"
+#include "lint/telling.h"
+
+namespace kparse::lint::kp_sw_invalid {
+namespace {
+
+constexpr std::int16_t invalid_request = 42;
+constexpr std::size_t max_kept = 100;
+
+bool is_letter_or_digit(char c) noexcept {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+}
+
+bool is_valid(std::string_view value) noexcept {
+  return !value.empty() && is_letter_or_digit(value.front()) && is_letter_or_digit(value.back()) &&
+         std::ranges::all_of(value, [](char c) { return is_letter_or_digit(c) || c == '.' || c == '-'; });
+}
+
+/// The first field with an invalid value.
+struct InvalidField : Sink {
+  NodeId id = no_node;
+  std::string value;
+  void string(NodeId field, std::string_view text, Bytes /*span*/) {
+    if (id != no_node || is_valid(text)) return;
+    id = field;
+    value = text.substr(0, max_kept);
+  }
+};
+
+Interest software_fields() {
+  Interest interest = Interest::nothing();
+  interest.add(node::api_versions_request::client_software_name);
+  interest.add(node::api_versions_request::client_software_version);
+  return interest;
+}
+
+class SoftwareInvalid final : public Rule {
+ public:
+  using Rule::Rule;
+
+  [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override { return all_hooks; }
+
+  void end_request(const Conn& connection, const Request& request, const Error& error) override {
+    if (request.api_key != api_key::api_versions || !request.known || !request.header_whole) return;
+    pending_.erase(connection);
+    InvalidField field;
+    if (error || walk(programs_.require(*request.api->request, request.version), request.body, field)) return;
+    if (field.id != no_node) pending_[connection] = {std::move(field), request.frame.first};
+  }
+
+  void on_error(const ErrorSeen& error) override {
+    if (error.code == invalid_request && frames().response->api_key == api_key::api_versions) report(conn(), true);
+  }
+  // Some Kafka-compatible servers accept any value.
+  void end_response(const Conn& connection, const Response& response, const Error& /*error*/) override {
+    if (response.matched && response.api_key == api_key::api_versions) pending_.erase(connection);
+  }
+  void on_close(const Conn& connection, const Stamp& /*at*/) override {
+    report(connection, false);
+    pending_.erase(connection);
+  }
+
+ private:
+  struct Pending {
+    InvalidField field;
+    Stamp at;
+  };
+
+  void report(const Conn& connection, bool rejected) {
+    const Pending* const pending = pending_.find(connection);
+    if (pending == nullptr) return;
+    const std::string name = path(pending->field.id);
+    hit({.api = "ApiVersions",
+         .cause = name,
+         .conn = &connection,
+         .at = &pending->at,
+         .error_code = rejected ? invalid_request : std::int16_t{0}},
+        [&](Text& t) {
+          t << who(connection) << " sends " << name << " \"" << Quoted{pending->field.value} << "\", which "
+            << (rejected ? "the broker rejects with INVALID_REQUEST (42)." : "Kafka rejects.");
+        });
+  }
+
+  ProgramSet programs_{software_fields()};
+  ConnectionMap<Pending> pending_;
+};
+
+constexpr std::string_view instead[] = {"KP-TAGBUF"};
+
+}  // namespace
+
+KPARSE_RULE(SoftwareInvalid, .id = "KP-SW-INVALID", .severity = Severity::error, .scope = RuleScope::client,
+            .condition =
+                "The software name or version in an ApiVersions request is empty, has a character other than a letter, "
+                "digit, dot or hyphen, or begins or ends with a dot or hyphen. Not reported if the server accepts it.",
+            .why = "Kafka rejects the first request of every connection, so the client cannot connect.",
+            .fix = "Use only letters, digits, dots and hyphens, with a letter or digit at both ends.",
+            .example =
+                "10.0.0.1:50000 (\"t1\") sends clientSoftwareName \"Web Console\", which the broker rejects with "
+                "INVALID_REQUEST (42).",
+            .sources = "KIP-511; ApiVersionsRequest.isValid", .instead = instead);
+
+}  // namespace kparse::lint::kp_sw_invalid
