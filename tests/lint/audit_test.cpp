@@ -97,7 +97,7 @@ TEST(Libraries, ByWhatTheySay) {
   const Known inner = library_of("confluent-kafka-python", "2.16.1-rdkafka-2.16.0", "x");
   EXPECT_EQ(inner.library->name, "librdkafka");
   EXPECT_EQ(inner.version, "2.16.0");
-  EXPECT_EQ(library_of("sarama", "v1.61.1", "").version, "1.61.1");
+  EXPECT_EQ(library_of("kgo", "v1.22.3", "").version, "1.22.3");
   EXPECT_EQ(library_of("own-client", "1", "sarama").library, nullptr) << "it says what it is";
 }
 
@@ -124,9 +124,16 @@ TEST(Libraries, VersionsAreOrdered) {
 TEST(Libraries, Fixes) {
   EXPECT_EQ(fix_for(library_of("", "", "kafka-python-1.4.7")),
             "upgrade to kafka-python 2.0.2 or later, from 1.4.7 (guessed from the client id); without api_version");
-  EXPECT_NE(fix_for(library_of("sarama", "1.61.1", "")).find("is new enough, but a setting pins it"), std::string::npos);
+  EXPECT_NE(fix_for(library_of("librdkafka", "2.3.0", "")).find("is new enough, but a setting pins it"), std::string::npos);
   EXPECT_NE(fix_for(library_of("", "", "pykafka")).find("another library"), std::string::npos);
   EXPECT_EQ(fix_for({}), "");
+  EXPECT_EQ(fix_for(library_of("", "", "billing@host (github.com/segmentio/kafka-go)")),
+            "use kafka-go 0.4.42 or later (guessed from the client id)");
+}
+
+TEST(Libraries, SaramaMayReportTheVersionOfTheApplication) {
+  for (const std::string_view version : {"dev", "v2.3.0", "1.61.1"})
+    EXPECT_TRUE(fix_for(library_of("sarama", version, "")).starts_with("use Sarama 1.41.0 or later; Config.Version")) << version;
 }
 
 using AuditRig = test::Rig<AuditObserver>;

@@ -9,22 +9,20 @@
 namespace kparse::analysis::audit {
 namespace {
 
-// KIP-896, "Public Interfaces": the releases whose versions the floor was set by. The measured ones: releases that a
-// 4.3.1 broker serves; earlier ones may do.
-constexpr std::string_view kip = "KIP-896", measured = "measured on a 4.3.1 broker; earlier releases may do";
-
-constexpr Library java = {"Apache Kafka Java client", "2.1.0", "", kip};
-constexpr Library librdkafka = {"librdkafka", "1.8.2", "without broker.version.fallback and api.version.request=false", kip};
-constexpr Library kafkajs = {"KafkaJS", "1.15.0", "", kip};
-constexpr Library sarama = {"Sarama", "1.30.1", "Config.Version at V2_1_0_0 or later, the default as of 1.41.0", "KIP-896; Sarama 1.41.0"};
-constexpr Library kafka_python = {"kafka-python", "2.0.2", "without api_version", kip};
-constexpr Library aiokafka = {"aiokafka", "0.14", "", measured};
-constexpr Library franz_go = {"franz-go", "1.22.3", "without MaxVersions", measured};
-constexpr Library platformatic = {"@platformatic/kafka", "1.35.0", "", measured};
-constexpr Library rskafka = {"rskafka", "0.6.0", "", measured};
-constexpr Library pykafka = {"pykafka", "", "", "2.8.0, its last release, sends Produce and Fetch below the floor"};
-constexpr Library kafka_node = {"kafka-node", "", "", "5.0.0, its last release, sends Produce and Fetch 2"};
-constexpr Library no_kafka = {"no-kafka", "", "", "3.4.4, its last release, sends Produce 1 and Fetch 0"};
+// docs/commands/audit.md says which of these minimums were measured, and how.
+constexpr Library java = {"Apache Kafka Java client", "2.1.0", ""};
+constexpr Library librdkafka = {"librdkafka", "1.8.2", "without broker.version.fallback and api.version.request=false"};
+constexpr Library kafkajs = {"KafkaJS", "1.15.0", ""};
+constexpr Library sarama = {"Sarama", "1.41.0", "Config.Version at V2_1_0_0 or later, which is its default"};
+constexpr Library kafka_python = {"kafka-python", "2.0.2", "without api_version"};
+constexpr Library aiokafka = {"aiokafka", "0.5.2", "without api_version"};
+constexpr Library franz_go = {"franz-go", "1.0.0", "without MaxVersions"};
+constexpr Library kafka_go = {"kafka-go", "0.4.42", ""};
+constexpr Library platformatic = {"@platformatic/kafka", "1.11.0", ""};
+constexpr Library rskafka = {"rskafka", "0.5.0", ""};
+constexpr Library pykafka = {"pykafka", "", ""};
+constexpr Library kafka_node = {"kafka-node", "", ""};
+constexpr Library no_kafka = {"no-kafka", "", ""};
 
 struct Name {
   std::string_view text;
@@ -63,6 +61,8 @@ bool a_version(std::string_view s) { return !s.empty() && s[0] >= '0' && s[0] <=
 Known library_of(std::string_view software, std::string_view version, std::string_view client_id) {
   for (const Name& n : software_names) {
     if (software != n.text) continue;
+    // Before 1.47.0 Sarama reports the application's version (sarama#3415), so no number identifies its release.
+    if (n.library == &sarama) return {n.library, {}, false};
     constexpr std::string_view inner = "rdkafka-";
     if (const std::size_t at = version.find(inner); at != std::string_view::npos) version.remove_prefix(at + inner.size());
     if (version.starts_with("v")) version.remove_prefix(1);
@@ -78,6 +78,7 @@ Known library_of(std::string_view software, std::string_view version, std::strin
     }
   }
   if (client_id.starts_with("kafka-python-producer-")) return {&kafka_python, {}, true};
+  if (client_id.ends_with("(github.com/segmentio/kafka-go)")) return {&kafka_go, {}, true};
   if (javas_default(client_id)) return {&java, {}, true};
   return {};
 }
@@ -112,7 +113,8 @@ std::string fix_for(const Known& known) {
   if (enough)
     return fmt::format("{} {}{} is new enough, but a setting pins it to old API versions{}{}", l.name, known.version, guess,
                        l.more.empty() ? "" : "; needed: ", l.more);
-  return fmt::format("upgrade to {} {} or later{}{}{}", l.name, l.minimum, known.version.empty() ? guess : fmt::format(", from {}{}", known.version, guess),
+  // Without a version, the release may be new enough already and only a setting may be wrong.
+  return fmt::format("{} {} {} or later{}{}{}", known.version.empty() ? "use" : "upgrade to", l.name, l.minimum, known.version.empty() ? guess : fmt::format(", from {}{}", known.version, guess),
                      l.more.empty() ? "" : "; ", l.more);
 }
 

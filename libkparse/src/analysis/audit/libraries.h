@@ -11,7 +11,6 @@ struct Library {
   std::string_view name;
   std::string_view minimum;   ///< "": no release of it will do
   std::string_view more;      ///< what else it takes, "" nothing
-  std::string_view source;
 };
 
 struct Known {
