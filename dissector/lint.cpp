@@ -71,7 +71,7 @@ void Lint::on_finding(const Finding& f, const Stamp& at) noexcept try {
   if (finished_) return;
   if (f.order >= findings_.size()) {
     findings_.resize(f.order + 1);
-    findings_.back() = {.rule = f.rule, .message = f.message};
+    findings_.back() = {.rule = f.rule, .message = f.message, .severity = f.severity()};
   }
   const LintHit hit{&findings_[f.order], static_cast<std::uint32_t>(at.packet)};
   if (in_frame_ && at.packet == frame_first_) {

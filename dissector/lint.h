@@ -18,6 +18,7 @@ namespace kparse::dissector {
 struct LintFinding {
   const RuleInfo* rule = nullptr;
   std::string message;
+  Severity severity = Severity::info;
   bool dropped = false;  ///< the end of the capture showed that another one says it better
 };
 

@@ -42,7 +42,7 @@ void add(const LintHit& hit, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
   proto_item* const packet = generated(proto_tree_add_uint(tree, lint_fields.packet, tvb, 0, 0, hit.packet));
   if (!elsewhere) hidden(packet);
   hidden(proto_tree_add_string(tree, fields.rule, tvb, 0, 0, id));
-  expert_add_info_format(pinfo, item, expert_of(f.severity()), "%s", text);
+  expert_add_info_format(pinfo, item, expert_of(f.severity), "%s", text);
 }
 
 }  // namespace

@@ -37,9 +37,12 @@ class GroupPayloadRule : public Rule {
   [[nodiscard]] Error error_in(Payload payload, Bytes bytes) {
     return protocol_.read(payload, bytes, [](const PartitionRef&) {});
   }
-  /// Visits nothing and returns false unless all of it can be decoded.
+  /// Visits nothing and returns false unless its topics and partitions can be decoded.
   bool read(Payload payload, Bytes bytes, const ConsumerProtocol::Visitor& visitor) {
-    return !error_in(payload, bytes) && !protocol_.read(payload, bytes, visitor);
+    const Error error = error_in(payload, bytes);
+    if (error && !ConsumerProtocol::only_ends_early(error)) return false;
+    (void)protocol_.read(payload, bytes, visitor);
+    return true;
   }
   [[nodiscard]] bool lacks_version(Payload payload, Bytes bytes) { return protocol_.lacks_version(payload, bytes); }
 

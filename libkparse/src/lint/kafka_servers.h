@@ -17,7 +17,9 @@ class KafkaServers {
   explicit KafkaServers(Rule& r) : room_(r, "Kafka ports") {}
 
   void learn(const Conn& c) {
-    if (!c.kafka) return;
+    if (c.kafka) learn_port(c);
+  }
+  void learn_port(const Conn& c) {
     const std::string_view port = port_of(c.server());
     if (!ports_.contains(port) && room_.beside(ports_.size())) ports_.emplace(port);
   }

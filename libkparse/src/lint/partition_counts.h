@@ -22,10 +22,15 @@ class PartitionCounts {
     if (leader.source != LeaderTold::Source::metadata || leader.partition < 0 || leader.partition >= max_partitions)
       return;
     const std::uint64_t topic = text_hash(leader.topic.name);
-    for (const std::uint64_t key : {topic, mixed(topic, client_hash(*desk_.conn()))}) {
+    const std::uint64_t server = text_hash(desk_.conn()->server());
+    for (const std::uint64_t key : {topic, mixed(topic, client_hash(*desk_.conn())), mixed(topic, server)}) {
       Count* const count = counts_.get(key, room_);
       if (count == nullptr) continue;
-      if (count->response != desk_.responses()) *count = {.response = desk_.responses()};
+      if (count->response != desk_.responses())
+        *count = {.response = desk_.responses(),
+                  .server = server,
+                  .of_other_server = count->server != server ? count->partitions : count->of_other_server,
+                  .disputed = count->is_disputed()};
       count->partitions = std::max(count->partitions, leader.partition + 1);
     }
   }
@@ -38,11 +43,24 @@ class PartitionCounts {
     return count != nullptr ? count->partitions : 0;
   }
 
+  /// As last given by this connection's server, or else by all other servers alike. 0 if unknown.
+  [[nodiscard]] std::int32_t in_cluster_of(const Conn& connection, std::string_view topic_name) {
+    const std::uint64_t topic = text_hash(topic_name);
+    if (const Count* const own = counts_.find(mixed(topic, text_hash(connection.server())))) return own->partitions;
+    const Count* const count = counts_.find(topic);
+    return count != nullptr && !count->is_disputed() ? count->partitions : 0;
+  }
+
  private:
   static constexpr std::int32_t max_partitions = 1'000'000;
   struct Count {
-    std::uint64_t response = 0;
-    std::int32_t partitions = 0;
+    std::uint64_t response = 0, server = 0;
+    std::int32_t partitions = 0, of_other_server = 0;
+    bool disputed = false;
+
+    [[nodiscard]] bool is_disputed() const noexcept {
+      return disputed || (of_other_server != 0 && of_other_server != partitions);
+    }
   };
 
   const Desk& desk_;

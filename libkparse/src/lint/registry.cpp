@@ -125,7 +125,8 @@ const RuleInfo* find_rule(std::string_view id) noexcept {
 std::string wrong_with(const LintOptions& options) {
   for (const auto* list : {&options.select, &options.ignore})
     for (const std::string& pattern : *list)
-      if (!lint::names_one(pattern)) return "no rule matches \"" + pattern + "\"";
+      if (!lint::names_one(pattern)) return "no rule matches \"" + pattern + "\"" +
+                                            (lint::names_one(pattern + "*") ? "; did you mean '" + pattern + "*'?" : "");
   for (const auto& [name, value] : options.set) {
     const RuleInfo* const rule = find_rule(std::string_view(name).substr(0, name.rfind('.')));
     if (!rule) return "\"" + name + "\": unknown rule (expected RULE.option)";

@@ -9,6 +9,8 @@
 namespace kparse::lint {
 namespace {
 
+constexpr std::uint64_t change_cipher_spec = 6;  ///< Bytes.
+
 /// An encrypted TLS 1.3 alert has 24 bytes, or 40 with Java's padding. A Finished message has at least 58.
 bool has_size_of_tls13_alert(std::uint64_t bytes) noexcept { return bytes == 24 || bytes == 40; }
 
@@ -27,6 +29,8 @@ void TlsHandshakeRule::on_segment(const Conn& c, const SegmentSeen& s) {
   if (s.offset + s.length <= end) return;
   const std::uint64_t added = s.offset + s.length - end;
   end += added;
+  // A client may send its ChangeCipherSpec in the middle of the server's flight.
+  if (added == change_cipher_spec && state.flight_count == 2 && state.sender != s.direction) return;
   if (std::exchange(state.sender, s.direction) != s.direction) ++state.flight_count;
   if (state.flight_count > state.flights.size()) return;
   state.flights[state.flight_count - 1] += added;
@@ -45,13 +49,13 @@ void TlsHandshakeRule::learn(const Conn& c, const TlsInfo& tls, const State& sta
   Address* const address = addresses_.get(std::string(c.server()), room_for_addresses_);
   if (address == nullptr) return;
   address->speaks_tls = true;
-  if (older_than_capture || (tls.version != 0 && !tls.sni.empty())) address->accepts_name = true;
+  if (kafka_.likely(c.server())) kafka_.learn_port(c);
+  if (tls.version != 0 && !tls.sni.empty()) address->accepts_name = true;
   if (tls.version != 0 && tls.sni.empty() && !tls.fingerprint.empty()) address->accepts_no_name = true;
 }
 
 /// TLS 1.3 encrypts the alerts that follow the ServerHello. Without the secrets, only their size and place show them.
 bool TlsHandshakeRule::find_encrypted_alert(const Conn& c, const State& state, FailedHandshake& handshake) {
-  constexpr std::uint64_t change_cipher_spec = 6;
   constexpr std::int64_t at_once_ns = 2'000'000'000;
   const TlsInfo& tls = *c.info->tls;
   if (tls.version != 0x0304 || tls.why() != TlsSealed::noSecret || tls.fingerprint.empty() || !c.is_ended())
@@ -63,7 +67,9 @@ bool TlsHandshakeRule::find_encrypted_alert(const Conn& c, const State& state, F
   if (has_size_of_tls13_alert(after_hello) || has_size_of_tls13_alert(after_hello - change_cipher_spec)) return true;
   // The server replies to the client's Finished with an alert, and not to a close_notify with its own.
   handshake.by_server = true;
-  const bool client_closed = has_size_of_tls13_alert(state.last_of_third) || state.last_of_third == 80;
+  const bool client_closed = has_size_of_tls13_alert(state.last_of_third) || state.last_of_third == 80 ||
+                             after_hello == 88 ||
+                             after_hello == 104;  // ChangeCipherSpec, Finished and close_notify together
   return state.flight_count >= 4 && has_size_of_tls13_alert(state.flights[3]) && !client_closed &&
          state.end[static_cast<std::size_t>(c.direction_of(Side::server))] == state.flights[1] + state.flights[3] &&
          state.fourth_ns - state.third_ns < at_once_ns && ended_first(c, Side::server);
@@ -111,7 +117,8 @@ TlsFault TlsHandshakeRule::fault_of(const FailedHandshake& h) {
     return kafka_.likely(server) && room_for_addresses_.left_out() == 0 ? TlsFault::plaintext_server : TlsFault::none;
   if (!kafka_.possible(server) || (h.server_silent && !h.by_server)) return TlsFault::none;
   if (h.lacks_name && h.by_server && !h.server_hello && !address.accepts_no_name) {
-    if (h.server_silent || h.alert == "unrecognized_name" || (address.accepts_name && may_mean_missing_name(h.alert)))
+    if ((h.server_silent && (address.accepts_name || https_port)) || h.alert == "unrecognized_name" ||
+        (address.accepts_name && may_mean_missing_name(h.alert)))
       return TlsFault::no_server_name;
   }
   return h.server_silent ? TlsFault::closed : TlsFault::alert;

@@ -46,6 +46,14 @@ Error ConsumerProtocol::read(Payload payload, Bytes bytes, const Visitor& visito
   return walk(programs_.require(message, std::min<int>(version, message.versions.hi)), bytes.subspan(2), sink);
 }
 
+bool ConsumerProtocol::only_ends_early(const Error& error) noexcept {
+  namespace subscription = node::consumer_protocol_subscription;
+  constexpr NodeId later_fields[] = {subscription::user_data, subscription::owned_partitions::self,
+                                     subscription::generation_id, subscription::rack_id,
+                                     node::consumer_protocol_assignment::user_data};
+  return error.code == Code::truncated && error.have == 0 && std::ranges::count(later_fields, error.node) > 0;
+}
+
 bool ConsumerProtocol::lacks_version(Payload payload, Bytes bytes) {
   return fits_exactly(programs_.require(consumer_message(payload), 0), bytes);
 }

@@ -22,6 +22,9 @@ class ConsumerProtocol {
   /// Reads a 16-bit version and the message after it. Empty bytes list nothing and are no error. The visitor may have
   /// been called before an error.
   Error read(Payload payload, Bytes bytes, const Visitor& visitor);
+  /// True if read() failed only because the bytes end before a field that follows the topics or partitions. kafka-go,
+  /// @platformatic/kafka and pykafka write such messages, and their groups work.
+  [[nodiscard]] static bool only_ends_early(const Error& error) noexcept;
   /// True if the bytes are exactly a version 0 message without the version in front.
   [[nodiscard]] bool lacks_version(Payload payload, Bytes bytes);
 

@@ -5,3 +5,4 @@ hit:
     - {request: Fetch, version: 12, body: {topics: [{topic: orders, partitions: [{partition: 0}]}, {topic: clicks, partitions: [{partition: 0}]}, {topic: orders, partitions: [{partition: 1}]}]}, answer: {}}
 severity: info
 message: "orders appears 2 times in one Fetch request."
+also: [KP-RESPONSE-INCOMPLETE]

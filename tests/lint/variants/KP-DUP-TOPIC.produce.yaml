@@ -7,3 +7,4 @@ miss:
   steps:
     - {request: Produce, version: 9, body: {acks: 1, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: x}]}]}]}, {name: clicks, partitionData: [{index: 1, records: [{records: [{value: x}]}]}]}]}, answer: {}}
 severity: notice
+also: [KP-RESPONSE-INCOMPLETE]

@@ -15,3 +15,4 @@ miss:
     - {request: InitProducerId, version: 2, body: {transactionalId: tx-1, transactionTimeoutMs: 60000}, answer: {errorCode: 0, producerId: 7, producerEpoch: 0}}
 message: "InitProducerId to 10.0.0.2:9092 returned CONCURRENT_TRANSACTIONS (51) for transactional id tx-1: The previous transaction is still completing. The client retries."
 count: 1
+severity: info

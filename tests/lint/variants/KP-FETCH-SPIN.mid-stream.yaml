@@ -6,11 +6,11 @@ hit:
   handshake: false
   close: open
   steps:
-    - {request: Fetch, version: 11, body: {maxWaitMs: 500, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000}]}]}, took: "500ms"}
-    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000}]}]}, pause: "9ms"}
-    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000}]}]}, pause: "9ms"}
-    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000}]}]}, pause: "9ms"}
-    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000}]}]}, pause: "9ms"}
+    - {request: Fetch, version: 11, body: {maxWaitMs: 500, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000, records: []}]}]}, took: "500ms"}
+    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000, records: []}]}]}, pause: "9ms"}
+    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000, records: []}]}]}, pause: "9ms"}
+    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000, records: []}]}]}, pause: "9ms"}
+    - {request: Fetch, version: 11, body: {maxWaitMs: 0, minBytes: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 5000, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 5000, records: []}]}]}, pause: "9ms"}
 miss:
   client: "10.0.0.1:50000"
   server: "10.0.0.2:9092"

@@ -10,5 +10,5 @@ miss:
         - {pause: 31s}
     - begin: 40s
       steps:
-        - {request: Produce, version: 7, body: {acks: 1, topicData: [{name: t, partitionData: [{records: [{records: [{value: {text: x, times: 3100}}]}]}]}]}, answer: {}}
+        - {request: Produce, version: 7, body: {acks: 1, topicData: [{name: t, partitionData: [{records: [{records: [{value: {text: x, times: 3100}}]}]}]}]}, answer: {responses: [{name: t, partitionResponses: [{index: 0}]}]}}
 also: [KP-NO-RESPONSE]

@@ -1,6 +1,6 @@
 # A connection older than the capture shows that the address speaks TLS. Without its SYN, a hello proves nothing.
 hit:
-  server: 10.0.0.9:9093
+  server: 10.0.0.9:443
   connections:
     - close: open
       handshake: false

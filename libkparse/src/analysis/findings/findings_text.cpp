@@ -142,7 +142,10 @@ void compose_top(Page& page, const Found& found, const RunStats& run) {
     if (f.places.front().time_ns < at->first->places.front().time_ns) at->first = &f;
     at->second += f.count;
   }
-  if (rules.empty()) return;
+  std::vector<std::string_view> notices;
+  for (const Finding& f : found.all.findings)
+    if (f.severity() == Severity::notice && std::ranges::count(notices, f.rule->id) == 0) notices.push_back(f.rule->id);
+  if (rules.empty() && notices.empty()) return;
   page.section("findings");
   page.title("Findings");
   std::uint64_t shown = 0;
@@ -153,8 +156,9 @@ void compose_top(Page& page, const Found& found, const RunStats& run) {
     page.paragraph(printable(f->message), 6);
     page.line(6, Style::dim, where(*f, found));
   }
+  if (!notices.empty()) page.paragraph(fmt::format("Notices: {}", fmt::join(notices, ", ")), 2);
   if (found.all.findings.size() > shown)
-    page.line(2, "{}; for all findings and advice, run kparse lint", plural(found.all.findings.size() - shown, "more finding"));
+    page.line(2, "{}; for all findings and advice, run kparse lint", plural(found.all.findings.size() - shown, shown > 0 ? "more finding" : "finding"));
 }
 
 }  // namespace kparse::analysis

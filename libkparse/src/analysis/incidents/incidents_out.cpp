@@ -66,10 +66,18 @@ std::string blind_spot(const Summary& summary) {
   return damaged ? "much of the traffic could not be decoded" : "";
 }
 
+static bool has_serious_findings(const Summary& summary) {
+  return std::ranges::any_of(summary.shards, [](const Shard& shard) {
+    return shard.findings && std::ranges::any_of(shard.findings->findings,
+                                                 [](const Finding& f) { return f.severity() >= Severity::warning; });
+  });
+}
+
 std::string no_incident_text(const Summary& summary) {
   const std::string reason = blind_spot(summary);
-  return reason.empty() ? "Nothing stood out: no incident was found."
-                        : fmt::format("No incident was found, but the result is inconclusive: {}.", reason);
+  if (!reason.empty()) return fmt::format("No incident was found, but the result is inconclusive: {}.", reason);
+  return has_serious_findings(summary) ? "No incident was found, but see the findings below."
+                                       : "Nothing stood out: no incident was found.";
 }
 
 std::string packet_text(const report::Report& report, const Stamp& packet) {
@@ -105,7 +113,8 @@ void compose(Page& page, const Incidents& found, const Summary& summary, const r
     if (summary.run.analysed_nothing() && summary.run.connections.encrypted.empty())
       return;  // the line before it says so
     page.blank();
-    page.line(0, blind_spot(summary).empty() ? Style::green : Style::yellow, no_incident_text(summary));
+    page.line(0, blind_spot(summary).empty() && !has_serious_findings(summary) ? Style::green : Style::yellow,
+              no_incident_text(summary));
     return;
   }
   for (std::size_t i = 0; i < std::min(found.list.size(), shown_at_all); ++i) {

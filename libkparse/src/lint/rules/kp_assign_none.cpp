@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
+#include <algorithm>
 #include <set>
 #include <string>
+#include <unordered_map>
 #include <unordered_set>
 #include <vector>
 
@@ -88,7 +90,8 @@ class AssignNone final : public GroupPayloadRule {
     *generation = {};
     generation->number = answer.generation;
     generation->leader = answer.member;
-    const bool cooperative = answer.protocol != "range" && answer.protocol != "roundrobin";
+    const bool cooperative =
+        answer.protocol != "range" && answer.protocol != "roundrobin" && answer.protocol != "sticky";
     for (const GroupMember& member : answer.members)
       read(Payload::subscription, member.data, [&](const PartitionRef& p) {
         if (p.partition < 0) {
@@ -100,13 +103,18 @@ class AssignNone final : public GroupPayloadRule {
   }
 
   void find_unassigned(Generation& generation) {
+    std::unordered_map<std::uint64_t, std::vector<std::int32_t>> owned_of_topic;
+    for (const PartitionKey& key : generation.owned) owned_of_topic[key.topic].push_back(key.partition);
     for (const std::string& name : generation.topics) {
-      const std::int32_t total = counts_.of(conn(), name);
-      Unassigned unassigned{.topic = name, .total = static_cast<std::uint64_t>(total)};
+      const std::int32_t total = counts_.in_cluster_of(conn(), name);
       const std::uint64_t topic = topic_key({.name = name});
-      for (std::int32_t partition = 0; partition < total; ++partition)
-        if (!generation.owned.contains({topic, partition}) && unassigned.count++ == 0) unassigned.first = partition;
-      if (unassigned.count > 0) generation.unassigned.push_back(std::move(unassigned));
+      const std::int64_t owned =
+          std::ranges::count_if(owned_of_topic[topic], [total](std::int32_t p) { return p >= 0 && p < total; });
+      if (owned == total) continue;
+      std::int32_t first = 0;
+      while (generation.owned.contains({topic, first})) ++first;
+      generation.unassigned.push_back(
+          {name, first, static_cast<std::uint64_t>(total - owned), static_cast<std::uint64_t>(total)});
     }
   }
 

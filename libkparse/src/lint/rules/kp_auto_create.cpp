@@ -148,7 +148,9 @@ KPARSE_RULE(
     .why =
         "The topic gets the broker's default partitions and replication. A misspelled name becomes a topic, and a "
         "deleted topic comes back.",
-    .fix = "Set allow.auto.create.topics=false in the client, or auto.create.topics.enable=false on the brokers.",
+    .fix =
+        "Set auto.create.topics.enable=false on the brokers, or deny the client the Create permission. Consumers "
+        "can set allow.auto.create.topics=false; the Java producer has no such setting.",
     .example =
         "10.0.0.1:50000 (\"t1\") made the broker create orders: it asked for the missing topic with "
         "allowAutoTopicCreation.",

@@ -66,7 +66,8 @@ KPARSE_RULE(BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warnin
                 "log.message.timestamp.after.max.ms. Where it is accepted, retention keeps its segment until that "
                 "time has passed. Common causes are local time written as UTC, nanoseconds written as milliseconds, "
                 "and deltas added twice.",
-            .fix = "Write timestamps in milliseconds, and check the producer's clock.",
+            .fix = "Check the producer's clock and time zone, and that it writes milliseconds. By default, Kafka 4 "
+                   "rejects records that are more than 1 hour ahead.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes records to orders dated 2026-01-03 00:00:00Z, 2 days ahead of "
                 "the capture's clock.",

@@ -35,9 +35,14 @@ class GroupPayload final : public GroupPayloadRule {
     if (type == ProtocolType::unknown && !no_version) return;
     const std::string_view what = payload == Payload::assignment ? "assignment" : "subscription";
     if (payload == Payload::assignment && !received) reported_.get(group_key(call), room_);
-    hit({.group = call.group, .cause = what}, [&](Text& t) {
-      t << Quoted{call.group} << ": the " << what << " that " << who(conn()) << (received ? " receives" : " sends")
-        << " cannot be decoded: ";
+    const bool ends_early = !no_version && ConsumerProtocol::only_ends_early(error);
+    hit({.group = call.group, .cause = what, .harmless = ends_early}, [&](Text& t) {
+      t << Quoted{call.group} << ": the " << what << " that " << who(conn()) << (received ? " receives" : " sends");
+      if (ends_early) {
+        t << " ends before " << path(error.node) << "; members that use another library may reject it.";
+        return;
+      }
+      t << " cannot be decoded: ";
       if (no_version) {
         t << "its two version bytes are missing.";
       } else if (error.node == no_node) {
@@ -59,9 +64,11 @@ KPARSE_RULE(
     .condition =
         "In a classic group with protocol type \"consumer\", a subscription in JoinGroup or an assignment in SyncGroup "
         "does not decode as a version followed by Kafka's consumer protocol. Empty bytes are accepted. If the protocol "
-        "type was not captured, only missing version bytes are reported.",
+        "type was not captured, only missing version bytes are reported. A message that lacks only fields after its "
+        "topics "
+        "or partitions is info.",
     .why = "The broker passes these bytes on unchecked. Members that use another library fail or consume nothing.",
-    .fix = "Fix or update the library that wrote the bytes. For an assignment, that is the group leader's.",
+    .fix = "Fix or update the library that wrote the bytes. The group leader writes all assignments.",
     .example =
         "g: the assignment that 10.0.0.1:50000 (\"t1\") sends cannot be decoded: its two version bytes are missing.",
     .sources = "ConsumerProtocol");

@@ -146,7 +146,8 @@ KPARSE_RULE(
         "Order and compaction hold only within a partition. Java hashes keys with murmur2, librdkafka with CRC-32 and "
         "Sarama with FNV-1a by default, and adding partitions also moves keys.",
     .fix =
-        "Give all producers of the topic the same partitioner, for example partitioner=murmur2_random in librdkafka.",
+        "Give all producers of the topic the same partitioner, for example partitioner=murmur2_random in librdkafka. "
+        "If there is only one producer, check whether it chooses partitions itself or round-robin.",
     .example =
         "users: 4 keys were sent to more than one partition by 10.0.0.1:50000 (\"java\") with murmur2 and "
         "10.0.0.3:50000 (\"python\") with CRC-32.",

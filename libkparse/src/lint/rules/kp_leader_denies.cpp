@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/api_key.h"
 #include "lint/broker_addresses.h"
 #include "lint/keys.h"
 #include "lint/subject.h"
@@ -27,6 +28,8 @@ class LeaderDenies final : public Rule {
   void on_error(const ErrorSeen& error) override {
     const Response* const response = frames().response;
     if (error.code != not_leader || error.partition < 0 || response == nullptr || !response->matched) return;
+    // Only for these two is a success seen, which ends the run.
+    if (response->api_key != api_key::fetch && response->api_key != api_key::produce) return;
     Run* const run = runs_.get(key_of(error.topic, error.partition), room_);
     if (run == nullptr) return;
     if (run->first.server != conn().server()) {
@@ -46,7 +49,7 @@ class LeaderDenies final : public Rule {
   }
 
   void on_leader(const LeaderTold& told) override {
-    if (runs_.empty()) return;
+    if (runs_.empty() || told.source != LeaderTold::Source::metadata) return;
     const PartitionKey key = key_of(told.topic, told.partition);
     Run* const run = runs_.find(key);
     if (run == nullptr) return;
@@ -103,7 +106,10 @@ class LeaderDenies final : public Rule {
         [&](Text& t) {
           t << "Metadata named broker " << run.leader << " as the leader of " << Partition{run.topic, run.partition}
             << " " << run.refusals << " times in " << Decimal{run.seconds} << " s, and each time " << run.first.server
-            << " returned NOT_LEADER_OR_FOLLOWER (6): that address is probably routed to another broker.";
+            << " returned NOT_LEADER_OR_FOLLOWER (6): "
+            << (brokers_.serves(run.leader, run.first.server) == BrokerAddresses::Serves::yes
+                    ? "that address is probably routed to another broker."
+                    : "that address is routed to another broker, or the client still uses the old leader.");
         });
   }
 
@@ -119,7 +125,8 @@ constexpr std::string_view instead[] = {"KP-NOTLEADER-LOOP"};
 KPARSE_RULE(
     LeaderDenies, .id = "KP-LEADER-DENIES", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
-        "A client gets NOT_LEADER_OR_FOLLOWER (6), is given the same leader and epoch again, and is refused again at "
+        "A Produce or Fetch gets NOT_LEADER_OR_FOLLOWER (6), the client is given the same leader and epoch again, and "
+        "is refused again at "
         "the same address, at least denies-min times. Reported if this lasts denies-seconds, or at least 0.5 s without "
         "a success or a new leader afterwards. Not reported if the address is advertised for another broker.",
     .why = "The client follows its metadata and still cannot reach the partition, so retries do not help.",

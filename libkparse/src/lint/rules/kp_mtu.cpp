@@ -58,7 +58,7 @@ class Mtu final : public Rule {
       } else {
         t << " was sent " << stall.retransmissions + 1 << " times and never acknowledged, while smaller ones were";
       }
-      t << ": the path MTU is " << (certain ? "" : "probably ") << "too small.";
+      t << ": the path MTU is too small" << (certain ? "." : ", or the receiver became unreachable.");
     });
   }
 

@@ -4,7 +4,7 @@
 namespace kparse::lint::kp_null_array {
 namespace {
 
-constexpr std::string_view instead[] = {"KP-APIV-HDR", "KP-TAGBUF", "KP-VARINT-RANGE"};
+constexpr std::string_view instead[] = {"KP-APIV-HDR", "KP-TAGBUF", "KP-VARINT-RANGE", "KP-RESPONSE-VERSION"};
 
 class NullArray final : public Rule {
  public:

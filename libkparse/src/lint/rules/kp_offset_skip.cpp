@@ -86,6 +86,8 @@ class OffsetSkip final : public Rule {
 
   void check(const FetchTarget& target, const Position& position) {
     if (!caught_up() || seconds_between(position.answered, frames().request->frame.first) > max_pause_s) return;
+    // The broker has not named such an offset, so the application chose it.
+    if (position.high_watermark >= 0 && target.offset > position.high_watermark) return;
     const std::int64_t* const lookup = lookups_.find(client_hash(conn()));
     if (lookup != nullptr && *lookup >= position.asked_ns) return;
     const std::string name = topic(target.topic);
@@ -110,12 +112,13 @@ class OffsetSkip final : public Rule {
 KPARSE_RULE(OffsetSkip, .id = "KP-OFFSET-SKIP", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
                 "Within 2 s of a Fetch response, a consumer fetches that partition on the same connection at an offset "
-                "beyond the records it was sent, without a ListOffsets or OffsetFetch request in between. Gaps left by "
+                "beyond the records it was sent and up to the high watermark, without a ListOffsets or OffsetFetch "
+                "request in between. Gaps left by "
                 "compaction or retention do not count.",
             .why = "Unless the application seeks on purpose, it never sees those records.",
             .fix =
-                "Look at the last batch before the jump: clients have mishandled transaction markers and empty "
-                "batches. Update the client.",
+                "Check whether the application calls seek. If not, look at the last batch before the jump, since "
+                "clients have mishandled transaction markers and empty batches, and update the client.",
             .example =
                 "10.0.0.1:50000 (\"t1\") jumped from offset 31 to 5000 (the high watermark) in orders-0 and skipped "
                 "4969 offsets.",

@@ -24,7 +24,7 @@ KPARSE_RULE(OldVersion, .id = "KP-OLDVER", .severity = Severity::warning, .scope
                          "although 4.x advertises them. Reported once for each client address, client id, API and "
                          "version. Traffic between brokers is not checked.",
             .why = "After an upgrade to Kafka 4 the broker closes this client's connections without an error.",
-            .fix = "Update this client before the upgrade. kparse audit lists all affected clients.",
+            .fix = "Update this client before it meets a Kafka 4 broker. kparse audit lists all affected clients.",
             .example = "10.0.0.1:50000 (\"legacy-agent\") sends OffsetCommit v1 (1 time): Kafka 4 supports only v2 "
                        "and later.",
             .sources = "KIP-896", .healthy = true);

@@ -25,7 +25,7 @@ KPARSE_RULE(OldDeprecated, .id = "KP-OLDVER-DEPR", .severity = Severity::notice,
                          "SaslHandshake 0, DeleteGroups 0. Traffic between brokers is not checked.",
             .why = "Brokers that mark it as deprecated count it in DeprecatedRequestsPerSec, but it keeps working "
                    "with Kafka 4.",
-            .fix = "This is not urgent. Update the client with your next release.",
+            .fix = "These versions need no urgent change. Update the client with your next release.",
             .example = "10.0.0.1:50000 (\"legacy-agent\") sends Metadata v3, which Kafka 3.7 marks as deprecated; "
                        "Kafka 4 still supports it.",
             .sources = "KIP-896; kafka-python-ng#208", .healthy = true);

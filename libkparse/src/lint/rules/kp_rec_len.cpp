@@ -30,6 +30,8 @@ class RecLen final : public BatchRule {
 
 }  // namespace
 
+constexpr std::string_view instead[] = {"KP-COMPRESSED-TWICE"};
+
 KPARSE_RULE(RecLen, .id = "KP-REC-LEN", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
                 "A record's length is negative, extends past the end of its batch, or differs from the size of its "
@@ -38,6 +40,6 @@ KPARSE_RULE(RecLen, .id = "KP-REC-LEN", .severity = Severity::error, .scope = Ru
             .why = "Nothing after this record can be read. The broker rejects the batch with INVALID_RECORD (87).",
             .fix = "Fix the length in the writer: it counts the bytes after the length field.",
             .example = "Record 1 of the batch at orders-0: its length is 40, with 10 bytes left.",
-            .sources = "KAFKA-13149; kafka#11080");
+            .sources = "KAFKA-13149; kafka#11080", .instead = instead);
 
 }  // namespace kparse::lint::kp_rec_len

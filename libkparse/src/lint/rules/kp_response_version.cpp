@@ -8,7 +8,7 @@
 namespace kparse::lint::kp_response_version {
 namespace {
 
-constexpr std::string_view instead[] = {"KP-TAGBUF", "KP-NULL-ARRAY", "KP-NULL-STRING", "KP-NULL-RECORDS"};
+constexpr std::string_view instead[] = {"KP-TAGBUF", "KP-NULL-STRING", "KP-NULL-RECORDS"};
 
 class ResponseVersion final : public Rule {
  public:

@@ -82,6 +82,8 @@ class Retrans final : public Rule {
 
 }  // namespace
 
+constexpr std::string_view instead[] = {"KP-MTU"};
+
 KPARSE_RULE(Retrans, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "More than retrans-share of the data segments in one direction, and at least retrans-min, "
                          "are retransmissions. Keep-alives and packets that were captured twice do not count. It is "
@@ -93,6 +95,6 @@ KPARSE_RULE(Retrans, .id = "KP-RETRANS", .severity = Severity::notice, .scope = 
                    "interfaces).",
             .example = "5 of 10 segments from client 10.0.0.1:50000 were retransmitted.",
             .sources = "dpkp/kafka-python#73; RFC 9293; RFC 8985",
-            .options = options);
+            .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_retrans

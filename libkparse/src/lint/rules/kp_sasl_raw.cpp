@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include <string>
+
 #include "kparse/api_key.h"
 #include "lint/delivery.h"
 #include "lint/sasl_tokens.h"
@@ -14,20 +16,30 @@ class RawToken final : public Rule {
   [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
+    if (State* const state = state_.find(c)) state->mechanism = {};  // The server let the client go on.
     if (r.api_key == api_key::sasl_handshake) state_[c].handshake_version = r.version;
   }
 
   void on_sasl(const Conn& c, const SaslToken& token) override {
-    if (token.frame.from != Side::client) return;
     State& state = state_[c];
+    if (token.frame.from != Side::client) {
+      state.mechanism = {};
+      return;
+    }
     if (std::exchange(state.had_token, true) || !token.mechanism.empty() || state.handshake_version == 0) return;
     // The capture may lack the handshake.
     const bool from_start = c.delivery->flow(c.direction_of(Side::client)).syn;
     if (c.lost[static_cast<std::size_t>(Side::client)] || (state.handshake_version < 0 && !from_start)) return;
-    const std::string_view mechanism = mechanism_of(token);
-    if (mechanism.empty()) return;
-    hit({.cause = mechanism, .conn = &c, .at = &token.frame.first}, [&](Text& t) {
-      t << who(c) << " sends a bare SASL " << mechanism << " token ";
+    state.mechanism = mechanism_of(token);
+    state.at = token.frame.first;
+  }
+
+  void on_close(const Conn& c, const Stamp& /*at*/) override {
+    const auto taken = state_.take(c);
+    if (!taken || taken->mechanism.empty()) return;
+    const State& state = *taken;
+    hit({.cause = state.mechanism, .conn = &c, .at = &state.at}, [&](Text& t) {
+      t << who(c) << " sends a bare SASL " << state.mechanism << " token ";
       if (state.handshake_version < 0) {
         t << "without SaslHandshake: a broker reads it as a malformed request.";
       } else {
@@ -36,12 +48,12 @@ class RawToken final : public Rule {
     });
   }
 
-  void on_close(const Conn& c, const Stamp& /*at*/) override { state_.erase(c); }
-
  private:
   struct State {
     std::int16_t handshake_version = -1;
     bool had_token = false;
+    std::string mechanism;  ///< Of a bare token that the server has not accepted.
+    Stamp at;
   };
   ConnectionMap<State> state_;
 };
@@ -52,7 +64,7 @@ KPARSE_RULE(RawToken, .id = "KP-SASL-RAW", .severity = Severity::error, .scope =
             .condition =
                 "A client sends a PLAIN, SCRAM or OAUTHBEARER token without a Kafka header, either with no "
                 "SaslHandshake before it on a connection captured from its SYN, or after SaslHandshake v1. "
-                "The token is never printed.",
+                "Not reported if the server accepts it. The token is never printed.",
             .why =
                 "Brokers accept bare tokens of these mechanisms only after SaslHandshake v0. Otherwise they close "
                 "the connection without an error code, whatever the credentials.",

@@ -96,7 +96,7 @@ KPARSE_RULE(Alert, .id = "KP-TLS-ALERT", .severity = Severity::error, .scope = R
                 "port 8443 or below 1024 are not checked.",
             .why = "The TLS handshake fails, so the client cannot send any request.",
             .fix =
-                "Follow the advice for this alert. Its sender logs the exact reason (in Java, with "
+                "See the log of the side that sent the alert, which has the exact reason (in Java, with "
                 "-Djavax.net.debug=ssl:handshake).",
             .example =
                 "The server 10.0.0.9:9093 ended the TLS handshake with the alert protocol_version: the two "

@@ -28,7 +28,7 @@ class NoServerName final : public TlsHandshakeRule {
 KPARSE_RULE(NoServerName, .id = "KP-TLS-NO-SNI", .severity = Severity::error, .scope = RuleScope::connection,
             .condition =
                 "A server rejects a ClientHello without a server name by a reset, a close or an alert, and "
-                "accepts no such hello in the capture. The address must speak TLS on another connection, "
+                "accepts no such hello in the capture. The address must accept a hello with a name, "
                 "have port 443, or send the alert unrecognized_name.",
             .why =
                 "An ingress, load balancer or cloud service picks the broker by the server name (SNI). Without "

@@ -44,8 +44,8 @@ KPARSE_RULE(VersionRange, .id = "KP-VER-RANGE", .severity = Severity::error, .sc
                          "successful ApiVersions response, on any earlier connection in the capture or on this one.",
             .why = "The broker closes the connection or does not respond. The client ignored the advertised range, or "
                    "used another broker's.",
-            .fix = "Negotiate versions with each broker and after every reconnect. Update the client (librdkafka "
-                   "2.6.0 had this bug).",
+            .fix = "Negotiate versions with each broker and after every reconnect. Update the client; kparse "
+                   "audit names the release.",
             .example = "Fetch v12 was sent to 10.0.0.9:9092, which advertised only v4 to v11.",
             .sources = "KIP-35; librdkafka#4887; librdkafka#4870; kafkajs#1656; kroxylicious#441");
 
