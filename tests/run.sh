@@ -215,6 +215,8 @@ check "production networks" expect.py "$shared/captures/field" --only area=captu
 check "specifications" expect.py "$shared/captures/spec" --only area=capture
 check "everyday input" ordinary.py "$shared/captures/ordinary"
 check "input from bug reports" expect.py "$shared/captures/field" --only area=input
+check "lint: faults from bug reports" expect.py "$shared/captures/field" --only area=lint
+check "lint: as specified" expect.py "$shared/captures/spec" --only area=lint
 check "input as specified" expect.py "$shared/captures/spec" --only area=input
 if [ -e $plugin ]; then
   check "Wireshark in the field" expect.py "$shared/captures/field" --only area=plugin \

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <utility>
 
 #include "kparse/transport_events.h"
 
@@ -44,7 +45,9 @@ class Delivery {
     bool seen = false;                                      ///< The capture has a packet of it.
     bool placed = false;  ///< Its segments have offsets. Without a SYN, the first ones have none.
     bool syn = false, progress = false, retransmitted = false;
-    std::uint8_t acknowledgements = 0;  ///< Distinct ones from the receiver, counted up to 2.
+    std::uint8_t acknowledgements = 0;          ///< Distinct ones from the receiver, counted up to 2.
+    std::uint8_t unplaced_retransmissions = 0;  ///< Of a large segment, in a row, before segments had offsets.
+    Stamp first_unplaced;
     std::unique_ptr<Stall> stall;
   };
 
@@ -129,6 +132,11 @@ class Delivery {
   static void place(Flow& mine, const Flow& theirs, const SegmentSeen& s) noexcept {
     if (!s.placed) {
       if (s.length >= large) mine.largest_sent = std::max(mine.largest_sent, s.length);
+      if (!s.again || s.length < large) {
+        mine.unplaced_retransmissions = 0;
+      } else if (mine.unplaced_retransmissions++ == 0) {
+        mine.first_unplaced = s.at;
+      }
       return;
     }
     mine.placed = true;
@@ -159,7 +167,14 @@ class Delivery {
     const bool smaller = mine.stall && s.length < mine.stall->size;
     // A sender reduces its segments at once after an ICMP message, and only after several timeouts without one.
     if (!mine.stall || mine.stall->hole || (smaller && mine.stall->retransmissions < least_retransmissions)) {
-      begin_stall(mine, theirs, s).retransmissions = 1;
+      Stall& stall = begin_stall(mine, theirs, s);
+      stall.retransmissions = 1;
+      // They were of this segment if the receiver has been silent since.
+      const std::uint8_t earlier = std::exchange(mine.unplaced_retransmissions, 0);
+      if (earlier == 0 || theirs.last_ns > mine.first_unplaced.time_ns) return;
+      stall.retransmissions += earlier;
+      stall.first = mine.first_unplaced;
+      stall.quiet_ns = stall.first.time_ns - theirs.last_ns;
       return;
     }
     Stall& stall = *mine.stall;

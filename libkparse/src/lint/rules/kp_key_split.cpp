@@ -28,6 +28,7 @@ struct KeySink : RecordSink {
   void record(const Batch& /*batch*/, const Record& record) {
     if (!record.key.empty()) on_key(record.key);
   }
+  void end_batch(const Batch& /*batch*/, const Error& error) { throw_if_no_memory(error); }
 };
 
 class KeySplit final : public BatchRule {
