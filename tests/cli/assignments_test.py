@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: MIT
+"""What `groups` says of broken assignments."""
+
+import unittest
+from pathlib import Path
+
+from kparse_case import KparseCase
+
+FIXTURES = Path(__file__).resolve().parents[1] / "lint" / "fixtures"
+
+
+class Assignments(KparseCase):
+    def groups(self, rule, part):
+        lines = (FIXTURES / f"{rule}.yaml").read_text().split(f"{part}:\n")[1].splitlines()
+        end = next((i for i, line in enumerate(lines) if not line.startswith(" ")), len(lines))
+        self.run_kparse("craft", "-", "group.pcapng", stdin="\n".join(lines[:end]).encode())
+        return self.run_kparse("groups", "group.pcapng")
+
+    def test_undecodable(self):
+        self.assertIn("bytes that cannot be decoded", self.groups("KP-GROUP-PAYLOAD", "hit"))
+        self.assertNotIn("cannot be decoded", self.groups("KP-GROUP-PAYLOAD", "miss"))
+
+    def test_two_owners(self):
+        self.assertIn("assigned to two members", self.groups("KP-ASSIGN-TWICE", "hit"))
+        self.assertNotIn("two members", self.groups("KP-ASSIGN-TWICE", "miss"))
+
+
+if __name__ == "__main__":
+    unittest.main()
