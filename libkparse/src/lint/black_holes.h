@@ -59,13 +59,10 @@ class BlackHoles {
       const Path& path = paths_.at(suspect.hosts);
       // A later connection worked until its own first large segment.
       const bool repeated = path.last_progress_ns > path.first_stall_ns + second;
-      if (repeated || stall.recovered) {
+      const bool possible = complete_ && path.largest_delivered < segment_size(stall);
+      if (repeated || stall.recovered || (possible && stall.receiver_alive)) {
         f(stall, suspect.context, true);
-      } else if (!complete_ || path.largest_delivered >= segment_size(stall)) {
-        continue;
-      } else if (stall.receiver_alive) {
-        f(stall, suspect.context, true);
-      } else if (!stall.hole && stall.quiet_ns < max_quiet_ns && !has_outage(suspect.hosts)) {
+      } else if (possible && !stall.hole && stall.quiet_ns < max_quiet_ns && !has_outage(suspect.hosts)) {
         f(stall, suspect.context, false);
       }
     }
