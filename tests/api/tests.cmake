@@ -5,7 +5,7 @@ if(NOT TARGET kparse::analysis)
 endif()
 
 kparse_test(api_test
-  SOURCES support.cpp clock_test.cpp merge_test.cpp misuse_test.cpp render_test.cpp snapshot_test.cpp source_test.cpp
+  SOURCES support.cpp clock_test.cpp live_test.cpp merge_test.cpp misuse_test.cpp render_test.cpp snapshot_test.cpp source_test.cpp
           storage_test.cpp
   USES kparse::analysis)
 # A program of its own, because it replaces operator new.

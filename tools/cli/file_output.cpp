@@ -28,7 +28,7 @@ FileOutput::FileOutput(Diagnostics& diagnostics) : diagnostics_(diagnostics) { r
 
 FileOutput::~FileOutput() { discard(); }
 
-bool FileOutput::open(const std::string& path) {
+bool FileOutput::open(const std::string& path, bool in_place) {
   reset(true);
   path_ = path == "-" ? "" : path;
   if (path_.empty()) {
@@ -38,8 +38,8 @@ bool FileOutput::open(const std::string& path) {
   }
   struct stat former {};
   const bool exists = ::stat(path.c_str(), &former) == 0;
-  if (exists && !S_ISREG(former.st_mode)) {
-    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
+  if (in_place || (exists && !S_ISREG(former.st_mode))) {
+    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | (in_place ? O_CREAT | O_TRUNC : 0), 0666);
     if (fd_ < 0) {
       fail("cannot be opened for writing", errno);
       return false;

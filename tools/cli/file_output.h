@@ -24,7 +24,8 @@ class FileOutput final : public Output {
   ~FileOutput() override;
 
   /// "" is standard output. False: it can't be written; the error has been printed.
-  [[nodiscard]] bool open(const std::string& path);
+  /// `in_place`: a file is written under its own name from the start, so that it can be followed while it grows.
+  [[nodiscard]] bool open(const std::string& path, bool in_place = false);
 
   template <class... Args>
   void print(fmt::format_string<Args...> format, Args&&... args) {

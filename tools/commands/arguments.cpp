@@ -37,7 +37,7 @@ bool was_added_later(std::string_view command, std::string_view option) {
     return std::ranges::find(names, option) != names.end();
   };
   return among({"annotate", "binary", "brief", "count", "errors", "no-pager", "recognize", "slower-than", "template",
-                "value"}) ||
+                "value", "interface", "buffer", "user", "duration", "write", "ring"}) ||
          (command == "records" && among({"header", "key", "offset", "partition"})) ||
          (command == "report" && option == "all") || (command == "decode" && option == "frame") || (command != "extract" && option == "packet");
 }

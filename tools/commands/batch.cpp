@@ -3,6 +3,8 @@
 
 #include "commands/byte_input.h"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cmath>
@@ -128,6 +130,8 @@ void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
                    const std::function<void(const Json&, JsonWriter&)>& answer) {
   JsonWriter out;
   LineReader lines(in);
+  struct stat status {};
+  const bool streams = ::fstat(::fileno(in), &status) != 0 || !S_ISREG(status.st_mode);
   for (std::string_view text; to.wanted() && lines.next(text);) {
     while (!text.empty() && (text.back() == '\n' || text.back() == '\r')) text.remove_suffix(1);
     if (text.find_first_not_of(" \t") == std::string_view::npos) continue;
@@ -145,8 +149,8 @@ void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
     out.end_object();
     out.newline();
     to.write(out.view());
+    if (streams) to.flush();
   }
-  
 }
 
 }  // namespace kparse::cli

@@ -32,6 +32,7 @@ struct Context {
   const CommonOptions& options;
   FileOutput& out;  ///< committed after run(), unless run() discarded it or returned status_usage
   Diagnostics& diagnostics;
+  LiveFeed* feed = nullptr;  ///< With -i. It is also `options.live`.
 
   [[nodiscard]] bool color() const noexcept { return wants_color(options.color, out.is_terminal()); }
   /// Columns of the terminal that the output goes to, or 0 if it goes elsewhere.
@@ -56,6 +57,8 @@ class Command {
   [[nodiscard]] virtual std::string check_arguments(CommonOptions&) { return ""; }
   /// Pipes are then read into memory first.
   [[nodiscard]] virtual bool reads_twice() const noexcept { return false; }
+  /// How many captures are named beside -i, which is then the last input.
+  [[nodiscard]] virtual std::size_t captures_beside_interface() const noexcept { return 0; }
   /// Returns a ExitStatus. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should
   /// end early when `out.wanted()` is false (closed pipe, full disk).
   virtual int run(Context&) = 0;

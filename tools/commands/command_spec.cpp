@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view general_examples =
     "kparse capture.pcap  the same as kparse report capture.pcap\n"
     "kparse report --topic orders captures/  one topic, in a directory of captures\n"
-    "tcpdump -U -w - port 9092 | kparse report -\n"
+    "kparse frames -i any --port 9092  live traffic\n"
     "kparse records --help  the options of one command\n";
 
 /// See CommandInfo::examples.

@@ -31,6 +31,7 @@ class DiffCommand final : public Command {
   }
 
   bool reads_twice() const noexcept override { return true; }
+  std::size_t captures_beside_interface() const noexcept override { return 1; }
 
   int run(Context& context) override {
     diff::Significance least = diff::Significance::low;

@@ -23,7 +23,9 @@ constexpr std::int64_t ns_per_day = 86400 * ns_per_second;
 /// Resolves typed times. It reads no more of the captures than they need.
 class TimeResolver {
  public:
-  explicit TimeResolver(const CommonOptions& options) : options_(options) {}
+  explicit TimeResolver(const CommonOptions& options) : options_(options) {
+    if (!options.interface.name.empty()) start_ = end_ = wall_clock_ns();
+  }
 
   /// A time of day is its first occurrence in the capture that is not before `earliest`.
   std::int64_t resolve(const TypedTime& time, std::optional<std::int64_t> earliest) {
@@ -104,6 +106,10 @@ void resolve_times(CommonOptions& o, Diagnostics& diagnostics) {
 }  // namespace
 
 PreparedInputs prepare_inputs(CommonOptions& options, bool read_twice, Diagnostics& diagnostics) {
+  if (!options.interface.name.empty()) {
+    resolve_times(options, diagnostics);
+    return {status_done, true};
+  }
   const auto needs_capture = [](const std::optional<TypedTime>& time) {
     return time && time->kind != TypedTime::Kind::absolute;
   };

@@ -21,6 +21,7 @@
 #include "commands/command.h"
 #include "commands/help.h"
 #include "commands/inputs.h"
+#include "commands/live_input.h"
 #include "commands/option_kinds.h"
 #include "commands/own_input.h"
 #include "commands/usage.h"
@@ -93,9 +94,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   } catch (const CLI::ParseError& error) {
     return usage(name, first_line(error.what()));
   }
-  if ((info.takes & Takes::captures) && options.captures.empty())
-    return usage(name, "missing capture file (use - for standard input)");
-  if (const std::string wrong = command->check_arguments(options); !wrong.empty()) return usage(name, wrong);
+  if (const std::string wrong = check_input_arguments(app, *command, options); !wrong.empty()) return usage(name, wrong);
   if (std::count(options.captures.begin(), options.captures.end(), "-") > 1)
     return usage(name, "- (standard input) can be given only once");
 
@@ -109,21 +108,29 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = key_log;
   options.archive_limits = {.max_out = options.max_batch, .max_ratio = options.max_ratio};
   handle_interrupts();
-  const std::vector<std::string> named = options.captures;
-  const bool live = !command->reads_twice() && std::ranges::any_of(named, is_pipe);
-  const PreparedInputs inputs = named.empty() ? PreparedInputs{} : prepare_inputs(options, command->reads_twice(), diagnostics);
+  const bool interface = !options.interface.name.empty();
+  const std::vector<std::string> named(options.captures.begin(), options.captures.end() - (interface ? 1 : 0));
+  const bool live = interface || (info.takes & Takes::recording);
+  const bool streams = !command->reads_twice() && (live || std::ranges::any_of(named, is_pipe));
+  const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command->reads_twice(), diagnostics);
   if (!inputs.readable) return inputs.status;
   FileOutput out(diagnostics);
-  if (is_own_input(options.output_file, named, diagnostics) || is_own_input(options.output_file, options.captures, diagnostics) ||
-      is_own_input(options.output_file, options.key_logs, diagnostics))
+  if (is_own_input(options.output_file, named, diagnostics) ||
+      (!interface && is_own_input(options.output_file, options.captures, diagnostics)) ||
+      is_own_input(options.output_file, options.key_logs, diagnostics) ||
+      is_own_input(options.recording.path, named, diagnostics) || is_own_input(options.recording.path, options.key_logs, diagnostics))
     return status_usage;
-  if (!out.open(options.output_file)) return status_input;
-  if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !live) out.allow_pager();
-  Context context{options, out, diagnostics};
+  LiveInput input;
+  if (const int wrong = interface ? input.open(options, diagnostics) : status_done) return wrong;
+  if (!out.open(options.output_file, live)) return status_input;
+  if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !streams) out.allow_pager();
+  if (live) options.output = &out;
+  const int captured = interface && command->reads_twice() ? input.capture_to_memory(options, diagnostics) : status_done;
+  Context context{options, out, diagnostics, input.feed()};
   unfinished = &out;
   const std::unique_ptr<FileOutput, void (*)(FileOutput*)> until_here(&out, [](FileOutput*) { unfinished = nullptr; });
   int status = command->run(context);
-  if (status != status_usage) status = std::max(status, inputs.status);
+  if (status != status_usage) status = std::max({status, inputs.status, captured, input.finish()});
   if (status == status_usage) {
     out.discard();
     return status;

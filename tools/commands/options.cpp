@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <CLI/App.hpp>
 
+#include "commands/live_input.h"
 #include "commands/option_kinds.h"
 #include "commands/parse.h"
 #include "commands/schema_find.h"
@@ -126,7 +127,7 @@ void add_reading_options(CLI::App& app, CommonOptions& o) {
            o.progress, whens);
 }
 
-void add_filter_options(CLI::App& app, CommonOptions& o) {
+void add_message_filters(CLI::App& app, CommonOptions& o) {
   auto& f = o.filter;
   add_comma_list(app, {"--api", "API", "Only these APIs, by name or key", filters, "an API's name or key; kparse schema lists them"},
            [&f](const std::string& text) { return add_api(text, f.apis); });
@@ -134,6 +135,10 @@ void add_filter_options(CLI::App& app, CommonOptions& o) {
            append_to(f.topics));
   add_repeated(app, {"--group", "GROUP", "Only this consumer group; may be repeated", filters}, append_to(f.groups));
   add_repeated(app, {"--client", "ID", "Only this client id; may be repeated", filters}, append_to(f.clients));
+}
+
+void add_capture_filters(CLI::App& app, CommonOptions& o) {
+  auto& f = o.filter;
   add_comma_list(app, {"--host", "HOST", "Only connections with this IP, IP:PORT or network (10.0.0.0/24) at either end", filters},
            append_to(f.hosts));
   add_comma_list(app, {"--conversation", "N", "Only these connections, by the numbers that kparse frames shows", filters, "a number"},
@@ -210,10 +215,13 @@ void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, cons
   if (takes & Takes::secrets)
     add_choice(app, {"--secrets", "", "Show passwords, tokens and keys instead of redacting them", output}, {"show"},
                [&options](std::size_t) { options.show_secrets = true; });
+  if (takes & (Takes::filters | Takes::captures)) add_message_filters(app, options);
   if (takes & Takes::captures) {
-    add_filter_options(app, options);
+    add_capture_filters(app, options);
     add_reading_options(app, options);
+    add_interface_options(app, options);
   }
+  if (takes & (Takes::recording | Takes::captures)) add_recording_options(app, options);
   if (takes & Takes::separate)
     app.add_flag("--separate", options.separate, "Write one report for each capture")->group(reading);
   if (takes & (Takes::limits | Takes::captures)) add_limit_options(app, options);

@@ -13,6 +13,8 @@
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/render.h"
 #include "kparse/json.h"
+#include "live/interface.h"
+#include "live/recorder.h"
 
 namespace CLI {
 class App;
@@ -38,6 +40,9 @@ struct CommonOptions : PipelineOptions {
   When color = When::automatic;
   When progress = When::automatic;
   std::optional<TypedTime> from, to;  ///< As typed. resolve_times() sets from_ns and to_ns.
+  InterfaceOptions interface;
+  RecordingOptions recording;
+  std::optional<std::int64_t> duration_ns;  ///< Of a live capture.
   bool no_pager = false;
   bool quiet = false;
   bool verbose = false;
@@ -48,7 +53,7 @@ struct CommonOptions : PipelineOptions {
 };
 
 /// Groups of common options that a command takes. An option outside of them is unknown to it: nothing is ignored.
-enum class Takes : std::uint8_t {
+enum class Takes : std::uint16_t {
   nothing = 0,
   captures = 1,   ///< captures, filters, --port, --threads, --names, --progress, and the limits
   bytes = 2,      ///< --bytes
@@ -58,6 +63,8 @@ enum class Takes : std::uint8_t {
   limits = 32,    ///< --max-batch, --max-ratio
   register_file = 64,  ///< --header-register
   drafts = 128,        ///< --draft-headers
+  filters = 256,       ///< --api, --topic, --group, --client; implied by `captures`
+  recording = 512,     ///< -w, --ring, --duration; implied by `captures`
   headers = register_file | drafts,
   values = bytes | limits,
 };

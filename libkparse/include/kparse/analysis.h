@@ -9,6 +9,7 @@
 #include "kparse/analysis/diff.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/analysis/listing.h"
+#include "kparse/analysis/live_source.h"
 #include "kparse/analysis/packet_source.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/analysis/render.h"

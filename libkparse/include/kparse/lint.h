@@ -68,6 +68,9 @@ struct LintOptions {
   std::vector<std::string> compacted;               ///< topics that are known to be compacted
   std::size_t max_findings = 10'000;                ///< different ones; what comes later is counted
   bool short_cuts = true;                           ///< false, for tests: rules are shown routine traffic too. Finds the same
+  /// For a listener that prints findings as they come. It also gets on_overdue(), and finish() replaces topic ids with
+  /// names that came later, as it does without a listener.
+  bool streams = false;
 };
 
 /// "" when all that they name exists; else what doesn't, as a sentence.
@@ -126,6 +129,9 @@ class FindingListener {
   /// One that has been found, for the first time or again, in packet `at`: as far as it is known so far. Not all stay:
   /// finish() leaves out those that another one says better. Don't keep the reference; Finding::order stays.
   virtual void on_finding(const Finding&, const Stamp& at) noexcept = 0;
+  /// A KP-NO-RESPONSE on a connection that is still open. It is not among the linter's findings, because the response
+  /// may yet come; if it does not, on_finding() follows when the connection closes.
+  virtual void on_overdue(const Finding&) noexcept {}
 };
 
 /// What all rules find in the events of one thread. Memory: bounded in all tables; at most one state a rule and
@@ -140,6 +146,9 @@ class Linter final : public Observer {
   /// Who opens records fields anyway tells the listener what is in each, after this observer's on_records(). To be asked
   /// for before the first event; from then on the linter opens none itself. nullptr: no chosen rule looks at records.
   [[nodiscard]] RecordListener* record_listener() noexcept;
+
+  /// Between events: time has passed without a packet. It matters only for LintOptions::streams.
+  void advance(std::int64_t time_ns);
 
   /// After the last event, `end` being the last packet of the capture: findings, worst first, then by place. Once.
   [[nodiscard]] std::vector<Finding> finish(Stamp end);

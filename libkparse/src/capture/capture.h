@@ -41,6 +41,7 @@ class Capture {
   void add(const Packet&);
   /// See TcpTable.
   void advance(std::int64_t time_ns) { tcp_.advance(time_ns); }
+  void pause() { tcp_.pause(); }
   void finish() { tcp_.finish(); }
 
   [[nodiscard]] const CaptureStats& stats() const noexcept { return stats_; }

@@ -75,6 +75,14 @@ void Conversations::prefetch(const ConversationInfo& info, int step) const noexc
   prefetch_bytes<2 * sizeof(Asked)>(&h->conn.outstanding.back());
 }
 
+std::vector<const Conn*> Conversations::waiting() const {
+  std::vector<const Conn*> found;
+  for (const auto& [number, held] : table_)
+    if (!held->conn.outstanding.empty()) found.push_back(&held->conn);
+  std::ranges::sort(found, {}, &Conn::number);
+  return found;
+}
+
 void Conversations::drop(std::uint64_t number) {
   const auto at = table_.find(number);
   if (at == table_.end()) return;

@@ -46,6 +46,8 @@ class Conversations {
   }
   [[nodiscard]] const Held* find(std::uint64_t number) const noexcept;
   void drop(std::uint64_t number);
+  /// The connections that await a response, by number.
+  [[nodiscard]] std::vector<const Conn*> waiting() const;
   void prefetch(const ConversationInfo&, int step) const noexcept;
 
   // These keep the connection up to date, and tell whether it is routine.

@@ -215,6 +215,9 @@ class Rule {
 
   /// After the last event: for what only the whole tells. `end`: the capture's last packet.
   virtual void on_finish(const Stamp& /*end*/) {}
+  /// With LintOptions::streams, once a second for each connection that awaits a response. A hit() here goes only
+  /// to FindingListener::on_overdue().
+  virtual void on_waiting(const Conn&, const Stamp& /*now*/) {}
 
  protected:
   /// `message` (a function of Text&) is called for the first of its kind only, unless renewed (Place). True: it was.

@@ -45,6 +45,7 @@ EventSource::EventSource(const PipelineOptions& options, const std::vector<std::
   throw_if_no_memory(cluster.take_error());
   pass_ = std::make_unique<Pass>(*this, observer, true);
   if (more.source != nullptr) pass_->tls.met = [source = more.source] { return source->secrets(); };
+  pass_->reading.on_tick = more.on_tick;
   (void)filter_fails(*pass_);
 }
 
@@ -61,9 +62,10 @@ void EventSource::learn_names() {
     std::error_code ignored;
     return name != "-" && !std::filesystem::is_fifo(name, ignored);
   });
-  if (!rereadable) {
+  if (!rereadable || options_.live != nullptr) {
     return diagnostics_of(options_).warning(
-        "", "a pipe cannot be read twice, so a topic id has no name until a Metadata response has named it");
+        "", std::string(rereadable ? "live traffic" : "a pipe") +
+                " cannot be read twice, so a topic id has no name until a Metadata response has named it");
   }
   Observer nobody;
   Pass first(*this, nobody, false);

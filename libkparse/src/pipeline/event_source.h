@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,10 +24,11 @@ class SecretStore;
 struct EventOptions {
   /// For an observer that applies part of the selection itself: the options before that part was removed.
   const PipelineOptions* as_given = nullptr;
-  capture::SideWork* side_work = nullptr;  ///< What the observer has for other threads.
-  bool needs_names = false;                ///< It uses topic names while it reads, so `names_first` applies.
-  bool reads_drafts = false;               ///< It has a decoder for KIP-82 drafts.
-  const PacketSource* source = nullptr;    ///< Where the packets of feed() come from.
+  capture::SideWork* side_work = nullptr;          ///< What the observer has for other threads.
+  bool needs_names = false;                        ///< It uses topic names while it reads, so `names_first` applies.
+  bool reads_drafts = false;                       ///< It has a decoder for KIP-82 drafts.
+  const PacketSource* source = nullptr;            ///< Where the packets of feed() come from.
+  std::function<bool(std::int64_t)> on_tick = {};  ///< See Reading.
 };
 
 /// Every function may throw std::bad_alloc, after which the object can only be destroyed.

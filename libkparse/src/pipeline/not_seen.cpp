@@ -38,6 +38,12 @@ void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
   if (malformed > 0)
     list.push_back({"malformedPackets", malformed,
                     plural(malformed, "packet") + " with truncated or malformed link, IP or TCP headers"});
+  if (const std::uint64_t n = s.drops.by_kernel; n > 0)
+    list.push_back(
+        {"kernelDrops", n, plural(n, "packet") + " that the kernel dropped (raise --buffer, or narrow --port)"});
+  if (const std::uint64_t n = s.drops.by_analysis; n > 0)
+    list.push_back(
+        {"analysisDrops", n, plural(n, "packet") + " dropped because the analysis or its output was too slow"});
   if (const std::uint64_t n = s.incomplete_datagrams; n > 0)
     list.push_back({"fragments", n, plural(n, "IP datagram") + " with missing fragments"});
 }

@@ -64,12 +64,24 @@ Reading::Reading(const PipelineOptions& options, const std::vector<std::string>&
     : options_(options),
       size_(size_of(files)),
       side_work_(side_work),
-      reader_(files, streams, {.stop = options.stop, .read_ahead = threads_of(options) > 1 && !side_work,
-                               .archive_limits = options.archive_limits},
+      reader_(options.live != nullptr ? std::vector<std::string>() : files, streams, {.stop = options.stop, .read_ahead = threads_of(options) > 1 && !side_work,
+                               .archive_limits = options.archive_limits, .on_wait = &on_wait_},
               {.short_cut = options.short_cuts,
                .idle_timeout_ns = options.idle_timeout_ns,
-               .memory_hook = options.memory_hook}),
+               .memory_hook = options.memory_hook,
+               .longest_wait_ns = options.live != nullptr ? capture::Waits::longest_live_ns : capture::Waits::longest_ns}),
       syntax_error_(reader_.filter(options.packet_filter)) {
+  if (options.live != nullptr) {
+    fed_.emplace_back().name = files.empty() ? "live" : files.front();
+    earlier_drops_ = options.live->drops();
+    return;
+  }
+  if (options.on_wait) {
+    on_wait_ = [this](std::int64_t waited_ns) {
+      if (waited_ns >= pipe_pause_ns) reader_.pause();
+      options_.on_wait(waited_ns);
+    };
+  }
   if (!files.empty()) tls.met = [this] { return std::span(reader_.timeline().secrets()); };
 }
 
@@ -79,8 +91,31 @@ std::string Reading::filter_error() const {
   return why.empty() ? why : "--filter " + why;
 }
 
+void Reading::read_live() {
+  constexpr std::int64_t tick_ns = 50'000'000;
+  std::int64_t now_ns = -capture::max_time_ns, last_tick_ns = now_ns;
+  for (;;) {
+    Packet packet;
+    const LiveSource::Next next = options_.live->next(packet);
+    if (next == LiveSource::Next::end) return;
+    if (!capture::is_time(packet.stamp.time_ns)) continue;
+    packet.stamp.file = 0;
+    if (next == LiveSource::Next::packet) feed(packet);
+    now_ns = std::max(now_ns, packet.stamp.time_ns);
+    // A packet from before the last tick means that the clock was set back. Output must not wait until it catches up.
+    if (next == LiveSource::Next::idle || now_ns - last_tick_ns >= tick_ns || packet.stamp.time_ns < last_tick_ns - 20 * tick_ns) {
+      advance(last_tick_ns = now_ns);
+      if (on_tick && !on_tick(now_ns)) return;
+      if (options_.on_wait) options_.on_wait(0);
+      if (!filter_error().empty()) return;
+    }
+    if (options_.output != nullptr && !options_.output->wanted()) return;
+  }
+}
+
 void Reading::read_files(bool loud) {
   if (!syntax_error_.empty()) return;
+  if (options_.live != nullptr) return read_live();
   if (options_.memory_hook && size_ >= large_input_bytes) options_.memory_hook(capture::MemoryHint::large_input);
   reader_.open();
   DiagnosticHandler& diagnostics = diagnostics_of(options_);
@@ -110,7 +145,11 @@ void Reading::feed(Packet packet) {
 
 RunStats Reading::stats(const PacketSource* source) const {
   RunStats s;
-  s.stopped = options_.stop != nullptr && *options_.stop;
+  s.stopped = options_.live == nullptr && options_.stop != nullptr && *options_.stop;
+  if (options_.live != nullptr) {
+    const Drops drops = options_.live->drops();
+    s.drops = {drops.by_kernel - earlier_drops_.by_kernel, drops.by_analysis - earlier_drops_.by_analysis};
+  }
   s.inputs = fed_.empty() ? reader_.timeline().files_so_far() : fed_;
   s.clocks = reader_.timeline().clocks();
   if (source != nullptr && !source->inputs().empty()) {

@@ -31,6 +31,9 @@ class ReadingTls final : public TlsShared {
   SecretStore& store_;
 };
 
+/// A pipe that has been empty for this long has paused.
+inline constexpr std::int64_t pipe_pause_ns = 100'000'000;
+
 /// Takes the packets of one observation through TCP to a handler: those of files, or those given to feed().
 class Reading {
  public:
@@ -41,6 +44,8 @@ class Reading {
 
   /// `loud`: progress and problems with inputs go to the diagnostics, and reading ends when the output wants no more.
   void read_files(bool loud);
+  /// While read_files() reads PipelineOptions::live, it calls this after advance(). False ends the reading.
+  std::function<bool(std::int64_t time_ns)> on_tick;
   void feed(Packet);
   void advance(std::int64_t time_ns) { reader_.advance(time_ns); }
   /// Closes all connections. The result has only what is known of packets and TCP.
@@ -53,12 +58,16 @@ class Reading {
   [[nodiscard]] bool reports_progress() const noexcept { return reports_progress_; }
 
  private:
+  void read_live();
+
   const PipelineOptions& options_;
   const std::uint64_t size_;
   capture::SideWork* const side_work_;
+  capture::OnWait on_wait_;
   capture::Capture reader_;
   std::string syntax_error_;
   std::vector<capture::FileInfo> fed_;  ///< by Stamp::file
+  Drops earlier_drops_;                 ///< of the live source, before this reading
   bool started_ = false;
   bool reports_progress_ = false;
 };

@@ -29,7 +29,8 @@ std::string read_error(const KeyLogFile& file) { return "the key log can't be re
 }  // namespace
 
 SecretStore::SecretStore(const PipelineOptions& options, std::vector<std::string> captures)
-    : options_(options), captures_(std::move(captures)), diagnostics_(diagnostics_of(options)) {
+    : options_(options), captures_(options.live != nullptr ? std::vector<std::string>() : std::move(captures)),
+      diagnostics_(diagnostics_of(options)) {
   const bool live = captures_.empty() || std::ranges::any_of(captures_, is_stream);
   for (const std::string& name : options.key_logs) {
     KeyLogFile& file = add_file(name);

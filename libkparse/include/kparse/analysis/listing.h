@@ -17,6 +17,9 @@
 
 namespace kparse::analysis {
 
+struct AnalyzerOptions;
+struct Summary;
+
 enum class Listing : std::uint8_t {
   frames,   ///< A line for each request and response. Formats: text, ndjson, csv.
   dump,     ///< Every field of each message. Formats: text, ndjson.
@@ -77,5 +80,8 @@ struct ListingOptions {
 /// to PipelineOptions::diagnostics.
 Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
             Output& out) noexcept;
+/// The same, while `analyzers` see the same messages and fill `summary` as in Pipeline::run().
+Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
+            Output& out, const AnalyzerOptions& analyzers, Summary& summary) noexcept;
 
 }  // namespace kparse::analysis

@@ -5,12 +5,14 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "kparse/analysis/live_source.h"
 #include "kparse/analysis/memory_hint.h"
 #include "kparse/analysis/output.h"
 #include "kparse/cluster.h"
@@ -106,6 +108,13 @@ struct PipelineOptions {
   capture::MemoryHook memory_hook = nullptr;
   /// How far an archive, or a file compressed with xz, bzip2 or lz4, may expand. Plain .gz and .zst files are exempt.
   DecompressLimits archive_limits = {};
+
+  /// If set, Pipeline::run() and list() read this in place of their one file, which only gives the input its name. The
+  /// source's clock then advances as by Pipeline::advance().
+  LiveSource* live = nullptr;
+  /// Called between packets when reading a pipe or a live source may have to wait, and repeatedly while it waits:
+  /// the time to flush output. The argument is how long a pipe has been empty, in nanoseconds.
+  std::function<void(std::int64_t)> on_wait = {};
 };
 
 }  // namespace kparse::analysis

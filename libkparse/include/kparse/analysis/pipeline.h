@@ -39,7 +39,12 @@ struct AnalyzerOptions {
   RecordOptions records = {};                ///< Limits for decompression, and a decoder for KIP-82 drafts.
   const HeaderRegister* headers = nullptr;   ///< What header names mean, beyond the well-known conventions.
   std::vector<Analyzer*> custom = {};
-  std::vector<Observer*> observers = {};  ///< They get the events, and add nothing to the Summary.
+  std::vector<Observer*> observers = {};        ///< They get the events, and add nothing to the Summary.
+  FindingListener* finding_listener = nullptr;  ///< Hears of the findings of `lint` as they are made.
+  /// Tables never drop an entry, so an endless run would stop to notice new clients. If this is not 0, run() checks at
+  /// this interval of a live source's clock whether a table of `lint` or `incidents` is full, and if so finishes as if
+  /// the source had ended. Start a new Pipeline on the same source then.
+  std::int64_t ends_when_full_ns = 0;
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

@@ -10,6 +10,7 @@
 #include "kparse/analysis/capture_stats.h"
 #include "kparse/analysis/encapsulation.h"
 #include "kparse/analysis/file_info.h"
+#include "kparse/analysis/live_source.h"
 #include "kparse/analysis/paths.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/tls_info.h"
@@ -77,6 +78,7 @@ struct RunStats {
   std::vector<CaptureNote> notes;      ///< likewise
   std::vector<std::string> unmatched;  ///< printable sentences on options that select nothing
   std::vector<std::string> unmatched_names;  ///< likewise on single values of an option that selects something
+  Drops drops;
 
   /// No Kafka message reached the command, so an empty result proves nothing.
   [[nodiscard]] bool analysed_nothing() const noexcept { return connections.kafka == 0 || !unmatched.empty(); }

@@ -46,6 +46,8 @@ void write_sarif(Output&, const std::vector<Found>&);
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
 /// Without `all` or `list_infos`, info findings are only counted.
 void compose(Page&, const Found&, bool all, bool list_infos);
+/// One line with its line feed, for a finding that has just occurred.
+[[nodiscard]] std::string finding_line(const Finding&, bool color);
 /// For a report: the first warning or error of each rule, with its time of day.
 void compose_top(Page&, const Found&, const RunStats&);
 

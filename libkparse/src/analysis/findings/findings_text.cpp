@@ -133,6 +133,14 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
   for (const std::string& what : more) page.paragraph(what, 0);
 }
 
+std::string finding_line(const Finding& f, bool color) {
+  const Painter paint(color);
+  const Stamp& at = f.places.front();
+  return fmt::format("{}  {}  {}  {} (packet {})\n", rfc3339(at.time_ns).substr(11, 12),
+                     paint(style_of(f.severity()), name_of(f.severity())), paint(Style::bold, f.rule->id),
+                     printable(f.message), at.packet);
+}
+
 void compose_top(Page& page, const Found& found, const RunStats& run) {
   std::vector<std::pair<const Finding*, std::uint64_t>> rules;  // the first finding of each, and the rule's count
   for (const Finding& f : found.all.findings) {

@@ -106,7 +106,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.lint) {
     LintOptions rules = *options.lint;
     rules.records = options.records;
-    events_.add(linter_.emplace(rules, cluster));
+    events_.add(linter_.emplace(rules, cluster, options.finding_listener));
   }
   const bool over_time = options.incidents || options.timeline;
   if (options.groups || options.transactions || options.details || options.audit || options.trace || over_time)
@@ -128,7 +128,8 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (stuck_fetches_) add<details::DetailObserver>(context_, *stuck_fetches_);
   if (options.details || options.timeline) add<details::NetworkObserver>(context_);
   if (options.audit) add<audit::AuditObserver>(context_);
-  if (options.incidents) add<incidents::IncidentAnalyzer>(exchanges_, events_, selects_messages(reading_.filter));
+  if (options.incidents)
+    incidents_ = &add<incidents::IncidentAnalyzer>(exchanges_, events_, selects_messages(reading_.filter));
   if (over_time) events_.add(closer_);
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
 }
@@ -147,7 +148,18 @@ void Analyzers::add_report(const AnalyzerOptions& options, bool threads) {
 
 void Analyzers::tick(std::int64_t time_ns) {
   exchanges_.advance({.time_ns = time_ns, .packet = exchanges_.now.packet, .file = exchanges_.now.file});
+  if (linter_) linter_->advance(time_ns);
   for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
+}
+
+bool Analyzers::has_full_table() const {
+  if (linter_ && (linter_->findings_left_out() > 0 || !linter_->limits().empty())) return true;
+  if (incidents_ == nullptr) return false;
+  Summary summary;
+  incidents_->snapshot(summary);
+  const incidents::Observations& seen = summary.observations.value();
+  return std::ranges::any_of(seen.limits, [](const TableLimit& limit) { return limit.left_out > 0; }) ||
+         std::ranges::any_of(seen.signals, [](const auto& s) { return s.second.left_out + s.second.dropped > 0; });
 }
 
 Summary Analyzers::begin_summary(RunStats run) const {

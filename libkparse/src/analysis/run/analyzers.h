@@ -31,6 +31,8 @@ class Analyzers {
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
 
   void tick(std::int64_t time_ns);
+  /// Whether lint or the incident detectors have had no room for something.
+  [[nodiscard]] bool has_full_table() const;
   [[nodiscard]] Summary snapshot(RunStats run) const;
   [[nodiscard]] Summary finish(RunStats run);
 
@@ -48,6 +50,7 @@ class Analyzers {
   std::optional<Linter> linter_, stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;
+  const Analyzer* incidents_ = nullptr;
   AnalyzerSet events_;
 };
 

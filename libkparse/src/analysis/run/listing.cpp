@@ -13,6 +13,7 @@
 #include "analysis/records/record_selection.h"
 #include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
+#include "kparse/analysis/pipeline.h"
 #include "pipeline/asked_packets.h"
 #include "pipeline/event_source.h"
 #include "pipeline/reading.h"
@@ -23,12 +24,30 @@
 namespace kparse::analysis {
 namespace {
 
-Status read_into(Observer& observer, const PipelineOptions& pipeline, const ListingSetup& setup) {
-  Status status;
-  (void)read_events(pipeline, setup.captures, *pipeline.cluster, observer,
-                    {.needs_names = true, .reads_drafts = setup.records.draft != nullptr}, &status);
-  return status;
-}
+/// Reads the input into a listing's observer, and into the caller's analyzers if there are any.
+struct ListingInput {
+  const PipelineOptions& pipeline;
+  const AnalyzerOptions* analyzers;
+  Summary* summary;
+
+  /// `flush` passes on the lines that the observer has buffered.
+  Status read_into(Observer& observer, const ListingSetup& setup, const std::function<void()>& flush) const {
+    PipelineOptions options = pipeline;
+    options.on_wait = [&](std::int64_t waited_ns) {
+      flush();
+      if (pipeline.on_wait) pipeline.on_wait(waited_ns);
+    };
+    if (analyzers != nullptr) {
+      AnalyzerOptions all = *analyzers;
+      all.observers.push_back(&observer);
+      return Pipeline(options, all).run(setup.captures, *summary);
+    }
+    Status status;
+    (void)read_events(options, setup.captures, *options.cluster, observer,
+                      {.needs_names = true, .reads_drafts = setup.records.draft != nullptr}, &status);
+    return status;
+  }
+};
 
 std::string no_message_matches(const MessageFilter& filter, std::uint64_t seen) {
   if (!filter.errors && !filter.slower_than_ns)
@@ -39,24 +58,27 @@ std::string no_message_matches(const MessageFilter& filter, std::uint64_t seen) 
   return fmt::format("No messages match{}. Messages searched: {}", options, human_count(seen));
 }
 
-Status list_messages(const PipelineOptions& pipeline, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+Status list_messages(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+  const PipelineOptions& pipeline = input.pipeline;
   const MessageFilter& filter = setup.message_filter;
-  if (!filter.packets.empty() && std::ranges::count(setup.captures, "-") > 0)
-    return {Failure::bad_argument, "packets cannot be selected in standard input, which can be read only once"};
+  if (!filter.packets.empty() && (pipeline.live != nullptr || std::ranges::count(setup.captures, "-") > 0))
+    return {Failure::bad_argument,
+            "packets cannot be selected in standard input or live traffic, which can be read only once"};
   const std::vector<AskedPacket> packets = look_up(filter.packets, setup.captures, pipeline.archive_limits);
   MessageSelection selection(
       filter, [&packets](const ConversationInfo& c, const Frame& f) { return touches(packets, c, f); }, limit);
   MessageSelection* const selected = selection.filters() || setup.count > 0 ? &selection : nullptr;
+  const auto flush = [&out] { out.flush(); };
   Status status;
   if (setup.listing == Listing::dump) {
-    status = read_into(*make_dump(setup, *pipeline.cluster, out, selected), pipeline, setup);
+    status = input.read_into(*make_dump(setup, *pipeline.cluster, out, selected), setup, flush);
   } else {
     const auto make = setup.format == Format::ndjson ? make_frame_json
                       : setup.format == Format::csv  ? make_frame_csv
                                                      : make_frame_text;
     const std::unique_ptr<FrameRows> rows = make(setup, out);
     Frames frames(*rows, selected);
-    status = read_into(frames, pipeline, setup);
+    status = input.read_into(frames, setup, flush);
   }
   if (selection.seen() > 0 && limit.entries() == 0)
     diagnostics_of(pipeline).warning("", !filter.packets.empty() && packets.empty()
@@ -101,7 +123,8 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
   }
 }
 
-Status list_records(const PipelineOptions& pipeline, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+Status list_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+  const PipelineOptions& pipeline = input.pipeline;
   CsvRenderer csv(out);
   const std::unique_ptr<RecordOut> lines = make_record_out(
       setup, {.recognise = setup.recognise, .draft = setup.records.draft, .short_cuts = pipeline.short_cuts}, out, csv);
@@ -109,17 +132,18 @@ Status list_records(const PipelineOptions& pipeline, const ListingSetup& setup, 
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
   RecordObserver observer(*pipeline.cluster, setup.records, selects ? selection : *lines, pipeline.short_cuts,
                           ProduceHold::default_limit, pipeline.memory_hook);
-  Status status = read_into(observer, pipeline, setup);
+  Status status = input.read_into(observer, setup, [&] {
+    lines->flush();
+    out.flush();
+  });
   lines->flush();
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
   warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
 }
 
-}  // namespace
-
-Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
-            Output& out) noexcept {
+Status list_with(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
+                 Output& out, const AnalyzerOptions* analyzers, Summary* summary) noexcept {
   return guarded([&]() -> Status {
     const Format format = options.format;
     if (format != Format::text && format != Format::ndjson &&
@@ -133,10 +157,23 @@ Status list(const std::vector<std::string>& files, const PipelineOptions& pipeli
     reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
     const ListingSetup setup{options, files};
-    Status status = (options.listing == Listing::records ? list_records : list_messages)(reading, setup, limit, out);
+    Status status = (options.listing == Listing::records ? list_records : list_messages)({reading, analyzers, summary},
+                                                                                         setup, limit, out);
     out.flush();
     return status;
   });
+}
+
+}  // namespace
+
+Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
+            Output& out) noexcept {
+  return list_with(files, pipeline, options, out, nullptr, nullptr);
+}
+
+Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
+            Output& out, const AnalyzerOptions& analyzers, Summary& summary) noexcept {
+  return list_with(files, pipeline, options, out, &analyzers, &summary);
 }
 
 }  // namespace kparse::analysis

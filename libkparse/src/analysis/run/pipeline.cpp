@@ -75,11 +75,8 @@ class Pipeline::Impl {
     if (Status status = start(nullptr); !status.ok()) return status;
     over_ = !events_->status().ok();
     if (over_ || time_ns < std::max(last_packet_ns_, last_tick_ns_)) return events_->status();
-    last_tick_ns_ = time_ns;
     events_->advance(time_ns);
-    ticking_ = true;
-    analyzers_->tick(time_ns);
-    ticking_ = false;
+    tick(time_ns);
     return {};
   }
 
@@ -109,6 +106,21 @@ class Pipeline::Impl {
     return (options_.stop == nullptr || !*options_.stop) && (options_.output == nullptr || options_.output->wanted());
   }
 
+  void tick(std::int64_t time_ns) {
+    last_tick_ns_ = time_ns;
+    ticking_ = true;
+    analyzers_->tick(time_ns);
+    ticking_ = false;
+  }
+
+  /// See AnalyzerOptions::ends_when_full_ns.
+  bool is_time_to_renew(std::int64_t time_ns) {
+    if (!last_check_ns_) last_check_ns_ = time_ns;
+    if (wanted_.ends_when_full_ns == 0 || time_ns - *last_check_ns_ < wanted_.ends_when_full_ns) return false;
+    last_check_ns_ = time_ns;
+    return analyzers_->has_full_table();
+  }
+
   Status check_options() const {
     std::string wrong = wrong_with(wanted_, options_.filter);
     return {wrong.empty() ? Failure::none : Failure::bad_argument, std::move(wrong)};
@@ -118,9 +130,14 @@ class Pipeline::Impl {
   Status start(const PacketSource* source) {
     if (events_) return {};
     if (Status status = check_options(); !status.ok()) return status;
-    analyzers_ = std::make_unique<Analyzers>(wanted_, options_, cluster(), !files_.empty() && threads_of(options_) > 1);
+    analyzers_ = std::make_unique<Analyzers>(wanted_, options_, cluster(),
+                                             !files_.empty() && options_.live == nullptr && threads_of(options_) > 1);
     EventOptions more = analyzers_->event_options();
     more.source = source;
+    more.on_tick = [this](std::int64_t time_ns) {
+      tick(time_ns);
+      return !is_time_to_renew(time_ns);
+    };
     events_ =
         std::make_unique<EventSource>(analyzers_->pipeline_options(), files_, cluster(), analyzers_->observer(), more);
     return {};
@@ -133,6 +150,7 @@ class Pipeline::Impl {
   std::unique_ptr<Analyzers> analyzers_;
   std::unique_ptr<EventSource> events_;
   std::int64_t last_packet_ns_ = -capture::max_time_ns, last_tick_ns_ = -capture::max_time_ns;
+  std::optional<std::int64_t> last_check_ns_;
   bool busy_ = false;  ///< A step is running, so any call comes from one of its callbacks.
   bool ticking_ = false;
   bool over_ = false;

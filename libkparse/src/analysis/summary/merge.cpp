@@ -58,6 +58,7 @@ void merge_run(RunStats& to, RunStats& from) {
   add_up(to.incomplete_datagrams, from.incomplete_datagrams);
   add_up(to.topic_ids.left_out, from.topic_ids.left_out);
   add_up(to.names_cut, from.names_cut);
+  add_up(to.drops, from.drops);
   add_up(to.connections, from.connections);
   explain(to);
 }

@@ -39,12 +39,13 @@ std::string RawSource::open() {
 }
 
 /// False: stopped. A blocking read would notice that only if a signal happened to interrupt this very thread.
-bool RawSource::wait_for_data() const noexcept {
+bool RawSource::wait_for_data() const {
   constexpr int check_ms = 50;
-  if (stop_ == nullptr) return true;
-  while (!stop_->load(std::memory_order_relaxed)) {
+  if (stop_ == nullptr && on_wait_ == nullptr) return true;
+  for (std::int64_t waited_ms = 0; stop_ == nullptr || !stop_->load(std::memory_order_relaxed); waited_ms += check_ms) {
     pollfd input{.fd = fd_, .events = POLLIN, .revents = 0};
     if (regular_) return true;
+    if (on_wait_ != nullptr) (*on_wait_)(waited_ms * 1'000'000);
     const int ready = ::poll(&input, 1, check_ms);
     if (ready > 0 || (ready < 0 && errno != EINTR)) return true;
   }

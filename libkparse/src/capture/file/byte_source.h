@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,6 +30,9 @@ class ByteSource {
   std::optional<Damage> damage_;
 };
 
+/// See PipelineOptions::on_wait.
+using OnWait = std::function<void(std::int64_t)>;
+
 /// A file as it is. Not opened before the first read.
 class RawSource : public ByteSource {
  public:
@@ -52,12 +56,15 @@ class RawSource : public ByteSource {
   [[nodiscard]] bool regular() const noexcept { return regular_; }
   /// From now on the file is open during a read only. Has no effect on what isn't a regular file.
   void close_between_reads() noexcept;
+  /// Called before each read of what is not a regular file. It must outlive this object, and may be null or empty.
+  void set_on_wait(const OnWait* on_wait) noexcept { on_wait_ = on_wait != nullptr && *on_wait ? on_wait : nullptr; }
 
  private:
-  [[nodiscard]] bool wait_for_data() const noexcept;
+  [[nodiscard]] bool wait_for_data() const;
 
   std::string name_, member_;
   const std::atomic<bool>* stop_;
+  const OnWait* on_wait_ = nullptr;
   int fd_ = -1;
   bool regular_ = false;
   bool close_between_reads_ = false;

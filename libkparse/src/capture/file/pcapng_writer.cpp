@@ -64,7 +64,7 @@ void PcapngWriter::interface(std::uint16_t link_type, std::uint32_t snaplen) {
 void PcapngWriter::secrets(std::uint32_t type, std::string_view data) { sink_(secrets_block(type, data, false)); }
 
 void PcapngWriter::packet(std::uint32_t interface, std::int64_t time_ns, std::initializer_list<Bytes> parts,
-                          std::uint32_t wire_length) {
+                          std::uint32_t wire_length, std::string_view comment) {
   std::size_t size = 0;
   for (const Bytes& b : parts) size += b.size();
   const auto captured = static_cast<std::uint32_t>(size);
@@ -73,6 +73,11 @@ void PcapngWriter::packet(std::uint32_t interface, std::int64_t time_ns, std::in
   u32(interface).u32(static_cast<std::uint32_t>(time >> 32)).u32(static_cast<std::uint32_t>(time));
   u32(captured).u32(std::max(captured, wire_length));
   for (const Bytes& b : parts) block_ += text(b);
+  if (!comment.empty()) {
+    pad();
+    option(1, comment);
+    u32(0);
+  }
   end();
 }
 

@@ -27,7 +27,7 @@ class PcapngWriter {
   void secrets(std::uint32_t type, std::string_view data);
   /// The packet's bytes are those of `parts`, one after another. `wire_length`: 0 as many as there are.
   void packet(std::uint32_t interface, std::int64_t time_ns, std::initializer_list<Bytes> parts,
-              std::uint32_t wire_length = 0);
+              std::uint32_t wire_length = 0, std::string_view comment = {});
 
  private:
   PcapngWriter& u16(std::uint16_t);

@@ -42,6 +42,7 @@ class Source {
     raw_.close_between_reads();
     holds_ = false;
   }
+  void set_on_wait(const OnWait* on_wait) noexcept { raw_.set_on_wait(on_wait); }
   /// After open(): see Window. Not together with close_between_reads().
   void read_ahead() noexcept {
     if (regular()) window_->read_ahead();

@@ -53,6 +53,7 @@ void Timeline::peek(Input& in) {
   constexpr std::size_t small = 4u << 10;
   FileInfo& info = files_[in.number];
   auto s = std::make_unique<Source>(info.name, in.number, options_.stop, small, options_.archive_limits);
+  s->set_on_wait(options_.on_wait);
   const bool packet = s->open() && s->next(in.head);
   if (packet) {
     in.first_time = in.head.stamp.time_ns;

@@ -19,6 +19,7 @@ struct TimelineOptions {
   std::size_t max_open = 64;                ///< files held open at once; more that overlap are opened for each read
   bool read_ahead = false;                  ///< by a thread for a file, at most two at a time
   DecompressLimits archive_limits = {};
+  const OnWait* on_wait = nullptr;          ///< see RawSource
 };
 
 /// Order: files that don't overlap follow one another by the time of their first packets; overlapping ones are merged

@@ -42,9 +42,8 @@ std::uint16_t checksum(std::uint64_t s) {
   return static_cast<std::uint16_t>(~s);
 }
 
-}  // namespace
-
-void write_segment(PcapngWriter& to, std::int64_t time_ns, const Segment& s) {
+/// Calls `use(IP header, TCP header, length on the wire)`.
+void with_headers(const Segment& s, const auto& use) {
   const Endpoint &source = s.source, &destination = s.destination;
   const std::size_t tcp_size = 20 + std::min<std::size_t>(s.options.size() / 4 * 4, 40);
   const std::size_t payload = std::max<std::size_t>(s.payload.size(), s.wire_payload);
@@ -65,7 +64,20 @@ void write_segment(PcapngWriter& to, std::int64_t time_ns, const Segment& s) {
   }
   ip.put(source).put(destination);
   if (!source.v6) ip.set16(10, checksum(sum(ip.view())));
-  to.packet(0, time_ns, {ip.view(), tcp.view(), s.payload}, static_cast<std::uint32_t>(ip.view().size() + length));
+  use(ip.view(), tcp.view(), static_cast<std::uint32_t>(ip.view().size() + length));
+}
+
+}  // namespace
+
+void write_segment(PcapngWriter& to, std::int64_t time_ns, const Segment& s) {
+  with_headers(s, [&](Bytes ip, Bytes tcp, std::uint32_t length) { to.packet(0, time_ns, {ip, tcp, s.payload}, length); });
+}
+
+void build_packet(const Segment& s, std::vector<std::uint8_t>& packet) {
+  packet.clear();
+  with_headers(s, [&](Bytes ip, Bytes tcp, std::uint32_t) {
+    for (const Bytes part : {ip, tcp, s.payload}) packet.insert(packet.end(), part.begin(), part.end());
+  });
 }
 
 }  // namespace kparse::capture

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "capture/file/pcapng_writer.h"
 #include "capture/net/segment.h"
@@ -18,5 +19,7 @@ inline constexpr std::size_t max_payload = 65535 - 40 - 40;
 /// `wire_payload` above the payload's size: the packet is cut there, as by a snapshot length; its checksum is then that
 /// of a payload which goes on with zeros. `options` are padded to whole words by the caller.
 void write_segment(PcapngWriter&, std::int64_t time_ns, const Segment&);
+/// Replaces `packet` with the same raw IP packet.
+void build_packet(const Segment&, std::vector<std::uint8_t>& packet);
 
 }  // namespace kparse::capture

@@ -97,6 +97,7 @@ struct TcpOptions {
   bool short_cut = true;  ///< for segments that come in turn; off to test that it changes nothing
   std::int64_t idle_timeout_ns = 0;  ///< for advance(); 0: none
   MemoryHook memory_hook = nullptr;
+  std::int64_t longest_wait_ns = Waits::longest_ns;
 };
 
 /// Not thread-safe. Memory: about 1 KiB a live connection, plus what is held, both bounded. In-order bytes are passed
@@ -115,6 +116,8 @@ class TcpTable final : Waits::Owner {
   void add(const Segment&, const Stamp&, Flow* guess = nullptr);
   /// Time passes without a packet: ends the waits that are overdue, and closes idle connections.
   void advance(std::int64_t time_ns);
+  /// The input has paused, so no reordered packet is on its way: ends the waits, and leaves the clock as it is.
+  void pause();
   /// The end of the capture: closes all connections, in order of their numbers.
   void finish();
   [[nodiscard]] const TcpStats& stats() const noexcept { return stats_; }
@@ -201,6 +204,7 @@ class TcpTable final : Waits::Owner {
   void update_wait(Conn&);
   static Moment oldest_waiting(const Conn&);
   void end_wait(void* subject, bool early) override;
+  bool needs_more_time(void* subject) override;
   void give_up_overdue(Conn&, const Moment& oldest, bool early);
   void expire_stalled();
   void release_events();
@@ -246,7 +250,7 @@ class TcpTable final : Waits::Owner {
   bool forgot_closed_ = false;
   Stamp now_;
   Novelty novelty_ = Novelty::retransmitted;  // of the segment that is being processed
-  Waits waits_{now_};
+  Waits waits_{now_, options_.longest_wait_ns};
   SequenceIndex index_;
 };
 

@@ -43,6 +43,22 @@ void TcpTable::advance(std::int64_t time_ns) {
   waits_.finish_tick();
 }
 
+void TcpTable::pause() {
+  if (!waits_.active()) return;
+  while (waits_.oldest_may_end()) waits_.end_oldest(true);
+  release_events();
+  waits_.finish_tick();
+}
+
+bool TcpTable::needs_more_time(void* subject) {
+  const Conn& c = *static_cast<Conn*>(subject);
+  const auto acknowledged_hole = [](const Direction& d) {
+    return d.based && d.acked_known && d.acked > d.next && d.next < d.fin;
+  };
+  return std::ranges::any_of(c.directions_, acknowledged_hole) &&
+         elapsed_ns(c.wait_.since().time_ns, now_.time_ns) < options_.wait_ns;
+}
+
 void TcpTable::update_wait(Conn& c) {
   const auto waiting = [](const Direction& d) { return has_waiting_segments(d) || has_marks(d); };
   if (c.closed_ || !(c.lingers_ || std::ranges::any_of(c.directions_, waiting))) return waits_.release(c.wait_);

@@ -34,10 +34,16 @@ bool Waits::end_oldest(bool early) {
   const Entry& oldest = entries_.begin()->second;
   const std::int64_t waited_ns = elapsed_ns(oldest.since.time_ns, now_.time_ns);
   const bool overdue =
-      waited_ns >= longest_ns || (waited_ns >= usual_ns && position_ - oldest.registered >= usual_packets);
+      waited_ns >= quiet_ns_ || (waited_ns >= usual_ns && position_ - oldest.registered >= usual_packets);
   if (!overdue && !early && recent_.size() < most_packets) return false;
   oldest.owner->end_wait(oldest.subject, !overdue);
   return true;
+}
+
+bool Waits::oldest_may_end() const {
+  if (entries_.empty()) return false;
+  const Entry& oldest = entries_.begin()->second;
+  return !oldest.owner->needs_more_time(oldest.subject);
 }
 
 void Waits::finish_packet() {

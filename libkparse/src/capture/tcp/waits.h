@@ -24,6 +24,8 @@ class Waits {
   static constexpr std::uint64_t usual_packets = 256;
   /// ...or, on a quiet link, after this much time alone...
   static constexpr std::int64_t longest_ns = 10'000'000'000;
+  /// ...which is less on an interface, where packets come in order and someone is watching...
+  static constexpr std::int64_t longest_live_ns = 250'000'000;
   /// ...or, on a busy one, after this many packets alone.
   static constexpr std::size_t most_packets = 1u << 17;
 
@@ -33,6 +35,8 @@ class Waits {
     /// The wait of `subject` is over: deliver its oldest data, then release its ticket or renew it with a later packet.
     /// `early`: a memory limit ended it before its time.
     virtual void end_wait(void* subject, bool early) = 0;
+    /// Whether ending the wait now could count bytes as lost that are only a moment late.
+    [[nodiscard]] virtual bool needs_more_time(void* /*subject*/) { return false; }
   };
 
  private:
@@ -58,7 +62,8 @@ class Waits {
   };
 
   /// `now` always names the packet that is being processed, and must outlive this object.
-  explicit Waits(const Stamp& now) : now_(now) {}
+  /// `quiet_ns` replaces `longest_ns`.
+  explicit Waits(const Stamp& now, std::int64_t quiet_ns = longest_ns) : now_(now), quiet_ns_(quiet_ns) {}
 
   /// Starts a wait, or moves the ticket's wait to another packet.
   void hold(Ticket&, Owner&, void* subject, const Stamp& since);
@@ -74,6 +79,8 @@ class Waits {
 
   /// Ends the oldest wait if it is overdue, or regardless with `early`. False: no wait was ended.
   bool end_oldest(bool early);
+  /// Whether there is a wait, and the oldest does not need more time.
+  [[nodiscard]] bool oldest_may_end() const;
   /// Call after each packet while active().
   void finish_packet();
   /// Call instead when only the time of now() has moved.
@@ -85,6 +92,7 @@ class Waits {
   void forget_packets() noexcept;
 
   const Stamp& now_;
+  const std::int64_t quiet_ns_;
   bool active_ = false;
   std::uint64_t position_ = 1;  // of now_; counts only while active
   Entries entries_;

@@ -19,6 +19,10 @@ constexpr std::string_view instead[] = {"KP-VER-DROPPED",   "KP-SASL-MISSING", "
 
 bool of_group(std::int16_t key) noexcept { return key == api_key::join_group || key == api_key::sync_group; }
 
+bool expects_response(const Asked& a) noexcept {
+  return a.api_key >= 0 && a.api_key != api_key::controlled_shutdown && a.whole;
+}
+
 /// Offsets inside TLS are not those of the TCP stream.
 bool never_arrived(const Conn& c, const Asked& a) noexcept {
   const Stall* const stall = c.delivery->flow(c.direction_of(Side::client)).stall.get();
@@ -43,7 +47,7 @@ class NoResponse final : public Rule {
     if (r.matched && of_group(r.api_key)) state_[c].joined = r.frame.completed;
   }
   void on_unanswered(const Conn& c, const Asked& a) override {
-    if (a.api_key < 0 || a.api_key == api_key::controlled_shutdown || !a.whole) return;
+    if (!expects_response(a)) return;
     State& s = state_[c];
     if (room_.beside(s.open.size(), false)) {
       s.open.push_back(a);
@@ -52,12 +56,16 @@ class NoResponse final : public Rule {
     }
   }
 
+  void on_waiting(const Conn& c, const Stamp& now) override {
+    const Asked& oldest = c.outstanding.front();
+    if (expects_response(oldest) && silence_counts(c)) judge(c, state_[c].wait_ms(oldest), oldest, now);
+  }
+
   void on_close(const Conn& c, const Stamp& at) override {
     if (const State* const s = state_.find(c); s && silence_counts(c)) {
       std::int64_t wait_ms = 0;  // answers come in order: who stands behind one that may wait waits too
       for (const Asked& a : s->open) {
-        if (of_group(a.api_key)) wait_ms = std::max(wait_ms, s->group_ms);
-        if (a.api_key == api_key::fetch || a.api_key == api_key::share_fetch) wait_ms = std::max(wait_ms, s->fetch_ms);
+        wait_ms = std::max(wait_ms, s->wait_ms(a));
         judge(c, wait_ms, a, at);
       }
       room_.leave_out(s->more);
@@ -71,6 +79,11 @@ class NoResponse final : public Rule {
     Stamp joined;                             ///< the broker reads on only once it has answered that
     std::vector<Asked> open;
     std::uint64_t more = 0;
+
+    [[nodiscard]] std::int64_t wait_ms(const Asked& a) const noexcept {
+      if (a.api_key == api_key::fetch || a.api_key == api_key::share_fetch) return fetch_ms;
+      return of_group(a.api_key) ? group_ms : 0;
+    }
   };
 
   void judge(const Conn& c, std::int64_t wait_ms, const Asked& a, const Stamp& at) {

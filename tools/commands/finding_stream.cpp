@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: MIT
+#include "commands/finding_stream.h"
+
+#include <cstdlib>
+
+#include <fmt/format.h>
+
+#include "analysis/findings/findings_out.h"
+#include "pipeline/reading.h"
+#include "render/json_renderer.h"
+
+namespace kparse::cli {
+
+FindingStream::FindingStream(Context& context, const findings::Baseline& known, Severity least)
+    : context_(context), known_(known), least_(least), live_(context.feed != nullptr) {}
+
+void FindingStream::on_finding(const Finding& finding, const Stamp& /*at*/) noexcept {
+  if (finding.order < next_order_) return;
+  next_order_ = finding.order + 1;
+  if (overdue_.empty() || !overdue_.contains(fingerprint(finding))) add(finding);
+}
+
+void FindingStream::on_overdue(const Finding& finding) noexcept {
+  overdue_.insert(fingerprint(finding));
+  add(finding);
+}
+
+void FindingStream::add(const Finding& finding) {
+  constexpr std::int64_t recent_ns = 60'000'000'000;
+  if (finding.severity() < least_ || known_.has(finding)) return;
+  held_.push_back(finding);
+  if (live_ || std::abs(wall_clock_ns() - finding.places.front().time_ns) < recent_ns) release();
+}
+
+void FindingStream::on_wait(std::int64_t waited_ns) {
+  if (waited_ns >= pipe_pause_ns && !held_.empty()) release();
+  context_.out.flush();
+}
+
+void FindingStream::release() {
+  live_ = printed_ = true;
+  for (const Finding& finding : held_) print(finding);
+  held_.clear();
+}
+
+void FindingStream::print(const Finding& finding) {
+  if (context_.options.format == Format::text) return context_.out.write(finding_line(finding, context_.color()));
+  JsonRenderer json(context_.out);
+  Fields fields(json, context_.options.captures);
+  fields.object({}, [&] {
+    describe(fields, finding);
+    fields.flag("early", true);
+  });
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+// Prints each finding when it first occurs, for traffic that is being captured now.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "commands/command.h"
+#include "kparse/lint.h"
+#include "lint/baseline.h"
+
+namespace kparse::cli {
+
+/// A stored capture that comes through a pipe must give the same output as its file. So findings from a pipe are held
+/// until it shows itself to be live, by a recent packet time or by a pause.
+class FindingStream final : public FindingListener {
+ public:
+  /// The arguments must outlive this object. The format must be text or ndjson.
+  FindingStream(Context& context, const findings::Baseline& known, Severity least);
+
+  void on_finding(const Finding& finding, const Stamp& at) noexcept override;
+  void on_overdue(const Finding& finding) noexcept override;
+  /// For PipelineOptions::on_wait.
+  void on_wait(std::int64_t waited_ns);
+  /// Whether anything was printed.
+  [[nodiscard]] bool printed() const noexcept { return printed_; }
+
+ private:
+  void add(const Finding& finding);
+  void release();
+  void print(const Finding& finding);
+
+  Context& context_;
+  const findings::Baseline& known_;
+  const Severity least_;
+  bool live_, printed_ = false;
+  std::size_t next_order_ = 0;
+  std::set<std::string> overdue_;  ///< Fingerprints.
+  std::vector<Finding> held_;
+};
+
+}  // namespace kparse::cli

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: MIT
+#include "commands/lint_run.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <CLI/App.hpp>
+
+#include "analysis/findings/findings_out.h"
+#include "commands/finding_stream.h"
+#include "commands/live_input.h"
+#include "commands/own_input.h"
+
+namespace kparse::cli {
+
+void LintRun::add_options(CLI::App& app) {
+  rules_.add(app);
+  config_.add(app);
+  app.add_option("--baseline", baseline_, "Hide the findings listed in FILE; --fail-on ignores them too")
+      ->type_name("FILE")
+      ->group("Findings");
+  app.add_option("--write-baseline", write_baseline_, "Save the findings to FILE, for use with --baseline")
+      ->type_name("FILE")
+      ->group("Findings");
+  app.add_option("--fail-on", fail_on_text_,
+                 "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never")
+      ->type_name("SEVERITY")
+      ->group("Findings");
+  app.add_flag("--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)")
+      ->group("Output");
+}
+
+int LintRun::load(Context& context, std::string_view command) {
+  findings::Config config;
+  if (!config_.load(context, config)) return status_usage;
+  if (const int wrong = rules_.load(context, command, config, options_)) return wrong;
+  fail_on_ = config.fail_on;
+  if (fail_on_text_) {
+    const auto parsed = findings::parse_fail_on(*fail_on_text_);
+    if (!parsed)
+      return usage_error(
+          context, command,
+          fmt::format("--fail-on: invalid severity '{}' (expected error, warning, notice, info or never)",
+                      *fail_on_text_));
+    fail_on_ = *parsed;
+  }
+  // A baseline that is being written is what there is, not what is new.
+  const std::string& baseline = !baseline_.empty() || !write_baseline_.empty() ? baseline_ : config.baseline;
+  if (!baseline.empty()) {
+    if (const std::string wrong = known_.read(baseline); !wrong.empty()) {
+      context.diagnostics.error(baseline, wrong);
+      return status_input;
+    }
+  }
+  if (write_baseline_ == "-") {
+    context.diagnostics.error("", "--write-baseline needs a file name, because the findings go to standard output");
+    return status_usage;
+  }
+  if (is_own_input(write_baseline_, context.options.captures, context.diagnostics)) return status_usage;
+  return status_done;
+}
+
+bool LintRun::lists_infos() const noexcept { return !options_.select.empty() || fail_on_.at_least == Severity::info; }
+
+bool LintRun::fails(const Findings& found) const {
+  const std::optional<Severity> least = fail_on_.at_least;
+  return least && std::ranges::any_of(found.findings, [&](const Finding& f) { return f.severity() >= *least; });
+}
+
+void LintRun::show(Context& context, Summary& summary) const {
+  Findings& found = summary.shards.front().findings.value();
+  found.known = std::erase_if(found.findings, [this](const Finding& f) { return known_.has(f); });
+  if (context.options.format == Format::ndjson)
+    for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
+  context.show(summary, {.view = View::findings, .all = all_, .list_infos = lists_infos()});
+}
+
+int LintRun::run(Context& context, const RecordOptions& records, const Analyze& analyze) {
+  const Format format = context.options.format;
+  const bool live = context.feed != nullptr;
+  const bool streams =
+      (format == Format::text || format == Format::ndjson) &&
+      (live || (context.options.output_file.empty() && std::ranges::any_of(context.options.captures, is_pipe)));
+  // Opened now, because a live capture drops the right to create it.
+  FileOutput baseline(context.diagnostics);
+  if (live && !write_baseline_.empty() && !baseline.open(write_baseline_, true)) return status_input;
+
+  AnalyzerOptions analyzers{.report = false, .lint = options_, .records = records};
+  analyzers.lint->streams = streams;
+  if (live && streams && write_baseline_.empty()) analyzers.ends_when_full_ns = live_renewal_ns;
+  Summary summary;
+  int status = status_done;
+  bool failed = false;
+  do {
+    const bool with_infos = all_ || lists_infos() || format == Format::ndjson;
+    FindingStream stream(context, known_, with_infos ? Severity::info : Severity::notice);
+    PipelineOptions options = context.options;
+    if (streams) {
+      analyzers.finding_listener = &stream;
+      options.on_wait = [&stream](std::int64_t waited_ns) { stream.on_wait(waited_ns); };
+      options.output = &context.out;
+    }
+    status = exit_status(analyze(options, analyzers, summary));
+    if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
+    if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
+    show(context, summary);
+    failed = failed || fails(summary.shards.front().findings.value());
+  } while (analyzers.ends_when_full_ns != 0 && status == status_done && starts_anew(context));
+
+  if (!write_baseline_.empty()) {
+    if (!live && !baseline.open(write_baseline_)) return status_input;
+    baseline.write(findings::baseline_text(summary.shards.front().findings.value().findings));
+    if (!baseline.commit()) return status_input;
+  }
+  if (status != status_done) return status;
+  return fail_on_.at_least ? fail_on_status(context, summary.run, failed) : status_done;
+}
+
+}  // namespace kparse::cli
