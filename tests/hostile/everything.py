@@ -11,6 +11,7 @@ OTHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "sa
 # nothing of a capture. A command that isn't here is an error: new ones have to be looked at.
 RUNS = {
     "report": [["--details", "--lint"], ["--separate"]],
+    "top": [["--by", by] for by in ("topic", "client", "broker", "group")],
     "frames": [[]],
     "dump": [["--records", r, "--bytes", b] for r, b in (("none", "auto"), ("batches", "hex"), ("full", "auto"), ("full", "base64"), ("full", "hex"))],
     "records": [["--bytes", b, "--recognise"] for b in ("auto", "base64", "hex", "none")],

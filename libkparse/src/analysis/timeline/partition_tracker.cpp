@@ -67,6 +67,7 @@ void PartitionTracker::update(Reader& reader, std::int64_t end) {
   // No real lag is this large, and with it no sum over partitions can overflow.
   const std::int64_t lag = std::clamp<std::int64_t>(end - reader.committed, 0, std::int64_t{1} << 44);
   group.lag += lag - std::exchange(reader.lag, lag);
+  group.lag_known = true;
   if (lag > reader.peak) {
     reader.peak = lag;
     reader.peak_at = exchanges_.now;
@@ -133,6 +134,7 @@ void PartitionTracker::on_error(const ErrorSeen& error) {
   if (group == groups_.end()) return;
   ++group->second.term;
   group->second.lag = 0;
+  group->second.lag_known = false;
 }
 
 void PartitionTracker::on_group_answer(const GroupCall& call, const GroupAnswer& answer) {
@@ -148,6 +150,11 @@ void PartitionTracker::on_group_answer(const GroupCall& call, const GroupAnswer&
 void PartitionTracker::on_leader(const LeaderTold& leader) {
   Partition* const partition = leader.leader >= 0 ? partition_of(leader.topic, leader.partition) : nullptr;
   if (partition != nullptr && update_leader(partition->leadership, leader)) count(timeline_.leader_changes, 0);
+}
+
+std::optional<std::int64_t> PartitionTracker::lag_of(std::string_view group) const {
+  const auto found = groups_.find(group);
+  return found != groups_.end() && found->second.lag_known ? std::optional(found->second.lag) : std::nullopt;
 }
 
 void PartitionTracker::add_results(Timeline& copy) const {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "analysis/common/exchanges.h"
@@ -21,6 +22,8 @@ class PartitionTracker final : public Observer {
 
   /// Adds the peaks of the partitions, and the limits that were reached, to a copy of the timeline.
   void add_results(Timeline& copy) const;
+  /// The present lag over those partitions whose end and committed offset were seen. Nothing if there are none.
+  [[nodiscard]] std::optional<std::int64_t> lag_of(std::string_view group) const;
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets | Wants::groups | Wants::cluster; }
   void on_partition_fetched(const PartitionFetched& fetched) override;
@@ -36,6 +39,7 @@ class PartitionTracker final : public Observer {
     std::string_view name;
     GroupLag* row = nullptr;
     std::int64_t lag = 0;
+    bool lag_known = false;
     std::int32_t generation = -1;
     std::uint32_t term = 0;  ///< Counts changes of coordinator. Commits from an earlier term may be outdated.
   };

@@ -4,19 +4,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/common/broker_speed.h"
 #include "analysis/report/latency.h"
 #include "analysis/timeline/buckets.h"
-#include "kparse/api_key.h"
-#include "kparse/long_poll.h"
 
 namespace kparse::analysis::timeline {
 namespace {
 
 constexpr std::uint64_t size_field = 4;
-/// A request that has waited less when the capture ends is simply in flight.
-constexpr std::int64_t least_overdue_ns = 1'000'000'000;
-
-bool waits_for_members(std::int16_t key) noexcept { return key == api_key::join_group || key == api_key::sync_group; }
 
 void add_to(Row& row, std::int64_t bucket, const Counts& counts) {
   bucket_at(row.buckets, bucket).merge(counts);
@@ -94,8 +89,7 @@ void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response&
   counts.responses = 1;
   counts.response_bytes = response.frame.size + size_field;
   if (!response.matched) return add_message(-1);
-  const bool kept_to_wait = message_.max_wait_ms >= 0 && !exceeds_wait(message_.max_wait_ms, response.latency_ns);
-  if (response.timed() && !kept_to_wait && !waits_for_members(response.api_key)) add_latency(response.latency_ns);
+  if (shows_broker_speed(response, message_.max_wait_ms)) add_latency(response.latency_ns);
   add_message(response.api_key);
   for (Row* topic : produced_to_)
     add_to(*topic, bucket_,
@@ -157,12 +151,10 @@ void TrafficCounter::on_throttle(std::int32_t ms) {
   if (ms > 0) message_.counts.throttle_ms += static_cast<std::uint64_t>(ms);
 }
 
-// Leaving these out would make a frozen broker look fast.
 void TrafficCounter::on_unanswered(const ConversationInfo& c, std::uint64_t /*serial*/) {
+  if (!waited_in_vain(exchanges_)) return;
   const Exchange* const request = exchanges_.exchange;
-  if (request == nullptr || waits_for_members(request->api_key) || exchanges_.overdue_ns() < least_overdue_ns) return;
   const Link& link = *exchanges_.link;
-  if (!exchanges_.is_sure(link, *request)) return;
   begin_message();
   const std::int64_t waited_ns = exchanges_.now.time_ns - request->sent_ns;
   add_latency(waited_ns);

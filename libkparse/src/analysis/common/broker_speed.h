@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: MIT
+// Which latencies show how fast a broker is, for the views that mix all APIs.
+#pragma once
+
+#include <cstdint>
+
+#include "analysis/common/exchanges.h"
+#include "kparse/api_key.h"
+#include "kparse/long_poll.h"
+
+namespace kparse::analysis {
+
+[[nodiscard]] inline bool waits_for_members(std::int16_t key) noexcept {
+  return key == api_key::join_group || key == api_key::sync_group;
+}
+
+/// `max_wait_ms` is negative for a request that does not wait for data.
+[[nodiscard]] inline bool shows_broker_speed(const Response& response, std::int32_t max_wait_ms) noexcept {
+  const bool kept_to_wait = max_wait_ms >= 0 && !exceeds_wait(max_wait_ms, response.latency_ns);
+  return response.timed() && !kept_to_wait && !waits_for_members(response.api_key);
+}
+
+/// For on_unanswered(): whether the request's wait counts as a latency. Leaving these out would make a frozen broker
+/// look fast.
+[[nodiscard]] inline bool waited_in_vain(const Exchanges& exchanges) noexcept {
+  // A request that has waited less when the capture ends is simply in flight.
+  constexpr std::int64_t least_overdue_ns = 1'000'000'000;
+  const Exchange* const request = exchanges.exchange;
+  return request != nullptr && !waits_for_members(request->api_key) && exchanges.overdue_ns() >= least_overdue_ns &&
+         exchanges.is_sure(*exchanges.link, *request);
+}
+
+}  // namespace kparse::analysis

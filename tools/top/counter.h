@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+// Counts requests and responses into the Window.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "analysis/common/exchanges.h"
+#include "kparse/compress.h"
+#include "kparse/events.h"
+#include "top/members.h"
+#include "top/window.h"
+
+namespace kparse::top {
+
+/// It must get each event after `context` and `exchanges`.
+class Counter final : public Observer {
+ public:
+  Counter(Window& window, const RecordOptions& records) : window_(window), record_options_(records) {}
+
+  /// Before the first event, and again whenever these are replaced.
+  void attach(const FrameContext& context, const Exchanges& exchanges) noexcept {
+    context_ = &context;
+    exchanges_ = &exchanges;
+  }
+  [[nodiscard]] Members& members() noexcept { return members_; }
+  /// Open connections that have had a message.
+  [[nodiscard]] std::uint64_t connections() const noexcept { return open_; }
+  [[nodiscard]] std::uint64_t unreadable_batches() const noexcept { return unreadable_batches_; }
+  [[nodiscard]] std::uint64_t unreadable_messages() const noexcept { return unreadable_messages_; }
+  [[nodiscard]] std::uint64_t unmatched_responses() const noexcept { return unmatched_responses_; }
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::groups | Wants::offsets; }
+  void begin_request(const ConversationInfo& c, const Request& request) override;
+  void end_request(const ConversationInfo& c, const Request& request, const Error& error) override;
+  void begin_response(const ConversationInfo& c, const Response& response) override;
+  void end_response(const ConversationInfo& c, const Response& response, const Error& error) override;
+  void on_records(const RecordsSeen& records) override;
+  void on_produce_answered(const ProduceAnswered& answer) override;
+  void on_error(const ErrorSeen& error) override;
+  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
+  void on_group(const GroupSeen& group) override;
+  void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override;
+  void on_offset_commit(const OffsetCommit& commit) override;
+  void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override;
+  void on_close(const ConversationInfo& c, Stamp at) override;
+
+ private:
+  /// The message that is being read. Its Traffic is known only at its end, so the keys do not have it yet.
+  struct Message {
+    bool is_request = false;
+    std::int32_t max_wait_ms = -1;
+    Counts counts = {};
+    std::map<RowKey, Counts> topics = {}, groups = {};
+  };
+  struct Connection {
+    RequestMap<std::string, 4096> groups;  ///< Of the pending requests, because few responses name their group.
+  };
+
+  Connection& connection(const ConversationInfo& c);
+  Counts& topic(const TopicRef& topic);
+  void recall_groups(const ConversationInfo& c, std::uint64_t serial);
+  void add_message(const ConversationInfo& c, std::optional<std::int64_t> latency_ns);
+
+  Window& window_;
+  RecordOptions record_options_;
+  Scratch scratch_;
+  const FrameContext* context_ = nullptr;
+  const Exchanges* exchanges_ = nullptr;
+  Message message_;
+  Members members_;
+  ConnectionMap<Connection> connections_;
+  std::uint64_t open_ = 0, unreadable_batches_ = 0, unreadable_messages_ = 0, unmatched_responses_ = 0;
+};
+
+}  // namespace kparse::top

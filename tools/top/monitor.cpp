@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: MIT
+#include "top/monitor.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/incidents/incident_analyzer.h"
+#include "analysis/incidents/incidents_out.h"
+#include "analysis/report/report_observer.h"
+#include "analysis/timeline/buckets.h"
+#include "analysis/timeline/partition_tracker.h"
+#include "pipeline/reading.h"
+#include "render/human.h"
+
+namespace kparse::top {
+namespace {
+
+/// How long an incident stays after its end. Some are only recognised when they are over.
+constexpr std::int64_t incident_linger_ns = 10 * second_ns;
+
+bool selects_messages(const FilterOptions& filter) noexcept {
+  return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
+}
+
+void name_brokers(std::vector<Row>& rows, const report::Traffic& traffic) {
+  std::map<std::string_view, std::int32_t> ids;
+  for (const report::NamedBroker& broker : report::named_brokers(traffic.servers, traffic.endpoints))
+    if (broker.server != nullptr && broker.id) ids.emplace(broker.server->address, *broker.id);
+  for (Row& row : rows)
+    if (const auto id = ids.find(row.key.name); id != ids.end()) row.broker_id = id->second;
+}
+
+}  // namespace
+
+/// The report is only needed for the names of brokers and controllers, and would decompress every batch.
+class WithoutRecords final : public ForwardingObserver {
+ public:
+  explicit WithoutRecords(Observer& next) : ForwardingObserver(next) {}
+  void on_records(const RecordsSeen& /*records*/) override {}
+};
+
+/// The analyzers whose tables never drop an entry.
+struct Monitor::Detectors {
+  Detectors(const Cluster& cluster, bool short_cuts, AnalyzerSet& observers)
+      : context(cluster), report({}, report::no_register(), short_cuts) {
+    observers.add(context);
+    observers.add(exchanges);
+    observers.add(to_report);
+    observers.add(partitions);
+    incidents = std::make_unique<incidents::IncidentAnalyzer>(exchanges, observers, false);
+  }
+
+  void snapshot(Summary& summary) const {
+    context.cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+    summary.shards.emplace_back();
+    report.snapshot(summary);
+    partitions.add_results(summary.timeline.emplace());
+    incidents->snapshot(summary);
+  }
+
+  FrameContext context;
+  Exchanges exchanges{context};
+  ExchangesCloser closer{exchanges};
+  report::ReportObserver report;
+  WithoutRecords to_report{report};
+  timeline::Timeline history;
+  timeline::PartitionTracker partitions{exchanges, history};
+  std::unique_ptr<incidents::IncidentAnalyzer> incidents;
+};
+
+Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>& files, const PacketSource* source,
+                 Cluster& cluster, const Options& options)
+    : as_given_(reading),
+      without_selection_(reading),
+      options_(options),
+      cluster_(cluster),
+      window_(options.intervals, options.interval_ns),
+      counter_(window_, options.records),
+      selection_(reading, cluster, counter_) {
+  without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
+  start_detectors();
+  events_.emplace(without_selection_, files, cluster, observers_, EventOptions{.as_given = &reading, .source = source});
+}
+
+Monitor::~Monitor() = default;
+
+void Monitor::start_detectors() {
+  AnalyzerSet observers;
+  auto fresh = std::make_unique<Detectors>(cluster_, as_given_.short_cuts, observers);
+  if (detectors_) {
+    detectors_->context.each_open([&](const ConversationInfo& c) {
+      if (detectors_->exchanges.find(c) != nullptr) observers.on_conversation(c);
+    });
+  }
+  observers.add(selection_);
+  observers.add(fresh->closer);
+  counter_.attach(fresh->context, fresh->exchanges);
+  observers_ = std::move(observers);
+  detectors_ = std::move(fresh);
+}
+
+void Monitor::advance(std::int64_t time_ns) {
+  if (time_ns < last_packet_ns_) return;
+  events_->advance(time_ns);
+  Exchanges& exchanges = detectors_->exchanges;
+  exchanges.advance({.time_ns = time_ns, .packet = exchanges.now.packet, .file = exchanges.now.file});
+}
+
+std::vector<NotSeen> Monitor::not_counted() const {
+  std::vector<NotSeen> list;
+  if (const std::uint64_t n = counter_.unreadable_messages(); n > 0)
+    list.push_back({"unreadableMessages", n, "the content of " + plural(n, "message") + " that did not decode"});
+  if (const std::uint64_t n = counter_.unreadable_batches(); n > 0)
+    list.push_back({"unreadableBatches", n, "the records of " + plural(n, "unreadable batch", "unreadable batches")});
+  if (const std::uint64_t n = counter_.unmatched_responses(); n > 0)
+    list.push_back({"unmatchedResponses", n, plural(n, "response") + " whose request is missing"});
+  return list;
+}
+
+Sample Monitor::make_sample(std::int64_t time_ns, RunStats run) {
+  Sample sample;
+  sample.time_ns = time_ns;
+  sample.connections = counter_.connections();
+  sample.not_seen = run.not_seen;
+  for (const capture::FileInfo& input : run.inputs) sample.captures.push_back(input.name);
+  for (NotSeen& entry : not_counted()) sample.not_seen.push_back(std::move(entry));
+  window_.fill(sample);
+
+  Summary summary;
+  summary.run = std::move(run);
+  detectors_->snapshot(summary);
+  if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
+  Members& members = counter_.members();
+  members.expire(time_ns);
+  for (Row& group : sample.tables[place(By::group)]) {
+    if (group.key.kind != RowKey::Kind::named || group.key.traffic != Traffic::application) continue;
+    group.members = members.count(group.key.name);
+    group.lag = detectors_->partitions.lag_of(group.key.name);
+  }
+  if (const std::uint64_t n = members.left_out(); n > 0)
+    sample.not_seen.push_back({"tableFull", n, "group members beyond " + human_count(Members::max_members)});
+
+  sample.incidents = incidents::judge(summary);
+  const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
+  std::erase_if(sample.incidents.list,
+                [&](const Incident& incident) { return !incident.ongoing && time_ns - incident.end_ns > linger_ns; });
+
+  std::vector<TableLimit> limits = sample.incidents.limits;
+  if (summary.timeline) limits.insert(limits.end(), summary.timeline->limits.begin(), summary.timeline->limits.end());
+  std::erase_if(limits, [](const TableLimit& limit) { return limit.left_out == 0; });
+  for (const TableLimit& limit : limits) {
+    sample.not_seen.push_back({"tableFull", limit.left_out,
+                               fmt::format("incidents or lag beyond {} {}", human_count(limit.limit), limit.name)});
+  }
+  if (!detectors_since_ns_) detectors_since_ns_ = time_ns;
+  if (!limits.empty() && options_.renewal_ns > 0 && time_ns - *detectors_since_ns_ >= options_.renewal_ns) {
+    start_detectors();
+    detectors_since_ns_ = time_ns;
+    ++renewals_;
+  }
+  if (renewals_ > 0) {
+    sample.not_seen.push_back({"renewed", renewals_,
+                               fmt::format("incidents and lag from before {}, when a full table was emptied",
+                                           human_time(*detectors_since_ns_))});
+  }
+  return sample;
+}
+
+Sample Monitor::sample(std::int64_t time_ns) { return make_sample(time_ns, events_->snapshot()); }
+
+Sample Monitor::finish(std::int64_t time_ns) {
+  const std::uint64_t open = counter_.connections();
+  RunStats run = events_->finish();
+  DiagnosticHandler& diagnostics = diagnostics_of(as_given_);
+  if (as_given_.output == nullptr || as_given_.output->wanted()) {
+    for (const NotSeen& entry : not_counted()) diagnostics.warning("", "not seen: " + entry.message);
+    if (selects_messages(as_given_.filter) && !selection_.passed_any() && !run.analysed_nothing())
+      diagnostics.warning("", "no message matches all of the filters");
+  }
+  Sample last = make_sample(time_ns, std::move(run));
+  last.connections = open;
+  return last;
+}
+
+}  // namespace kparse::top
