@@ -110,6 +110,18 @@ class Figures(KparseCase):
         self.assertEqual([interval[""]["producedRecords"] for interval in self.intervals(capture)], [1, 0, 0, 0, 2])
         self.assertIn("No packets for another 1157 d", self.run_kparse("top", capture))
 
+    def test_messages_behind_a_lost_segment_count_in_their_own_interval(self):
+        steady = connection("steady", [produce(at + 0.5, "t") for at in range(6)])
+        lossy = connection("lossy", [produce(0.1, "u"), {"gap": 100}, produce(0.2, "u")])
+        found = self.intervals([steady, lossy])
+        self.assertEqual([interval["t"]["requests"] for interval in found], [1] * 6)
+
+    def test_a_clock_that_is_set_back(self):
+        later = self.craft("a.pcapng", connection("c", [produce(0.1, "t")], start="2026-01-02T00:00:00Z"))
+        earlier = self.craft("b.pcapng", connection("d", [produce(0.1, "u"), produce(1.1, "u")], client="10.0.0.2:5000"))
+        found = self.intervals(self.file("both.pcapng", later.read_bytes() + earlier.read_bytes()))
+        self.assertEqual([list(interval)[1:] for interval in found], [["t"], ["u"], ["u"]])
+
     def test_overflow_and_expiry(self):
         crowd = produce(0.1, "t")
         one = crowd["body"]["topicData"][0]
@@ -120,6 +132,15 @@ class Figures(KparseCase):
         self.has(found[0][None], other=True, producedRecords=10)
         self.assertFalse(any("early" in interval for interval in found))
         self.assertIn("late", found[-1])
+
+    def test_full_detectors_start_anew(self):
+        crowd = [connection("c", [produce(0.1, "t")], server=f"10.0.0.9:{10_000 + n}", close="fin") for n in range(1001)]
+        steps = [produce(0.5, "t"), produce(3700, "t"), *(produce(3710 + at, "t", error=19) for at in range(5))]
+        found = self.intervals([*crowd, connection("last", steps)])
+        self.assertEqual([entry["what"] for entry in found[0][""]["notSeen"]], ["tableFull"])
+        self.assertEqual([entry["what"] for entry in found[-1][""]["notSeen"]], ["renewed"])
+        self.has(found[-1][""], requests=1, connections=1)
+        self.has(found[-1][""]["incidents"][0], cause="not-enough-replicas")
 
     def test_a_pipe_gives_the_same_as_a_file(self):
         capture = self.craft("shop.pcapng", shop())

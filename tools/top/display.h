@@ -23,6 +23,8 @@ class Display {
   [[nodiscard]] virtual bool replaces_samples() const noexcept { return false; }
   /// For how long a pipe has been empty. The clock stands still meanwhile.
   virtual void set_starved(std::int64_t /*ns*/) {}
+  /// By how much live traffic is held back behind missing data.
+  virtual void set_delay(std::int64_t /*ns*/) {}
   /// A file or pipe has been read to its end.
   virtual void on_input_end() {}
 };

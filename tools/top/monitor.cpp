@@ -11,6 +11,7 @@
 #include "analysis/report/report_observer.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
+#include "capture/tcp/waits.h"
 #include "pipeline/reading.h"
 #include "render/human.h"
 
@@ -88,6 +89,7 @@ Monitor::~Monitor() = default;
 
 void Monitor::start_detectors() {
   AnalyzerSet observers;
+  observers.add(clock_);
   auto fresh = std::make_unique<Detectors>(cluster_, as_given_.short_cuts, observers);
   if (detectors_) {
     detectors_->context.each_open([&](const ConversationInfo& c) {
@@ -102,10 +104,17 @@ void Monitor::start_detectors() {
 }
 
 void Monitor::advance(std::int64_t time_ns) {
-  if (time_ns < last_packet_ns_) return;
-  events_->advance(time_ns);
-  Exchanges& exchanges = detectors_->exchanges;
-  exchanges.advance({.time_ns = time_ns, .packet = exchanges.now.packet, .file = exchanges.now.file});
+  if (time_ns >= last_packet_ns_) events_->advance(time_ns);
+}
+
+void Monitor::drain() { advance(std::min(last_packet_ns_ + 2 * capture::Waits::longest_ns, capture::max_time_ns)); }
+
+void Monitor::refresh() {
+  run_ = events_->snapshot();
+  if (!std::exchange(renewal_is_due_, false)) return;
+  detectors_since_ns_ = detectors_->exchanges.now.time_ns;
+  start_detectors();
+  ++renewals_;
 }
 
 std::vector<NotSeen> Monitor::not_counted() const {
@@ -119,17 +128,19 @@ std::vector<NotSeen> Monitor::not_counted() const {
   return list;
 }
 
-Sample Monitor::make_sample(std::int64_t time_ns, RunStats run) {
+Sample Monitor::sample(std::int64_t time_ns) {
+  Exchanges& exchanges = detectors_->exchanges;
+  exchanges.advance({.time_ns = time_ns, .packet = exchanges.now.packet, .file = exchanges.now.file});
   Sample sample;
   sample.time_ns = time_ns;
   sample.connections = counter_.connections();
-  sample.not_seen = run.not_seen;
-  for (const capture::FileInfo& input : run.inputs) sample.captures.push_back(input.name);
+  sample.not_seen = run_.not_seen;
+  for (const capture::FileInfo& input : run_.inputs) sample.captures.push_back(input.name);
   for (NotSeen& entry : not_counted()) sample.not_seen.push_back(std::move(entry));
   window_.fill(sample);
 
   Summary summary;
-  summary.run = std::move(run);
+  summary.run = run_;
   detectors_->snapshot(summary);
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
   Members& members = counter_.members();
@@ -155,11 +166,7 @@ Sample Monitor::make_sample(std::int64_t time_ns, RunStats run) {
                                fmt::format("incidents or lag beyond {} {}", human_count(limit.limit), limit.name)});
   }
   if (!detectors_since_ns_) detectors_since_ns_ = time_ns;
-  if (!limits.empty() && options_.renewal_ns > 0 && time_ns - *detectors_since_ns_ >= options_.renewal_ns) {
-    start_detectors();
-    detectors_since_ns_ = time_ns;
-    ++renewals_;
-  }
+  renewal_is_due_ = !limits.empty() && options_.renewal_ns > 0 && time_ns - *detectors_since_ns_ >= options_.renewal_ns;
   if (renewals_ > 0) {
     sample.not_seen.push_back({"renewed", renewals_,
                                fmt::format("incidents and lag from before {}, when a full table was emptied",
@@ -168,18 +175,16 @@ Sample Monitor::make_sample(std::int64_t time_ns, RunStats run) {
   return sample;
 }
 
-Sample Monitor::sample(std::int64_t time_ns) { return make_sample(time_ns, events_->snapshot()); }
-
 Sample Monitor::finish(std::int64_t time_ns) {
   const std::uint64_t open = counter_.connections();
-  RunStats run = events_->finish();
+  run_ = events_->finish();
   DiagnosticHandler& diagnostics = diagnostics_of(as_given_);
   if (as_given_.output == nullptr || as_given_.output->wanted()) {
     for (const NotSeen& entry : not_counted()) diagnostics.warning("", "not seen: " + entry.message);
-    if (selects_messages(as_given_.filter) && !selection_.passed_any() && !run.analysed_nothing())
+    if (selects_messages(as_given_.filter) && !selection_.passed_any() && !run_.analysed_nothing())
       diagnostics.warning("", "no message matches all of the filters");
   }
-  Sample last = make_sample(time_ns, std::move(run));
+  Sample last = sample(time_ns);
   last.connections = open;
   return last;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -34,12 +35,21 @@ class Monitor {
           Cluster& cluster, const Options& options);
   ~Monitor();
 
+  /// Called before each event with its time, which lags behind that of the packets while events are held back. It may
+  /// take a sample. Only for a packet's own event does an earlier time mean that the clock was set back.
+  std::function<void(std::int64_t time_ns, bool of_packet)> on_event_time;
+
   void feed(const Packet& packet) {
     last_packet_ns_ = packet.stamp.time_ns;
     events_->feed(packet);
   }
-  /// Moves the clock, which emits the messages that have waited too long for a missing segment.
+  /// Time has passed without a packet. This emits the events that have been held back for too long.
   void advance(std::int64_t time_ns);
+  /// Brings what samples say of the input up to date, and renews the detectors if that is due. Call it between packets.
+  void refresh();
+  /// Emits all events that are held back.
+  void drain();
+  [[nodiscard]] bool holds_events() const noexcept { return events_->holds_events(); }
   [[nodiscard]] Window& window() noexcept { return window_; }
   [[nodiscard]] const Status& status() const noexcept { return events_->status(); }
   /// Of the window as it is now. Its `span_ns` is left to the caller.
@@ -49,9 +59,24 @@ class Monitor {
 
  private:
   struct Detectors;
+  class EventClock final : public Observer {
+   public:
+    explicit EventClock(Monitor& monitor) noexcept : monitor_(monitor) {}
+    void on_segment(const ConversationInfo& /*c*/, const SegmentSeen& segment) override {
+      monitor_.on_event_time(segment.at.time_ns, true);
+    }
+    void begin_request(const ConversationInfo& /*c*/, const Request& request) override {
+      monitor_.on_event_time(time_of(request.frame).time_ns, false);
+    }
+    void begin_response(const ConversationInfo& /*c*/, const Response& response) override {
+      monitor_.on_event_time(time_of(response.frame).time_ns, false);
+    }
+
+   private:
+    Monitor& monitor_;
+  };
 
   void start_detectors();
-  Sample make_sample(std::int64_t time_ns, RunStats run);
   [[nodiscard]] std::vector<NotSeen> not_counted() const;
 
   const PipelineOptions& as_given_;
@@ -65,6 +90,9 @@ class Monitor {
   std::optional<std::int64_t> detectors_since_ns_;
   std::int64_t last_packet_ns_ = -capture::max_time_ns;
   std::uint64_t renewals_ = 0;
+  bool renewal_is_due_ = false;
+  RunStats run_;
+  EventClock clock_{*this};
   AnalyzerSet observers_;
   std::optional<EventSource> events_;
 };

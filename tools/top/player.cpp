@@ -14,6 +14,11 @@ constexpr double longest_pause_seconds = 2;
 
 }  // namespace
 
+Player::Player(Monitor& monitor, Display& display, const Options& options)
+    : monitor_(monitor), display_(display), options_(options) {
+  monitor.on_event_time = [this](std::int64_t time_ns, bool of_packet) { move_to(time_ns, of_packet); };
+}
+
 std::int64_t Player::interval_start(std::int64_t time_ns) const noexcept {
   const std::int64_t length = options_.interval_ns;
   return time_ns - (time_ns % length + length) % length;
@@ -28,7 +33,7 @@ void Player::start_at(std::int64_t time_ns) {
 
 bool Player::wait_until_due(std::int64_t silent_intervals) {
   using std::chrono::milliseconds;
-  if (!options_.speed) return true;
+  if (!options_.speed || !wanted_) return true;
   const std::chrono::duration<double> step(static_cast<double>(options_.interval_ns) / 1e9 / *options_.speed);
   if (static_cast<double>(silent_intervals) * step.count() > longest_pause_seconds) return true;
   // After falling behind, the replay goes on at its speed and does not race to catch up.
@@ -51,10 +56,32 @@ void Player::show(Sample sample) {
   display_.show(std::move(sample));
 }
 
-bool Player::move_to(std::int64_t time_ns) {
+void Player::follow_input(std::int64_t time_ns, bool of_packet) {
+  const bool first = !started_;
+  if (first) start_at(time_ns);
+  if (first || interval_start(time_ns) != interval_start(input_ns_)) {
+    monitor_.advance(interval_start(time_ns));
+    monitor_.refresh();
+  }
+  input_ns_ = time_ns;
+  if (!monitor_.holds_events()) move_to(time_ns, of_packet);
+}
+
+void Player::before_packet(std::int64_t time_ns) {
   previewed_ = false;
-  if (!started_) start_at(time_ns);
-  if (now_ns_ - time_ns > second_ns) {
+  follow_input(time_ns, true);
+}
+
+void Player::on_idle(std::int64_t time_ns) {
+  if (started_ && time_ns < input_ns_) return;
+  monitor_.advance(time_ns);
+  follow_input(time_ns, false);
+  display_.set_delay(input_ns_ - now_ns_);
+}
+
+void Player::move_to(std::int64_t time_ns, bool of_packet) {
+  if (!started_) return;
+  if (of_packet && now_ns_ - time_ns > second_ns) {
     // The clock was set back. Waiting for it to catch up would pile all that traffic into one interval.
     show(monitor_.sample(now_ns_));
     monitor_.window().advance(options_.intervals);
@@ -67,22 +94,25 @@ bool Player::move_to(std::int64_t time_ns) {
       begin_ns_ += skipped_ns_;
       break;
     }
-    if (!wait_until_due(silent)) return false;
+    wanted_ = wait_until_due(silent) && wanted_;
     now_ns_ = begin_ns_ + options_.interval_ns;
-    monitor_.advance(now_ns_);
     show(monitor_.sample(now_ns_));
     monitor_.window().advance(1);
     begin_ns_ = now_ns_;
   }
   now_ns_ = std::max(now_ns_, time_ns);
-  return true;
 }
 
 void Player::preview() {
-  if (started_ && !std::exchange(previewed_, true)) show(monitor_.sample(now_ns_));
+  if (!started_ || std::exchange(previewed_, true)) return;
+  monitor_.refresh();
+  show(monitor_.sample(now_ns_));
 }
 
 void Player::finish() {
+  monitor_.refresh();
+  monitor_.drain();
+  move_to(input_ns_, false);
   Sample last = monitor_.finish(now_ns_);
   if (started_ && monitor_.status().failure != Failure::bad_filter) show(std::move(last));
 }

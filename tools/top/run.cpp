@@ -88,8 +88,12 @@ Status run_live(const PipelineOptions& reading, Monitor& monitor, Player& player
     if (next == LiveSource::Next::end) break;
     if (!capture::is_time(time_ns)) continue;
     if (time_ns > reading.to_ns.value_or(time_ns)) break;
-    if (is_selected(reading, time_ns) && !player.move_to(time_ns)) break;
-    next == LiveSource::Next::packet ? monitor.feed(packet) : monitor.advance(time_ns);
+    if (next == LiveSource::Next::packet) {
+      if (is_selected(reading, time_ns)) player.before_packet(time_ns);
+      monitor.feed(packet);
+    } else if (is_selected(reading, time_ns)) {
+      player.on_idle(time_ns);
+    }
     if (!attendant.attend_if_due()) break;
   }
   player.finish();
@@ -124,15 +128,13 @@ Status run_files(const PipelineOptions& given, const std::vector<std::string>& f
     // Until now the terminal was left alone: in `sudo tcpdump -w - | kparse top -`, sudo asks for a password on it.
     if (!std::exchange(opened, true)) display.open();
     display.set_starved(0);
-    if (is_selected(reading, packet.stamp.time_ns) && !player.move_to(packet.stamp.time_ns)) {
-      quit = true;
-      break;
-    }
+    if (is_selected(reading, packet.stamp.time_ns)) player.before_packet(packet.stamp.time_ns);
     monitor.feed(packet);
-    if (is_stopped(given) || !attendant.attend_if_due()) quit = true;
+    if (is_stopped(given) || !player.wanted() || !attendant.attend_if_due()) quit = true;
   }
+  if (quit) player.stop();
   player.finish();
-  if (opened && !quit && monitor.status().failure != Failure::bad_filter) display.on_input_end();
+  if (opened && player.wanted() && monitor.status().failure != Failure::bad_filter) display.on_input_end();
   return monitor.status();
 }
 

@@ -62,6 +62,11 @@ void Screen::set_starved(std::int64_t ns) {
   if (std::exchange(starved_seconds_, seconds) != seconds) outdated_ = true;
 }
 
+void Screen::set_delay(std::int64_t ns) {
+  const std::int64_t seconds = ns >= 2 * second_ns ? ns / second_ns : 0;
+  if (std::exchange(delay_seconds_, seconds) != seconds) outdated_ = true;
+}
+
 bool Screen::attend(std::chrono::milliseconds wait) {
   if (!terminal_) return true;
   if (outdated_ && std::chrono::steady_clock::now() - drawn_ >= least_frame_time) draw();
@@ -135,6 +140,7 @@ std::string Screen::state() const {
   if (paused_) return paint_(Style::yellow, "paused");
   if (ended_) return paint_(Style::yellow, "end of input");
   if (starved_seconds_ > 0) return paint_(Style::yellow, fmt::format("no input for {} s", starved_seconds_));
+  if (delay_seconds_ > 0) return paint_(Style::yellow, fmt::format("{} s behind", delay_seconds_));
   return options_.state;
 }
 

@@ -35,6 +35,7 @@ class Screen final : public Display {
   [[nodiscard]] bool paused() const noexcept override { return paused_; }
   [[nodiscard]] bool replaces_samples() const noexcept override { return true; }
   void set_starved(std::int64_t ns) override;
+  void set_delay(std::int64_t ns) override;
   /// Keeps the last sample on the screen until the user quits.
   void on_input_end() override;
 
@@ -55,7 +56,7 @@ class Screen final : public Display {
   std::optional<Sample> newest_;  ///< What came during a pause.
   std::size_t first_row_ = 0, page_rows_ = 1;
   std::string position_;  ///< "1–20 of 57", if the table does not fit.
-  std::int64_t starved_seconds_ = 0;
+  std::int64_t starved_seconds_ = 0, delay_seconds_ = 0;
   bool paused_ = false, help_ = false, quit_ = false, ended_ = false;
   bool outdated_ = true;
   std::chrono::steady_clock::time_point drawn_;

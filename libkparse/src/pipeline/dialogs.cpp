@@ -103,6 +103,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     for (const Slot& slot : slots_)
       if (slot.open != nullptr) slot.dialog->count(*slot.open, counts);
   }
+  bool holds_events() const noexcept override { return shared_.waits != nullptr && shared_.waits->active(); }
   void prefetch(std::span<const capture::Flow, prefetch_steps> soon) const noexcept override {
 #pragma GCC unroll 8
     for (int step = 0; step < prefetch_steps; ++step) {

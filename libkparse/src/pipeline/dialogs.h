@@ -19,6 +19,8 @@ class Dialogs : public capture::StreamHandler {
  public:
   /// Adds the open connections, which Coverage counts only when they close.
   virtual void count_open(ConnectionCounts& counts) const = 0;
+  /// Whether events of the packets so far may still come, because a connection waits for more data.
+  [[nodiscard]] virtual bool holds_events() const noexcept = 0;
 };
 
 /// The arguments must outlive the result.

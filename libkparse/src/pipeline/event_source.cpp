@@ -103,6 +103,8 @@ RunStats EventSource::snapshot() const {
   return stats;
 }
 
+bool EventSource::holds_events() const noexcept { return pass_ && pass_->dialogs->holds_events(); }
+
 bool EventSource::reports_progress() const noexcept { return pass_ && pass_->reading.reports_progress(); }
 
 RunStats EventSource::finish() {

@@ -44,6 +44,8 @@ class EventSource {
   void feed(const Packet& packet);
   void advance(std::int64_t time_ns);
   [[nodiscard]] RunStats snapshot() const;
+  /// Whether events of the packets so far may still come. See capture::Waits.
+  [[nodiscard]] bool holds_events() const noexcept;
   /// Whether DiagnosticHandler::on_progress is running.
   [[nodiscard]] bool reports_progress() const noexcept;
   /// Closes all connections, and warns of what was not seen.
