@@ -118,7 +118,9 @@ class Figures(KparseCase):
 
     def test_a_clock_that_is_set_back(self):
         later = self.craft("a.pcapng", connection("c", [produce(0.1, "t")], start="2026-01-02T00:00:00Z"))
-        earlier = self.craft("b.pcapng", connection("d", [produce(0.1, "u"), produce(1.1, "u")], client="10.0.0.2:5000"))
+        earlier = self.craft(
+            "b.pcapng", connection("d", [produce(0.1, "u"), produce(1.1, "u")], client="10.0.0.2:5000")
+        )
         found = self.intervals(self.file("both.pcapng", later.read_bytes() + earlier.read_bytes()))
         self.assertEqual([list(interval)[1:] for interval in found], [["t"], ["u"], ["u"]])
 
@@ -134,7 +136,9 @@ class Figures(KparseCase):
         self.assertIn("late", found[-1])
 
     def test_full_detectors_start_anew(self):
-        crowd = [connection("c", [produce(0.1, "t")], server=f"10.0.0.9:{10_000 + n}", close="fin") for n in range(1001)]
+        crowd = [
+            connection("c", [produce(0.1, "t")], server=f"10.0.0.9:{10_000 + n}", close="fin") for n in range(1001)
+        ]
         steps = [produce(0.5, "t"), produce(3700, "t"), *(produce(3710 + at, "t", error=19) for at in range(5))]
         found = self.intervals([*crowd, connection("last", steps)])
         self.assertEqual([entry["what"] for entry in found[0][""]["notSeen"]], ["tableFull"])

@@ -62,23 +62,23 @@ std::int64_t sort_value(const Row& row, Sort sort) noexcept {
 }  // namespace
 
 std::vector<Figure> figures_of(By by) {
-  const Figure requests{"req/s", 6, Sort::requests, 1, rate_cell<&Counts::requests>};
+  const Figure requests{"req/s", 5, Sort::requests, 1, rate_cell<&Counts::requests>};
   const Figure p50{"p50", 7, {}, 6, latency_cell<&Row::p50_ns>};
   const Figure p99{"p99", 7, Sort::latency, 2, latency_cell<&Row::p99_ns>};
-  const Figure errors{"err/s", 6, Sort::errors, 0, rate_cell<&Counts::errors>};
+  const Figure errors{"err/s", 5, Sort::errors, 0, rate_cell<&Counts::errors>};
   if (by == By::group) {
     return {requests,
-            {"members", 8, Sort::members, 4, number_cell<&Row::members>},
-            {"commits/s", 10, Sort::commits, 5, rate_cell<&Counts::commits>},
+            {"members", 7, Sort::members, 4, number_cell<&Row::members>},
+            {"commits/s", 9, Sort::commits, 5, rate_cell<&Counts::commits>},
             {"lag", 7, Sort::lag, 3, number_cell<&Row::lag>},
             p50,
             p99,
             errors};
   }
   return {requests,
-          {"produced/s", 11, Sort::produced, 3, byte_rate_cell<&Counts::produced_bytes>},
+          {"produced/s", 10, Sort::produced, 3, byte_rate_cell<&Counts::produced_bytes>},
           {"rec/s", 5, {}, 7, rate_cell<&Counts::produced_records>},
-          {"fetched/s", 10, Sort::fetched, 4, byte_rate_cell<&Counts::fetched_bytes>},
+          {"fetched/s", 9, Sort::fetched, 4, byte_rate_cell<&Counts::fetched_bytes>},
           {"rec/s", 5, {}, 7, rate_cell<&Counts::fetched_records>},
           p50,
           p99,

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t label_width = 13;
 constexpr std::size_t column_gap = 2;
 /// Columns of figures are left out before names and errors get less room than this.
-constexpr std::size_t least_name_width = 22, least_error_width = 16;
+constexpr std::size_t least_name_width = 16, least_error_width = 16;
 
 std::string blanks(std::size_t count) { return std::string(count, ' '); }
 
