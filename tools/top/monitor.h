@@ -39,6 +39,7 @@ class Monitor {
   /// take a sample. Only for a packet's own event does an earlier time mean that the clock was set back.
   std::function<void(std::int64_t time_ns, bool of_packet)> on_event_time;
 
+  void pause() { events_->pause(); }
   void feed(const Packet& packet) {
     last_packet_ns_ = packet.stamp.time_ns;
     events_->feed(packet);

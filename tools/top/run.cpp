@@ -119,6 +119,7 @@ Status run_files(const PipelineOptions& given, const std::vector<std::string>& f
         diagnostics_of(given).warning("", "waiting for the first packet");
       return;
     }
+    if (waited_ns >= pipe_pause_ns) monitor.pause();
     if (waited_ns >= second_ns && display.replaces_samples()) player.preview();
     display.set_starved(waited_ns);
     if (!display.attend(no_wait)) quit = true;

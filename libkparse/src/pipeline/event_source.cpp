@@ -83,6 +83,8 @@ void EventSource::feed(const Packet& packet) {
   (void)filter_fails(*pass_);
 }
 
+void EventSource::pause() { pass_->reading.pause(); }
+
 void EventSource::advance(std::int64_t time_ns) { pass_->reading.advance(time_ns); }
 
 void EventSource::complete(RunStats& stats) const {

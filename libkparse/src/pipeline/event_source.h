@@ -42,6 +42,8 @@ class EventSource {
 
   void read_files();
   void feed(const Packet& packet);
+  /// The pipe that feed() is given packets from has paused: see pipe_pause_ns.
+  void pause();
   void advance(std::int64_t time_ns);
   [[nodiscard]] RunStats snapshot() const;
   /// Whether events of the packets so far may still come. See capture::Waits.

@@ -47,6 +47,8 @@ class Reading {
   /// While read_files() reads PipelineOptions::live, it calls this after advance(). False ends the reading.
   std::function<bool(std::int64_t time_ns)> on_tick;
   void feed(Packet);
+  /// See TcpTable.
+  void pause() { reader_.pause(); }
   void advance(std::int64_t time_ns) { reader_.advance(time_ns); }
   /// Closes all connections. The result has only what is known of packets and TCP.
   /// `source`, which may be null, knows the inputs better than the packets that it gave do.
