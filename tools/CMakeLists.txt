@@ -5,7 +5,7 @@ find_package(CLI11 REQUIRED)
 find_package(yaml-cpp REQUIRED)
 kparse_link_archives(yaml-cpp)
 
-foreach(part cli decrypt craft extract lint live paste top)
+foreach(part cli decrypt craft extract lint live paste proxy top)
   include(${part}/part.cmake)
 endforeach()
 if(KPARSE_COMMAND)

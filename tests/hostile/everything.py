@@ -23,6 +23,7 @@ RUNS = {
     "audit": [[]],
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
     "man": None, "completions": None,
+    "proxy": None,      # reads no capture
     "decrypt": None,    # copies the inside of TLS: no text of its own
     "extract": [["--redact", "--from", "0"]],
 }

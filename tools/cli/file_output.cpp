@@ -2,6 +2,7 @@
 #include "cli/file_output.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -82,11 +83,14 @@ bool FileOutput::deliver(std::string_view text) {
       size -= static_cast<std::size_t>(n);
     } else if (errno == EPIPE) {
       state_ = State::pipe_closed;
+    } else if (errno == EAGAIN) {  // Another process that shares the stream has made it non-blocking.
+      pollfd stream{fd_, POLLOUT, 0};
+      ::poll(&stream, 1, -1);
     } else if (errno != EINTR) {
       fail("cannot be written", errno);
     }
   }
-  return state_ == State::open;
+  return state_ == State::open || stays_wanted_;
 }
 
 bool FileOutput::is_terminal() const noexcept { return fd_ >= 0 && path_.empty() && ::isatty(fd_) == 1; }

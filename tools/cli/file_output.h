@@ -34,6 +34,8 @@ class FileOutput final : public Output {
 
   /// Text for a terminal goes through a pager if it is longer than the screen. Call it before the first write.
   void allow_pager() noexcept { may_page_ = true; }
+  /// wanted() stays true after a closed pipe or a write error, and further text is discarded.
+  void stay_wanted() noexcept { stays_wanted_ = true; }
 
   /// Is standard output, and that is a terminal.
   [[nodiscard]] bool is_terminal() const noexcept override;
@@ -60,6 +62,7 @@ class FileOutput final : public Output {
   Pager pager_;
   int pager_fd_ = -1;
   bool may_page_ = false;
+  bool stays_wanted_ = false;
   State state_ = State::closed;
 };
 

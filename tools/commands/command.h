@@ -52,6 +52,8 @@ class Command {
   /// The command's own options; values go to members. Options that take a list need `allow_extra_args(false)`, else
   /// they swallow the captures.
   virtual void add_options(CLI::App&) {}
+  /// Called before parsing. It may remove arguments that are not its own, such as another program's after "--".
+  virtual void take_arguments(std::vector<std::string>&) {}
   /// Called before the captures are looked at. It may take the name of its result out of them. Returns what is wrong
   /// with the call, or "".
   [[nodiscard]] virtual std::string check_arguments(CommonOptions&) { return ""; }

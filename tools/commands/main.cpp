@@ -85,6 +85,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   CLI::App app("", name);
   declare_options(app, *command, options);
 
+  command->take_arguments(args);
   if (const std::string wrong = expand_options(app, args); !wrong.empty()) return usage(name, wrong);
   try {
     std::vector<std::string> reversed(args.rbegin(), args.rend());

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: MIT
+// kparse proxy: forwards a client's connections, shows and records their messages, and injects faults.
+#include <algorithm>
+#include <charconv>
+#include <memory>
+#include <random>
+
+#include <fmt/format.h>
+#include <CLI/App.hpp>
+
+#include "cli/interrupt.h"
+#include "cli/words.h"
+#include "commands/command.h"
+#include "commands/header_setup.h"
+#include "commands/lint_run.h"
+#include "commands/message_name.h"
+#include "commands/option_kinds.h"
+#include "commands/proxy_output.h"
+#include "proxy/server.h"
+
+namespace kparse::cli {
+namespace {
+
+class ProxyCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Watch a client through a local proxy, and inject faults",
+            .examples =
+                "kparse proxy broker:9092  then point the client at 127.0.0.1:19092\n"
+                "kparse proxy broker:9093 --tls --ca ca.pem -w session.pcapng\n"
+                "kparse proxy broker --listen 0 --fail-on warning -- ./client-tests\n"
+                "kparse proxy broker --fault api=Produce,nth=2,cut -- kcat -b {} -P -t t\n"
+                "COMMAND gets the proxy's address in KPARSE_PROXY, in KAFKA_BOOTSTRAP_SERVERS and in place of {}. "
+                "A fault rule has these parts, with commas between them:\n"
+                "> which  api=NAME  topic=NAME  partition=N  client=ID\n"
+                "> when   nth=N  every=N  times=N  chance=0.1\n"
+                "> what   error=NAME  refuse=NAME  cut[=request]  blackhole[=request]\n"
+                ">        delay=2s  throttle=500ms  max-version=N\n",
+            .formats = {Format::text, Format::ndjson},
+            .takes = Takes::recording | Takes::secrets | Takes::values | Takes::records | Takes::headers,
+            .arguments = "BROKER[,...] [-- COMMAND...]"};
+  }
+
+  void take_arguments(std::vector<std::string>& arguments) override {
+    const auto dashes = std::ranges::find(arguments, "--");
+    if (dashes == arguments.end()) return;
+    command_.emplace(dashes + 1, arguments.end());
+    arguments.erase(dashes, arguments.end());
+  }
+
+  void add_options(CLI::App& app) override {
+    app.add_option("broker", brokers_, "The bootstrap brokers, each as HOST or HOST:PORT")->type_name("BROKER");
+    app.add_option("--listen", listen_,
+                   "Loopback address for clients; port 0 picks a free one (default: 127.0.0.1:19092)")
+        ->type_name("HOST:PORT");
+    add_choice(
+        app, {"--show", "", "What to print besides findings (default: frames)"},
+        {"frames", "dump", "records", "findings"}, [this](std::size_t choice) {
+          listing_ = std::array<std::optional<Listing>, 4>{Listing::frames, Listing::dump, Listing::records}[choice];
+        });
+    add_repeated(app, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
+                 [this](const std::string& text) {
+                   rules_.push_back(text);
+                   return true;
+                 });
+    add_value(app, {"--seed", "N", "Seed for rules with a chance (default: random)", option_group::own, "a number"},
+              [this](const std::string& text) {
+                const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), seed_.emplace(0));
+                return error == std::errc() && end == text.data() + text.size();
+              });
+
+    proxy::TlsOptions& tls = server_.tls;
+    const std::string group = "TLS to the brokers";
+    app.add_flag("--tls", tls.enabled, "Connect with TLS, and verify certificates and host names")->group(group);
+    app.add_option("--ca", tls.ca_file, "Trust these PEM certificates instead of the system's; implies --tls")
+        ->type_name("FILE")
+        ->group(group);
+    app.add_option("--cert", tls.certificate_file, "Present this PEM client certificate; implies --tls")
+        ->type_name("FILE")
+        ->group(group);
+    app.add_option("--key", tls.key_file, "The PEM private key of --cert")->type_name("FILE")->group(group);
+    lint_.add_options(app);
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (brokers_.empty()) return "missing the broker, such as localhost:9092";
+    if (brokers_.size() > 1)
+      return fmt::format("unexpected '{}': put commas between brokers, and -- before a command", brokers_[1]);
+    if (command_ && command_->empty()) return "missing the command after --";
+    std::string_view list = brokers_[0];
+    do {
+      const std::string_view text = trimmed(take_while(list, [](char c) { return c != ','; }));
+      const std::optional<proxy::Address> broker = proxy::parse_broker(text);
+      if (!broker) return fmt::format("invalid broker '{}' (expected HOST or HOST:PORT)", text);
+      server_.brokers.push_back(*broker);
+    } while (take_prefix(list, ","));
+    if (const std::string wrong = listen_ ? parse_listen_address(*listen_, server_.listen) : ""; !wrong.empty())
+      return "--listen: " + wrong;
+
+    proxy::TlsOptions& tls = server_.tls;
+    if (tls.certificate_file.empty() != tls.key_file.empty()) return "--cert and --key must be given together";
+    tls.enabled = tls.enabled || !tls.ca_file.empty() || !tls.certificate_file.empty();
+    for (const std::string& text : rules_)
+      if (const auto wrong = parse_fault_rule(text, server_.faults.emplace_back()))
+        return fmt::format("--fault '{}': {}{}", text, wrong->message, did_you_mean(wrong->word, wrong->choices));
+    server_.show_secrets = options.show_secrets;
+    return "";
+  }
+
+  int run(Context& context) override {
+    if (const int wrong = lint_.load(context, "proxy")) return wrong;
+    HeaderSetup headers;
+    if (const int wrong = headers.load(context)) return wrong;
+    Diagnostics& diagnostics = context.diagnostics;
+    server_.seed = seed_ ? *seed_ : std::random_device()();
+
+    proxy::Child child;
+    const std::unique_ptr<proxy::Server> server = make_server(server_);
+    const std::vector<std::string> errors = server->open(stop_flag());
+    for (const std::string& error : errors) diagnostics.error("", error);
+    if (!errors.empty()) return status_input;
+    LiveFeed feed(*server, diagnostics, &stop_flag(), context.options.duration_ns);
+    if (!feed.record(context.options.recording, "Recorded by kparse proxy. The IP and TCP headers are synthetic."))
+      return status_input;
+
+    diagnostics.warning("", "listening on " + server->address().text());
+    if (!seed_ && std::ranges::any_of(server_.faults, [](const auto& rule) { return rule.chance.has_value(); }))
+      diagnostics.warning("", fmt::format("to repeat these chances, use --seed {}", server_.seed));
+    if (command_) {
+      if (const std::string wrong = child.start(*command_, server->address().text()); !wrong.empty()) {
+        diagnostics.error("", wrong);
+        return child.status();
+      }
+      server->serve(child);
+    }
+
+    const StalledOutputWatch watch([&] { return server->has_ended() && (stop_flag() || proxy::Child::interrupted()); });
+    const int status = analyze(context, feed, headers);
+    const bool recorded = feed.finish();
+    if (watch.gave_up()) diagnostics.warning("", "the rest of the output was dropped, because nothing read it");
+    // Committed here, because main() would take a command's status 2 for a usage error and discard the output.
+    const bool written = context.out.commit();
+    if (child.status() != 0) return child.status();
+    return recorded && written ? status : status_input;
+  }
+
+ private:
+  int analyze(Context& outer, LiveFeed& feed, HeaderSetup& headers) {
+    CommonOptions options = outer.options;
+    options.captures = {"proxy"};
+    options.live = &feed;
+    options.idle_timeout_ns = 0;  // The proxy records the end of every connection.
+    options.stop = nullptr;       // The feed ends when the proxy has, and its last packets still count.
+    Context context{options, outer.out, outer.diagnostics, &feed};
+    context.out.stay_wanted();  // --fail-on needs the whole analysis, also if the output is closed.
+    feed.on_note = [&outer](std::string_view note) {
+      outer.out.flush();
+      outer.diagnostics.warning("", note);
+    };
+    const RecordOptions records = options.record_options(headers.decoder());
+    const int status = lint_.run(
+        context, records, [&](const PipelineOptions& pipeline, const AnalyzerOptions& analyzers, Summary& summary) {
+          if (!listing_) return Pipeline(pipeline, analyzers).run(options.captures, summary);
+          return list(options.captures, pipeline,
+                      {.listing = *listing_,
+                       .format = options.format,
+                       .color = context.color(),
+                       .show_secrets = options.show_secrets,
+                       .bytes = options.bytes,
+                       .records = records,
+                       .records_as = options.records,
+                       .width = context.width()},
+                      context.out, analyzers, summary);
+        });
+    // If the analysis has ended early, the client still needs the proxy.
+    for (capture::Packet packet; !feed.ended();) (void)feed.next(packet);
+    return status;
+  }
+
+  std::vector<std::string> brokers_, rules_;
+  std::optional<std::vector<std::string>> command_;
+  std::optional<std::string> listen_;
+  std::optional<std::uint64_t> seed_;
+  std::optional<Listing> listing_ = Listing::frames;
+  proxy::ServerOptions server_;
+  LintRun lint_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_proxy_command() { return std::make_unique<ProxyCommand>(); }
+
+}  // namespace kparse::cli

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+#include "proxy/address.h"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+#include "cli/words.h"
+
+namespace kparse::proxy {
+namespace {
+
+bool parse_port(std::string_view text, std::uint16_t& port) {
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
+  return error == std::errc() && end == text.data() + text.size();
+}
+
+bool is_ipv6(const std::string& host) {
+  in6_addr ignored{};
+  return ::inet_pton(AF_INET6, host.c_str(), &ignored) == 1;
+}
+
+bool is_loopback(const std::string& host) {
+  if (in_addr v4{}; ::inet_pton(AF_INET, host.c_str(), &v4) == 1) return ntohl(v4.s_addr) >> 24 == 127;
+  in6_addr v6{};
+  return ::inet_pton(AF_INET6, host.c_str(), &v6) == 1 && IN6_IS_ADDR_LOOPBACK(&v6);
+}
+
+/// Replaces the parts of `address` that the text has.
+bool split_address(std::string_view text, Address& address) {
+  if (is_ipv6(std::string(text))) {
+    address.host = text;
+    return true;
+  }
+  if (cli::take_prefix(text, "[")) {
+    address.host = cli::take_while(text, [](char c) { return c != ']'; });
+    if (!cli::take_prefix(text, "]") || !is_ipv6(address.host)) return false;
+  } else {
+    const std::string_view host = cli::take_while(
+        text, [](char c) { return cli::is_letter(c) || cli::is_digit(c) || c == '.' || c == '-' || c == '_'; });
+    if (!host.empty()) address.host = host;
+  }
+  return text.empty() || (cli::take_prefix(text, ":") && parse_port(text, address.port));
+}
+
+}  // namespace
+
+std::string Address::text() const {
+  return cli::contains(host, ":") ? fmt::format("[{}]:{}", host, port) : fmt::format("{}:{}", host, port);
+}
+
+std::optional<Address> parse_broker(std::string_view text) {
+  Address address{"", 9092};
+  // A host of digits alone is a port that lacks its host.
+  if (!split_address(text, address) || std::ranges::all_of(address.host, cli::is_digit) || address.port == 0)
+    return std::nullopt;
+  return address;
+}
+
+std::string parse_listen_address(std::string_view text, Address& address) {
+  if (!(std::ranges::all_of(text, cli::is_digit) ? parse_port(text, address.port) : split_address(text, address)))
+    return fmt::format("'{}' is not HOST:PORT, :PORT or a port from 0 to 65535", text);
+  if (cli::equal_ignoring_case(address.host, "localhost")) address.host = "127.0.0.1";
+  if (is_loopback(address.host)) return "";
+  return fmt::format(
+      "'{}' is not a loopback address such as 127.0.0.1 or [::1]. The proxy has no authentication or encryption of "
+      "its own, so other machines could use your access to the brokers",
+      address.host);
+}
+
+}  // namespace kparse::proxy

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: MIT
+#include "proxy/fault_plan.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "kparse/api_key.h"
+
+namespace kparse::proxy {
+namespace {
+
+Interest topic_fields() {
+  Interest interest = Interest::nothing();
+  interest.add(Mark::topic);
+  interest.add(Mark::topic_id);
+  return interest;
+}
+
+/// In a Metadata response, each topic's id follows its name.
+struct TopicIdSink : Sink {
+  std::map<std::string, std::string, std::less<>>& ids;
+  std::string_view name = {};
+
+  void null(NodeId, Bytes) noexcept { name = {}; }
+  void string(NodeId, std::string_view value, Bytes) noexcept { name = value; }
+  void uuid(NodeId, Bytes id) {
+    const bool unknown = std::ranges::all_of(id, [](std::uint8_t byte) { return byte == 0; });
+    if (const auto found = ids.find(name); found != ids.end() && !unknown) found->second = text(id);
+  }
+};
+
+}  // namespace
+
+FaultPlan::FaultPlan(std::vector<FaultRule> rules, std::uint64_t seed) : topic_programs_(topic_fields()) {
+  // Each rule has its own generator, so that its choices do not depend on the traffic that other rules match.
+  std::mt19937_64 seeds(seed);
+  for (FaultRule& rule : rules) {
+    if (rule.topic) topic_ids_[*rule.topic];
+    rules_.push_back({std::move(rule), std::mt19937_64(seeds())});
+  }
+}
+
+bool FaultPlan::withholds_requests() const noexcept {
+  return std::ranges::any_of(rules_, [](const CountedRule& counted) { return counted.rule.before_forwarding; });
+}
+
+bool FaultPlan::CountedRule::is_due() {
+  if (++matched < rule.nth || (matched - rule.nth) % rule.every != 0) return false;
+  if (rule.times && applied >= *rule.times) return false;
+  // The standard's distributions differ between libraries, and a seed has to mean the same everywhere.
+  return !rule.chance || std::ldexp(static_cast<double>(random() >> 11), -53) < *rule.chance;
+}
+
+bool FaultPlan::names_topic(const Body& body, Body::Row row, const std::string& topic) const {
+  if (body.is(row, Mark::topic)) return body.text(row) == topic;
+  return body.is(row, Mark::topic_id) && body.text(row) == topic_ids_.at(topic);
+}
+
+bool FaultPlan::selects_request(const FaultRule& rule, bool any_partition) const {
+  const auto has_partition = [&](Body::Row first, Body::Row end) {
+    if (!rule.partition || any_partition) return true;
+    for (Body::Row row = first; row < end; ++row)
+      if (request_.is(row, Mark::partition) && request_[row].integer == *rule.partition) return true;
+    return false;
+  };
+  for (const Body::Row top : request_.children(0)) {
+    if (field(request_[top].node).name == "forgottenTopicsData") continue;
+    if (!rule.topic && has_partition(top, request_[top].end)) return true;
+    for (Body::Row row = top; rule.topic && row < request_[top].end; ++row) {
+      const Body::Row parent = request_[row].parent;
+      if (names_topic(request_, row, *rule.topic) && has_partition(parent, request_[parent].end)) return true;
+    }
+  }
+  return false;
+}
+
+Faults FaultPlan::match(const RequestHeader& header, Bytes body, bool forwarded) {
+  Faults faults;
+  std::optional<bool> decoded;
+  bool replaced = false;
+  for (CountedRule& counted : rules_) {
+    const FaultRule& rule = counted.rule;
+    if (rule.action == FaultRule::Action::max_version ? header.api_key != api_key::api_versions
+                                                      : rule.api != nullptr && rule.api != header.api)
+      continue;
+    if (rule.client && *rule.client != header.client_id) continue;
+    if (rule.topic || rule.partition) {
+      if (!decoded) decoded = header.known && request_.decode(*header.api->request, header.version, body);
+      if (!*decoded || !selects_request(rule, rule.api != nullptr && header.api_key == api_key::metadata)) continue;
+    }
+    if (!counted.is_due() || (rule.before_forwarding && forwarded) || (rule.replaces_response() && replaced)) continue;
+    replaced = replaced || rule.replaces_response();
+    ++counted.applied;
+    faults.push_back(&rule);
+  }
+  return faults;
+}
+
+void FaultPlan::read_metadata_response(int version, Bytes body) {
+  if (topic_ids_.empty()) return;
+  TopicIdSink sink{{}, topic_ids_};
+  (void)walk(topic_programs_.require(*find_api(api_key::metadata)->response, version), body, sink);
+}
+
+}  // namespace kparse::proxy

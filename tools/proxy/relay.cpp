@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: MIT
+#include "proxy/relay.h"
+
+#include <limits>
+
+#include <fmt/format.h>
+
+#include "kparse/detect.h"
+#include "proxy/redact.h"
+
+namespace kparse::proxy {
+namespace {
+
+Interest fields_that_steer() {
+  Interest interest = Interest::nothing();
+  interest.add(Mark::acks);
+  interest.add(Mark::mechanism);
+  return interest;
+}
+
+}  // namespace
+
+RelayContext::RelayContext(cli::PacketSink& sink, std::vector<FaultRule> rules, std::uint64_t seed, bool shows_secrets,
+                           Router route)
+    : recording{sink},
+      plan(std::move(rules), seed),
+      show_secrets(shows_secrets),
+      router(std::move(route)),
+      request_programs(fields_that_steer()) {}
+
+void RelayContext::note_once(const std::string& message) {
+  constexpr std::size_t max_remembered = 1000;
+  if (noted.size() >= max_remembered) noted.clear();
+  if (noted.insert(message).second) recording.sink.note(message);
+}
+
+Relay::Relay(RelayContext& context, const capture::Endpoint& client, const capture::Endpoint& broker)
+    : context_(context), recorded_(context.recording, client, broker) {
+  recorded_.open();
+}
+
+void Relay::receive(Side from, Bytes bytes, Clock::time_point now) {
+  if (is_cut() || (from == Side::broker && is_black_hole())) return;
+  (from == Side::client ? requests_ : responses_).buffer.append(bytes);
+  advance(now);
+}
+
+void Relay::end(Side from, bool reset, Clock::time_point now) {
+  Input& input = from == Side::client ? requests_ : responses_;
+  input.ended = true;
+  input.reset = reset;
+  advance(now);
+  if (from == Side::client) reset ? recorded_.reset(from) : recorded_.close(from);
+}
+
+void Relay::advance(Clock::time_point now) {
+  read_requests(now);
+  read_responses(now);
+}
+
+std::optional<Clock::time_point> Relay::wake_time() const noexcept {
+  if (state_ != State::forwarding) return std::nullopt;
+  if (!pending_.empty()) return pending_.front().due;
+  return !seen_request_ && forwarded_ < requests_.buffer.size() ? hold_until_ : std::nullopt;
+}
+
+bool Relay::wants_bytes(Side from) const noexcept {
+  if (state_ != State::forwarding) return true;
+  const bool has_room = (from == Side::client ? to_broker_ : to_client_).size() < max_unsent_bytes;
+  if (from == Side::broker) return has_room && (pending_.empty() || !pending_.front().due);
+  // Refusals pile up without the broker's help when a client does not read them.
+  const bool refusals_pile_up = context_.plan.withholds_requests() && to_client_.size() >= max_message_bytes;
+  return has_room && pending_.size() < max_pending_requests && !refusals_pile_up;
+}
+
+bool Relay::output_ended(Side to) const noexcept {
+  if (is_cut()) return true;
+  if (to == Side::broker) return requests_.ended;
+  return is_black_hole() ? requests_.ended : responses_done_;
+}
+
+void Relay::record_passing(Side from, MutableBytes bytes) {
+  Input& input = from == Side::client ? requests_ : responses_;
+  if (input.redact_passing && !context_.show_secrets) redact_all(bytes);
+  recorded_.send(from, bytes);
+  input.passing -= bytes.size();
+}
+
+void Relay::pass_foreign_protocol(Side from) {
+  constexpr std::uint64_t forever = std::numeric_limits<std::uint64_t>::max();
+  Input& input = from == Side::client ? requests_ : responses_;
+  const std::string_view protocol = name_foreign(input.buffer.view()).what;
+  if (protocol == "TLS") {
+    context_.note_once(from == Side::client ? "a client connected with TLS, so the proxy can neither read nor redirect "
+                                              "it. Configure the client for plaintext, and give the proxy --tls"
+                                            : "a broker responded with TLS; give the proxy --tls");
+  } else {
+    context_.note_once(fmt::format("a {} sent {}; the rest of that connection is forwarded unchanged",
+                                   from == Side::client ? "client" : "broker",
+                                   protocol.empty() ? "bytes that are not a Kafka message" : protocol));
+  }
+  input.passing = forever;
+  input.redact_passing = from == Side::client ? client_authenticates_ : broker_authenticates_;
+  if (!seen_request_) requests_.passing = responses_.passing = forever;
+  // Nothing tells any more which requests have had their response.
+  if (from == Side::broker) pending_.clear();
+}
+
+std::string Relay::name_of(const Pending& pending) {
+  return fmt::format("{} v{}", pending.api != nullptr ? pending.api->name : "unknown API", pending.version);
+}
+
+void Relay::mark_fault(const Pending& pending, const FaultRule& rule, std::string_view effect, std::string& comment) {
+  const std::string line = fmt::format("fault: {}: {}, correlation id {} from {}: {}", rule.text, name_of(pending),
+                                       pending.correlation_id, recorded_.client().text(), effect);
+  context_.recording.sink.note(line);
+  comment += fmt::format("{}kparse {}", comment.empty() ? "" : "\n", line);
+}
+
+}  // namespace kparse::proxy

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: MIT
+// The way from the client to the broker. Bytes are forwarded as they come, unless a fault rule may withhold a request.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kparse/api_key.h"
+#include "proxy/redact.h"
+#include "proxy/refusal.h"
+#include "proxy/relay.h"
+
+namespace kparse::proxy {
+namespace {
+
+struct SteeringSink : Sink {
+  bool no_acks = false;
+  std::string_view mechanism;
+
+  void integer(NodeId, std::int64_t acks, Bytes) noexcept { no_acks = acks == 0; }
+  void string(NodeId, std::string_view value, Bytes) noexcept { mechanism = value; }
+};
+
+/// Tells a request from a raw SASL token, whose text gives a large key or version.
+bool looks_like_request(const RequestHeader& header) noexcept {
+  return !header.error && header.api != nullptr && header.version >= 0 && header.version < ' ';
+}
+
+bool is_part_of_login(int key) noexcept {
+  return key == api_key::sasl_handshake || key == api_key::sasl_authenticate || key == api_key::api_versions;
+}
+
+}  // namespace
+
+void Relay::forward_request_bytes(std::size_t count) {
+  if (count <= forwarded_) return;
+  if (!drops_requests_) to_broker_.append(requests_.buffer.view().subspan(forwarded_, count - forwarded_));
+  forwarded_ = count;
+}
+
+void Relay::consume_request_bytes(std::size_t count) {
+  requests_.buffer.consume(count);
+  forwarded_ -= std::min(forwarded_, count);
+}
+
+void Relay::read_requests(Clock::time_point now) {
+  while (!requests_.buffer.empty() && !is_cut() && take_request()) {
+  }
+  if (requests_.buffer.empty()) return;
+  if (!hold_until_) hold_until_ = now + std::chrono::seconds(1);
+  if (!context_.plan.withholds_requests() || (!seen_request_ && now >= *hold_until_))
+    forward_request_bytes(requests_.buffer.size());
+}
+
+bool Relay::take_request() {
+  const MutableBytes bytes = requests_.buffer.view();
+  if (requests_.passing > 0) {
+    const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(requests_.passing, bytes.size()));
+    forward_request_bytes(count);
+    record_passing(Side::client, bytes.first(count));
+    consume_request_bytes(count);
+    return true;
+  }
+  if (bytes.size() < 4 && !requests_.ended) return false;
+  const std::uint64_t size = 4 + std::uint64_t{bytes.size() < 4 ? 0 : load_be<std::uint32_t>(bytes.data())};
+  const bool too_large = size > 4 + max_message_bytes;
+  if (bytes.size() < 4 || bytes[0] >= 0x80 || (too_large && (!seen_request_ || client_authenticates_))) {
+    pass_foreign_protocol(Side::client);
+    return true;
+  }
+  // Enough for the header and for acks, which follow strings of up to 32 KiB.
+  constexpr std::size_t examined_start = std::size_t{128} << 10;
+  if (bytes.size() < (too_large ? examined_start : size) && !requests_.ended) return false;
+  if (too_large)
+    context_.note_once(fmt::format("requests over {} MiB are forwarded without faults", max_message_bytes >> 20));
+  const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(size, bytes.size()));
+  handle_request(bytes.first(count), count == size);
+  requests_.passing = size - count;
+  consume_request_bytes(count);
+  return true;
+}
+
+void Relay::handle_request(MutableBytes frame, bool whole) {
+  const MutableBytes content = frame.subspan(4);
+  const RequestHeader header = decode_request_header(content);
+  // Clients older than SaslHandshake begin with a Kerberos token, which has this ASN.1 tag.
+  if (!seen_request_ && !content.empty() && content[0] == 0x60) {
+    mechanism_ = "GSSAPI";
+    client_authenticates_ = broker_authenticates_ = true;
+  }
+  seen_request_ = true;
+  const bool is_token = client_authenticates_ && !looks_like_request(header);
+  const MutableBytes body = content.subspan(header.error ? std::min<std::size_t>(content.size(), 8) : header.size);
+  std::string comment;
+  if (is_token || content.size() < 8 || track_request(header, body, whole && !header.error, comment))
+    forward_request_bytes(frame.size());
+
+  // The broker has its copy, so the secrets can be overwritten where they stand.
+  requests_.redact_passing = !is_token && header.api != nullptr && may_hold_secrets(*header.api->request);
+  if (!context_.show_secrets) {
+    if (is_token) {
+      redact_token(mechanism_, content, true);
+    } else if (requests_.redact_passing) {
+      header.error ? redact_all(body)
+                   : redact_body(*header.api->request, header.version, mechanism_, body, context_.body);
+    }
+  }
+  recorded_.send(Side::client, frame, comment);
+}
+
+bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, std::string& comment) {
+  SteeringSink steering;
+  if (header.api_key == api_key::produce || header.api_key == api_key::sasl_handshake) {
+    // A newer version most likely begins like the newest known one.
+    const Message& request = *header.api->request;
+    if (!header.error)
+      (void)walk(context_.request_programs.require(request, std::min(header.version, request.versions.hi)), body,
+                 steering);
+  }
+  if (header.api_key == api_key::sasl_handshake) {
+    mechanism_ = steering.mechanism;
+    client_authenticates_ = broker_authenticates_ = true;
+  } else if (!is_part_of_login(header.api_key)) {
+    client_authenticates_ = false;
+  }
+  if (drops_requests_) return false;
+
+  Pending pending{.correlation_id = header.correlation_id, .api = header.api, .version = header.version};
+  if (whole) pending.faults = context_.plan.match(header, body, forwarded_ > 0);
+  std::erase_if(pending.faults, [&](const FaultRule* rule) {
+    if (rule->action == FaultRule::Action::cut || rule->action == FaultRule::Action::blackhole) {
+      pending.replacement = rule;
+      pending.is_local = rule->before_forwarding || steering.no_acks;
+      drops_requests_ = rule->before_forwarding;
+      return false;
+    }
+    if (steering.no_acks) {
+      if (rule->before_forwarding) pending.replacement = rule;
+      mark_fault(pending, *rule,
+                 rule->before_forwarding ? "not forwarded; with acks=0 there is no response"
+                                         : "no effect, because with acks=0 there is no response",
+                 comment);
+      return true;
+    }
+    // This error also changes the version of the response, so it cannot be patched in.
+    const bool changes_layout = rule->action == FaultRule::Action::error && header.api_key == api_key::api_versions &&
+                                error_name(rule->error_code) == "UNSUPPORTED_VERSION";
+    if (rule->action != FaultRule::Action::refuse && !changes_layout) return false;
+    if (!header.known || !context_.body.decode(*header.api->request, header.version, body)) {
+      mark_fault(pending, *rule, "no effect, because the request cannot be decoded", comment);
+      return true;
+    }
+    pending.refusal = build_refusal(header, context_.body, rule->error_code);
+    if (rule->before_forwarding) {
+      pending.replacement = rule;
+      pending.is_local = true;
+    }
+    return false;
+  });
+
+  const bool forwards = pending.replacement == nullptr || !pending.replacement->before_forwarding;
+  // Messages with an unknown key may never get a response, and must not use up the limit.
+  const bool has_room = header.api != nullptr || pending_.size() < max_pending_requests / 2;
+  const bool responses_are_read = responses_.passing <= 4 + std::uint64_t{INT32_MAX};
+  if (pending.is_local || (!steering.no_acks && has_room && responses_are_read)) pending_.push_back(std::move(pending));
+  return forwards;
+}
+
+}  // namespace kparse::proxy
