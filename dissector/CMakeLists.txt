@@ -45,3 +45,19 @@ install(CODE "
   endif()
   file(INSTALL DESTINATION \"\${place}/share/wireshark/profiles/Kafka\" TYPE DIRECTORY
        FILES \"${CMAKE_CURRENT_SOURCE_DIR}/profile/\")" COMPONENT plugin)
+
+# The extcap of `kparse proxy`. Wireshark's PATH need not have the command, so a link to it stands beside the script.
+if(KPARSE_TOOLS AND KPARSE_COMMAND)
+  file(RELATIVE_PATH extcap_place "${Wireshark_INSTALL_PREFIX}" "${Wireshark_EXTCAP_INSTALL_DIR}")
+  install(CODE "
+    set(place \"${Wireshark_EXTCAP_INSTALL_DIR}\")
+    if(NOT CMAKE_INSTALL_PREFIX STREQUAL \"/usr/local\")
+      set(place \"\${CMAKE_INSTALL_PREFIX}/${extcap_place}\")
+    endif()
+    get_filename_component(place \"\${place}\" ABSOLUTE)
+    get_filename_component(prefix \"\${CMAKE_INSTALL_PREFIX}\" ABSOLUTE)
+    get_filename_component(command \"${CMAKE_INSTALL_BINDIR}/kparse\" ABSOLUTE BASE_DIR \"\${prefix}\")
+    file(INSTALL DESTINATION \"\${place}\" TYPE PROGRAM FILES \"${PROJECT_SOURCE_DIR}/tools/proxy/kparse-proxy\")
+    file(MAKE_DIRECTORY \"\$ENV{DESTDIR}\${place}/kparse-proxy.d\")
+    file(CREATE_LINK \"\${command}\" \"\$ENV{DESTDIR}\${place}/kparse-proxy.d/kparse\" SYMBOLIC)" COMPONENT plugin)
+endif()

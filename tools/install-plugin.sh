@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 # Builds the Wireshark plugin and puts it where Wireshark looks for the plugins of the user who calls this; called by
 # root, where it looks for those of all users.
+# The extcap of `kparse proxy` goes into the matching folder, with a copy of the command.
 # It offers the profile "Kafka" too: columns, colouring rules and filter buttons.
 #   tools/install-plugin.sh [--profile | --no-profile | --uninstall]
 set -euo pipefail
@@ -35,13 +36,19 @@ version=$("$wireshark" --version 2>/dev/null | sed -nE '1s/^[^0-9]*([0-9]+\.[0-9
 if [ "$(id -u)" -eq 0 ]; then
   place=$(folder "Global Plugins")
   profile=$(folder "Global configuration")/profiles/Kafka
+  extcap=$(folder "Global Extcap path")
+  [ -n "$extcap" ] || extcap=$(folder "Extcap path")  # before Wireshark 4.2
   whose="all users (as root, Wireshark ignores personal plugins)"
 else
   place=$(folder "Personal Plugins")
   profile=$(folder "Personal configuration")/profiles/Kafka
+  extcap=$(folder "Personal Extcap path")
+  [ -n "$extcap" ] || extcap=$(folder "Personal configuration")/extcap  # before Wireshark 4.2
   whose="$(id -un)"
 fi
 [ -n "$place" ] || die "$wireshark -G folders names no folder for plugins: was it built without them?"
+[ -n "$extcap" ] || die "$wireshark -G folders names no folder for extcap programs."
+extcap=$extcap/kparse-proxy
 # Older versions name the folder without the version.
 [ "$(basename "$place")" = "$(minor "$version")" ] || place=$place/$(minor "$version")
 plugin=$place/epan/kparse.so
@@ -51,6 +58,10 @@ case ${1:-} in
     [ -e "$plugin" ] || die "$plugin isn't there."
     rm "$plugin"
     echo "Removed $plugin"
+    if [ -e "$extcap" ]; then
+      rm -rf "$extcap" "$extcap.d"
+      echo "Removed $extcap"
+    fi
     if diff -rq -x recent dissector/profile "$profile" >/dev/null 2>&1; then
       rm -r "$profile"
       echo "Removed $profile"
@@ -72,12 +83,15 @@ headers=$(sed -n 's/^set(Wireshark_VERSION "\(.*\)").*/\1/p' "$config")
 [ "$(minor "$headers")" = "$(minor "$version")" ] || die \
   "The headers here are Wireshark $headers's, but $wireshark is $version: a plugin built with the ones is not loaded" \
   "by the other. Install the headers (Debian: wireshark-dev) that belong to $wireshark."
-cmake --build --preset release --target kparse_plugin
+cmake --build --preset release --target kparse_plugin kparse_command
 
 mkdir -p "$place/epan"
 install -m 644 build/release/plugins/kparse.so "$plugin"
+install -D -m 755 tools/proxy/kparse-proxy "$extcap"
+install -D -m 755 build/release/bin/kparse "$extcap.d/kparse"
 echo "Installed for $whose, Wireshark $version:"
 echo "  $plugin"
+echo "  $extcap"
 if ! "$wireshark" -G plugins 2>/dev/null | grep '^kparse\.so'; then
   "$wireshark" -G plugins 2>&1 | grep -i kparse >&2 || true
   die "But $wireshark doesn't load it."

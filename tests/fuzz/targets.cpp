@@ -8,7 +8,8 @@ std::span<const Target> targets() noexcept {
                                    {"payloads", payloads},     {"records", records},   {"codecs", codecs},     {"capture_file", capture_file},
                                    {"packets", packets},       {"segments", segments}, {"encode", encode},     {"craft", craft},
                                    {"settings", settings},     {"summary", summary},   {"plugin", plugin},
-                                   {"pasted", pasted},         {"option_values", option_values}, {"containers", containers}};
+                                   {"pasted", pasted},         {"option_values", option_values}, {"containers", containers},
+                                   {"fault_rules", fault_rules}, {"relay", relay}};
   return all;
 }
 

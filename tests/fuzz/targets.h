@@ -56,6 +56,10 @@ void pasted(Bytes);
 void option_values(Bytes);
 /// Archives, compressed and concatenated captures, and tcpdump's text.
 void containers(Bytes);
+/// A --fault rule of `kparse proxy`.
+void fault_rules(Bytes);
+/// Both directions of a proxied connection, through rewriting, faults and redaction.
+void relay(Bytes);
 
 struct Target {
   std::string_view name;

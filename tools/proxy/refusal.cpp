@@ -3,9 +3,13 @@
 
 #include <algorithm>
 #include <charconv>
+#include <iterator>
 #include <new>
+#include <string>
+#include <utility>
 
 #include "kparse/api_key.h"
+#include "kparse/builder.h"
 #include "kparse/encode.h"
 #include "proxy/patch.h"
 
@@ -103,10 +107,12 @@ class RefusalWriter {
       if (has_errors ? name == f.name || corresponds(array, request_[row].node) : name == f.name && name == "entity")
         related.insert(related.end(), elements.begin(), elements.end());
     }
+    if (!related.empty() || !has_errors || source != 0) return related;
     // Some results share no field with the request and are matched by position, as in CreateAcls.
-    const bool by_position = related.empty() && has_errors && f.parent == response_.root &&
-                             !any_field_below(array, [](const Field& below) { return below.mark == Mark::topic; });
-    return by_position ? all : related;
+    if (!any_field_below(array, [](const Field& below) { return below.mark == Mark::topic; })) return all;
+    // AlterReplicaLogDirs has its topics one level deeper in the request than in the response.
+    for (const Body::Row element : all) std::ranges::copy(elements_for(array, element), std::back_inserter(related));
+    return related;
   }
 
   [[nodiscard]] std::optional<Body::Row> source_of(const Field& f, Body::Row source, bool is_first_string) const {
@@ -181,6 +187,21 @@ void write_unsupported_api_versions(int version, std::int16_t error_code, Writer
   out.be(static_cast<std::int16_t>(std::max(version - 1, 0)));
 }
 
+/// The bytes of a Metadata response frame from its brokers up to its topics. Empty if it cannot be decoded.
+Bytes broker_list_in(Bytes frame, int version, Body& scratch) {
+  const Api& api = *find_api(api_key::metadata);
+  const ResponseHeader header = decode_response_header(frame.subspan(4), response_header_version(api, version));
+  if (header.error) return {};
+  const Bytes body = frame.subspan(4 + header.size);
+  if (!scratch.decode(*api.response, version, body)) return {};
+  std::size_t begin = 0, end = 0;
+  for (const Body::Row row : scratch.children(0)) {
+    if (field(scratch[row].node).name == "brokers") begin = scratch[row].offset;
+    if (field(scratch[row].node).name == "topics") end = scratch[row].offset;
+  }
+  return body.subspan(begin, end - begin);
+}
+
 }  // namespace
 
 std::vector<std::uint8_t> build_refusal(const RequestHeader& header, const Body& request, std::int16_t error_code) {
@@ -195,6 +216,30 @@ std::vector<std::uint8_t> build_refusal(const RequestHeader& header, const Body&
   }
   if (!end_frame(out, begun) || !out.ok()) throw std::bad_alloc();
   return {out.view().begin(), out.view().end()};
+}
+
+std::vector<std::uint8_t> build_broker_list_request(const RequestHeader& refused) {
+  MessageBuilder request("MetadataRequest", refused.version);
+  request.clear("topics");
+  Writer out;
+  const auto client_id = refused.client_id_null ? std::nullopt : std::optional(refused.client_id);
+  if (request.write_frame(out, refused.correlation_id, client_id)) throw std::bad_alloc();
+  return {out.view().begin(), out.view().end()};
+}
+
+void add_broker_list(std::vector<std::uint8_t>& refusal, int version, Bytes response, Body& scratch) {
+  const Bytes brokers = broker_list_in(response, version, scratch);
+  const Bytes replaced = broker_list_in(refusal, version, scratch);
+  if (brokers.empty() || replaced.empty()) return;
+  const std::uint8_t* const content = refusal.data() + 4;
+  const std::uint8_t* const end = refusal.data() + refusal.size();
+  Writer out;
+  const std::size_t begun = begin_frame(out);
+  out.bytes({content, replaced.data()});
+  out.bytes(brokers);
+  out.bytes({replaced.data() + replaced.size(), end});
+  if (!end_frame(out, begun) || !out.ok()) throw std::bad_alloc();
+  refusal.assign(out.view().begin(), out.view().end());
 }
 
 }  // namespace kparse::proxy

@@ -152,7 +152,8 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
     pending.refusal = build_refusal(header, context_.body, rule->error_code);
     if (rule->before_forwarding) {
       pending.replacement = rule;
-      pending.is_local = true;
+      pending.is_local = header.api_key != api_key::metadata;
+      if (!pending.is_local) to_broker_.append(build_broker_list_request(header));
     }
     return false;
   });

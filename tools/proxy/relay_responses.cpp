@@ -7,6 +7,7 @@
 #include "kparse/api_key.h"
 #include "proxy/patch.h"
 #include "proxy/redact.h"
+#include "proxy/refusal.h"
 #include "proxy/relay.h"
 
 namespace kparse::proxy {
@@ -171,7 +172,10 @@ void Relay::respond(MutableBytes frame) {
     return pending_.clear();
   }
 
-  if (!pending.refusal.empty()) frame = pending.refusal;
+  if (pending.api != nullptr && !pending.refusal.empty()) {
+    if (pending.api->key == api_key::metadata) add_broker_list(pending.refusal, pending.version, frame, context_.body);
+    frame = pending.refusal;
+  }
   std::size_t body_offset = 8;
   if (pending.api != nullptr) {
     const ResponseHeader header =

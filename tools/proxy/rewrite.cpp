@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <new>
+#include <utility>
 #include <vector>
 
 #include "kparse/writer.h"
@@ -14,6 +15,10 @@ Interest address_fields() {
   Interest interest = Interest::nothing();
   interest.add(Mark::host);
   interest.add(Mark::port);
+  // The sizes of tagged fields are reported only for structs that are wanted themselves.
+  for (const Field& f : fields())
+    for (NodeId around = f.parent; f.mark == Mark::host && around != no_node; around = field(around).parent)
+      interest.add(around);
   return interest;
 }
 

@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: MIT
+"""The broker gets every secret, and the recording none."""
+
+import base64
+import subprocess
+import unittest
+
+import wire
+from harness import KPARSE, ProxyTest
+from wire import array, numbers, sized, string
+
+# RFC 7677, section 3.
+NONCE = b"rOprNGfwEbeRWgbNEkqO"
+SALT = b"W22ZaJ0SNY7soEsUEjb6gQ=="
+PROOF = b"dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ="
+VERIFIER = b"6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="
+SCRAM = [
+    (b"n,,n=user,r=" + NONCE, b"r=" + NONCE + b"%hvY,s=" + SALT + b",i=4096"),
+    (b"c=biws,r=" + NONCE + b"%hvY,p=" + PROOF, b"v=" + VERIFIER),
+]
+PLAIN = [(b"\0alice\0hunter2", b"")]
+
+
+class Secrets(ProxyTest):
+    def setUp(self):
+        super().setUp()
+        self.sent = [b"", b""]
+
+    def passes(self, request, response):
+        self.assertEqual(self.exchange(request, response), response)
+        self.sent = [self.sent[0] + request, self.sent[1] + response]
+
+    def log_in(self, mechanism, steps, version=1, raw=False, options=()):
+        self.start(*options)
+        self.connect()
+        accepted = wire.response(1, numbers("h", 0) + array([string(mechanism)]))
+        self.passes(wire.request(wire.SASL_HANDSHAKE, version, 1, string(mechanism)), accepted)
+        for n, (token, challenge) in enumerate(steps, 2):
+            if raw:
+                self.passes(sized(token), sized(challenge))
+            else:
+                reply = wire.response(n, numbers("h", 0) + string(None) + sized(challenge))
+                self.passes(wire.request(wire.SASL_AUTHENTICATE, 0, n, sized(token)), reply)
+
+    def check(self, *secrets):
+        expected = self.sent
+        for secret in secrets:
+            expected = [side.replace(secret, b"x" * len(secret)) for side in expected]
+        self.assertEqual(list(self.recorded()), expected)
+
+    def test_plain(self):
+        self.log_in("PLAIN", PLAIN)
+        self.passes(wire.produce(5, {"t": [0]}, records=b"contents"), wire.produce_response(5, {}))
+        self.check(b"hunter2")
+
+    def test_secrets_show(self):
+        self.log_in("PLAIN", PLAIN, options=("--secrets", "show"))
+        self.check()
+
+    def test_scram(self):
+        self.log_in("SCRAM-SHA-256", SCRAM)
+        self.check(NONCE, b"%hvY", SALT, PROOF, VERIFIER)
+
+    def test_raw_tokens_after_handshake_v0(self):
+        self.log_in("SCRAM-SHA-256", SCRAM, version=0, raw=True)
+        real = wire.metadata_response(5, [("broker.invalid", 9092)])
+        self.assertIn(b"127.0.0.1", self.exchange(wire.metadata(5), real))
+        self.sent = [self.sent[0] + wire.metadata(5), self.sent[1] + real]
+        self.check(NONCE, b"%hvY", SALT, PROOF, VERIFIER)
+
+    def test_raw_token_by_mistake(self):
+        self.log_in("PLAIN", PLAIN, version=1, raw=True)
+        self.check(b"hunter2")
+
+    def test_token_of_another_mechanism(self):
+        self.log_in("SCRAM-SHA-256", [(b"\0alice\0hunter=2", b"")])
+        self.check(b"\0alice\0hunter=2")
+
+    def test_unknown_mechanism(self):
+        self.log_in("AWS_MSK_IAM", [(b'{"x-amz-signature":"1234"}', b"challenge")])
+        self.check(b'{"x-amz-signature":"1234"}', b"challenge")
+
+    def test_bearer_token_keeps_only_its_subject(self):
+        claims = base64.urlsafe_b64encode(b'{"iat":1,"sub":"alice","scope":"all"}').rstrip(b"=")
+        self.log_in("OAUTHBEARER", [(b"n,,\1auth=Bearer eyJhbGciOiJub25lIn0." + claims + b".c2lnbmVk\1\1", b"")])
+        recorded = self.recorded()[0]
+        self.assertEqual(len(recorded), len(self.sent[0]))
+        self.assertFalse(claims in recorded or b"c2lnbmVk" in recorded)
+        self.assertIn(b"alice", subprocess.check_output([KPARSE, "dump", self.recording]))
+
+    def test_undecodable_request(self):
+        self.log_in("PLAIN", [])
+        body = numbers("i", 99) + PLAIN[0][0]
+        self.passes(wire.request(wire.SASL_AUTHENTICATE, 0, 2, body), wire.response(2))
+        self.check(body)
+
+    def test_configs_and_delegation_tokens(self):
+        self.start()
+        self.connect()
+        configs = array([string("ssl.key.password") + string("hunter2"), string("retention.ms") + string("1000")])
+        alter = wire.request(wire.ALTER_CONFIGS, 1, 1, array([b"\4" + string("1") + configs]) + b"\0")
+        self.passes(alter, wire.response(1, numbers("i", 0) + array([])))
+        synonyms = array([string("other") + string("inherited") + b"\1"])
+        flagged = array([string("plugin.option") + string("flagged") + b"\0\1\1" + synonyms])
+        result = numbers("h", 0) + string(None) + b"\4" + string("1") + flagged
+        describe = wire.request(wire.DESCRIBE_CONFIGS, 1, 2, array([]) + b"\1")
+        self.passes(describe, wire.response(2, numbers("i", 0) + array([result])))
+        renew = wire.request(wire.RENEW_TOKEN, 1, 3, sized(b"token-hmac") + numbers("q", 1))
+        self.passes(renew, wire.response(3, numbers("hqi", 0, 1, 0)))
+        self.check(b"hunter2", b"flagged", b"inherited", b"token-hmac")
+
+
+unittest.main()
