@@ -19,7 +19,11 @@ class ProxiedConnection : public std::enable_shared_from_this<ProxiedConnection>
         client_{Side::client, std::move(client)},
         broker_{Side::broker, std::move(broker)},
         relay_(context, recorded_address(client_.peer.address), recorded_address(broker_.peer.address)),
-        timer_(client_.peer.socket.get_executor()) {}
+        timer_(client_.peer.socket.get_executor()) {
+    relay_.on_output = [this](Side to) {
+      if (!relay_.output(to).empty()) (void)write(to == Side::client ? client_ : broker_);
+    };
+  }
 
   /// Does all that can be done without waiting, but lets other connections have their turn.
   void pump() {

@@ -40,7 +40,8 @@ RecordedConnection::RecordedConnection(Recording& recording, capture::Endpoint c
 
 RecordedConnection::~RecordedConnection() { recording_.open.erase({ends_[0].address, ends_[1].address}); }
 
-void RecordedConnection::emit(Side from, unsigned flags, Bytes payload, std::string_view comment) {
+void RecordedConnection::emit(Side from, unsigned flags, Bytes payload, std::string_view comment,
+                              std::int64_t time_ns) {
   if (was_reset_) return;
   // The largest segment size and window scale, so that no tool finds a full window.
   static constexpr std::array<std::uint8_t, 8> syn_options = {2, 4, 0xff, 0xd7, 1, 3, 3, 14};
@@ -57,7 +58,7 @@ void RecordedConnection::emit(Side from, unsigned flags, Bytes payload, std::str
   recording_.sink.add({.data = recording_.packet,
                        .wire_length = static_cast<std::uint32_t>(recording_.packet.size()),
                        .link_type = capture::raw_ip,
-                       .stamp = {.time_ns = cli::wall_clock_ns()}},
+                       .stamp = {.time_ns = time_ns}},
                       comment);
   source.sequence +=
       static_cast<std::uint32_t>(payload.size()) + ((flags & (Segment::syn | Segment::fin)) != 0 ? 1 : 0);
@@ -76,15 +77,15 @@ void RecordedConnection::refuse() {
   reset(Side::broker);
 }
 
-void RecordedConnection::send(Side from, Bytes bytes, std::string_view comment) {
+void RecordedConnection::send(Side from, Bytes bytes, std::string_view comment, std::int64_t time_ns) {
   // Without acknowledgements, a reader would hold data back after a packet that the recording has dropped.
   constexpr std::size_t acknowledgement_interval = std::size_t{1} << 20;
   if (bytes.empty() && !comment.empty()) emit(from, Segment::ack, {}, comment);
   while (!bytes.empty() && !end_of(from).closed) {
     const Bytes payload = bytes.first(std::min(bytes.size(), capture::max_payload));
     bytes = bytes.subspan(payload.size());
-    emit(from, Segment::ack | Segment::psh, payload, bytes.empty() ? comment : std::string_view());
-    if (end_of(from).unacknowledged >= acknowledgement_interval) emit(opposite(from), Segment::ack);
+    emit(from, Segment::ack | Segment::psh, payload, bytes.empty() ? comment : std::string_view(), time_ns);
+    if (end_of(from).unacknowledged >= acknowledgement_interval) emit(opposite(from), Segment::ack, {}, {}, time_ns);
   }
 }
 

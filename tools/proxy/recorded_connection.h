@@ -36,7 +36,7 @@ class RecordedConnection {
   /// Records a connection that the broker refused.
   void refuse();
   /// The comment goes on the last packet, where decoders show the message. Without bytes it goes on an empty packet.
-  void send(Side from, Bytes bytes, std::string_view comment = {});
+  void send(Side from, Bytes bytes, std::string_view comment = {}, std::int64_t time_ns = cli::wall_clock_ns());
   void close(Side from, std::string_view comment = {});
   void reset(Side from);
 
@@ -51,7 +51,8 @@ class RecordedConnection {
   };
 
   End& end_of(Side side) noexcept { return ends_[static_cast<std::size_t>(side)]; }
-  void emit(Side from, unsigned flags, Bytes payload = {}, std::string_view comment = {});
+  void emit(Side from, unsigned flags, Bytes payload = {}, std::string_view comment = {},
+            std::int64_t time_ns = cli::wall_clock_ns());
 
   Recording& recording_;
   std::array<End, 2> ends_;

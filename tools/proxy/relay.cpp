@@ -79,10 +79,18 @@ bool Relay::output_ended(Side to) const noexcept {
   return is_black_hole() ? requests_.ended : responses_done_;
 }
 
+void Relay::record(Side from, Bytes bytes, std::string_view comment) {
+  // Small messages are better sent together.
+  constexpr std::size_t large = std::size_t{32} << 10;
+  const std::int64_t time_ns = cli::wall_clock_ns();
+  if (bytes.size() >= large && on_output) on_output(from == Side::client ? Side::broker : Side::client);
+  recorded_.send(from, bytes, comment, time_ns);
+}
+
 void Relay::record_passing(Side from, MutableBytes bytes) {
   Input& input = from == Side::client ? requests_ : responses_;
   if (input.redact_passing && !context_.show_secrets) redact_all(bytes);
-  recorded_.send(from, bytes);
+  record(from, bytes);
   input.passing -= bytes.size();
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -39,6 +40,9 @@ class Relay {
  public:
   /// Records the handshake.
   Relay(RelayContext& context, const capture::Endpoint& client, const capture::Endpoint& broker);
+
+  /// Called when output() has grown and before a large message is recorded, so that it need not wait for that.
+  std::function<void(Side to)> on_output;
 
   void receive(Side from, Bytes bytes, Clock::time_point now);
   /// That side sends no more. `reset`: it did not close in order.
@@ -101,6 +105,8 @@ class Relay {
   void deliver(const Pending& pending, MutableBytes frame, std::size_t body_offset, std::string_view comment);
 
   // relay.cpp
+  /// Records bytes that have been forwarded.
+  void record(Side from, Bytes bytes, std::string_view comment = {});
   /// Records the bytes that are passing, at the start of the buffer, once they have been forwarded.
   void record_passing(Side from, MutableBytes bytes);
   void pass_foreign_protocol(Side from);

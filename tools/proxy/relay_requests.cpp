@@ -104,7 +104,7 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
                    : redact_body(*header.api->request, header.version, mechanism_, body, context_.body);
     }
   }
-  recorded_.send(Side::client, frame, comment);
+  record(Side::client, frame, comment);
 }
 
 bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, std::string& comment) {

@@ -246,7 +246,7 @@ void Relay::deliver(const Pending& pending, MutableBytes frame, std::size_t body
   // The client has its copy, so the secrets can be overwritten where they stand.
   if (message != nullptr && !context_.show_secrets && may_hold_secrets(*message))
     redact_body(*message, pending.version, mechanism_, body, context_.body);
-  recorded_.send(Side::broker, frame, comment);
+  record(Side::broker, frame, comment);
 }
 
 }  // namespace kparse::proxy

@@ -33,6 +33,10 @@ class Header {
 std::uint64_t sum(Bytes b) {
   std::uint64_t s = 0;
   std::size_t i = 0;
+  for (; i + 8 <= b.size(); i += 8) {  // Wider words fold to the same sum.
+    const auto words = load_be<std::uint64_t>(&b[i]);
+    s += (words >> 32) + (words & 0xffffffff);
+  }
   for (; i + 1 < b.size(); i += 2) s += static_cast<std::uint64_t>(b[i] << 8 | b[i + 1]);
   return i < b.size() ? s + static_cast<std::uint64_t>(b[i] << 8) : s;
 }
