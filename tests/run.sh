@@ -4,8 +4,9 @@
 # usage: tests/run.sh [--full]
 #   The quick run: the optimised build, its tests without the label "slow", the linters on new files, the byte readers
 #   under ASan and UBSan, and the checks on real captures where KPARSE_SHARED (default ../shared) has them.
-#   --full adds the slow tests, Chromium, Java interop, clang's static analyzer, the tests under ASan and UBSan, fuzzing,
-#   ThreadSanitizer, the released C++ API and Wireshark fields, and the plugin on real captures.
+#   --full adds the slow tests, Chromium, Java interop, the proxy with real brokers, clang's static analyzer, the tests
+#   under ASan and UBSan, fuzzing, ThreadSanitizer, the released C++ API and Wireshark fields, and the plugin on
+#   real captures.
 # The last line is "N passed, N failed, N skipped". Exit status: 0 if nothing failed, 1 otherwise, 2 for wrong usage.
 set -uo pipefail
 
@@ -140,9 +141,10 @@ finish_checks() {
 
 stage "packages"
 packages="$build_packages $plugin_packages $test_packages $static_packages $style_packages $fuzz_packages"
-if $full; then packages+=" $browser_packages"; fi
+if $full; then packages+=" $browser_packages $broker_packages"; fi
 [ ! -d "$shared" ] || packages+=" $check_packages"
 if $full && ! { command -v javac && command -v mvn; } >/dev/null; then packages+=" $interop_packages"; fi
+if $full && ! command -v go >/dev/null; then packages+=" $go_packages"; fi
 # shellcheck disable=SC2086  # a list of words
 require "installing packages" install_packages $packages
 

@@ -2,23 +2,8 @@
 # SPDX-License-Identifier: MIT
 # broker.sh FOLDER [VERSION]: runs an empty Kafka broker on 127.0.0.1:19492 until it is interrupted.
 set -eu
-version=${2:-4.3.1}
-mkdir -p "$1/broker-$version"
-cd "$1/broker-$version"
-
-if [ ! -d lib ]; then
-  cat >pom.xml <<END
-<project>
-  <modelVersion>4.0.0</modelVersion>
-  <groupId>test</groupId><artifactId>broker</artifactId><version>1</version>
-  <dependencies>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>$version</version></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
-  </dependencies>
-</project>
-END
-  mvn --quiet --batch-mode dependency:copy-dependencies -DoutputDirectory=lib
-fi
+jars=$("$(dirname "${BASH_SOURCE[0]}")/../../interop/broker_jars.sh" "$@")
+cd "$jars/.."
 
 cat >server.properties <<END
 process.roles=broker,controller
