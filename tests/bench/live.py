@@ -100,13 +100,16 @@ class Running:
     process: subprocess.Popen[bytes]
     log: Path
 
-    def port(self) -> int:
-        """Waits until a proxy listens."""
-        while not (found := re.search(r"listening on [\d.]+:(\d+)\D", self.log.read_text())):
-            if self.process.poll() is not None:
-                sys.exit("the proxy did not start")
+    def wait_until_it_says(self, pattern: str) -> re.Match[str]:
+        deadline = time.monotonic() + 30
+        while not (found := re.search(pattern, self.log.read_text())):
+            if self.process.poll() is not None or time.monotonic() > deadline:
+                sys.exit("kparse did not start")
             time.sleep(0.02)
-        return int(found[1])
+        return found
+
+    def port(self) -> int:
+        return int(self.wait_until_it_says(r"listening on [\d.]+:(\d+)\D")[1])
 
     def resident_mib(self) -> float:
         pages = int(Path(f"/proc/{self.process.pid}/statm").read_text().split()[1])
@@ -145,7 +148,8 @@ class Benchmark:
                 process.communicate(timeout=60)
             finally:
                 process.kill()
-            sys.stderr.writelines(line for line in log.read_text().splitlines(True) if "listening on" not in line)
+            routine = re.compile("listening on|capturing on|reading was stopped")
+            sys.stderr.writelines(line for line in log.read_text().splitlines(True) if not routine.search(line))
 
     def proxy(self, *options: str, output: int = subprocess.DEVNULL) -> contextlib.AbstractContextManager[Running]:
         return self.run("proxy", f"{HOST}:{self.broker}", "--listen", f"{HOST}:0", *options, output=output)
@@ -154,18 +158,19 @@ class Benchmark:
         print("| input | median ms until the line | longest (target: 200) |\n|---|---|---|")
         with self.run("frames", "-", output=subprocess.PIPE) as running:
             line_delays("a pipe", running, PipedCapture(running.process).exchange)
-        interface = self.run("frames", "-i", "lo", "--port", str(self.broker), output=subprocess.PIPE)
-        with interface as running, connect(self.broker) as connection:
-            line_delays("`-i`", running, lambda message: exchange(connection, message))
+        with self.run("frames", "-i", "lo", "--port", str(self.broker), output=subprocess.PIPE) as running:
+            running.wait_until_it_says("capturing on")
+            with connect(self.broker) as connection:
+                line_delays("`-i`", running, lambda message: exchange(connection, message))
         with self.proxy("--show", "frames", output=subprocess.PIPE) as running, connect(running.port()) as connection:
             line_delays("the proxy", running, lambda message: exchange(connection, message))
 
     def throughput(self) -> None:
         print("| kcat produces | direct MB/s | proxy / direct (target: 0.5) | with `-w` |\n|---|---|---|---|")
         for name, size, count, batch in (
-            ("1,000-byte records, batches of 1 MB", 1000, 300_000, 10_000),
-            ("100-byte records, batches of 16 KB", 100, 600_000, 150),
-            ("100-byte records, one in a batch", 100, 30_000, 1),
+            ("1,000-byte records, batches of 1 MB", 1000, 200_000, 10_000),
+            ("100-byte records, batches of 16 KB", 100, 400_000, 150),
+            ("100-byte records, one in a batch", 100, 20_000, 1),
         ):
             records = self.folder / "records"
             records.write_bytes((b"v" * size + b"\n") * count)
@@ -268,9 +273,9 @@ def produce_seconds(port: int, records: Path, batch: int) -> float:
 def enter_network_namespace() -> None:
     if os.environ.get("KPARSE_BENCH_NAMESPACE") != str(os.getpid()):
         os.environ["KPARSE_BENCH_NAMESPACE"] = str(os.getpid())
-        os.execvp("unshare", ["unshare", "-Urn", sys.executable, *sys.argv])
+        os.execvp("unshare", ["unshare", "-Urn", sys.executable, "-u", *sys.argv])
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    # A port in TIME_WAIT can be used again after a second, so this allows some 30,000 connections a second.
+    # On loopback a port in TIME_WAIT can be used again after a second, so these are enough.
     Path("/proc/sys/net/ipv4/ip_local_port_range").write_text("1024 65535")
 
 
@@ -293,7 +298,7 @@ def main() -> None:
                 benchmark.memory(options.connections)
             else:
                 getattr(benchmark, part)()
-            print(flush=True)
+            print()
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ FOLDER keeps the downloads, and FOLDER/run the logs and recordings of the last r
 from their request logs, and from reading the topics without the proxy.
 """
 
+import re
 import shutil
 import signal
 import subprocess
@@ -266,6 +267,14 @@ class Security(Case):
         with self.assertRaises(KafkaError) as raised, proxy, self.client(proxy.address, login=login) as client:
             client.ask("produce", "a")
         self.assertEqual(raised.exception.args, (SASL_AUTHENTICATION_FAILED,))
+
+    def test_scram_proof_is_recorded_only_on_request(self):
+        """It would allow a dictionary attack. With SHA-256 it is 32 bytes in base64 (RFC 7677)."""
+        for options in ((), ("--secrets", "show")):
+            with self.proxy(*options, listener="SASL_SSL") as proxy, self.client(proxy.address, login=SCRAM) as client:
+                client.ask("produce", "a")
+            proof = re.search(rb",p=[A-Za-z0-9+/]{43}=", proxy.recording.read_bytes())
+            self.assertEqual(bool(proof), bool(options))
 
     def test_password_is_recorded_on_request(self):
         proxy = self.proxy("--secrets", "show", listener="SASL_SSL")
