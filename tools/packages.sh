@@ -4,7 +4,8 @@
 build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev
   libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev libcli11-dev rapidjson-dev libyaml-cpp-dev libtomlplusplus-dev"
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
-test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd librdkafka-dev kcat openssl"
+test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd librdkafka-dev kcat openssl
+  tcpdump iproute2"
 browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/style/requirements.txt
