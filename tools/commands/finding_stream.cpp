@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "commands/finding_stream.h"
 
+#include <algorithm>
 #include <cstdlib>
 
 #include <fmt/format.h>
@@ -17,6 +18,7 @@ FindingStream::FindingStream(Context& context, const findings::Baseline& known, 
 void FindingStream::on_finding(const Finding& finding, const Stamp& /*at*/) noexcept {
   if (finding.order < next_order_) return;
   next_order_ = finding.order + 1;
+  seen_.emplace(finding.rule->id, finding.conversation);
   if (overdue_.empty() || !overdue_.contains(fingerprint(finding))) add(finding);
 }
 
@@ -29,17 +31,23 @@ void FindingStream::add(const Finding& finding) {
   constexpr std::int64_t recent_ns = 60'000'000'000;
   if (finding.severity() < least_ || known_.has(finding)) return;
   held_.push_back(finding);
-  if (live_ || std::abs(wall_clock_ns() - finding.places.front().time_ns) < recent_ns) release();
+  live_ = live_ || std::abs(wall_clock_ns() - finding.places.front().time_ns) < recent_ns;
 }
 
 void FindingStream::on_wait(std::int64_t waited_ns) {
-  if (waited_ns >= pipe_pause_ns && !held_.empty()) release();
+  live_ = live_ || (waited_ns >= pipe_pause_ns && !held_.empty());
+  release();
   context_.out.flush();
 }
 
 void FindingStream::release() {
-  live_ = printed_ = true;
-  for (const Finding& finding : held_) print(finding);
+  if (!live_) return;
+  for (const Finding& finding : held_) {
+    const auto explains = [&](std::string_view rule) { return seen_.contains({rule, finding.conversation}); };
+    if (std::ranges::any_of(finding.rule->instead, explains)) continue;
+    print(finding);
+    printed_ = true;
+  }
   held_.clear();
 }
 

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "commands/command.h"
@@ -24,12 +26,13 @@ class FindingStream final : public FindingListener {
   void on_overdue(const Finding& finding) noexcept override;
   /// For PipelineOptions::on_wait.
   void on_wait(std::int64_t waited_ns);
+  /// Prints the findings that have gathered since the last call, except those that a more exact one explains.
+  void release();
   /// Whether anything was printed.
   [[nodiscard]] bool printed() const noexcept { return printed_; }
 
  private:
   void add(const Finding& finding);
-  void release();
   void print(const Finding& finding);
 
   Context& context_;
@@ -37,7 +40,8 @@ class FindingStream final : public FindingListener {
   const Severity least_;
   bool live_, printed_ = false;
   std::size_t next_order_ = 0;
-  std::set<std::string> overdue_;  ///< Fingerprints.
+  std::set<std::string> overdue_;                              ///< Fingerprints.
+  std::set<std::pair<std::string_view, std::uint64_t>> seen_;  ///< Rules and their connections.
   std::vector<Finding> held_;
 };
 

@@ -102,6 +102,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     }
     status = exit_status(analyze(options, analyzers, summary));
     if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
+    stream.release();
     if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
     show(context, summary);
     failed = failed || fails(summary.shards.front().findings.value());

@@ -76,7 +76,7 @@ void add_output_options(CLI::App& app, CommonOptions& o, const std::vector<Forma
     add_enum(app, {"--format", "", fmt::format("Output format (default: {})", name_of(o.format)), output}, o.format,
              choices);
   }
-  app.add_option("--output,-o", o.output_file, "Write to FILE, which is replaced only when the output is complete")
+  app.add_option("--output,-o", o.output_file, "Write to FILE. Unless traffic is live, it is replaced only when the output is complete")
       ->type_name("FILE")
       ->group(output);
   add_enum(app, {"--color", "", "Use colours (default: auto, on a terminal unless NO_COLOR is set)", output}, o.color,
