@@ -49,6 +49,13 @@ class Interface(RunningCase):
         server.sendall(RESPONSE)
         client.recv(100)
 
+    def overflow(self, process):
+        process.send_signal(signal.SIGSTOP)
+        with socket.socket(type=socket.SOCK_DGRAM) as noise:
+            for _ in range(500):
+                noise.sendto(bytes(20_000), ("127.0.0.1", 9))
+        process.send_signal(signal.SIGCONT)
+
     def report(self, *captures):
         return json.loads(self.run_kparse("report", "--format", "json", *captures))
 
@@ -115,13 +122,26 @@ class Interface(RunningCase):
 
     def test_kernel_drops_are_reported(self):
         process = self.capture("report", "--format", "json", "--buffer", "1M")
-        process.send_signal(signal.SIGSTOP)
-        with socket.socket(type=socket.SOCK_DGRAM) as noise:
-            for _ in range(500):
-                noise.sendto(bytes(20_000), ("127.0.0.1", 9))
-        process.send_signal(signal.SIGCONT)
+        self.overflow(process)
         not_seen = {entry["what"]: entry["count"] for entry in json.loads(self.stop(process))["seen"]["notSeen"]}
         self.assertGreater(not_seen["kernelDrops"], 400)
+
+    def test_fail_on_does_not_pass_after_drops(self):
+        process = self.capture("lint", "--fail-on", "error", "--buffer", "1M")
+        self.talk()
+        self.overflow(process)
+        self.stop(process, status=3)
+        self.assertIn("packets were dropped", self.said)
+
+    def test_former_files_last_until_the_capture_starts(self):
+        output, recording = self.file("out.txt", "old" * 10_000), self.file("old.pcapng", "old" * 10_000)
+        self.run_kparse("lint", "-i", "lo", "-o", output, "-w", recording, "--fail-on", "bogus", status=2)
+        self.assertEqual((output.read_text(), recording.read_text()), ("old" * 10_000,) * 2)
+        process = self.capture("frames", "--format", "ndjson", "-o", output, "-w", recording)
+        self.talk()
+        self.stop(process)
+        self.assertEqual(len([json.loads(line) for line in output.read_text().splitlines()]), 2)
+        self.assertEqual((self.report(recording)["seen"]["notSeen"], recording.stat().st_mode & 0o777), ([], 0o600))
 
     def test_a_ring_keeps_the_newest_packets(self):
         process = self.capture("report", "-w", "ring.pcapng", "--ring", "3x4K")
@@ -178,6 +198,7 @@ class Interface(RunningCase):
             (["-i", "lo", "--user", "no-such-user"], 3, "no user 'no-such-user'"),
             (["-i", "lo", "-w", "missing/x.pcapng"], 3, "cannot be created"),
             (["-i", "lo", "-w", "x", "--ring", "1x1M"], 2, "10x100M"),
+            (["-i", "lo", "-w", "./same", "-o", "same"], 2, "the same file"),
             (["x.pcap", "--duration", "1s"], 2, "add -i"),
         ):
             with self.subTest(args):

@@ -128,5 +128,17 @@ class Command(ProxyTest):
     def test_duration_ends_the_command(self):
         self.assertEqual(self.run_proxy("--duration", "100ms", "--", "sleep", "1000").returncode, 0)
 
+    def test_a_hangup_completes_the_recording(self):
+        self.start()
+        self.connect()
+        self.send(wire.heartbeat(1))
+        self.stop(signal.SIGHUP)
+        self.assertIn(wire.heartbeat(1), self.recording.read_bytes())
+
+    def test_duration_ends_the_children_of_a_script(self):
+        # They hold the output pipe open, so this returns only when they have ended.
+        done = self.run_proxy("--duration", "200ms", "--", "sh", "-c", "sleep 600; true", start_new_session=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+
 
 unittest.main()

@@ -178,5 +178,11 @@ class Faults(ProxyTest):
         self.stop()
         self.assertEqual(self.notes().count("no effect"), 2)
 
+    def test_a_delay_that_outlasts_the_connection_is_marked(self):
+        self.start_with_faults("api=Produce,delay=1h")
+        self.send(wire.produce(1, {"t": [0]}))
+        self.stop()
+        self.assertRegex("".join(self.comments()), "^kparse fault: api=Produce,delay=1h: .* the connection ended")
+
 
 unittest.main()

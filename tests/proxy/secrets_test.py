@@ -109,5 +109,25 @@ class Secrets(ProxyTest):
         self.passes(renew, wire.response(3, numbers("hqi", 0, 1, 0)))
         self.check(b"hunter2", b"flagged", b"inherited", b"token-hmac")
 
+    def test_tokens_without_a_handshake(self):
+        self.start()
+        for token in (b"\0alice\0hunter2", b"n,,\1auth=Bearer hunter2\1\1"):
+            self.connect()
+            self.send(sized(token))
+        self.stop()
+        self.assertNotIn(b"hunter2", self.recording.read_bytes())
+        self.assertIn(b"alice", self.recording.read_bytes())
+
+    def test_a_login_behind_a_wrong_size_field(self):
+        self.start()
+        self.connect()
+        first = wire.request(18, 0, 1)
+        self.send(numbers("i", len(first) - 2) + first[4:])
+        self.send(wire.request(wire.SASL_HANDSHAKE, 1, 2, string("PLAIN")) + wire.request(36, 0, 3, sized(PLAIN[0][0])))
+        self.client.close()
+        self.assertEqual(self.broker.recv(1), b"")
+        self.stop()
+        self.assertNotIn(b"hunter2", self.recording.read_bytes())
+
 
 unittest.main()

@@ -98,6 +98,16 @@ class Tls(ProxyTest):
             self.assertEqual(done.returncode, 3)
             self.assertIn(message, done.stderr)
 
+    def test_a_password_inside_tls_is_no_finding(self):
+        self.serve(BY_NAME, "localhost")
+        self.start("--ca", BY_NAME[0], "--select", "KP-SASL-PLAINTEXT", "--fail-on", "warning")
+        self.connect()
+        accepted = wire.numbers("h", 0) + wire.array([wire.string("PLAIN")])
+        self.exchange(wire.request(wire.SASL_HANDSHAKE, 1, 1, wire.string("PLAIN")), wire.response(1, accepted))
+        done = wire.numbers("h", 0) + wire.string(None) + wire.sized(b"")
+        self.exchange(wire.request(36, 0, 2, wire.sized(b"\0alice\0hunter2")), wire.response(2, done))
+        self.stop(status=0)
+
 
 with KEYS:
     unittest.main()

@@ -40,7 +40,8 @@ bool FileOutput::open(const std::string& path, bool in_place) {
   struct stat former {};
   const bool exists = ::stat(path.c_str(), &former) == 0;
   if (in_place || (exists && !S_ISREG(former.st_mode))) {
-    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | (in_place ? O_CREAT | O_TRUNC : 0), 0666);
+    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | (in_place ? O_CREAT : 0), 0666);
+    has_former_content_ = exists && S_ISREG(former.st_mode);
     if (fd_ < 0) {
       fail("cannot be opened for writing", errno);
       return false;
@@ -68,7 +69,12 @@ bool FileOutput::open(const std::string& path, bool in_place) {
   return true;
 }
 
+void FileOutput::drop_former_content() {
+  if (std::exchange(has_former_content_, false) && ::ftruncate(fd_, 0) != 0) fail("cannot be written", errno);
+}
+
 bool FileOutput::deliver(std::string_view text) {
+  drop_former_content();
   if (std::exchange(may_page_, false) && is_terminal()) {
     diagnostics_.hold();
     pager_fd_ = pager_.start_for(text);
@@ -103,6 +109,7 @@ void FileOutput::fail(const char* what, int error_number) {
 }
 
 bool FileOutput::commit() {
+  if (state_ == State::open) drop_former_content();
   if (state_ == State::open) flush();
   if (!temporary_.empty() && state_ == State::open) {
     // Some file systems say only now that there is no space.

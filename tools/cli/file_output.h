@@ -52,6 +52,7 @@ class FileOutput final : public Output {
   enum class State { closed, open, pipe_closed, failed };
 
   bool deliver(std::string_view) override;
+  void drop_former_content();
   void fail(const char* what, int error_number);
 
   Diagnostics& diagnostics_;
@@ -62,6 +63,7 @@ class FileOutput final : public Output {
   Pager pager_;
   int pager_fd_ = -1;
   bool may_page_ = false;
+  bool has_former_content_ = false;  ///< A file that is written in place keeps it until there is a result.
   bool stays_wanted_ = false;
   State state_ = State::closed;
 };

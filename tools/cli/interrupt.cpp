@@ -27,6 +27,10 @@ void handle_interrupts() noexcept {
   sigaction(SIGPIPE, &action, nullptr);
 }
 
+void handle_hangup() noexcept {
+  if (std::signal(SIGHUP, stop) == SIG_IGN) (void)std::signal(SIGHUP, SIG_IGN);
+}
+
 const std::atomic<bool>& stop_flag() noexcept { return stopped; }
 
 }  // namespace kparse::cli

@@ -10,6 +10,9 @@ namespace kparse::cli {
 /// EPIPE by Output. System calls are not restarted.
 void handle_interrupts() noexcept;
 
+/// Treats SIGHUP like SIGTERM, unless it is ignored: a live capture then completes its recording.
+void handle_hangup() noexcept;
+
 /// True once a signal came: for PipelineOptions::stop.
 [[nodiscard]] const std::atomic<bool>& stop_flag() noexcept;
 

@@ -114,6 +114,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     if (!baseline.commit()) return status_input;
   }
   if (status != status_done) return status;
+  if (live) summary.run.drops = context.feed->drops();  // Also those before the analysis last started anew.
   return fail_on_.at_least ? fail_on_status(context, summary.run, failed) : status_done;
 }
 

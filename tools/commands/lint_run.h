@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "commands/command.h"
 #include "commands/lint_setup.h"
@@ -22,6 +23,8 @@ class LintRun {
   void add_options(CLI::App& app);
   /// Checks the options, and reads the configuration and the baseline.
   [[nodiscard]] int load(Context& context, std::string_view command);
+  /// After load().
+  void ignore(std::string rule) { options_.ignore.push_back(std::move(rule)); }
   /// Prints the findings, those of live traffic also as they occur, and applies --fail-on.
   [[nodiscard]] int run(Context& context, const RecordOptions& records, const Analyze& analyze);
 

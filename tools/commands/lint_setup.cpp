@@ -56,6 +56,10 @@ int RuleOptions::load(Context& context, std::string_view command, const findings
 
 int fail_on_status(Context& context, const RunStats& summary, bool fails) {
   if (fails) return status_findings;
+  if (summary.drops.by_kernel + summary.drops.by_analysis > 0) {
+    context.diagnostics.error("", "--fail-on: packets were dropped, so not all traffic was checked");
+    return status_input;
+  }
   if (!summary.analysed_nothing() && summary.connections.with_requests > 0) return status_done;
   context.diagnostics.error("", summary.analysed_nothing() ? "--fail-on: there is no Kafka traffic to check"
                                                            : "--fail-on: there is no Kafka request to check");

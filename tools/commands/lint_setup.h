@@ -39,7 +39,7 @@ class RuleOptions {
 };
 
 /// The exit status under --fail-on. `fails`: a finding is at or above the threshold. Without one, a check that read no
-/// Kafka traffic must not pass either; that error is printed also with --quiet.
+/// Kafka traffic, or dropped some, must not pass either; that error is printed also with --quiet.
 [[nodiscard]] int fail_on_status(Context&, const RunStats&, bool fails);
 
 }  // namespace kparse::cli

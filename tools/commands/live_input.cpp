@@ -2,6 +2,7 @@
 #include "commands/live_input.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include <fmt/format.h>
 #include <CLI/App.hpp>
@@ -22,6 +23,12 @@ bool parse_ring(std::string_view text, RecordingOptions& recording) {
   recording.files = static_cast<std::uint32_t>(*files);
   recording.file_bytes = *bytes;
   return true;
+}
+
+std::filesystem::path resolved(const std::string& name) {
+  std::error_code error;
+  const std::filesystem::path path = std::filesystem::weakly_canonical(std::filesystem::absolute(name, error), error);
+  return error ? std::filesystem::path(name) : path;
 }
 
 }  // namespace
@@ -63,7 +70,8 @@ void add_recording_options(CLI::App& app, CommonOptions& o) {
 }
 
 std::string check_input_arguments(const CLI::App& app, Command& command, CommonOptions& o) {
-  if (!o.recording.path.empty() && o.recording.path == o.output_file) return "-w and -o name the same file";
+  if (!o.recording.path.empty() && resolved(o.recording.path) == resolved(o.output_file))
+    return "-w and -o name the same file";
   if (!(command.info().takes & Takes::captures)) return command.check_arguments(o);
   if (o.interface.name.empty()) {
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})

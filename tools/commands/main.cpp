@@ -112,6 +112,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const bool interface = !options.interface.name.empty();
   const std::vector<std::string> named(options.captures.begin(), options.captures.end() - (interface ? 1 : 0));
   const bool live = interface || (info.takes & Takes::recording);
+  if (live) handle_hangup();
   const bool streams = !command->reads_twice() && (live || std::ranges::any_of(named, is_pipe));
   const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command->reads_twice(), diagnostics);
   if (!inputs.readable) return inputs.status;

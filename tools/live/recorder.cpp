@@ -73,13 +73,19 @@ bool Recorder::open(std::string header) {
   for (std::uint32_t i = 0; i < std::max(options_.files, 1U); ++i) {
     File& file = files_.emplace_back();
     file.path = options_.files == 0 ? options_.path : ring_file(options_.path, i);
-    file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    const bool existed = file.descriptor < 0 && errno == EEXIST;
+    if (existed) file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     struct stat status {};
     if (file.descriptor < 0 || ::fstat(file.descriptor, &status) != 0) {
       diagnostics_.error(file.path, fmt::format("cannot be created: {}", std::strerror(errno)));
       return false;
     }
     file.regular = S_ISREG(status.st_mode);
+    if (file.regular && existed) {
+      ::fchmod(file.descriptor, 0600);
+      continue;  // It keeps its content until the capture starts, because the command may yet be refused.
+    }
     if (file.regular) {
       give_to_invoking_user(file.descriptor);
     } else {
@@ -90,11 +96,16 @@ bool Recorder::open(std::string header) {
       return false;
     }
   }
-  files_.front().used = true;
   return true;
 }
 
 void Recorder::start() {
+  files_.front().used = true;
+  for (File& file : files_) {
+    if (file.size > 0 || broken_) continue;
+    truncate(file, 0);
+    broken_ = broken_ || write_some(file, header_) < header_.size();
+  }
   thread_ = std::thread([this] { run(); });
 }
 
@@ -137,6 +148,7 @@ void Recorder::truncate(File& file, std::uint64_t size) {
   const auto offset = static_cast<off_t>(size);
   broken_ =
       !file.regular || ::ftruncate(file.descriptor, offset) != 0 || ::lseek(file.descriptor, offset, SEEK_SET) < 0;
+  if (broken_ && error_.empty()) error_ = std::strerror(errno);
   file.size = size;
 }
 
@@ -167,7 +179,7 @@ bool Recorder::finish() {
   for (File& file : files_) {
     // Some file systems report a full disk only now.
     if (::close(std::exchange(file.descriptor, -1)) != 0) error_ = std::strerror(errno);
-    if (!file.used) ::unlink(file.path.c_str());
+    if (!file.used && file.size > 0) ::unlink(file.path.c_str());
   }
   if (missing_ == 0 && error_.empty()) return true;
   diagnostics_.error(options_.path,

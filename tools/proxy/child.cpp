@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "proxy/child.h"
 
+#include <fcntl.h>
 #include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -47,8 +48,14 @@ std::vector<std::string> environment_with(const std::string& address) {
   return environment;
 }
 
+bool has_terminal() noexcept {
+  const int terminal = ::open("/dev/tty", O_RDONLY | O_CLOEXEC);
+  if (terminal >= 0) ::close(terminal);
+  return terminal >= 0;
+}
+
 /// Returns an errno value.
-int spawn(pid_t& pid, char* const* arguments, char* const* environment) noexcept {
+int spawn(pid_t& pid, char* const* arguments, char* const* environment, bool own_group) noexcept {
   posix_spawn_file_actions_t actions;
   posix_spawnattr_t attributes;
   posix_spawn_file_actions_init(&actions);
@@ -58,7 +65,8 @@ int spawn(pid_t& pid, char* const* arguments, char* const* environment) noexcept
   sigemptyset(&none);
   posix_spawnattr_setsigdefault(&attributes, &all);
   posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
+  posix_spawnattr_setflags(&attributes, static_cast<short>(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK |
+                                                           (own_group ? POSIX_SPAWN_SETPGROUP : 0)));
   int error = posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
   if (error == 0) error = posix_spawnp(&pid, arguments[0], &actions, &attributes, arguments, environment);
   posix_spawnattr_destroy(&attributes);
@@ -70,9 +78,11 @@ int spawn(pid_t& pid, char* const* arguments, char* const* environment) noexcept
 
 Child::~Child() {
   if (pid_ == 0) return;
-  ::kill(pid_, SIGKILL);
+  send(SIGKILL);
   ::waitpid(pid_, nullptr, 0);
 }
+
+void Child::send(int signal) const noexcept { ::kill(own_group_ ? -pid_ : pid_, signal); }
 
 bool Child::interrupted() noexcept { return signals_received > 0; }
 
@@ -88,8 +98,11 @@ std::string Child::start(std::vector<std::string> command, const std::string& ad
   action.sa_flags = SA_SIGINFO | SA_RESTART;
   ::sigaction(SIGINT, &action, nullptr);
   ::sigaction(SIGTERM, &action, nullptr);
+  if (std::signal(SIGHUP, SIG_IGN) != SIG_IGN) ::sigaction(SIGHUP, &action, nullptr);
 
-  const int error = spawn(pid_, pointers_to(command).data(), pointers_to(environment).data());
+  // In a group of its own, signals also reach what a wrapper script has started. On a terminal it could not read then.
+  own_group_ = !has_terminal();
+  const int error = spawn(pid_, pointers_to(command).data(), pointers_to(environment).data(), own_group_);
   command_is_running = error == 0;
   if (error == 0) return "";
   pid_ = 0;
@@ -107,15 +120,15 @@ bool Child::supervise(bool should_end, cli::PacketSink& sink) {
     return false;
   }
   const int received = signals_received;
-  if (const int number = signal_to_pass_on.exchange(0)) ::kill(pid_, number);
+  if (const int number = signal_to_pass_on.exchange(0)) send(number);
   if (!deadline_ && (received > 0 || should_end)) {
     deadline_ = Clock::now() + command_exit_timeout;
     terminated_by_proxy_ = received == 0;
-    if (terminated_by_proxy_) ::kill(pid_, SIGTERM);
+    if (terminated_by_proxy_) send(SIGTERM);
   }
   if (deadline_ && Clock::now() >= *deadline_ && !std::exchange(killed_, true)) {
     sink.note("the command has not exited, and is killed");
-    ::kill(pid_, SIGKILL);
+    send(SIGKILL);
   }
   return true;
 }

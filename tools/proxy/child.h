@@ -32,6 +32,9 @@ class Child {
   [[nodiscard]] static bool interrupted() noexcept;
 
  private:
+  void send(int signal) const noexcept;
+
+  bool own_group_ = false;
   pid_t pid_ = 0;
   int status_ = 0;
   bool terminated_by_proxy_ = false, killed_ = false;

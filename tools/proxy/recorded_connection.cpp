@@ -42,7 +42,11 @@ RecordedConnection::~RecordedConnection() { recording_.open.erase({ends_[0].addr
 
 void RecordedConnection::emit(Side from, unsigned flags, Bytes payload, std::string_view comment,
                               std::int64_t time_ns) {
-  if (was_reset_) return;
+  if (was_reset_ && comment.empty()) return;
+  if (was_reset_) {
+    flags = Segment::rst | Segment::ack;
+    payload = {};
+  }
   // The largest segment size and window scale, so that no tool finds a full window.
   static constexpr std::array<std::uint8_t, 8> syn_options = {2, 4, 0xff, 0xd7, 1, 3, 3, 14};
   End &source = end_of(from), &destination = end_of(opposite(from));

@@ -2,6 +2,8 @@
 #include "proxy/relay.h"
 
 #include <limits>
+#include <new>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -37,6 +39,24 @@ void RelayContext::note_once(const std::string& message) {
 Relay::Relay(RelayContext& context, const capture::Endpoint& client, const capture::Endpoint& broker)
     : context_(context), recorded_(context.recording, client, broker) {
   recorded_.open();
+}
+
+Relay::~Relay() {
+  try {
+    abandon_pending();
+  } catch (const std::bad_alloc&) {  // The proxy is ending for the same reason.
+  }
+}
+
+void Relay::abandon_pending() {
+  for (const Pending& pending : std::exchange(pending_, {})) {
+    const bool withheld = pending.replacement != nullptr && pending.replacement->before_forwarding;
+    const std::string effect = fmt::format("{}, and the connection ended {}", withheld ? "not forwarded" : "forwarded",
+                                           pending.due ? "during the delay" : "before the response was due");
+    std::string comment;
+    for (const FaultRule* rule : pending.faults) mark_fault(pending, *rule, effect, comment);
+    recorded_.send(Side::broker, {}, comment);
+  }
 }
 
 void Relay::receive(Side from, Bytes bytes, Clock::time_point now) {
@@ -108,10 +128,11 @@ void Relay::pass_foreign_protocol(Side from) {
                                    protocol.empty() ? "bytes that are not a Kafka message" : protocol));
   }
   input.passing = forever;
-  input.redact_passing = from == Side::client ? client_authenticates_ : broker_authenticates_;
+  input.redact_passing =
+      from == Side::client ? client_authenticates_ || (seen_request_ && !past_login_) : broker_authenticates_;
   if (!seen_request_) requests_.passing = responses_.passing = forever;
   // Nothing tells any more which requests have had their response.
-  if (from == Side::broker) pending_.clear();
+  if (from == Side::broker) abandon_pending();
 }
 
 std::string Relay::name_of(const Pending& pending) {

@@ -40,6 +40,10 @@ class Relay {
  public:
   /// Records the handshake.
   Relay(RelayContext& context, const capture::Endpoint& client, const capture::Endpoint& broker);
+  /// Marks the faults that are still pending.
+  ~Relay();
+  Relay(const Relay&) = delete;
+  Relay& operator=(const Relay&) = delete;
 
   /// Called when output() has grown and before a large message is recorded, so that it need not wait for that.
   std::function<void(Side to)> on_output;
@@ -112,6 +116,8 @@ class Relay {
   void pass_foreign_protocol(Side from);
   /// Adds a line to a packet's comment, and tells the user.
   void mark_fault(const Pending& pending, const FaultRule& rule, std::string_view effect, std::string& comment);
+  /// Forgets all pending requests, and marks their faults as unfinished.
+  void abandon_pending();
   [[nodiscard]] static std::string name_of(const Pending& pending);
 
   RelayContext& context_;
@@ -124,6 +130,7 @@ class Relay {
   std::size_t forwarded_ = 0;    ///< How many bytes of the request buffer the broker has been given already.
   bool drops_requests_ = false;  ///< A fault has ended the way to the broker.
   bool seen_request_ = false;
+  bool past_login_ = false;  ///< There has been a request that is not part of a login.
   /// Until when an incomplete first request is held back. After that it may be another protocol's.
   std::optional<Clock::time_point> hold_until_;
   bool responses_done_ = false;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "kparse/api_key.h"
+#include "lint/sasl_tokens.h"
 #include "proxy/redact.h"
 #include "proxy/refusal.h"
 #include "proxy/relay.h"
@@ -87,8 +88,17 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
     mechanism_ = "GSSAPI";
     client_authenticates_ = broker_authenticates_ = true;
   }
+  const bool is_request = looks_like_request(header);
+  // A client may wrongly send its token without a handshake.
+  if (const std::string_view guess = is_request || client_authenticates_ ? "" : lint::guess_mechanism(content);
+      !guess.empty()) {
+    mechanism_ = guess;
+    client_authenticates_ = broker_authenticates_ = true;
+  }
+  // After a wrong size field, the login may be anywhere in what follows.
+  const bool may_hide_login = seen_request_ && !past_login_ && !whole && !is_request;
   seen_request_ = true;
-  const bool is_token = client_authenticates_ && !looks_like_request(header);
+  const bool is_token = client_authenticates_ && !is_request;
   const MutableBytes body = content.subspan(header.error ? std::min<std::size_t>(content.size(), 8) : header.size);
   std::string comment;
   if (is_token || content.size() < 8 || track_request(header, body, whole && !header.error, comment))
@@ -99,6 +109,8 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
   if (!context_.show_secrets) {
     if (is_token) {
       redact_token(mechanism_, content, true);
+    } else if (may_hide_login) {
+      redact_all(content);
     } else if (requests_.redact_passing) {
       header.error ? redact_all(body)
                    : redact_body(*header.api->request, header.version, mechanism_, body, context_.body);
@@ -121,6 +133,7 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
     client_authenticates_ = broker_authenticates_ = true;
   } else if (!is_part_of_login(header.api_key)) {
     client_authenticates_ = false;
+    past_login_ = past_login_ || looks_like_request(header);
   }
   if (drops_requests_) return false;
 

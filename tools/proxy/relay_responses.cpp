@@ -54,7 +54,7 @@ void Relay::read_responses(Clock::time_point now) {
   if (!responses_.ended || responses_done_ || !responses_.buffer.empty()) return;
   // A broker closes when the client has, but a delayed refusal is still due then.
   if (!pending_.empty() && pending_.front().due) return;
-  pending_.clear();
+  abandon_pending();
   responses_done_ = true;
   responses_.reset ? recorded_.reset(Side::broker) : recorded_.close(Side::broker);
 }
@@ -169,7 +169,7 @@ void Relay::respond(MutableBytes frame) {
     state_ = cuts ? State::cut : State::black_hole;
     drops_requests_ = true;
     if (cuts) recorded_.close(Side::client);
-    return pending_.clear();
+    return abandon_pending();
   }
 
   if (pending.api != nullptr && !pending.refusal.empty()) {
