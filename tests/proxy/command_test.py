@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The command line, the client that the proxy runs, and exit statuses."""
 
+import json
 import re
 import signal
 import socket
@@ -24,6 +25,10 @@ class Options(ProxyTest):
     def test_mistakes(self):
         cases = {
             "--fault=api=Prodcue,cut": "unknown API 'Prodcue'; did you mean Produce?",
+            "--fault=api=Produce nth=2 cut": "put commas between them",
+            "--fault=api=Produce,Fetch,cut": "a rule has one API",
+            "--fault=drop": "expected one of api, topic",
+            "-b": "put -- before a command",
             "--fault=dely=2s": "unknown key 'dely'; did you mean delay?",
             "--fault=error=not_leader_or_folower": "did you mean NOT_LEADER_OR_FOLLOWER?",
             "--fault=api=Produce": "no action",
@@ -127,6 +132,18 @@ class Command(ProxyTest):
 
     def test_duration_ends_the_command(self):
         self.assertEqual(self.run_proxy("--duration", "100ms", "--", "sleep", "1000").returncode, 0)
+
+    def test_an_unused_rule_is_reported_however_it_is_spelled(self):
+        self.start("--fault", 'API=heartbeat, Client="a", Error=NotCoordinatorException', "--fault", "NTH=2,CUT")
+        self.connect()
+        self.send(wire.produce(1, {"t": [0]}))
+        self.stop()
+        self.assertIn("Exception' was never applied; it matched 0 requests", self.notes())
+        self.assertIn("CUT' was never applied; it matched 1 request", self.notes())
+
+    def test_sarif(self):
+        done = self.run_proxy("--format", "sarif", "--", "true")
+        self.assertEqual(json.loads(done.stdout)["version"], "2.1.0")
 
     def test_a_hangup_completes_the_recording(self):
         self.start()

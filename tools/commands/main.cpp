@@ -85,8 +85,12 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   CLI::App app("", name);
   declare_options(app, *command, options);
 
+  const bool has_dashes = std::ranges::count(args, "--") > 0;
   command->take_arguments(args);
-  if (const std::string wrong = expand_options(app, args); !wrong.empty()) return usage(name, wrong);
+  if (const std::string wrong = expand_options(app, args); !wrong.empty()) {
+    const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
+    return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : wrong);
+  }
   try {
     std::vector<std::string> reversed(args.rbegin(), args.rend());
     app.parse(std::move(reversed));

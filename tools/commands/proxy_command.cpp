@@ -21,6 +21,13 @@
 namespace kparse::cli {
 namespace {
 
+std::string hint_for(const proxy::RuleError& error) {
+  constexpr std::size_t short_list = 20;
+  const std::string near = did_you_mean(error.word, error.choices);
+  if (!near.empty() || error.choices.empty() || error.choices.size() > short_list) return near;
+  return fmt::format("; expected one of {}", fmt::join(error.choices, ", "));
+}
+
 class ProxyCommand final : public Command {
  public:
   CommandInfo info() const override {
@@ -36,7 +43,7 @@ class ProxyCommand final : public Command {
                 "> when   nth=N  every=N  times=N  chance=0.1\n"
                 "> what   error=NAME  refuse=NAME  cut[=request]  blackhole[=request]\n"
                 ">        delay=2s  throttle=500ms  max-version=N\n",
-            .formats = {Format::text, Format::ndjson},
+            .formats = {Format::text, Format::ndjson, Format::json, Format::sarif},
             .takes = Takes::recording | Takes::secrets | Takes::values | Takes::records | Takes::headers,
             .arguments = "BROKER[,...] [-- COMMAND...]"};
   }
@@ -57,6 +64,7 @@ class ProxyCommand final : public Command {
         app, {"--show", "", "What to print besides findings (default: frames)"},
         {"frames", "dump", "records", "findings"}, [this](std::size_t choice) {
           listing_ = std::array<std::optional<Listing>, 4>{Listing::frames, Listing::dump, Listing::records}[choice];
+          show_given_ = true;
         });
     add_repeated(app, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
                  [this](const std::string& text) {
@@ -102,7 +110,12 @@ class ProxyCommand final : public Command {
     tls.enabled = tls.enabled || !tls.ca_file.empty() || !tls.certificate_file.empty();
     for (const std::string& text : rules_)
       if (const auto wrong = parse_fault_rule(text, server_.faults.emplace_back()))
-        return fmt::format("--fault '{}': {}{}", text, wrong->message, did_you_mean(wrong->word, wrong->choices));
+        return fmt::format("--fault '{}': {}{}", text, wrong->message, hint_for(*wrong));
+    if (options.format == Format::json || options.format == Format::sarif) {
+      if (listing_ && show_given_)
+        return fmt::format("--format {} has only the findings: leave out --show", name_of(options.format));
+      listing_.reset();
+    }
     server_.show_secrets = options.show_secrets;
     return "";
   }
@@ -185,6 +198,7 @@ class ProxyCommand final : public Command {
   std::optional<std::string> listen_;
   std::optional<std::uint64_t> seed_;
   std::optional<Listing> listing_ = Listing::frames;
+  bool show_given_ = false;
   proxy::ServerOptions server_;
   LintRun lint_;
 };

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include <fmt/format.h>
+
 #include "kparse/api_key.h"
 
 namespace kparse::proxy {
@@ -94,6 +96,15 @@ Faults FaultPlan::match(const RequestHeader& header, Bytes body, bool forwarded)
     faults.push_back(&rule);
   }
   return faults;
+}
+
+std::vector<std::string> FaultPlan::unused_rules() const {
+  std::vector<std::string> sentences;
+  for (const CountedRule& counted : rules_)
+    if (counted.applied == 0)
+      sentences.push_back(fmt::format("--fault '{}' was never applied; it matched {} request{}", counted.rule.text,
+                                      counted.matched, counted.matched == 1 ? "" : "s"));
+  return sentences;
 }
 
 void FaultPlan::read_metadata_response(int version, Bytes body) {

@@ -25,6 +25,8 @@ class FaultPlan {
   [[nodiscard]] bool withholds_requests() const noexcept;
   /// `forwarded`: it is too late to keep the request from the broker.
   [[nodiscard]] Faults match(const RequestHeader& header, Bytes body, bool forwarded);
+  /// A sentence for each rule that has never applied.
+  [[nodiscard]] std::vector<std::string> unused_rules() const;
   /// Learns the ids of the rules' topics.
   void read_metadata_response(int version, Bytes body);
   /// Whether the row is the name or the id of this topic.

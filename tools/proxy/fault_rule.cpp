@@ -29,6 +29,7 @@ std::optional<T> number_of(std::string_view text) {
 struct RulePart {
   std::string_view text, key, value;
 
+  [[nodiscard]] bool has_value() const noexcept { return cli::contains(text, "="); }
   [[nodiscard]] Mistake expected(std::string_view what) const {
     return RuleError{fmt::format("'{}' is not valid: {} takes {}", text, key, what)};
   }
@@ -45,12 +46,25 @@ Mistake read_api(const RulePart& part, FaultRule& rule) {
   return RuleError{fmt::format("unknown API '{}'", part.value), std::string(part.value), std::move(names)};
 }
 
+/// Kafka's spelling of "not_leader_or_follower" or of Java's "NotLeaderOrFollowerException".
+std::string as_error_name(std::string_view text) {
+  constexpr std::string_view java_suffix = "Exception";
+  if (text.ends_with(java_suffix)) text.remove_suffix(java_suffix.size());
+  std::string name;
+  bool after_lower_case = false;
+  for (const char c : text) {
+    if (after_lower_case && c >= 'A' && c <= 'Z') name += '_';
+    after_lower_case = c >= 'a' && c <= 'z';
+    name += after_lower_case ? static_cast<char>(c - 'a' + 'A') : c;
+  }
+  return name;
+}
+
 Mistake read_error_code(const RulePart& part, FaultRule& rule) {
   if (part.value.empty() || part.value[0] == '-' || cli::is_digit(part.value[0])) {
     rule.error_code = number_of<std::int16_t>(part.value).value_or(0);
   } else {
-    std::string name(part.value);
-    for (char& c : name) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    const std::string name = as_error_name(part.value);
     std::vector<std::string> names;
     const ErrorName* found = nullptr;
     for (const ErrorName& error : errors()) {
@@ -80,7 +94,7 @@ Mistake read_action(const RulePart& part, FaultRule& rule) {
   }
   rule.action = part.key == "cut" ? Action::cut : Action::blackhole;
   rule.before_forwarding = part.value == "request";
-  if (part.text == part.key || part.value == "request" || part.value == "response") return std::nullopt;
+  if (!part.has_value() || part.value == "request" || part.value == "response") return std::nullopt;
   return part.expected("no value, request or response");
 }
 
@@ -115,7 +129,7 @@ Mistake read_part(const RulePart& part, FaultRule& rule) {
   if (key == "topic") return rule.topic.emplace(part.value).empty() ? part.expected("a name") : std::nullopt;
   if (key == "client") {
     rule.client = part.value;
-    return part.text == key ? part.expected("a client id") : std::nullopt;
+    return part.has_value() ? std::nullopt : part.expected("a client id");
   }
   if (key == "partition") {
     const std::int32_t partition = number_of<std::int32_t>(part.value).value_or(-1);
@@ -129,6 +143,8 @@ Mistake read_part(const RulePart& part, FaultRule& rule) {
   if (key == "delay" || key == "throttle") return read_time(part, rule);
   if (key == "error" || key == "refuse" || key == "cut" || key == "blackhole" || key == "max-version")
     return read_action(part, rule);
+  if (FaultRule other; rule.api != nullptr && !read_api({part.text, "api", key}, other))
+    return RuleError{"a rule has one API: give --fault once for each"};
   return RuleError{fmt::format("unknown key '{}'", key),
                    std::string(key),
                    {"api", "topic", "partition", "client", "nth", "every", "times", "chance", "error", "refuse",
@@ -162,15 +178,22 @@ std::string contradiction_in(const FaultRule& rule) {
 
 std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule) {
   rule.text = text;
-  std::set<std::string_view> keys;
+  std::set<std::string, std::less<>> keys;
   do {
     RulePart part;
     part.text = cli::trimmed(cli::take_while(text, [](char c) { return c != ','; }));
     if (part.text.empty()) return RuleError{"a part is empty; a rule looks like api=Produce,nth=2,cut"};
     const std::size_t equals = part.text.find('=');
-    part.key = cli::trimmed(part.text.substr(0, equals));
+    std::string key(cli::trimmed(part.text.substr(0, equals)));
+    for (char& c : key) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    part.key = key;
     if (equals != std::string_view::npos) part.value = cli::trimmed(part.text.substr(equals + 1));
-    if (!keys.insert(part.key).second) return RuleError{fmt::format("'{}' is given twice", part.key)};
+    // A client id may have any characters.
+    if (key != "client" && part.value.find_first_of("=;") != std::string_view::npos)
+      return RuleError{fmt::format("'{}' has several parts: put commas between them", part.text)};
+    if (part.value.size() >= 2 && (part.value[0] == '"' || part.value[0] == '\'') && part.value.back() == part.value[0])
+      part.value = part.value.substr(1, part.value.size() - 2);
+    if (!keys.insert(key).second) return RuleError{fmt::format("'{}' is given twice", part.key)};
     if (Mistake mistake = read_part(part, rule)) return mistake;
   } while (cli::take_prefix(text, ","));
 

@@ -88,6 +88,7 @@ class AsioServer final : public Server {
     // Open connections stay open in the recording: a FIN would blame the client or the broker for the end.
     listeners_.clear();
     io_.reset();
+    for (const std::string& sentence : context_->plan.unused_rules()) sink.note(sentence);
     ended_ = true;
     return "";
   }

@@ -36,10 +36,15 @@ std::string row_suffix(const Row& row) {
 
 /// A long name is cut in front of its suffix, so that replication never looks like an application.
 std::string name_cell(const Row& row, By by, std::size_t width) {
-  const std::string name = row_name(row, by);
+  std::string name = row_name(row, by);
   std::string suffix = row_suffix(row);
   if (!suffix.empty() && width_of(name) + suffix.size() > width)
     suffix = row.key.traffic == Traffic::replication ? " (repl)" : " (ctrl)";
+  // Of a broker, the id says more than the start of its address.
+  if (const std::size_t id = row.broker_id ? name.rfind(" #") : std::string::npos; id != std::string::npos) {
+    suffix.insert(0, name, id);
+    name.resize(id);
+  }
   return cut_to(name, width - std::min(width, suffix.size())) + suffix;
 }
 
