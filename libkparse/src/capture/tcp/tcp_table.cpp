@@ -257,6 +257,7 @@ Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
   table_[key] = c;
   ++live_;
   ++silent_count_;
+  while (!silent_.empty() && !silent(silent_.front())) silent_.pop_front();
   silent_.push_back({0, c, c->number_});
   if (silent_.size() > 4 * options_.max_silent) std::erase_if(silent_, [](const Reference& r) { return !silent(r); });
   ++stats_.conversations;
