@@ -47,7 +47,7 @@ void check_rewriting(const Message& response, int version, Bytes body) {
   static proxy::AddressRewriter rewriter;
   std::vector<std::uint8_t> frame(8);
   frame.insert(frame.end(), body.begin(), body.end());
-  const proxy::Address listener{"127.0.0.1", 19092};
+  proxy::Address listener{"127.0.0.1", 19092};
   bool routed = false;
   const proxy::Router first = [&](const proxy::Address&) {
     routed = true;

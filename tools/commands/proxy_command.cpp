@@ -23,7 +23,7 @@ namespace {
 
 std::string hint_for(const proxy::RuleError& error) {
   constexpr std::size_t short_list = 20;
-  const std::string near = did_you_mean(error.word, error.choices);
+  std::string near = did_you_mean(error.word, error.choices);
   if (!near.empty() || error.choices.empty() || error.choices.size() > short_list) return near;
   return fmt::format("; expected one of {}", fmt::join(error.choices, ", "));
 }

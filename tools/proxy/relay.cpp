@@ -2,7 +2,6 @@
 #include "proxy/relay.h"
 
 #include <limits>
-#include <new>
 #include <utility>
 
 #include <fmt/format.h>
@@ -44,7 +43,7 @@ Relay::Relay(RelayContext& context, const capture::Endpoint& client, const captu
 Relay::~Relay() {
   try {
     abandon_pending();
-  } catch (const std::bad_alloc&) {  // The proxy is ending for the same reason.
+  } catch (...) {  // Only a lack of memory is possible, and the proxy then ends anyway.
   }
 }
 
