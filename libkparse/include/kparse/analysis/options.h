@@ -75,7 +75,7 @@ struct NamedTopicId {
 };
 
 /// Whatever the pointers refer to must outlive the Pipeline. All of them may be null.
-struct PipelineOptions {
+struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): designated initialisers rely on the order
   FilterOptions filter = {};
   /// Only messages that were complete in this time, both ends included. Nanoseconds since 1970.
   std::optional<std::int64_t> from_ns = {}, to_ns = {};
