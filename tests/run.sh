@@ -141,7 +141,7 @@ finish_checks() {
 
 stage "packages"
 packages="$build_packages $plugin_packages $test_packages $static_packages $style_packages $fuzz_packages"
-if $full; then packages+=" $browser_packages $broker_packages"; fi
+if $full; then packages+=" $browser_packages"; fi
 [ ! -d "$shared" ] || packages+=" $check_packages"
 if $full && ! { command -v javac && command -v mvn; } >/dev/null; then packages+=" $interop_packages"; fi
 if $full && ! command -v go >/dev/null; then packages+=" $go_packages"; fi

@@ -10,7 +10,6 @@ browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/style/requirements.txt
 interop_packages="default-jdk-headless maven"
-broker_packages="kcat openssl iproute2"  # with Java, Maven and Go: tests/proxy/full, tests/bench/live.py
 go_packages="golang-go"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
 check_packages="python3 jq"  # for the checks in ../shared only

@@ -45,7 +45,7 @@ class Case(unittest.TestCase):
         return output_of(ADMIN, broker or CLUSTER.address("PLAINTEXT"), command, self.topic)
 
     def proxy(self, *options, listener="PLAINTEXT", ca="ca.pem", broker=None):
-        """It is told of broker 1 only."""
+        """By default the proxy is given only the address of broker 1."""
         tls = [] if listener == "PLAINTEXT" else ["--tls", "--ca", CLUSTER.folder / ca]
         return Proxy(KPARSE, CLUSTER.folder / self.topic, broker or CLUSTER.address(listener), *tls, *options)
 

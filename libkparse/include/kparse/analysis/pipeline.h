@@ -40,7 +40,7 @@ struct AnalyzerOptions {
   const HeaderRegister* headers = nullptr;   ///< What header names mean, beyond the well-known conventions.
   std::vector<Analyzer*> custom = {};
   std::vector<Observer*> observers = {};        ///< They get the events, and add nothing to the Summary.
-  FindingListener* finding_listener = nullptr;  ///< Hears of the findings of `lint` as they are made.
+  FindingListener* finding_listener = nullptr;  ///< Called for each finding of `lint` as it occurs.
   /// Tables never drop an entry, so an endless run would stop to notice new clients. If this is not 0, run() checks at
   /// this interval of a live source's clock whether a table of `lint` or `incidents` is full, and if so finishes as if
   /// the source had ended. Start a new Pipeline on the same source then.
