@@ -11,6 +11,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 option(KPARSE_TOOLS "Build the kparse command" ON)
 option(KPARSE_ANALYSIS "Build kparse::analysis, which reads captures; KPARSE_TOOLS implies it" ${KPARSE_TOOLS})
+option(KPARSE_SERDE "Build kparse::serde, which decodes Avro, Protobuf and JSON values; KPARSE_TOOLS implies it" ${KPARSE_TOOLS})
 option(KPARSE_COMMAND "With KPARSE_TOOLS: the command, not only those of its parts that the tests need" ON)
 option(KPARSE_TESTS "Build the tests" ON)
 option(KPARSE_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)

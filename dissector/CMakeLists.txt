@@ -27,6 +27,10 @@ set_target_properties(kparse_plugin PROPERTIES
   UNITY_BUILD_MODE GROUP PREFIX "" OUTPUT_NAME kparse LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/plugins)
 target_compile_definitions(kparse_plugin PRIVATE WS_BUILD_DLL HAVE_SSIZE_T KPARSE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(kparse_plugin PRIVATE kparse epan)
+if(TARGET kparse_serde)
+  target_link_libraries(kparse_plugin PRIVATE kparse::serde)
+  target_compile_definitions(kparse_plugin PRIVATE KPARSE_HAS_SERDE)
+endif()
 # What is missing shall show here, not when Wireshark starts.
 target_link_options(kparse_plugin PRIVATE LINKER:-z,defs LINKER:--exclude-libs,ALL)
 

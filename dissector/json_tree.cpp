@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A reader of JSON that the library wrote: well-formed, no blanks. Bounded in depth and number all the same.
+#include <cstring>
 #include <string_view>
 
 #include "experts.h"
@@ -22,6 +23,8 @@ struct JsonItems {
   const char* next;
   const char* end;
   bool all;
+  int field;
+  bool paths;  ///< values are filtered by their whole path, and not only by their name
   unsigned items = 0;
   bool stopped = false;
 
@@ -88,27 +91,33 @@ const char* read_word(JsonItems& j) {
   return wmem_strndup(j.pinfo->pool, from, static_cast<gsize>(j.next - from));
 }
 
-void add_any(JsonItems& j, const char* name, proto_tree* tree, int depth);
+void add_any(JsonItems& j, const char* name, const char* path, proto_tree* tree, int depth);
 
-void add_members(JsonItems& j, proto_tree* tree, int depth) {
+/// "customer.name". The length is bounded because each item has a copy.
+const char* path_below(const JsonItems& j, const char* path, const char* name) {
+  if (!j.paths || *path == '\0') return name;
+  return wmem_strdup_printf(j.pinfo->pool, "%s.%s", strnlen(path, 512) < 512 ? path : "…", name);
+}
+
+void add_members(JsonItems& j, const char* path, proto_tree* tree, int depth) {
   while (!j.stopped && j.peek() != '}' && j.next < j.end) {
     const char* const name = read_string(j);
     if (!j.take(':')) break;
-    add_any(j, name, tree, depth);
+    add_any(j, name, path_below(j, path, name), tree, depth);
     if (!j.take(',')) break;
   }
   (void)j.take('}');
 }
 
-void add_elements(JsonItems& j, proto_tree* tree, int depth) {
+void add_elements(JsonItems& j, const char* path, proto_tree* tree, int depth) {
   for (unsigned n = 0; !j.stopped && j.peek() != ']' && j.next < j.end; ++n) {
-    add_any(j, j.all ? wmem_strdup_printf(j.pinfo->pool, "[%u]", n) : "", tree, depth);
+    add_any(j, j.all ? wmem_strdup_printf(j.pinfo->pool, "[%u]", n) : "", path, tree, depth);
     if (!j.take(',')) break;
   }
   (void)j.take(']');
 }
 
-void add_any(JsonItems& j, const char* name, proto_tree* tree, int depth) {
+void add_any(JsonItems& j, const char* name, const char* path, proto_tree* tree, int depth) {
   if (++j.items > most_items || full(tree) || depth > deepest) {
     j.stopped = true;
     return;
@@ -119,37 +128,50 @@ void add_any(JsonItems& j, const char* name, proto_tree* tree, int depth) {
     proto_tree* const inside =
         j.all ? proto_tree_add_subtree(tree, j.tvb, j.at, j.length, subtrees.payload, nullptr, name) : tree;
     if (c == '{')
-      add_members(j, inside, depth + 1);
+      add_members(j, path, inside, depth + 1);
     else
-      add_elements(j, inside, depth + 1);
+      add_elements(j, path, inside, depth + 1);
     return;
   }
   const char* const value = c == '"' ? read_string(j) : read_word(j);
-  proto_tree_add_string_format(tree, fields.payload_value, j.tvb, j.at, j.length,
-                               wmem_strdup_printf(j.pinfo->pool, "%s: %s", name, value), "%s: %s", name, value);
+  const char* const filtered = !j.paths ? name : *path == '\0' ? "value" : path;
+  proto_tree_add_string_format(tree, j.field, j.tvb, j.at, j.length,
+                               wmem_strdup_printf(j.pinfo->pool, "%s: %s", filtered, value), "%s: %s", name, value);
 }
 
-}  // namespace
-
-void add_json(tvbuff_t* tvb, int at, int length, std::string_view json, packet_info* pinfo, proto_tree* tree) {
+void add_json_as(int field, bool paths, tvbuff_t* tvb, int at, int length, std::string_view json, packet_info* pinfo,
+                 proto_tree* tree) {
   const bool all = visible(tree);
-  if (!all && !asked_for(fields.payload_value)) return;
+  if (!all && !asked_for(field)) return;
   JsonItems j{.tvb = tvb,
               .at = at,
               .length = length,
               .pinfo = pinfo,
               .next = json.data(),
               .end = json.data() + json.size(),
-              .all = all};
+              .all = all,
+              .field = field,
+              .paths = paths};
   if (j.take('{')) {
-    add_members(j, tree, 0);
+    add_members(j, "", tree, 0);
   } else if (j.take('[')) {
-    add_elements(j, tree, 0);
+    add_elements(j, "", tree, 0);
   } else {
-    add_any(j, "value", tree, 0);
+    add_any(j, "value", "", tree, 0);
   }
   if (j.stopped)
     expert_add_info_format(pinfo, tree, &experts.limit, "Not all of the payload is shown: it has too many parts");
+}
+
+}  // namespace
+
+void add_json(tvbuff_t* tvb, int at, int length, std::string_view json, packet_info* pinfo, proto_tree* tree) {
+  add_json_as(fields.payload_value, false, tvb, at, length, json, pinfo, tree);
+}
+
+void add_json_fields(int field, tvbuff_t* tvb, int at, int length, std::string_view json, packet_info* pinfo,
+                     proto_tree* tree) {
+  add_json_as(field, true, tvb, at, length, json, pinfo, tree);
 }
 
 }  // namespace kparse::dissector

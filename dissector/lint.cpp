@@ -6,6 +6,7 @@
 #include <memory>
 #include <new>
 
+#include "decoded_values.h"
 #include "draft_items.h"
 #include "listeners.h"
 #include "no_memory.h"
@@ -28,10 +29,18 @@ constexpr const char* of_tcp[] = {"KP-ADVERTISED",   "KP-APIV-NOREPLY", "KP-CONN
                                   "KP-MTU",          "KP-ONE-WAY",      "KP-SASL-CLOSED", "KP-SASL-RAW",
                                   "KP-TLS-ALERT",    "KP-TLS-CLOSED",   "KP-TLS-NO-SNI"};
 
+/// The linter may outlive a change of the schema folder.
+struct CurrentSchemas final : ValueDecoder {
+  DecodedValue decode(std::string_view topic, const Record& record, RecordPart part) override {
+    return value_decoder() != nullptr ? value_decoder()->decode(topic, record, part) : DecodedValue();
+  }
+} current_schemas;
+
 LintOptions options() {
   LintOptions o;
   o.ignore.assign(std::begin(of_tcp), std::end(of_tcp));
   o.records = record_options();
+  if (value_decoder() != nullptr) o.records.values = &current_schemas;
   o.records.verify_crc = true;  // what the preference is about is another item
   return o;
 }

@@ -3,6 +3,7 @@
 #include "compat.h"
 #include "compression_items.h"
 #include "convention_items.h"
+#include "decoded_values.h"
 #include "dissect.h"
 #include "experts.h"
 #include "fields.h"
@@ -30,6 +31,7 @@ void register_protocol() {
   register_lint_items(proto_kparse);
   register_compression_fields(proto_kparse);
   register_convention_fields(proto_kparse);
+  register_decoded_fields(proto_kparse);
   register_subdissector_tables(proto_kparse);
   register_preferences(proto_kparse);
   register_taps(proto_kparse);

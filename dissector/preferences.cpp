@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "preferences.h"
 
+#include "decoded_values.h"
 #include "draft_items.h"
 #include "topic_formats.h"
 
@@ -23,7 +24,10 @@ const enum_val_t profiles[] = {
     {"kip82-map-always", "kip82-map-always: a serialised map, always", of(DraftProfile::kip82_map_always)},
     {nullptr, nullptr, 0}};
 
-void changed() { load_header_register(preferences.header_register); }
+void changed() {
+  load_header_register(preferences.header_register);
+  load_schemas(preferences.schemas);
+}
 
 }  // namespace
 
@@ -45,6 +49,10 @@ void register_preferences(int proto) {
                                  "topics, and call dissectors that registered for topics, content types or headers.",
                                  &preferences.dissect_values);
   register_topic_formats(m);
+  prefs_register_directory_preference(m, "schemas", "Schema folder",
+                                      "Decode Avro, Protobuf and JSON Schema keys and values with these saved schema "
+                                      "registry responses (ID.json), .avsc and .proto files.",
+                                      &preferences.schemas);
   prefs_register_bool_preference(m, "verify_crc", "Check the CRC of record batches",
                                  "A batch whose CRC is wrong gets an expert item.", &preferences.verify_crc);
   prefs_register_uint_preference(m, "max_uncompressed", "Largest uncompressed batch (MiB)",

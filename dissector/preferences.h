@@ -18,6 +18,7 @@ struct Preferences {
   gint draft_headers = -1;           ///< a DraftProfile; -1: nothing looks for messages of the drafts
   Flag lint = FALSE;                 ///< what is wrong or risky, as expert items
   const char* header_register = "";  ///< a file with names of their keys
+  const char* schemas = "";          ///< a folder with schemas of keys and values
 };
 
 extern Preferences preferences;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "convention_items.h"
+#include "decoded_values.h"
 #include "fields.h"
 #include "item_writer.h"
 #include "kparse/payload.h"
@@ -36,8 +37,12 @@ void put_short(TextLine& line, Bytes v, bool secret, packet_info* pinfo) {
   if (end < all.size()) line.put("…");
 }
 
-Decoded decode(const Batch& b, const Record& r, std::string_view topic) {
+Decoded decode(const Batch& b, const Record& r, std::string_view topic, bool schemas) {
   Decoded d;
+  if (schemas) {
+    d.schema_key = decode_part(value_decoder(), topic, b, r, RecordPart::key);
+    d.schema_value = decode_part(value_decoder(), topic, b, r, RecordPart::value);
+  }
   if (!b.control && !is_internal_topic(topic)) return d;
   const PayloadWriter w = payload_writer();
   if (b.control) {
@@ -169,10 +174,10 @@ void put_label(TextLine& line, const Batch& b, const Record& r, const Decoded& d
     return;
   }
   if (r.key.data()) {
-    put_short(line, r.key, d.key_secret, pinfo);
+    put_short(line, d.schema_key.decoded() ? d.schema_key.bytes() : r.key, d.key_secret, pinfo);
     line.put(" = ");
   }
-  put_short(line, r.value, d.value_secret, pinfo);
+  put_short(line, d.schema_value.decoded() ? d.schema_value.bytes() : r.value, d.value_secret, pinfo);
 }
 
 }  // namespace
@@ -193,7 +198,7 @@ ItemWriter RecordPlace::writer(proto_tree* tree, const RecordWants& wants) const
 }
 
 RecordItems::RecordItems(const RecordWants& w, const Batch& b, const Record& r, const RecordPlace& p, proto_tree* tree)
-    : wants(w), batch(b), record(r), place(p), decoded(w.content ? decode(b, r, p.topic) : Decoded{}),
+    : wants(w), batch(b), record(r), place(p), decoded(w.content ? decode(b, r, p.topic, w.schemas) : Decoded{}),
       out(p.writer(tree, w)) {}
 
 void RecordItems::open_row(const RecordRow& row) {
@@ -208,8 +213,9 @@ void RecordItems::open_row(const RecordRow& row) {
 void RecordItems::add_key(int at) const {
   if (!wants.content) return;
   const Fields::Record& f = fields.record;
-  (void)add_part(out, {f.key, f.key_text, old_record_names().message_key, record.key, at, batch.magic < 2 ? 4 : 0,
-                       decoded.key, decoded.key_secret});
+  proto_item* const item = add_part(out, {f.key, f.key_text, old_record_names().message_key, record.key, at,
+                                          batch.magic < 2 ? 4 : 0, decoded.key, decoded.key_secret});
+  add_decoded_items(out, item, RecordPart::key, decoded.schema_key, at, static_cast<int>(record.key.size()));
   if (batch.control)
     generated(out.text(f.control, at, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
 }
@@ -219,6 +225,7 @@ void RecordItems::add_value(int at) const {
   const Fields::Record& f = fields.record;
   proto_item* const item = add_part(out, {f.value, f.value_text, old_record_names().message_value, record.value, at,
                                           batch.magic < 2 ? 4 : 0, decoded.value, decoded.value_secret});
+  add_decoded_items(out, item, RecordPart::value, decoded.schema_value, at, static_cast<int>(record.value.size()));
   if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(out, item, record, place.topic, at);
 }
 

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "item_writer.h"
+#include "kparse/value_decoder.h"
 #include "record_set.h"
 
 namespace kparse::dissector {
@@ -20,6 +21,7 @@ struct RecordWants {
   bool compression = false;  ///< the framing of compressed records
   bool conventions = false;  ///< trace ids, schema ids and the like
   bool subdissect = false;   ///< what other dissectors find in values
+  bool schemas = false;      ///< keys and values decoded by their schemas
 
   [[nodiscard]] static RecordWants of(proto_tree*);
 };
@@ -40,6 +42,7 @@ struct RecordPlace {
 struct Decoded {
   std::string_view key, value;  ///< JSON, "" none
   bool key_secret = false, value_secret = false;
+  DecodedValue schema_key = {}, schema_value = {};
 };
 
 /// The items that records of all formats have. Use one at a time: they share the memory of `decoded`.

@@ -3,6 +3,7 @@
 
 #include "compression_items.h"
 #include "convention_items.h"
+#include "decoded_values.h"
 #include "fields.h"
 #include "items.h"
 #include "legacy.h"
@@ -111,7 +112,8 @@ RecordWants wants_of(bool all) {
   w.layout = any({r.timestamp_delta, r.offset_delta, r.key_length, r.value_length, r.header_count, r.header_key_length,
                   r.header_value_length, r.magic, r.codec, r.timestamp_type, r.headers_present, r.no_key,
                   r.headers_length, r.unused_attributes, fields.undecoded});
-  w.content = w.all || w.subdissect || w.conventions || any({r.key, r.value, r.key_text, r.value_text, r.control, fields.payload, fields.payload_value,
+  w.schemas = decoded_values_asked_for();
+  w.content = w.all || w.schemas || w.subdissect || w.conventions || any({r.key, r.value, r.key_text, r.value_text, r.control, fields.payload, fields.payload_value,
                             o.message_key, o.message_value});
   w.headers = w.all || w.subdissect || w.layout || any({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
   w.records = w.content || w.headers ||
@@ -125,7 +127,7 @@ RecordWants wants_of(bool all) {
 }  // namespace
 
 RecordWants RecordWants::of(proto_tree* tree) {
-  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0};
+  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true};
   if (filters_look() || experts_wanted()) return wants_of(false);
   static const RecordWants fixed = wants_of(false);
   return fixed;

@@ -59,4 +59,8 @@ if(KPARSE_ANALYSIS OR KPARSE_TOOLS)
   include(analysis.cmake)
 endif()
 
+if(KPARSE_SERDE OR KPARSE_TOOLS)
+  include(serde.cmake)
+endif()
+
 include(package/install.cmake)

@@ -4,9 +4,9 @@
 # usage: tests/run.sh [--full]
 #   The quick run: the optimised build, its tests without the label "slow", the linters on new files, the byte readers
 #   under ASan and UBSan, and the checks on real captures where KPARSE_SHARED (default ../shared) has them.
-#   --full adds the slow tests, Chromium, Java interop, the proxy with real brokers, clang's static analyzer, the tests
-#   under ASan and UBSan, fuzzing, ThreadSanitizer, the released C++ API and Wireshark fields, and the plugin on
-#   real captures.
+#   --full adds the slow tests, Chromium, Java interop, the proxy with real brokers, a real schema registry, clang's
+#   static analyzer, the tests under ASan and UBSan, fuzzing, ThreadSanitizer, the released C++ API and Wireshark
+#   fields, and the plugin on real captures.
 # The last line is "N passed, N failed, N skipped". Exit status: 0 if nothing failed, 1 otherwise, 2 for wrong usage.
 set -uo pipefail
 
@@ -170,7 +170,7 @@ fi
 # What reads bytes of strangers, not what prints: sanitizers more than double what a build takes.
 stage "build with ASan and UBSan"
 configure fuzz \
-  -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;session;tls"
+  -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;serde;session;tls"
 if $full; then build fuzz --target all fuzz; else build fuzz --target byte_readers_test; fi
 
 stage "tests with ASan and UBSan"
@@ -220,6 +220,7 @@ check "input from bug reports" expect.py "$shared/captures/field" --only area=in
 check "lint: faults from bug reports" expect.py "$shared/captures/field" --only area=lint
 check "lint: as specified" expect.py "$shared/captures/spec" --only area=lint
 check "input as specified" expect.py "$shared/captures/spec" --only area=input
+check "values behind a schema registry" serde.py "$shared/captures/serde"
 if [ -e $plugin ]; then
   check "Wireshark in the field" expect.py "$shared/captures/field" --only area=plugin \
     --tshark "$(printf '%q ' "$PWD/tests/dissector/tshark.py" "$PWD/$plugin")"

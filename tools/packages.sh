@@ -2,10 +2,11 @@
 # Sourced by tools/demo.sh and tests/run.sh: the Debian 12 packages that each needs.
 
 build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev
-  libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev libcli11-dev rapidjson-dev libyaml-cpp-dev libtomlplusplus-dev"
+  libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev libcli11-dev rapidjson-dev libyaml-cpp-dev libtomlplusplus-dev
+  libprotobuf-dev libprotoc-dev libhttp-parser-dev libcurl4-openssl-dev"
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd librdkafka-dev kcat openssl
-  tcpdump iproute2"
+  tcpdump iproute2 python3-venv"
 browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/style/requirements.txt

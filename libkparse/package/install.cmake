@@ -15,16 +15,24 @@ if(TARGET kparse_analysis)
 else()
   set(without_analysis REGEX "/analysis(\\.h)?$" EXCLUDE)
 endif()
+if(TARGET kparse_serde)
+  install(TARGETS kparse_serde EXPORT kparseSerdeTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
+  install(EXPORT kparseSerdeTargets NAMESPACE kparse:: DESTINATION ${package_dir})
+  string(APPEND pc_files " kparse-serde")
+else()
+  set(without_serde PATTERN "serde.h" EXCLUDE)
+endif()
 configure_package_config_file(package/kparseConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/kparseConfig.cmake INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/kparseConfigVersion.cmake COMPATIBILITY SameMinorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/kparseConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/kparseConfigVersion.cmake DESTINATION ${package_dir})
 
 install(DIRECTORY include/kparse DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.h" PATTERN "*.def"
-        ${without_analysis})
+        ${without_analysis} ${without_serde})
 
 # A prefix given to `cmake --install` counts, so the file is written then.
 install(CODE "
   set(PROJECT_VERSION \"${PROJECT_VERSION}\")
+  set(KPARSE_SERDE_REQUIRES \"${KPARSE_SERDE_REQUIRES}\")
   set(libdir \"${CMAKE_INSTALL_LIBDIR}\")
   set(includedir \"${CMAKE_INSTALL_INCLUDEDIR}\")
   foreach(name libdir includedir)

@@ -2,6 +2,7 @@
 """Values and headers in other dissectors, and the conventions that records follow."""
 
 import os
+import shutil
 
 TRACE, SPAN = "0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331"  # The example of W3C Trace Context.
 PROTOBUF = "089601"  # Field 1 is 150, as in the Protobuf encoding guide.
@@ -62,6 +63,24 @@ def test_values_by_topic(c):
     assert column(c, path, "protobuf.field.name", *search, *row("orders", "Protobuf", "shop.Order")) == "amount,amount"
     path = capture(c, typed("application/x-protobuf; messageType=shop.Order", {"hex": PROTOBUF}))
     assert column(c, path, "protobuf.field.name", *search) == "amount"
+
+
+def test_values_by_schema(c):
+    samples = os.path.join(os.path.dirname(__file__), "..", "..", "samples", "values")
+    folder = c.shark.folder("schemas")
+    shutil.copytree(os.path.join(samples, "schemas"), folder, dirs_exist_ok=True)
+    path, schemas = os.path.join(samples, "orders.pcapng"), ("-o", f"kparse.schemas:{c.shark.inside(folder)}")
+    assert column(c, path, "kparse.record.value.field") == ""
+    assert column(c, path, "kparse.record.value.schema", *schemas) == "shop.Order,shop.Order,shop.Order,shop.Payment"
+    assert column(c, path, "kparse.record.value.json", *schemas).endswith('{"order":"1041","method":"CARD"}')
+    for shown in ('kparse.record.value.field == "customer.name: Ann"', 'kparse.record.value.field == "method: CARD"'):
+        assert c.count(path, shown, *schemas) == 1, shown
+    assert c.count(path, "kparse.record.schemaMismatch", *schemas) == 1
+    assert c.count(path, 'kparse.lint.rule == "KP-SR-MISMATCH"', "-o", "kparse.lint:TRUE", "-2", *schemas) == 1
+    tree = c.shark.run("-r", c.shark.readable(path), "-V", *schemas).stdout
+    assert "total: 19.99" in tree and "the data ends in customer.name" in tree, tree
+    missing = c.shark.run("-r", c.shark.readable(path), "-o", "kparse.schemas:/no/such/folder")
+    assert "/no/such/folder: No such file" in missing.stderr and "Produce" in missing.stdout, missing
 
 
 def test_stored_topic_formats(c):

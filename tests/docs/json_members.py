@@ -35,6 +35,8 @@ OTHERS = {
     "report --format json samples/incidents/broker-stall.pcap.zst": ["report", "lint"],
     f"report --format json {DRAFT}": ["report", "lint"],
     f"records --format ndjson {DRAFT}": ["records"],
+    "records --format ndjson --decode-values samples/values/orders.pcapng": ["records"],
+    "report --format json --decode-values samples/values/orders.pcapng": ["report", "lint"],
     f"report --separate --format json {PAIR}": ["report", "lint"],
     f"diff --format json {PAIR}": ["diff"],
     "decode --records samples/code/records.bin": ["decode and encode"],

@@ -60,6 +60,12 @@ void containers(Bytes);
 void fault_rules(Bytes);
 /// Both directions of a proxied connection, through rewriting, faults and redaction.
 void relay(Bytes);
+/// A schema of each type, and a value for it.
+void avro_values(Bytes);
+void protobuf_values(Bytes);
+void json_values(Bytes);
+/// HTTP exchanges with schema registries, and values for their schemas.
+void registry_traffic(Bytes);
 
 struct Target {
   std::string_view name;

@@ -3,16 +3,16 @@
 # KPARSE_FUZZ: fuzz_TARGET for libFuzzer. run.sh does all of it.
 if(KPARSE_TOOLS)
   set(targets frames dialogue lint messages payloads records codecs capture_file packets segments encode craft settings summary plugin
-    pasted option_values containers fault_rules relay)
+    pasted option_values containers fault_rules relay avro_values protobuf_values json_values registry_traffic)
   set(folder ${CMAKE_CURRENT_LIST_DIR})
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
-    ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/talk.cpp
+    ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
     ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp
     ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/segment_search.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
   target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_analysis_private kparse_tool_lint kparse_tool_craft kparse_tool_paste
-    kparse_tool_relay)
+    kparse_tool_relay kparse::serde)
   target_include_directories(kparse_fuzz_targets SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS})
 
   kparse_test(fuzz_test SOURCES replay_test.cpp summary_mutation_test.cpp USES kparse_fuzz_targets)
@@ -26,7 +26,7 @@ if(KPARSE_TOOLS)
   target_link_libraries(summary_seeds PRIVATE kparse_fuzz_targets)
 
   if(KPARSE_FUZZ)
-    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff kparse_analysis_summary)
+    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff kparse_analysis_summary kparse_serde)
       target_compile_options(${part} PRIVATE -fsanitize-ignorelist=${folder}/sanitizer-ignore.txt)
     endforeach()
     foreach(target ${targets})

@@ -14,6 +14,7 @@
 #include "craft/script.h"
 #include "craft/timeline.h"
 #include "craft/yaml.h"
+#include "kparse/json.h"
 #include "pipeline/event_source.h"
 
 namespace kparse::test {
@@ -88,7 +89,7 @@ Fixture read_fixture(const std::string& file) {
   f.miss = block(yaml, "miss");
   try {
     const craft::Item all = craft::parse_script(yaml);
-    all.only({"hit", "miss", "also", "message", "severity", "count", "options", "compacted"}, "a fixture");
+    all.only({"hit", "miss", "also", "message", "severity", "count", "options", "compacted", "schemas"}, "a fixture");
     if (const auto* also = all.find("also"))
       for (const craft::Item& id : also->items) f.also.push_back(craft::as_text(id));
     if (const auto* message = all.find("message")) f.message = craft::as_text(*message);
@@ -96,6 +97,16 @@ Fixture read_fixture(const std::string& file) {
     if (const auto* count = all.find("count")) f.count = std::stoull(count->text);
     if (const auto* topics = all.find("compacted"))
       for (const craft::Item& topic : topics->items) f.options.compacted.push_back(craft::as_text(topic));
+    if (const auto* schemas = all.find("schemas")) {
+      f.decoder = std::make_shared<serde::SchemaDecoder>();
+      f.options.records.values = f.decoder.get();
+      for (std::size_t i = 0; i < schemas->items.size(); ++i) {
+        JsonWriter text;
+        (void)text.string(schemas->items[i].text);
+        (void)f.decoder->add_response({SchemaId::Form::number, std::stoi(schemas->names[i])},
+                                      "{\"schema\":" + std::string(text.view()) + "}");
+      }
+    }
     if (const auto* options = all.find("options"))
       for (std::size_t i = 0; i < options->items.size(); ++i)
         f.options.set[options->names[i]] = std::stod(options->items[i].text);

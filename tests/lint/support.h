@@ -4,10 +4,12 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "kparse/lint.h"
+#include "kparse/serde.h"
 
 namespace kparse::test {
 
@@ -18,6 +20,7 @@ struct Fixture {
   std::string severity;                 ///< Of the hit's finding; "" for that of its rule.
   std::uint64_t count = 0;              ///< 0 not given
   LintOptions options;
+  std::shared_ptr<serde::SchemaDecoder> decoder;  ///< Of the Avro schemas in `schemas`, by id; `options` points to it.
 };
 
 /// tests/lint/NAME.

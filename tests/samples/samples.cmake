@@ -2,6 +2,7 @@
 # The programs in samples/code, for these tests and for tests/package. Sets sample_names, and for each of them
 # NAME_library and NAME_input. NAME.txt in this folder is what it prints when it runs in the root of the repository.
 set(count_headers_input samples/code/records.bin)
+set(decode_values_input samples/values/orders.pcapng)
 set(list_requests_input samples/code/requests.bin)
 set(produce_latency_input samples/captures/java-4.3-headers-lz4.pcap)
 set(report_pcap_input samples/captures/java-4.3-headers-lz4.pcap)
@@ -18,5 +19,9 @@ foreach(source ${sample_sources})
   set(${name}_library kparse)
   if(analysis_includes)
     set(${name}_library analysis)
+  endif()
+  file(STRINGS ${source} serde_includes REGEX "^#include .kparse/serde")
+  if(serde_includes)
+    list(APPEND ${name}_library serde)
   endif()
 endforeach()

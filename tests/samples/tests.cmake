@@ -5,7 +5,7 @@ set(sample_code ${PROJECT_SOURCE_DIR}/samples/code)
 function(kparse_sample name source)
   add_executable(sample_${name} ${source})
   set_target_properties(sample_${name} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/samples)
-  cmake_parse_arguments(arg "" "INPUT;EXPECTED;USES" "" ${ARGN})
+  cmake_parse_arguments(arg "" "INPUT;EXPECTED" "USES" ${ARGN})
   target_link_libraries(sample_${name} PRIVATE kparse::kparse ${arg_USES})
   add_test(NAME sample_${name} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:sample_${name}> -DINPUT=${arg_INPUT}
            -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/samples/compare.cmake
@@ -14,8 +14,11 @@ endfunction()
 
 include(${CMAKE_CURRENT_LIST_DIR}/samples.cmake)
 foreach(name ${sample_names})
-  if(TARGET kparse::${${name}_library})
-    kparse_sample(${name} ${sample_code}/${name}.cpp USES kparse::${${name}_library}
+  list(TRANSFORM ${name}_library PREPEND kparse:: OUTPUT_VARIABLE libraries)
+  list(GET libraries 0 first)
+  list(GET libraries -1 last)
+  if(TARGET ${first} AND TARGET ${last})
+    kparse_sample(${name} ${sample_code}/${name}.cpp USES ${libraries}
       INPUT "${${name}_input}" EXPECTED ${CMAKE_CURRENT_LIST_DIR}/${name}.txt)
   endif()
 endforeach()

@@ -37,7 +37,9 @@ bool was_added_later(std::string_view command, std::string_view option) {
     return std::ranges::find(names, option) != names.end();
   };
   return among({"annotate", "binary", "brief", "count", "errors", "no-pager", "recognize", "slower-than", "template",
-                "value", "interface", "buffer", "user", "duration", "write", "ring"}) ||
+                "value", "interface", "buffer", "user", "duration", "write", "ring", "decode-values", "schemas",
+                "value-schema", "key-schema"}) ||
+         option.starts_with("registry") ||
          (command == "records" && among({"header", "key", "offset", "partition"})) ||
          (command == "report" && option == "all") || (command == "decode" && option == "frame") || (command != "extract" && option == "packet");
 }

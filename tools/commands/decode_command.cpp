@@ -36,7 +36,7 @@ class Decode final : public Command {
                 "kparse decode --payload connect-assignment assignment.bin\n"
                 "kparse decode --batch < messages.ndjson\n",
             .formats = {Format::json, Format::text},
-            .takes = Takes::values | Takes::secrets | Takes::headers,
+            .takes = Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
             .arguments = "[BYTES|FILE]..."};
   }
 
@@ -87,6 +87,7 @@ class Decode final : public Command {
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
     json.record_limits.draft = headers.decoder();
+    json.record_limits.values = o.values;
     JobDecoder decoder(json);
 
     const bool payload = payload_->count() > 0;

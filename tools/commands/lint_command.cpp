@@ -24,7 +24,7 @@ class LintCommand final : public Command {
                 "  kparse lint --format ndjson *.pcap | jq -r .message\n"
                 "  kparse rules KP-CRC    # explain a rule\n",
             .formats = {Format::text, Format::json, Format::ndjson, Format::sarif},
-            .takes = Takes::captures | Takes::limits | Takes::drafts};
+            .takes = Takes::captures | Takes::limits | Takes::drafts | Takes::schemas};
   }
 
   void add_options(CLI::App& app) override { lint_.add_options(app); }

@@ -126,6 +126,8 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
       is_own_input(options.output_file, options.key_logs, diagnostics) ||
       is_own_input(options.recording.path, named, diagnostics) || is_own_input(options.recording.path, options.key_logs, diagnostics))
     return status_usage;
+  ValueSetup values;
+  if (const int wrong = values.load(options, diagnostics)) return wrong;
   LiveInput input;
   if (const int wrong = interface ? input.open(options, diagnostics) : status_done) return wrong;
   if (!out.open(options.output_file, live)) return status_input;

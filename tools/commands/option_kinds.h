@@ -20,6 +20,7 @@ inline constexpr const char* own = "Options";
 inline constexpr const char* output = "Output";
 inline constexpr const char* reading = "Reading captures";
 inline constexpr const char* live = "Live capture";
+inline constexpr const char* values = "Record values";
 inline constexpr const char* filters = "Filters";
 inline constexpr const char* limits = "Limits";
 }  // namespace option_group

@@ -215,6 +215,7 @@ void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, cons
   if (takes & Takes::secrets)
     add_choice(app, {"--secrets", "", "Show passwords, tokens and keys instead of redacting them", output}, {"show"},
                [&options](std::size_t) { options.show_secrets = true; });
+  if (takes & Takes::schemas) add_schema_options(app, options.schemas, takes & (Takes::captures | Takes::recording));
   if (takes & (Takes::filters | Takes::captures)) add_message_filters(app, options);
   if (takes & Takes::captures) {
     add_capture_filters(app, options);

@@ -10,6 +10,7 @@
 #include "cli/color.h"
 #include "cli/library.h"
 #include "cli/time_text.h"
+#include "commands/value_setup.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/render.h"
 #include "kparse/json.h"
@@ -43,12 +44,14 @@ struct CommonOptions : PipelineOptions {
   InterfaceOptions interface;
   RecordingOptions recording;
   std::optional<std::int64_t> duration_ns;  ///< Of a live capture.
+  SchemaOptions schemas;
+  ValueDecoder* values = nullptr;  ///< Made from `schemas` by a ValueSetup.
   bool no_pager = false;
   bool quiet = false;
   bool verbose = false;
 
   [[nodiscard]] RecordOptions record_options(DraftDecoder* draft = nullptr) const noexcept {
-    return {.max_batch = max_batch, .max_ratio = max_ratio, .draft = draft};
+    return {.max_batch = max_batch, .max_ratio = max_ratio, .draft = draft, .values = values};
   }
 };
 
@@ -65,6 +68,7 @@ enum class Takes : std::uint16_t {
   drafts = 128,        ///< --draft-headers
   filters = 256,       ///< --api, --topic, --group, --client; implied by `captures`
   recording = 512,     ///< -w, --ring, --duration; implied by `captures`
+  schemas = 1024,      ///< --schemas, --registry, --value-schema, and with traffic --decode-values
   headers = register_file | drafts,
   values = bytes | limits,
 };

@@ -31,7 +31,7 @@ list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/commands/main.cpp)
 add_library(kparse_tool_commands STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp)
 target_include_directories(kparse_tool_commands PUBLIC ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(kparse_tool_commands PUBLIC kparse_tool_decrypt kparse_tool_craft kparse_tool_extract kparse_tool_lint
-  kparse_tool_live kparse_tool_paste kparse_tool_proxy kparse_tool_top CLI11::CLI11)
+  kparse_tool_live kparse_tool_paste kparse_tool_proxy kparse_tool_top kparse::serde CLI11::CLI11)
 
 add_executable(kparse_command commands/main.cpp)
 set_target_properties(kparse_command PROPERTIES OUTPUT_NAME kparse)

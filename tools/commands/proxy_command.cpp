@@ -31,21 +31,22 @@ std::string hint_for(const proxy::RuleError& error) {
 class ProxyCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Watch a client through a local proxy, and inject faults",
-            .examples =
-                "kparse proxy broker:9092  then point the client at 127.0.0.1:19092\n"
-                "kparse proxy broker:9093 --tls --ca ca.pem -w session.pcapng\n"
-                "kparse proxy broker --listen 0 --fail-on warning -- ./client-tests\n"
-                "kparse proxy broker --fault api=Produce,nth=2,cut -- kcat -b {} -P -t t\n"
-                "COMMAND gets the proxy's address in KPARSE_PROXY, in KAFKA_BOOTSTRAP_SERVERS and in place of {}. "
-                "A fault rule has these parts, with commas between them:\n"
-                "> which  api=NAME  topic=NAME  partition=N  client=ID\n"
-                "> when   nth=N  every=N  times=N  chance=0.1\n"
-                "> what   error=NAME  refuse=NAME  cut[=request]  blackhole[=request]\n"
-                ">        delay=2s  throttle=500ms  max-version=N\n",
-            .formats = {Format::text, Format::ndjson, Format::json, Format::sarif},
-            .takes = Takes::recording | Takes::secrets | Takes::values | Takes::records | Takes::headers,
-            .arguments = "BROKER[,...] [-- COMMAND...]"};
+    return {
+        .summary = "Watch a client through a local proxy, and inject faults",
+        .examples =
+            "kparse proxy broker:9092  then point the client at 127.0.0.1:19092\n"
+            "kparse proxy broker:9093 --tls --ca ca.pem -w session.pcapng\n"
+            "kparse proxy broker --listen 0 --fail-on warning -- ./client-tests\n"
+            "kparse proxy broker --fault api=Produce,nth=2,cut -- kcat -b {} -P -t t\n"
+            "COMMAND gets the proxy's address in KPARSE_PROXY, in KAFKA_BOOTSTRAP_SERVERS and in place of {}. "
+            "A fault rule has these parts, with commas between them:\n"
+            "> which  api=NAME  topic=NAME  partition=N  client=ID\n"
+            "> when   nth=N  every=N  times=N  chance=0.1\n"
+            "> what   error=NAME  refuse=NAME  cut[=request]  blackhole[=request]\n"
+            ">        delay=2s  throttle=500ms  max-version=N\n",
+        .formats = {Format::text, Format::ndjson, Format::json, Format::sarif},
+        .takes = Takes::recording | Takes::secrets | Takes::values | Takes::records | Takes::headers | Takes::schemas,
+        .arguments = "BROKER[,...] [-- COMMAND...]"};
   }
 
   void take_arguments(std::vector<std::string>& arguments) override {

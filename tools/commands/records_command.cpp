@@ -22,13 +22,14 @@ class RecordsCommand final : public Command {
                 "kparse records --key order-17 --header 'tenant=acme*' captures/\n"
                 "kparse records -p 2 --offset 1040- -c 10 -f '%o %k %s\\n' node1.pcap\n"
                 "kparse records --format ndjson --names all *.pcap | jq .headers\n"
+                "kparse records --registry http://localhost:8081 node1.pcap\n"
                 "A template has these tokens, besides \\n, \\r, \\t, \\0, \\\\, \\xNN and %%:\n"
                 "> %t topic      %k key     %K key size     %h all headers\n"
                 "> %p partition  %s value   %S value size   %H{NAME} one header\n"
                 "> %o offset     %T record time in ms       %R value size in 4 bytes\n"
                 "> %c client id  %C capture time  %n packet  %v produce or fetch\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
-            .takes = Takes::captures | Takes::values | Takes::secrets | Takes::headers};
+            .takes = Takes::captures | Takes::values | Takes::secrets | Takes::headers | Takes::schemas};
   }
 
   void add_options(CLI::App& app) override {

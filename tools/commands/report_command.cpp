@@ -28,7 +28,7 @@ class ReportCommand final : public Command {
                         "  kparse report --topic orders --client checkout capture.pcap.gz\n"
                         "  kparse report --separate broker1.pcap broker2.pcap\n",
             .formats = {Format::text, Format::json, Format::html},
-            .takes = Takes::captures | Takes::limits | Takes::separate | Takes::headers};
+            .takes = Takes::captures | Takes::limits | Takes::separate | Takes::headers | Takes::schemas};
   }
 
   void add_options(CLI::App& app) override {

@@ -23,7 +23,7 @@ class TraceCommand final : public Command {
                 "  kparse trace --key order-17 capture.pcap\n"
                 "  kparse trace --by trace --format json capture.pcap | jq '.trace[] | [.mark, .topic]'\n",
             .formats = {Format::text, Format::json},
-            .takes = Takes::captures | Takes::limits};
+            .takes = Takes::captures | Takes::limits | Takes::schemas};
   }
 
   void add_options(CLI::App& app) override {

@@ -225,8 +225,8 @@ class JsonDump {
   [[nodiscard]] BodyFacts facts() const noexcept;
   static constexpr std::size_t max_notes = 64;
 
-  /// {"batches":[...],"partial":{...}}. `topic`: of internal topics, records get keyDecoded and valueDecoded.
-  /// Returns the first error of a batch.
+  /// {"batches":[...],"partial":{...}}. `topic`: of internal topics, records get keyDecoded and valueDecoded, as
+  /// others do with RecordOptions::values. Returns the first error of a batch.
   Error records(JsonWriter&, Bytes record_set, std::string_view topic = {}) noexcept;
 
   /// A payload by its kind (see payload.h) as one JSON value. False: no such kind, or nothing of it could be read;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// Every header of kparse::kparse. TLS decryption (tls.h, key_log.h) and capture analysis (analysis/) are separate
-// libraries, and their headers are not included here.
+// Every header of kparse::kparse. TLS decryption (tls.h, key_log.h), schemas of record values (serde.h) and capture
+// analysis (analysis/) are separate libraries, and their headers are not included here.
 #pragma once
 
 #include "kparse/api_key.h"
@@ -58,6 +58,7 @@
 #include "kparse/schema.h"
 #include "kparse/share_events.h"
 #include "kparse/stamp.h"
+#include "kparse/stream_listener.h"
 #include "kparse/tee.h"
 #include "kparse/text.h"
 #include "kparse/tls_info.h"
@@ -68,6 +69,7 @@
 #include "kparse/tree.h"
 #include "kparse/upgrade.h"
 #include "kparse/value.h"
+#include "kparse/value_decoder.h"
 #include "kparse/varint.h"
 #include "kparse/version.h"
 #include "kparse/walk.h"

@@ -153,6 +153,8 @@ class DraftDecoder {
   [[nodiscard]] virtual bool int_keys() const noexcept = 0;
 };
 
+class ValueDecoder;
+
 struct RecordOptions {
   std::uint64_t max_batch = 256u << 20;  ///< largest uncompressed batch
   std::uint32_t max_ratio = 2000;        ///< largest uncompressed / compressed; outputs up to 1 MiB may have any
@@ -161,6 +163,8 @@ struct RecordOptions {
   DraftDecoder* draft = nullptr;  ///< not shared between threads
   /// Of magic 1 and 2. Some clients keep the checksum of magic 0 there (KIP-57); `checked` refuses them as Kafka does.
   Lz4Header lz4_header = Lz4Header::either;
+  /// Decodes keys and values wherever records are shown or checked. read_records() itself does not use it.
+  ValueDecoder* values = nullptr;
 };
 
 /// Base of record sinks: derive and hide (no virtual calls). read_records (record_walk.h) is the loop.

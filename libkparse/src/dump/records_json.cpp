@@ -8,6 +8,7 @@
 #include "kparse/framing.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse {
 namespace {
@@ -15,7 +16,7 @@ namespace {
 class RecordsSink : public RecordSink {
  public:
   RecordsSink(JsonDump::Impl& shared, JsonWriter& out, std::string_view topic) noexcept
-      : shared_(shared), out_(out), topic_(is_internal_topic(topic) ? topic : std::string_view{}) {}
+      : shared_(shared), out_(out), topic_(topic), internal_(is_internal_topic(topic)) {}
 
   [[nodiscard]] const Error& first_error() const noexcept { return first_error_; }
 
@@ -164,7 +165,11 @@ class RecordsSink : public RecordSink {
       (void)member("valueDecoded", [&] { return control_value(to, r.control_type, r.value); });
       return;
     }
-    if (topic_.empty()) return;
+    ValueDecoder* const values = shared_.options.record_limits.values;
+    if (values != nullptr && shared_.options.bytes != BytesAs::nothing)
+      for (const RecordPart part : {RecordPart::key, RecordPart::value})
+        write_decoded_members(out_, part, decode_part(values, topic_, b, r, part));
+    if (!internal_) return;
     const bool value_secret = member("valueDecoded", [&] { return internal_value(to, topic_, r.key, r.value); });
     const bool key_secret = member("keyDecoded", [&] { return internal_key(to, topic_, r.key); });
     if (shared_.options.bytes == BytesAs::nothing) return;
@@ -184,6 +189,7 @@ class RecordsSink : public RecordSink {
   JsonDump::Impl& shared_;
   JsonWriter& out_;
   std::string_view topic_;
+  bool internal_;
   bool listed_ = false;
   bool unlisted_ = false;  ///< records of this batch found no room
   std::uint64_t partial_bytes_ = 0, partial_need_ = 0;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "pipeline/dialogs.h"
 
+#include <optional>
 #include <vector>
 
 #include "pipeline/dialog.h"
+#include "pipeline/stream_tap.h"
 
 namespace kparse::analysis {
 namespace {
@@ -17,8 +19,9 @@ bool is_usual_port(std::uint16_t port) noexcept {
 class DialogTable final : public Dialogs, capture::Waits::Owner {
  public:
   DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
-              StreamFacts& facts)
+              StreamFacts& facts, StreamListener* streams)
       : ports_(options.ports), tls_(tls), cluster_(cluster), observer_(observer), shared_(coverage, facts) {
+    if (streams != nullptr) tap_.emplace(*streams, tls);
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
@@ -82,16 +85,20 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   }
   void on_data(capture::Conn& c, int direction, std::uint64_t offset, Bytes data, const Stamp& carried,
                const Stamp& now) override {
+    if (tap_) [[unlikely]]
+      tap_->data(c, direction, offset, data, now);
     if (auto* d = dialog(c)) d->data(direction, offset, data, carried, now);
   }
   void on_gap(capture::Conn& c, int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown,
               const Stamp& now) override {
+    if (tap_) tap_->gap(c, direction, offset, bytes, cut, now);
     if (auto* d = dialog(c)) d->gap(direction, offset, bytes, cut, shown, now);
   }
   void on_end(capture::Conn& c, int direction, const Stamp& at) override {
     if (auto* d = dialog(c)) d->end(direction, at);
   }
   void on_close(capture::Conn& c, capture::CloseReason reason, const Stamp& at) override {
+    if (tap_) tap_->close(c, at);
     Dialog* const d = dialog(c);
     c.user = 0;
     if (d == nullptr) return;
@@ -139,6 +146,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   TlsShared& tls_;
   Cluster& cluster_;
   Observer& observer_;
+  std::optional<StreamTap> tap_;
   DialogShared shared_;
   InterpreterOptions interpreter_options_;
   ConnectionOptions connection_options_;
@@ -150,8 +158,9 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 }  // namespace
 
 std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Cluster& cluster,
-                                      Coverage& coverage, Observer& observer, StreamFacts& facts) {
-  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts);
+                                      Coverage& coverage, Observer& observer, StreamFacts& facts,
+                                      StreamListener* streams) {
+  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams);
 }
 
 }  // namespace kparse::analysis

@@ -25,6 +25,6 @@ class Dialogs : public capture::StreamHandler {
 
 /// The arguments must outlive the result.
 [[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Cluster&, Coverage&, Observer&,
-                                                    StreamFacts&);
+                                                    StreamFacts&, StreamListener* streams = nullptr);
 
 }  // namespace kparse::analysis

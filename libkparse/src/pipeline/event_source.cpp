@@ -23,7 +23,8 @@ struct EventSource::Pass {
         filter(selects && (source.options_.filter.any() || source.options_.from_ns || source.options_.to_ns)
                    ? std::make_unique<Filter>(source.options_, source.cluster_, observer)
                    : nullptr),
-        dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts)),
+        dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts,
+                             selects && source.can_read_twice() ? nullptr : source.options_.streams)),
         reading(source.options_, source.files_, *dialogs, tls, source.more_.side_work) {}
 
   ReadingTls tls;
@@ -57,16 +58,14 @@ bool EventSource::filter_fails(const Pass& pass) {
   return !status_.ok();
 }
 
-void EventSource::learn_names() {
-  const bool rereadable = std::ranges::all_of(files_, [](const std::string& name) {
-    std::error_code ignored;
-    return name != "-" && !std::filesystem::is_fifo(name, ignored);
-  });
-  if (!rereadable || options_.live != nullptr) {
-    return diagnostics_of(options_).warning(
-        "", std::string(rereadable ? "live traffic" : "a pipe") +
-                " cannot be read twice, so a topic id has no name until a Metadata response has named it");
-  }
+bool EventSource::can_read_twice() const {
+  return options_.live == nullptr && !files_.empty() && std::ranges::all_of(files_, [](const std::string& name) {
+           std::error_code ignored;
+           return name != "-" && !std::filesystem::is_fifo(name, ignored);
+         });
+}
+
+void EventSource::read_ahead() {
   Observer nobody;
   Pass first(*this, nobody, false);
   first.reading.read_files(false);
@@ -74,7 +73,14 @@ void EventSource::learn_names() {
 }
 
 void EventSource::read_files() {
-  if ((options_.names_first && more_.needs_names) || !options_.filter.topics.empty()) learn_names();
+  const bool needs_names = (options_.names_first && more_.needs_names) || !options_.filter.topics.empty();
+  if (can_read_twice()) {
+    if (needs_names || options_.streams != nullptr) read_ahead();
+  } else if (needs_names && !files_.empty()) {
+    diagnostics_of(options_).warning(
+        "", std::string(options_.live != nullptr ? "live traffic" : "a pipe") +
+                " cannot be read twice, so a topic id has no name until a Metadata response has named it");
+  }
   if (status_.ok()) pass_->reading.read_files(true);
 }
 

@@ -57,7 +57,9 @@ class EventSource {
 
  private:
   struct Pass;
-  void learn_names();
+  [[nodiscard]] bool can_read_twice() const;
+  /// The first of two readings, for topic names and PipelineOptions::streams.
+  void read_ahead();
   [[nodiscard]] bool filter_fails(const Pass& pass);
   void complete(RunStats& stats) const;
 

@@ -38,7 +38,8 @@ struct PacketRange {
 };
 
 /// Which records Listing::records shows. An empty list lets all through; within a list one match suffices.
-/// Keys and values that start with "0x" also match the bytes that their digits stand for.
+/// Keys and values that start with "0x" also match the bytes that their digits stand for. With
+/// RecordOptions::values, they also match DecodedValue::text().
 struct RecordFilter {
   std::vector<std::string> keys = {};     ///< The whole key; * and ? are wildcards.
   std::vector<std::string> values = {};   ///< A part of the value.
@@ -61,7 +62,7 @@ struct ListingOptions {
   bool color = false;
   bool show_secrets = false;  ///< Otherwise passwords and tokens are redacted.
   BytesAs bytes = BytesAs::text;
-  RecordOptions records = {};              ///< Limits for decompression, and a decoder for KIP-82 drafts.
+  RecordOptions records = {};              ///< Limits for decompression, and decoders for drafts and for values.
   RecordsAs records_as = RecordsAs::full;  ///< How much of a record set `dump` shows.
   bool recognise = false;                  ///< Whether `records` names the conventions that headers and values follow.
   std::size_t width = 0;                   ///< Terminal columns for the text of `frames` and `records`. 0: no limit.

@@ -17,6 +17,7 @@
 #include "kparse/analysis/output.h"
 #include "kparse/cluster.h"
 #include "kparse/compress.h"
+#include "kparse/stream_listener.h"
 
 namespace kparse::analysis {
 
@@ -115,6 +116,9 @@ struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): d
   /// Called between packets when reading a pipe or a live source may have to wait, and repeatedly while it waits:
   /// the time to flush output. The argument is how long a pipe has been empty, in nanoseconds.
   std::function<void(std::int64_t)> on_wait = {};
+  /// Gets the bytes of all TCP connections that pass `packet_filter`, once. Files are then read twice, and it has seen
+  /// all of them before the first event. With a pipe, a live source or feed(), it gets them as they come.
+  StreamListener* streams = nullptr;
 };
 
 }  // namespace kparse::analysis

@@ -36,7 +36,7 @@ struct AnalyzerOptions {
   bool audit = false;         ///< Summary::audit
   std::optional<trace::Options> trace = {};  ///< Shard::trace. Its `records` are replaced by those below.
   std::optional<LintOptions> lint = {};      ///< Shard::findings. Its `records` are replaced by those below.
-  RecordOptions records = {};                ///< Limits for decompression, and a decoder for KIP-82 drafts.
+  RecordOptions records = {};                ///< Limits for decompression, and decoders for drafts and for values.
   const HeaderRegister* headers = nullptr;   ///< What header names mean, beyond the well-known conventions.
   std::vector<Analyzer*> custom = {};
   std::vector<Observer*> observers = {};        ///< They get the events, and add nothing to the Summary.

@@ -246,6 +246,27 @@ struct TlsRow {
   void add(const TlsInfo& tls);
 };
 
+/// The keys or values of one schema that one producer wrote to one topic, or that were fetched from it.
+struct SchemaRow {
+  static constexpr std::size_t max_rows = 10'000;
+  TopicKept topic;
+  bool produced = false;  ///< Otherwise fetched, by any client.
+  ClientName client;      ///< Of the producer.
+  std::string host;       ///< Of the producer, without a port.
+  bool of_key = false;
+  std::int64_t id = -1;    ///< -1 if the schema has a GUID, or was chosen for the topic.
+  std::string guid;        ///< May be empty.
+  std::string type, name;  ///< As in DecodedValue.
+  std::uint64_t records = 0;
+  std::uint64_t undecoded = 0;  ///< Of these records.
+
+  [[nodiscard]] std::uint64_t weight() const noexcept { return records; }
+  void merge(SchemaRow&& other) noexcept {
+    records += other.records;
+    undecoded += other.undecoded;
+  }
+};
+
 struct SlowExchange {
   std::int16_t api_key = -1;
   std::int16_t version = -1;
@@ -271,6 +292,7 @@ struct Traffic {
   std::vector<SlowExchange> slowest;  ///< At most 20, the slowest first.
   Rows<TlsRow> tls;
   std::map<std::string, TableLimit, std::less<>> event_limits;  ///< Limits that kept events from being emitted.
+  Rows<SchemaRow> schemas;                                      ///< Empty without RecordOptions::values.
 
   /// Adds the traffic of other connections. Throws std::bad_alloc.
   void merge(Traffic&& other);

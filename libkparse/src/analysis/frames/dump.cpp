@@ -28,6 +28,7 @@ JsonOptions json_options(const ListingOptions& o) {
   j.max_listed = std::max(j.max_listed, o.records.max_batch);
   j.record_limits.max_ratio = o.records.max_ratio;
   j.record_limits.draft = o.records.draft;
+  j.record_limits.values = o.records.values;
   return j;
 }
 

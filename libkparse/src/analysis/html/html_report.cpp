@@ -96,7 +96,7 @@ void write_report(const Content& content, Output& out) {
       {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},
       {"findings", "Findings", findings_table(content.summary, content.selection)},
       {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest"})},
-      {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false)},
+      {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false) + text.take({"schemas"})},
       {"groups", "Groups", text.take({"lag", "groups"})},
       {"requests", "Requests", text.take({"traffic", "apis", "errors"})},
       {"headers", "Headers", header_table(content.report)},

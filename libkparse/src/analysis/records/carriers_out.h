@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What --recognise and --draft-headers add to a record.
+// What --recognise, --draft-headers and --decode-values add to a record.
 #pragma once
 
 #include <string>
@@ -7,6 +7,7 @@
 #include "kparse/carriers.h"
 #include "kparse/json.h"
 #include "kparse/records.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse::analysis {
 
@@ -14,6 +15,7 @@ struct RecordExtras {
   bool recognise = false;
   const DraftDecoder* draft = nullptr;  ///< that reads the records; nullptr: none
   bool short_cuts = true;               ///< false, for tests: no HeaderWriter
+  ValueDecoder* values = nullptr;       ///< decodes keys and values; nullptr: none
 };
 
 /// [{"kind","where":"headers"|"value","confidence","fields":{...}},...], or null where nothing was found. A field that

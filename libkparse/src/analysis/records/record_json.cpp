@@ -214,6 +214,9 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     }
   }
   if (const std::string_view members = internal_.members(); !members.empty()) w.raw(members);
+  if (extras_.values != nullptr)
+    for (const RecordPart part : {RecordPart::key, RecordPart::value})
+      write_decoded_members(w, part, decode_part(extras_.values, place_.topic, b, r, part));
   w.append("}\n");
   if (w.size() >= enough) flush();
 }

@@ -68,6 +68,17 @@ void RecordRows::describe_content(const Batch& batch, const Record& record) {
   f_.add("carrier", FieldType::json, written(), !written().empty() && written() != "null");
 }
 
+void RecordRows::describe_decoded(const Batch& batch, const Record& record, RecordPart part) {
+  const DecodedValue value = decode_part(extras_.values, place_.topic, batch, record, part);
+  const bool key = part == RecordPart::key;
+  f_.add(key ? "keyDecoded" : "valueDecoded", FieldType::json, value.json, value.decoded());
+  scratch_.clear();
+  write_schema(scratch_, value);
+  f_.add(key ? "keySchema" : "valueSchema", FieldType::json, written(), written() != "{}");
+  f_.text(key ? "keyError" : "valueError", value.message, value.failed());
+  f_.text(key ? "keyWarning" : "valueWarning", value.message, value.decoded() && !value.message.empty());
+}
+
 void RecordRows::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
   const auto size_of = [](Bytes bytes) { return bytes.data() != nullptr ? std::ssize(bytes) : -1; };
   f_.object({}, [&] {
@@ -86,6 +97,8 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     f_.integer("keySize", size_of(record.key));
     f_.integer("valueSize", size_of(record.value));
     describe_content(batch, record);
+    if (extras_.values != nullptr)
+      for (const RecordPart part : {RecordPart::key, RecordPart::value}) describe_decoded(batch, record, part);
   });
 }
 

@@ -29,6 +29,7 @@ class RecordRows final : public RecordOut {
  private:
   void describe_place();
   void describe_content(const Batch& batch, const Record& record);
+  void describe_decoded(const Batch& batch, const Record& record, RecordPart part);
   void describe_bytes(std::string_view name, Bytes bytes);
   /// What was written to scratch_.
   [[nodiscard]] std::string_view written() const;

@@ -51,11 +51,13 @@ bool RecordSelection::Wanted::is_part(Bytes bytes) const noexcept {
   return has(text) || (binary && has(*binary));
 }
 
-RecordSelection::RecordSelection(const RecordFilter& filter, bool control_records, EntryLimit& limit, RecordOut& next)
+RecordSelection::RecordSelection(const RecordFilter& filter, bool control_records, EntryLimit& limit, RecordOut& next,
+                                 ValueDecoder* values)
     : filter_(filter),
       control_records_(control_records),
       limit_(limit),
       next_(next),
+      decoder_(values),
       keys_(filter.keys.begin(), filter.keys.end()),
       values_(filter.values.begin(), filter.values.end()) {
   for (const std::string_view header : filter.headers) {
@@ -72,13 +74,21 @@ bool RecordSelection::filters() const noexcept {
 
 void RecordSelection::begin_field(const RecordsPlace& place) {
   partition_matches_ = in_ranges(filter_.partitions, place.partition);
+  topic_ = place.topic;
   next_.begin_field(place);
 }
 
-bool RecordSelection::content_matches(const Record& record) const {
-  if (!keys_.empty() && std::ranges::none_of(keys_, [&](const Wanted& key) { return key.is_whole(record.key); }))
-    return false;
-  if (!values_.empty() && std::ranges::none_of(values_, [&](const Wanted& v) { return v.is_part(record.value); }))
+bool RecordSelection::content_matches(const Batch& batch, const Record& record) const {
+  const auto matches = [&](const std::vector<Wanted>& wanted, RecordPart part, Bytes raw, auto test) {
+    const auto found_in = [&](Bytes bytes) {
+      return std::ranges::any_of(wanted, [&](const Wanted& one) { return (one.*test)(bytes); });
+    };
+    if (wanted.empty() || found_in(raw)) return true;
+    const DecodedValue decoded = decode_part(decoder_, topic_, batch, record, part);
+    return decoded.decoded() && found_in(decoded.bytes());
+  };
+  if (!matches(keys_, RecordPart::key, record.key, &Wanted::is_whole) ||
+      !matches(values_, RecordPart::value, record.value, &Wanted::is_part))
     return false;
   HeaderReader reader(record);
   for (RecordHeader header; !headers_.empty() && reader.next(header);)
@@ -90,7 +100,7 @@ bool RecordSelection::content_matches(const Record& record) const {
 void RecordSelection::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
   if (batch.control && !control_records_) return;
   ++seen_;
-  if (!partition_matches_ || !content_matches(record)) return;
+  if (!partition_matches_ || !content_matches(batch, record)) return;
   if (!filter_.offsets.empty() && !offset) {
     ++without_offset_;
   } else if (in_ranges(filter_.offsets, offset.value_or(0)) && limit_.admit()) {

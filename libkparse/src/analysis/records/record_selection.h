@@ -9,13 +9,15 @@
 #include "analysis/common/entry_limit.h"
 #include "analysis/records/record_out.h"
 #include "kparse/analysis/listing.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse::analysis {
 
 class RecordSelection final : public RecordOut {
  public:
   /// All arguments must outlive this object. Transaction markers are left out without `control_records`.
-  RecordSelection(const RecordFilter& filter, bool control_records, EntryLimit& limit, RecordOut& next);
+  RecordSelection(const RecordFilter& filter, bool control_records, EntryLimit& limit, RecordOut& next,
+                  ValueDecoder* values = nullptr);
 
   [[nodiscard]] bool filters() const noexcept;
   /// What the user has to know about records that were left out.
@@ -41,12 +43,14 @@ class RecordSelection final : public RecordOut {
     std::optional<Wanted> value;
   };
 
-  [[nodiscard]] bool content_matches(const Record& record) const;
+  [[nodiscard]] bool content_matches(const Batch& batch, const Record& record) const;
 
   const RecordFilter& filter_;
   bool control_records_;
   EntryLimit& limit_;
   RecordOut& next_;
+  ValueDecoder* decoder_;
+  std::string_view topic_;
   std::vector<Wanted> keys_, values_;
   std::vector<WantedHeader> headers_;
   bool partition_matches_ = true;

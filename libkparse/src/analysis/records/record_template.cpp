@@ -66,11 +66,18 @@ std::string check_record_template(std::string_view text) {
   return parse_record_template(text, parts);
 }
 
-RecordTemplate::RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets)
-    : out_(out), parts_(std::move(parts)), bytes_(bytes), terminal_(out.is_terminal()), internal_(show_secrets) {}
+RecordTemplate::RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets,
+                               ValueDecoder* values)
+    : out_(out),
+      parts_(std::move(parts)),
+      bytes_(bytes),
+      terminal_(out.is_terminal()),
+      internal_(show_secrets),
+      values_(bytes == BytesAs::text ? values : nullptr) {}
 
 void RecordTemplate::begin_field(const RecordsPlace& place) {
   topic_ = place.topic.empty() && place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string(place.topic);
+  topic_name_ = place.topic;
   client_id_ = place.client_id;
   via_ = name_of(place.via);
   partition_ = place.partition;
@@ -113,6 +120,11 @@ void RecordTemplate::record(const Batch& batch, const Record& record, std::optio
   constexpr std::string_view redacted_text = "(redacted)";
   const Bytes redacted(reinterpret_cast<const std::uint8_t*>(redacted_text.data()), redacted_text.size());
   const Bytes value = internal_.decode(batch, record) ? redacted : record.value;
+  const auto shown = [&](RecordPart part, Bytes raw) {
+    const DecodedValue decoded = decode_part(values_, topic_name_, batch, record, part);
+    return decoded.decoded() ? decoded.bytes() : raw;
+  };
+  const Bytes shown_key = shown(RecordPart::key, record.key), shown_value = shown(RecordPart::value, value);
   for (const auto& [token, literal] : parts_) {
     switch (token) {
       case 't':
@@ -125,20 +137,20 @@ void RecordTemplate::record(const Batch& batch, const Record& record, std::optio
         print_to(out_, "{}", offset.value_or(-1));
         break;
       case 'k':
-        write_value(record.key);
+        write_value(shown_key);
         break;
       case 'K':
         print_to(out_, "{}", nullable_size(record.key));
         break;
       case 's':
-        write_value(value);
+        write_value(shown_value);
         break;
       case 'S':
         print_to(out_, "{}", nullable_size(value));
         break;
       case 'R':
         for (int shift = 24; shift >= 0; shift -= 8)
-          write_text(std::string(1, static_cast<char>(nullable_size(value) >> shift)));
+          write_text(std::string(1, static_cast<char>(nullable_size(shown_value) >> shift)));
         break;
       case 'h':
         write_headers(record);

@@ -9,6 +9,7 @@
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
 #include "kparse/analysis/output.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse::analysis {
 
@@ -23,7 +24,8 @@ struct TemplatePart {
 /// Files and pipes get keys and values as they are. A terminal gets control characters as escapes.
 class RecordTemplate final : public RecordOut {
  public:
-  RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets);
+  RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets,
+                 ValueDecoder* values = nullptr);
 
   void begin_field(const RecordsPlace& place) override;
   void begin_batch(const Batch& /*batch*/) override {}
@@ -40,8 +42,9 @@ class RecordTemplate final : public RecordOut {
   BytesAs bytes_;
   bool terminal_;
   InternalDecoder internal_;
+  ValueDecoder* values_;
   std::string topic_, client_id_;
-  std::string_view via_;
+  std::string_view topic_name_, via_;
   std::int32_t partition_ = 0;
   Stamp at_;
 };

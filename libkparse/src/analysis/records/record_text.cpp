@@ -13,8 +13,14 @@
 namespace kparse::analysis {
 namespace {
 
-constexpr std::size_t key_width = 32, value_width = 80;
+constexpr std::size_t key_width = 32, value_width = 80, decoded_width = 2000;
 
+/// Cuts between characters.
+std::string shortened(std::string_view text, std::size_t most_bytes) {
+  if (text.size() <= most_bytes) return printable(text);
+  while (most_bytes > 0 && (static_cast<unsigned char>(text[most_bytes]) & 0xc0) == 0x80) --most_bytes;
+  return printable(text.substr(0, most_bytes)) + "…";
+}
 
 }  // namespace
 
@@ -25,6 +31,7 @@ void RecordText::begin_field(const RecordsPlace& p) {
   time_ns_ = p.at.time_ns;
   via_ = name_of(p.via);
   topic_ = fmt::format("{}-{}", printable(p.topic.empty() && p.topic_id ? uuid_text(p.topic_id) : std::string(p.topic)), p.partition);
+  topic_name_ = p.topic;
   internal_.set_topic(p.topic);
 }
 
@@ -79,12 +86,17 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
   const auto room = [this](std::size_t most, std::size_t used) {
     return std::clamp<std::size_t>(line_.room() - std::min(line_.room(), used + 1), 8, most);
   };
+  const DecodedValue decoded_key = decode_part(extras_.values, topic_name_, b, r, RecordPart::key);
+  const DecodedValue decoded_value = decode_part(extras_.values, topic_name_, b, r, RecordPart::value);
+  const auto part = [&](const DecodedValue& decoded, Bytes bytes, std::size_t width) {
+    return decoded.decoded() && bytes_ == BytesAs::text ? shortened(decoded.text(), decoded_width) : shown(bytes, width);
+  };
   if (bytes_ == BytesAs::nothing) {
     line_.add(fmt::format("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
                           r.value.data() ? static_cast<std::int64_t>(r.value.size()) : -1));
   } else {
-    const std::string key = paint_(Style::cyan, shown(r.key, room(key_width, 12))) + " = ";
-    line_.add(key + (secret ? "(redacted)" : shown(r.value, room(value_width, width_of(key)))));
+    const std::string key = paint_(Style::cyan, part(decoded_key, r.key, room(key_width, 12))) + " = ";
+    line_.add(key + (secret ? "(redacted)" : part(decoded_value, r.value, room(value_width, width_of(key)))));
   }
   HeaderReader headers(r);
   for (RecordHeader h; headers.next(h);) {
@@ -97,6 +109,9 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
     if (const std::string found = carriers_text(r); !found.empty())
       line_.add_words(fmt::format("[{}]", printable(found)), Style::plain);
   }
+  for (const auto& [name, decoded] : {std::pair("key", &decoded_key), std::pair("value", &decoded_value)})
+    if (decoded->problem != ValueProblem::none)
+      line_.add_words(fmt::format("[{}: {}]", name, printable(decoded->message)), Style::yellow);
   line_.end();
 }
 

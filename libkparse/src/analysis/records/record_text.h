@@ -38,6 +38,7 @@ class RecordText final : public RecordOut {
   std::string_view via_;
   bool has_heads_ = false;
   std::string topic_;
+  std::string_view topic_name_;
   JsonWriter scratch_;
 };
 

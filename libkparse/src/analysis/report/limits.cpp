@@ -66,6 +66,7 @@ std::vector<TableLimit> limits_reached(const Report& r) {
     visit("advertised brokers", d.endpoints);
     visit("errors", d.errors);
     visit("kinds of TLS", d.tls);
+    visit("schemas by topic and producer", d.schemas);
   };
   each_table([&out]<class Row>(const char* name, const Rows<Row>& t) { out.push_back({name, Row::max_rows, t.left_out}); });
   each_table([&out](const char* name, const auto& t) { out.push_back({name, max_key, t.too_long, Why::long_key}); });

@@ -39,7 +39,8 @@ bool Report::is_internal(const ClientName& client, const std::string& host) cons
 void describe(Fields& f, const Report& report) {
   for (const auto section :
        {describe_inputs, describe_seen, describe_apis, describe_topics, describe_clients, describe_brokers,
-        describe_groups, describe_headers, describe_slowest, describe_errors, describe_tls, describe_paths}) {
+        describe_groups, describe_headers, describe_slowest, describe_errors, describe_tls, describe_paths,
+        describe_schemas}) {
     section(f, report);
   }
 }
@@ -47,8 +48,9 @@ void describe(Fields& f, const Report& report) {
 void compose_tables(Page& page, const Report& report) {
   static constexpr std::pair<std::string_view, void (*)(Page&, const Report&)> sections[] = {
       {"slowest", text_slowest}, {"errors", text_errors},   {"apis", text_apis},
-      {"topics", text_topics},   {"headers", text_headers}, {"clients", text_clients},
-      {"groups", text_groups},   {"brokers", text_brokers}, {"tls", text_tls}};
+      {"topics", text_topics},   {"schemas", text_schemas}, {"headers", text_headers},
+      {"clients", text_clients}, {"groups", text_groups},   {"brokers", text_brokers},
+      {"tls", text_tls}};
   for (const auto& [id, text] : sections) {
     page.section(id);
     text(page, report);

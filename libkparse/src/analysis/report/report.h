@@ -102,6 +102,7 @@ void describe_headers(Fields&, const Report&);
 void describe_slowest(Fields&, const Report&);
 void describe_errors(Fields&, const Report&);
 void describe_tls(Fields&, const Report&);
+void describe_schemas(Fields&, const Report&);
 void describe_paths(Fields&, const Report&);
 /// A list of client ids, each with its addresses.
 void describe_hosts(Fields&, std::string_view name, const ClientSet&);
@@ -111,6 +112,7 @@ void text_seen(Page&, const Report&);
 void text_apis(Page&, const Report&);
 void text_errors(Page&, const Report&);
 void text_topics(Page&, const Report&);
+void text_schemas(Page&, const Report&);
 void text_headers(Page&, const Report&);
 void text_clients(Page&, const Report&);
 void text_groups(Page&, const Report&);

@@ -46,6 +46,7 @@ void Traffic::merge(Traffic&& other) {
   merge_rows(endpoints, std::move(other.endpoints));
   merge_rows(errors, std::move(other.errors));
   merge_rows(tls, std::move(other.tls));
+  merge_rows(schemas, std::move(other.schemas));
   Slowest both;
   for (SlowExchange& exchange : slowest) both.add(std::move(exchange));
   for (SlowExchange& exchange : other.slowest) both.add(std::move(exchange));

@@ -13,6 +13,7 @@
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/report/report_observer.h"
+#include "analysis/report/schema_analyzer.h"
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
@@ -31,7 +32,7 @@ int count_analyzers(const AnalyzerOptions& o) {
 
 /// Trace reads no drafts.
 trace::Options with_limits(trace::Options options, const RecordOptions& records) {
-  options.records = {.max_batch = records.max_batch, .max_ratio = records.max_ratio};
+  options.records = {.max_batch = records.max_batch, .max_ratio = records.max_ratio, .values = records.values};
   return options;
 }
 
@@ -143,6 +144,7 @@ void Analyzers::add_report(const AnalyzerOptions& options, bool threads) {
   } else if (threads && options.records.draft == nullptr && !options.timeline) {
     event_options_.side_work = &report.put_records_aside();
   }
+  if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records);
   if (options.timeline) add<timeline::TimelineAnalyzer>(exchanges_, report.seen(), events_);
 }
 

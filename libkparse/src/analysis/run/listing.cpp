@@ -92,7 +92,7 @@ std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordEx
   if (o.record_template) {
     std::vector<TemplatePart> parts;
     (void)parse_record_template(*o.record_template, parts);  // list() has checked it
-    return std::make_unique<RecordTemplate>(out, std::move(parts), o.bytes, o.show_secrets);
+    return std::make_unique<RecordTemplate>(out, std::move(parts), o.bytes, o.show_secrets, extras.values);
   }
   if (o.format == Format::ndjson) return std::make_unique<RecordJson>(out, o.captures, o.bytes, o.show_secrets, extras);
   if (o.format == Format::csv) return std::make_unique<RecordRows>(csv, o.captures, o.bytes, o.show_secrets, extras);
@@ -126,9 +126,12 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
 Status list_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
   const PipelineOptions& pipeline = input.pipeline;
   CsvRenderer csv(out);
-  const std::unique_ptr<RecordOut> lines = make_record_out(
-      setup, {.recognise = setup.recognise, .draft = setup.records.draft, .short_cuts = pipeline.short_cuts}, out, csv);
-  RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines);
+  const RecordExtras extras{.recognise = setup.recognise,
+                            .draft = setup.records.draft,
+                            .short_cuts = pipeline.short_cuts,
+                            .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values};
+  const std::unique_ptr<RecordOut> lines = make_record_out(setup, extras, out, csv);
+  RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values);
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
   RecordObserver observer(*pipeline.cluster, setup.records, selects ? selection : *lines, pipeline.short_cuts,
                           ProduceHold::default_limit, pipeline.memory_hook);

@@ -59,7 +59,7 @@ KPARSE_STORED(NotSeen, what, count, message);
 KPARSE_STORED(CaptureNote, message, warning);
 
 KPARSE_STORED(report::Traffic, seen, apis, topics, headers, clients, groups, servers, endpoints, errors, slowest, tls,
-              event_limits);
+              event_limits, schemas);
 KPARSE_STORED(report::Seen, conversations, kafka_conversations, one_way, roles_guessed, proxied, others, tls_opened,
               requests, responses, matched, no_answer_due, undecoded, incomplete, unknown, unknown_frames, sasl_tokens,
               lost_bytes, cut_bytes, lossy_conversations, resyncs, unread_snapshot_bytes, throttled, batches,
@@ -82,6 +82,7 @@ KPARSE_STORED(report::ErrorRow, api_key, code, topic, partition, group, count, f
 KPARSE_STORED(report::TlsRow, server, version, suite, sni, alpn, conversations, opened, resumed, sealed, opened_bytes,
               sealed_bytes, failed_records, found_again, early_data, key_updates, alerts, fingerprints, certificates,
               client_certificates);
+KPARSE_STORED(report::SchemaRow, topic, produced, client, host, of_key, id, guid, type, name, records, undecoded);
 KPARSE_STORED(report::SlowExchange, api_key, version, latency_ns, first_byte_ns, request, request_last, response, last,
               conversation, max_wait_ms, client, server);
 

@@ -70,13 +70,15 @@ std::uint32_t TraceObserver::actor() {
   return connection_->actor;
 }
 
-bool TraceObserver::mark(const Record& r, const std::string& trace_id, std::string& out) const {
+bool TraceObserver::mark(const Record& r, const DecodedValue& key, const std::string& trace_id,
+                         std::string& out) const {
   switch (options_.by) {
     case Options::By::offset:
       return false;
     case Options::By::key:
       if (!r.key.data()) return false;
-      out = clipped(text(r.key), 256);
+      out = clipped(key.decoded() ? key.text() : text(r.key), 256);
+      if (key.decoded() && (options_.only == key.text() || options_.only == text(r.key))) return true;
       break;
     case Options::By::trace_id:
       if (trace_id.empty()) return false;
@@ -100,6 +102,7 @@ void TraceObserver::add_mark(const PartitionKey& key, std::int64_t offset, std::
 struct RecordTaker : RecordSink {
   TraceObserver& self;
   const PartitionKey key;
+  const std::string_view topic;
   const bool produced;
   TopicShare* const share;  ///< nullptr if only delays are wanted
   std::int64_t index = 0;   ///< of the next record in the field
@@ -107,17 +110,17 @@ struct RecordTaker : RecordSink {
   std::int64_t timestamp = -1;
   bool consecutive = false;
 
-  RecordTaker(TraceObserver& s, const PartitionKey& k, bool p, TopicShare* t)
-      : self(s), key(k), produced(p), share(t) {}
+  RecordTaker(TraceObserver& s, const PartitionKey& k, std::string_view name, bool p, TopicShare* t)
+      : self(s), key(k), topic(name), produced(p), share(t) {}
 
   bool begin_batch(const Batch& b) noexcept {
     batch_index = index;
     consecutive = !b.control && has_consecutive_offsets(b);
     return !b.control && (share || !consecutive);
   }
-  void record(const Batch&, const Record& r) {
+  void record(const Batch& b, const Record& r) {
     if (index == 0) timestamp = r.timestamp;
-    if (share) note_context(r);
+    if (share) note_context(b, r);
     if (!produced && !consecutive) add_offsets(r.offset, r.offset);
     ++index;
   }
@@ -128,14 +131,15 @@ struct RecordTaker : RecordSink {
     if (!produced) add_offsets(b.base_offset, saturated_sum(b.base_offset, b.last_offset_delta));
   }
 
-  void note_context(const Record& r) {
+  void note_context(const Batch& b, const Record& r) {
     const Context context = context_of(r);
     TopicShare::Side& side = produced ? share->written : share->read;
     ++side.records;
     side.with_context += context.any;
     side.valid += context.valid;
     std::string mark;
-    if (!self.mark(r, context.id, mark)) return;
+    ValueDecoder* const decoder = self.options_.by == Options::By::key ? self.options_.records.values : nullptr;
+    if (!self.mark(r, decode_part(decoder, topic, b, r, RecordPart::key), context.id, mark)) return;
     self.add_mark(key, produced ? index : r.offset, produced ? self.seen_.written.size() : ~std::size_t{0},
                   std::move(mark));
   }
@@ -156,7 +160,7 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   if (r.records.empty() || r.via == Via::snapshot || !connection_ || (!produced && connection_->replica)) return;
   const PartitionKey key{names_.of_frame(r.topic), r.partition};
   names_.learn_name(key.topic, r.topic);
-  RecordTaker taker(*this, key, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
+  RecordTaker taker(*this, key, r.topic.name, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
   read_records(r.records, options_.records, *scratch_, taker);
   if (produced) add_produced(key, static_cast<std::uint32_t>(taker.index), taker.timestamp);
 }

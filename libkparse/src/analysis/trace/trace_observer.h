@@ -19,6 +19,7 @@
 #include "analysis/trace/delay_join.h"
 #include "analysis/trace/origin.h"
 #include "kparse/analysis/trace.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse::analysis::trace {
 
@@ -98,7 +99,7 @@ class TraceObserver final : public Analyzer {
   void add_fetched();
   void finish_lists(const std::vector<std::uint32_t>& actors_of_readers);
   [[nodiscard]] bool wanted(TopicNumber) const;
-  [[nodiscard]] bool mark(const Record&, const std::string& trace_id, std::string& out) const;
+  [[nodiscard]] bool mark(const Record&, const DecodedValue& key, const std::string& trace_id, std::string& out) const;
   void add_mark(const PartitionKey&, std::int64_t offset, std::size_t written, std::string&& text);
 
   const FrameContext& context_;

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: MIT
+#include <string>
+
+#include "kparse/record_walk.h"
+#include "kparse/value_decoder.h"
+#include "lint/batch_rule.h"
+
+namespace kparse::lint::kp_sr_mismatch {
+namespace {
+
+class SrMismatch final : public BatchRule {
+ public:
+  using BatchRule::BatchRule;
+
+  [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override {
+    return all_if(desk_.options().records.values == nullptr);
+  }
+
+  // The shared pass has no hook for each record, and a run without schemas should not pay for one.
+  void end_batch(const RecordsSeen& field, const BatchFacts& facts, const Error& /*error*/) override {
+    const RecordOptions& options = desk_.options().records;
+    if (options.values == nullptr || !sound(facts.batch) || field.via == Via::snapshot) return;
+    Sink sink{{}, *this, field};
+    read_records(facts.bytes, options, scratch_, sink);
+  }
+
+ private:
+  struct Sink : RecordSink {
+    SrMismatch& rule;
+    const RecordsSeen& field;
+
+    void record(const Batch& batch, const Record& record) const {
+      for (const RecordPart part : {RecordPart::key, RecordPart::value}) rule.check(field, batch, record, part);
+    }
+    static void end_batch(const Batch& /*batch*/, const Error& error) { throw_if_no_memory(error); }
+  };
+
+  void check(const RecordsSeen& field, const Batch& batch, const Record& record, RecordPart part) {
+    const DecodedValue value = decode_part(desk_.options().records.values, field.topic.name, batch, record, part);
+    if (value.problem != ValueProblem::mismatch) return;
+    // An 8-byte integer starts like a prefix.
+    if (value.id.form == SchemaId::Form::number && (part == RecordPart::key ? record.key : record.value).size() == 8)
+      return;
+    const std::string cause = std::string(name_of(part)) + " " + value.id.text();
+    bool* const blamed = blamed_.get(spot(field).topic);
+    if (blamed != nullptr && produced(field)) *blamed = true;
+    if (blamed != nullptr && !produced(field) && *blamed) return;
+    const std::string name = topic(field.topic);
+    hit({.topic = name, .partition = field.partition, .cause = cause, .any_client = !produced(field)}, [&](Text& t) {
+      t << Partition{name, field.partition} << ": a " << (produced(field) ? "produced " : "fetched ") << name_of(part)
+        << " " << value.message << ".";
+    });
+  }
+
+  Scratch scratch_;
+  BySpot<bool> blamed_;  ///< Topics in which a producer was found, so that their consumers add no finding.
+};
+
+}  // namespace
+
+KPARSE_RULE(SrMismatch, .id = "KP-SR-MISMATCH", .severity = Severity::error, .scope = RuleScope::record,
+            .condition =
+                "A key or value is not what its Avro, Protobuf or JSON schema describes. It needs schemas: "
+                "--decode-values, --schemas, --registry or --value-schema. Keys and values of 8 bytes, which "
+                "may be integers, are exempt. Fetched records count only if no producer of such was seen.",
+            .why = "Consumers fail to deserialize the record or misread it, and many then stop at its offset.",
+            .fix =
+                "Check that the producer uses the same registry as its consumers and writes with the schema whose "
+                "id it sends, and that nothing changes the bytes after the serializer.",
+            .example =
+                "orders-0: a produced value does not match Avro schema 17: the data ends in customer.name at "
+                "byte 21.",
+            .sources = "Avro specification, Binary Encoding; Confluent Schema Registry, Wire format",
+            .quotes_records = true);
+
+}  // namespace kparse::lint::kp_sr_mismatch

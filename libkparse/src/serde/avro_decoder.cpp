@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: MIT
+// Avro's binary encoding to JSON, by the writer's schema.
+#include <algorithm>
+#include <array>
+#include <bit>
+
+#include "kparse/varint.h"
+#include "serde/avro_logical.h"
+#include "serde/schema_ids.h"
+
+namespace kparse::serde {
+namespace {
+
+class AvroReader {
+  using Kind = AvroType::Kind;
+
+ public:
+  // Nulls and empty records take no bytes, so a short value could otherwise claim any number of them.
+  AvroReader(Bytes bytes, JsonWriter& out)
+      : bytes_(bytes), out_(out), most_elements_(std::min(limits::elements, 10'000 + 100 * bytes.size())) {}
+
+  void read(const AvroType& root, Outcome& outcome) {
+    const AvroType& type = root.kind == Kind::choice ? branch(root) : root;
+    outcome.name = type.name;
+    value(type);
+    if (const std::size_t left = bytes_.size() - at_; left > 0) {
+      outcome.problem = ValueProblem::mismatch;
+      outcome.detail = "it ends at byte " + std::to_string(at_) + " of " + std::to_string(bytes_.size());
+    } else if (bad_text_) {
+      outcome.problem = ValueProblem::incomplete;
+      outcome.detail = "a string is not UTF-8";
+    }
+  }
+
+ private:
+  [[noreturn, gnu::cold]] void stop(const std::string& what, ValueProblem problem = ValueProblem::mismatch) const {
+    std::string path;
+    for (int i = 0; i < depth_ && path.size() < 200; ++i) {
+      if (path_[i] == nullptr) {
+        path += "[]";
+      } else {
+        path += (path.empty() ? "" : ".") + clipped(std::string_view(*path_[i]).substr(1, path_[i]->size() - 2));
+      }
+    }
+    fail(problem, what + (path.empty() ? "" : " in " + clipped(path)) + " at byte " + std::to_string(at_));
+  }
+
+  std::int64_t number() {
+    std::int64_t result = 0;
+    const std::uint8_t* const end = read_varlong(bytes_.data() + at_, bytes_.data() + bytes_.size(), result);
+    if (end == nullptr) [[unlikely]]
+      stop(bytes_.size() - at_ < 10 ? "the data ends" : "a number has more than 10 bytes");
+    at_ = static_cast<std::size_t>(end - bytes_.data());
+    return result;
+  }
+
+  Bytes take(std::uint64_t size) {
+    if (size > bytes_.size() - at_) [[unlikely]]
+      stop("the data ends");
+    at_ += size;
+    return bytes_.subspan(at_ - size, size);
+  }
+
+  Bytes sized() {
+    const std::int64_t size = number();
+    if (size < 0) [[unlikely]]
+      stop("a length is negative");
+    return take(static_cast<std::uint64_t>(size));
+  }
+
+  template <class Bits>
+  Bits little_endian() {
+    const Bytes raw = take(sizeof(Bits));
+    Bits bits = 0;
+    for (std::size_t i = 0; i < sizeof(Bits); ++i) bits |= Bits{raw[i]} << (8 * i);
+    return bits;
+  }
+
+  std::size_t index(std::size_t count, const char* what) {
+    const std::int64_t found = number();
+    if (static_cast<std::uint64_t>(found) >= count) [[unlikely]]
+      stop(std::string("there is no ") + what + " " + std::to_string(found));
+    return static_cast<std::size_t>(found);
+  }
+
+  const AvroType& branch(const AvroType& type) { return *type.children[index(type.children.size(), "union branch")]; }
+
+  void enter() {
+    if (depth_ == limits::depth) [[unlikely]]
+      stop("it is nested more than " + std::to_string(limits::depth) + " levels deep", ValueProblem::limit);
+    path_[depth_++] = nullptr;
+  }
+
+  void integer(const AvroType& type) {
+    const std::int64_t found = number();
+    if (type.kind == Kind::int32 && found != static_cast<std::int32_t>(found)) [[unlikely]]
+      stop("an int has more than 32 bits");
+    type.logical == AvroType::Logical::none ? out_.integer(found) : write_avro_time(out_, type.logical, found);
+  }
+
+  void binary(const AvroType& type, Bytes raw) {
+    if (type.logical == AvroType::Logical::decimal) return write_avro_decimal(out_, raw, type.scale);
+    if (type.logical == AvroType::Logical::uuid) return (void)out_.string(guid_at(raw.data()).text());
+    out_.base64(raw);
+  }
+
+  void string() { bad_text_ = !out_.string(text(sized())) || bad_text_; }
+
+  void record(const AvroType& type) {
+    enter();
+    out_.begin_object();
+    for (std::size_t i = 0; i < type.children.size(); ++i) {
+      path_[depth_ - 1] = &type.labels[i];
+      out_.raw(type.labels[i]);
+      out_.append(":");
+      value(*type.children[i]);
+    }
+    out_.end_object();
+    --depth_;
+  }
+
+  void blocks(const AvroType& type) {
+    const bool map = type.kind == Kind::map;
+    enter();
+    map ? out_.begin_object() : out_.begin_array();
+    while (const std::int64_t signed_count = number()) {
+      auto count = static_cast<std::uint64_t>(signed_count);
+      if (signed_count < 0) {
+        count = 0 - count;
+        (void)number();  // The block's size, for readers that skip it.
+      }
+      for (; count > 0; --count) {
+        if (map) {
+          string();
+          out_.append(":");
+        }
+        value(*type.children.front());
+      }
+    }
+    map ? out_.end_object() : out_.end_array();
+    --depth_;
+  }
+
+  void value(const AvroType& type) {
+    if (++elements_ > most_elements_) [[unlikely]]
+      stop("it has more than " + std::to_string(most_elements_) + " elements", ValueProblem::limit);
+    // Long field names and scales must not blow up a short value either.
+    if (out_.size() > std::min(limits::value_bytes, 100 * most_elements_)) [[unlikely]]
+      stop("its JSON is too large", ValueProblem::limit);
+    switch (type.kind) {
+      case Kind::null:
+        return out_.null();
+      case Kind::boolean: {
+        const std::uint8_t byte = take(1)[0];
+        if (byte > 1) stop("a boolean is neither 0 nor 1");
+        return out_.boolean(byte == 1);
+      }
+      case Kind::int32:
+      case Kind::int64:
+        return integer(type);
+      case Kind::float32:
+        return out_.float64(std::bit_cast<float>(little_endian<std::uint32_t>()));
+      case Kind::float64:
+        return out_.float64(std::bit_cast<double>(little_endian<std::uint64_t>()));
+      case Kind::bytes:
+        return binary(type, sized());
+      case Kind::fixed:
+        return binary(type, take(type.size));
+      case Kind::string:
+        return string();
+      case Kind::record:
+        return record(type);
+      case Kind::enumeration:
+        return out_.raw(type.labels[index(type.labels.size(), "enum symbol")]);
+      case Kind::array:
+      case Kind::map:
+        return blocks(type);
+      case Kind::choice:
+        --elements_;
+        return value(branch(type));
+    }
+  }
+
+  Bytes bytes_;
+  JsonWriter& out_;
+  std::size_t most_elements_;
+  std::size_t at_ = 0, elements_ = 0;
+  int depth_ = 0;
+  bool bad_text_ = false;
+  std::array<const std::string*, limits::depth> path_{};  ///< Field names; null for an item.
+};
+
+class AvroSchema final : public CompiledSchema {
+ public:
+  AvroSchema(const SchemaText& schema, Imports& imports) : root_(parse_avro_schema(schema, imports, types_)) {}
+
+  [[nodiscard]] std::string_view type() const noexcept override { return "AVRO"; }
+
+  void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) override {
+    // A registry's serializers write a value of the schema "bytes" without its length.
+    if (payload.has_id && root_.kind == AvroType::Kind::bytes && root_.logical == AvroType::Logical::none)
+      return out.base64(payload.bytes);
+    AvroReader(payload.bytes, out).read(root_, outcome);
+  }
+
+ private:
+  std::deque<AvroType> types_;
+  const AvroType& root_;
+};
+
+}  // namespace
+
+std::unique_ptr<CompiledSchema> compile_avro(const SchemaText& schema, Imports& imports) {
+  return std::make_unique<AvroSchema>(schema, imports);
+}
+
+}  // namespace kparse::serde

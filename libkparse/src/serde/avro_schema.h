@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+// An Avro schema as a graph of types. Source: the Apache Avro 1.12 specification.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "serde/schema.h"
+
+namespace kparse::serde {
+
+struct AvroType {
+  enum class Kind : std::uint8_t {
+    null,
+    boolean,
+    int32,
+    int64,
+    float32,
+    float64,
+    bytes,
+    string,
+    record,
+    enumeration,
+    array,
+    map,
+    choice,  ///< A union.
+    fixed
+  };
+  enum class Logical : std::uint8_t {
+    none,
+    decimal,
+    uuid,
+    date,
+    time_millis,
+    time_micros,
+    timestamp_millis,
+    timestamp_micros,
+    local_timestamp_millis,
+    local_timestamp_micros
+  };
+
+  Kind kind = Kind::null;
+  Logical logical = Logical::none;
+  std::size_t size = 0;   ///< Of a fixed, in bytes.
+  std::size_t scale = 0;  ///< Of a decimal.
+  std::string name = {};  ///< The full name of a record, enum or fixed.
+  /// A record's field names or an enum's symbols, as JSON strings.
+  std::vector<std::string> labels = {};
+  /// A record's fields, a union's branches, or the one type in an array or map.
+  std::vector<const AvroType*> children = {};
+};
+
+/// Adds the types to `types`, and returns the outermost. Throws a Failure.
+[[nodiscard]] const AvroType& parse_avro_schema(const SchemaText& schema, Imports& imports,
+                                                std::deque<AvroType>& types);
+
+/// The full names of the outermost named types. None if the text is not an Avro schema.
+[[nodiscard]] std::vector<std::string> avro_type_names(std::string_view text);
+
+}  // namespace kparse::serde

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: MIT
+#include "serde/protobuf/descriptors.h"
+
+#include <algorithm>
+#include <set>
+
+#include <google/protobuf/compiler/parser.h>
+#include <google/protobuf/descriptor.pb.h>
+#include <google/protobuf/io/tokenizer.h>
+#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
+
+#include "kparse/convert.h"
+#include "serde/protobuf/common_files.h"
+
+namespace kparse::serde {
+namespace {
+
+namespace pb = google::protobuf;
+
+struct FirstError final : pb::io::ErrorCollector, pb::DescriptorPool::ErrorCollector {
+  std::string text;
+
+  void AddError(int line, pb::io::ColumnNumber /*column*/, const std::string& message) override {
+    keep("line " + std::to_string(line + 1), message);
+  }
+  void AddError(const std::string& /*file*/, const std::string& element, const pb::Message* /*descriptor*/,
+                ErrorLocation /*location*/, const std::string& message) override {
+    keep(clipped(element), message);
+  }
+  void keep(const std::string& place, const std::string& message) {
+    if (!text.empty()) return;
+    text = place + ": " + clipped(message, 200);
+    if (text.ends_with('.')) text.pop_back();
+  }
+};
+
+/// libprotobuf's parser recurses without a limit.
+void check_brace_depth(const std::string& text) {
+  constexpr int most = 32;
+  FirstError ignored;
+  pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
+  pb::io::Tokenizer tokens(&stream, &ignored);
+  for (int depth = 0; tokens.Next();) {
+    if (tokens.current().text == "}") depth = std::max(depth - 1, 0);
+    if (tokens.current().text == "{" && ++depth > most)
+      fail(ValueProblem::bad_schema, "it is nested more than " + std::to_string(most) + " levels deep");
+  }
+}
+
+/// Returns whether it was text.
+bool parse_proto_file(const std::string& text, pb::FileDescriptorProto& file) {
+  if (const std::optional<std::string> binary = from_base64(text); binary && !text.empty()) {
+    if (!file.ParseFromString(*binary)) fail(ValueProblem::bad_schema, "it is base64, but not a FileDescriptorProto");
+    return false;
+  }
+  check_brace_depth(text);
+  FirstError error;
+  pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
+  pb::io::Tokenizer tokens(&stream, &error);
+  pb::compiler::Parser parser;
+  parser.RecordErrorsTo(&error);
+  if (!parser.Parse(&tokens, &file) || !error.text.empty()) fail(ValueProblem::bad_schema, error.text);
+  return true;
+}
+
+template <class Options>
+bool has_true_option(const Options& options, const std::string& name) {
+  return std::ranges::any_of(options.uninterpreted_option(), [&](const pb::UninterpretedOption& option) {
+    return option.name_size() == 1 && option.name(0).name_part() == name && option.identifier_value() == "true";
+  });
+}
+
+void strip_enum(pb::EnumDescriptorProto& type) {
+  const bool aliases = type.options().allow_alias() || has_true_option(type.options(), "allow_alias");
+  type.clear_options();
+  if (aliases) type.mutable_options()->set_allow_alias(true);
+  for (pb::EnumValueDescriptorProto& value : *type.mutable_value()) value.clear_options();
+}
+
+// Options need imports that registries leave out. Extensions and groups become unknown fields, which are reported,
+// because libprotobuf's JSON would drop them silently.
+void strip_message(pb::DescriptorProto& message) {
+  const bool map_entry = message.options().map_entry() || has_true_option(message.options(), "map_entry");
+  message.clear_options();
+  if (map_entry) message.mutable_options()->set_map_entry(true);
+  message.clear_extension();
+  message.clear_extension_range();
+  message.clear_reserved_range();
+  for (int i = message.field_size() - 1; i >= 0; --i) {
+    message.mutable_field(i)->clear_options();
+    if (message.field(i).type() == pb::FieldDescriptorProto::TYPE_GROUP) message.mutable_field()->DeleteSubrange(i, 1);
+  }
+  for (pb::OneofDescriptorProto& oneof : *message.mutable_oneof_decl()) oneof.clear_options();
+  for (pb::EnumDescriptorProto& type : *message.mutable_enum_type()) strip_enum(type);
+  for (pb::DescriptorProto& nested : *message.mutable_nested_type()) strip_message(nested);
+}
+
+void strip_file(pb::FileDescriptorProto& file) {
+  file.clear_options();
+  file.clear_service();
+  file.clear_extension();
+  file.clear_source_code_info();
+  file.clear_weak_dependency();
+  for (pb::EnumDescriptorProto& type : *file.mutable_enum_type()) strip_enum(type);
+  for (pb::DescriptorProto& message : *file.mutable_message_type()) strip_message(message);
+}
+
+class PoolBuilder {
+ public:
+  PoolBuilder(Imports& imports, pb::DescriptorPool& pool) : imports_(imports), pool_(pool) {}
+
+  ProtoFile build(const SchemaText& schema, const std::string& path) {
+    pb::FileDescriptorProto file;
+    const bool from_text = parse_proto_file(schema.text, file);
+    file.set_name(path);
+    strip_file(file);
+    const std::string missing = build_imports(schema, file);
+    FirstError error;
+    const pb::FileDescriptor* const built = pool_.BuildFileCollectingErrors(file, &error);
+    if (built != nullptr) return {built, from_text};
+    const bool undefined = error.text.find("not defined") != std::string::npos;
+    fail(ValueProblem::bad_schema,
+         undefined && !missing.empty() ? "the import " + missing + " is missing (" + error.text + ")" : error.text);
+  }
+
+  void add_well_known(const pb::FileDescriptor& known) {
+    if (pool_.FindFileByName(known.name()) != nullptr) return;
+    for (int i = 0; i < known.dependency_count(); ++i) add_well_known(*known.dependency(i));
+    pb::FileDescriptorProto file;
+    known.CopyTo(&file);
+    FirstError ignored;
+    (void)pool_.BuildFileCollectingErrors(file, &ignored);
+  }
+
+ private:
+  /// Removes the imports that are missing, since many only define options, and returns their names.
+  std::string build_imports(const SchemaText& schema, pb::FileDescriptorProto& file) {
+    const std::vector<std::string> paths(file.dependency().begin(), file.dependency().end());
+    const std::set<int> exported(file.public_dependency().begin(), file.public_dependency().end());
+    file.clear_dependency();
+    file.clear_public_dependency();
+    std::string missing;
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+      if (!build_import(schema, paths[i])) {
+        if (paths[i] != "confluent/meta.proto") missing = clipped(missing + (missing.empty() ? "" : " or ") + paths[i]);
+        continue;
+      }
+      if (exported.contains(static_cast<int>(i))) file.add_public_dependency(file.dependency_size());
+      file.add_dependency(paths[i]);
+    }
+    return missing;
+  }
+
+  bool build_import(const SchemaText& from, const std::string& path) {
+    // A path that was tried before is missing, or is being built and so imports itself.
+    if (!tried_.insert(path).second) return pool_.FindFileByName(path) != nullptr;
+    if (tried_.size() > limits::references)
+      fail(ValueProblem::bad_schema, "it imports more than " + std::to_string(limits::references) + " files");
+    for (const pb::FileDescriptor* known : well_known_files())
+      if (known->name() == path) add_well_known(*known);
+    if (pool_.FindFileByName(path) != nullptr) return true;
+    const auto reference = std::ranges::find(from.references, path, &Reference::name);
+    const SchemaText* found = reference != from.references.end() ? imports_.find_reference(from, *reference) : nullptr;
+    const SchemaText common{.type = "PROTOBUF", .text = common_file(path).value_or("")};
+    if (found == nullptr && !common.text.empty()) found = &common;
+    if (found == nullptr) found = imports_.find_file(from, path);
+    if (found == nullptr) return false;
+    try {
+      (void)build(*found, path);
+    } catch (Failure& failure) {
+      if (!failure.detail.starts_with("in its import"))
+        failure.detail = "in its import " + clipped(path) + ", " + failure.detail;
+      throw;
+    }
+    return true;
+  }
+
+  Imports& imports_;
+  pb::DescriptorPool& pool_;
+  std::set<std::string> tried_;
+};
+
+}  // namespace
+
+ProtoFile build_descriptors(const SchemaText& schema, Imports& imports, pb::DescriptorPool& pool) {
+  PoolBuilder builder(imports, pool);
+  const ProtoFile file = builder.build(schema, "(schema)");
+  // An Any may hold a well-known type that the schema does not import.
+  if (pool.FindMessageTypeByName("google.protobuf.Any") != nullptr)
+    for (const pb::FileDescriptor* known : well_known_files()) builder.add_well_known(*known);
+  return file;
+}
+
+}  // namespace kparse::serde

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+// Protobuf messages to ProtoJSON, through libprotobuf's dynamic messages.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include <google/protobuf/dynamic_message.h>
+#include <google/protobuf/util/type_resolver.h>
+
+#include "serde/schema.h"
+
+namespace kparse::serde {
+
+/// libprotobuf has no limit on memory, and says neither where data is broken nor what its JSON leaves out. This class
+/// adds all three.
+class MessageJson {
+ public:
+  /// The pool must outlive this object.
+  explicit MessageJson(const google::protobuf::DescriptorPool& pool);
+
+  /// As CompiledSchema::decode().
+  void decode(const google::protobuf::Descriptor& type, Bytes bytes, JsonWriter& out, Outcome& outcome);
+
+ private:
+  void measure(const google::protobuf::Descriptor& type, Bytes bytes, std::size_t offset, int depth);
+  std::string normalized(const google::protobuf::Descriptor& type, Bytes bytes, int depth, Outcome& outcome);
+  void inspect(google::protobuf::Message& message, int depth, Outcome& outcome);
+  void inspect_any(google::protobuf::Message& any, int depth, Outcome& outcome);
+
+  const google::protobuf::DescriptorPool& pool_;
+  google::protobuf::DynamicMessageFactory factory_;
+  std::unique_ptr<google::protobuf::util::TypeResolver> resolver_;
+  std::size_t elements_ = 0;
+};
+
+}  // namespace kparse::serde

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: MIT
+// A registry over HTTP. libcurl is loaded on demand, because it brings some thirty libraries with it.
+#include "kparse/serde.h"
+
+#ifdef KPARSE_HAS_CURL
+
+#include <curl/curl.h>
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <cctype>
+#include <chrono>
+#include <fstream>
+#include <thread>
+#include <type_traits>
+#include <utility>
+
+#include "kparse/version.h"
+#include "serde/schema_sources.h"
+
+namespace kparse::serde {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+struct Libcurl {
+  decltype(&curl_easy_init) init = nullptr;
+  decltype(&curl_easy_setopt) set = nullptr;
+  decltype(&curl_easy_perform) perform = nullptr;
+  decltype(&curl_easy_getinfo) info = nullptr;
+  decltype(&curl_easy_strerror) describe = nullptr;
+  decltype(&curl_easy_cleanup) cleanup = nullptr;
+};
+
+std::optional<Libcurl> load_libcurl() noexcept {
+  void* library = nullptr;
+  for (const char* name : {"libcurl.so.4", "libcurl-gnutls.so.4", "libcurl.4.dylib"})
+    if (library == nullptr) library = dlopen(name, RTLD_NOW | RTLD_LOCAL);
+  const auto load = [library](auto& function, const char* name) {
+    function = reinterpret_cast<std::remove_reference_t<decltype(function)>>(dlsym(library, name));
+    return function != nullptr;
+  };
+  Libcurl curl;
+  if (library != nullptr && load(curl.init, "curl_easy_init") && load(curl.set, "curl_easy_setopt") &&
+      load(curl.perform, "curl_easy_perform") && load(curl.info, "curl_easy_getinfo") &&
+      load(curl.describe, "curl_easy_strerror") && load(curl.cleanup, "curl_easy_cleanup"))
+    return curl;
+  return std::nullopt;
+}
+
+void trim_blanks(std::string& text) {
+  text.erase(text.find_last_not_of(" \t\r\n") + 1);
+  text.erase(0, text.find_first_not_of(" \t\r\n"));
+}
+
+/// Moves credentials out of the URL, so that it can be shown. Returns what is wrong, without quoting any option.
+std::string normalize(RegistryOptions& options) {
+  for (std::string* text : {&options.url, &options.user, &options.token}) trim_blanks(*text);
+  std::string& url = options.url;
+  if (url.find("://") == std::string::npos) return "the URL must start with http:// or https://";
+  const std::size_t host = url.find("://") + 3;
+  std::transform(url.data(), url.data() + host, url.data(),
+                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  if (!url.starts_with("http://") && !url.starts_with("https://")) return "the URL must start with http:// or https://";
+  if (url.find("://", host) != std::string::npos) return "give one URL, not a list";
+  // The last @, because people do not escape passwords.
+  if (const std::size_t at = url.rfind('@'); at != std::string::npos) {
+    if (options.user.empty()) options.user = percent_decoded(url.substr(host, at - host));
+    url.erase(host, at + 1 - host);
+  }
+  if (url.find_first_of("?#, ") != std::string::npos) return "the URL must have no query, fragment, comma or blank";
+  url.erase(url.find_last_not_of('/') + 1);
+  if (url.size() <= host) return "the URL has no host";
+  if (!options.user.empty() && !options.token.empty()) return "give either a user or a token, not both";
+  if (!options.user.empty() && options.user.find(':') == std::string::npos) return "the user must be USER:PASSWORD";
+  if (options.token.starts_with("Bearer ")) options.token.erase(0, std::string_view("Bearer ").size());
+  if (std::ranges::any_of(options.token, [](unsigned char c) { return c <= ' '; }))
+    return "the token contains a blank or a line break";
+  if (options.timeout_ms <= 0) return "the timeout must be positive";
+  for (const std::string* file : {&options.ca_file, &options.certificate_file, &options.key_file})
+    if (!file->empty() && !std::ifstream(*file)) return *file + " cannot be read";
+  return "";
+}
+
+class CurlRegistry final : public Registry {
+ public:
+  CurlRegistry(const Libcurl& curl, RegistryOptions options)
+      : curl_(curl), options_(std::move(options)), handle_(curl.init(), curl.cleanup) {
+    if (!handle_) throw_no_memory();
+    set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_TIMEOUT_MS, static_cast<long>(options_.timeout_ms));
+    set(CURLOPT_USERAGENT, "kparse/" KPARSE_VERSION_STRING);
+    set(CURLOPT_ACCEPT_ENCODING, "");
+    set(CURLOPT_PATH_AS_IS, 1L);
+    set(CURLOPT_WRITEFUNCTION, &CurlRegistry::receive);
+    set(CURLOPT_WRITEDATA, this);
+    const auto set_text = [this](CURLoption option, const std::string& text) {
+      if (!text.empty()) set(option, text.c_str());
+    };
+    set_text(CURLOPT_USERPWD, options_.user);
+    set_text(CURLOPT_XOAUTH2_BEARER, options_.token);
+    if (!options_.token.empty()) set(CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
+    set_text(CURLOPT_CAINFO, options_.ca_file);
+    if (!options_.ca_file.empty()) set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+    set_text(CURLOPT_SSLCERT, options_.certificate_file);
+    set_text(CURLOPT_SSLKEY, options_.key_file);
+    set(CURLOPT_KEYPASSWD, "");  // Otherwise OpenSSL asks on the terminal.
+  }
+
+  Response get(const std::string& path) override {
+    if (Clock::now() < paused_until_) return {Response::Kind::failed, pause_reason_};
+    set(CURLOPT_URL, (options_.url + path).c_str());
+    std::chrono::milliseconds patience(options_.timeout_ms), backoff(100);
+    for (int attempt = 1;; ++attempt, backoff *= 2) {
+      body_.clear();
+      const CURLcode code = curl_.perform(handle_.get());
+      if (code == CURLE_OUT_OF_MEMORY || std::exchange(out_of_memory_, false)) throw_no_memory();
+      if (code == CURLE_WRITE_ERROR)
+        return failure("sent more than " + std::to_string(most_response_bytes >> 20) + " MiB");
+      if (code == CURLE_OPERATION_TIMEDOUT)
+        return pause("timed out after " + std::to_string(options_.timeout_ms) + " ms");
+      if (code != CURLE_OK) return pause(std::string("cannot be reached (") + curl_.describe(code) + ")");
+      long status = 0;
+      curl_off_t retry_after_s = 0;
+      (void)curl_.info(handle_.get(), CURLINFO_RESPONSE_CODE, &status);
+      (void)curl_.info(handle_.get(), CURLINFO_RETRY_AFTER, &retry_after_s);
+      const auto wait = std::max<std::chrono::milliseconds>(
+          backoff, std::chrono::seconds(std::clamp<curl_off_t>(retry_after_s, 0, 86'400)));
+      if ((status != 429 && status != 503) || attempt == most_attempts || wait > patience) return response_for(status);
+      std::this_thread::sleep_for(wait);
+      patience -= wait;
+    }
+  }
+
+ private:
+  static constexpr int most_attempts = 4;
+
+  template <class Value>
+  void set(CURLoption option, Value value) {
+    if (curl_.set(handle_.get(), option, value) == CURLE_OUT_OF_MEMORY) throw_no_memory();
+  }
+
+  static std::size_t receive(char* data, std::size_t /*one*/, std::size_t size, void* user) noexcept {
+    auto& self = *static_cast<CurlRegistry*>(user);
+    if (self.body_.size() + size > most_response_bytes) return 0;
+    try {
+      self.body_.append(data, size);
+    } catch (const std::bad_alloc&) {
+      self.out_of_memory_ = true;
+      return 0;
+    }
+    return size;
+  }
+
+  /// The body of an error is never quoted, because it may repeat the credentials.
+  Response response_for(long status) {
+    if (status == 200) return {Response::Kind::found, std::move(body_)};
+    if (status == 404) return {Response::Kind::not_found, ""};
+    const std::string returned = "returned HTTP status " + std::to_string(status);
+    if (status == 401)
+      return pause(returned + (options_.user.empty() && options_.token.empty() ? " (it needs credentials)"
+                                                                               : " (it refuses the credentials)"));
+    if (status == 403) return failure(returned + " (access is forbidden)");
+    if (status == 429) return pause(returned + " (too many requests)");
+    if (status == 503) return pause(returned + " (unavailable)");
+    return failure(status / 100 == 3 ? returned + " (redirects are not followed)" : returned);
+  }
+
+  [[nodiscard]] Response failure(const std::string& what) const {
+    return {Response::Kind::failed, options_.url + " " + what};
+  }
+
+  Response pause(const std::string& what) {
+    paused_until_ = Clock::now() + SchemaSources::retry_after;
+    pause_reason_ = failure(what).text;
+    return failure(what);
+  }
+
+  const Libcurl& curl_;
+  RegistryOptions options_;
+  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle_;
+  std::string body_, pause_reason_;
+  Clock::time_point paused_until_ = Clock::time_point::min();
+  bool out_of_memory_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Registry> open_registry(const RegistryOptions& options, std::string& error) {
+  RegistryOptions normal = options;
+  error = normalize(normal);
+  if (!error.empty()) return nullptr;
+  static const std::optional<Libcurl> curl = load_libcurl();
+  if (curl) return std::make_unique<CurlRegistry>(*curl, std::move(normal));
+  error = "libcurl is not installed (Debian: libcurl4)";
+  return nullptr;
+}
+
+}  // namespace kparse::serde
+
+#else
+
+std::unique_ptr<kparse::serde::Registry> kparse::serde::open_registry(const RegistryOptions& /*options*/,
+                                                                      std::string& error) {
+  error = "this build of kparse has no libcurl";
+  return nullptr;
+}
+
+#endif

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: MIT
+#include "serde/registry_response.h"
+
+#include "serde/json_document.h"
+#include "serde/schema_ids.h"
+
+namespace kparse::serde {
+namespace {
+
+bool is_response(const Json& json) {
+  return member_of(json, "schema") != nullptr || (integer_member(json, "id", -1) >= 0 && !member_of(json, "type"));
+}
+
+RegisteredSchema read_response(const Json& json) {
+  RegisteredSchema result{.schema = {.type = std::string(string_member(json, "schemaType")),
+                                     .text = std::string(string_member(json, "schema"))},
+                          .id = parse_number(std::to_string(integer_member(json, "id", -1))),
+                          .guid = parse_guid(string_member(json, "guid")),
+                          .subject = std::string(string_member(json, "subject")),
+                          .version = integer_member(json, "version", -1)};
+  if (result.schema.type.empty() && !result.schema.text.empty())
+    result.schema.type = guess_schema_type(result.schema.text);
+  if (const Json* const references = member_of(json, "references"); references != nullptr && references->IsArray()) {
+    if (references->Size() > limits::references)
+      fail(ValueProblem::bad_schema, "it has more than " + std::to_string(limits::references) + " references");
+    for (const Json& reference : references->GetArray())
+      result.schema.references.push_back({std::string(string_member(reference, "name")),
+                                          std::string(string_member(reference, "subject")),
+                                          integer_member(reference, "version", -1)});
+  }
+  return result;
+}
+
+}  // namespace
+
+std::string guess_schema_type(std::string_view text) {
+  JsonDocument json;
+  if (!parse_json(text, json).empty()) {
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const bool broken_json = first == std::string_view::npos || text.find_first_of("{[\"") == first;
+    return broken_json ? "AVRO" : "PROTOBUF";
+  }
+  if (!json.IsObject() || member_of(json, "fields") != nullptr) return "AVRO";
+  const bool json_schema = member_of(json, "$schema") != nullptr || member_of(json, "properties") != nullptr ||
+                           string_member(json, "type") == "object";
+  return json_schema ? "JSON" : "AVRO";
+}
+
+std::vector<RegisteredSchema> parse_responses(std::string_view json, bool may_be_bare) {
+  JsonDocument document;
+  if (std::string wrong = parse_json(json, document); !wrong.empty()) fail(ValueProblem::bad_schema, std::move(wrong));
+  if (const std::int64_t code = integer_member(document, "error_code", -1); code >= 0)
+    fail(ValueProblem::bad_schema, "it is a registry's error " + std::to_string(code) + ", not a schema");
+  std::vector<RegisteredSchema> responses;
+  if (is_response(document)) responses.push_back(read_response(document));
+  if (document.IsArray())
+    for (const Json& item : document.GetArray())
+      if (is_response(item)) responses.push_back(read_response(item));
+  if (!responses.empty()) return responses;
+  if (!may_be_bare) fail(ValueProblem::bad_schema, "it has no member \"schema\"");
+  responses.push_back({.schema = {.type = guess_schema_type(json), .text = std::string(json)}});
+  return responses;
+}
+
+}  // namespace kparse::serde

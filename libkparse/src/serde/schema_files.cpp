@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: MIT
+#include "serde/schema_files.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cerrno>
+#include <cstdio>
+#include <memory>
+#include <system_error>
+
+#include "kparse/convert.h"
+#include "serde/avro_schema.h"
+#include "serde/schema_ids.h"
+
+namespace kparse::serde {
+namespace {
+
+namespace fs = std::filesystem;
+
+[[noreturn]] void fail_with_errno() { fail(ValueProblem::bad_schema, std::generic_category().message(errno)); }
+
+std::string read_text_file(const fs::path& file) {
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> in(std::fopen(file.string().c_str(), "rb"), std::fclose);
+  if (!in) fail_with_errno();
+  std::string content;
+  std::array<char, 16384> block{};
+  while (const std::size_t size = std::fread(block.data(), 1, block.size(), in.get())) {
+    content.append(block.data(), size);
+    if (content.size() > most_response_bytes)
+      fail(ValueProblem::bad_schema, "it is larger than " + std::to_string(most_response_bytes >> 20) + " MiB");
+  }
+  if (std::ferror(in.get()) != 0) fail_with_errno();
+  return text_file_to_utf8(std::move(content));
+}
+
+/// What `curl -i` saves in front of a response.
+std::string_view without_http_head(std::string_view text) {
+  while (text.starts_with("HTTP/")) {
+    const std::size_t end = std::min(text.find("\n\r\n"), text.find("\n\n"));
+    if (end == std::string_view::npos) break;
+    text.remove_prefix(text.find('\n', end + 1) + 1);
+  }
+  return text;
+}
+
+std::vector<RegisteredSchema> read_schemas(const fs::path& file) {
+  const std::string content = read_text_file(file);
+  const std::string_view text = without_http_head(content);
+  const std::string extension = extension_of(file);
+  std::vector<RegisteredSchema> schemas;
+  const bool is_json = text.find_first_of("{[\"") == text.find_first_not_of(" \t\r\n");
+  if (!is_json && extension != ".json" && extension != ".avsc") {
+    schemas.push_back({.schema = {.type = "PROTOBUF", .text = std::string(text)}});
+  } else {
+    schemas = parse_responses(text, true);
+  }
+  std::error_code ignored;
+  for (RegisteredSchema& registered : schemas)
+    if (registered.schema.text == text)
+      registered.schema.file = fs::absolute(file, ignored).lexically_normal().string();
+  return schemas;
+}
+
+/// The name of a file without the extensions that schemas have. A topic's name may contain dots.
+std::string stem_of(const fs::path& file) {
+  const std::string extension = extension_of(file);
+  return (extension == ".json" || extension == ".avsc" || extension == ".proto" ? file.stem() : file.filename())
+      .string();
+}
+
+SchemaId id_in_name(const std::string& stem) {
+  const SchemaId number = parse_number(stem);
+  return number.form != SchemaId::Form::none ? number : parse_guid(stem);
+}
+
+/// The folder after "subjects", or "".
+std::string subject_in(const fs::path& path) {
+  for (auto part = path.begin(); part != path.end(); ++part)
+    if (*part == "subjects" && std::distance(part, path.end()) > 2) return percent_decoded(std::next(part)->string());
+  return "";
+}
+
+/// Sorted, and without hidden files and folders.
+std::vector<fs::path> schema_files_in(const fs::path& folder) {
+  std::vector<fs::path> files;
+  std::error_code error, ignored;
+  std::size_t entries = 0;
+  for (fs::recursive_directory_iterator it(folder, error), end; !error && it != end; it.increment(error)) {
+    if (++entries > 2 * limits::schemas)
+      fail(ValueProblem::bad_schema, "has more than " + std::to_string(2 * limits::schemas) + " files");
+    const std::string name = it->path().filename().string();
+    if (name.starts_with('.')) {
+      it.disable_recursion_pending();
+    } else if (it->is_regular_file(ignored) &&
+               (stem_of(it->path()) != name || id_in_name(name).form != SchemaId::Form::none)) {
+      files.push_back(it->path());
+    }
+  }
+  if (error) fail(ValueProblem::bad_schema, error.message());
+  std::ranges::sort(files);
+  return files;
+}
+
+}  // namespace
+
+std::string extension_of(const fs::path& file) {
+  std::string extension = file.extension().string();
+  std::ranges::transform(extension, extension.begin(),
+                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  return extension;
+}
+
+void SchemaFiles::add_importable(const SchemaText& schema) {
+  if (schema.type == "PROTOBUF") proto_files_.emplace(fs::path(schema.file).filename().string(), &schema);
+  if (schema.type != "AVRO") return;
+  for (std::string& name : avro_type_names(schema.text)) avro_types_.emplace(std::move(name), &schema);
+}
+
+/// Returns whether records can find a schema of this file.
+bool SchemaFiles::add_file(const fs::path& folder, const fs::path& file) {
+  const std::string stem = stem_of(file), subject = subject_in(file.lexically_relative(folder));
+  const SchemaId named = id_in_name(stem);
+  std::vector<RegisteredSchema> schemas = read_schemas(file);
+  bool reachable = false;
+  for (RegisteredSchema& registered : schemas) {
+    registered.schema.origin = {Source::folder, folder.string()};
+    const bool by_id = subject.empty() && named.form != SchemaId::Form::none && schemas.size() == 1;
+    SchemaId& id = named.form == SchemaId::Form::guid ? registered.guid : registered.id;
+    if (by_id && id.form == SchemaId::Form::none) id = named;
+    if (registered.subject.empty() && named.form == SchemaId::Form::number) {
+      registered.subject = subject;
+      registered.version = named.number;
+    }
+    const bool has_id = registered.id.form != SchemaId::Form::none || registered.guid.form != SchemaId::Form::none;
+    const SchemaText& schema =
+        store_.add(std::move(registered), by_id ? SchemaStore::Rank::by_id : SchemaStore::Rank::by_subject);
+    reachable = reachable || has_id;
+    if (schema.file.empty()) continue;
+    add_importable(schema);
+    for (const RecordPart part : {RecordPart::key, RecordPart::value}) {
+      const std::string ending = "-" + std::string(name_of(part));
+      if (!stem.ends_with(ending)) continue;
+      topics_.emplace(std::pair(stem.substr(0, stem.size() - ending.size()), part), &schema);
+      reachable = true;
+    }
+  }
+  return reachable;
+}
+
+void SchemaFiles::add_folder(const fs::path& folder, const Warn& warn) {
+  std::error_code ignored;
+  if (fs::is_regular_file(folder, ignored)) fail(ValueProblem::bad_schema, "is a file, not a folder of schemas");
+  const std::vector<fs::path> files = schema_files_in(folder);
+  bool reachable = false;
+  for (const fs::path& file : files) {
+    try {
+      reachable = add_file(folder, file) || reachable;
+    } catch (const Failure& failure) {
+      warn(file.string() + " is not used: " + failure.detail);
+    }
+  }
+  if (files.empty()) {
+    warn(folder.string() + " has no .json, .avsc or .proto file");
+  } else if (!reachable) {
+    warn("no file in " + folder.string() +
+         " names a schema id or a topic, as 17.avsc and orders-value.proto do, so they serve only as imports");
+  }
+}
+
+const SchemaText& SchemaFiles::read(const fs::path& file) {
+  std::vector<RegisteredSchema> schemas = read_schemas(file);
+  if (schemas.size() > 1) fail(ValueProblem::bad_schema, "it has several schemas");
+  return store_.keep(std::move(schemas.front().schema));
+}
+
+const SchemaText* SchemaFiles::find_proto(const SchemaText& from, const fs::path& import) {
+  std::error_code ignored;
+  // The root of the import paths is unknown, so each folder above the importing file is tried.
+  if (import.is_relative() && extension_of(import) == ".proto") {
+    for (fs::path folder = from.file; folder.has_relative_path();) {
+      folder = folder.parent_path();
+      if (fs::is_regular_file(folder / import, ignored)) return &read(folder / import);
+    }
+  }
+  const auto [first, last] = proto_files_.equal_range(import.filename().string());
+  for (auto it = first; it != last; ++it)
+    if (it->second->file.ends_with("/" + import.string())) return it->second;
+  return std::distance(first, last) == 1 && first->second != &from ? first->second : nullptr;
+}
+
+const SchemaText* SchemaFiles::find_avro(const SchemaText& from, const std::string& type) {
+  const fs::path folder = fs::path(from.file).parent_path();
+  if (!folder.empty() && !avro_types_.contains(type) && searched_.insert(folder).second) {
+    std::set<fs::path> neighbours;
+    std::error_code error, ignored;
+    for (fs::directory_iterator it(folder, error), end; !error && it != end; it.increment(error))
+      if (extension_of(it->path()) == ".avsc" && it->is_regular_file(ignored)) neighbours.insert(it->path());
+    for (const fs::path& file : neighbours) {
+      try {
+        add_importable(read(file));
+      } catch (const Failure&) {  // NOLINT(bugprone-empty-catch): if it was needed, its type is reported as missing
+      }
+    }
+  }
+  const auto found = avro_types_.find(type);
+  return found == avro_types_.end() ? nullptr : found->second;
+}
+
+const SchemaText* SchemaFiles::find_import(const SchemaText& from, const std::string& name) {
+  return from.type == "PROTOBUF" ? find_proto(from, name) : find_avro(from, name);
+}
+
+}  // namespace kparse::serde

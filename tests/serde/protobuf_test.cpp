@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: MIT
+// Bytes follow the Protobuf encoding guide, and the JSON its ProtoJSON guide.
+#include "support.h"
+
+namespace kparse::test {
+namespace {
+
+class Protobuf : public SerdeTest {
+ protected:
+  void SetUp() override {
+    if (!serde::has_protobuf()) GTEST_SKIP() << "this build has no Protobuf";
+  }
+  void proto3(const std::string& text, const std::string& more = "") {
+    use("PROTOBUF", "syntax = 'proto3'; package p; " + text, more);
+  }
+  /// A field with a length below 128.
+  static std::string sized(const std::string& tag, const std::string& content) {
+    const auto size = static_cast<std::uint8_t>(from_hex(content).size());
+    return tag + to_hex({&size, 1}) + content;
+  }
+  static std::string digits(std::string_view text) { return to_hex(as_bytes(text)); }
+};
+
+TEST_F(Protobuf, ExamplesOfTheGuide) {
+  proto3("message T { int32 a = 1; string b_b = 2; T c = 3; repeated int64 e = 6; }");
+  EXPECT_EQ(hex("00  08 96 01"), R"({"a":150})");
+  EXPECT_EQ(value_.name, "p.T");
+  EXPECT_EQ(hex("00  32 06 03 8e 02 9e a7 05  1a 03 08 96 01  12 01 3c"),
+            R"({"b_b":"<","c":{"a":150},"e":["3","270","86942"]})");
+  EXPECT_EQ(hex("00  08 01  08 02"), R"({"a":2})");
+  EXPECT_EQ(hex("00"), "{}");
+}
+
+TEST_F(Protobuf, MessageIndexes) {
+  proto3("message A {} message B { message C {} message D {} }");
+  for (const auto& [indexes, name] :
+       {std::pair("02 00", "p.A"), {"02 02", "p.B"}, {"04 02 02", "p.B.D"}, {"01 00", "p.A"}, {"02 01 00", "p.B.C"}}) {
+    EXPECT_EQ(hex(indexes), "{}") << indexes;
+    EXPECT_EQ(value_.name, name);
+  }
+  for (const char* indexes : {"", "02 08", "04 02 08", "7e"})
+    EXPECT_EQ(reason(indexes, ValueProblem::mismatch), "its message indexes name no message");
+}
+
+TEST_F(Protobuf, MapEntriesMayOrMayNotHaveAnIndex) {
+  proto3("message A { map<string, int32> m = 1; message B { int32 b = 1; } message C { int32 c = 2; } }");
+  EXPECT_EQ(hex("04 00 00  08 01"), R"({"b":1})");
+  EXPECT_EQ(hex("04 00 02  10 01"), R"({"c":1})");
+  EXPECT_EQ(hex("04 00 02  08 01"), R"({"b":1})");
+  EXPECT_EQ(hex("04 00 04  10 01"), R"({"c":1})");
+}
+
+TEST_F(Protobuf, ImportsThatRegistriesLeaveOut) {
+  proto3(R"(import "confluent/meta.proto"; import "validate/validate.proto"; import "google/type/date.proto";
+            import "confluent/type/decimal.proto"; import "google/protobuf/timestamp.proto";
+            option (confluent.file_meta) = { doc: "x" };
+            message M { google.type.Date d = 1 [(validate.rules).message.required = true];
+                        confluent.type.Decimal x = 2; google.protobuf.Timestamp t = 3; })");
+  EXPECT_EQ(hex("00  0a 02 10 0c  12 02 18 02  1a 02 08 3c"),
+            R"({"d":{"month":12},"x":{"scale":2},"t":"1970-01-01T00:01:00Z"})");
+  for (const char* file :
+       {"calendar_period", "color", "datetime", "dayofweek", "decimal", "expr", "fraction", "interval", "latlng",
+        "localized_text", "money", "month", "phone_number", "postal_address", "quaternion", "timeofday"}) {
+    proto3("import 'google/type/" + std::string(file) + ".proto'; message M {}");
+    EXPECT_EQ(hex("00"), "{}") << file;
+  }
+}
+
+TEST_F(Protobuf, BrokenSchemas) {
+  const auto bad = ValueProblem::bad_schema;
+  proto3("import 'a.proto'; message M { a.A a = 1; }");
+  EXPECT_TRUE(reason("00", bad).starts_with("the import a.proto is missing")) << value_.message;
+  proto3("\nmessage M { int32 a = ; }");
+  EXPECT_EQ(reason("00", bad), "line 2: Expected field number");
+  proto3(repeated("message M { /* } */", 100'000));
+  EXPECT_EQ(reason("00", bad), "it is nested more than 32 levels deep");
+  proto3("import 'self.proto'; message M { N n = 1; }",
+         R"(,"subject":"s","version":1,"references":[{"name":"self.proto","subject":"s","version":1}])");
+  EXPECT_TRUE(reason("00", bad).starts_with("in its import self.proto")) << value_.message;
+}
+
+TEST_F(Protobuf, NothingIsLeftOutSilently) {
+  proto3("message M { int32 a = 1; string s = 2; }");
+  EXPECT_EQ(reason("00  08 01  28 01", ValueProblem::incomplete),
+            "field 5 of p.M is left out, because it is unknown, an extension or a group");
+  EXPECT_EQ(value_.json, R"({"a":1})");
+  EXPECT_EQ(reason("00  10 01", ValueProblem::mismatch), "p.M.s has another wire type");
+  EXPECT_EQ(reason("00  08 01  12 05 61", ValueProblem::mismatch), "the data ends in p.M.s at byte 2");
+  EXPECT_TRUE(reason("00  12 01 ff", ValueProblem::mismatch).starts_with("a string is not UTF-8"));
+  use("PROTOBUF", "message M { required int32 a = 1; optional group G = 2 { optional int32 b = 3; } }");
+  EXPECT_EQ(reason("00", ValueProblem::mismatch), "it lacks the required a");
+  EXPECT_TRUE(hex("00  08 01  13 18 01 14").starts_with(R"({"a":1}!is only partly decoded)"));
+}
+
+TEST_F(Protobuf, Any) {
+  proto3("import 'google/protobuf/any.proto'; message M { google.protobuf.Any any = 1; int32 n = 2; }");
+  const auto any = [&](std::string_view url) {
+    return hex("00" +
+               sized("0a", sized("0a", digits(url)) + sized("12", url.ends_with("Duration") ? "08 05" : "10 05")));
+  };
+  EXPECT_EQ(any("example.org/p.M"), R"({"any":{"@type":"example.org/p.M","n":5}})");
+  EXPECT_EQ(any("x/google.protobuf.Duration"), R"({"any":{"@type":"x/google.protobuf.Duration","value":"5s"}})");
+  EXPECT_TRUE(any("x/q.Other").starts_with(R"({"any":{"@type":"x/q.Other","value":"EAU="}}!is only partly)"));
+}
+
+TEST_F(Protobuf, Limits) {
+  proto3("message M { M m = 1; }");
+  std::string nested;
+  for (int depth = 0; depth < 60; ++depth) nested = sized("0a", nested);
+  EXPECT_TRUE(hex("00" + nested).ends_with(repeated("}", 61)));
+  EXPECT_EQ(reason("00" + sized("0a", nested), ValueProblem::limit), "it is nested more than 60 levels deep");
+  std::string fields;
+  for (int number = 2; number < 1000; ++number)
+    fields += "int32 f" + std::to_string(number) + " = " + std::to_string(number) + ";";
+  proto3("message M { repeated M m = 1; " + fields + " }");
+  EXPECT_EQ(reason("00" + repeated("0a00", 5000), ValueProblem::limit), "it has more than 4000000 elements");
+}
+
+}  // namespace
+}  // namespace kparse::test

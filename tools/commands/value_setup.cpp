@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: MIT
+#include "commands/value_setup.h"
+
+#include <cstdlib>
+
+#include <fmt/format.h>
+#include <CLI/App.hpp>
+
+#include "commands/command.h"
+#include "commands/option_kinds.h"
+
+namespace kparse::cli {
+namespace {
+
+ValueParser store_text(std::string& to) {
+  return [&to](const std::string& text) { return !(to = text).empty(); };
+}
+
+void add_format_option(CLI::App& app, SchemaOptions& options, RecordPart part, const char* help) {
+  add_repeated(app,
+               {fmt::format("--{}-schema", name_of(part)), "TOPIC=FILE", help, option_group::values,
+                "TOPIC=FILE or TOPIC=FORMAT, such as orders=order.avsc or ids=int64"},
+               [&options, part](const std::string& text) {
+                 // A topic's name has no slash, so an equals sign after one belongs to a path.
+                 const std::size_t end = text.find_first_of("=/");
+                 const bool has_topic = end != std::string::npos && text[end] == '=';
+                 std::string format = has_topic ? text.substr(end + 1) : text;
+                 // A shell leaves the tilde after "TOPIC=" alone.
+                 if (const char* home = std::getenv("HOME"); home != nullptr && format.starts_with("~/"))
+                   format.replace(0, 1, home);
+                 options.formats.push_back({has_topic ? text.substr(0, end) : "*", part, format});
+                 return !format.empty() && !options.formats.back().topics.empty();
+               });
+}
+
+void add_registry_options(CLI::App& app, serde::RegistryOptions& registry) {
+  const char* const group = option_group::values;
+  CLI::Option* const url = add_value(app, {"--registry", "URL", "Ask this schema registry for schemas", group, "a URL"},
+                                     store_text(registry.url));
+  const auto add = [&](const char* name, const char* type, const char* help, std::string& to) {
+    add_value(app, {name, type, help, group, "a value that is not empty"}, store_text(to))->needs(url);
+  };
+  add("--registry-user", "USER:PASSWORD", "Basic authentication (default: $KPARSE_REGISTRY_USER)", registry.user);
+  add("--registry-token", "TOKEN", "Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)", registry.token);
+  add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file);
+  add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file);
+  add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file);
+  add_value(app,
+            {"--registry-timeout", "DURATION", "Give up a request after this time (default: 10s)", group,
+             "a duration such as 500ms or 30s"},
+            [&registry](const std::string& text) {
+              registry.timeout_ms = parse_duration(text).value_or(0) / 1'000'000;
+              return registry.timeout_ms > 0;
+            })
+      ->needs(url);
+}
+
+/// The environment keeps credentials out of process lists and shell histories.
+serde::RegistryOptions with_environment(serde::RegistryOptions options) {
+  if (!options.user.empty() || !options.token.empty() || options.url.find('@') != std::string::npos) return options;
+  if (const char* user = std::getenv("KPARSE_REGISTRY_USER")) options.user = user;
+  if (const char* token = std::getenv("KPARSE_REGISTRY_TOKEN")) options.token = token;
+  return options;
+}
+
+}  // namespace
+
+void add_schema_options(CLI::App& app, SchemaOptions& options, bool reads_traffic) {
+  const char* const group = option_group::values;
+  if (reads_traffic) {
+    app.add_flag("--decode-values", options.decode_values,
+                 "Decode Avro, Protobuf and JSON Schema keys and values with the schemas in the captured HTTP traffic "
+                 "of a registry. The options below imply it")
+        ->group(group);
+  }
+  add_repeated(
+      app, {"--schemas", "DIR", "Read saved registry responses, .avsc and .proto files from DIR", group, "a folder"},
+      [&options](const std::string& text) { return !options.folders.emplace_back(text).empty(); });
+  add_format_option(
+      app, options, RecordPart::value,
+      "Decode a topic's values by an .avsc, .proto[:MESSAGE] or .json schema, or as int32, int64, double, "
+      "uuid or string. TOPIC may have * and ?");
+  add_format_option(app, options, RecordPart::key, "The same for keys");
+  add_registry_options(app, options.registry);
+}
+
+int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {
+  const SchemaOptions& schemas = options.schemas;
+  if (!schemas.any()) return status_done;
+  decoder_ = std::make_unique<serde::SchemaDecoder>();
+  decoder_->set_warning_handler([&diagnostics](std::string_view message) { diagnostics.warning("", message); });
+  for (const std::string& folder : schemas.folders) {
+    if (const std::string wrong = decoder_->add_folder(folder); !wrong.empty()) {
+      diagnostics.error(folder, wrong);
+      return status_input;
+    }
+  }
+  if (!schemas.registry.url.empty()) {
+    std::string wrong;
+    decoder_->set_registry(serde::open_registry(with_environment(schemas.registry), wrong));
+    if (!wrong.empty()) {
+      diagnostics.error("", "--registry: " + wrong);
+      return status_usage;
+    }
+  }
+  for (const auto& [topics, part, format] : schemas.formats) {
+    if (const std::string wrong = decoder_->set_format(topics, part, format); !wrong.empty()) {
+      diagnostics.error("", fmt::format("--{}-schema: {}", name_of(part), wrong));
+      return format.find_first_of("./") == std::string::npos ? status_usage : status_input;
+    }
+  }
+  traffic_ = serde::watch_registry_traffic(*decoder_);
+  options.values = decoder_.get();
+  options.streams = traffic_.get();
+  return status_done;
+}
+
+}  // namespace kparse::cli
