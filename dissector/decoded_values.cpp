@@ -8,6 +8,7 @@
 
 #include <wsutil/report_message.h>
 
+#include "experts.h"
 #include "fields.h"
 #include "no_memory.h"
 #include "payload_tree.h"
@@ -22,7 +23,6 @@ struct DecodedFields {
   int schema = -1, json = -1, field = -1;
 };
 std::array<DecodedFields, 2> decoded_fields;  ///< By RecordPart.
-expert_field schema_mismatch = EI_INIT, schema_problem = EI_INIT;
 
 std::unique_ptr<ValueDecoder>& current_decoder() {
   static auto& decoder = *new std::unique_ptr<ValueDecoder>;  // Never destroyed, like all that packets are shown from.
@@ -60,12 +60,6 @@ void register_decoded_fields(int proto) {
       row(value.json, "Decoded Value", "kparse.record.value.json", "The decoded value as JSON"),
       row(value.field, "Field", "kparse.record.value.field", "\"path: value\" for each field of the decoded value")};
   proto_register_field_array(proto, rows.data(), static_cast<int>(rows.size()));
-  static std::array<ei_register_info, 2> problems = {
-      {{&schema_mismatch,
-        {"kparse.record.schemaMismatch", PI_PROTOCOL, PI_ERROR, "Key or value does not match its schema", EXPFILL}},
-       {&schema_problem,
-        {"kparse.record.notDecoded", PI_UNDECODED, PI_WARN, "Key or value is not fully decoded", EXPFILL}}}};
-  expert_register_field_array(expert_register_protocol(proto), problems.data(), static_cast<int>(problems.size()));
 }
 
 void load_schemas(const char* folder) try {
@@ -95,9 +89,10 @@ void add_decoded_items(const ItemWriter& out, proto_item* item, RecordPart part,
   const ItemWriter inside = out.below(item, subtrees.payload);
   if (!value.type.empty()) generated(inside.text(ids.schema, at, size, value.name.empty() ? value.type : value.name));
   if (value.problem != ValueProblem::none) {
-    proto_tree_add_expert_format(inside.tree, out.pinfo,
-                                 value.problem == ValueProblem::mismatch ? &schema_mismatch : &schema_problem, out.tvb,
-                                 at, size, "The %s %s", name_of(part).data(), text_for_item(value.message, out.pinfo));
+    proto_tree_add_expert_format(
+        inside.tree, out.pinfo,
+        value.problem == ValueProblem::mismatch ? &experts.schema_mismatch : &experts.not_decoded, out.tvb, at, size,
+        "The %s %s", name_of(part).data(), text_for_item(value.message, out.pinfo));
   }
   if (!value.decoded()) return;
   inside.twin_text(ids.json, at, size, value.json);

@@ -277,6 +277,9 @@ void register_experts(int proto) {
       {&e.no_request, {"kafka.request_missing", PI_UNDECODED, PI_NOTE, "The request is not in this capture", EXPFILL}},
       {&e.no_response,
        {"kparse.responseMissing", PI_SEQUENCE, PI_NOTE, "The response is not in this capture", EXPFILL}},
+      {&e.schema_mismatch,
+       {"kparse.record.schemaMismatch", PI_PROTOCOL, PI_ERROR, "Key or value does not match its schema", EXPFILL}},
+      {&e.not_decoded, {"kparse.record.notDecoded", PI_UNDECODED, PI_WARN, "Key or value is not fully decoded", EXPFILL}},
       {&e.limit, {"kparse.limit", PI_UNDECODED, PI_NOTE, "Output truncated", EXPFILL}},
       {&e.no_memory, {"kparse.noMemory", PI_UNDECODED, PI_ERROR, "Out of memory: Kafka traffic is not shown", EXPFILL}},
   };

@@ -28,6 +28,8 @@ struct Experts {
   expert_field unknown_version = EI_INIT;  ///< kafka.unsupported_api_version                         warning
   expert_field no_request = EI_INIT;       ///< kafka.request_missing                                 note
   expert_field no_response = EI_INIT;      ///< kparse.responseMissing                                note
+  expert_field schema_mismatch = EI_INIT;  ///< kparse.record.schemaMismatch                          error
+  expert_field not_decoded = EI_INIT;      ///< kparse.record.notDecoded: a key or value              warning
   expert_field limit = EI_INIT;            ///< kparse.limit: not all of it is shown                  note
   expert_field no_memory = EI_INIT;        ///< kparse.noMemory: memory ran out                       error
 };

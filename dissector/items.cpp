@@ -51,7 +51,8 @@ const Watched& own_experts() {
     for (const expert_field* e :
          {&experts.malformed, &experts.note, &experts.remark, &experts.bad_crc, &experts.records,
           &experts.unknown_magic, &experts.partial_batch, &experts.error_code, &experts.error_serious,
-          &experts.error_transient, &experts.error_normal, &experts.draft, &experts.limit})
+          &experts.error_transient, &experts.error_normal, &experts.draft, &experts.limit, &experts.schema_mismatch,
+          &experts.not_decoded})
       if (e->hf > 0) found->add(proto_registrar_get_nth(static_cast<unsigned>(e->hf)));
     return found;
   }();

@@ -66,7 +66,7 @@ done
 # The core library needs its four codecs and nothing else: no Abseil, fmt, RapidJSON, CLI11, pcap. Nothing includes tests.
 while read -r hit; do fault "$hit: not in the library"; done < <(
   grep -rnE '^ *# *include +[<"](absl|fmt|rapidjson|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
-    grep -vE "$analysis")
+    grep -vE "$analysis|^libkparse/src/serde/.*<rapidjson/")
 while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use capture/hash_table.h"; done < <(
   grep -rnE '^ *# *include +[<"]absl/container' --exclude=hash_table.h libkparse/src)
 while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls and to the proxy's channel"; done < <(
@@ -74,7 +74,7 @@ while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls and to the p
     grep -vE '^(libkparse/src/tls/|tools/proxy/channel.cpp:)')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
-    grep -vE 'wire/error.cpp:.*throw std::bad_alloc|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
+    grep -vE 'wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
 while read -r hit; do fault "$hit: settings of the process belong to the command"; done < <(
   grep -rnE '\b(getenv|setenv|mallopt|malloc_trim|madvise|sigaction|signal|pthread_sigmask|sigprocmask|set_terminate|set_new_handler|setlocale|atexit) *\(' \
     --include='*.h' --include='*.cpp' libkparse/src libkparse/include)

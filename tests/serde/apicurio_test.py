@@ -77,7 +77,9 @@ class Apicurio(SerdeCase):
         fastavro.schemaless_writer(avro, fastavro.parse_schema(trip, named), {"to": {"x": 1.5}})
         proto = 'syntax = "proto3"; package t; message A { int32 a = 1; } message B { A c = 3; }'
         proto_id = self.register("tests-value", proto, schemaType="PROTOBUF")
-        json_id = self.register("docs-value", {"type": "object", "required": ["n"]}, schemaType="JSON")
+        json_id = self.register(
+            "docs-value", {"$schema": "http://json-schema.org/draft-07/schema#", "type": "object"}, schemaType="JSON"
+        )
 
         capture = self.capture(
             prefixed(avro_id, avro.getvalue()),

@@ -38,7 +38,20 @@ TEST_F(Avro, BlocksWithSizes) {
   EXPECT_EQ(decoded(R"({"type":"map","values":"int"})", "01 06 02 3a 02  02 02 2c 04  00"), R"({":":1,",":2})");
 }
 
-TEST_F(Avro, BytesAloneHaveNoLength) { EXPECT_EQ(decoded(R"("bytes")", "02 61"), R"("AmE=")"); }
+TEST_F(Avro, BytesAloneHaveNoLength) {
+  EXPECT_EQ(decoded(R"("bytes")", "02 61"), R"("AmE=")");
+  EXPECT_EQ(decoded(logical("bytes", "decimal", R"(,"precision":9,"scale":2)"), "02 01 00"), R"("1313.28")");
+}
+
+TEST_F(Avro, KeysOfWindows) {
+  use("AVRO", R"("string")");
+  for (const char* window : {"0000019b76daa800", "0000019b76daa800 00000001", "0000019b76daa800 0000019b76daa800"}) {
+    const std::string key = from_hex(std::string("00 00000001 02 61") + window);
+    const DecodedValue value = decoder_.decode("t", {.key = as_bytes(key)}, RecordPart::key);
+    EXPECT_EQ(value.json, R"("a")");
+    EXPECT_EQ(value.message, "ends in the window of Kafka Streams at 1767225600000 ms, which is left out");
+  }
+}
 
 TEST_F(Avro, Times) {
   EXPECT_EQ(decoded(logical("long", "timestamp-millis"), "80 f4 a7 cf 8d 37"), R"("2000-01-01T10:00:00.000000Z")");
@@ -50,11 +63,11 @@ TEST_F(Avro, Times) {
 }
 
 TEST_F(Avro, Decimals) {
-  EXPECT_EQ(decoded(logical("bytes", "decimal", R"(,"precision":4,"scale":2)"), "02 ff"), R"("-0.01")");
-  EXPECT_EQ(hex("04 ff 00"), R"("-2.56")");
-  EXPECT_EQ(hex("00"), R"("0.00")");
-  EXPECT_EQ(reason("82 10" + repeated("01", 1025), ValueProblem::limit), "a decimal has more than 1024 bytes");
-  EXPECT_EQ(decoded(logical("bytes", "decimal", R"(,"precision":2500)"), "80 10" + repeated("7f", 1024)).size(), 2468);
+  EXPECT_EQ(decoded("[" + logical("bytes", "decimal", R"(,"precision":4,"scale":2)") + "]", "00 02 ff"), R"("-0.01")");
+  EXPECT_EQ(hex("00 04 ff 00"), R"("-2.56")");
+  EXPECT_EQ(hex("00 00"), R"("0.00")");
+  EXPECT_EQ(reason("00 82 10" + repeated("01", 1025), ValueProblem::limit), "a decimal has more than 1024 bytes");
+  EXPECT_EQ(decoded(logical("bytes", "decimal", R"(,"precision":2500)"), repeated("7f", 1024)).size(), 2468);
 }
 
 TEST_F(Avro, InvalidLogicalTypesAreIgnored) {
@@ -80,7 +93,8 @@ TEST_F(Avro, MismatchesNameTheirPlace) {
 }
 
 TEST_F(Avro, WarningsKeepTheValue) {
-  EXPECT_EQ(decoded(R"("int")", "02 00"), "1!does not match Avro schema 1: it ends at byte 1 of 2");
+  EXPECT_EQ(decoded(R"("int")", "02 00"),
+            "1!does not match Avro schema 1: it has 2 bytes, but the schema reads only 1");
   EXPECT_EQ(decoded(R"("string")", "02 ff"),
             "\"\uFFFD\"!is only partly decoded by Avro schema 2: a string is not UTF-8");
 }

@@ -64,6 +64,16 @@ class Commands(SerdeCase):
         self.assertEqual(shown("--key", "1041", "--bytes", "hex", "-f", "%k %S"), "0000000000000411 11")
         self.assertIn('1041 = {"order":"1041","method":"CARD"}', shown())
 
+    def test_null_finds_only_tombstones(self):
+        self.file("schemas/1.json", response({"type": "array", "items": "null"}))
+        capture = self.capture(prefixed(1, b"\x02\0"))
+        self.assertEqual(len(self.records("--schemas", "schemas", "--value", "[null]", capture)), 1)
+        self.assertEqual(self.records("--schemas", "schemas", "--value", "null", capture), [])
+
+    def test_a_mistyped_topic_is_reported(self):
+        self.run_kparse("records", "--key-schema", "paymnets=int64", ORDERS)
+        self.assertIn("the format for the topic 'paymnets' was not used", self.said)
+
     def test_csv_has_the_members_of_ndjson(self):
         text = self.run_kparse("records", "--format", "csv", "--decode-values", ORDERS)
         for row, record in zip(csv.DictReader(io.StringIO(text)), self.records("--decode-values", ORDERS), strict=True):
@@ -104,11 +114,13 @@ class Commands(SerdeCase):
         for form in ("text", "html"):
             self.assertIn("AVRO shop.Order", self.run_kparse("report", "--format", form, "--decode-values", ORDERS))
         self.run_kparse("lint", "--fail-on", "error", ORDERS)
+        self.run_kparse("lint", "--select", "KP-SR-MISMATCH", ORDERS)
+        self.assertIn("checks nothing without", self.said)
         (finding,) = self.lines("lint", "--select", "KP-SR-MISMATCH", "--format", "ndjson", "--decode-values", ORDERS)
         self.assertEqual((finding["clientId"], finding["topic"], finding["count"]), ("checkout", "orders", 1))
 
     def test_redaction_removes_the_values(self):
-        self.run_kparse("extract", "--redact", "-o", "shared.pcapng", ORDERS)
+        self.run_kparse("extract", "--api", "Produce", "--redact", "-o", "shared.pcapng", ORDERS)
         records = self.records("--schemas", SCHEMAS, "shared.pcapng")
         self.assertEqual(len(records), 4)
         self.assertEqual(members_named(records, "valueDecoded"), [])

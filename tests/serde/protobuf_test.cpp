@@ -82,7 +82,7 @@ TEST_F(Protobuf, BrokenSchemas) {
 TEST_F(Protobuf, NothingIsLeftOutSilently) {
   proto3("message M { int32 a = 1; string s = 2; }");
   EXPECT_EQ(reason("00  08 01  28 01", ValueProblem::incomplete),
-            "field 5 of p.M is left out, because it is unknown, an extension or a group");
+            "field 5 of p.M is left out, because it is unknown or an extension");
   EXPECT_EQ(value_.json, R"({"a":1})");
   EXPECT_EQ(reason("00  10 01", ValueProblem::mismatch), "p.M.s has another wire type");
   EXPECT_EQ(reason("00  08 01  12 05 61", ValueProblem::mismatch), "the data ends in p.M.s at byte 2");
@@ -90,6 +90,34 @@ TEST_F(Protobuf, NothingIsLeftOutSilently) {
   use("PROTOBUF", "message M { required int32 a = 1; optional group G = 2 { optional int32 b = 3; } }");
   EXPECT_EQ(reason("00", ValueProblem::mismatch), "it lacks the required a");
   EXPECT_TRUE(hex("00  08 01  13 18 01 14").starts_with(R"({"a":1}!is only partly decoded)"));
+}
+
+TEST_F(Protobuf, WhatLibprotobufWouldChangeSilently) {
+  proto3(R"(import "google/protobuf/duration.proto"; import "google/protobuf/struct.proto";
+            import "google/protobuf/field_mask.proto"; import "google/protobuf/any.proto";
+            message M { google.protobuf.Duration d = 1; google.protobuf.ListValue l = 2; google.protobuf.FieldMask f = 3;
+                        google.protobuf.Any a = 4; int32 n = 5; })");
+  EXPECT_EQ(reason("00  0a 0d 08 01 10 ffffffffffffffffff01  28 01", ValueProblem::incomplete),
+            "p.M.d is left out, because 1 seconds and -1 nanos are no Duration");
+  EXPECT_EQ(value_.json, R"({"n":1})");
+  EXPECT_EQ(hex("00  12 06 0a 00 0a 02 20 01"), R"({"l":[null,true]})");
+  EXPECT_TRUE(reason("00  1a 05 0a 03 61 5f 31", ValueProblem::incomplete).starts_with("a path of a FieldMask"));
+  for (const auto& [type, value] : {std::pair("Duration", R"("0s")"), {"DoubleValue", "0"}, {"StringValue", R"("")"}}) {
+    const std::string url = std::string("x/google.protobuf.") + type;
+    EXPECT_EQ(hex("00" + sized("22", sized("0a", digits(url)))),
+              R"({"a":{"@type":")" + url + R"(","value":)" + value + "}}");
+  }
+  use("PROTOBUF", "message M { optional string s = 1; oneof o { group G = 2 {} } }");
+  EXPECT_EQ(reason("00  0a 03 e9 20 61", ValueProblem::incomplete), "M.s is not UTF-8");
+  EXPECT_EQ(value_.json, "{\"s\":\"\uFFFD a\"}");
+}
+
+TEST_F(Protobuf, WellKnownTypesMustKeepTheirFields) {
+  use("PROTOBUF", "syntax = 'proto3'; package google.protobuf; message Struct { int32 a = 1; }");
+  EXPECT_EQ(reason("00 08 01", ValueProblem::bad_schema), "it redefines google.protobuf.Struct");
+  use("PROTOBUF",
+      "syntax = 'proto3'; package google.protobuf; message Duration { int64 seconds = 1; int32 nanos = 2; }");
+  EXPECT_EQ(hex("00 08 01"), R"("1s")");
 }
 
 TEST_F(Protobuf, Any) {
@@ -109,6 +137,8 @@ TEST_F(Protobuf, Limits) {
   for (int depth = 0; depth < 60; ++depth) nested = sized("0a", nested);
   EXPECT_TRUE(hex("00" + nested).ends_with(repeated("}", 61)));
   EXPECT_EQ(reason("00" + sized("0a", nested), ValueProblem::limit), "it is nested more than 60 levels deep");
+  proto3("enum E { " + std::string(50'000, 'A') + " = 0; } message M { repeated E e = 1; }");
+  EXPECT_EQ(reason("00 0a d0 86 03" + repeated("00", 50'000), ValueProblem::limit), "its JSON is too large");
   std::string fields;
   for (int number = 2; number < 1000; ++number)
     fields += "int32 f" + std::to_string(number) + " = " + std::to_string(number) + ";";

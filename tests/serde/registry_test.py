@@ -88,9 +88,15 @@ class Registry(SerdeCase):
         self.assert_one_cause(results, f"{url} returned HTTP status 401 (it refuses the credentials)")
 
     def test_404_concerns_one_id(self):
-        results = self.decode(self.serve(lambda path: (404, b"{}", {}) if path.endswith("1") else (200, INT, {})))
+        missing = (404, b'{"error_code":40403,"message":"Schema not found"}', {})
+        results = self.decode(self.serve(lambda path: missing if path.endswith("1") else (200, INT, {})))
         self.assertEqual(results[1::2], [1, 1])
         self.assert_one_cause(results[::2], "has the schema id 1, which is not in", requests=2)
+
+    def test_404_of_another_server(self):
+        self.assert_one_cause(
+            self.decode(self.serve(lambda _: (404, b"Not Found", {}))), "is the URL right", requests=2
+        )
 
     def test_429_is_retried(self):
         url = self.serve(lambda _: (429, b"", {"Retry-After": 0}) if len(self.asked) == 1 else (200, INT, {}))

@@ -128,6 +128,29 @@ TEST_F(Sources, FormatsOfTopics) {
   EXPECT_EQ(decoder_.set_format("t", RecordPart::key, "no/such.avsc"), "no/such.avsc: No such file or directory");
 }
 
+TEST_F(Sources, TypesComeFromTheNearestFolder) {
+  file("a/point.avsc", point);
+  file("b/point.avsc", R"({"type":"enum","name":"geo.Point","symbols":["A","B","C"]})");
+  for (const std::string topic : {"a", "b"})
+    ASSERT_EQ(decoder_.set_format(topic, RecordPart::value, file(topic + "/route.avsc", route)), "");
+  EXPECT_EQ(whole(from_hex("02 04 00"), "a"), R"([{"x":2}])");
+  EXPECT_EQ(decoder_.unused_formats(), std::vector<std::string>{"b"});
+  EXPECT_EQ(whole(from_hex("02 04 00"), "b"), R"(["C"])");
+  EXPECT_EQ(whole(from_hex("00 00"), "b"),
+            "!does not match Avro schema route.avsc: it has 2 bytes, but the schema reads only 1");
+  EXPECT_NE(decoder_.set_format("c", RecordPart::value, file("route.avsc", route)).find("geo.Point differs between"),
+            std::string::npos);
+}
+
+TEST_F(Sources, SchemasInUseHaveALimit) {
+  const std::string large = std::string(point) + std::string(3 << 20, ' ');
+  ASSERT_EQ(decoder_.add_response({}, response("AVRO", large, R"(,"subject":"s","version":1)")), "");
+  for (int n = 1; n <= 11; ++n) {
+    use("AVRO", route, R"(,"references":[{"name":"geo.Point","subject":"s","version":1}])");
+    EXPECT_EQ(hex("00") == "[]", n <= 10) << value_.message;
+  }
+}
+
 TEST_F(Sources, ProtoFilesFindTheirImports) {
   if (!serde::has_protobuf()) GTEST_SKIP() << "this build has no Protobuf";
   file("shop/common/money.proto", "syntax = 'proto3'; package c; message Money { int32 cents = 1; }");
@@ -138,7 +161,7 @@ TEST_F(Sources, ProtoFilesFindTheirImports) {
   EXPECT_EQ(whole(from_hex("0a 02 08 07")), R"({"total":{"cents":7}})");
   EXPECT_EQ(with_id(9, "02 02  0a 02 08 07"), R"({"total":{"cents":7}})");
   EXPECT_EQ(decoder_.set_format("u", RecordPart::value, order + ":Odrer"),
-            order + ": it has no message Odrer, but First, Order");
+            order + ": it has no message Odrer; it has First, Order");
 }
 
 TEST_F(Sources, ARegistryIsAskedOnceForEachSchema) {

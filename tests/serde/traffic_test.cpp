@@ -76,6 +76,17 @@ TEST_F(Traffic, TwoRegistriesWithOneId) {
   EXPECT_TRUE(hex("00").starts_with("!is ambiguous"));
 }
 
+TEST_F(Traffic, OneServerWithTwoSchemasForOneId) {
+  exchange(get("/schemas/ids/1"), ok(avro("string")));
+  exchange(get("/schemas/ids/1"), ok(avro("int")));
+  exchange(with_body("POST /subjects/%3A.eu%3As/versions HTTP/1.1", avro("int")), ok(R"({"id":2})"));
+  exchange(get("/contexts/.us/schemas/ids/2"), ok(avro("string")));
+  for (const int id : {1, 2}) {
+    EXPECT_TRUE(knows(id));
+    EXPECT_TRUE(hex("00").starts_with("!is ambiguous"));
+  }
+}
+
 TEST_F(Traffic, ABrokenResponseIsReported) {
   exchange(get("/schemas/ids/1"), ok("{"));
   EXPECT_EQ(warnings_, std::vector<std::string>{"a captured response of the registry 10.0.0.1:8081 is not used: the "

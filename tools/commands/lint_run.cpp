@@ -85,6 +85,9 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   FileOutput baseline(context.diagnostics);
   if (live && !write_baseline_.empty() && !baseline.open(write_baseline_, true)) return status_input;
 
+  const auto needs_schemas = [](const std::string& id) { return find_rule(id) == find_rule("KP-SR-MISMATCH"); };
+  if (records.values == nullptr && std::ranges::any_of(options_.select, needs_schemas))
+    context.diagnostics.warning("", "KP-SR-MISMATCH checks nothing without --decode-values, --schemas or --registry");
   AnalyzerOptions analyzers{.report = false, .lint = options_, .records = records};
   analyzers.lint->streams = streams;
   if (live && streams && write_baseline_.empty()) analyzers.ends_when_full_ns = live_renewal_ns;

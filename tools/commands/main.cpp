@@ -138,6 +138,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   unfinished = &out;
   const std::unique_ptr<FileOutput, void (*)(FileOutput*)> until_here(&out, [](FileOutput*) { unfinished = nullptr; });
   int status = command->run(context);
+  if (status != status_usage && out.wanted()) values.finish(diagnostics);
   if (status != status_usage) status = std::max({status, inputs.status, captured, input.finish()});
   if (status == status_usage) {
     out.discard();

@@ -88,7 +88,10 @@ int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {
   const SchemaOptions& schemas = options.schemas;
   if (!schemas.any()) return status_done;
   decoder_ = std::make_unique<serde::SchemaDecoder>();
-  decoder_->set_warning_handler([&diagnostics](std::string_view message) { diagnostics.warning("", message); });
+  decoder_->set_warning_handler([&diagnostics](std::string_view message) {
+    const bool only_traffic = message.ends_with("not in the captured HTTP traffic");
+    diagnostics.warning("", std::string(message) + (only_traffic ? "; give --registry or --schemas" : ""));
+  });
   for (const std::string& folder : schemas.folders) {
     if (const std::string wrong = decoder_->add_folder(folder); !wrong.empty()) {
       diagnostics.error(folder, wrong);
@@ -113,6 +116,12 @@ int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {
   options.values = decoder_.get();
   options.streams = traffic_.get();
   return status_done;
+}
+
+void ValueSetup::finish(Diagnostics& diagnostics) const {
+  if (!decoder_) return;
+  for (const std::string& topics : decoder_->unused_formats())
+    diagnostics.warning("", fmt::format("the format for the topic '{}' was not used for any record", topics));
 }
 
 }  // namespace kparse::cli

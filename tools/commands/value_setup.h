@@ -42,6 +42,8 @@ class ValueSetup {
   /// Sets `options.values` and `options.streams`, which point into this object. Returns status_done, or the status to
   /// end with after it has printed the error.
   [[nodiscard]] int load(CommonOptions& options, Diagnostics& diagnostics);
+  /// After the command has run: warns of formats whose topics it did not meet.
+  void finish(Diagnostics& diagnostics) const;
 
  private:
   std::unique_ptr<serde::SchemaDecoder> decoder_;

@@ -15,6 +15,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kparse/stream_listener.h"
 #include "kparse/value_decoder.h"
@@ -23,14 +24,15 @@ namespace kparse::serde {
 
 /// What is past a limit gives an error that names it.
 namespace limits {
-inline constexpr int depth = 100;                       ///< Nesting of a value.
-inline constexpr std::size_t value_bytes = 64 << 20;    ///< Of a value, and of its JSON.
-inline constexpr std::size_t elements = 4'000'000;      ///< Fields, items and entries of a value.
-inline constexpr std::size_t schema_bytes = 4 << 20;    ///< Of one schema's text.
-inline constexpr std::size_t references = 256;          ///< Schemas that one refers to, directly or not.
-inline constexpr std::size_t schemas = 100'000;         ///< In all sources together.
-inline constexpr std::size_t stored_bytes = 256 << 20;  ///< Their texts together.
-inline constexpr std::size_t registry_misses = 1000;    ///< Unknown ids that a registry is asked for.
+inline constexpr int depth = 100;                        ///< Nesting of a value.
+inline constexpr std::size_t value_bytes = 64 << 20;     ///< Of a value, and of its JSON.
+inline constexpr std::size_t elements = 4'000'000;       ///< Fields, items and entries of a value.
+inline constexpr std::size_t schema_bytes = 4 << 20;     ///< Of one schema's text.
+inline constexpr std::size_t references = 256;           ///< Schemas that one refers to, directly or not.
+inline constexpr std::size_t schemas = 100'000;          ///< In all sources together.
+inline constexpr std::size_t stored_bytes = 256 << 20;   ///< Their texts together.
+inline constexpr std::size_t compiled_bytes = 32 << 20;  ///< The texts in use, each with all that it refers to.
+inline constexpr std::size_t registry_misses = 1000;     ///< Unknown ids that a registry is asked for.
 }  // namespace limits
 
 /// Whether this build has Protobuf. Without it, Protobuf values have an error that says so.
@@ -81,6 +83,8 @@ class SchemaDecoder final : public ValueDecoder {
   /// first that matches counts. `format` is "int32", "int64", "double", "uuid", "string" or another primitive, or a
   /// file: FILE.avsc, FILE.json, FILE.proto or FILE.proto:MESSAGE. Add folders and the registry first.
   [[nodiscard]] std::string set_format(std::string topics, RecordPart part, const std::string& format);
+  /// The `topics` of set_format() that no key or value has matched so far.
+  [[nodiscard]] std::vector<std::string> unused_formats() const;
   /// Called once for each cause of a problem, with a sentence that may contain control characters.
   void set_warning_handler(std::function<void(std::string_view)> handler);
 

@@ -25,7 +25,8 @@ class AvroReader {
     value(type);
     if (const std::size_t left = bytes_.size() - at_; left > 0) {
       outcome.problem = ValueProblem::mismatch;
-      outcome.detail = "it ends at byte " + std::to_string(at_) + " of " + std::to_string(bytes_.size());
+      outcome.detail =
+          "it has " + std::to_string(bytes_.size()) + " bytes, but the schema reads only " + std::to_string(at_);
     } else if (bad_text_) {
       outcome.problem = ValueProblem::incomplete;
       outcome.detail = "a string is not UTF-8";
@@ -144,8 +145,7 @@ class AvroReader {
   void value(const AvroType& type) {
     if (++elements_ > most_elements_) [[unlikely]]
       stop("it has more than " + std::to_string(most_elements_) + " elements", ValueProblem::limit);
-    // Long field names and scales must not blow up a short value either.
-    if (out_.size() > std::min(limits::value_bytes, 100 * most_elements_)) [[unlikely]]
+    if (out_.size() > most_json_bytes(bytes_.size())) [[unlikely]]
       stop("its JSON is too large", ValueProblem::limit);
     switch (type.kind) {
       case Kind::null:
@@ -198,9 +198,12 @@ class AvroSchema final : public CompiledSchema {
 
   void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) override {
     // A registry's serializers write a value of the schema "bytes" without its length.
-    if (payload.has_id && root_.kind == AvroType::Kind::bytes && root_.logical == AvroType::Logical::none)
-      return out.base64(payload.bytes);
+    if (payload.has_id && root_.kind == AvroType::Kind::bytes)
+      return root_.logical == AvroType::Logical::decimal ? write_avro_decimal(out, payload.bytes, root_.scale)
+                                                         : out.base64(payload.bytes);
     AvroReader(payload.bytes, out).read(root_, outcome);
+    // Deserializers ignore bytes at the end. But without an id, they are the only sign of a wrong schema.
+    if (!payload.has_id && outcome.problem == ValueProblem::mismatch) fail(outcome.problem, outcome.detail);
   }
 
  private:

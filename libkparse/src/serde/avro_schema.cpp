@@ -85,7 +85,8 @@ class AvroParser {
   }
 
   const AvroType& named(std::string_view name, const std::string& space) {
-    if (const AvroType* const simple = primitive(name)) return *simple;
+    if (const auto shared = primitives_.find(name); shared != primitives_.end()) return *shared->second;
+    if (const AvroType* const simple = primitive(name)) return *primitives_.emplace(name, simple).first->second;
     const std::array<std::string, 2> names = {qualified(name, space), std::string(name)};
     for (const std::string& full : names)
       if (const auto found = named_.find(full); found != named_.end()) return *found->second;
@@ -177,7 +178,7 @@ class AvroParser {
 
   Imports& imports_;
   std::deque<AvroType>& types_;
-  std::map<std::string, const AvroType*> named_;
+  std::map<std::string, const AvroType*, std::less<>> named_, primitives_;
   std::map<std::string, const Reference*> missing_;
   std::set<const SchemaText*> parsed_;
   const SchemaText* text_ = nullptr;

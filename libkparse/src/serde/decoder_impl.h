@@ -24,6 +24,7 @@ class SchemaDecoder::Impl {
   DecodedValue decode(std::string_view topic, const Record& record, RecordPart part);
   /// Passes a message on, unless this cause has had one.
   void warn(const std::string& cause, const std::string& message);
+  [[nodiscard]] std::vector<std::string> unused_formats() const;
   /// After a source was added.
   void forget_lookups() noexcept;
 
@@ -37,10 +38,12 @@ class SchemaDecoder::Impl {
     std::uint64_t store_changes = 0;
     std::chrono::steady_clock::time_point at;
     bool likely = true;
+    bool primitive = false;
   };
   struct TopicFormat {
     std::string topics;
     Resolved resolved;
+    bool used = false;
   };
   /// What a DecodedValue points to, and the format of the last topic.
   struct Part {
@@ -56,6 +59,7 @@ class SchemaDecoder::Impl {
   void look_up(const Framed& framed, Resolved& resolved);
   const Resolved* format_of(std::string_view topic, RecordPart part);
   DecodedValue decode_by_id(const Framed& framed, Part& part);
+  DecodedValue decode_window_key(const Framed& framed, Part& part);
   DecodedValue decode_by_format(const Resolved& format, Bytes bytes, const std::optional<Framed>& framed, Part& part);
   DecodedValue decode_with(const Resolved& resolved, const Payload& payload, Part& part);
   static DecodedValue attempt(CompiledSchema& schema, const std::string& label, const Payload& payload, Part& part);

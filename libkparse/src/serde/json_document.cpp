@@ -4,17 +4,22 @@
 #include <rapidjson/error/en.h>
 #include <rapidjson/memorystream.h>
 
+#include <algorithm>
+
 #include "serde/schema.h"
 
 namespace kparse::serde {
 namespace {
 
-std::string parse_error_text(rapidjson::ParseErrorCode code, std::size_t offset, std::size_t size) {
+std::string parse_error_text(rapidjson::ParseErrorCode code, std::size_t offset, std::string_view text) {
+  const std::size_t size = text.size();
   if (size == 0) return "it is empty, and so not JSON";
   if (offset >= size) return "the JSON ends early, at byte " + std::to_string(size);
   std::string reason = rapidjson::GetParseError_En(code);
   if (reason.ends_with('.')) reason.pop_back();
-  return "it is not JSON at byte " + std::to_string(offset) + " (" + reason + ")";
+  const auto breaks = std::count(text.begin(), text.begin() + offset, '\n');
+  const std::string place = breaks > 0 ? "in line " + std::to_string(breaks + 1) : "at byte " + std::to_string(offset);
+  return "it is not JSON " + place + " (" + reason + ")";
 }
 
 // NOLINTBEGIN(readability-identifier-naming): RapidJSON's names.
@@ -97,7 +102,7 @@ std::string parse_json(std::string_view text, JsonDocument& document) {
   rapidjson::MemoryStream stream(text.data(), text.size());
   document.ParseStream<flags, rapidjson::UTF8<>>(stream);
   if (!document.HasParseError()) return "";
-  return parse_error_text(document.GetParseError(), document.GetErrorOffset(), text.size());
+  return parse_error_text(document.GetParseError(), document.GetErrorOffset(), text);
 }
 
 std::size_t copy_json(std::string_view text, JsonWriter& out) {
@@ -111,7 +116,9 @@ std::size_t copy_json(std::string_view text, JsonWriter& out) {
   if (!result.IsError() && stream.Tell() < text.size())
     result.Set(rapidjson::kParseErrorDocumentRootNotSingular, stream.Tell());
   if (result.Code() == rapidjson::kParseErrorNumberTooBig) fail(ValueProblem::limit, "it has a number past 1e308");
-  if (result.IsError()) fail(ValueProblem::mismatch, parse_error_text(result.Code(), result.Offset(), text.size()));
+  if (result.Code() == rapidjson::kParseErrorStringUnicodeSurrogateInvalid)
+    fail(ValueProblem::incomplete, "a string has half of a surrogate pair");
+  if (result.IsError()) fail(ValueProblem::mismatch, parse_error_text(result.Code(), result.Offset(), text));
   return copier.values();
 }
 

@@ -155,11 +155,13 @@ class CurlRegistry final : public Registry {
   /// The body of an error is never quoted, because it may repeat the credentials.
   Response response_for(long status) {
     if (status == 200) return {Response::Kind::found, std::move(body_)};
-    if (status == 404) return {Response::Kind::not_found, ""};
+    // A registry's own error codes for what it lacks are 40401 to 40409.
+    if (status == 404 && body_.find("4040") != std::string::npos) return {Response::Kind::not_found, ""};
     const std::string returned = "returned HTTP status " + std::to_string(status);
     if (status == 401)
       return pause(returned + (options_.user.empty() && options_.token.empty() ? " (it needs credentials)"
                                                                                : " (it refuses the credentials)"));
+    if (status == 404) return failure(returned + " without a registry's error code (is the URL right?)");
     if (status == 403) return failure(returned + " (access is forbidden)");
     if (status == 429) return pause(returned + " (too many requests)");
     if (status == 503) return pause(returned + " (unavailable)");

@@ -8,7 +8,8 @@ namespace kparse::serde {
 namespace {
 
 bool is_response(const Json& json) {
-  return member_of(json, "schema") != nullptr || (integer_member(json, "id", -1) >= 0 && !member_of(json, "type"));
+  return member_of(json, "schema") != nullptr ||
+         (integer_member(json, "id", -1) >= 0 && member_of(json, "type") == nullptr);
 }
 
 RegisteredSchema read_response(const Json& json) {
@@ -37,7 +38,8 @@ std::string guess_schema_type(std::string_view text) {
   JsonDocument json;
   if (!parse_json(text, json).empty()) {
     const std::size_t first = text.find_first_not_of(" \t\r\n");
-    const bool broken_json = first == std::string_view::npos || text.find_first_of("{[\"") == first;
+    const bool broken_json = first == std::string_view::npos || text.find_first_of("{[\"") == first ||
+                             text.find("\"fields\"") != std::string_view::npos;
     return broken_json ? "AVRO" : "PROTOBUF";
   }
   if (!json.IsObject() || member_of(json, "fields") != nullptr) return "AVRO";
@@ -58,7 +60,10 @@ std::vector<RegisteredSchema> parse_responses(std::string_view json, bool may_be
       if (is_response(item)) responses.push_back(read_response(item));
   if (!responses.empty()) return responses;
   if (!may_be_bare) fail(ValueProblem::bad_schema, "it has no member \"schema\"");
-  responses.push_back({.schema = {.type = guess_schema_type(json), .text = std::string(json)}});
+  // A schema that is still in the quotes of its response, as `jq .schema` saves it.
+  const std::string_view quoted = string_of(&document);
+  const std::string_view text = quoted.find('{') != std::string_view::npos ? quoted : json;
+  responses.push_back({.schema = {.type = guess_schema_type(text), .text = std::string(text)}, .bare = true});
   return responses;
 }
 

@@ -16,6 +16,7 @@ struct RegisteredSchema {
   SchemaId id = {}, guid = {};
   std::string subject = {};
   std::int64_t version = -1;
+  bool bare = false;  ///< The text was the schema itself.
 };
 
 /// Escapes make a response longer than its schema.

@@ -17,11 +17,25 @@ constexpr std::size_t most_connections = 10'000, most_pending = 64, most_buffere
 /// What a request's URL says of the schema in the exchange.
 struct Route {
   RegisteredSchema known;
-  bool bare = false;  ///< The response is the schema itself.
+  std::string context;  ///< Of Confluent's registry, in which each has its own ids.
+  bool bare = false;    ///< The response is the schema itself.
 };
+
+/// From "/contexts/.NAME/", or from a subject ":.NAME:SUBJECT" in the path or the query.
+std::string context_of(const std::string& url) {
+  for (const std::string_view start : {"/contexts/.", "/contexts/:.", ":."}) {
+    const std::size_t at = url.find(start);
+    if (at == std::string::npos) continue;
+    const std::size_t name = at + start.size();
+    return url.substr(name, url.find_first_of(":/", name) - name);
+  }
+  return "";
+}
 
 /// Whatever precedes the known part of the path, such as /apis/ccompat/v7, is ignored.
 std::optional<Route> route_of(std::string_view url, bool post) {
+  Route route;
+  route.context = context_of(percent_decoded(url));
   url = url.substr(0, url.find('?'));
   std::vector<std::string> parts;
   for (std::size_t at = 0, end = 0; at < url.size(); at = end + 1) {
@@ -29,7 +43,6 @@ std::optional<Route> route_of(std::string_view url, bool post) {
     if (end > at) parts.push_back(percent_decoded(url.substr(at, end - at)));
   }
   const auto from_end = [&parts](std::size_t n) { return n < parts.size() ? parts[parts.size() - 1 - n] : ""; };
-  Route route;
   if (post) {
     if (from_end(1) == "subjects" || (from_end(2) == "subjects" && from_end(0) == "versions")) return route;
     return std::nullopt;
@@ -149,7 +162,7 @@ class RegistryTraffic final : public StreamListener {
           (known.id.form == SchemaId::Form::guid ? registered.guid : registered.id) = known.id;
         if (registered.subject.empty()) registered.subject = known.subject;
         if (registered.version < 0) registered.version = known.version;
-        registered.schema.origin = {Source::traffic, server};
+        registered.schema.origin = {Source::traffic, server + " " + exchange.route->context};
         (void)store_.add(std::move(registered), known.id.form != SchemaId::Form::none ? SchemaStore::Rank::by_id
                                                                                       : SchemaStore::Rank::by_subject);
       }

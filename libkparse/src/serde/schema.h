@@ -2,6 +2,7 @@
 // A schema as text, and compiled for decoding.
 #pragma once
 
+#include <algorithm>
 #include <compare>
 #include <cstdint>
 #include <memory>
@@ -26,6 +27,11 @@ struct Failure {
 /// The start of a name from a schema or a value, for a message.
 [[nodiscard]] inline std::string clipped(std::string_view text, std::size_t most = 120) {
   return text.size() <= most ? std::string(text) : std::string(text.substr(0, most)) + "...";
+}
+
+/// Long names in a schema must not blow up a short value.
+[[nodiscard]] constexpr std::size_t most_json_bytes(std::size_t value_bytes) noexcept {
+  return std::min(limits::value_bytes, 1'000'000 + 10'000 * value_bytes);
 }
 
 struct Reference {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "lint/schema_prefix.h"
 #include "serde/decoder_impl.h"
 
 namespace kparse::serde {
@@ -50,10 +51,19 @@ void SchemaDecoder::Impl::forget_lookups() noexcept {
   unknown_ids_ = 0;
 }
 
+std::vector<std::string> SchemaDecoder::Impl::unused_formats() const {
+  std::vector<std::string> unused;
+  for (const Part& part : parts_)
+    for (const TopicFormat& format : part.formats)
+      if (!format.used) unused.push_back(format.topics);
+  return unused;
+}
+
 void SchemaDecoder::Impl::set_format(std::string topics, RecordPart part, const std::string& format) {
   Resolved resolved;
   if (std::unique_ptr<CompiledSchema> primitive = make_primitive(format)) {
     resolved.label = "the format " + format;
+    resolved.primitive = true;
     resolved.schemas.push_back(std::move(primitive));
   } else {
     std::error_code ignored;
@@ -79,8 +89,11 @@ const SchemaDecoder::Impl::Resolved* SchemaDecoder::Impl::format_of(std::string_
   if (part.topic == topic) return part.format;
   part.format = nullptr;
   const std::string& name = part.topic.emplace(topic);
-  for (const TopicFormat& format : part.formats)
-    if (fnmatch(format.topics.c_str(), name.c_str(), 0) == 0) return part.format = &format.resolved;
+  for (TopicFormat& format : part.formats) {
+    if (fnmatch(format.topics.c_str(), name.c_str(), 0) != 0) continue;
+    format.used = true;
+    return part.format = &format.resolved;
+  }
   const auto file = sources.files.topics().find({name, which});
   if (file == sources.files.topics().end()) return nullptr;
   const auto [entry, added] = part.named_files.try_emplace(name);
@@ -187,6 +200,24 @@ DecodedValue SchemaDecoder::Impl::decode_by_id(const Framed& framed, Part& part)
   return value;
 }
 
+// Kafka Streams appends a window's start to its key, and then perhaps a sequence number or a second time.
+DecodedValue SchemaDecoder::Impl::decode_window_key(const Framed& framed, Part& part) {
+  const Bytes bytes = framed.payload.bytes;
+  for (const std::size_t size : {16U, 12U, 8U}) {
+    if (bytes.size() < size || !lint::is_time(bytes.last(size).data())) continue;
+    Framed inner = framed;
+    inner.payload.bytes = bytes.first(bytes.size() - size);
+    DecodedValue value = decode_by_id(inner, part);
+    if (value.problem != ValueProblem::none) continue;
+    value.problem = ValueProblem::incomplete;
+    value.message = part.message = "ends in the window of Kafka Streams at " +
+                                   std::to_string(load_be<std::int64_t>(bytes.last(size).data())) +
+                                   " ms, which is left out";
+    return value;
+  }
+  return decode_by_id(framed, part);
+}
+
 // People also name a schema file for a topic that has prefixes, because they have the file but not its id.
 DecodedValue SchemaDecoder::Impl::decode_by_format(const Resolved& format, Bytes bytes,
                                                    const std::optional<Framed>& framed, Part& part) {
@@ -198,7 +229,7 @@ DecodedValue SchemaDecoder::Impl::decode_by_format(const Resolved& format, Bytes
   if (!resolve(*framed).schemas.empty()) return decode_by_id(*framed, part);
   DecodedValue value = decode_with(format, framed->payload, part);
   value.id = framed->id;
-  return is_clean(value) || framed->likely ? value : decode_with(format, {bytes}, part);
+  return is_clean(value) || (framed->likely && !format.primitive) ? value : decode_with(format, {bytes}, part);
 }
 
 DecodedValue SchemaDecoder::Impl::decode(std::string_view topic, const Record& record, RecordPart which) {
@@ -212,6 +243,7 @@ DecodedValue SchemaDecoder::Impl::decode(std::string_view topic, const Record& r
       value = decode_by_format(*format, bytes, framed, part);
     } else if (framed) {
       value = decode_by_id(*framed, part);
+      if (which == RecordPart::key && value.problem == ValueProblem::mismatch) value = decode_window_key(*framed, part);
     }
   } catch (const Failure& failure) {
     cause_.clear();
@@ -253,6 +285,8 @@ void SchemaDecoder::set_registry(std::unique_ptr<Registry> registry) {
 std::string SchemaDecoder::set_format(std::string topics, RecordPart part, const std::string& format) {
   return failure_of([&] { impl_->set_format(std::move(topics), part, format); });
 }
+
+std::vector<std::string> SchemaDecoder::unused_formats() const { return impl_->unused_formats(); }
 
 void SchemaDecoder::set_warning_handler(std::function<void(std::string_view)> handler) {
   impl_->on_warning = std::move(handler);

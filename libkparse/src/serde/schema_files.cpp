@@ -46,19 +46,21 @@ std::string_view without_http_head(std::string_view text) {
 
 std::vector<RegisteredSchema> read_schemas(const fs::path& file) {
   const std::string content = read_text_file(file);
+  for (const char* other : {".avdl", ".avpr", ".avro", ".desc", ".pb", ".binpb"})
+    if (extension_of(file) == other) fail(ValueProblem::bad_schema, "only .avsc, .proto and .json files are read");
+  if (content.find_first_not_of(" \t\r\n") == std::string::npos) fail(ValueProblem::bad_schema, "it is empty");
   const std::string_view text = without_http_head(content);
   const std::string extension = extension_of(file);
   std::vector<RegisteredSchema> schemas;
   const bool is_json = text.find_first_of("{[\"") == text.find_first_not_of(" \t\r\n");
   if (!is_json && extension != ".json" && extension != ".avsc") {
-    schemas.push_back({.schema = {.type = "PROTOBUF", .text = std::string(text)}});
+    schemas.push_back({.schema = {.type = "PROTOBUF", .text = std::string(text)}, .bare = true});
   } else {
     schemas = parse_responses(text, true);
   }
   std::error_code ignored;
   for (RegisteredSchema& registered : schemas)
-    if (registered.schema.text == text)
-      registered.schema.file = fs::absolute(file, ignored).lexically_normal().string();
+    if (registered.bare) registered.schema.file = fs::absolute(file, ignored).lexically_normal().string();
   return schemas;
 }
 
@@ -79,6 +81,22 @@ std::string subject_in(const fs::path& path) {
   for (auto part = path.begin(); part != path.end(); ++part)
     if (*part == "subjects" && std::distance(part, path.end()) > 2) return percent_decoded(std::next(part)->string());
   return "";
+}
+
+/// The candidate that is the fewest folders away. Null if there is none. Throws a Failure if two are as near and
+/// differ.
+const SchemaText* nearest(const SchemaText& from, const std::vector<const SchemaText*>& candidates,
+                          const std::string& name) {
+  const auto distance = [&from](const SchemaText* other) {
+    const fs::path way = fs::path(other->file).lexically_relative(fs::path(from.file).parent_path());
+    return std::pair(std::ranges::count(way, fs::path("..")), std::distance(way.begin(), way.end()));
+  };
+  if (candidates.empty()) return nullptr;
+  const SchemaText* const best = *std::ranges::min_element(candidates, {}, distance);
+  for (const SchemaText* other : candidates)
+    if (distance(other) == distance(best) && other->text != best->text)
+      fail(ValueProblem::bad_schema, clipped(name) + " differs between " + best->file + " and " + other->file);
+  return best;
 }
 
 /// Sorted, and without hidden files and folders.
@@ -152,17 +170,18 @@ void SchemaFiles::add_folder(const fs::path& folder, const Warn& warn) {
   std::error_code ignored;
   if (fs::is_regular_file(folder, ignored)) fail(ValueProblem::bad_schema, "is a file, not a folder of schemas");
   const std::vector<fs::path> files = schema_files_in(folder);
-  bool reachable = false;
+  bool reachable = false, warned = false;
   for (const fs::path& file : files) {
     try {
       reachable = add_file(folder, file) || reachable;
     } catch (const Failure& failure) {
       warn(file.string() + " is not used: " + failure.detail);
+      warned = true;
     }
   }
   if (files.empty()) {
     warn(folder.string() + " has no .json, .avsc or .proto file");
-  } else if (!reachable) {
+  } else if (!reachable && !warned) {
     warn("no file in " + folder.string() +
          " names a schema id or a topic, as 17.avsc and orders-value.proto do, so they serve only as imports");
   }
@@ -184,14 +203,17 @@ const SchemaText* SchemaFiles::find_proto(const SchemaText& from, const fs::path
     }
   }
   const auto [first, last] = proto_files_.equal_range(import.filename().string());
-  for (auto it = first; it != last; ++it)
-    if (it->second->file.ends_with("/" + import.string())) return it->second;
-  return std::distance(first, last) == 1 && first->second != &from ? first->second : nullptr;
+  std::vector<const SchemaText*> same_path, same_name;
+  for (auto it = first; it != last; ++it) {
+    if (it->second->file == from.file) continue;
+    (it->second->file.ends_with("/" + import.string()) ? same_path : same_name).push_back(it->second);
+  }
+  return nearest(from, same_path.empty() ? same_name : same_path, import.string());
 }
 
 const SchemaText* SchemaFiles::find_avro(const SchemaText& from, const std::string& type) {
   const fs::path folder = fs::path(from.file).parent_path();
-  if (!folder.empty() && !avro_types_.contains(type) && searched_.insert(folder).second) {
+  if (!folder.empty() && searched_.insert(folder).second) {
     std::set<fs::path> neighbours;
     std::error_code error, ignored;
     for (fs::directory_iterator it(folder, error), end; !error && it != end; it.increment(error))
@@ -203,8 +225,10 @@ const SchemaText* SchemaFiles::find_avro(const SchemaText& from, const std::stri
       }
     }
   }
-  const auto found = avro_types_.find(type);
-  return found == avro_types_.end() ? nullptr : found->second;
+  const auto [first, last] = avro_types_.equal_range(type);
+  std::vector<const SchemaText*> candidates;
+  for (auto it = first; it != last; ++it) candidates.push_back(it->second);
+  return nearest(from, candidates, type);
 }
 
 const SchemaText* SchemaFiles::find_import(const SchemaText& from, const std::string& name) {

@@ -38,7 +38,7 @@ class SchemaFiles {
   const SchemaText* find_avro(const SchemaText& from, const std::string& type);
 
   SchemaStore& store_;
-  std::map<std::string, const SchemaText*> avro_types_;
+  std::multimap<std::string, const SchemaText*> avro_types_;
   std::multimap<std::string, const SchemaText*> proto_files_;  ///< By the last part of their path.
   std::set<std::filesystem::path> searched_;                   ///< Folders whose .avsc files are in avro_types_.
   std::map<std::pair<std::string, RecordPart>, const SchemaText*> topics_;

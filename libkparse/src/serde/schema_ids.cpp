@@ -21,6 +21,15 @@ std::optional<Framed> read_prefix(Bytes bytes) noexcept {
   return std::nullopt;
 }
 
+/// A time in milliseconds, or a MirrorMaker heartbeat, which is a version and the time of its record.
+bool is_time(Bytes bytes, const Record& record) noexcept {
+  if (bytes.size() == 8) return lint::is_time(bytes.data());
+  if (bytes.size() != 10 || !lint::is_time(bytes.data() + 2)) return false;
+  constexpr std::int64_t hour_ms = 3'600'000;
+  const auto time = load_be<std::int64_t>(bytes.data() + 2);
+  return record.timestamp > time - hour_ms && record.timestamp < time + hour_ms;
+}
+
 }  // namespace
 
 SchemaId guid_at(const std::uint8_t* bytes) noexcept {
@@ -82,7 +91,7 @@ std::optional<Framed> find_schema_id(const Record& record, RecordPart part) {
     if (!framed) fail(ValueProblem::unknown_schema, "has a header " + std::string(name) + " that holds no schema id");
     framed->payload = {bytes, true, framed->payload.bytes};
   } else if (framed) {
-    framed->likely = lint::schema_prefix(bytes) != 0;
+    framed->likely = framed->id.number > 0 && framed->id.number < lint::schema_id_limit && !is_time(bytes, record);
   }
   return framed;
 }

@@ -76,18 +76,30 @@ const SchemaText* SchemaSources::find_reference(const SchemaText& from, const Re
   for (const Source source : {Source::folder, Source::traffic})
     if (found == nullptr) found = store.find(reference, source);
   if (found == nullptr && !why.empty()) fail(ValueProblem::unavailable, why);
-  return found;
+  return charged(found);
 }
 
 const SchemaText* SchemaSources::find_file(const SchemaText& from, const std::string& name) {
-  return files.find_import(from, name);
+  return charged(files.find_import(from, name));
+}
+
+const SchemaText* SchemaSources::charged(const SchemaText* schema) {
+  if (schema != nullptr && (compiling_bytes_ += schema->text.size()) > limits::compiled_bytes - compiled_bytes_)
+    fail(ValueProblem::bad_schema, "the schemas in use have more than " + std::to_string(limits::compiled_bytes >> 20) +
+                                       " MiB, each with its references");
+  return schema;
 }
 
 std::unique_ptr<CompiledSchema> SchemaSources::compile(const SchemaText& schema, const std::string& message) {
-  if (schema.type == "AVRO") return compile_avro(schema, *this);
-  if (schema.type == "PROTOBUF") return compile_protobuf(schema, *this, message);
-  if (schema.type == "JSON") return compile_json_schema(schema);
-  fail(ValueProblem::bad_schema, "its type " + clipped(schema.type) + " is unknown");
+  compiling_bytes_ = 0;
+  (void)charged(&schema);
+  std::unique_ptr<CompiledSchema> compiled;
+  if (schema.type == "AVRO") compiled = compile_avro(schema, *this);
+  if (schema.type == "PROTOBUF") compiled = compile_protobuf(schema, *this, message);
+  if (schema.type == "JSON") compiled = compile_json_schema(schema);
+  if (!compiled) fail(ValueProblem::bad_schema, "its type " + clipped(schema.type) + " is unknown");
+  compiled_bytes_ += compiling_bytes_;
+  return compiled;
 }
 
 std::string SchemaSources::not_found() const {

@@ -40,9 +40,12 @@ class SchemaSources final : Imports {
   const SchemaText* find_file(const SchemaText& from, const std::string& name) override;
   /// Adds the response to the store, with what `known` says of it. Returns why the request failed, or "".
   std::string ask(const std::string& path, const RegisteredSchema& known);
+  /// Counts its text against limits::compiled_bytes, and returns it. It may be null.
+  const SchemaText* charged(const SchemaText* schema);
 
   std::map<std::string, FailedRequest> failed_;  ///< By path.
   std::size_t unlikely_requests_ = 0;
+  std::size_t compiled_bytes_ = 0, compiling_bytes_ = 0;
 };
 
 }  // namespace kparse::serde

@@ -35,11 +35,15 @@ void SchemaStore::index(const SchemaId& id, const Entry& entry) {
   if (!by_id_.contains(id.text())) count(index_entry_bytes);
   std::vector<Entry>& entries = by_id_[id.text()];
   const Origin& origin = entry.schema->origin;
-  // One registry may give a schema in several forms, but two files for one id may really differ.
   const auto same_origin = [&](const Entry& other) { return other.schema->origin == origin; };
+  // A registry gives a Protobuf schema as text or in base64. Other differences may be real.
+  const auto is_base64 = [](const SchemaText& schema) {
+    return schema.type == "PROTOBUF" && schema.text.find(';') == std::string::npos;
+  };
   const auto makes_needless = [&](const Entry& other) {
     if (!same_origin(other) || other.rank < entry.rank) return false;
-    return other.rank > entry.rank || origin.source != Source::folder || other.schema == entry.schema;
+    return other.rank > entry.rank || other.schema == entry.schema ||
+           is_base64(*other.schema) != is_base64(*entry.schema);
   };
   if (entries.size() >= most_origins || std::ranges::any_of(entries, makes_needless)) return;
   std::erase_if(entries, [&](const Entry& other) { return same_origin(other) && other.rank < entry.rank; });

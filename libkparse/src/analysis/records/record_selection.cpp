@@ -85,7 +85,10 @@ bool RecordSelection::content_matches(const Batch& batch, const Record& record) 
     };
     if (wanted.empty() || found_in(raw)) return true;
     const DecodedValue decoded = decode_part(decoder_, topic_, batch, record, part);
-    return decoded.decoded() && found_in(decoded.bytes());
+    // "null" is for tombstones, and would be in nearly every decoded value.
+    return decoded.decoded() && std::ranges::any_of(wanted, [&](const Wanted& one) {
+             return one.text != "null" && (one.*test)(decoded.bytes());
+           });
   };
   if (!matches(keys_, RecordPart::key, record.key, &Wanted::is_whole) ||
       !matches(values_, RecordPart::value, record.value, &Wanted::is_part))

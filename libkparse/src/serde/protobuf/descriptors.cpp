@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/descriptor.pb.h>
@@ -49,7 +50,8 @@ void check_brace_depth(const std::string& text) {
 
 /// Returns whether it was text.
 bool parse_proto_file(const std::string& text, pb::FileDescriptorProto& file) {
-  if (const std::optional<std::string> binary = from_base64(text); binary && !text.empty()) {
+  const std::string_view digits = std::string_view(text).substr(0, text.find_last_not_of(" \r\n") + 1);
+  if (const std::optional<std::string> binary = from_base64(digits); binary && !digits.empty()) {
     if (!file.ParseFromString(*binary)) fail(ValueProblem::bad_schema, "it is base64, but not a FileDescriptorProto");
     return false;
   }
@@ -86,9 +88,13 @@ void strip_message(pb::DescriptorProto& message) {
   message.clear_extension();
   message.clear_extension_range();
   message.clear_reserved_range();
-  for (int i = message.field_size() - 1; i >= 0; --i) {
-    message.mutable_field(i)->clear_options();
-    if (message.field(i).type() == pb::FieldDescriptorProto::TYPE_GROUP) message.mutable_field()->DeleteSubrange(i, 1);
+  for (pb::FieldDescriptorProto& field : *message.mutable_field()) {
+    field.clear_options();
+    if (field.type() != pb::FieldDescriptorProto::TYPE_GROUP) continue;
+    field.set_type(pb::FieldDescriptorProto::TYPE_BYTES);
+    field.clear_type_name();
+    if (field.label() == pb::FieldDescriptorProto::LABEL_REQUIRED)
+      field.set_label(pb::FieldDescriptorProto::LABEL_OPTIONAL);
   }
   for (pb::OneofDescriptorProto& oneof : *message.mutable_oneof_decl()) oneof.clear_options();
   for (pb::EnumDescriptorProto& type : *message.mutable_enum_type()) strip_enum(type);
@@ -103,6 +109,33 @@ void strip_file(pb::FileDescriptorProto& file) {
   file.clear_weak_dependency();
   for (pb::EnumDescriptorProto& type : *file.mutable_enum_type()) strip_enum(type);
   for (pb::DescriptorProto& message : *file.mutable_message_type()) strip_message(message);
+}
+
+bool has_same_fields(const pb::Descriptor& a, const pb::Descriptor& b) {
+  const auto shape = [](const pb::FieldDescriptor& field) {
+    return std::tuple(field.number(), field.name(), field.type(), field.label(), field.is_map(),
+                      field.message_type() != nullptr ? field.message_type()->full_name() : "");
+  };
+  if (a.field_count() != b.field_count()) return false;
+  for (int i = 0; i < a.field_count(); ++i) {
+    const pb::FieldDescriptor &ours = *a.field(i), &theirs = *b.field(i);
+    if (shape(ours) != shape(theirs)) return false;
+    if (ours.is_map() && !has_same_fields(*ours.message_type(), *theirs.message_type())) return false;
+  }
+  return true;
+}
+
+/// libprotobuf picks the JSON form of these types by their names alone, and may not end if the fields differ.
+void check_well_known_types(const pb::DescriptorPool& pool) {
+  for (const pb::FileDescriptor* file : well_known_files()) {
+    for (int i = 0; i < file->message_type_count(); ++i) {
+      const pb::Descriptor& known = *file->message_type(i);
+      if (known.well_known_type() == pb::Descriptor::WELLKNOWNTYPE_UNSPECIFIED) continue;
+      const pb::Descriptor* const own = pool.FindMessageTypeByName(known.full_name());
+      if (own != nullptr && !has_same_fields(known, *own))
+        fail(ValueProblem::bad_schema, "it redefines " + known.full_name());
+    }
+  }
 }
 
 class PoolBuilder {
@@ -142,7 +175,12 @@ class PoolBuilder {
     std::string missing;
     for (std::size_t i = 0; i < paths.size(); ++i) {
       if (!build_import(schema, paths[i])) {
-        if (paths[i] != "confluent/meta.proto") missing = clipped(missing + (missing.empty() ? "" : " or ") + paths[i]);
+        std::string name = paths[i];
+        if (const auto reference = std::ranges::find(schema.references, name, &Reference::name);
+            reference != schema.references.end())
+          name += " (version " + std::to_string(reference->version) + " of the subject " + reference->subject + ")";
+        if (name != "confluent/meta.proto")
+          missing = clipped(missing.append(missing.empty() ? "" : " or ") + name, 300);
         continue;
       }
       if (exported.contains(static_cast<int>(i))) file.add_public_dependency(file.dependency_size());
@@ -185,6 +223,7 @@ class PoolBuilder {
 ProtoFile build_descriptors(const SchemaText& schema, Imports& imports, pb::DescriptorPool& pool) {
   PoolBuilder builder(imports, pool);
   const ProtoFile file = builder.build(schema, "(schema)");
+  check_well_known_types(pool);
   // An Any may hold a well-known type that the schema does not import.
   if (pool.FindMessageTypeByName("google.protobuf.Any") != nullptr)
     for (const pb::FileDescriptor* known : well_known_files()) builder.add_well_known(*known);

@@ -2,6 +2,7 @@
 // Protobuf messages to ProtoJSON, through libprotobuf's dynamic messages.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 
@@ -24,6 +25,7 @@ class MessageJson {
 
  private:
   void measure(const google::protobuf::Descriptor& type, Bytes bytes, std::size_t offset, int depth);
+  std::size_t longest_symbol(const google::protobuf::FieldDescriptor& field);
   std::string normalized(const google::protobuf::Descriptor& type, Bytes bytes, int depth, Outcome& outcome);
   void inspect(google::protobuf::Message& message, int depth, Outcome& outcome);
   void inspect_any(google::protobuf::Message& any, int depth, Outcome& outcome);
@@ -31,7 +33,9 @@ class MessageJson {
   const google::protobuf::DescriptorPool& pool_;
   google::protobuf::DynamicMessageFactory factory_;
   std::unique_ptr<google::protobuf::util::TypeResolver> resolver_;
+  std::map<const google::protobuf::EnumDescriptor*, std::size_t> longest_symbols_;
   std::size_t elements_ = 0;
+  std::size_t name_bytes_ = 0, most_name_bytes_ = 0;  ///< Of the field names and enum symbols in the JSON.
 };
 
 }  // namespace kparse::serde

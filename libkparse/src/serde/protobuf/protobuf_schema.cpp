@@ -81,11 +81,11 @@ class ProtobufSchema final : public CompiledSchema {
     const pb::FileDescriptor& file = *file_.descriptor;
     if (file.message_type_count() == 0) fail(ValueProblem::bad_schema, "it has no message");
     if (name.empty()) return *file.message_type(0);
-    for (const std::string& full : {file.package() + "." + name, name})
+    for (const std::string& full : {file.package() + "." + name, name.substr(name.starts_with('.') ? 1 : 0)})
       if (const pb::Descriptor* const found = pool_.FindMessageTypeByName(full)) return *found;
     std::string names;
     for (int i = 0; i < file.message_type_count(); ++i) names += (i > 0 ? ", " : "") + file.message_type(i)->name();
-    fail(ValueProblem::bad_schema, "it has no message " + clipped(name) + ", but " + clipped(names));
+    fail(ValueProblem::bad_schema, "it has no message " + clipped(name) + "; it has " + clipped(names));
   }
 
   [[nodiscard]] std::vector<Reading> readings_of(const Payload& payload) const {
