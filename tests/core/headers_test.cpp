@@ -27,7 +27,7 @@ TEST(Umbrella, IncludesEveryCoreHeaderAndNoOther) {
     const std::string name = entry.path().filename();
     if (!name.ends_with(".h") || name == "kparse.h") continue;
     const bool included = umbrella.find("#include \"kparse/" + name + '"') != std::string::npos;
-    EXPECT_EQ(included, name != "tls.h" && name != "key_log.h" && name != "analysis.h") << name;
+    EXPECT_EQ(included, name != "tls.h" && name != "key_log.h" && name != "analysis.h" && name != "serde.h") << name;
   }
 }
 

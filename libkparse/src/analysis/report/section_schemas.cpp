@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The schemas of keys and values, by topic and producer.
+#include <algorithm>
 #include <map>
 #include <tuple>
 
@@ -80,7 +81,7 @@ void describe_schemas(Fields& f, const Report& report) {
 void text_schemas(Page& page, const Report& report) {
   std::vector<NamedSchema> lines = schema_lines(report);
   if (lines.empty()) return;
-  std::ranges::stable_partition(lines, [](const NamedSchema& named) { return named.row.undecoded > 0; });
+  std::stable_partition(lines.begin(), lines.end(), [](const NamedSchema& named) { return named.row.undecoded > 0; });
   Table table({{"Schemas of topic"},
                {"part"},
                {"id", Align::right},

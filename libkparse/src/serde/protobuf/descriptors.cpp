@@ -180,7 +180,7 @@ class PoolBuilder {
             reference != schema.references.end())
           name += " (version " + std::to_string(reference->version) + " of the subject " + reference->subject + ")";
         if (name != "confluent/meta.proto")
-          missing = clipped(missing.append(missing.empty() ? "" : " or ") + name, 300);
+          missing = clipped(missing.append(missing.empty() ? "" : " or ").append(name), 300);
         continue;
       }
       if (exported.contains(static_cast<int>(i))) file.add_public_dependency(file.dependency_size());
