@@ -2,6 +2,7 @@
 """--registry against a mock on the loopback interface."""
 
 import base64
+import contextlib
 import http.server
 import socket
 import ssl
@@ -129,12 +130,42 @@ class Registry(SerdeCase):
             closed.bind(("127.0.0.1", 0))
             self.assert_one_cause(self.decode(f"http://127.0.0.1:{closed.getsockname()[1]}"), "cannot be reached", 0)
 
-    def test_tls_is_verified(self):
+    def server_context(self):
         command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=test -keyout key.pem"
         command += " -out ca.pem -addext subjectAltName=IP:127.0.0.1"
         subprocess.run(command.split(), cwd=self.folder, check=True, capture_output=True)
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(self.folder / "ca.pem", self.folder / "key.pem")
+        return tls
+
+    def test_captured_https_needs_a_key_log(self):
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        to_server, to_client, steps = ssl.MemoryBIO(), ssl.MemoryBIO(), []
+        server = self.server_context().wrap_bio(to_server, to_client, server_side=True)
+        context.load_verify_locations(self.folder / "ca.pem")
+        context.keylog_filename = self.folder / "keys.log"
+        client = context.wrap_bio(to_client, to_server, server_hostname="127.0.0.1")
+
+        def act(side, sent, action):
+            with contextlib.suppress(ssl.SSLWantReadError):
+                action()
+            if data := sent.read():
+                sent.write(data)
+                steps.append({"from": side, "bytes": data.hex()})
+
+        for _ in range(2):
+            act("client", to_server, client.do_handshake)
+            act("server", to_client, server.do_handshake)
+        act("client", to_server, lambda: client.write(b"GET /schemas/ids/1 HTTP/1.1\r\n\r\n"))
+        to_client.read()
+        act("server", to_client, lambda: server.write(b"HTTP/1.1 200 OK\r\n\r\n" + INT))
+        connections = [{"steps": [produce([prefixed(1, b"\x02")])]}, {"server": "10.0.0.8:443", "steps": steps}]
+        capture = self.craft("https.pcapng", {"connections": connections})
+        self.assertIn("valueError", self.records("--decode-values", capture)[0])
+        self.assertEqual(self.records("--decode-values", "--keylog", "keys.log", capture)[0]["valueDecoded"], 1)
+
+    def test_tls_is_verified(self):
+        tls = self.server_context()
         tls.load_verify_locations(self.folder / "ca.pem")
         tls.verify_mode = ssl.CERT_REQUIRED
         url = self.serve(lambda _: (200, INT, {}), tls)
