@@ -119,6 +119,15 @@ class Commands(SerdeCase):
         (finding,) = self.lines("lint", "--select", "KP-SR-MISMATCH", "--format", "ndjson", "--decode-values", ORDERS)
         self.assertEqual((finding["clientId"], finding["topic"], finding["count"]), ("checkout", "orders", 1))
 
+    def test_a_producer_has_the_same_host_as_in_the_topics(self):
+        capture = self.craft(
+            "six.pcapng",
+            {"client": "[2001:db8::1]:50000", "server": "[2001:db8::9]:9092", "steps": [produce([prefixed(1, b"")])]},
+        )
+        report = json.loads(self.run_kparse("report", "--format", "json", "--decode-values", capture))
+        self.assertEqual([row["host"] for row in report["schemas"]], ["2001:db8::1"])
+        self.assertEqual(report["topics"][0]["producers"][0]["addresses"], ["2001:db8::1"])
+
     def test_redaction_removes_the_values(self):
         self.run_kparse("extract", "--api", "Produce", "--redact", "-o", "shared.pcapng", ORDERS)
         records = self.records("--schemas", SCHEMAS, "shared.pcapng")

@@ -26,7 +26,7 @@ void SchemaAnalyzer::begin_request(const ConversationInfo& connection, const Req
   if (request.api_key != api_key::produce) return;
   client_.null = request.client_id_null;
   client_.id = request.client_id;
-  host_ = without_port(connection.proxied.empty() ? connection.client : connection.proxied);
+  host_ = host_of(connection.client);
 }
 
 void SchemaAnalyzer::on_records(const RecordsSeen& seen) {
