@@ -61,6 +61,8 @@ foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders
   target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
 endforeach()
 
+target_link_libraries(kparse_analysis_parts PRIVATE PkgConfig::ZSTD)
+
 # The HTML report embeds its style sheet and script. Its content security policy allows them by their hashes.
 set(html ${analysis_sources}/analysis/html)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${html}/report.css ${html}/report.js)

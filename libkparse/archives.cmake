@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # The command is started once for each small capture, and loading twenty shared libraries takes longer than reading one.
-# So programs link the archive where one stands beside the shared library; the plugin does not: most archives can't be
-# part of a shared object.
+# So programs link the archive where one stands beside the shared library; shared objects do not, since most archives
+# can't be part of one.
 
 # kparse_link_archives(TARGET...): imported targets, and those that they need.
 function(kparse_link_archives)
@@ -11,14 +11,22 @@ function(kparse_link_archives)
       continue()
     endif()
     set_target_properties(${target} PROPERTIES KPARSE_ARCHIVE TRUE)
+    get_target_property(libraries ${target} INTERFACE_LINK_LIBRARIES)
+    if(NOT libraries)
+      set(libraries "")
+    endif()
+    # A target's location cannot depend on who links it. So the library moves to its dependencies, which can.
+    set(own "")
     foreach(property IMPORTED_LOCATION IMPORTED_LOCATION_NONE IMPORTED_LOCATION_RELEASE)
       get_target_property(location ${target} ${property})
       string(REGEX REPLACE "\\.so[0-9.]*$" ".a" archive "${location}")
-      if(location AND EXISTS "${archive}")
-        set_target_properties(${target} PROPERTIES ${property} "${archive}")
+      if(location AND NOT archive STREQUAL location AND EXISTS "${archive}")
+        file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/libempty.a CONTENT "!<arch>\n")
+        set_target_properties(${target} PROPERTIES ${property} ${PROJECT_BINARY_DIR}/libempty.a)
+        set(own "${location}")
       endif()
     endforeach()
-    get_target_property(libraries ${target} INTERFACE_LINK_LIBRARIES)
+    list(PREPEND libraries ${own})
     set(new)
     foreach(library ${libraries})
       string(REGEX REPLACE "\\.so[0-9.]*$" ".a" archive "${library}")

@@ -6,7 +6,7 @@ build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz
   libprotobuf-dev libprotoc-dev libhttp-parser-dev libcurl4-openssl-dev"
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd librdkafka-dev kcat openssl
-  tcpdump iproute2 python3-venv"
+  tcpdump iproute2 python3-venv python3-dev"
 browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/style/requirements.txt

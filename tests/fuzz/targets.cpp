@@ -9,7 +9,7 @@ std::span<const Target> targets() noexcept {
                                    {"packets", packets},       {"segments", segments}, {"encode", encode},     {"craft", craft},
                                    {"settings", settings},     {"summary", summary},   {"plugin", plugin},
                                    {"pasted", pasted},         {"option_values", option_values}, {"containers", containers},
-                                   {"fault_rules", fault_rules}, {"relay", relay},
+                                   {"fault_rules", fault_rules}, {"relay", relay}, {"saved_parts", saved_parts},
                                    {"avro_values", avro_values}, {"protobuf_values", protobuf_values},
                                    {"json_values", json_values}, {"registry_traffic", registry_traffic}};
   return all;

@@ -48,6 +48,8 @@ void craft(Bytes);
 void settings(Bytes);
 /// A serialised Summary: rendered, merged and serialised again.
 void summary(Bytes);
+/// The file of `report --save`, or the events in one: merged and rendered.
+void saved_parts(Bytes);
 /// The parsers of the Wireshark plugin.
 void plugin(Bytes);
 /// Text or bytes for `kparse decode`, through to the annotated view.

@@ -2,12 +2,12 @@
 # Fuzz targets. With any compiler: fuzz_test replays their corpora, fuzz_driver runs single files. With clang and
 # KPARSE_FUZZ: fuzz_TARGET for libFuzzer. run.sh does all of it.
 if(KPARSE_TOOLS)
-  set(targets frames dialogue lint messages payloads records codecs capture_file packets segments encode craft settings summary plugin
+  set(targets frames dialogue lint messages payloads records codecs capture_file packets segments encode craft settings summary saved_parts plugin
     pasted option_values containers fault_rules relay avro_values protobuf_values json_values registry_traffic)
   set(folder ${CMAKE_CURRENT_LIST_DIR})
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
-    ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
+    ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/parts.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
     ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp
     ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/segment_search.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector)

@@ -22,6 +22,7 @@ RUNS = {
     "lint": [["--all"], []],
     "audit": [[]],
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
+    "merge": None,      # tests/parts has it
     "man": None, "completions": None,
     "proxy": None,      # reads no capture
     "decrypt": None,    # copies the inside of TLS: no text of its own

@@ -83,8 +83,8 @@ class Linters:
             for file in source_files()
             if str(file) not in self.exempt and any((ROOT / file).is_relative_to(path) for path in wanted)
         )
-        self.cpp = [file for file in files if file.suffix in (".cpp", ".h")]
-        self.python = [file for file in files if file.suffix == ".py"]
+        self.cpp = [file for file in files if file.suffix in (".c", ".cpp", ".h")]
+        self.python = [file for file in files if file.suffix in (".py", ".pyi")]
         self.shell = [file for file in files if file.suffix == ".sh" or file.parent == Path(".ci")]
 
     def exempt_files(self) -> list[str]:

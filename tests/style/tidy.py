@@ -51,7 +51,9 @@ def clang_flags(command: str) -> tuple[str, ...]:
 
 def units_of_sources(build: Path) -> dict[Path, Unit]:
     units: dict[Path, Unit] = {}
-    for entry in json.loads((build / "compile_commands.json").read_text()):
+    # The tests of the Python package build its extension module as a project of its own.
+    lists = [build / "compile_commands.json", *build.glob("python/compile_commands.json")]
+    for entry in (entry for path in lists for entry in json.loads(path.read_text())):
         file = Path(entry["file"])
         sources = UNITY_INCLUDE.findall(file.read_text()) if file.parent.name == "Unity" else [entry["file"]]
         for source in sources:
@@ -128,6 +130,10 @@ class Tidy:
 
     def findings(self, files: set[Path]) -> list[str]:
         """Checks the source files, then the headers that none of them includes."""
+        module = ROOT / "tools/python"
+        if any(file.parent == module for file in files) and module / "module.cpp" not in self.units:
+            print("clang-tidy leaves out tools/python, which tests/python/environment.py has not built")
+            files = {file for file in files if file.parent != module}
         results = self.check_together(file for file in files if file.suffix == ".cpp")
         seen = {path for _, read in results for path in read}
         results += self.check_together(file for file in files - seen if file.suffix == ".h")

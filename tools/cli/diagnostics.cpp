@@ -18,7 +18,7 @@ std::string fit_to_standard_error(const std::string& line) {
 
 void Diagnostics::error(std::string_view file, std::string_view message) {
   errors_.fetch_add(1, std::memory_order_relaxed);
-  print(file, message);
+  print(file, message, true);
 }
 
 void Diagnostics::warning(std::string_view file, std::string_view message) {
@@ -42,13 +42,14 @@ void Diagnostics::release() noexcept {
   held_.clear();
 }
 
-void Diagnostics::print(std::string_view file, std::string_view message) {
-  std::string line = "kparse: ";
+void Diagnostics::print(std::string_view file, std::string_view message, bool error) {
+  std::string line = sink_ ? "" : "kparse: ";
   if (!file.empty()) {
     append_printable(line, file);
     line += ": ";
   }
   append_printable(line, message);
+  if (sink_) return sink_(error, std::move(line));
   line = fit_to_standard_error(line);
   const std::lock_guard lock(mutex_);
   if (holding_) {

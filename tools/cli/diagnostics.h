@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -24,6 +25,11 @@ class Diagnostics final : public DiagnosticHandler {
   Diagnostics() = default;
   Diagnostics(const Diagnostics&) = delete;
   Diagnostics& operator=(const Diagnostics&) = delete;
+
+  /// Gets each message in place of standard error: "FILE: what", printable and without a line feed.
+  using Sink = std::function<void(bool error, std::string message)>;
+  void redirect(Sink sink) { sink_ = std::move(sink); }
+  [[nodiscard]] bool redirected() const noexcept { return static_cast<bool>(sink_); }
 
   void set_quiet(bool quiet) noexcept { quiet_ = quiet; }
   void set_verbose(bool verbose) noexcept { verbose_ = verbose; }
@@ -52,8 +58,9 @@ class Diagnostics final : public DiagnosticHandler {
   void on_end() override { progress_.reset(); }
 
  private:
-  void print(std::string_view file, std::string_view message);
+  void print(std::string_view file, std::string_view message, bool error = false);
 
+  Sink sink_;
   std::mutex mutex_;
   std::atomic<bool> holding_{false};
   std::string held_;

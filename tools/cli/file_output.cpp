@@ -74,6 +74,10 @@ void FileOutput::drop_former_content() {
 }
 
 bool FileOutput::deliver(std::string_view text) {
+  if (string_ != nullptr) {
+    string_->append(text);
+    return true;
+  }
   drop_former_content();
   if (std::exchange(may_page_, false) && is_terminal()) {
     diagnostics_.hold();

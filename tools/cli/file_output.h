@@ -27,6 +27,12 @@ class FileOutput final : public Output {
   /// `in_place`: a file is written under its own name from the start, so that it can be followed while it grows.
   [[nodiscard]] bool open(const std::string& path, bool in_place = false);
 
+  /// Appends to `text`, which must outlive this object, in place of a file.
+  void open_string(std::string& text) noexcept {
+    reset(true);
+    string_ = &text;
+  }
+
   template <class... Args>
   void print(fmt::format_string<Args...> format, Args&&... args) {
     print_to(*this, format, std::forward<Args>(args)...);
@@ -60,6 +66,7 @@ class FileOutput final : public Output {
   std::string target_;     ///< what is replaced: path_ with symbolic links followed
   std::string temporary_;  ///< "" when the file is written directly
   int fd_ = -1;
+  std::string* string_ = nullptr;
   Pager pager_;
   int pager_fd_ = -1;
   bool may_page_ = false;

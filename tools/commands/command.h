@@ -4,6 +4,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,9 @@ struct Context {
   FileOutput& out;  ///< committed after run(), unless run() discarded it or returned status_usage
   Diagnostics& diagnostics;
   LiveFeed* feed = nullptr;  ///< With -i. It is also `options.live`.
+  // For a command that runs inside another program.
+  std::optional<std::string_view> input = {};  ///< What decode and encode read, in place of their arguments.
+  FieldVisitor* rows = nullptr;                ///< Gets the rows of records, frames and lint, in place of `out`.
 
   [[nodiscard]] bool color() const noexcept { return wants_color(options.color, out.is_terminal()); }
   /// Columns of the terminal that the output goes to, or 0 if it goes elsewhere.

@@ -117,7 +117,7 @@ class Decode final : public Command {
     MessageHints hints{.version = job_.version, .header = job_.header, .size_prefix = frame_};
     if (job_.what == DecodeWhat::message && !job_.name.empty())
       if (const std::string wrong = resolve_hints(hints); !wrong.empty()) return usage_error(context, "decode", wrong);
-    if (inputs_.empty() && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");
+    if (inputs_.empty() && !context.input && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");
     std::vector<Paste> pastes;
     if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;
     DecodePrinter printer(context, decoder, records);

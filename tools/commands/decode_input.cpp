@@ -54,6 +54,10 @@ int read_argument(Context& context, const std::string& argument, bool binary, Pa
 }  // namespace
 
 int read_decode_input(Context& context, std::vector<std::string> arguments, bool binary, std::vector<Paste>& readings) {
+  if (context.input) {
+    readings = {{"binary", {std::string(*context.input)}}};
+    return status_done;
+  }
   if (arguments.empty() || arguments == std::vector<std::string>{""}) arguments = {"-"};
   // Bytes that were pasted without quotes arrive in pieces.
   constexpr std::size_t shortest_message = 12;

@@ -90,7 +90,7 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
     std::string label = several ? fmt::format("message {}", &found - &first + 1) : "";
     if (found.message != nullptr) label += fmt::format("{}{}", several ? ", " : "", found.message->name);
     if (annotate_ && &found != &first) context_.out.write('\n');
-    status = std::max(status, print(found, !stated, label));
+    status = std::max(status, print(found, !stated || context_.input, label));
     if (status == status_usage) return status;
     if (found.message == nullptr)
       context_.diagnostics.error(

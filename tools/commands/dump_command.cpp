@@ -19,7 +19,7 @@ class DumpCommand final : public Command {
                 "kparse dump --format ndjson --records batches *.pcap | jq 'select(.error)'\n"
                 "kparse dump --api JoinGroup --client checkout node1.pcap",
             .formats = {Format::text, Format::ndjson},
-            .takes = Takes::captures | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas};
+            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas};
   }
 
   void add_options(CLI::App& app) override {

@@ -74,7 +74,8 @@ class Encode final : public Command {
     std::error_code none;
     const bool given = input_.find_first_not_of(" \t\n") != std::string::npos &&
                        input_[input_.find_first_not_of(" \t\n")] == '{' && !std::filesystem::exists(input_, none);
-    if (given) {
+    if (context.input) input_ = *context.input;
+    if (given || context.input) {
       text.assign(input_.begin(), input_.end());
       input_ = job_.name;
     } else {

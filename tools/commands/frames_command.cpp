@@ -22,7 +22,7 @@ class FramesCommand final : public Command {
                         "kparse frames --format ndjson *.pcap | jq 'select(.size > 1e6)'\n"
                         "A > marks a request and a < a response. The column conn has the number for --conversation.\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
-            .takes = Takes::captures | Takes::secrets};
+            .takes = Takes::captures | Takes::split | Takes::secrets};
   }
 
   void add_options(CLI::App& app) override {

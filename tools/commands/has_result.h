@@ -10,4 +10,10 @@ namespace kparse::cli {
   return context.options.format != Format::text || !read_nothing(summary.run);
 }
 
+/// The text of a report has these sentences itself.
+inline void warn_of_unmatched(Context& context, const Summary& summary) {
+  if (context.options.format == Format::text) return;
+  for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
+}
+
 }  // namespace kparse::cli

@@ -6,6 +6,7 @@
 #include "cli/whole_file.h"
 #include "commands/option_kinds.h"
 #include "commands/parse.h"
+#include "kparse/analysis/rows.h"
 
 namespace kparse::cli {
 
@@ -46,6 +47,7 @@ int run_listing(Context& context, ListingOptions listing) {
   listing.bytes = o.bytes;
   listing.records = o.record_options(headers.decoder());
   listing.records_as = o.records;
+  if (context.rows != nullptr) return exit_status(list_rows(o.captures, o, listing, *context.rows));
   return exit_status(list(o.captures, o, listing, context.out));
 }
 

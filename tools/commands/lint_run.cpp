@@ -10,6 +10,7 @@
 #include "commands/finding_stream.h"
 #include "commands/live_input.h"
 #include "commands/own_input.h"
+#include "kparse/analysis/rows.h"
 
 namespace kparse::cli {
 
@@ -70,8 +71,9 @@ bool LintRun::fails(const Findings& found) const {
 void LintRun::show(Context& context, Summary& summary) const {
   Findings& found = summary.shards.front().findings.value();
   found.known = std::erase_if(found.findings, [this](const Finding& f) { return known_.has(f); });
-  if (context.options.format == Format::ndjson)
+  if (context.options.format == Format::ndjson || context.rows != nullptr)
     for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
+  if (context.rows != nullptr) return (void)exit_status(describe_rows(summary, RowKind::findings, *context.rows));
   context.show(summary, {.view = View::findings, .all = all_, .list_infos = lists_infos()});
 }
 
@@ -79,7 +81,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   const Format format = context.options.format;
   const bool live = context.feed != nullptr;
   const bool streams =
-      (format == Format::text || format == Format::ndjson) &&
+      context.rows == nullptr && (format == Format::text || format == Format::ndjson) &&
       (live || (context.options.output_file.empty() && std::ranges::any_of(context.options.captures, is_pipe)));
   // Opened now, because a live capture drops the right to create it.
   FileOutput baseline(context.diagnostics);

@@ -10,6 +10,7 @@
 #include "cli/words.h"
 #include "commands/option_kinds.h"
 #include "commands/parse.h"
+#include "pipeline/connection_split.h"
 #include "pipeline/not_seen.h"
 
 namespace kparse::cli {
@@ -73,6 +74,7 @@ std::string check_input_arguments(const CLI::App& app, Command& command, CommonO
   if (!o.recording.path.empty() && resolved(o.recording.path) == resolved(o.output_file))
     return "-w and -o name the same file";
   if (!(command.info().takes & Takes::captures)) return command.check_arguments(o);
+  if (std::string wrong = wrong_with(o.split); !wrong.empty()) return wrong;
   if (o.interface.name.empty()) {
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})
       if (app.count(name) > 0) return fmt::format("{} is for a live capture: add -i INTERFACE", name);

@@ -22,6 +22,7 @@ inline constexpr const char* reading = "Reading captures";
 inline constexpr const char* live = "Live capture";
 inline constexpr const char* values = "Record values";
 inline constexpr const char* filters = "Filters";
+inline constexpr const char* split = "Splitting the work";
 inline constexpr const char* limits = "Limits";
 }  // namespace option_group
 

@@ -10,6 +10,7 @@
 #include "commands/option_kinds.h"
 #include "commands/parse.h"
 #include "commands/schema_find.h"
+#include "commands/split_options.h"
 #include "kparse/draft_headers.h"
 #include "pipeline/selection_values.h"
 
@@ -223,6 +224,7 @@ void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, cons
     add_interface_options(app, options);
   }
   if (takes & (Takes::recording | Takes::captures)) add_recording_options(app, options);
+  if (takes & Takes::split) add_split_options(app, options.split);
   if (takes & Takes::separate)
     app.add_flag("--separate", options.separate, "Write one report for each capture")->group(reading);
   if (takes & (Takes::limits | Takes::captures)) add_limit_options(app, options);

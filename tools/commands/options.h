@@ -69,6 +69,7 @@ enum class Takes : std::uint16_t {
   filters = 256,       ///< --api, --topic, --group, --client; implied by `captures`
   recording = 512,     ///< -w, --ring, --duration; implied by `captures`
   schemas = 1024,      ///< --schemas, --registry, --value-schema, and with traffic --decode-values
+  split = 2048,        ///< --shard, --captured-on, --captured-hosts
   headers = register_file | drafts,
   values = bytes | limits,
 };

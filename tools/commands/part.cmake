@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Commands, in the order of `kparse --help`: each is commands/NAME_command.cpp, which defines make_NAME_command().
-set(kparse_commands report top proxy frames dump records decode encode schema headers xerial groups txns trace diff lint audit rules decrypt craft extract
+set(kparse_commands report merge top proxy frames dump records decode encode schema headers xerial groups txns trace diff lint audit rules decrypt craft extract
   man completions)
 
 set(declarations "")

@@ -29,7 +29,7 @@ class RecordsCommand final : public Command {
                 "> %o offset     %T record time in ms       %R value size in 4 bytes\n"
                 "> %c client id  %C capture time  %n packet  %v produce or fetch\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
-            .takes = Takes::captures | Takes::values | Takes::secrets | Takes::headers | Takes::schemas};
+            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas};
   }
 
   void add_options(CLI::App& app) override {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // kparse report: what happened in these captures.
+#include <unistd.h>
+
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,9 +13,9 @@
 
 #include "commands/command.h"
 #include "commands/has_result.h"
-#include "commands/header_setup.h"
-#include "commands/lint_setup.h"
-#include "kparse/analysis/pipeline.h"
+#include "commands/option_kinds.h"
+#include "commands/own_input.h"
+#include "commands/report_setup.h"
 #include "render/json_renderer.h"
 
 namespace kparse::cli {
@@ -26,82 +29,91 @@ class ReportCommand final : public Command {
                         "  kparse report --format html -o report.html capture.pcapng\n"
                         "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
                         "  kparse report --topic orders --client checkout capture.pcap.gz\n"
-                        "  kparse report --separate broker1.pcap broker2.pcap\n",
+                        "  kparse report --separate broker1.pcap broker2.pcap\n"
+                        "  kparse report --shard 0/4 --save part0.kps big.pcap    # for kparse merge\n",
             .formats = {Format::text, Format::json, Format::html},
-            .takes = Takes::captures | Takes::limits | Takes::separate | Takes::headers | Takes::schemas};
+            .takes = report_takes};
   }
 
   void add_options(CLI::App& app) override {
     app_ = &app;
-    app.add_flag("--brief", brief_, "Print only the counts, without incidents, findings or the timeline (several times faster)")
-        ->group("Output");
-    app.add_flag("--details", detailed_,
-                 "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
-                 "network problems")
-        ->group("Output");
-    app.add_flag("--all", all_, "List every table row and header name, not only the first few")->group("Output");
-    asked_lint_ = app.add_flag("--lint,!--no-lint", lint_,
-                               "Include lint findings (default: on, except with --brief)")
-                      ->group("Output");
-    rules_.add(app);
-    config_.add(app);
+    add_value(app,
+              {"--save", "FILE", "Also save the summary, for kparse merge. With -, it is written in place of the report",
+               option_group::split, "a file name"},
+              [this](const std::string& text) { return !(save_ = text).empty(); });
+    setup_.add_options(app);
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (save_.empty()) return app_->count("--max-events") > 0 ? "--max-events needs --save" : "";
+    if (options.separate) return "--save and --separate cannot be used together";
+    if (save_ == "-" && !options.output_file.empty()) return "--save - writes no report for -o";
+    if (save_ == "-" && ::isatty(STDOUT_FILENO) == 1) return "--save - writes binary data: redirect it to a file";
+    std::error_code ignored;
+    const auto resolved = [&](const std::string& name) {
+      return std::filesystem::weakly_canonical(std::filesystem::absolute(name, ignored), ignored);
+    };
+    for (const std::string& other : {options.output_file, options.recording.path})
+      if (!other.empty() && resolved(other) == resolved(save_)) return "--save names the same file as another output";
+    return "";
   }
 
   int run(Context& context) override {
-    HeaderSetup headers;
-    if (const int wrong = headers.load(context)) return wrong;
-    LintOptions rules;
     if (context.options.separate && context.options.format == Format::html) {
       context.diagnostics.error("", "--format html writes one page: leave out --separate, or run kparse once for each capture");
       return status_usage;
     }
-    if (asked_lint_->count() == 0) lint_ = rules_.given() || !brief_;
-    if (lint_) {
-      findings::Config config;
-      if (!config_.load(context, config)) return status_usage;
-      if (const int wrong = rules_.load(context, "report", config, rules)) return wrong;
-    }
-    AnalyzerOptions analyzers{.incidents = !brief_,
-                              .timeline = !brief_,
-                              .details = detailed_,
-                              .records = context.options.record_options(headers.decoder()),
-                              .headers = &headers.names};
-    if (lint_) analyzers.lint = rules;
-    if (context.options.separate) return run_separately(context, analyzers);
+    if (const int wrong = setup_.load(context)) return wrong;
+    if (context.options.separate) return run_separately(context);
+    if (!save_.empty()) return run_and_save(context);
     Summary summary;
-    const int status = analyze(context, analyzers, context.options.captures, summary);
+    const int status = analyze(context, context.options.captures, summary);
     if (status != status_usage && has_result(context, summary)) context.show(summary, view());
     return status;
   }
 
  private:
-  bool detailed_ = false, lint_ = false, brief_ = false, all_ = false;
-  CLI::Option* asked_lint_ = nullptr;
+  ReportSetup setup_;
+  std::string save_;
   const CLI::App* app_ = nullptr;
-  RuleOptions rules_;
-  ConfigOptions config_;
 
-  [[nodiscard]] RenderOptions view() const {
-    RenderOptions how{.all = all_, .without_findings = brief_ ? "With --brief, incidents and findings are skipped, and all counts include replication traffic." : ""};
-    for (const char* name : {"--filter", "--port", "--host", "--conversation", "--from", "--to", "--api", "--topic", "--group", "--client"}) {
-      const CLI::Option* const option = app_->get_option_no_throw(name);
-      if (option == nullptr) continue;
-      for (const std::string& value : option->results()) how.selection.insert(how.selection.end(), {name, value});
-    }
-    return how;
-  }
+  [[nodiscard]] RenderOptions view() const { return setup_.view(); }
 
-  static int analyze(Context& context, const AnalyzerOptions& analyzers, const std::vector<std::string>& captures,
-                     Summary& summary) {
-    PipelineOptions options = context.options;
-    options.warns_of_not_seen = false;  // the report has it
-    const int status = exit_status(Pipeline(options, analyzers).run(captures, summary));
-    if (context.options.format != Format::text)
-      for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
+  int analyze(Context& context, const std::vector<std::string>& captures, Summary& summary) const {
+    const int status = setup_.analyze(context, captures, summary);
+    warn_of_unmatched(context, summary);
     return status;
   }
 
-  int run_separately(Context& context, const AnalyzerOptions& analyzers) {
+  /// `--save a.pcap b.pcap` is an easy slip.
+  [[nodiscard]] bool would_replace_capture(Context& context) const {
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(save_, ignored)) return false;
+    CaptureFiles file({save_});
+    if (Packet packet; !file.next(packet)) return false;
+    context.diagnostics.error(save_, "is a capture, which --save would replace; name a file for the summary");
+    return true;
+  }
+
+  int run_and_save(Context& context) {
+    if (is_own_input(save_, context.options.key_logs, context.diagnostics) || would_replace_capture(context))
+      return status_usage;
+    FileOutput file(context.diagnostics);
+    if (!file.open(save_)) return status_input;
+    Part part;
+    const int status = setup_.analyze(context, part);
+    if (status == status_usage) return status;
+    if (!read_nothing(part.summary.run)) {
+      (void)exit_status(save_part(part, file));
+      if (!file.commit()) return status_input;
+    }
+    if (save_ == "-") return status;
+    warn_of_unmatched(context, part.summary);
+    if (has_result(context, part.summary)) context.show(part.summary, view());
+    return status;
+  }
+
+  int run_separately(Context& context) {
     int status = status_done;
     JsonRenderer json(context.out);
     const bool as_json = context.options.format == Format::json;
@@ -113,7 +125,7 @@ class ReportCommand final : public Command {
     for (const std::string& capture : context.options.captures) {
       if (!context.out.wanted()) break;
       Summary summary;
-      const int of_capture = analyze(context, analyzers, {capture}, summary);
+      const int of_capture = analyze(context, {capture}, summary);
       if (of_capture == status_usage) return status_usage;
       status = std::max(status, of_capture);
       if (as_json) {

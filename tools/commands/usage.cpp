@@ -19,7 +19,9 @@ int usage(const std::string& command, std::string_view message) {
 
 int usage_error(Context& context, std::string_view command, std::string_view message) {
   context.out.discard();
-  return usage(std::string(command), message);
+  if (!context.diagnostics.redirected()) return usage(std::string(command), message);
+  context.diagnostics.error("", message);
+  return status_usage;
 }
 
 }  // namespace kparse::cli

@@ -98,9 +98,22 @@ struct Finding {
   /// occurrence.
   bool harmless = false;
 
+  /// How later occurrences are folded into this finding. It is for merge_findings(), and no output shows it.
+  struct Folding {
+    std::string key;          ///< Occurrences with different keys stay apart.
+    std::int64_t peak = 0;    ///< The occurrence with the highest one gives the message. It has no unit.
+    bool any_client = false;  ///< Occurrences of different clients are one finding.
+    bool settled = false;     ///< No finding on another connection can replace it.
+  };
+  Folding folding{};
+
   /// Severity::info if it is harmless, and otherwise the rule's severity.
   [[nodiscard]] Severity severity() const noexcept { return harmless ? Severity::info : rule->severity; }
 };
+
+/// Folds the findings of several linters that saw different connections, and orders them as Linter::finish() does. Their
+/// stamps and connection numbers must be on one scale. `cluster` names topic ids. Throws std::bad_alloc.
+[[nodiscard]] std::vector<Finding> merge_findings(std::vector<Finding> findings, const Cluster& cluster);
 
 /// A table that was full: the rule says nothing of what found no place in it, or nothing at all where that could matter.
 struct LintLimit {

@@ -10,6 +10,8 @@ namespace kparse::capture {
   switch (decoder_.decode(p, segment_)) {
     case Decoded::tcp:
       ++stats_.tcp;
+      if (keeps && !keeps(segment_)) [[unlikely]]
+        break;
       segment_.stored = static_cast<std::uint32_t>(p.data.size());
       segment_.missing = p.wire_length - std::min(p.wire_length, segment_.stored);
       segment_.view = p.view;

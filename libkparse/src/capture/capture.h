@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,6 +35,8 @@ class Capture {
 
   /// See Timeline. Before open().
   [[nodiscard]] std::string filter(std::string expression) { return timeline_.filter(std::move(expression)); }
+  /// If set, segments for which it is false are dropped before TCP.
+  std::function<bool(const Segment&)> keeps;
   void open() { timeline_.open(); }
   /// One packet. Null: that was the last; finish() is next.
   const Packet* step();

@@ -20,6 +20,17 @@ bool beyond_connections(RuleScope s) noexcept {
   return s == RuleScope::client || s == RuleScope::group || s == RuleScope::topic;
 }
 
+/// Finding::Folding::peak is a whole number, and some peaks are ratios.
+constexpr double peak_scale = 1000;
+
+void rename_topic(Finding& f, std::string_view name) {
+  Text shown;
+  shown << Quoted{name, 249};
+  if (const std::size_t at = f.message.find(f.topic); at != f.message.npos)
+    f.message.replace(at, f.topic.size(), std::move(shown).take());
+  f.topic = name;
+}
+
 bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() || b.empty() || a == b; }
 
 }  // namespace
@@ -189,35 +200,55 @@ void FindingTable::name_topics(const TopicNames& names) {
   places_.clear();
   for (Row& r : std::exchange(rows_, {})) {
     Finding& f = r.finding;
-    if (const std::string_view name = names.learnt_since(f.topic); !name.empty()) {
-      Text shown;
-      shown << Quoted{name, 249};
-      if (const std::size_t at = f.message.find(f.topic); at != f.message.npos)
-        f.message.replace(at, f.topic.size(), std::move(shown).take());
-      f.topic = name;
-    }
-    const std::string key = joined({f.rule->id, r.any_client ? "" : client_of(r.host, f), f.topic, f.group, r.cause,
-                                    name_of(f.severity())});
-    const auto [place, first] = places_.try_emplace(key, rows_.size());
-    if (first) {
-      rows_.push_back(std::move(r));
-      continue;
-    }
-    Row& kept = rows_[place->second];
-    kept.finding.count += f.count;
-    for (const Stamp& at : f.places)
-      if (kept.finding.places.size() < Finding::max_places) kept.finding.places.push_back(at);
-    if (r.peak <= kept.peak && !r.renewed) continue;
-    kept.finding.message = std::move(f.message);
-    kept.finding.error_code = f.error_code;
+    if (const std::string_view name = names.learnt_since(f.topic); !name.empty()) rename_topic(f, name);
+    fold(std::move(r));
   }
+}
+
+void FindingTable::fold(Row&& r) {
+  Finding& f = r.finding;
+  const std::string key = joined({f.rule->id, r.any_client ? "" : client_of(r.host, f), f.topic, f.group, r.cause,
+                                  name_of(f.severity())});
+  const auto [place, first] = places_.try_emplace(key, rows_.size());
+  if (first) return rows_.push_back(std::move(r));
+  Row& kept = rows_[place->second];
+  kept.finding.count += f.count;
+  std::vector<Stamp>& places = kept.finding.places;
+  places.insert(places.end(), f.places.begin(), f.places.end());
+  std::stable_sort(places.begin() + 1, places.end(), before);
+  places.resize(std::min(places.size(), Finding::max_places));
+  if (r.peak <= kept.peak && !r.renewed) return;
+  kept.peak = std::max(kept.peak, r.peak);
+  kept.finding.message = std::move(f.message);
+  kept.finding.error_code = f.error_code;
+}
+
+void FindingTable::add_finished(Finding f) {
+  static constexpr std::span<const std::string_view> nothing;
+  Row r;
+  r.number = rule_number(f.rule->id);
+  r.peak = static_cast<double>(f.folding.peak) / peak_scale;
+  r.any_client = f.folding.any_client;
+  r.host = without_port(f.proxied.empty() ? f.client : f.proxied);
+  r.cause = f.folding.key;
+  r.instead = f.folding.settled ? &nothing : &f.rule->instead;
+  f.order = rows_.size();
+  r.finding = std::move(f);
+  fold(std::move(r));
 }
 
 std::vector<Finding> FindingTable::take() {
   const std::vector<char> gone = explained();
   std::vector<Finding> all;
-  for (std::size_t i = 0; i < rows_.size(); ++i)
-    if (!gone[i]) all.push_back(std::move(rows_[i].finding));
+  for (std::size_t i = 0; i < rows_.size(); ++i) {
+    if (gone[i]) continue;
+    Row& r = rows_[i];
+    r.finding.folding = {.key = std::move(r.cause),
+                         .peak = r.peak > 0 ? static_cast<std::int64_t>(std::min(r.peak * peak_scale, 9e18)) : 0,
+                         .any_client = r.any_client,
+                         .settled = r.instead != &r.finding.rule->instead};
+    all.push_back(std::move(r.finding));
+  }
   rows_.clear();
   places_.clear();
   recent_ = {};
@@ -230,3 +261,22 @@ std::vector<Finding> FindingTable::take() {
 }
 
 }  // namespace kparse::lint
+
+namespace kparse {
+
+std::vector<Finding> merge_findings(std::vector<Finding> findings, const Cluster& cluster) {
+  std::unordered_map<std::string, std::string_view> names;
+  cluster.each_topic([&](const auto& id, const std::string& name) { names.emplace(uuid_text(id.data()), name); });
+  std::ranges::stable_sort(findings, lint::before, [](const Finding& f) { return f.places.front(); });
+  const auto table = std::make_unique<lint::FindingTable>(findings.size());
+  for (Finding& f : findings) {
+    if (const auto named = names.find(f.topic); named != names.end()) {
+      if (f.rule->id == "KP-TOPIC-ID-UNKNOWN") continue;
+      lint::rename_topic(f, named->second);
+    }
+    table->add_finished(std::move(f));
+  }
+  return table->take();
+}
+
+}  // namespace kparse

@@ -27,6 +27,8 @@ class FindingTable {
 
   /// Just before take(): topic ids give way to the names that came later, and what is the same then is folded.
   void name_topics(const TopicNames&);
+  /// Adds a finding from another table's take(). Add the earliest first, and do not mix this with add().
+  void add_finished(Finding);
   /// Without those that a more exact finding stands for. Ordered. Once.
   [[nodiscard]] std::vector<Finding> take();
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
@@ -44,6 +46,8 @@ class FindingTable {
   bool look_up(const RuleInfo&, int number, const Place&, const Conn*, std::string_view api, const Stamp& at);
   bool again(std::size_t row, const Place&, const Stamp& at);
   std::uint32_t number_of_client(const Conn&);
+  /// Adds the row, or folds it into an equal one that was added this way.
+  void fold(Row&&);
   /// By row: a finding of a rule that is to be told instead holds for it.
   [[nodiscard]] std::vector<char> explained() const;
 

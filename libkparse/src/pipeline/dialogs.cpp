@@ -10,17 +10,17 @@
 namespace kparse::analysis {
 namespace {
 
-/// The default listener, and the ports that Kafka's own examples and container set-ups use beside it.
-bool is_usual_port(std::uint16_t port) noexcept {
-  return (port >= 9092 && port <= 9094) || (port < 32768 && port % 10000 == 9092);
-}
-
 /// TCP streams to dialogs.
 class DialogTable final : public Dialogs, capture::Waits::Owner {
  public:
   DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
-              StreamFacts& facts, StreamListener* streams)
-      : ports_(options.ports), tls_(tls), cluster_(cluster), observer_(observer), shared_(coverage, facts) {
+              StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split)
+      : split_(split),
+        ports_(options.ports),
+        tls_(tls),
+        cluster_(cluster),
+        observer_(observer),
+        shared_(coverage, facts) {
     if (streams != nullptr) tap_.emplace(*streams, tls);
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
@@ -45,6 +45,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 
   void on_open(capture::Conn& c, const Stamp&) override {
     if (!shared_.coverage.selection().admits(c)) return;
+    if (split_ != nullptr && !split_->in_shard(c.sender(0), c.sender(1))) return;
     auto slot = static_cast<std::uint32_t>(slots_.size());
     if (free_slots_.empty()) {
       slots_.emplace_back();
@@ -142,6 +143,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     return reinterpret_cast<Dialog*>(static_cast<std::uintptr_t>(c.user));
   }
 
+  const ConnectionSplit* const split_;
   const PortSet& ports_;
   TlsShared& tls_;
   Cluster& cluster_;
@@ -159,8 +161,8 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 
 std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Cluster& cluster,
                                       Coverage& coverage, Observer& observer, StreamFacts& facts,
-                                      StreamListener* streams) {
-  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams);
+                                      StreamListener* streams, const ConnectionSplit* split) {
+  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams, split);
 }
 
 }  // namespace kparse::analysis

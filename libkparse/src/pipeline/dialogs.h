@@ -9,6 +9,7 @@
 #include "kparse/analysis/run_stats.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
+#include "pipeline/connection_split.h"
 #include "pipeline/coverage.h"
 #include "pipeline/tls_gate.h"
 
@@ -25,6 +26,7 @@ class Dialogs : public capture::StreamHandler {
 
 /// The arguments must outlive the result.
 [[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Cluster&, Coverage&, Observer&,
-                                                    StreamFacts&, StreamListener* streams = nullptr);
+                                                    StreamFacts&, StreamListener* streams = nullptr,
+                                                    const ConnectionSplit* split = nullptr);
 
 }  // namespace kparse::analysis

@@ -23,14 +23,18 @@ struct EventSource::Pass {
         filter(selects && (source.options_.filter.any() || source.options_.from_ns || source.options_.to_ns)
                    ? std::make_unique<Filter>(source.options_, source.cluster_, observer)
                    : nullptr),
+        split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
         dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts,
-                             selects && source.can_read_twice() ? nullptr : source.options_.streams)),
-        reading(source.options_, source.files_, *dialogs, tls, source.more_.side_work) {}
+                             selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get())),
+        reading(source.options_, source.files_, *dialogs, tls, source.more_.side_work) {
+    if (split && split->by_host()) reading.keep_only([this](const capture::Segment& s) { return split->keeps(s); });
+  }
 
   ReadingTls tls;
   Coverage coverage;
   StreamFacts facts;
   std::unique_ptr<Filter> filter;
+  std::unique_ptr<ConnectionSplit> split;
   std::unique_ptr<Dialogs> dialogs;
   Reading reading;
 };
@@ -95,6 +99,7 @@ void EventSource::advance(std::int64_t time_ns) { pass_->reading.advance(time_ns
 
 void EventSource::complete(RunStats& stats) const {
   stats.streams = pass_->facts;
+  if (pass_->split) pass_->split->add_to(stats);
   stats.topic_ids.limit = cluster_.limit();
   stats.topic_ids.left_out = cluster_.left_out();
   stats.names_cut = cluster_.names_cut();

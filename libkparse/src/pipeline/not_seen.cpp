@@ -124,7 +124,7 @@ bool hides_data(TlsSealed reason) noexcept {
 }
 
 void explain(RunStats& stats) {
-  stats.not_seen.clear();
+  stats.not_seen = stats.merged.missing;
   add_connections(stats.connections, stats.not_seen);
   add_packets(stats, stats.not_seen);
   add_files(stats, stats.not_seen);

@@ -46,6 +46,8 @@ class Reading {
   void read_files(bool loud);
   /// While read_files() reads PipelineOptions::live, it calls this after advance(). False ends the reading.
   std::function<bool(std::int64_t time_ns)> on_tick;
+  /// TCP gets only the segments for which `keeps` is true.
+  void keep_only(std::function<bool(const capture::Segment&)> keeps) { reader_.keeps = std::move(keeps); }
   void feed(Packet);
   /// See TcpTable.
   void pause() { reader_.pause(); }

@@ -75,6 +75,22 @@ struct NamedTopicId {
   std::string name;
 };
 
+/// Which connections one of several runs analyses, so that each connection is in exactly one. See parts.h.
+struct Split {
+  /// Of runs over the same files, this is number `shard` of `shards`, counted from 0. The connections between one
+  /// client host and one server address are in the same shard, and so are the copies of a connection that NAT leaves.
+  std::uint32_t shard = 0, shards = 1;
+  /// For runs over the files of different hosts: the IP addresses of the host on which these files were captured.
+  std::vector<std::string> captured_on = {};
+  /// The IP addresses of all hosts that have a run. A connection belongs to the run of its server, or to that of its
+  /// client if the server has none. Loopback connections belong to the run that sees them.
+  std::vector<std::string> captured_hosts = {};
+
+  [[nodiscard]] bool any() const noexcept {
+    return shard != 0 || shards != 1 || !captured_on.empty() || !captured_hosts.empty();
+  }
+};
+
 /// Whatever the pointers refer to must outlive the Pipeline. All of them may be null.
 struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): designated initialisers rely on the order
   FilterOptions filter = {};
@@ -119,6 +135,7 @@ struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): d
   /// Gets the bytes of all TCP connections that pass `packet_filter`, once. Files are then read twice, and it has seen
   /// all of them before the first event. With a pipe, a live source or feed(), it gets them as they come.
   StreamListener* streams = nullptr;
+  Split split = {};
 };
 
 }  // namespace kparse::analysis

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kparse/analysis/capture_stats.h"
@@ -57,6 +58,23 @@ struct StreamFacts {
   std::uint64_t unordered = 0;   ///< events that left the queue early, because it had grown too large
 };
 
+/// With Split::captured_hosts: the traffic that another host's capture should have too. Merging compares the two.
+struct SharedTraffic {
+  static constexpr std::size_t max_rows = 20'000;
+  /// TCP payload in bytes, by the client's "ip" and the server's "ip:port".
+  using Volumes = std::map<std::pair<std::string, std::string>, std::uint64_t>;
+  Volumes left;                ///< Not analysed, because it belongs to another host's run.
+  Volumes kept;                ///< Analysed, with a client on another of the hosts.
+  std::uint64_t left_out = 0;  ///< Packets beyond max_rows.
+};
+
+/// What merge_parts() says of its result. The sentences are printable.
+struct MergeFacts {
+  std::uint64_t parts = 0;           ///< 0: not the result of merge_parts().
+  std::vector<std::string> caveats;  ///< Where the result may differ from that of a single run.
+  std::vector<NotSeen> missing;      ///< What no part has. RunStats::not_seen repeats it.
+};
+
 /// What was read, whatever was asked of it.
 struct RunStats {
   std::vector<capture::FileInfo> inputs;
@@ -79,6 +97,8 @@ struct RunStats {
   std::vector<std::string> unmatched;  ///< printable sentences on options that select nothing
   std::vector<std::string> unmatched_names;  ///< likewise on single values of an option that selects something
   Drops drops;
+  SharedTraffic shared;
+  MergeFacts merged;
 
   /// No Kafka message reached the command, so an empty result proves nothing.
   [[nodiscard]] bool analysed_nothing() const noexcept { return connections.kafka == 0 || !unmatched.empty(); }

@@ -43,7 +43,7 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 7;
+  static constexpr int format_version = 8;
 
   RunStats run;
   TopicNames topic_names;
@@ -59,7 +59,7 @@ struct Summary {
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.
   /// Both must come from the same analyzers, unless one is empty; otherwise the result is bad_argument and nothing
-  /// changes. After out_of_memory this summary is empty.
+  /// changes. After out_of_memory this summary is empty. To join what crosses connections too, see parts.h.
   Status merge(Summary&& other) noexcept;
 
   /// Writes the summary as one JSON document, with everything that merge() and the renderers need. It is a storage

@@ -23,7 +23,7 @@ std::vector<Stamp> packets_of(const Finding& f) {
   return packets;
 }
 
-void describe(Fields& f, const Finding& finding) {
+void describe(Fields& f, const Finding& finding, bool every_member) {
   const Stamp& first = finding.places.front();
   f.text("rule", finding.rule->id);
   f.text("severity", kparse::name_of(finding.severity()));
@@ -32,7 +32,7 @@ void describe(Fields& f, const Finding& finding) {
   f.time("time", first.time_ns);
   f.count("conversation", finding.conversation, finding.in_conversation);
   f.text_or_null("client", finding.client);
-  if (!finding.proxied.empty()) f.text("proxied", finding.proxied);
+  if (every_member || !finding.proxied.empty()) f.text_or_null("proxied", finding.proxied);
   f.text_or_null("server", finding.server);
   f.text_or_null("clientId", finding.client_id);
   f.text_or_null("api", finding.api);

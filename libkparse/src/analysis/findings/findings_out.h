@@ -36,7 +36,7 @@ struct Found {
 /// What is missing, a sentence each: findings that were too many, tables that were full.
 [[nodiscard]] std::vector<std::string> unsaid(const Findings&);
 
-void describe(Fields&, const Finding&);
+void describe(Fields&, const Finding&, bool every_member = false);
 /// The member "findings".
 void describe_list(Fields&, const Findings&);
 /// The same, and "known", "leftOut" and "limits".

@@ -100,8 +100,9 @@ void append_names(JsonWriter& w, const char* key, const std::vector<std::string>
   w.end_array();
 }
 
-void append_tls(JsonWriter& w, const TlsInfo& t) {
-  w.key("tls");
+}  // namespace
+
+void write_tls(JsonWriter& w, const TlsInfo& t) {
   w.begin_object();
   append_text(w, "version", tls_version_text(t.version));
   append_text(w, "cipher", t.version == 0 ? std::string() : tls_suite_text(t.suite));
@@ -128,8 +129,6 @@ void append_tls(JsonWriter& w, const TlsInfo& t) {
   }
   w.end_object();
 }
-
-}  // namespace
 
 void append_request_members(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c,
                             const Request& r) {
@@ -225,7 +224,9 @@ void append_other_members(JsonWriter& w, const std::vector<std::string>& capture
   if (what == "TLS") {
     w.key("decrypted");
     w.boolean(c.tls != nullptr && c.tls->opened());
-    if (c.tls != nullptr) append_tls(w, *c.tls);
+    if (c.tls == nullptr) return;
+    w.key("tls");
+    write_tls(w, *c.tls);
   }
 }
 

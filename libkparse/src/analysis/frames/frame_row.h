@@ -26,9 +26,21 @@ struct FrameRow {
   std::string_view client_id = {};
   const FrameSummary* content = nullptr;  ///< Of a request or response.
   Error error = {};
+
+  // Only typed rows have these.
+  bool offset_exact = true, has_client_id = false, cut = false;
+  std::optional<std::int64_t> header_version = {};
+  std::uint32_t request_file = 0;
+  std::int16_t guess = -1;
+  std::string_view mechanism = {};
+  std::optional<Bytes> token = {};  ///< Of the kind "sasl", unless it is redacted.
 };
 
 /// Lists are joined by spaces.
 void describe(Fields& f, const FrameRow& row);
+/// With every member of the JSON lines: see kparse/analysis/rows.h.
+void describe_typed(Fields& f, const FrameRow& row);
+/// The placeholder row for describe_typed().
+void describe_typed_columns(Fields& f);
 
 }  // namespace kparse::analysis

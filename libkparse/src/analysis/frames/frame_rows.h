@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "analysis/frames/frame_summary.h"
+#include "kparse/analysis/fields.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/analysis/output.h"
 #include "kparse/enums.h"
@@ -15,6 +16,7 @@ namespace kparse::analysis {
 /// What the writer of a listing needs. All of it must outlive the writer.
 struct ListingSetup : ListingOptions {
   const std::vector<std::string>& captures;
+  FieldVisitor* rows = nullptr;  ///< Gets typed rows in place of the output: see kparse/analysis/rows.h.
 };
 
 class MessageSelection;
@@ -31,6 +33,7 @@ class FrameRows {
 
 [[nodiscard]] std::unique_ptr<FrameRows> make_frame_json(const ListingSetup&, Output&);
 [[nodiscard]] std::unique_ptr<FrameRows> make_frame_text(const ListingSetup&, Output&);
+/// Also for ListingSetup::rows.
 [[nodiscard]] std::unique_ptr<FrameRows> make_frame_csv(const ListingSetup&, Output&);
 
 /// The observer that writes `kparse dump`.

@@ -3,6 +3,7 @@
 // incidents afterwards. To add one, write its file and list it in detectors.def.
 #pragma once
 
+#include <array>
 #include <memory>
 #include <string_view>
 #include <vector>
@@ -35,6 +36,15 @@ class Tracker : public Observer {
 struct Detector {
   std::unique_ptr<Tracker> (*start)(const Exchanges&, Log&, AnalyzerSet&);
   void (*judge)(Facts&, std::vector<Candidate>&);
+  /// What the tracker must see at once. A merge of saved summaries joins the episodes of a tracker that needs only
+  /// single connections, and runs the others again on the saved events.
+  enum class Scope : std::uint8_t {
+    connection,
+    server,   ///< All connections of a server, with their TCP segments.
+    cluster,  ///< All connections, without segments.
+  };
+  Scope scope = Scope::connection;
+  std::array<std::string_view, 4> signals = {};  ///< For the wider scopes: the names of all that it records.
 };
 
 template <class T>

@@ -251,6 +251,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace hot_partition_detail
 
-const Detector hot_partition{start<hot_partition_detail::Watcher>, hot_partition_detail::judge};
+const Detector hot_partition{start<hot_partition_detail::Watcher>,
+                             hot_partition_detail::judge, Detector::Scope::cluster,
+                             {hot_partition_detail::skewed.name, signals::written.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -358,6 +358,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace open_transaction_detail
 
-const Detector open_transaction{start<open_transaction_detail::Watcher>, open_transaction_detail::judge};
+const Detector open_transaction{start<open_transaction_detail::Watcher>,
+                                open_transaction_detail::judge, Detector::Scope::cluster,
+                                {open_transaction_detail::held.name, open_transaction_detail::holds.name,
+                                 open_transaction_detail::idle.name, open_transaction_detail::endings.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -23,8 +23,10 @@ bool InternalDecoder::decode_control(const Record& r) {
   Error ignored;
   members_.begin_object();
   members_.key("valueDecoded");
+  const std::size_t from = members_.size();
   const bool decoded = dump().payload(members_, "control-value", 0, r.control_type, r.value, ignored);
   if (!members_.ok()) throw_no_memory();
+  if (decoded) value_ = {from, members_.size()};
   if (!decoded) members_.clear();
   return false;
 }
@@ -34,11 +36,15 @@ bool InternalDecoder::decode_record(const Record& r) {
   w.begin_object();
   std::size_t before = w.size();
   w.key("keyDecoded");
+  std::size_t from = w.size();
   const InternalDecoded key = decode_internal_key(dump(), w, topic_, r.key);
+  if (key.done) key_ = {from, w.size()};
   if (!key.done) w.truncate(before);
   before = w.size();
   w.key("valueDecoded");
+  from = w.size();
   const InternalDecoded value = decode_internal_value(dump(), w, topic_, r.key, r.value);
+  if (value.done) value_ = {from, w.size()};
   if (!value.done) w.truncate(before);
   if (!w.ok()) throw_no_memory();
   return value.secret && !show_secrets_;

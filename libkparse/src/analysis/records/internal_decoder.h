@@ -8,6 +8,7 @@
 
 #include "kparse/json.h"
 #include "kparse/records.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse::analysis {
 
@@ -20,6 +21,7 @@ class InternalDecoder {
   /// Control records are Kafka's own in any topic. Others cost nothing where the topic isn't internal.
   bool decode(const Batch& b, const Record& r) {
     members_.clear();
+    key_ = value_ = {};
     if (b.control) [[unlikely]] return decode_control(r);
     return internal_ && decode_record(r);
   }
@@ -29,7 +31,17 @@ class InternalDecoder {
     return members_.size() > 1 ? members_.view().substr(1) : std::string_view{};
   }
 
+  /// Of the last record: the JSON of its key or value, or "".
+  [[nodiscard]] std::string_view decoded(RecordPart part) const {
+    const Place& place = part == RecordPart::key ? key_ : value_;
+    return members_.view().substr(place.from, place.to - place.from);
+  }
+
  private:
+  struct Place {
+    std::size_t from = 0, to = 0;
+  };
+
   bool decode_record(const Record&);
   bool decode_control(const Record&);
   JsonDump& dump();
@@ -38,6 +50,7 @@ class InternalDecoder {
   bool internal_ = false;
   std::string topic_;
   std::unique_ptr<JsonDump> dump_;  ///< made for the first that is internal
+  Place key_, value_;               ///< in members_
   JsonWriter members_;              ///< of an open object
 };
 

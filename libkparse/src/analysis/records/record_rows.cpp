@@ -1,15 +1,26 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/record_rows.h"
 
+#include <array>
+
 #include "analysis/records/record_json.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis {
 
 RecordRows::RecordRows(FieldVisitor& visitor, const std::vector<std::string>& captures, BytesAs bytes,
-                       bool show_secrets, RecordExtras extras)
-    : f_(visitor, captures), bytes_(bytes), extras_(extras), internal_(show_secrets) {
-  RecordRows::record({}, {}, {});
+                       bool show_secrets, RecordExtras extras, Form form)
+    : f_(visitor, captures), form_(form), bytes_(bytes), extras_(extras), internal_(show_secrets) {
+  if (form == Form::flat) RecordRows::record({}, {}, {});
+}
+
+void RecordRows::describe_typed_columns(FieldVisitor& visitor) {
+  const std::vector<std::string> captures;
+  constexpr std::array<std::uint8_t, 2> empty_header = {0, 0};
+  Record record;
+  record.header_count = 1;
+  record.headers = empty_header;
+  RecordRows(visitor, captures, BytesAs::text, false, {}, Form::typed).record({}, record, {});
 }
 
 void RecordRows::begin_field(const RecordsPlace& place) {
@@ -17,6 +28,8 @@ void RecordRows::begin_field(const RecordsPlace& place) {
   place_.conversation = place.conversation.number;
   place_.client = place.conversation.client;
   place_.server = place.conversation.server;
+  place_.translated_client = place.conversation.translated_client;
+  place_.translated_server = place.conversation.translated_server;
   place_.client_id = place.client_id;
   place_.client_id_null = place.client_id_null;
   place_.via = place.via;
@@ -62,19 +75,52 @@ void RecordRows::describe_content(const Batch& batch, const Record& record) {
   scratch_.clear();
   write_headers(scratch_, batch, record, bytes_, extras_.draft);
   f_.add("headers", FieldType::json, written());
-  if (!extras_.recognise) return;
+  if (extras_.recognise) describe_carrier(batch, record);
+}
+
+void RecordRows::describe_typed_content(const Batch& batch, const Record& record) {
+  const auto binary = [this](std::string_view name, Bytes bytes) {
+    f_.add(name, FieldType::binary, text(bytes), bytes.data() != nullptr && bytes_ != BytesAs::nothing);
+  };
+  binary("key", record.key);
+  if (internal_.decode(batch, record) && bytes_ != BytesAs::nothing) {
+    f_.add("value", FieldType::binary, std::string_view("(redacted)"));
+  } else {
+    binary("value", record.value);
+  }
+  f_.nest("headers", Nesting::list, [&] {
+    HeaderReader reader(record);
+    for (RecordHeader header; reader.next(header);) {
+      f_.object({}, [&] {
+        f_.text("name", header.name);
+        binary("value", header.value);
+      });
+    }
+  });
+  describe_carrier(batch, record);
+  f_.text_or_null("draft", batch.draft && extras_.draft != nullptr ? extras_.draft->profile_name() : "");
+  f_.text_or_null("translatedClient", place_.translated_client);
+  f_.text_or_null("translatedServer", place_.translated_server);
+}
+
+void RecordRows::describe_carrier(const Batch& batch, const Record& record) {
   scratch_.clear();
-  if (!batch.control && !internal_.internal()) write_carriers(scratch_, record, bytes_);
+  if (extras_.recognise && !batch.control && !internal_.internal()) write_carriers(scratch_, record, bytes_);
   f_.add("carrier", FieldType::json, written(), !written().empty() && written() != "null");
 }
 
 void RecordRows::describe_decoded(const Batch& batch, const Record& record, RecordPart part) {
-  const DecodedValue value = decode_part(extras_.values, place_.topic, batch, record, part);
+  static const DecodedValue nothing;
+  std::optional<DecodedValue> decoded;
+  if (extras_.values != nullptr) decoded = decode_part(extras_.values, place_.topic, batch, record, part);
+  const DecodedValue& value = decoded ? *decoded : nothing;
   const bool key = part == RecordPart::key;
-  f_.add(key ? "keyDecoded" : "valueDecoded", FieldType::json, value.json, value.decoded());
+  const std::string_view own = form_ == Form::typed ? internal_.decoded(part) : std::string_view();
+  f_.add(key ? "keyDecoded" : "valueDecoded", FieldType::json, own.empty() ? value.json : own,
+         value.decoded() || !own.empty());
   scratch_.clear();
-  write_schema(scratch_, value);
-  f_.add(key ? "keySchema" : "valueSchema", FieldType::json, written(), written() != "{}");
+  if (decoded) write_schema(scratch_, value);
+  f_.add(key ? "keySchema" : "valueSchema", FieldType::json, written(), decoded && written() != "{}");
   f_.text(key ? "keyError" : "valueError", value.message, value.failed());
   f_.text(key ? "keyWarning" : "valueWarning", value.message, value.decoded() && !value.message.empty());
 }
@@ -96,8 +142,8 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     f_.text("control", batch.control ? control_type_name(record.control_type) : std::string_view(), batch.control);
     f_.integer("keySize", size_of(record.key));
     f_.integer("valueSize", size_of(record.value));
-    describe_content(batch, record);
-    if (extras_.values != nullptr)
+    form_ == Form::typed ? describe_typed_content(batch, record) : describe_content(batch, record);
+    if (extras_.values != nullptr || form_ == Form::typed)
       for (const RecordPart part : {RecordPart::key, RecordPart::value}) describe_decoded(batch, record, part);
   });
 }

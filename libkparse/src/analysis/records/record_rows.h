@@ -16,11 +16,18 @@
 
 namespace kparse::analysis {
 
-/// Gives the visitor one object for each record. The first object is a placeholder that only names the columns.
+/// Gives the visitor one object for each record.
 class RecordRows final : public RecordOut {
  public:
+  enum class Form : std::uint8_t {
+    flat,   ///< For CSV. The first object is a placeholder that only names the columns.
+    typed,  ///< See kparse/analysis/rows.h.
+  };
+
   RecordRows(FieldVisitor& visitor, const std::vector<std::string>& captures, BytesAs bytes, bool show_secrets,
-             RecordExtras extras = {});
+             RecordExtras extras = {}, Form form = Form::flat);
+  /// The placeholder row for Form::typed.
+  static void describe_typed_columns(FieldVisitor& visitor);
 
   void begin_field(const RecordsPlace& place) override;
   void begin_batch(const Batch& /*batch*/) override {}
@@ -29,19 +36,22 @@ class RecordRows final : public RecordOut {
  private:
   void describe_place();
   void describe_content(const Batch& batch, const Record& record);
+  void describe_typed_content(const Batch& batch, const Record& record);
+  void describe_carrier(const Batch& batch, const Record& record);
   void describe_decoded(const Batch& batch, const Record& record, RecordPart part);
   void describe_bytes(std::string_view name, Bytes bytes);
   /// What was written to scratch_.
   [[nodiscard]] std::string_view written() const;
 
   Fields f_;
+  const Form form_;
   const BytesAs bytes_;
   const RecordExtras extras_;
   InternalDecoder internal_;
   struct {
     Stamp at;
     std::uint64_t conversation = 0;
-    std::string client, server, client_id, topic, topic_id;
+    std::string client, server, client_id, topic, topic_id, translated_client, translated_server;
     bool client_id_null = false;
     Via via = Via::produce;
     std::int32_t partition = -1;

@@ -151,6 +151,11 @@ void describe_seen(Fields& f, const Report& r) {
       f.text("of", unit_of(t));
     });
   });
+  if (r.summary.merged.parts == 0) return;
+  f.object("merged", [&] {
+    f.count("parts", r.summary.merged.parts);
+    f.texts("caveats", r.summary.merged.caveats);
+  });
 }
 
 void text_inputs(Page& page, const Report& r) {

@@ -76,6 +76,10 @@ void text_seen(Page& page, const Report& r) {
   const std::vector<std::string> odd = strange(r);
   if (!odd.empty()) page.items(0, "Note: ", odd);
   for (const CaptureNote& note : r.summary.notes) page.paragraph(note.message + ".", 6, "Note: ");
+  if (const MergeFacts& merged = r.summary.merged; merged.parts > 1 || !merged.caveats.empty()) {
+    page.line(0, "Merged from {}.", plural(merged.parts, "saved summary", "saved summaries"));
+    for (const std::string& caveat : merged.caveats) page.paragraph(printable(caveat), 4, "  - ");
+  }
 
   std::vector<std::string> missing;
   for (const NotSeen& entry : r.summary.not_seen) missing.push_back(entry.message);

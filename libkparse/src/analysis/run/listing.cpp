@@ -14,7 +14,9 @@
 #include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
 #include "kparse/analysis/pipeline.h"
+#include "kparse/analysis/rows.h"
 #include "pipeline/asked_packets.h"
+#include "pipeline/connection_split.h"
 #include "pipeline/event_source.h"
 #include "pipeline/reading.h"
 #include "render/csv_renderer.h"
@@ -73,9 +75,10 @@ Status list_messages(const ListingInput& input, const ListingSetup& setup, Entry
   if (setup.listing == Listing::dump) {
     status = input.read_into(*make_dump(setup, *pipeline.cluster, out, selected), setup, flush);
   } else {
-    const auto make = setup.format == Format::ndjson ? make_frame_json
-                      : setup.format == Format::csv  ? make_frame_csv
-                                                     : make_frame_text;
+    const auto make = setup.rows != nullptr            ? make_frame_csv
+                      : setup.format == Format::ndjson ? make_frame_json
+                      : setup.format == Format::csv    ? make_frame_csv
+                                                       : make_frame_text;
     const std::unique_ptr<FrameRows> rows = make(setup, out);
     Frames frames(*rows, selected);
     status = input.read_into(frames, setup, flush);
@@ -89,6 +92,8 @@ Status list_messages(const ListingInput& input, const ListingSetup& setup, Entry
 
 std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordExtras& extras, Output& out,
                                            CsvRenderer& csv) {
+  if (o.rows != nullptr)
+    return std::make_unique<RecordRows>(*o.rows, o.captures, o.bytes, o.show_secrets, extras, RecordRows::Form::typed);
   if (o.record_template) {
     std::vector<TemplatePart> parts;
     (void)parse_record_template(*o.record_template, parts);  // list() has checked it
@@ -146,7 +151,8 @@ Status list_records(const ListingInput& input, const ListingSetup& setup, EntryL
 }
 
 Status list_with(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
-                 Output& out, const AnalyzerOptions* analyzers, Summary* summary) noexcept {
+                 Output& out, const AnalyzerOptions* analyzers, Summary* summary,
+                 FieldVisitor* rows = nullptr) noexcept {
   return guarded([&]() -> Status {
     const Format format = options.format;
     if (format != Format::text && format != Format::ndjson &&
@@ -154,12 +160,16 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
       return {Failure::bad_argument, "this listing cannot be written in this format"};
     if (std::string wrong = check_record_template(options.record_template.value_or("")); !wrong.empty())
       return {Failure::bad_argument, std::move(wrong)};
+    if (std::string wrong = wrong_with(pipeline.split); !wrong.empty())
+      return {Failure::bad_argument, std::move(wrong)};
+    if (rows != nullptr && (options.listing == Listing::dump || options.record_template))
+      return {Failure::bad_argument, "only frames, and records without a template, can be listed as rows"};
     Cluster cluster;
     EntryLimit limit(options.count, out);
     PipelineOptions reading = pipeline;
     reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
-    const ListingSetup setup{options, files};
+    const ListingSetup setup{options, files, rows};
     Status status = (options.listing == Listing::records ? list_records : list_messages)({reading, analyzers, summary},
                                                                                          setup, limit, out);
     out.flush();
@@ -177,6 +187,12 @@ Status list(const std::vector<std::string>& files, const PipelineOptions& pipeli
 Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
             Output& out, const AnalyzerOptions& analyzers, Summary& summary) noexcept {
   return list_with(files, pipeline, options, out, &analyzers, &summary);
+}
+
+Status list_rows(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
+                 FieldVisitor& visitor) noexcept {
+  StringOutput unused;
+  return list_with(files, pipeline, options, unused, nullptr, nullptr, &visitor);
 }
 
 }  // namespace kparse::analysis

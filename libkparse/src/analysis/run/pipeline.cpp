@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "analysis/run/analyzers.h"
+#include "pipeline/connection_split.h"
 #include "pipeline/event_source.h"
 #include "pipeline/reading.h"
 #include "render/guard.h"
@@ -123,6 +124,7 @@ class Pipeline::Impl {
 
   Status check_options() const {
     std::string wrong = wrong_with(wanted_, options_.filter);
+    if (wrong.empty()) wrong = wrong_with(options_.split);
     return {wrong.empty() ? Failure::none : Failure::bad_argument, std::move(wrong)};
   }
 

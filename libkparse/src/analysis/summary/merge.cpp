@@ -60,6 +60,10 @@ void merge_run(RunStats& to, RunStats& from) {
   add_up(to.names_cut, from.names_cut);
   add_up(to.drops, from.drops);
   add_up(to.connections, from.connections);
+  add_up(to.shared, from.shared);
+  to.merged.parts += from.merged.parts;
+  append(to.merged.caveats, from.merged.caveats);
+  append(to.merged.missing, from.merged.missing);
   explain(to);
 }
 

@@ -37,7 +37,9 @@ KPARSE_STORED(Person, client_id, client_id_null, address, server, software, soft
 
 KPARSE_STORED(RunStats, inputs, tcp, streams, clocks, packets, not_tcp, undecodable, stopped, unreadable, bad_filter,
               unread, incomplete_datagrams, topic_ids, names_cut, connections, not_seen, notes, unmatched,
-              unmatched_names, drops);
+              unmatched_names, drops, shared, merged);
+KPARSE_STORED(SharedTraffic, left, kept, left_out);
+KPARSE_STORED(MergeFacts, parts, caveats, missing);
 KPARSE_STORED(Drops, by_kernel, by_analysis);
 KPARSE_STORED(capture::FileInfo, name, format, error, damage, packets, bytes, wire_bytes, snaplen_cut, first_time,
               last_time);
@@ -164,7 +166,8 @@ KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 
 KPARSE_STORED(Findings, findings, known, left_out, limits);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
-              api, topic, group, partition, order, error_code, cause, harmless);
+              api, topic, group, partition, order, error_code, cause, harmless, folding);
+KPARSE_STORED(Finding::Folding, key, peak, any_client, settled);
 
 template <class Row>
 struct Stored<Rows<Row>> {

@@ -58,28 +58,6 @@ void describe_broker(Fields& f, const BrokerRow& broker) {
   f.integer("broker", broker.id.value_or(0), broker.id.has_value());
 }
 
-void describe_all_series(Fields& f, const View& view) {
-  const Timeline& t = view.timeline;
-  const auto no_labels = [] {};
-  describe_row(f, view, t.total, no_labels);
-  for (const auto& entry : t.roles) describe_row(f, view, entry.second, [&] { f.text("role", name_of(entry.first)); });
-  for (const BrokerRow& broker : view.brokers) describe_row(f, view, *broker.row, [&] { describe_broker(f, broker); });
-  for (const auto& entry : t.apis)
-    describe_row(f, view, entry.second, [&] { f.text("api", name_or_key(entry.first), entry.first != -1); });
-  for (const TopicRow& topic : view.topics) describe_row(f, view, topic.row, [&] { f.topic(topic.label); });
-  for (const GroupRow& group : view.groups)
-    describe_series(
-        f, "lag", "records", [&] { f.text("group", group.name); }, view.lag(*group.lag));
-  for (std::size_t i = 0; i < t.heat_map.size(); ++i) {
-    const bool bounded = i < Timeline::latency_bounds.size();
-    describe_series(
-        f, "latencyClass", "requests",
-        [&] { f.duration("upToMs", bounded ? Timeline::latency_bounds[i] : 0, bounded); }, view.counts(t.heat_map[i]));
-  }
-  describe_series(f, "rebalances", "events", no_labels, view.counts(t.rebalances));
-  describe_series(f, "leaderChanges", "events", no_labels, view.counts(t.leader_changes));
-}
-
 void describe_roles(Fields& f, const Timeline& t) {
   f.rows("traffic", t.roles, [&](const auto& entry) {
     const Counts sum = sum_of(entry.second.buckets);
@@ -144,6 +122,28 @@ void describe_lag(Fields& f, const View& view) {
 }
 
 }  // namespace
+
+void describe_all_series(Fields& f, const View& view) {
+  const Timeline& t = view.timeline;
+  const auto no_labels = [] {};
+  describe_row(f, view, t.total, no_labels);
+  for (const auto& entry : t.roles) describe_row(f, view, entry.second, [&] { f.text("role", name_of(entry.first)); });
+  for (const BrokerRow& broker : view.brokers) describe_row(f, view, *broker.row, [&] { describe_broker(f, broker); });
+  for (const auto& entry : t.apis)
+    describe_row(f, view, entry.second, [&] { f.text("api", name_or_key(entry.first), entry.first != -1); });
+  for (const TopicRow& topic : view.topics) describe_row(f, view, topic.row, [&] { f.topic(topic.label); });
+  for (const GroupRow& group : view.groups)
+    describe_series(
+        f, "lag", "records", [&] { f.text("group", group.name); }, view.lag(*group.lag));
+  for (std::size_t i = 0; i < t.heat_map.size(); ++i) {
+    const bool bounded = i < Timeline::latency_bounds.size();
+    describe_series(
+        f, "latencyClass", "requests",
+        [&] { f.duration("upToMs", bounded ? Timeline::latency_bounds[i] : 0, bounded); }, view.counts(t.heat_map[i]));
+  }
+  describe_series(f, "rebalances", "events", no_labels, view.counts(t.rebalances));
+  describe_series(f, "leaderChanges", "events", no_labels, view.counts(t.leader_changes));
+}
 
 void describe(Fields& f, const View& view) {
   describe_roles(f, view.timeline);

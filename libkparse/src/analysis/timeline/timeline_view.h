@@ -73,6 +73,11 @@ struct View {
 
 /// The members "traffic" to "timeline".
 void describe(Fields& f, const View& view);
+/// The items of "series".
+void describe_all_series(Fields& f, const View& view);
+/// The same as flat rows, one for each bucket of each series, and their placeholder: see kparse/analysis/rows.h.
+void describe_rows(Fields& f, const View& view);
+void describe_columns(Fields& f);
 void compose(Page& page, const View& view);
 
 }  // namespace kparse::analysis::timeline

@@ -13,17 +13,6 @@
 
 namespace kparse::analysis::trace {
 
-namespace {
-
-/// True if the header alone gives the offsets of the records. Compacted batches and old message sets must be read. The
-/// size check keeps a damaged header from claiming billions of records.
-bool has_consecutive_offsets(const Batch& b) noexcept {
-  return b.readable && b.magic == 2 && !b.draft && b.count > 0 && b.last_offset_delta == b.count - 1 &&
-         static_cast<std::size_t>(b.count) <= b.payload.size();
-}
-
-}  // namespace
-
 TraceObserver::TraceObserver(const FrameContext& context, const Options& options)
     : context_(context), options_(options), clients_(options.max_actors), join_(options.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
@@ -99,36 +88,21 @@ void TraceObserver::add_mark(const PartitionKey& key, std::int64_t offset, std::
 }
 
 /// Takes the records of one field.
-struct RecordTaker : RecordSink {
+struct RecordTaker : OffsetSink {
   TraceObserver& self;
   const PartitionKey key;
   const std::string_view topic;
-  const bool produced;
   TopicShare* const share;  ///< nullptr if only delays are wanted
-  std::int64_t index = 0;   ///< of the next record in the field
-  std::int64_t batch_index = 0;
   std::int64_t timestamp = -1;
-  bool consecutive = false;
 
   RecordTaker(TraceObserver& s, const PartitionKey& k, std::string_view name, bool p, TopicShare* t)
-      : self(s), key(k), topic(name), produced(p), share(t) {}
+      : OffsetSink(p, s.ranges_), self(s), key(k), topic(name), share(t) {}
 
-  bool begin_batch(const Batch& b) noexcept {
-    batch_index = index;
-    consecutive = !b.control && has_consecutive_offsets(b);
-    return !b.control && (share || !consecutive);
-  }
+  bool begin_batch(const Batch& b) noexcept { return OffsetSink::begin_batch(b) || (share && !b.control); }
   void record(const Batch& b, const Record& r) {
     if (index == 0) timestamp = r.timestamp;
     if (share) note_context(b, r);
-    if (!produced && !consecutive) add_offsets(r.offset, r.offset);
-    ++index;
-  }
-  void end_batch(const Batch& b, const Error& error) {
-    throw_if_no_memory(error);
-    if (!consecutive) return;
-    index = batch_index + b.count;
-    if (!produced) add_offsets(b.base_offset, saturated_sum(b.base_offset, b.last_offset_delta));
+    OffsetSink::record(b, r);
   }
 
   void note_context(const Batch& b, const Record& r) {
@@ -143,15 +117,6 @@ struct RecordTaker : RecordSink {
     self.add_mark(key, produced ? index : r.offset, produced ? self.seen_.written.size() : ~std::size_t{0},
                   std::move(mark));
   }
-  void add_offsets(std::int64_t from, std::int64_t to) {
-    if (from < 0) return;
-    auto& fetched = self.fetched_;
-    if (!fetched.empty() && fetched.back().partition == key && fetched.back().to == from - 1) {
-      fetched.back().to = to;
-    } else {
-      fetched.push_back({.partition = key, .from = from, .to = to});
-    }
-  }
 };
 
 void TraceObserver::on_records(const RecordsSeen& r) {
@@ -162,7 +127,24 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   names_.learn_name(key.topic, r.topic);
   RecordTaker taker(*this, key, r.topic.name, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
   read_records(r.records, options_.records, *scratch_, taker);
-  if (produced) add_produced(key, static_cast<std::uint32_t>(taker.index), taker.timestamp);
+  produced ? add_produced(key, static_cast<std::uint32_t>(taker.index), taker.timestamp) : add_ranges(key, ranges_);
+}
+
+void TraceObserver::on_offsets(const OffsetsSeen& seen) {
+  field_waits_ = false;
+  const PartitionKey key{names_.of_frame(seen.topic), seen.partition};
+  names_.learn_name(key.topic, seen.topic);
+  seen.produced ? add_produced(key, seen.count, -1) : add_ranges(key, seen.ranges);
+}
+
+void TraceObserver::add_ranges(const PartitionKey& key, std::span<const OffsetRange> ranges) {
+  for (const OffsetRange& range : ranges) {
+    if (!fetched_.empty() && fetched_.back().partition == key && fetched_.back().to == range.from - 1) {
+      fetched_.back().to = range.to;
+    } else {
+      fetched_.push_back({.partition = key, .from = range.from, .to = range.to});
+    }
+  }
 }
 
 void TraceObserver::add_produced(const PartitionKey& key, std::uint32_t count, std::int64_t timestamp) {

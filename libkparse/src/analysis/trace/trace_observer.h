@@ -17,6 +17,7 @@
 #include "kparse/saturate.h"
 #include "analysis/trace/clients.h"
 #include "analysis/trace/delay_join.h"
+#include "analysis/trace/offset_sink.h"
 #include "analysis/trace/origin.h"
 #include "kparse/analysis/trace.h"
 #include "kparse/value_decoder.h"
@@ -45,6 +46,8 @@ class TraceObserver final : public Analyzer {
   void begin_response(const ConversationInfo&, const Response&) override;
   void end_response(const ConversationInfo&, const Response&, const Error&) override;
   void on_records(const RecordsSeen&) override;
+  /// With Options::delays_only, in place of on_records(). Not for the fetches of replicas.
+  void on_offsets(const OffsetsSeen&);
   void on_batch(const BatchSeen& b) override {
     if (b.sequence != Sequence::none) follow_resends(b);
   }
@@ -93,6 +96,7 @@ class TraceObserver final : public Analyzer {
 
   void begin_frame(const ConversationInfo&, std::uint64_t serial);
   std::uint32_t actor();
+  void add_ranges(const PartitionKey&, std::span<const OffsetRange>);
   void add_produced(const PartitionKey&, std::uint32_t count, std::int64_t timestamp);
   void follow_resends(const BatchSeen&);
   void stop_waiting(Connection&, std::uint64_t serial);
@@ -123,6 +127,7 @@ class TraceObserver final : public Analyzer {
   std::size_t waiting_before_ = 0;  ///< the size of Connection::waiting before this request
   bool field_waits_ = false;        ///< the current records field is the last entry of Connection::waiting
   std::vector<Fetched> fetched_;
+  std::vector<OffsetRange> ranges_;  ///< of the current records field
   std::size_t trimmed_ = 0;  ///< entries of fetched_ that were compared with their fetch offset
   std::string share_group_;
 };

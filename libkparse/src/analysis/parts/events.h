@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: MIT
+// The events in a saved part, and their members. The order of types and of members is the file format: to change
+// either, raise Part::format_version and keep reading the old one. A list that lacks a member does not compile.
+//
+// The log is a series of steps. Each is a Step, one of the types up to Closed, and the events that belong to it.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <tuple>
+#include <type_traits>
+#include <variant>
+
+#include "analysis/trace/offset_sink.h"
+#include "kparse/events.h"
+
+namespace kparse::analysis::parts {
+
+struct Step {
+  Stamp at;  ///< Orders the steps of different parts.
+  std::uint64_t connection = 0;
+};
+
+/// Comes before the first step of a connection, and again when it has changed.
+struct Ends {
+  std::string_view client, server, proxied;
+  bool client_is_second = false;  ///< See SegmentSeen::direction.
+  bool proxy_leg = false;
+};
+struct SpeaksKafka {};
+struct SpeaksTls {};
+/// What requests and responses have in common.
+struct Framed {
+  std::int16_t api_key = -1;
+  std::uint64_t serial = 0;
+  Stamp first, at;
+  bool whole = true;
+};
+struct RequestBegan {
+  Framed message;
+  std::int16_t version = -1;
+  std::string_view client_id;
+  bool client_id_null = true, header_whole = true, answer_expected = true;
+};
+struct ResponseBegan {
+  Framed message;
+  bool matched = false, timed = false;
+};
+struct NoResponse {
+  std::uint64_t serial = 0;
+};
+struct BytesMissing {
+  Side from = Side::client;
+  bool cut = false;
+  Stamp at;
+};
+struct BytesSkipped {
+  Side from = Side::client;
+};
+struct Closed {};
+
+struct TopicNamed {
+  TopicRef topic;
+};
+struct TransactionalId {
+  std::string_view id;
+};
+struct Acks {
+  std::int16_t acks = 0;
+};
+struct LongPoll {
+  std::int32_t max_wait_ms = 0;
+};
+struct Throttle {
+  std::int32_t ms = 0;
+};
+struct ErrorCode {
+  std::int16_t code = 0;
+  std::string_view group;
+};
+struct GroupExchange {
+  GroupCall call;
+  GroupAnswer answer;
+};
+struct TxnExchange {
+  TxnCall call;
+  TxnAnswer answer;
+};
+/// FetchAsked without the partitions.
+struct FetchRequest {
+  FetchAsked::Kind kind = FetchAsked::Kind::sessionless;
+  std::int32_t replica_id = -1, max_wait_ms = -1;
+  TopicRef only_topic;  ///< If it names a single partition. That shows a fetch of the metadata log.
+};
+struct FetchResponse {
+  FetchAnswered::Session session = FetchAnswered::Session::none;
+};
+struct BatchHeader {
+  Via via = Via::produce;
+  TopicRef topic;
+  std::int32_t partition = -1;
+  std::uint64_t records_before = 0;
+  std::int16_t control_type = -1;
+  std::int8_t magic = 0;
+  bool transactional = false, control = false;
+  std::int64_t base_offset = 0, max_timestamp = -1, producer_id = -1;
+  std::int16_t producer_epoch = -1;
+  std::int32_t batch_length = 0, base_sequence = -1, count = 0, last_offset_delta = 0;
+  std::uint32_t payload_crc = 0;  ///< Of a produced batch with sequence numbers. It tells a resend from a change.
+};
+
+/// An event is saved as its index here, followed by its members.
+using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing, BytesSkipped, Closed,
+                           TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode, ClientSoftwareSeen, LimitReached,
+                           ProduceAnswered, GroupCall, GroupExchange, OffsetCommit, OffsetFetched, OffsetListed,
+                           FetchRequest, FetchResponse, PartitionFetched, ShareAcquired, ShareAcknowledged, TxnCall,
+                           TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen>;
+
+template <class T>
+struct Members;
+
+#define KPARSE_MEMBERS(Type, ...)   \
+  template <>                       \
+  struct Members<Type> {            \
+    static auto tie(auto& event_) { \
+      auto& [__VA_ARGS__] = event_; \
+      return std::tie(__VA_ARGS__); \
+    }                               \
+  }
+
+KPARSE_MEMBERS(Step, at, connection);
+KPARSE_MEMBERS(Ends, client, server, proxied, client_is_second, proxy_leg);
+KPARSE_MEMBERS(SegmentSeen, at, direction, flags, placed, again, duplicate, keepalive, acknowledges, window_scaled, offset, length, captured, missing, stored, acknowledged, window, mss, reset_ignored);
+KPARSE_MEMBERS(Acks, acks);
+KPARSE_MEMBERS(LongPoll, max_wait_ms);
+KPARSE_MEMBERS(Framed, api_key, serial, first, at, whole);
+KPARSE_MEMBERS(RequestBegan, message, version, client_id, client_id_null, header_whole, answer_expected);
+KPARSE_MEMBERS(ResponseBegan, message, matched, timed);
+KPARSE_MEMBERS(NoResponse, serial);
+KPARSE_MEMBERS(BytesMissing, from, cut, at);
+KPARSE_MEMBERS(BytesSkipped, from);
+KPARSE_MEMBERS(TopicNamed, topic);
+KPARSE_MEMBERS(TransactionalId, id);
+KPARSE_MEMBERS(Throttle, ms);
+KPARSE_MEMBERS(ErrorCode, code, group);
+KPARSE_MEMBERS(ClientSoftwareSeen, name, version);
+KPARSE_MEMBERS(LimitReached, table, limit, left_out);
+KPARSE_MEMBERS(ProduceAnswered, request_serial, topic, partition, error, base_offset, log_append_time);
+KPARSE_MEMBERS(PartitionRef, topic, partition);
+KPARSE_MEMBERS(StreamsTask, role, subtopology, partition);
+KPARSE_MEMBERS(GroupMember, member, instance, reason, data, error);
+KPARSE_MEMBERS(GroupProtocol, name, metadata);
+KPARSE_MEMBERS(GroupCall, kind, group_kind, serial, first, at, whole, group, member, instance, generation,
+               protocol_type, protocol, reason, session_timeout_ms, rebalance_timeout_ms, protocols, members,
+               topics_told, topics, topic_regex, rack, server_assignor, owned_told, owned, tasks);
+KPARSE_MEMBERS(GroupAnswer, error, error_message, generation, member, leader, protocol_type, protocol,
+               heartbeat_interval_ms, members, assignment_told, assignment, assigned, tasks, status);
+KPARSE_MEMBERS(GroupExchange, call, answer);
+KPARSE_MEMBERS(OffsetCommit, serial, first, at, group, member, instance, generation, transactional, transactional_id,
+               producer_id, producer_epoch, topic, partition, offset, leader_epoch, metadata, answered, error);
+KPARSE_MEMBERS(OffsetFetched, group, member, topic, partition, offset, metadata, error);
+KPARSE_MEMBERS(OffsetListed, topic, partition, asked, isolation, offset, timestamp, error);
+KPARSE_MEMBERS(FetchRequest, kind, replica_id, max_wait_ms, only_topic);
+KPARSE_MEMBERS(FetchResponse, session);
+KPARSE_MEMBERS(AbortedTransaction, producer_id, first_offset);
+KPARSE_MEMBERS(PartitionFetched, topic, partition, error, high_watermark, last_stable_offset, log_start_offset,
+               asked_offset, preferred_read_replica, record_bytes, aborted);
+KPARSE_MEMBERS(ShareAcquired, group, member, topic, partition, first_offset, last_offset, delivery_count);
+KPARSE_MEMBERS(ShareAcknowledged, serial, first, at, group, member, topic, partition, first_offset, last_offset, type,
+               answered, error);
+KPARSE_MEMBERS(TxnCall, kind, serial, first, at, version, whole, transactional_id, producer_id, producer_epoch,
+               timeout_ms, group, committed, verify_only, partitions);
+KPARSE_MEMBERS(PartitionResult, topic, partition, error);
+KPARSE_MEMBERS(TxnAnswer, error, producer_id, producer_epoch, partitions);
+KPARSE_MEMBERS(TxnExchange, call, answer);
+KPARSE_MEMBERS(BatchHeader, via, topic, partition, records_before, control_type, magic, transactional,
+               control, base_offset, max_timestamp, producer_id, producer_epoch, batch_length, base_sequence, count, last_offset_delta, payload_crc);
+KPARSE_MEMBERS(LeaderTold, source, topic, partition, leader, leader_epoch, error);
+KPARSE_MEMBERS(trace::OffsetRange, from, to);
+KPARSE_MEMBERS(trace::OffsetsSeen, produced, topic, partition, count, ranges);
+
+#undef KPARSE_MEMBERS
+
+template <class T>
+  requires std::is_empty_v<T>
+struct Members<T> {
+  static std::tuple<> tie(const T& /*event*/) { return {}; }
+};
+
+// The highest value of each enum.
+constexpr Side highest(Side /*of*/) { return Side::server; }
+constexpr Via highest(Via /*of*/) { return Via::snapshot; }
+constexpr GroupKind highest(GroupKind /*of*/) { return GroupKind::streams; }
+constexpr GroupCall::Kind highest(GroupCall::Kind /*of*/) { return GroupCall::Kind::leave; }
+constexpr StreamsTask::Role highest(StreamsTask::Role /*of*/) { return StreamsTask::Role::warmup; }
+constexpr TxnCall::Kind highest(TxnCall::Kind /*of*/) { return TxnCall::Kind::write_markers; }
+constexpr FetchAsked::Kind highest(FetchAsked::Kind /*of*/) { return FetchAsked::Kind::closing; }
+constexpr FetchAnswered::Session highest(FetchAnswered::Session /*of*/) { return FetchAnswered::Session::closed; }
+constexpr LeaderTold::Source highest(LeaderTold::Source /*of*/) { return LeaderTold::Source::share; }
+
+}  // namespace kparse::analysis::parts

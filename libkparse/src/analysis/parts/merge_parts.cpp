@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/common/merge_limits.h"
+#include "analysis/parts/part_sets.h"
+#include "analysis/parts/replay.h"
+#include "pipeline/not_seen.h"
+#include "render/guard.h"
+#include "render/text.h"
+
+namespace kparse::analysis {
+namespace {
+
+/// Exchanges what is the same in all shards of the same files: everything up to TCP.
+void swap_packet_facts(RunStats& a, RunStats& b) noexcept {
+  const auto tie = [](RunStats& s) {
+    return std::tie(s.inputs, s.tcp, s.clocks, s.packets, s.not_tcp, s.undecodable, s.unread, s.incomplete_datagrams,
+                    s.drops, s.shared);
+  };
+  auto mine = tie(a), theirs = tie(b);
+  mine.swap(theirs);
+}
+
+/// Without inputs and TCP's count of connections, Summary::merge() keeps the numbers of files and connections.
+Status merge_shards(const parts::PartSet& set, Summary& to) {
+  RunStats facts;
+  for (Part* part : set) {
+    facts = {};
+    swap_packet_facts(facts, part->summary.run);
+    if (Status status = to.merge(std::move(part->summary)); !status.ok()) return status;
+  }
+  swap_packet_facts(facts, to.run);
+  return {};
+}
+
+/// A server that is silent in one shard may be responding in another.
+Status complete_servers(const parts::PartSet& set, const std::vector<parts::EventLog>& logs, Summary& summary,
+                        const std::atomic<bool>* stop) {
+  if (set.size() == 1 || !summary.observations || !std::ranges::all_of(set, &Part::events_complete)) return {};
+  Status status = parts::replay_servers(logs, *summary.observations, stop);
+  const auto given = [&](const char* option) { return set.front()->settings.contains(option); };
+  if (set.size() == set.front()->split.shards && (stop == nullptr || !*stop))
+    summary.observations->filtered = given("--api") || given("--topic") || given("--group") || given("--client");
+  return status;
+}
+
+/// `logs` has an entry for each shard.
+Findings fold_findings(Summary& summary, const std::vector<parts::EventLog>& logs) {
+  Findings all;
+  for (std::size_t i = 0; i < logs.size(); ++i) {
+    Findings& found = summary.shards[i].findings.value();
+    for (Finding& finding : found.findings) {
+      for (Stamp& place : finding.places) place.file += logs[i].first_file;
+      if (finding.in_conversation) finding.conversation += logs[i].first_connection;
+      all.findings.push_back(std::move(finding));
+    }
+    all.left_out += found.left_out;
+    merge_limits(all.limits, found.limits);
+  }
+  Cluster cluster;
+  for (const auto& [id, name] : summary.topic_names) cluster.learn_topic(id.data(), name);
+  throw_if_no_memory(cluster.take_error());
+  all.findings = merge_findings(std::move(all.findings), cluster);
+  return all;
+}
+
+void renumber_stuck_fetches(Shard& shard, std::uint32_t first_file) {
+  if (!shard.details) return;
+  for (details::Stuck& stuck : shard.details->stuck)
+    for (Stamp* stamp : {&stuck.fetch.first, &stuck.fetch.last}) stamp->file += first_file;
+}
+
+/// Joins the shards into one, unless they have details and `unreplayed` says why there are no events for these.
+Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, std::string unreplayed,
+                   const std::atomic<bool>* stop) {
+  const Shard& first = summary.shards.front();
+  const bool has_details = first.details.has_value(), has_findings = first.findings.has_value();
+  std::vector<std::string>& caveats = summary.run.merged.caveats;
+  Shard whole;
+  for (const capture::FileInfo& file : summary.run.inputs) whole.captures.push_back(file.name);
+  if (unreplayed.empty() && (summary.timeline || summary.observations || has_details)) {
+    for (std::size_t i = 0; i < logs.size(); ++i) renumber_stuck_fetches(summary.shards[i], logs[i].first_file);
+    if (Status status = parts::replay(logs, summary, whole, stop); !status.ok()) return status;
+    if (stop != nullptr && *stop && (!has_details || !whole.details)) {
+      unreplayed = "The merge was stopped";
+      for (std::size_t i = 0; i < logs.size(); ++i) renumber_stuck_fetches(summary.shards[i], 0 - logs[i].first_file);
+    }
+  }
+  if (!unreplayed.empty()) {
+    caveats.insert(caveats.begin(),
+                   fmt::format("{}, so events were not compared across summaries. Lag may be too low, rebalances and "
+                               "leader changes may count more than once, and hot partitions and open transactions may "
+                               "be missed or misjudged.{}",
+                               unreplayed, has_details ? " Findings and details are listed for each summary." : ""));
+  }
+  if (summary.observations)
+    caveats.emplace_back(
+        "Some incidents are joined from the episodes of each summary, so their times and figures may differ a little.");
+  if (has_details && !unreplayed.empty()) return {};
+  if (has_findings) {
+    whole.findings = fold_findings(summary, logs);
+    caveats.emplace_back(
+        "Each summary made its own findings. Rules that follow a client, group or topic across hosts may have missed "
+        "or "
+        "added cases, and their messages have the figures of one summary.");
+  }
+  summary.shards.clear();
+  summary.shards.push_back(std::move(whole));
+  return {};
+}
+
+}  // namespace
+
+Status merge_parts(std::vector<Part> parts, Summary& summary, const std::atomic<bool>* stop) noexcept {
+  return guarded([&]() -> Status {
+    if (parts.empty()) return {Failure::bad_argument, "there are no saved summaries to merge"};
+    std::vector<parts::PartSet> sets;
+    if (Status status = parts::sort_into_sets(parts, sets); !status.ok()) return status;
+    MergeFacts facts = parts::judge_sets(sets);
+    Summary all;
+    std::vector<parts::EventLog> logs;
+    std::string unreplayed;
+    for (const parts::PartSet& set : sets) {
+      std::vector<parts::EventLog> own;
+      for (Part* part : set) {
+        own.push_back({part->name, std::move(part->events)});
+        if (!part->events_complete && unreplayed.empty())
+          unreplayed = printable(part->name) + " had more events than --max-events allows";
+      }
+      Summary of_set;
+      if (Status status = merge_shards(set, of_set); !status.ok()) return status;
+      if (Status status = complete_servers(set, own, of_set, stop); !status.ok()) return status;
+      for (parts::EventLog& log : own) {
+        log.first_file = static_cast<std::uint32_t>(all.run.inputs.size());
+        log.first_connection = all.run.tcp.conversations;
+        logs.push_back(std::move(log));
+      }
+      if (Status status = all.merge(std::move(of_set)); !status.ok()) return status;
+    }
+    // A missing host has been reported already.
+    if (std::ranges::count(facts.missing, "missingHosts", &NotSeen::what) == 0)
+      parts::judge_shared_traffic(all.run.shared, facts);
+    all.run.merged = std::move(facts);
+    if (parts.size() > 1)
+      if (Status status = join_shards(all, logs, std::move(unreplayed), stop); !status.ok()) return status;
+    explain(all.run);
+    summary = std::move(all);
+    return {};
+  });
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/parts/part_sets.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "render/human.h"
+#include "render/text.h"
+
+namespace kparse::analysis::parts {
+namespace {
+
+/// Machines may know a file under different names.
+using FileId = std::tuple<std::uint64_t, std::uint64_t, std::int64_t, std::int64_t, std::string>;
+
+std::vector<FileId> files_of(const Part& part) {
+  std::vector<FileId> files;
+  for (const capture::FileInfo& f : part.summary.run.inputs)
+    files.emplace_back(f.packets, f.bytes, f.first_time.value_or(0), f.last_time.value_or(0),
+                       f.packets == 0 ? f.name.substr(f.name.rfind('/') + 1) : "");
+  return files;
+}
+
+std::set<std::string> as_set(const std::vector<std::string>& texts) { return {texts.begin(), texts.end()}; }
+
+std::set<std::string> all_hosts(const Split& split) {
+  std::set<std::string> hosts = as_set(split.captured_hosts);
+  hosts.insert(split.captured_on.begin(), split.captured_on.end());
+  return hosts;
+}
+
+Status conflict(const Part& a, const Part& b, std::string_view why) {
+  return {Failure::bad_argument, fmt::format("{} and {} cannot be merged: {}", a.name, b.name, why)};
+}
+
+Status check_settings(const Part& a, const Part& b) {
+  for (const auto& [one, other] : {std::pair(&a, &b), std::pair(&b, &a)}) {
+    for (const auto& [name, value] : one->settings) {
+      const auto theirs = other->settings.find(name);
+      if (theirs == other->settings.end())
+        return conflict(a, b, fmt::format("only {} was made with {}", one->name, name));
+      if (theirs->second != value)
+        return conflict(a, b, fmt::format("they were made with {0} {1} and {0} {2}", name, value, theirs->second));
+    }
+  }
+  if (all_hosts(a.split) != all_hosts(b.split)) return conflict(a, b, "they were made with different --captured-hosts");
+  return {};
+}
+
+Status check_set(PartSet& set) {
+  std::ranges::stable_sort(set, {}, [](const Part* part) { return part->split.shard; });
+  for (std::size_t i = 1; i < set.size(); ++i) {
+    const Part &a = *set[i - 1], &b = *set[i];
+    if (a.split.shards != b.split.shards)
+      return conflict(
+          a, b, fmt::format("they split the same captures into {} and {} shards", a.split.shards, b.split.shards));
+    if (a.split.shard == b.split.shard) return conflict(a, b, "they have the same connections of the same captures");
+  }
+  return {};
+}
+
+void find_missing_shards(const PartSet& set, MergeFacts& facts) {
+  const Part& first = *set.front();
+  const std::uint64_t missing = first.split.shards - set.size();
+  if (missing == 0) return;
+  std::vector<std::string> shown;
+  auto next = set.begin();
+  for (std::uint32_t shard = 0; shard < first.split.shards && shown.size() < 8; ++shard) {
+    if (next != set.end() && (*next)->split.shard == shard) {
+      ++next;
+    } else {
+      shown.push_back(fmt::format("{}/{}", shard, first.split.shards));
+    }
+  }
+  const auto& inputs = first.summary.run.inputs;
+  facts.missing.push_back(
+      {"missingShards", missing,
+       fmt::format("the connections of shard{} {}{}{}: no saved summary was given", missing == 1 ? "" : "s",
+                   fmt::join(shown, ", "),
+                   missing > shown.size() ? fmt::format(" and {} more", missing - shown.size()) : "",
+                   inputs.empty() ? "" : " of " + printable(inputs.front().name))});
+}
+
+void find_missing_hosts(const std::vector<PartSet>& sets, MergeFacts& facts) {
+  std::set<std::string> hosts = all_hosts(sets.front().front()->split);
+  for (const PartSet& set : sets)
+    for (const std::string& host : set.front()->split.captured_on) hosts.erase(host);
+  if (hosts.empty()) return;
+  facts.missing.push_back(
+      {"missingHosts", hosts.size(),
+       printable(fmt::format("the connections of {}: no saved summary was given", fmt::join(hosts, ", ")))});
+}
+
+/// A server that has connections in the captures of two sets, without an owner for them. Empty if there is none.
+std::string shared_server(const std::vector<PartSet>& sets) {
+  std::map<std::string_view, const PartSet*> seen_by;
+  for (const PartSet& set : sets) {
+    for (const Part* part : set) {
+      if (!part->summary.traffic) continue;
+      for (const auto& [key, row] : part->summary.traffic->servers.by_key) {
+        const PartSet& other = *seen_by.try_emplace(row.address, &set).first->second;
+        const auto& host = part->split.captured_on;
+        if (&other != &set && (host.empty() || host == other.front()->split.captured_on)) return row.address;
+      }
+    }
+  }
+  return "";
+}
+
+bool lacks_topic_names(const std::vector<PartSet>& sets) {
+  std::set<TopicNames::key_type> all;
+  std::size_t fewest = SIZE_MAX;
+  for (const PartSet& set : sets) {
+    const TopicNames& names = set.front()->summary.topic_names;
+    for (const auto& [id, name] : names) all.insert(id);
+    fewest = std::min(fewest, names.size());
+  }
+  return fewest < all.size();
+}
+
+}  // namespace
+
+Status sort_into_sets(std::vector<Part>& parts, std::vector<PartSet>& sets) {
+  std::map<std::pair<std::vector<FileId>, std::set<std::string>>, std::size_t> numbers;
+  std::map<FileId, std::vector<const Part*>> readers;
+  for (Part& part : parts) {
+    if (part.summary.shards.size() != 1 || part.split.shard >= part.split.shards)
+      return {Failure::bad_summary, part.name + ": the summary is not that of one run"};
+    if (Status status = check_settings(parts.front(), part); !status.ok()) return status;
+    const std::vector<FileId> files = files_of(part);
+    const auto [entry, added] = numbers.try_emplace({files, as_set(part.split.captured_on)}, sets.size());
+    if (added) sets.emplace_back();
+    sets[entry->second].push_back(&part);
+    for (std::size_t i = 0; added && i < files.size(); ++i) {
+      if (std::get<0>(files[i]) == 0) continue;
+      for (const Part* other : readers[files[i]]) {
+        // Two hosts that talk only to each other have captures that look alike.
+        if (other != &part && as_set(other->split.captured_on) == as_set(part.split.captured_on))
+          return conflict(*other, part,
+                          fmt::format("both have {}. Shards must be made from the same captures in the same order",
+                                      part.summary.run.inputs[i].name));
+      }
+      readers[files[i]].push_back(&part);
+    }
+  }
+  for (PartSet& set : sets)
+    if (Status status = check_set(set); !status.ok()) return status;
+  return {};
+}
+
+MergeFacts judge_sets(const std::vector<PartSet>& sets) {
+  MergeFacts facts;
+  for (const PartSet& set : sets) {
+    facts.parts += set.size();
+    find_missing_shards(set, facts);
+  }
+  find_missing_hosts(sets, facts);
+  if (sets.size() == 1) return facts;
+  if (const std::string server = shared_server(sets); !server.empty()) {
+    facts.caveats.push_back(fmt::format(
+        "Connections to {} are in summaries of different captures. A connection that is in two of them counts twice, "
+        "and a message that continues in another is lost. Save the files of one host together, with --captured-on and "
+        "--captured-hosts if there are several hosts.",
+        printable(server)));
+  }
+  if (sets.front().front()->settings.contains("--topic") && lacks_topic_names(sets)) {
+    facts.caveats.emplace_back(
+        "Some captures lack the names of topic ids, so --topic may have missed their traffic. --topic-id names them.");
+  }
+  facts.caveats.emplace_back(
+      "Clocks of different captures were not corrected, and connection numbers differ from those of other commands.");
+  return facts;
+}
+
+void judge_shared_traffic(const SharedTraffic& traffic, MergeFacts& facts) {
+  if (traffic.left_out > 0) {
+    facts.caveats.emplace_back(
+        "There were too many hosts and ports to check that both ends captured the same traffic.");
+    return;
+  }
+  // The two ends differ a little by retransmissions, and by when their captures began.
+  constexpr std::uint64_t tolerance = 20;
+  std::uint64_t lacking = 0, most = 0;
+  std::string example;
+  for (const auto& [ends, left] : traffic.left) {
+    const auto kept = traffic.kept.find(ends);
+    const std::uint64_t bytes = left - std::min(left, kept == traffic.kept.end() ? 0 : kept->second);
+    if (bytes <= left / tolerance) continue;
+    lacking += bytes;
+    if (bytes > most) example = printable(fmt::format("{} to {}", ends.first, ends.second));
+    most = std::max(most, bytes);
+  }
+  if (lacking > 0) {
+    facts.missing.push_back(
+        {"otherHost", lacking,
+         fmt::format("{} of connections that were left to another host's capture, which lacks them (most from {})",
+                     human_bytes(lacking), example)});
+  }
+  const auto alone =
+      std::ranges::find_if(traffic.kept, [&](const auto& row) { return !traffic.left.contains(row.first); });
+  if (alone == traffic.kept.end()) return;
+  facts.caveats.push_back(printable(fmt::format(
+      "The capture of {0} lacks its connections to {1}. If it has them under other addresses (NAT), they count twice.",
+      alone->first.first, alone->first.second)));
+}
+
+}  // namespace kparse::analysis::parts

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: MIT
+// Turns the event logs of several parts back into one stream of events, in time order.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "analysis/trace/trace_observer.h"
+#include "kparse/analysis/status.h"
+#include "kparse/cluster.h"
+
+namespace kparse::analysis::parts {
+
+struct EventLog {
+  std::string name;                 ///< Of its part.
+  std::vector<std::string> blocks;  ///< Part::events
+  /// Where the part's files and connections begin in the merged summary.
+  std::uint32_t first_file = 0;
+  std::uint64_t first_connection = 0;
+};
+
+/// `delays` may be null. It must be among the receivers of `observer`'s events, and also gets the offsets of records.
+/// Returns bad_summary if a log is damaged. Ends early when `stop` becomes true. Throws std::bad_alloc.
+Status play(const std::vector<EventLog>& logs, Cluster& cluster, Observer& observer, trace::TraceObserver* delays,
+            const std::atomic<bool>* stop);
+
+}  // namespace kparse::analysis::parts

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: MIT
+// Logs the events that replay() needs.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "analysis/parts/block_writer.h"
+#include "kparse/analysis/parts.h"
+#include "kparse/connection_map.h"
+
+namespace kparse::analysis::parts {
+
+class Recorder final : public Observer {
+ public:
+  Recorder(const AnalyzerOptions& analyzers, const Split& split, std::uint64_t max_bytes);
+
+  /// After the last event: sets Part::events and events_complete.
+  void finish(Part& part);
+
+  [[nodiscard]] Wants wants() const noexcept override;
+  void on_segment(const ConversationInfo& c, const SegmentSeen& segment) override;
+  void on_conversation(const ConversationInfo& c) override;
+  void on_other(const ConversationInfo& c, Side from, std::string_view what, Stamp at) override;
+  void begin_request(const ConversationInfo& c, const Request& request) override;
+  void begin_response(const ConversationInfo& c, const Response& response) override;
+  void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override { step(c, NoResponse{serial}); }
+  void on_gap(const ConversationInfo& c, const Gap& gap) override { step(c, BytesMissing{gap.from, gap.cut, gap.at}); }
+  void on_resync(const ConversationInfo& c, Side from, std::uint64_t /*skipped*/) override {
+    step(c, BytesSkipped{from});
+  }
+  void on_close(const ConversationInfo& c, Stamp at) override;
+
+  void on_topic_id(const TopicIdSeen& seen) override;
+  void on_transactional_id(std::string_view id) override { add(TransactionalId{id}); }
+  void on_acks(std::int16_t acks) override { add(Acks{acks}); }
+  void on_long_poll(std::int32_t max_wait_ms, bool /*data_came*/) override { add(LongPoll{max_wait_ms}); }
+  void on_throttle(std::int32_t ms) override { add(Throttle{ms}); }
+  void on_error(const ErrorSeen& error) override { add(ErrorCode{error.code, error.group}); }
+  void on_client_software(const ClientSoftwareSeen& software) override { add(software); }
+  void on_limit(const LimitReached& limit) override { add(limit); }
+  void on_records(const RecordsSeen& records) override;
+  void on_produce_answered(const ProduceAnswered& answer) override { add(answer); }
+  void on_group_call(const GroupCall& call) override { add(call); }
+  void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override { add(GroupExchange{call, answer}); }
+  void on_offset_commit(const OffsetCommit& commit) override { add(commit); }
+  void on_offset_fetched(const OffsetFetched& fetched) override { add(fetched); }
+  void on_offset_listed(const OffsetListed& listed) override { add(listed); }
+  void on_fetch_asked(const FetchAsked& fetch) override;
+  void on_fetch_answered(const FetchAnswered& answer) override;
+  void on_partition_fetched(const PartitionFetched& fetched) override { add(fetched); }
+  void on_share_acquired(const ShareAcquired& acquired) override { add(acquired); }
+  void on_share_acknowledged(const ShareAcknowledged& acknowledged) override { add(acknowledged); }
+  void on_txn_call(const TxnCall& call) override { add(call); }
+  void on_txn_answer(const TxnCall& call, const TxnAnswer& answer) override { add(TxnExchange{call, answer}); }
+  void on_batch(const BatchSeen& seen) override;
+  void on_leader(const LeaderTold& leader) override { add(leader); }
+
+ private:
+  struct Logged {
+    Ends ends;  ///< Its views are only compared by address.
+    bool followed = false;  ///< It carries Kafka or TLS.
+    bool replica = false;
+  };
+
+  template <class T>
+  void add(const T& event) {
+    if (in_step_) block_.event(event);
+  }
+  template <class T>
+  void step(const ConversationInfo& c, const T& event) {
+    begin_step(c);
+    add(event);
+  }
+  void begin_step(const ConversationInfo& c);
+  void end_block();
+
+  const bool details_;
+  const bool segments_;  ///< Only shards need them: a host has all connections of its servers.
+  RecordOptions limits_;
+  std::uint64_t room_;
+  BlockWriter block_;
+  std::vector<std::string> blocks_;
+  bool complete_ = true, in_step_ = false;
+  Stamp now_;
+  ConnectionMap<Logged> logged_;
+  Logged* current_ = nullptr;
+  std::set<std::array<std::uint8_t, 16>> named_;
+  std::vector<trace::OffsetRange> ranges_;
+  Scratch scratch_;
+};
+
+}  // namespace kparse::analysis::parts

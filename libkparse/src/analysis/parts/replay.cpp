@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/parts/replay.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "analysis/details/detail_observer.h"
+#include "analysis/groups/group_observer.h"
+#include "analysis/incidents/detector.h"
+#include "analysis/timeline/buckets.h"
+#include "analysis/timeline/partition_tracker.h"
+#include "analysis/transactions/txn_observer.h"
+
+namespace kparse::analysis::parts {
+namespace {
+
+/// The parts have already counted what their own tables left out.
+void add_new_limits(std::vector<TableLimit>& to, std::vector<TableLimit> from) {
+  std::erase_if(from, [&](const TableLimit& l) { return std::ranges::count(to, l.name, &TableLimit::name) > 0; });
+  merge_limits(to, from);
+}
+
+LintOptions without_rules() {
+  LintOptions options;
+  options.ignore = {"*"};
+  return options;
+}
+
+/// The analyzers of AnalyzerOptions::details.
+struct Details {
+  Details(FrameContext& context, AnalyzerSet& events)
+      : no_linter(without_rules(), context.cluster),
+        delays(context, {.delays_only = true}),
+        groups(context),
+        transactions(context),
+        details(context, no_linter) {
+    events.add(delays);
+    events.add(groups);
+    events.add(transactions);
+    events.add(details);
+  }
+
+  Linter no_linter;  ///< Stuck fetches are on one connection, so the parts have found them.
+  trace::TraceObserver delays;
+  groups::GroupObserver groups;
+  txns::TxnObserver transactions;
+  details::DetailObserver details;
+};
+
+void finish_details(Details& analyzers, const Summary& summary, Shard& whole) {
+  Summary result;
+  Shard& shard = result.shards.emplace_back(std::move(whole));
+  analyzers.delays.finish(result);
+  analyzers.groups.finish(result);
+  analyzers.transactions.finish(result);
+  analyzers.details.finish(result);
+  details::DetailsSeen& seen = shard.details.value();
+  for (const Shard& part : summary.shards) {
+    if (!part.details) continue;
+    for (const details::Stuck& stuck : part.details->stuck)
+      seen.stuck.push_back({stuck.fetch, label_of(stuck.fetch.topic, summary.topic_names)});
+    merge_limits(seen.stuck_limits, part.details->stuck_limits);
+  }
+  whole = std::move(shard);
+}
+
+void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replayed) {
+  add_new_limits(timeline.limits, std::exchange(replayed.limits, {}));
+  timeline.groups.clear();
+  timeline.lags.clear();
+  timeline.rebalances = timeline.leader_changes = {};
+  timeline.merge(std::move(replayed));
+}
+
+using Scope = incidents::Detector::Scope;
+
+/// What every replay needs, and the trackers of one scope.
+struct Analysis {
+  Analysis() {
+    events.add(context);
+    events.add(exchanges);
+  }
+
+  void add_trackers(Scope wanted) {
+    scope = wanted;
+    for (const incidents::Detector* detector : incidents::detectors) {
+      if (detector->scope != scope) continue;
+      exchanges.report_pending_to(*trackers.emplace_back(detector->start(exchanges, log, events)));
+    }
+  }
+  void replace_signals(incidents::Observations& observations) {
+    exchanges.advance(observations.last);
+    for (const auto& tracker : trackers) tracker->add_unfinished(log);
+    for (const incidents::Detector* detector : incidents::detectors)
+      if (detector->scope == scope)
+        for (const std::string_view name : detector->signals) observations.signals.erase(std::string(name));
+    observations.signals.merge(log.observations.signals);
+    add_new_limits(observations.limits, std::move(log.observations.limits));
+  }
+
+  Cluster cluster;
+  FrameContext context{cluster};
+  Exchanges exchanges{context};
+  ExchangesCloser closer{exchanges};  ///< Add it to `events` last.
+  AnalyzerSet events;
+  Scope scope = Scope::connection;
+  incidents::Log log;
+  std::vector<std::unique_ptr<incidents::Tracker>> trackers;
+};
+
+}  // namespace
+
+Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations& observations,
+                      const std::atomic<bool>* stop) {
+  Analysis a;
+  a.add_trackers(Scope::server);
+  a.events.add(a.closer);
+  Status status = play(logs, a.cluster, a.events, nullptr, stop);
+  if (status.ok() && (stop == nullptr || !*stop)) a.replace_signals(observations);
+  return status;
+}
+
+Status replay(const std::vector<EventLog>& logs, Summary& summary, Shard& whole, const std::atomic<bool>* stop) {
+  Analysis a;
+  const auto details = summary.shards.front().details ? std::make_unique<Details>(a.context, a.events) : nullptr;
+  timeline::Timeline timeline;
+  timeline::PartitionTracker partitions(a.exchanges, timeline);
+  if (summary.timeline) a.events.add(partitions);
+  if (summary.observations) a.add_trackers(Scope::cluster);
+  a.events.add(a.closer);
+
+  Status status = play(logs, a.cluster, a.events, details ? &details->delays : nullptr, stop);
+  if (!status.ok() || (stop != nullptr && *stop)) return status;
+
+  for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
+  throw_if_no_memory(a.cluster.take_error());
+  if (details) finish_details(*details, summary, whole);
+  if (summary.timeline) {
+    partitions.add_results(timeline);
+    replace_partitions(*summary.timeline, std::move(timeline));
+  }
+  if (summary.observations) a.replace_signals(*summary.observations);
+  return {};
+}
+
+}  // namespace kparse::analysis::parts

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+// Runs the analyzers whose subjects cross connections on the events of all parts.
+#pragma once
+
+#include "analysis/parts/player.h"
+#include "kparse/analysis/summary.h"
+
+namespace kparse::analysis::parts {
+
+/// For the shards of the same files. Replaces the signals of Detector::Scope::server in their added observations.
+Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations& observations,
+                      const std::atomic<bool>* stop);
+
+/// `summary` has the added results and the shards of all parts. Replaces its lag, rebalances, leader changes and the
+/// signals of Detector::Scope::cluster, and gives `whole` the details if the shards have them. After an error, or if
+/// `stop` became true, neither has changed. Throws std::bad_alloc.
+Status replay(const std::vector<EventLog>& logs, Summary& summary, Shard& whole, const std::atomic<bool>* stop);
+
+}  // namespace kparse::analysis::parts

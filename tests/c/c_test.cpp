@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: MIT
+#include "kparse/c.h"
+
+#include <cerrno>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+namespace {
+
+const char* const java[] = {KPARSE_SOURCE_DIR "/samples/captures/java-4.3-headers-lz4.pcap", nullptr};
+const char* const cluster[] = {KPARSE_SOURCE_DIR "/samples/incidents/broker-stall.pcap.zst", nullptr};
+
+struct Taken {
+  explicit Taken(kparse_result* result)
+      : status(kparse_result_status(result)),
+        error(kparse_result_error(result)),
+        warnings(kparse_result_warnings(result)) {
+    std::size_t size = 0;
+    const char* const bytes = kparse_result_data(result, &size);
+    data.assign(bytes, size);
+    kparse_result_free(result);
+  }
+  kparse_status status;
+  std::string error, warnings, data;
+};
+
+bool has(const std::string& text, const char* part) { return text.find(part) != std::string::npos; }
+
+std::string json_of(kparse_summary* summary) {
+  std::string json = Taken(kparse_summary_render(summary, "json")).data;
+  kparse_summary_free(summary);
+  return json;
+}
+
+struct Calls {
+  int polls = 0, stop_at = -1, releases = 0;
+
+  kparse_callbacks callbacks() {
+    return {this,
+            [](void* user) {
+              auto& self = *static_cast<Calls*>(user);
+              return ++self.polls == self.stop_at ? 1 : 0;
+            },
+            nullptr, [](void* user) { ++static_cast<Calls*>(user)->releases; }};
+  }
+};
+
+// ApiVersions v0 with correlation id 7 from the client "demo", and its response with error 35 and no APIs.
+const std::string request("\0\0\0\x0e\0\x12\0\0\0\0\0\7\0\4demo", 18);
+const std::string response("\0\0\0\x0a\0\0\0\7\0\x23\0\0\0\0", 14);
+
+TEST(CInterface, ConnectionTakesOneByteAtATime) {
+  kparse_connection* connection = nullptr;
+  ASSERT_EQ(Taken(kparse_connection_open(nullptr, &connection)).status, KPARSE_OK);
+  std::vector<std::string> lines;
+  for (const std::string* message : {&request, &response}) {
+    for (const char& byte : *message) {
+      const Taken fed(kparse_connection_feed(connection, message == &request, &byte, 1, message == &request ? 5 : 105));
+      EXPECT_EQ(fed.data.empty(), &byte != &message->back());
+      if (!fed.data.empty()) lines.push_back(fed.data);
+    }
+  }
+  ASSERT_EQ(lines.size(), 2U);
+  EXPECT_TRUE(has(lines[0], R"("clientId":"demo")")) << lines[0];
+  EXPECT_TRUE(has(lines[1], R"("latencyNs":100,)") && has(lines[1], R"("errorCode":35)")) << lines[1];
+  EXPECT_EQ(Taken(kparse_connection_feed(connection, 1, request.data(), 13, 200)).data, "");
+  EXPECT_TRUE(has(Taken(kparse_connection_finish(connection)).data, R"("error":)"));
+  EXPECT_EQ(Taken(kparse_connection_feed(connection, 1, "", 0, 0)).status, KPARSE_BAD_ARGUMENT);
+  kparse_connection_free(connection);
+}
+
+TEST(CInterface, ErrorsAreValuesThatNameTheirCause) {
+  kparse_summary* summary = nullptr;
+  const auto analyze = [&](const char* const* paths, std::vector<const char*> options) {
+    options.push_back(nullptr);
+    return Taken(kparse_analyze(paths, options.data(), nullptr, &summary));
+  };
+  for (const auto& [options, part] :
+       std::vector<std::pair<std::vector<const char*>, const char*>>{{{"--topik", "a"}, "did you mean --topic"},
+                                                                     {{"--top", "a"}, "did you mean --topic"},
+                                                                     {{"-o", "a"}, "only for the command line"},
+                                                                     {{"--help"}, "unknown option"},
+                                                                     {{"--details", "1"}, "'1' is neither"},
+                                                                     {{"--select", "KP-NOPE"}, "KP-NOPE"},
+                                                                     {{"--filter", "and and"}, "--filter"},
+                                                                     {{"--shard", "2/2"}, "--shard"}}) {
+    const Taken result = analyze(java, options);
+    EXPECT_EQ(result.status, KPARSE_BAD_ARGUMENT) << options[0];
+    EXPECT_TRUE(has(result.error, part)) << result.error;
+    EXPECT_EQ(summary, nullptr);
+  }
+  EXPECT_EQ(analyze(nullptr, {}).status, KPARSE_BAD_ARGUMENT);
+  EXPECT_EQ(Taken(kparse_analyze(java, nullptr, nullptr, nullptr)).status, KPARSE_BAD_ARGUMENT);
+  EXPECT_EQ(Taken(kparse_decode(request.data(), 9, nullptr)).status, KPARSE_BAD_DATA);
+  EXPECT_EQ(Taken(kparse_decode(nullptr, 0, nullptr)).status, KPARSE_BAD_DATA);
+
+  const char* const one_missing[] = {java[0], "missing.pcap", nullptr};
+  const Taken result = analyze(one_missing, {});
+  EXPECT_EQ(result.status, KPARSE_UNREADABLE_INPUT);
+  EXPECT_EQ(result.error, "missing.pcap: No such file or directory");
+  ASSERT_NE(summary, nullptr);
+  EXPECT_TRUE(has(json_of(summary), "Produce"));
+}
+
+TEST(CInterface, SavedShardsMerge) {
+  std::vector<std::string> files;
+  for (const char* shard : {"0/2", "1/2"}) {
+    const char* const options[] = {"--shard", shard, nullptr};
+    files.push_back(Taken(kparse_save(cluster, options, nullptr)).data);
+  }
+  std::vector<kparse_saved> saved = {{"a", files[0].data(), files[0].size()}, {"b", files[1].data(), files[1].size()}};
+  kparse_summary* summary = nullptr;
+  ASSERT_EQ(Taken(kparse_merge(saved.data(), 2, nullptr, nullptr, &summary)).error, "");
+  EXPECT_TRUE(has(json_of(summary), R"("cause":"broker-stall")"));
+  --saved[1].size;
+  const Taken truncated(kparse_merge(saved.data(), 2, nullptr, nullptr, &summary));
+  EXPECT_EQ(truncated.status, KPARSE_BAD_DATA);
+  EXPECT_TRUE(has(truncated.error, "b: the saved summary is truncated")) << truncated.error;
+}
+
+TEST(CInterface, TableIsLazyAndStops) {
+  Calls calls{.stop_at = 1};
+  const kparse_callbacks callbacks = calls.callbacks();
+  const char* const missing[] = {"missing.pcap", nullptr};
+  ArrowArrayStream stream;
+  ArrowSchema schema;
+  ArrowArray batch;
+  ASSERT_EQ(Taken(kparse_table("frames", missing, nullptr, nullptr, &stream)).status, KPARSE_OK);
+  ASSERT_EQ(stream.get_schema(&stream, &schema), 0);
+  EXPECT_STREQ(schema.children[0]->name, "kind");
+  schema.release(&schema);
+  EXPECT_EQ(stream.get_next(&stream, &batch), EIO);
+  EXPECT_STREQ(stream.get_last_error(&stream), "missing.pcap: No such file or directory");
+  stream.release(&stream);
+
+  ASSERT_EQ(Taken(kparse_table("frames", cluster, nullptr, &callbacks, &stream)).status, KPARSE_OK);
+  EXPECT_EQ(stream.get_next(&stream, &batch), ECANCELED);
+  EXPECT_EQ(calls.releases, 0);
+  stream.release(&stream);
+  EXPECT_EQ(calls.releases, 1);
+  EXPECT_EQ(Taken(kparse_table("nothing", java, nullptr, &callbacks, &stream)).status, KPARSE_BAD_ARGUMENT);
+  EXPECT_EQ(stream.release, nullptr);
+  EXPECT_EQ(calls.releases, 2);
+}
+
+TEST(CInterface, BatchOutlivesItsStream) {
+  ArrowArrayStream stream;
+  ArrowArray batch;
+  ASSERT_EQ(Taken(kparse_table("frames", cluster, nullptr, nullptr, &stream)).status, KPARSE_OK);
+  ASSERT_EQ(stream.get_next(&stream, &batch), 0);
+  stream.release(&stream);
+  EXPECT_EQ(batch.length, 8192);
+  ArrowArray kinds = *batch.children[0];
+  batch.children[0]->release = nullptr;
+  batch.release(&batch);
+  EXPECT_EQ(std::string(static_cast<const char*>(kinds.buffers[2]), 2), "re");
+  kinds.release(&kinds);
+}
+
+}  // namespace

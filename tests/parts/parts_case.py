@@ -1,0 +1,78 @@
+# SPDX-License-Identifier: MIT
+"""What the tests of merged reports share: a cluster's capture by host, and what must equal a single run."""
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "cli"))
+from kparse_case import SAMPLES, KparseCase
+
+SHARED = Path(os.environ.get("KPARSE_SHARED", SAMPLES.parents[2] / "shared")) / "captures"
+CLUSTER = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"
+BROKERS = ["10.20.0.11", "10.20.0.12", "10.20.0.13"]
+
+# A merged report says that these may differ.
+INEXACT = {"merged", "findings", "incidents"}
+# These point into the captures.
+PLACES = {"inputs", "clocks", "conversation", "capture", "packet", "firstCapture", "firstPacket", "lastPacket"}
+PLACES |= {"responseCapture", "responsePacket", "lastCapture", "packets"}
+
+
+def without(value, names):
+    if isinstance(value, dict):
+        return {name: without(item, names) for name, item in value.items() if name not in names}
+    return [without(item, names) for item in value] if isinstance(value, list) else value
+
+
+def differences(a, b, tolerance, path=""):
+    if isinstance(a, dict) and isinstance(b, dict):
+        return [line for name in {**a, **b} for line in differences(a.get(name), b.get(name), tolerance, f"{path}.{name}")]
+    if isinstance(a, list) and isinstance(b, list) and len(a) == len(b):
+        return [line for i, pair in enumerate(zip(a, b, strict=True)) for line in differences(*pair, tolerance, f"{path}[{i}]")]
+    if isinstance(a, float) and isinstance(b, float) and abs(a - b) <= tolerance * abs(b):
+        return []
+    return [] if a == b else [f"{path}: {str(a)[:200]} != {str(b)[:200]}"]
+
+
+def causes(report):
+    return [(incident["cause"], incident["confidence"], incident["culprit"]) for incident in report["incidents"]]
+
+
+def split_by_host(capture, folder, hosts=BROKERS):
+    """What tcpdump would have captured on each host."""
+    packets = subprocess.check_output(["zstd", "-dc", capture])
+    files = []
+    for host in hosts:
+        tcpdump = ["tcpdump", "--nano", "-r", "-", "-w", "-", "host", host]
+        files.append(Path(folder) / f"{host}.pcap")
+        files[-1].write_bytes(subprocess.run(tcpdump, input=packets, capture_output=True, check=True).stdout)
+    return files
+
+
+class PartsCase(KparseCase):
+    def report(self, *args, command="report", **how):
+        return json.loads(self.run_kparse(command, "--format", "json", *args, **how))
+
+    def merged(self, *args, **how):
+        return self.report(*args, command="merge", **how)
+
+    def save(self, name, *args):
+        self.run_kparse("report", "--save", name, *args)
+        return name
+
+    def shards(self, count, *args):
+        return [self.save(f"{i}.kps", "--shard", f"{i}/{count}", *args) for i in range(count)]
+
+    def hosts(self, files, *args):
+        everyone = ",".join(file.stem for file in files)
+        return [
+            self.save(f"{file.stem}.kps", file, "--captured-on", file.stem, "--captured-hosts", everyone, *args)
+            for file in files
+        ]
+
+    def assert_same(self, merged, single, ignored=frozenset(), tolerance=0):
+        found = differences(without(merged, INEXACT | ignored), without(single, INEXACT | ignored), tolerance)
+        self.assertEqual(found[:10], [])

@@ -1,0 +1,136 @@
+# SPDX-License-Identifier: MIT
+"""kparse.distributed on two worker processes on loopback."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import unittest
+
+import duckdb
+
+import kparse
+import kparse.distributed
+from kparse.distributed._cluster import connected
+from python_case import CLUSTER, PLACES, SHARED, PythonCase, causes, split_by_host
+
+KEY = 'client, server, via, topic, partition, "offset", time_ns, key, value'
+
+
+class Distributed(PythonCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.client = cls.enterClassContext(connected(None, 2))
+
+    def setUp(self):
+        super().setUp()
+        self.captures = self.folder / "captures"
+        self.captures.mkdir()
+        self.files = split_by_host(CLUSTER, self.captures)
+
+    def assert_single_run(self, merged, *args):
+        single = self.report(*self.files, *args)
+        self.assert_same(merged, single, PLACES)
+        self.assertEqual(causes(merged), causes(single))
+
+    def assert_exported(self, folder):
+        single = kparse.records(self.files, names="all")
+        query = "select {} from {} order by all"
+        expected = duckdb.from_arrow(single).query("single", query.format(KEY, "single")).fetchall()
+        self.assertGreater(len(expected), 1000)
+        self.assertTrue(duckdb.sql(query.format(KEY, f"'{folder}/*.parquet'")).fetchall() == expected)
+
+    def killer(self, during):
+        """A progress function that kills a worker while it has a task."""
+
+        def progress(stage, done, total):
+            if stage == during and done == 1:
+                busy = next(address for address, tasks in self.client.processing().items() if tasks)
+                os.kill(self.client.run(os.getpid, workers=[busy])[busy], signal.SIGKILL)
+                self.killed = True
+
+        self.client.wait_for_workers(2)
+        self.addCleanup(self.client.wait_for_workers, 2)
+        return progress
+
+    def test_hosts_are_found(self):
+        merged = kparse.distributed.report(self.captures, self.client, details=True)
+        self.assertEqual(merged["merged"]["parts"], 3)
+        self.assertEqual([file["file"] for file in merged["inputs"]], list(map(str, self.files)))
+        self.assert_single_run(merged, "--details")
+
+    def test_rotated_files_and_named_hosts(self):
+        hosts = {}
+        for file in self.files:
+            rotated = self.folder / file.stem
+            rotated.mkdir()
+            subprocess.run(["editcap", "-c", "5000", file, rotated / "part.pcap"], check=True)
+            hosts[file.stem] = rotated
+        self.assert_single_run(kparse.distributed.report(hosts.values(), self.client))
+        self.assert_single_run(kparse.distributed.report(hosts, self.client, shards=2))
+
+    def test_capture_of_many_hosts_is_read_by_all_tasks(self):
+        with self.assertWarnsRegex(kparse.CaptureWarning, "not the traffic of one host"):
+            merged = kparse.distributed.report([CLUSTER, self.files[0]], self.client)
+        self.assert_same(merged, self.report(CLUSTER, self.files[0]))
+
+    def test_topic_ids_are_named_across_tasks(self):
+        merged = kparse.distributed.report(self.captures, self.client, topic="orders")
+        self.assertEqual(merged["topics"], self.report("--topic", "orders", *self.files)["topics"])
+
+    def test_urls(self):
+        (self.captures / "notes.txt").write_text("not a capture\n")
+        with self.assertWarnsRegex(kparse.CaptureWarning, "left out: file://.*notes.txt"):
+            merged = kparse.distributed.report(self.captures.as_uri(), self.client)
+        self.assertEqual([file["file"] for file in merged["inputs"]], [file.as_uri() for file in self.files])
+        self.assert_single_run(merged)
+        out = self.folder / "out"
+        kparse.distributed.export(f"{self.captures.as_uri()}/*.pcap", out.as_uri(), "frames", self.client)
+        names = duckdb.sql(f"select distinct capture from '{out}/*.parquet' order by all").fetchall()
+        self.assertEqual(names, [(file.as_uri(),) for file in self.files])
+
+    def test_report_survives_a_killed_worker(self):
+        merged = kparse.distributed.report(self.captures, self.client, shards=4, progress=self.killer("analysing"))
+        self.assertTrue(self.killed)
+        self.assert_single_run(merged)
+
+    def test_export_survives_a_killed_worker(self):
+        out = self.folder / "out"
+        files = kparse.distributed.export(
+            self.captures, out, client=self.client, shards=4, progress=self.killer("writing")
+        )
+        self.assertTrue(self.killed)
+        self.assertEqual(sorted(map(str, out.iterdir())), [f"{out}/_SUCCESS", *files])
+        self.assert_exported(out)
+        self.assertRaises(FileExistsError, kparse.distributed.export, self.captures, out, client=self.client)
+        kparse.distributed.export(self.captures, out, client=self.client, overwrite=True)
+        self.assert_exported(out)
+
+    def test_errors(self):
+        with self.assertRaisesRegex(kparse.InputError, "missing.pcap") as caught:
+            kparse.distributed.report([self.captures, "missing.pcap"], self.client)
+        self.assertEqual(caught.exception.result["apis"], self.report(*self.files)["apis"])
+        self.assertRaises(FileNotFoundError, kparse.distributed.report, "missing.pcap", self.client)
+        for options in ({"from_": "+5s"}, {"shard": "0/2"}, {"topik": "a"}, {"select": "KP-NOPE"}, {"workers": 2}):
+            self.assertRaises(kparse.UsageError, kparse.distributed.report, self.captures, self.client, **options)
+
+    def test_command_line(self):
+        command = [sys.executable, "-m", "kparse.distributed"]
+        printed = subprocess.check_output([*command, "report", self.captures, "--format", "json", "--details"])
+        self.assert_single_run(json.loads(printed), "--details")
+        scheduler = ["--scheduler", self.client.scheduler.address]
+        subprocess.run([*command, "export", *scheduler, "-o", "out", "captures"], check=True, cwd=self.folder)
+        self.assert_exported(self.folder / "out")
+
+    @unittest.skipUnless(SHARED.is_dir(), f"{SHARED} is not here")
+    def test_incidents(self):
+        for capture in sorted((SHARED / "incidents").glob("*.pcap.zst")):
+            with self.subTest(capture.name):
+                merged = kparse.distributed.report(split_by_host(capture, self.captures), self.client)
+                self.assertGreaterEqual(merged["merged"]["parts"], 3)
+                self.assertEqual(causes(merged), causes(kparse.report(capture)))
+
+
+if __name__ == "__main__":
+    unittest.main()

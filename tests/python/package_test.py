@@ -1,0 +1,144 @@
+# SPDX-License-Identifier: MIT
+"""Reports, messages, options, errors and signals."""
+
+import copy
+import html
+import os
+import subprocess
+import sys
+import threading
+import unittest
+from datetime import UTC, datetime, timedelta
+
+import duckdb
+import pyarrow
+import pyarrow.parquet
+
+import kparse
+from python_case import CLUSTER, JAVA, SAMPLES, PythonCase
+
+# ApiVersions v0 with correlation id 7 from the client "demo", and a response with error 35.
+REQUEST = bytes.fromhex("0000000e0012000000000007000464656d6f")
+RESPONSE = bytes.fromhex("0000000a00000007002300000000")
+
+
+class Reports(PythonCase):
+    def test_report_is_the_commands_json(self):
+        self.assertEqual(kparse.report(JAVA), self.report(JAVA))
+        made = kparse.report([str(CLUSTER)], details=True, lint=False, api=["Produce", 1], to=timedelta(seconds=20))
+        self.assertEqual(made, self.report("--details", "--no-lint", "--api", "Produce,Fetch", "--to", "+20s", CLUSTER))
+        start = datetime(2026, 12, 26, 8, 2, 30, tzinfo=UTC)
+        self.assertEqual(kparse.report(CLUSTER, from_=start), self.report("--from", "08:02:30", CLUSTER))
+
+    def test_notebook_gets_the_html_report(self):
+        report = kparse.report(JAVA)
+        self.assertEqual(report.to_html(), self.run_kparse("report", "--format", "html", JAVA))
+        self.assertIn(html.escape(report.to_html()), report._repr_html_())
+        self.assertEqual(report.to_text(), self.run_kparse("report", JAVA))
+        self.assertEqual(copy.deepcopy(report), report)
+
+    def test_save_and_merge(self):
+        files = [self.folder / f"{shard}.kps" for shard in range(2)]
+        for shard, file in enumerate(files):
+            kparse.save(CLUSTER, file, shard=(shard, 2))
+        self.assertEqual(kparse.merge(files), self.merged(*files))
+        self.assertRaisesRegex(kparse.DataError, "not a saved summary", kparse.merge, JAVA)
+
+    def test_errors_name_their_cause(self):
+        for options, cause in (
+            ({"topik": "a"}, "did you mean topic"),
+            ({"max_batch": "much"}, "'much' for max_batch"),
+            ({"topic": []}, "empty list"),
+            ({"from_": datetime(2026, 1, 1)}, "time zone"),
+            ({"output": "a"}, "only for the command line"),
+            ({"topic": "a\0b"}, "null character"),
+        ):
+            self.assertRaisesRegex(kparse.UsageError, cause, kparse.report, JAVA, **options)
+            self.assertRaisesRegex(kparse.UsageError, cause, kparse.records, JAVA, **options)
+        self.assertRaisesRegex(FileNotFoundError, "missing.pcap", kparse.report, "missing.pcap")
+        self.assertRaisesRegex(kparse.InputError, "README.md", list, kparse.frames(SAMPLES / "README.md"))
+        self.assertRaisesRegex(duckdb.Error, "missing.pcap", duckdb.from_arrow(kparse.frames("missing.pcap")).fetchall)
+
+    def test_readable_files_are_not_lost(self):
+        with self.assertRaises(kparse.InputError) as caught:
+            kparse.report([JAVA, "missing.pcap"])
+        self.assertEqual(caught.exception.result["apis"], kparse.report(JAVA)["apis"])
+        file = self.folder / "a.parquet"
+        self.assertRaises(kparse.InputError, kparse.records([JAVA, "missing.pcap"]).to_parquet, file)
+        self.assertEqual(pyarrow.parquet.read_table(file), pyarrow.table(kparse.records(JAVA)))
+        self.assertRaises(kparse.InputError, kparse.records("missing.pcap").to_parquet, file)
+        self.assertGreater(pyarrow.parquet.read_table(file).num_rows, 0)
+        self.assertEqual(os.listdir(self.folder), ["a.parquet"])
+
+    def test_what_was_not_seen_is_a_warning(self):
+        for read in (list, pyarrow.table, lambda table: duckdb.from_arrow(table).fetchall()):
+            table = kparse.records(SAMPLES / "lost-packets.pcap")
+            with self.assertWarnsRegex(kparse.CaptureWarning, "not seen: .* lost"):
+                read(table)
+            self.assertIn("lost", table.warnings[0])
+
+
+class Messages(unittest.TestCase):
+    def test_round_trip(self):
+        message = kparse.decode(REQUEST)
+        self.assertEqual((message["message"], message["version"]), ("ApiVersionsRequest", 0))
+        self.assertEqual(message["header"]["clientId"], "demo")
+        self.assertEqual(kparse.encode(message), REQUEST)
+        self.assertEqual(kparse.encode(message, frame=False), REQUEST[4:])
+        body = kparse.decode(RESPONSE[8:], message="ApiVersionsResponse", version=0)
+        self.assertEqual(body["body"], {"errorCode": 35, "apiKeys": []})
+        self.assertEqual(kparse.encode(body), RESPONSE[8:])
+        self.assertEqual(
+            kparse.encode({"authBytes": b"\1"}, message="SaslAuthenticateRequest", version=1), b"\0\0\0\1\1"
+        )
+
+    def test_several_and_broken(self):
+        self.assertEqual(kparse.decode_all(REQUEST + RESPONSE)[1]["body"]["errorCode"], 35)
+        self.assertRaisesRegex(kparse.DataError, "decode_all", kparse.decode, REQUEST + RESPONSE)
+        self.assertRaises(kparse.DataError, kparse.decode, b"hello")
+        self.assertRaisesRegex(
+            kparse.DataError, "apiKeys", kparse.decode, RESPONSE[8:-1], message="ApiVersionsResponse", version=0
+        )
+        with self.assertRaisesRegex(kparse.DataError, "errorCode"):
+            kparse.encode({"errorCode": 1 << 20, "apiKeys": []}, message="ApiVersionsResponse", version=0)
+        self.assertRaisesRegex(kparse.UsageError, "FetchRequest", kparse.decode, REQUEST, message="FechRequest")
+
+
+class Threads(PythonCase):
+    def test_the_gil_is_released(self):
+        # The reading ends only if another thread can write.
+        for read in (lambda path: kparse.report(path)["seen"]["records"], lambda path: len(list(kparse.records(path)))):
+            os.mkfifo(pipe := self.folder / "pipe")
+            writer = threading.Thread(target=lambda pipe=pipe: pipe.write_bytes(JAVA.read_bytes()))
+            writer.start()
+            self.assertEqual(read(pipe), kparse.report(JAVA)["seen"]["records"])
+            writer.join()
+            pipe.unlink()
+
+    def test_ctrl_c(self):
+        for call in (
+            "kparse.report(path)",
+            "list(kparse.records(path))",
+            "kparse.frames(path).to_parquet(path + '.parquet')",
+            "pyarrow.table(kparse.findings(path))",
+        ):
+            with self.subTest(call):
+                os.mkfifo(pipe := self.folder / "pipe")
+                prelude = "import kparse, pyarrow, signal; signal.signal(signal.SIGINT, signal.default_int_handler)"
+                child = subprocess.Popen(
+                    [sys.executable, "-c", f"{prelude}; path = {str(pipe)!r}; {call}"],
+                    stderr=subprocess.PIPE,
+                    text=True,
+                )
+                self.addCleanup(child.kill)
+                # The pipe stays open, so only the signal can end the reading.
+                with open(pipe, "wb", buffering=0) as writer:
+                    pipe.unlink()
+                    writer.write(JAVA.read_bytes())
+                    child.send_signal(2)
+                    self.assertIn("KeyboardInterrupt", child.communicate(timeout=120)[1])
+                self.assertEqual(os.listdir(self.folder), [])
+
+
+if __name__ == "__main__":
+    unittest.main()

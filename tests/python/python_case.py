@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: MIT
+"""What the tests of the Python package share. environment.py runs them."""
+
+import sys
+import warnings
+from pathlib import Path
+
+import kparse
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "parts"))
+from parts_case import CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, split_by_host
+
+__all__ = ["CLUSTER", "JAVA", "PLACES", "SAMPLES", "SHARED", "PythonCase", "causes", "split_by_host"]
+
+JAVA = SAMPLES / "java-4.3-headers-lz4.pcap"
+
+
+class PythonCase(PartsCase):
+    def setUp(self):
+        super().setUp()
+        self.enterContext(warnings.catch_warnings())
+        warnings.simplefilter("ignore", kparse.CaptureWarning)

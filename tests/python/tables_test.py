@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: MIT
+"""Tables have the rows of the ndjson output, in each of their readers."""
+
+import base64
+import json
+import re
+import unittest
+from datetime import UTC, datetime, timedelta
+
+import duckdb
+import polars
+import pyarrow
+import pyarrow.parquet
+
+import kparse
+from python_case import CLUSTER, JAVA, SAMPLES, SHARED, PythonCase
+
+JSON_COLUMNS = {"error", "tls", "carrier", "key_decoded", "value_decoded", "key_schema", "value_schema"}
+DEFAULTS = {"role_guessed": False, "offset_exact": True}
+EPOCH = datetime.fromtimestamp(0, UTC)
+
+
+def snake_case(name):
+    return re.sub("[A-Z]", lambda letter: "_" + letter[0].lower(), name)
+
+
+def as_bytes(value):
+    if isinstance(value, dict):
+        return base64.b64decode(value["base64"])
+    return None if value is None else value.encode()
+
+
+def expected_row(line, columns):
+    row = {name: DEFAULTS.get(name) for name in columns} | {snake_case(name): value for name, value in line.items()}
+    seconds, fraction = row["time"].rstrip("Z").split(".")
+    row["time_ns"] = int(datetime.fromisoformat(seconds + "Z").timestamp()) * 10**9 + int(fraction)
+    row["time"] = EPOCH + timedelta(microseconds=row["time_ns"] // 1000)
+    for name in {"key", "value", "token"} & row.keys():
+        row[name] = as_bytes(row[name])
+    if "headers" in row:
+        row["headers"] = [{"name": str(name), "value": as_bytes(value)} for name, value, *_ in row["headers"]]
+    return row
+
+
+def parsed(row):
+    return {name: json.loads(value) if value and name in JSON_COLUMNS else value for name, value in row.items()}
+
+
+class Tables(PythonCase):
+    def compare(self, command, capture, *words, **options):
+        table = {"records": kparse.records, "frames": kparse.frames, "lint": kparse.findings}[command](
+            capture, **options
+        )
+        lines = [
+            json.loads(line)
+            for line in self.run_kparse(command, "--format", "ndjson", capture, *words).split("\n")[:-1]
+        ]
+        arrow = pyarrow.table(table)
+        arrow.validate(full=True)
+        rows = list(table)
+        self.assertEqual(len(rows), len(lines))
+        for row, line in zip(rows, lines, strict=True):
+            self.assertEqual(parsed(row), expected_row(line, table.columns))
+        self.assertEqual(pyarrow.Table.from_pylist(rows, arrow.schema), arrow)
+        self.assertEqual(polars.DataFrame(table).to_arrow().cast(arrow.schema), arrow)
+        self.assertEqual(pyarrow.table(duckdb.sql('select * from "table"')).cast(arrow.schema), arrow)
+        return len(rows)
+
+    def compare_all(self, captures):
+        for command in ("records", "frames", "lint"):
+            rows = 0
+            for capture in captures:
+                with self.subTest(command, capture=capture.name):
+                    rows += self.compare(command, capture)
+            self.assertGreater(rows, 20)
+
+    def test_samples(self):
+        self.compare_all([*sorted(SAMPLES.glob("*.pcap*")), *sorted(SAMPLES.parent.glob("tls/*.pcap*")), CLUSTER])
+
+    @unittest.skipUnless(SHARED.is_dir(), f"{SHARED} is not here")
+    def test_real_captures(self):
+        self.compare_all(sorted(path for path in (SHARED / "real").rglob("*.pcap*") if ".json" not in path.name))
+
+    def test_options_that_add_members(self):
+        values = SAMPLES.parent / "values/orders.pcapng"
+        self.assertGreater(self.compare("records", values, "--decode-values", decode_values=True), 0)
+        self.assertGreater(self.compare("records", SAMPLES / "otel-traceparent.pcap", "--recognise", recognise=True), 0)
+        self.assertEqual(self.compare("records", JAVA, "--count", 3, count=3), 3)
+        self.assertEqual(self.compare("records", JAVA, "--topic", "none", topic="none"), 0)
+
+    def test_text_is_valid_and_bytes_are_exact(self):
+        record = {"key": {"hex": "ff00"}, "value": None, "headers": [["XXXX", None], ["a", ""], ["a", "1"]]}
+        body = {"acks": 0, "topicData": [{"name": "YYYY", "partitionData": [{"records": [{"records": [record]}]}]}]}
+        capture = self.craft("a.pcapng", {"steps": [{"request": "Produce", "version": 9, "body": body}]})
+        capture.write_bytes(capture.read_bytes().replace(b"XXXX", b"a\xff\0b").replace(b"YYYY", b"t\xc3\xc3\xa9"))
+        self.compare("records", capture)
+        (row,) = polars.DataFrame(kparse.records(capture)).to_dicts()
+        self.assertEqual((row["topic"], row["key"], row["value"]), ("t\ufffd\xe9", b"\xff\0", None))
+        self.assertEqual([tuple(h.values()) for h in row["headers"]], [("a\ufffd\0b", None), ("a", b""), ("a", b"1")])
+
+    def test_timeline(self):
+        report = kparse.report(CLUSTER)
+        series = report["timeline"]["series"]
+        rows = list(kparse.timeline(CLUSTER))
+        expected = [(s["name"], s["labels"].get("topic"), value) for s in series for value in s["values"]]
+        self.assertEqual([(row["name"], row["topic"], row["value"]) for row in rows], expected)
+        self.assertEqual(rows[1]["time"] - rows[0]["time"], timedelta(milliseconds=report["timeline"]["stepMs"]))
+        self.assertEqual(rows[0]["time"], datetime.fromisoformat(report["timeline"]["start"]))
+
+    def test_parquet_and_self_join(self):
+        records = kparse.records(JAVA)
+        file = self.folder / "records.parquet"
+        rows = records.to_parquet(file, compression="snappy")
+        self.assertEqual(pyarrow.parquet.read_table(file), pyarrow.table(records))
+        self.assertEqual(duckdb.sql("select count(*) from records a, records b").fetchall(), [(rows * rows,)])
+
+
+if __name__ == "__main__":
+    unittest.main()

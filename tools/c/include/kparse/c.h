@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: MIT */
+/* The C interface of kparse. Link with -lkparse_c. See docs/library/c.md and samples/code/c_interface.c.
+ *
+ * Results. Most functions return a kparse_result, which the caller frees. It has a status, an error message, warnings
+ * and data. No function prints, exits or lets an exception escape. An object that a function makes comes through its
+ * last parameter, which is set to NULL if there is none.
+ *
+ * Options. `options` are the words of a command line, such as {"--topic", "orders", NULL}, and mean what they mean to
+ * the command that the function names. NULL is an empty list. Options that choose a command's input or output, such as
+ * -o, --format and -i, are refused. `paths` is a list of the same form, with files, directories or archives.
+ *
+ * Threads. Different objects can be used at the same time; one object by one thread at a time. Arguments need to live
+ * only until the call returns.
+ *
+ * Compatibility. Within one soname, functions and statuses are only added, and structs do not change. */
+#ifndef KPARSE_C_H
+#define KPARSE_C_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+#ifdef __GNUC__
+#define KPARSE_C_API __attribute__((visibility("default")))
+#else
+#define KPARSE_C_API
+#endif
+
+/* The library's version, such as "0.1.0". The text is static. */
+KPARSE_C_API const char* kparse_version(void);
+
+/* Results */
+
+typedef enum kparse_status {
+  KPARSE_OK = 0,
+  KPARSE_BAD_ARGUMENT = 1,     /* An option or the order of calls is wrong. */
+  KPARSE_UNREADABLE_INPUT = 2, /* A file could not be read. If others could, there is a result for them. */
+  KPARSE_BAD_DATA = 3,         /* A message, its JSON or a saved summary is invalid. */
+  KPARSE_OUT_OF_MEMORY = 4,
+  KPARSE_STOPPED = 5, /* kparse_callbacks.should_stop asked for it. */
+  KPARSE_INTERNAL_ERROR = 6
+} kparse_status;
+
+/* Never NULL. Its texts live as long as it does. */
+typedef struct kparse_result kparse_result;
+
+KPARSE_C_API kparse_status kparse_result_status(const kparse_result* result);
+/* The cause, in UTF-8, with one line for each error. Empty with KPARSE_OK. */
+KPARSE_C_API const char* kparse_result_error(const kparse_result* result);
+/* What was lost, assumed or not understood, in UTF-8. Each line ends with a line feed. */
+KPARSE_C_API const char* kparse_result_warnings(const kparse_result* result);
+/* The output, followed by a zero byte. `size`, which may be NULL, gets its size without that byte. */
+KPARSE_C_API const char* kparse_result_data(const kparse_result* result, size_t* size);
+/* Like all functions that free an object, it accepts NULL. */
+KPARSE_C_API void kparse_result_free(kparse_result* result);
+
+/* For work that may take long. The pointer to it and each of its functions may be NULL. They are called on the thread
+ * that waits for the work. */
+typedef struct kparse_callbacks {
+  void* user;
+  /* Called about every 50 ms, and before each batch of a table. Return nonzero to stop the work. */
+  int (*should_stop)(void* user);
+  /* Gets each warning of a table, since reading one has no kparse_result. */
+  void (*on_warning)(void* user, const char* message);
+  /* Called once, when `user` is no longer needed, also after an error. For a table, that is when it is released. */
+  void (*release)(void* user);
+} kparse_callbacks;
+
+/* Messages */
+
+/* As `kparse decode --binary`. The data has one line of JSON for each message, with "message", "version", "body" and,
+ * if it has one, "header". After KPARSE_BAD_DATA it has what came before the error. */
+KPARSE_C_API kparse_result* kparse_decode(const void* bytes, size_t size, const char* const* options);
+/* As `kparse encode --raw`. The data is the message's bytes. */
+KPARSE_C_API kparse_result* kparse_encode(const char* json, size_t size, const char* const* options);
+
+/* One connection, from the bytes of its two directions. It frames and pairs requests and responses. */
+typedef struct kparse_connection kparse_connection;
+
+/* The options are --bytes, --records, --secrets, --max-batch and --max-ratio of `kparse dump`. */
+KPARSE_C_API kparse_result* kparse_connection_open(const char* const* options, kparse_connection** connection);
+/* Takes the next bytes of one direction, in pieces of any size. `time_ns` is in nanoseconds since 1970. The data has
+ * the lines of `kparse dump --format ndjson` for the messages that are now complete; "packet" counts these calls. */
+KPARSE_C_API kparse_result* kparse_connection_feed(kparse_connection* connection, int from_client, const void* bytes,
+                                                   size_t size, int64_t time_ns);
+/* Ends both directions. The data has the remaining lines, such as that of an incomplete message. */
+KPARSE_C_API kparse_result* kparse_connection_finish(kparse_connection* connection);
+KPARSE_C_API void kparse_connection_free(kparse_connection* connection);
+
+/* Reports */
+
+typedef struct kparse_summary kparse_summary;
+
+/* Analyses captures as `kparse report` does. */
+KPARSE_C_API kparse_result* kparse_analyze(const char* const* paths, const char* const* options,
+                                           const kparse_callbacks* callbacks, kparse_summary** summary);
+/* The data is the report. `format` is "json", "text" or "html". */
+KPARSE_C_API kparse_result* kparse_summary_render(const kparse_summary* summary, const char* format);
+/* Changes the name under which the report shows a capture, or all captures in a directory or archive. */
+KPARSE_C_API kparse_result* kparse_summary_rename(kparse_summary* summary, const char* from, const char* to);
+KPARSE_C_API void kparse_summary_free(kparse_summary* summary);
+
+/* As `kparse report --save`. The data is the content of the file. */
+KPARSE_C_API kparse_result* kparse_save(const char* const* paths, const char* const* options,
+                                        const kparse_callbacks* callbacks);
+
+typedef struct kparse_saved {
+  const char* name; /* For error messages. */
+  const void* bytes;
+  size_t size;
+} kparse_saved;
+
+/* As `kparse merge`, whose only option here is --all. */
+KPARSE_C_API kparse_result* kparse_merge(const kparse_saved* saved, size_t count, const char* const* options,
+                                         const kparse_callbacks* callbacks, kparse_summary** summary);
+/* Finds the captures in `paths`, and the host on which each was made, for --captured-on. The data has a line of JSON
+ * for each, with "file", "host" (null if none stands out) and "tcp" (false if it is unreadable or has no TCP). */
+KPARSE_C_API kparse_result* kparse_find_hosts(const char* const* paths);
+
+/* Packets */
+
+typedef struct kparse_packet {
+  const void* bytes;
+  size_t size;
+  uint32_t wire_size; /* Before the snapshot length cut it. 0: the same as `size`. */
+  uint16_t link_type; /* A LINKTYPE_ number of libpcap, such as 1 for Ethernet. */
+  int64_t time_ns;    /* Since 1970. */
+} kparse_packet;
+
+/* The packets of capture files, merged by time. */
+typedef struct kparse_capture kparse_capture;
+
+KPARSE_C_API kparse_result* kparse_capture_open(const char* const* paths, kparse_capture** capture);
+/* Returns 1 and a packet whose bytes live until the next call, or 0 at the end. */
+KPARSE_C_API int kparse_capture_next(kparse_capture* capture, kparse_packet* packet);
+/* Frees the capture, and says which files were unreadable or damaged. */
+KPARSE_C_API kparse_result* kparse_capture_close(kparse_capture* capture);
+
+/* Analyses packets from a source of your own. */
+typedef struct kparse_pipeline kparse_pipeline;
+
+/* The options are those of `kparse report`. --from and --to must be absolute times. */
+KPARSE_C_API kparse_result* kparse_pipeline_open(const char* const* options, kparse_pipeline** pipeline);
+/* Allocates no result unless there is an error or a warning. */
+KPARSE_C_API kparse_result* kparse_pipeline_feed(kparse_pipeline* pipeline, const kparse_packet* packet);
+/* Closes all connections. Afterwards the pipeline can only be freed. */
+KPARSE_C_API kparse_result* kparse_pipeline_finish(kparse_pipeline* pipeline, kparse_summary** summary);
+KPARSE_C_API void kparse_pipeline_free(kparse_pipeline* pipeline);
+
+/* Tables. The three structs are defined by https://arrow.apache.org/docs/format/CStreamInterface.html */
+
+#ifndef ARROW_C_DATA_INTERFACE
+#define ARROW_C_DATA_INTERFACE
+
+#define ARROW_FLAG_DICTIONARY_ORDERED 1
+#define ARROW_FLAG_NULLABLE 2
+#define ARROW_FLAG_MAP_KEYS_SORTED 4
+
+struct ArrowSchema {
+  const char* format;
+  const char* name;
+  const char* metadata;
+  int64_t flags;
+  int64_t n_children;
+  struct ArrowSchema** children;
+  struct ArrowSchema* dictionary;
+  void (*release)(struct ArrowSchema*);
+  void* private_data;
+};
+
+struct ArrowArray {
+  int64_t length;
+  int64_t null_count;
+  int64_t offset;
+  int64_t n_buffers;
+  int64_t n_children;
+  const void** buffers;
+  struct ArrowArray** children;
+  struct ArrowArray* dictionary;
+  void (*release)(struct ArrowArray*);
+  void* private_data;
+};
+
+#endif
+
+#ifndef ARROW_C_STREAM_INTERFACE
+#define ARROW_C_STREAM_INTERFACE
+
+struct ArrowArrayStream {
+  int (*get_schema)(struct ArrowArrayStream*, struct ArrowSchema*);
+  int (*get_next)(struct ArrowArrayStream*, struct ArrowArray*);
+  const char* (*get_last_error)(struct ArrowArrayStream*);
+  void (*release)(struct ArrowArrayStream*);
+  void* private_data;
+};
+
+#endif
+
+/* `table` is "records" or "frames" with the options of those commands, "findings" with those of `kparse lint`, or
+ * "timeline" with those of `kparse report`. docs/python.md lists the columns. After an error, stream->release is NULL.
+ *
+ * The first get_next starts a thread, which reads at most two batches ahead; release stops it. get_next fails with
+ * EINVAL, EIO, ENOMEM or ECANCELED for the statuses above. EIO comes after the rows of the readable files. */
+KPARSE_C_API kparse_result* kparse_table(const char* table, const char* const* paths, const char* const* options,
+                                         const kparse_callbacks* callbacks, struct ArrowArrayStream* stream);
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

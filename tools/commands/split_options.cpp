@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: MIT
+#include "commands/split_options.h"
+
+#include <cstdint>
+
+#include "commands/option_kinds.h"
+#include "commands/parse.h"
+
+namespace kparse::cli {
+namespace {
+
+bool parse_shard(std::string_view text, Split& split) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string_view::npos || text.find('-') != std::string_view::npos) return false;
+  const auto shard = parse_range(text.substr(0, slash)), shards = parse_range(text.substr(slash + 1));
+  if (!shard || !shards || shard->first >= shards->first || shards->first > UINT32_MAX) return false;
+  split.shard = static_cast<std::uint32_t>(shard->first);
+  split.shards = static_cast<std::uint32_t>(shards->first);
+  return true;
+}
+
+}  // namespace
+
+void add_split_options(CLI::App& app, Split& split) {
+  add_value(app,
+            {"--shard", "I/N", "Only the I-th of N disjoint sets of connections, counted from 0", option_group::split,
+             "I/N with I from 0 to N-1, such as 0/4"},
+            [&split](const std::string& text) { return parse_shard(text, split); });
+  const auto add_hosts = [&app](const char* name, const char* help, std::vector<std::string>& to) {
+    add_comma_list(app, {name, "IP", help, option_group::split}, [&to](const std::string& text) {
+      to.push_back(text);
+      return true;
+    });
+  };
+  add_hosts("--captured-on", "The addresses of the host on which these files were captured", split.captured_on);
+  add_hosts("--captured-hosts",
+            "The addresses of all hosts whose captures are read in runs of their own. A connection between two of them "
+            "is left to its server's run",
+            split.captured_hosts);
+}
+
+}  // namespace kparse::cli

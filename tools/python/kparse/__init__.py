@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: MIT
+"""Kafka's wire protocol: reports on captures, tables of records and messages, and a decoder.
+
+    report = kparse.report("capture.pcap")
+    records = kparse.records("captures/", topic="orders")
+    duckdb.sql("select partition, count(*) from records group by all")
+
+Keyword options are those of the command with the same name, with underscores for dashes: ``max_batch="1G"`` is
+``--max-batch 1G``. True gives a flag, a list repeats an option, and ``from_`` is ``--from``. For many machines, see
+``kparse.distributed``.
+"""
+
+from . import _native
+from ._messages import decode, decode_all, encode
+from ._reports import Report, merge, report, save
+from ._results import CaptureWarning, DataError, Error, InputError, UsageError
+from ._tables import Table, findings, frames, records, timeline
+
+__version__: str = _native.version()
+
+__all__ = [
+    "CaptureWarning",
+    "DataError",
+    "Error",
+    "InputError",
+    "Report",
+    "Table",
+    "UsageError",
+    "decode",
+    "decode_all",
+    "encode",
+    "findings",
+    "frames",
+    "merge",
+    "records",
+    "report",
+    "save",
+    "timeline",
+]

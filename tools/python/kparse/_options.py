@@ -1,0 +1,78 @@
+# SPDX-License-Identifier: MIT
+"""Python's arguments as the words of a command line."""
+
+import os
+from collections.abc import Iterable, Mapping
+from datetime import UTC, datetime, timedelta
+from typing import TypeAlias
+
+from ._results import UsageError
+
+Path: TypeAlias = str | os.PathLike[str]
+Paths: TypeAlias = Path | Iterable[Path]
+
+# These are on unless their opposite is given.
+_NEGATED = {"lint": "--no-lint", "config": "--no-config"}
+# These take text, or bytes as hex digits.
+_BINARY = {"key", "value"}
+
+
+def _encoded(word: Path) -> bytes:
+    encoded = os.fsencode(word)
+    if b"\0" in encoded:
+        raise UsageError(f"{word!r} has a null character")
+    return encoded
+
+
+def path_list(paths: Paths) -> list[str]:
+    if isinstance(paths, bytes | bytearray | memoryview) or hasattr(paths, "read"):
+        raise TypeError("expected the path of a file, not its content or an open file")
+    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
+
+
+def path_words(paths: Paths) -> list[bytes]:
+    return [_encoded(path) for path in path_list(paths)]
+
+
+def _text(name: str, value: object) -> str:
+    if isinstance(value, datetime):
+        if value.tzinfo is None:
+            raise UsageError(f"{name}: the datetime has no time zone; add one, such as tzinfo=datetime.UTC")
+        return value.astimezone(UTC).isoformat()
+    if isinstance(value, timedelta):
+        sign = "+" if name in ("from", "from_", "to") and value >= timedelta() else ""
+        return f"{sign}{value.total_seconds():f}s"
+    if isinstance(value, bytes) and name in _BINARY:
+        return "0x" + value.hex() if value else ""
+    if isinstance(value, str | os.PathLike):
+        return os.fsdecode(value)
+    if isinstance(value, bool | bytes) or not hasattr(value, "__float__"):
+        raise TypeError(f"{name} cannot be {value!r}")
+    return str(value)
+
+
+def _values(name: str, value: object) -> list[str]:
+    if isinstance(value, Mapping):
+        return [f"{key}={_text(name, item)}" for key, item in value.items()]
+    if isinstance(value, range) and value and value.step == 1 and name in ("offset", "partition", "port"):
+        return [f"{value[0]}-{value[-1]}"]
+    if isinstance(value, str | bytes) or not isinstance(value, Iterable):
+        return [_text(name, value)]
+    values = [_text(name, item) for item in value]
+    if not values:
+        raise UsageError(f"{name} is an empty list; pass None to leave the option out")
+    return ["/".join(values)] if name == "shard" else values
+
+
+def option_words(options: Mapping[str, object]) -> list[bytes]:
+    words: list[str] = []
+    for name, value in options.items():
+        option = "--client" if name == "client_id" else "--" + name.rstrip("_").replace("_", "-")
+        if value is True:
+            words.append(option)
+        elif value is False and name in _NEGATED:
+            words.append(_NEGATED[name])
+        elif value is not False and value is not None:
+            for text in _values(name, value):
+                words += [option, text]
+    return [_encoded(word) for word in words]

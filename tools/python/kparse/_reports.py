@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: MIT
+"""Reports, and saved summaries."""
+
+import html
+import json
+import os
+from typing import Any
+
+from . import _native
+from ._files import replaced
+from ._options import Path, Paths, option_words, path_list, path_words
+from ._results import Status, UsageError, checked, exception
+
+
+class Report(dict[str, Any]):
+    """The JSON of ``kparse report``, as a dict. A notebook shows it as the HTML report."""
+
+    __module__ = "kparse"
+
+    def __init__(self, summary: _native.Summary) -> None:
+        super().__init__(json.loads(checked(summary.render("json"))))
+        self._summary = summary
+
+    def to_html(self) -> str:
+        """The page of ``kparse report --format html``."""
+        return checked(self._summary.render("html")).decode()
+
+    def to_text(self) -> str:
+        """The text of ``kparse report``."""
+        return checked(self._summary.render("text")).decode(errors="replace")
+
+    def _repr_html_(self) -> str:
+        # The frame keeps the page's styles and script apart from the notebook's.
+        return (
+            '<iframe title="kparse report" sandbox="allow-scripts" style="width:100%;height:40em;border:0" '
+            f'srcdoc="{html.escape(self.to_html())}"></iframe>'
+        )
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """A copy or a pickle is a plain dict."""
+        return dict, (dict(self),)
+
+
+def report(paths: Paths, **options: object) -> Report:
+    """Analyses captures as ``kparse report`` does: files, directories, archives or patterns, as one timeline.
+
+    Raises InputError if a file cannot be read. Its ``result`` is the report of the others.
+    """
+    summary = _native.Summary()
+    result = summary.analyze(path_words(paths), option_words(options))
+    made = Report(summary) if summary else None
+    checked(result, made)
+    assert made is not None
+    return made
+
+
+def save(paths: Paths, file: Path, **options: object) -> None:
+    """Analyses captures and saves the summary for merge(), as ``kparse report --save`` does.
+
+    Raises InputError, and writes nothing, if a capture cannot be read.
+    """
+    names = path_list(paths)
+    if os.path.exists(file) and any(os.path.exists(name) and os.path.samefile(name, file) for name in names):
+        raise UsageError(f"{os.fspath(file)} is one of the captures")
+    with replaced(file) as output:
+        output.write(checked(_native.save(path_words(names), option_words(options))))
+
+
+def merge(files: Paths, *, all: bool = False) -> Report:
+    """Joins saved summaries into one report, as ``kparse merge`` does.
+
+    Raises DataError if one is damaged or from a later release, and UsageError if they do not belong together.
+    """
+    parts = []
+    for name in path_list(files):
+        try:
+            with open(name, "rb") as file:
+                head = file.read(6)
+                # A capture that was named by mistake may be huge.
+                parts.append((os.fsencode(name), head + file.read(-1 if head == b"kparse" else 32)))
+        except OSError as error:
+            raise exception(Status.UNREADABLE_INPUT, f"{name}: {error.strerror}") from None
+    summary = _native.Summary()
+    checked(summary.merge(parts, option_words({"all": all})))
+    return Report(summary)

@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: MIT
+"""Tables of records, messages, findings and the timeline."""
+
+import errno
+import os
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, BinaryIO
+
+from . import _native
+from ._files import replaced
+from ._options import Path, Paths, option_words, path_words
+from ._results import InputError, Status, UsageError, checked, exception
+
+_STATUS_OF_ERRNO = {
+    errno.EINVAL: Status.BAD_ARGUMENT,
+    errno.EIO: Status.UNREADABLE_INPUT,
+    errno.ENOMEM: Status.OUT_OF_MEMORY,
+}
+_ROW_GROUP_BYTES = 64 << 20
+
+
+def import_pyarrow() -> Any:
+    try:
+        import pyarrow
+        import pyarrow.parquet
+    except ImportError as error:
+        raise ImportError("writing Parquet needs pyarrow: pip install pyarrow") from error
+    return pyarrow
+
+
+class Table:
+    """Rows that are read from the captures each time they are used, in batches, with bounded memory.
+
+    Pass it to DuckDB, Polars or pyarrow, or iterate over it for dicts. What the captures lack is issued as a
+    CaptureWarning at the end of a reading.
+    """
+
+    __module__ = "kparse"
+
+    def __init__(self, name: str, paths: Paths, options: Mapping[str, object], *, announce: bool = True) -> None:
+        self._name = name
+        self._paths = path_words(paths)
+        self._options = option_words(options)
+        self._announce = announce
+        self._warnings = _native.Warnings()
+        self.columns: list[str] = self._open().columns()
+        """The names of the columns."""
+
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings of the readings so far."""
+        return self._warnings.messages()
+
+    def _open(self) -> _native.Stream:
+        stream = _native.Stream()
+        checked(stream.open(self._name, self._paths, self._options, self._warnings, self._announce))
+        return stream
+
+    def __arrow_c_stream__(self, requested_schema: object = None) -> object:
+        """Begins a new reading. Nothing is read before the first batch is asked for."""
+        return self._open().into_capsule()
+
+    def __iter__(self) -> Iterator[dict[str, Any]]:
+        stream = self._open()
+        while True:
+            number, message, rows = stream.next_rows()
+            if number:
+                raise exception(_STATUS_OF_ERRNO.get(number, -1), message)
+            if not rows:
+                return
+            yield from rows
+
+    def __repr__(self) -> str:
+        return f"<kparse.Table of {self._name} in {', '.join(map(os.fsdecode, self._paths))}>"
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        raise TypeError("a kparse.Table cannot be pickled; pass its paths and options, or pyarrow.table(table)")
+
+    def to_parquet(self, path: Path, **parquet_options: Any) -> int:
+        """Writes a Parquet file through pyarrow's ParquetWriter, which gets the options. Returns the number of rows.
+
+        The file is replaced only when it is complete. If some captures cannot be read, it gets the rows of the others,
+        and InputError is raised afterwards.
+        """
+        if os.path.exists(path) and any(os.path.exists(name) and os.path.samefile(name, path) for name in self._paths):
+            raise UsageError(f"{os.fspath(path)} is one of the captures")
+        batches = Batches(self)
+        with replaced(path) as file:
+            rows = write_parquet(file, batches.schema, batches, parquet_options)
+            if batches.unreadable and rows == 0:
+                raise batches.unreadable
+        if batches.unreadable:
+            raise batches.unreadable
+        return rows
+
+
+class Batches:
+    """One reading of a table as pyarrow's record batches."""
+
+    def __init__(self, table: Table) -> None:
+        self._arrow = import_pyarrow()
+        self._reader = self._arrow.RecordBatchReader.from_stream(table)
+        self.schema = self._reader.schema
+        self.unreadable: InputError | None = None
+        """Set at the end, if some captures could not be read."""
+
+    def __iter__(self) -> Iterator[Any]:
+        try:
+            yield from self._reader
+        except self._arrow.ArrowInvalid as error:
+            raise exception(Status.BAD_ARGUMENT, str(error)) from None
+        except OSError as error:
+            made = exception(Status.UNREADABLE_INPUT, str(error))
+            assert isinstance(made, InputError)
+            self.unreadable = made
+        finally:
+            self._reader.close()
+
+
+def write_parquet(file: BinaryIO, schema: Any, batches: Iterable[Any], options: Mapping[str, Any]) -> int:
+    """Returns the number of rows."""
+    arrow = import_pyarrow()
+    rows = size = 0
+    group: list[Any] = []
+    with arrow.parquet.ParquetWriter(file, schema, **{"compression": "zstd", **options}) as writer:
+        for batch in batches:
+            group.append(batch)
+            rows += batch.num_rows
+            size += batch.nbytes
+            if size >= _ROW_GROUP_BYTES:
+                writer.write_table(arrow.Table.from_batches(group))
+                group, size = [], 0
+        if group:
+            writer.write_table(arrow.Table.from_batches(group))
+    return rows
+
+
+def records(paths: Paths, **options: object) -> Table:
+    """A row for each produced or fetched record, with the options of ``kparse records``."""
+    return Table("records", paths, options)
+
+
+def frames(paths: Paths, **options: object) -> Table:
+    """A row for each request and response, with the options of ``kparse frames``."""
+    return Table("frames", paths, options)
+
+
+def findings(paths: Paths, **options: object) -> Table:
+    """A row for each finding, with the options of ``kparse lint``."""
+    return Table("findings", paths, options)
+
+
+def timeline(paths: Paths, **options: object) -> Table:
+    """A row for each time step of each series in the report's timeline, with the options of ``kparse report``."""
+    return Table("timeline", paths, options)

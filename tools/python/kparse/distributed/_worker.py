@@ -1,0 +1,184 @@
+# SPDX-License-Identifier: MIT
+"""What runs on the workers. Dask may run a task twice, even at the same time."""
+
+import json
+import os
+import posixpath
+import shutil
+import tempfile
+import uuid
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from .. import _native
+from .._options import option_words, path_words
+from .._results import Status, exception, warnings_of
+from .._tables import Batches, Table, write_parquet
+from ._plan import Capture, Task
+
+TEMPORARY_PREFIX = ".kparse-"
+# Enough of a remote capture to find its host.
+_SAMPLE_BYTES = 8 << 20
+
+
+@dataclass
+class Outcome:
+    captures: list[Capture] = field(default_factory=list)
+    summary: bytes = b""
+    rows: int = 0
+    names: dict[str, str] = field(default_factory=dict)
+    """From the paths that were read to the names of the captures."""
+    warnings: list[str] = field(default_factory=list)
+    unreadable: list[str] = field(default_factory=list)
+
+    def named(self, text: str) -> str:
+        for path, name in self.names.items():
+            text = text.replace(path, name)
+        return text
+
+    def take(self, result: "_native.Result") -> bytes:
+        """Keeps the warnings and the errors about files, and raises other errors."""
+        status, error, _, data = result
+        self.warnings += map(self.named, warnings_of(result))
+        if status == Status.UNREADABLE_INPUT:
+            self.unreadable += self.named(error.decode(errors="replace")).split("\n")
+        elif status != Status.OK:
+            raise exception(status, error)
+        return data
+
+
+def is_url(path: str) -> bool:
+    return "://" in path
+
+
+def file_system(url: str, storage_options: Mapping[str, Any]) -> tuple[Any, str]:
+    import fsspec
+
+    system, path = fsspec.core.url_to_fs(url, **(storage_options if is_url(url) else {}))
+    return system, path
+
+
+def _download(url: str, folder: str, storage_options: Mapping[str, Any], limit: int | None = None) -> str:
+    system, path = file_system(url, storage_options)
+    copy = os.path.join(tempfile.mkdtemp(dir=folder), "capture")
+    with system.open(path, "rb") as source, open(copy, "wb") as target:
+        if limit is None:
+            shutil.copyfileobj(source, target, 8 << 20)
+        else:
+            target.write(source.read(limit))
+    return copy
+
+
+def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
+    """The files that a URL names: itself, those in a directory, or those that match a pattern."""
+    system, path = file_system(url, storage_options)
+    try:
+        if system.isfile(path):
+            return Outcome([Capture(url, url, system.size(path) or 0)])
+        found = system.glob(path.rstrip("/") + "/*" if system.isdir(path) else path, detail=True)
+    except OSError as error:
+        return Outcome(unreadable=[f"{url}: {error}"])
+    # A chained URL, such as zip://*.pcap::s3://bucket/day.zip, keeps its outer part.
+    outer = "".join(url.partition("::")[1:])
+    captures = []
+    for name, info in sorted(found.items()):
+        if info["type"] == "file" and not posixpath.basename(name).startswith("."):
+            location = system.unstrip_protocol(name) + outer
+            captures.append(Capture(location, location, info.get("size") or 0))
+    return Outcome(captures, unreadable=[] if captures else [f"{url}: No such file or directory"])
+
+
+def survey_url(capture: Capture, is_named: bool, storage_options: Mapping[str, Any]) -> Outcome:
+    """Finds the host of a remote file. One that was only listed is left out if it is no capture."""
+    with tempfile.TemporaryDirectory(prefix="kparse-") as folder:
+        try:
+            copy = _download(capture.location, folder, storage_options, _SAMPLE_BYTES)
+        except OSError as error:
+            return Outcome(unreadable=[f"{capture.name}: {error}"])
+        sample = Outcome(names={copy: capture.name})
+        members = [json.loads(line) for line in sample.take(_native.find_hosts(path_words(copy))).splitlines()]
+    if sample.unreadable and capture.size <= _SAMPLE_BYTES and not any(member["tcp"] for member in members):
+        if is_named:
+            return Outcome(unreadable=sample.unreadable)
+        return Outcome(warnings=[f"left out: {why}" for why in sample.unreadable])
+    hosts = {member["host"] for member in members if member["tcp"]}
+    # The rest of a large archive may be from other hosts.
+    is_partial_archive = capture.size > _SAMPLE_BYTES and [member["file"] for member in members] != [copy]
+    host = hosts.pop() if len(hosts) == 1 and not is_partial_archive else None
+    return Outcome([replace(capture, host=host, has_tcp=bool(host or hosts) or capture.size > _SAMPLE_BYTES)])
+
+
+def survey_path(name: str, path: str) -> Outcome:
+    """Finds the captures that a local path names, and their hosts."""
+    outcome = Outcome(names={path: name})
+    for line in outcome.take(_native.find_hosts(path_words(path))).splitlines():
+        found = json.loads(line)
+        file = found["file"]
+        shown = name.rstrip("/") + file.removeprefix(path) if file.startswith(path) else file
+        size = os.path.getsize(file) if os.path.isfile(file) else 1
+        outcome.captures.append(Capture(shown, file, size, found["host"], found["tcp"]))
+    return outcome
+
+
+@contextmanager
+def _local_files(captures: Sequence[Capture], storage_options: Mapping[str, Any]) -> Iterator[Outcome]:
+    """The outcome's names have a local path for each capture that could be fetched."""
+    outcome = Outcome()
+    with tempfile.TemporaryDirectory(prefix="kparse-") as folder:
+        for capture in captures:
+            location = capture.location
+            try:
+                path = _download(location, folder, storage_options) if is_url(location) else location
+            except OSError as error:
+                # Shards of one host must read the same files, so this cannot be passed over.
+                raise exception(Status.UNREADABLE_INPUT, f"{capture.name}: {error}") from error
+            outcome.names[path] = capture.name
+        yield outcome
+
+
+def summarize(task: Task, options: Mapping[str, object], storage_options: Mapping[str, Any]) -> Outcome:
+    with _local_files(task.captures, storage_options) as outcome:
+        words = option_words({"threads": 1, **options, **task.options})
+        outcome.summary = outcome.take(_native.save(path_words(outcome.names), words))
+    if not outcome.summary:
+        raise exception(Status.UNREADABLE_INPUT, "\n".join(outcome.unreadable))
+    return outcome
+
+
+def _renamed(batch: Any, outcome: Outcome) -> Any:
+    import pyarrow
+    import pyarrow.compute
+
+    def name_of(path: str) -> str:
+        archive = path
+        while archive not in outcome.names and archive != os.path.dirname(archive):
+            archive = os.path.dirname(archive)
+        return outcome.names.get(archive, archive) + path.removeprefix(archive)
+
+    columns = batch.columns
+    for index, column in enumerate(batch.schema.names):
+        if column.endswith("capture"):
+            encoded = pyarrow.compute.dictionary_encode(columns[index])
+            names = pyarrow.array([name_of(path) for path in encoded.dictionary.to_pylist()], pyarrow.string())
+            columns[index] = names.take(encoded.indices)
+    return pyarrow.RecordBatch.from_arrays(columns, schema=batch.schema)
+
+
+def write_table(
+    task: Task, table: str, url: str, options: Mapping[str, object], storage_options: Mapping[str, Any]
+) -> Outcome:
+    """The file gets its name only when it is complete."""
+    system, path = file_system(url, storage_options)
+    temporary = posixpath.join(posixpath.dirname(path), TEMPORARY_PREFIX + uuid.uuid4().hex)
+    with _local_files(task.captures, storage_options) as outcome:
+        rows = Table(table, outcome.names, {"threads": 1, **options, **task.options}, announce=False)
+        batches = Batches(rows)
+        with system.open(temporary, "wb") as file:
+            outcome.rows = write_parquet(file, batches.schema, (_renamed(batch, outcome) for batch in batches), {})
+    system.mv(temporary, path)
+    outcome.warnings = [outcome.named(message) for message in rows.warnings]
+    if batches.unreadable:
+        outcome.unreadable = outcome.named(str(batches.unreadable)).split("\n")
+    return outcome
