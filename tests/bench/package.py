@@ -14,6 +14,7 @@ import sys
 import tempfile
 import time
 import warnings
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -68,10 +69,26 @@ def main(capture, *hosts):
         subprocess.run([os.environ["KPARSE"], *words, "-q"], stdout=subprocess.DEVNULL, check=True)
 
     def arrow():
-        return sum(batch.num_rows for batch in pyarrow.RecordBatchReader.from_stream(kparse.records(capture, threads=1)))
+        return sum(
+            batch.num_rows for batch in pyarrow.RecordBatchReader.from_stream(kparse.records(capture, threads=1))
+        )
 
     print(f"{arrow():,} records")
-    medians({"records as ndjson": lambda: command("records", "--format", "ndjson", "--threads", "1", capture), "records as Arrow": arrow})
+    medians(
+        {
+            "records as ndjson": lambda: command("records", "--format", "ndjson", "--threads", "1", capture),
+            "records as Arrow": arrow,
+        }
+    )
+    with ThreadPoolExecutor(2) as pool:
+        # What the machine allows: two processes that share nothing.
+        twice = [("report", "--threads", "1", capture)] * 2
+        medians(
+            {
+                "two reports in turn": lambda: [command(*words) for words in twice],
+                "two reports at once": lambda: list(pool.map(lambda words: command(*words), twice)),
+            }
+        )
     with tempfile.TemporaryDirectory() as name, connected(None, 1) as one, connected(None, 2) as two:
         write_hosts(capture, hosts, Path(name))
         print(f"{2 * len(hosts)} hosts, {sum(file.stat().st_size for file in Path(name).iterdir()) / 1e6:.0f} MB")

@@ -29,9 +29,15 @@ def without(value, names):
 
 def differences(a, b, tolerance, path=""):
     if isinstance(a, dict) and isinstance(b, dict):
-        return [line for name in {**a, **b} for line in differences(a.get(name), b.get(name), tolerance, f"{path}.{name}")]
+        return [
+            line for name in {**a, **b} for line in differences(a.get(name), b.get(name), tolerance, f"{path}.{name}")
+        ]
     if isinstance(a, list) and isinstance(b, list) and len(a) == len(b):
-        return [line for i, pair in enumerate(zip(a, b, strict=True)) for line in differences(*pair, tolerance, f"{path}[{i}]")]
+        return [
+            line
+            for i, pair in enumerate(zip(a, b, strict=True))
+            for line in differences(*pair, tolerance, f"{path}[{i}]")
+        ]
     if isinstance(a, float) and isinstance(b, float) and abs(a - b) <= tolerance * abs(b):
         return []
     return [] if a == b else [f"{path}: {str(a)[:200]} != {str(b)[:200]}"]

@@ -20,5 +20,6 @@ function(kparse_threaded program)
 endfunction()
 
 kparse_threaded(capture_source_test Turns.* Source.ReadingAheadChangesNothing Window.* Timeline.PipesAreReadOnce)
+kparse_threaded(c_test CInterface.*)
 kparse_threaded(compress_test LargeOutputs.ThreadsTakeTurnsInOne)
 kparse_threaded(key_log_file_test KeyLogFiles.*)

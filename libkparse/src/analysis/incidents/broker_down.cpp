@@ -333,6 +333,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace broker_down_detail
 
-const Detector broker_down{start<broker_down_detail::Watcher>, broker_down_detail::judge, Detector::Scope::server, {broker_down_detail::refusing.name, broker_down_detail::gone.name, signals::unreachable.name}};
+const Detector broker_down{
+    start<broker_down_detail::Watcher>,
+    broker_down_detail::judge,
+    Detector::Scope::server,
+    {broker_down_detail::refusing.name, broker_down_detail::gone.name, signals::unreachable.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -255,6 +255,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace broker_stall_detail
 
-const Detector broker_stall{start<broker_stall_detail::Watcher>, broker_stall_detail::judge, Detector::Scope::server, {broker_stall_detail::silent.name, signals::missing.name}};
+const Detector broker_stall{start<broker_stall_detail::Watcher>,
+                            broker_stall_detail::judge,
+                            Detector::Scope::server,
+                            {broker_stall_detail::silent.name, signals::missing.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -252,7 +252,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace hot_partition_detail
 
 const Detector hot_partition{start<hot_partition_detail::Watcher>,
-                             hot_partition_detail::judge, Detector::Scope::cluster,
+                             hot_partition_detail::judge,
+                             Detector::Scope::cluster,
                              {hot_partition_detail::skewed.name, signals::written.name}};
 
 }  // namespace kparse::analysis::incidents

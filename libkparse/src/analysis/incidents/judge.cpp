@@ -36,7 +36,10 @@ Incidents judge(const Summary& summary) {
     const bool stated =
         c.cause == "throttled" || c.cause == "authentication-failed" || c.cause == "not-enough-replicas";
     if (summary.observations.value().filtered && !stated)
-      c.doubt = summary.run.merged.parts > 0 ? "The saved summaries have only a selection of the messages, or lack shards or events. Complete ones would settle it." : "Only the selected messages were analysed. A report without that selection would settle it.";
+      c.doubt = summary.run.merged.parts > 0
+                    ? "The saved summaries have only a selection of the messages, or lack shards or events. Complete "
+                      "ones would settle it."
+                    : "Only the selected messages were analysed. A report without that selection would settle it.";
   }
   absorb_symptoms(all, summary.run);
   std::ranges::stable_sort(all, std::greater(), &Candidate::high_confidence);

@@ -272,6 +272,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace packet_loss_detail
 
-const Detector packet_loss{start<packet_loss_detail::Watcher>, packet_loss_detail::judge, Detector::Scope::server, {packet_loss_detail::sending.name, packet_loss_detail::losing.name}};
+const Detector packet_loss{start<packet_loss_detail::Watcher>,
+                           packet_loss_detail::judge,
+                           Detector::Scope::server,
+                           {packet_loss_detail::sending.name, packet_loss_detail::losing.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -259,7 +259,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace rebalance_storm_detail
 
 const Detector rebalance_storm{start<rebalance_storm_detail::Watcher>,
-                               rebalance_storm_detail::judge, Detector::Scope::cluster,
+                               rebalance_storm_detail::judge,
+                               Detector::Scope::cluster,
                                {rebalance_storm_detail::flapping.name, signals::rebalancing.name}};
 
 }  // namespace kparse::analysis::incidents

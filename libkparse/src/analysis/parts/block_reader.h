@@ -125,7 +125,13 @@ class BlockReader {
     if (require(std::in_range<To>(from))) to = static_cast<To>(from);
   }
   bool require(bool condition) noexcept { return ok_ = ok_ && condition; }
-  std::uint64_t varint() noexcept {
+  [[gnu::always_inline]] std::uint64_t varint() noexcept {
+    if (rest_.empty() || static_cast<std::uint8_t>(rest_.front()) >= 0x80) return long_varint();
+    const auto value = static_cast<std::uint8_t>(rest_.front());
+    rest_.remove_prefix(1);
+    return value;
+  }
+  std::uint64_t long_varint() noexcept {
     std::uint64_t value = 0;
     for (unsigned shift = 0; require(!rest_.empty() && shift < 64); shift += 7) {
       const auto byte = static_cast<std::uint8_t>(rest_.front());

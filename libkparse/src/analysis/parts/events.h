@@ -110,11 +110,12 @@ struct BatchHeader {
 };
 
 /// An event is saved as its index here, followed by its members.
-using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing, BytesSkipped, Closed,
-                           TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode, ClientSoftwareSeen, LimitReached,
-                           ProduceAnswered, GroupCall, GroupExchange, OffsetCommit, OffsetFetched, OffsetListed,
-                           FetchRequest, FetchResponse, PartitionFetched, ShareAcquired, ShareAcknowledged, TxnCall,
-                           TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen>;
+using Event =
+    std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing,
+                 BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode,
+                 ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange, OffsetCommit,
+                 OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched, ShareAcquired,
+                 ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen>;
 
 template <class T>
 struct Members;
@@ -130,7 +131,8 @@ struct Members;
 
 KPARSE_MEMBERS(Step, at, connection);
 KPARSE_MEMBERS(Ends, client, server, proxied, client_is_second, proxy_leg);
-KPARSE_MEMBERS(SegmentSeen, at, direction, flags, placed, again, duplicate, keepalive, acknowledges, window_scaled, offset, length, captured, missing, stored, acknowledged, window, mss, reset_ignored);
+KPARSE_MEMBERS(SegmentSeen, at, direction, flags, placed, again, duplicate, keepalive, acknowledges, window_scaled,
+               offset, length, captured, missing, stored, acknowledged, window, mss, reset_ignored);
 KPARSE_MEMBERS(Acks, acks);
 KPARSE_MEMBERS(LongPoll, max_wait_ms);
 KPARSE_MEMBERS(Framed, api_key, serial, first, at, whole);
@@ -173,8 +175,9 @@ KPARSE_MEMBERS(TxnCall, kind, serial, first, at, version, whole, transactional_i
 KPARSE_MEMBERS(PartitionResult, topic, partition, error);
 KPARSE_MEMBERS(TxnAnswer, error, producer_id, producer_epoch, partitions);
 KPARSE_MEMBERS(TxnExchange, call, answer);
-KPARSE_MEMBERS(BatchHeader, via, topic, partition, records_before, control_type, magic, transactional,
-               control, base_offset, max_timestamp, producer_id, producer_epoch, batch_length, base_sequence, count, last_offset_delta, payload_crc);
+KPARSE_MEMBERS(BatchHeader, via, topic, partition, records_before, control_type, magic, transactional, control,
+               base_offset, max_timestamp, producer_id, producer_epoch, batch_length, base_sequence, count,
+               last_offset_delta, payload_crc);
 KPARSE_MEMBERS(LeaderTold, source, topic, partition, leader, leader_epoch, error);
 KPARSE_MEMBERS(trace::OffsetRange, from, to);
 KPARSE_MEMBERS(trace::OffsetsSeen, produced, topic, partition, count, ranges);
@@ -182,7 +185,7 @@ KPARSE_MEMBERS(trace::OffsetsSeen, produced, topic, partition, count, ranges);
 #undef KPARSE_MEMBERS
 
 template <class T>
-  requires std::is_empty_v<T>
+requires std::is_empty_v<T>
 struct Members<T> {
   static std::tuple<> tie(const T& /*event*/) { return {}; }
 };

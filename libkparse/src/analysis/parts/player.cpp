@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <deque>
-#include <map>
+#include <memory>
 #include <optional>
 #include <queue>
 #include <utility>
 
 #include "analysis/parts/block_reader.h"
 #include "analysis/parts/packing.h"
+#include "capture/hash_table.h"
 #include "session/producers.h"
 
 namespace kparse::analysis::parts {
@@ -57,8 +58,10 @@ class Player {
   void operator()(const Step& step) { next_ = step; }
   void operator()(const Ends& ends) {
     if (!expect(state_ == State::beginning)) return;
-    const auto [entry, added] = open_.try_emplace(step_->connection);
-    Open& c = entry->second;
+    std::unique_ptr<Open>& entry = open_[step_->connection];
+    const bool added = !entry;
+    if (added) entry = std::make_unique<Open>();
+    Open& c = *entry;
     if (added) {
       c.info.number = step_->connection + log_.first_connection;
       c.info.slot = stage_.free_slots.empty() ? stage_.slots++ : stage_.free_slots.back();
@@ -139,7 +142,7 @@ class Player {
   bool begin(State state) {
     const auto found = state_ == State::beginning ? open_.find(step_->connection) : open_.end();
     if (!expect(found != open_.end())) return false;
-    info_ = &found->second.info;
+    info_ = &found->second->info;
     state_ = state;
     return true;
   }
@@ -220,7 +223,7 @@ class Player {
   bool valid_ = true;
   std::optional<Step> step_, next_;
   State state_ = State::other;
-  std::map<std::uint64_t, Open> open_;
+  capture::HashMap<std::uint64_t, std::unique_ptr<Open>> open_;
   const ConversationInfo* info_ = nullptr;
   Request request_;
   Response response_;

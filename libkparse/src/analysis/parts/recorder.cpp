@@ -22,7 +22,8 @@ Framed framed(std::int16_t api_key, std::uint64_t serial, const Frame& frame) {
 }  // namespace
 
 Recorder::Recorder(const AnalyzerOptions& analyzers, const Split& split, std::uint64_t max_bytes)
-    : details_(analyzers.details), segments_(analyzers.incidents && split.shards > 1),
+    : details_(analyzers.details),
+      segments_(analyzers.incidents && split.shards > 1),
       limits_{.max_batch = analyzers.records.max_batch, .max_ratio = analyzers.records.max_ratio},
       room_(max_bytes) {
   limits_.verify_crc = false;
@@ -64,7 +65,8 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
   now_ = segment.at;
   if (!segments_ || segment.duplicate) return;
   const Logged* const known = logged_.find(c);
-  if ((known == nullptr || !known->followed) && !segment.has(SegmentSeen::syn) && !segment.has(SegmentSeen::rst)) return;
+  if ((known == nullptr || !known->followed) && !segment.has(SegmentSeen::syn) && !segment.has(SegmentSeen::rst))
+    return;
   SegmentSeen kept = segment;
   kept.captured = kept.missing = kept.stored = 0;  // The replay does not need them.
   step(c, kept);
@@ -134,7 +136,8 @@ void Recorder::on_batch(const BatchSeen& seen) {
   if (seen.via != Via::produce && !(details_ && b.producer_id >= 0)) return;
   add(BatchHeader{seen.via, seen.topic, seen.partition, seen.records_before, seen.control_type, b.magic,
                   b.transactional, b.control, b.base_offset, b.max_timestamp, b.producer_id, b.producer_epoch,
-                  b.batch_length, b.base_sequence, b.count, b.last_offset_delta, seen.sequence != Sequence::none ? crc32c(b.payload) : 0});
+                  b.batch_length, b.base_sequence, b.count, b.last_offset_delta,
+                  seen.sequence != Sequence::none ? crc32c(b.payload) : 0});
 }
 
 }  // namespace kparse::analysis::parts

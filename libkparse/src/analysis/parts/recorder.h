@@ -61,7 +61,7 @@ class Recorder final : public Observer {
 
  private:
   struct Logged {
-    Ends ends;  ///< Its views are only compared by address.
+    Ends ends;              ///< Its views are only compared by address.
     bool followed = false;  ///< It carries Kafka or TLS.
     bool replica = false;
   };

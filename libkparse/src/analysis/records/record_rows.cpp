@@ -110,19 +110,25 @@ void RecordRows::describe_carrier(const Batch& batch, const Record& record) {
 }
 
 void RecordRows::describe_decoded(const Batch& batch, const Record& record, RecordPart part) {
-  static const DecodedValue nothing;
-  std::optional<DecodedValue> decoded;
-  if (extras_.values != nullptr) decoded = decode_part(extras_.values, place_.topic, batch, record, part);
-  const DecodedValue& value = decoded ? *decoded : nothing;
-  const bool key = part == RecordPart::key;
+  using Names = std::array<std::string_view, 4>;
+  static constexpr Names of_key = {"keyDecoded", "keySchema", "keyError", "keyWarning"};
+  static constexpr Names of_value = {"valueDecoded", "valueSchema", "valueError", "valueWarning"};
+  const Names& names = part == RecordPart::key ? of_key : of_value;
   const std::string_view own = form_ == Form::typed ? internal_.decoded(part) : std::string_view();
-  f_.add(key ? "keyDecoded" : "valueDecoded", FieldType::json, own.empty() ? value.json : own,
-         value.decoded() || !own.empty());
+  if (extras_.values == nullptr || !own.empty()) {
+    f_.add(names[0], FieldType::json, own, !own.empty());
+    f_.add(names[1], FieldType::json, {});
+    f_.add(names[2], FieldType::text, {});
+    f_.add(names[3], FieldType::text, {});
+    return;
+  }
+  const DecodedValue value = decode_part(extras_.values, place_.topic, batch, record, part);
+  f_.add(names[0], FieldType::json, value.json, value.decoded());
   scratch_.clear();
-  if (decoded) write_schema(scratch_, value);
-  f_.add(key ? "keySchema" : "valueSchema", FieldType::json, written(), decoded && written() != "{}");
-  f_.text(key ? "keyError" : "valueError", value.message, value.failed());
-  f_.text(key ? "keyWarning" : "valueWarning", value.message, value.decoded() && !value.message.empty());
+  write_schema(scratch_, value);
+  f_.add(names[1], FieldType::json, written(), written() != "{}");
+  f_.text(names[2], value.message, value.failed());
+  f_.text(names[3], value.message, value.decoded() && !value.message.empty());
 }
 
 void RecordRows::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {

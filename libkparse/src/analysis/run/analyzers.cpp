@@ -130,7 +130,8 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.details || options.timeline) add<details::NetworkObserver>(context_);
   if (options.audit) add<audit::AuditObserver>(context_);
   if (options.incidents)
-    incidents_ = &add<incidents::IncidentAnalyzer>(exchanges_, events_, selects_messages(reading_.filter) || reading_.split.shards > 1);
+    incidents_ = &add<incidents::IncidentAnalyzer>(exchanges_, events_,
+                                                   selects_messages(reading_.filter) || reading_.split.shards > 1);
   if (over_time) events_.add(closer_);
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
 }
