@@ -48,7 +48,11 @@ def checks(kparse):
         for path in PATH.findall(code):
             yield page, (ROOT / path).exists(), f"no path {path}"
         for header in HEADER.findall(code):
-            yield page, any(ROOT.glob(f"libkparse/include/{header}*")), f"no header {header}"
+            yield (
+                page,
+                any(next(ROOT.glob(f"{top}/include/{header}*"), None) for top in ("libkparse", "tools/c")),
+                f"no header {header}",
+            )
     for page in pages:
         if page.is_relative_to(ROOT / "docs"):
             yield page, page in linked, "no other page links here"

@@ -3,6 +3,8 @@
 
 import json
 import random
+import socket
+import subprocess
 import unittest
 from pathlib import Path
 
@@ -74,6 +76,47 @@ class Merging(PartsCase):
             self.assertIn("0.kps had more events than --max-events", merged["merged"]["caveats"][0])
             self.assertEqual(merged["apis"], self.report(CLUSTER)["apis"])
             self.assertEqual(causes(merged)[0][0], "broker-stall")
+
+    def test_waiting_ends_with_the_capture(self):
+        cut = self.folder / "cut.pcap"
+        subprocess.run(["editcap", "-B", "2026-12-26T08:02:22Z", CLUSTER, cut], check=True)
+        single = self.report(cut)
+        self.assertTrue(single["waiting"])
+        self.assertEqual(self.merged(*self.shards(16, cut))["brokerLatency"], single["brokerLatency"])
+
+    def test_nat_on_the_clients_host(self):
+        client, service, broker = "10.20.1.11", "10.96.0.1", BROKERS[0]
+        (own,) = split_by_host(split_by_host(CLUSTER, self.folder, [client])[0], self.folder, [broker])
+        # The client's host has each packet before and after the service's address is translated.
+        content = own.read_bytes()
+        both, at = bytearray(content[:24]), 24
+        while at < len(content):
+            record = content[at : at + 16 + int.from_bytes(content[at + 8 : at + 12], "little")]
+            addresses = record[42:50].replace(socket.inet_aton(broker), socket.inet_aton(service))
+            copies = [record[:42] + addresses + record[50:], record]
+            both += b"".join(copies if record[42:46] == socket.inet_aton(client) else reversed(copies))
+            at += len(record)
+        files = {client: self.file("client.pcap", bytes(both)), broker: own}
+
+        def merged(*more):
+            everyone = ["--captured-hosts", ",".join([client, broker, *more])]
+            return self.merged(
+                self.save("a.kps", files[client], "--captured-on", client, *everyone),
+                self.save("b.kps", files[broker], "--captured-on", ",".join([broker, *more]), *everyone),
+            )
+
+        self.assertIn("they count twice", str(merged()["merged"]))
+        listed = merged(service)
+        self.assertEqual(listed["apis"], self.report(own)["apis"])
+        self.assertEqual((listed["seen"]["notSeen"], "twice" in str(listed["merged"])), ([], False))
+
+    def test_hosts_that_overlap(self):
+        everyone = ["--captured-hosts", ",".join(BROKERS[:2]), CLUSTER]
+        first = self.save("a.kps", "--captured-on", BROKERS[0], *everyone)
+        second = self.save("b.kps", "--captured-on", BROKERS[1], *everyone)
+        self.assertIn("neither end on their own host", str(self.merged(first, second)["merged"]))
+        self.run_kparse("merge", first, self.save("c.kps", "--captured-on", ",".join(BROKERS[:2]), *everyone), status=3)
+        self.assertIn(f"both have {BROKERS[0]}", self.said)
 
     def test_summaries_that_do_not_belong_together(self):
         self.save("a.kps", "--shard", "0/2", JAVA)

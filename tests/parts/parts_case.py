@@ -49,7 +49,7 @@ def causes(report):
 
 def split_by_host(capture, folder, hosts=BROKERS):
     """What tcpdump would have captured on each host."""
-    packets = subprocess.check_output(["zstd", "-dc", capture])
+    packets = subprocess.check_output(["zstd", "-dcf", capture])
     files = []
     for host in hosts:
         tcpdump = ["tcpdump", "--nano", "-r", "-", "-w", "-", "host", host]

@@ -7,7 +7,7 @@ import unittest
 
 from parts_case import PLACES, SHARED, PartsCase, causes, split_by_host
 
-# A request without a response has waited until the last packet of its own part, not the last of all.
+# A request without a response has waited until the last packet of its own host, not the last of all.
 WAITING = 0.01
 
 
@@ -28,7 +28,7 @@ class RealCaptures(PartsCase):
             with self.subTest(capture.name, split="shards"):
                 merged, single = self.merged(*self.shards(chance.randint(2, 9), capture)), self.report(capture)
                 self.assertEqual(causes(merged), causes(single))
-                self.assert_same(merged, single, tolerance=WAITING)
+                self.assert_same(merged, single)
             with self.subTest(capture.name, split="hosts"):
                 files = split_by_host(capture, self.folder)
                 merged = self.merged(*self.hosts(files))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """kparse.distributed on two worker processes on loopback."""
 
+import contextlib
 import json
 import os
 import signal
@@ -89,6 +90,14 @@ class Distributed(PythonCase):
         kparse.distributed.export(f"{self.captures.as_uri()}/*.pcap", out.as_uri(), "frames", self.client)
         names = duckdb.sql(f"select distinct capture from '{out}/*.parquet' order by all").fetchall()
         self.assertEqual(names, [(file.as_uri(),) for file in self.files])
+        connections = duckdb.sql(f"select count(distinct conversation) from '{out}/*.parquet'").fetchall()
+        self.assertEqual(connections, [(merged["seen"]["kafkaConversations"],)])
+
+    def test_configuration_is_the_callers(self):
+        self.file(".kparse.toml", 'select = ["KP-SLOW"]\n')
+        with contextlib.chdir(self.captures):
+            merged = kparse.distributed.report(".", self.client)
+        self.assertEqual({finding["rule"] for finding in merged["findings"]}, {"KP-SLOW"})
 
     def test_report_survives_a_killed_worker(self):
         merged = kparse.distributed.report(self.captures, self.client, shards=4, progress=self.killer("analysing"))
@@ -106,6 +115,11 @@ class Distributed(PythonCase):
         self.assertRaises(FileExistsError, kparse.distributed.export, self.captures, out, client=self.client)
         kparse.distributed.export(self.captures, out, client=self.client, overwrite=True)
         self.assert_exported(out)
+        (out / "part-list.csv").write_text("")
+        with self.assertRaises(kparse.InputError):
+            kparse.distributed.export(self.captures, out, client=self.client, overwrite=True, schemas="missing")
+        self.assert_exported(out)
+        self.assertTrue((out / "part-list.csv").exists() and (out / "_SUCCESS").exists())
 
     def test_errors(self):
         with self.assertRaisesRegex(kparse.InputError, "missing.pcap") as caught:

@@ -41,7 +41,7 @@ class Reports(PythonCase):
         files = [self.folder / f"{shard}.kps" for shard in range(2)]
         for shard, file in enumerate(files):
             kparse.save(CLUSTER, file, shard=(shard, 2))
-        self.assertEqual(kparse.merge(files), self.merged(*files))
+        self.assertEqual(kparse.merge(self.folder), self.merged(*files))
         self.assertRaisesRegex(kparse.DataError, "not a saved summary", kparse.merge, JAVA)
 
     def test_errors_name_their_cause(self):
@@ -69,6 +69,12 @@ class Reports(PythonCase):
         self.assertRaises(kparse.InputError, kparse.records("missing.pcap").to_parquet, file)
         self.assertGreater(pyarrow.parquet.read_table(file).num_rows, 0)
         self.assertEqual(os.listdir(self.folder), ["a.parquet"])
+
+    def test_no_capture_is_replaced(self):
+        capture = self.file("a.pcap", JAVA.read_bytes())
+        self.assertRaisesRegex(kparse.UsageError, "is a capture", kparse.save, JAVA, capture)
+        self.assertRaisesRegex(kparse.UsageError, "is a capture", kparse.frames(self.folder).to_parquet, capture)
+        self.assertEqual(capture.read_bytes(), JAVA.read_bytes())
 
     def test_what_was_not_seen_is_a_warning(self):
         for read in (list, pyarrow.table, lambda table: duckdb.from_arrow(table).fetchall()):

@@ -2,6 +2,7 @@
 """Tables have the rows of the ndjson output, in each of their readers."""
 
 import base64
+import contextlib
 import json
 import re
 import unittest
@@ -106,6 +107,24 @@ class Tables(PythonCase):
         self.assertEqual([(row["name"], row["topic"], row["value"]) for row in rows], expected)
         self.assertEqual(rows[1]["time"] - rows[0]["time"], timedelta(milliseconds=report["timeline"]["stepMs"]))
         self.assertEqual(rows[0]["time"], datetime.fromisoformat(report["timeline"]["start"]))
+
+    def test_lazy_polars_reads_for_each_scan(self):
+        records = kparse.records(CLUSTER, names="all")
+        lazy, eager = records.scan_polars(), polars.DataFrame(records)
+
+        def joined(frame):
+            sides = [frame.filter(via=via).select("topic", "partition", "offset") for via in ("produce", "fetch")]
+            return sides[0].join(sides[1], on=["topic", "partition", "offset"]).collect().height
+
+        self.assertEqual(joined(lazy), joined(eager.lazy()))
+        self.assertTrue(lazy.head(9000).collect().equals(eager.head(9000)))
+        self.assertTrue(lazy.filter(via="produce").head(5).collect().equals(eager.filter(via="produce").head(5)))
+        self.assertEqual(lazy.select(polars.len()).collect().item(), eager.height)
+
+    def test_relative_path_stays_with_its_directory(self):
+        with contextlib.chdir(SAMPLES):
+            records = kparse.records(JAVA.name)
+        self.assertEqual(len(list(records)), len(list(kparse.records(JAVA))))
 
     def test_parquet_and_self_join(self):
         records = kparse.records(JAVA)

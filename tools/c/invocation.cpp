@@ -22,9 +22,10 @@ namespace {
 using cli::status_done, cli::status_input, cli::status_usage;
 
 /// They choose an input or an output, which is the caller's business here.
-constexpr const char* refused_options[] = {
-    "--format",   "--output", "--color", "--no-pager", "--progress", "--interface", "--write",    "--ring",
-    "--duration", "--buffer", "--user",  "--separate", "--template", "--batch",     "--annotate", "--fail-on"};
+constexpr const char* refused_options[] = {"--format",    "--output",        "--color",    "--no-pager", "--progress",
+                                           "--interface", "--write",         "--ring",     "--duration", "--buffer",
+                                           "--user",      "--separate",      "--template", "--batch",    "--annotate",
+                                           "--fail-on",   "--write-baseline"};
 
 }  // namespace
 

@@ -75,6 +75,9 @@ std::string check_input_arguments(const CLI::App& app, Command& command, CommonO
     return "-w and -o name the same file";
   if (!(command.info().takes & Takes::captures)) return command.check_arguments(o);
   if (std::string wrong = wrong_with(o.split); !wrong.empty()) return wrong;
+  for (const auto& time : {o.from, o.to})
+    if (time && time->kind != TypedTime::Kind::absolute && !o.split.captured_on.empty())
+      return "with --captured-on, --from and --to need a date, since the hosts' captures begin at different times";
   if (o.interface.name.empty()) {
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})
       if (app.count(name) > 0) return fmt::format("{} is for a live capture: add -i INTERFACE", name);

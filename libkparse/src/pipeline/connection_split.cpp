@@ -78,26 +78,38 @@ bool ConnectionSplit::in_shard(const Endpoint& a, const Endpoint& b) const noexc
   return (hash >> 32) % options_.split.shards == options_.split.shard;
 }
 
-void ConnectionSplit::count(Volumes& volumes, const Endpoint& client, const Endpoint& server, std::uint32_t bytes) {
-  if (bytes == 0 || !(options_.ports.empty() || options_.ports.has(server.port))) return;
-  const std::pair key(client, server);
-  if (const auto known = volumes.find(key); known != volumes.end()) {
-    known->second += bytes;
-  } else if (volumes.size() < SharedTraffic::max_rows) {
-    volumes.emplace(key, bytes);
-  } else {
-    ++left_out_;
+void ConnectionSplit::count(Volumes* volumes, const Volumes::key_type& ends, const capture::Segment& s) {
+  if (s.wire_payload == 0 || !(options_.ports.empty() || options_.ports.has(ends.second.port))) return;
+  const Recent seen{{s.seq, s.acknowledged, s.wire_payload}, s.source, s.destination};
+  auto* const copy = std::ranges::find_if(recent_, [&](const Recent& r) {
+    return r.numbers == seen.numbers && (r.source != s.source || r.destination != s.destination);
+  });
+  if (copy != recent_.end()) {
+    if (volumes == &left_) return;
+    // What is analysed here under other addresses was not left to anybody.
+    if (auto* const left = std::exchange(copy->counted_as_left, nullptr)) *left -= s.wire_payload;
   }
+  Recent& kept = recent_[counted_++ % recent_.size()] = seen;
+  if (volumes == nullptr) return;
+  if (volumes->size() >= SharedTraffic::max_rows && !volumes->contains(ends)) {
+    ++left_out_;
+    return;
+  }
+  std::uint64_t& bytes = (*volumes)[ends] += s.wire_payload;
+  if (volumes == &left_) kept.counted_as_left = &bytes;
 }
 
 bool ConnectionSplit::keeps(const capture::Segment& segment) {
   const auto roles = guess_roles(segment.source, segment.destination, options_.ports);
   const Endpoint client = address_only(roles.first), server = address_only(roles.second);
-  const bool other_client = others_.contains(client);
-  if (!other_client && !others_.contains(server)) return true;
-  const bool kept = own_.contains(server);
-  count(kept ? kept_ : left_, client, roles.second, segment.wire_payload);
-  if (kept) return true;
+  Volumes* volumes = nullptr;
+  if (others_.contains(client) || others_.contains(server)) {
+    volumes = own_.contains(server) ? &kept_ : &left_;
+  } else if (!own_.contains(server) && !own_.contains(client) && !is_loopback_address(server)) {
+    volumes = &foreign_;
+  }
+  count(volumes, {client, roles.second}, segment);
+  if (volumes != &left_) return true;
   ++packets_left_;
   bytes_left_ += segment.wire_payload;
   return false;
@@ -107,8 +119,15 @@ void ConnectionSplit::add_to(RunStats& stats) const {
   stats.tcp.packets += packets_left_;
   stats.tcp.duplicate_packets += packets_left_;
   stats.tcp.retransmitted_bytes += bytes_left_;
-  for (const auto& [ends, bytes] : left_) stats.shared.left[{address_text(ends.first), ends.second.text()}] = bytes;
-  for (const auto& [ends, bytes] : kept_) stats.shared.kept[{address_text(ends.first), ends.second.text()}] = bytes;
+  const auto as_text = [](const Volumes& volumes) {
+    SharedTraffic::Volumes named;
+    for (const auto& [ends, bytes] : volumes)
+      if (bytes > 0) named[{address_text(ends.first), ends.second.text()}] = bytes;
+    return named;
+  };
+  stats.shared.left = as_text(left_);
+  stats.shared.kept = as_text(kept_);
+  stats.shared.foreign = as_text(foreign_);
   stats.shared.left_out = left_out_;
 }
 

@@ -2,10 +2,12 @@
 // Decides which connections belong to this one of several runs. See Split.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "capture/net/segment.h"
@@ -39,11 +41,21 @@ class ConnectionSplit {
 
  private:
   using Volumes = std::map<std::pair<capture::Endpoint, capture::Endpoint>, std::uint64_t>;
-  void count(Volumes& volumes, const capture::Endpoint& client, const capture::Endpoint& server, std::uint32_t bytes);
+  /// A segment with payload, to recognise the copy that NAT makes of it in the same capture.
+  struct Recent {
+    std::tuple<std::uint32_t, std::uint32_t, std::uint32_t> numbers;  ///< Sequence, acknowledgement and length.
+    capture::Endpoint source, destination;
+    std::uint64_t* counted_as_left = nullptr;
+  };
+
+  /// `volumes` is null if no other host is concerned.
+  void count(Volumes* volumes, const Volumes::key_type& ends, const capture::Segment& segment);
 
   const PipelineOptions& options_;
   std::set<capture::Endpoint> own_, others_;  ///< With port 0.
-  Volumes left_, kept_;
+  Volumes left_, kept_, foreign_;
+  std::array<Recent, 8> recent_{};
+  std::size_t counted_ = 0;
   std::uint64_t packets_left_ = 0, bytes_left_ = 0, left_out_ = 0;
 };
 

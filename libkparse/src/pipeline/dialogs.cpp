@@ -16,6 +16,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
               StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split)
       : split_(split),
+        follows_other_shards_(split != nullptr && options.split.shards > 1 && !options.filter.any()),
         ports_(options.ports),
         tls_(tls),
         cluster_(cluster),
@@ -28,7 +29,15 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 
   bool wants_segments() const noexcept override { return observer_.wants() & Wants::segments; }
   void on_segment(capture::Conn& c, const SegmentSeen& s) override {
-    if (Dialog* d = dialog(c)) d->segment(s);
+    Dialog* const d = dialog(c);
+    if (d != nullptr) d->segment(s);
+    if (!follows_other_shards_) [[likely]]
+      return;
+    if (d != nullptr) {
+      other_shard_at_.reset();
+    } else if (ports_.empty() || ports_.has(c.sender(0).port) || ports_.has(c.sender(1).port)) {
+      other_shard_at_ = s.at;
+    }
   }
 
   void on_start(capture::Waits& waits) override {
@@ -103,6 +112,10 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     Dialog* const d = dialog(c);
     c.user = 0;
     if (d == nullptr) return;
+    // Requests without a response have waited until now, whichever shard has the newest packet.
+    // Queued events stay with their connection's last packet, as in a single run.
+    if (other_shard_at_ && reason == capture::CloseReason::capture_end && !holds_events())
+      d->segment({.at = *other_shard_at_, .duplicate = true});
     const Closed closed{at, reason == capture::CloseReason::capture_end};
     slots_[d->info().slot].open = nullptr;
     if (d->close(closed, c)) dispose(d);
@@ -144,6 +157,8 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   }
 
   const ConnectionSplit* const split_;
+  const bool follows_other_shards_;
+  std::optional<Stamp> other_shard_at_;  ///< of the newest segment, if that is in another shard
   const PortSet& ports_;
   TlsShared& tls_;
   Cluster& cluster_;

@@ -7,17 +7,21 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import BinaryIO
 
-from ._options import Path
+from . import _native
+from ._options import Path, local, path_words
+from ._results import Status, UsageError
 
 
 @contextmanager
 def replaced(path: Path) -> Iterator[BinaryIO]:
-    """A file that takes the name `path` when the block ends without an exception."""
+    """A file that takes the name `path` when the block ends without an exception. It never replaces a capture."""
     if os.path.exists(path) and not os.path.isfile(path):
         with open(path, "wb") as file:
             yield file
         return
-    target = os.path.realpath(path)
+    if os.path.isfile(path) and _native.find_hosts(path_words(path))[0] == Status.OK:
+        raise UsageError(f"{os.fspath(path)} is a capture, and would be replaced")
+    target = os.path.realpath(local(path))
     temporary = os.path.join(os.path.dirname(target), f".kparse-{uuid.uuid4().hex}")
     try:
         file = open(temporary, "xb")

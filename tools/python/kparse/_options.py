@@ -30,8 +30,15 @@ def path_list(paths: Paths) -> list[str]:
     return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
 
 
+def local(path: Path) -> str:
+    name = os.fspath(path)
+    if "://" in name and not os.path.exists(name):
+        raise UsageError(f"{name} is a URL; only the captures and exports of kparse.distributed may be URLs")
+    return name
+
+
 def path_words(paths: Paths) -> list[bytes]:
-    return [_encoded(path) for path in path_list(paths)]
+    return [_encoded(local(path)) for path in path_list(paths)]
 
 
 def _text(name: str, value: object) -> str:
@@ -42,11 +49,11 @@ def _text(name: str, value: object) -> str:
     if isinstance(value, timedelta):
         sign = "+" if name in ("from", "from_", "to") and value >= timedelta() else ""
         return f"{sign}{value.total_seconds():f}s"
-    if isinstance(value, bytes) and name in _BINARY:
-        return "0x" + value.hex() if value else ""
+    if isinstance(value, bytes | bytearray | memoryview):
+        return "0x" + value.hex() if value and name in _BINARY else os.fsdecode(bytes(value))
     if isinstance(value, str | os.PathLike):
         return os.fsdecode(value)
-    if isinstance(value, bool | bytes) or not hasattr(value, "__float__"):
+    if isinstance(value, bool) or not hasattr(value, "__float__"):
         raise TypeError(f"{name} cannot be {value!r}")
     return str(value)
 
@@ -56,7 +63,7 @@ def _values(name: str, value: object) -> list[str]:
         return [f"{key}={_text(name, item)}" for key, item in value.items()]
     if isinstance(value, range) and value and value.step == 1 and name in ("offset", "partition", "port"):
         return [f"{value[0]}-{value[-1]}"]
-    if isinstance(value, str | bytes) or not isinstance(value, Iterable):
+    if isinstance(value, str | bytes | bytearray | memoryview) or not isinstance(value, Iterable):
         return [_text(name, value)]
     values = [_text(name, item) for item in value]
     if not values:

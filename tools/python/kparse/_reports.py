@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: MIT
 """Reports, and saved summaries."""
 
+import glob
 import html
 import json
 import os
+from collections.abc import Iterator
 from typing import Any
 
 from . import _native
 from ._files import replaced
 from ._options import Path, Paths, option_words, path_list, path_words
-from ._results import Status, UsageError, checked, exception
+from ._results import Status, checked, exception
 
 
 class Report(dict[str, Any]):
@@ -59,11 +61,16 @@ def save(paths: Paths, file: Path, **options: object) -> None:
 
     Raises InputError, and writes nothing, if a capture cannot be read.
     """
-    names = path_list(paths)
-    if os.path.exists(file) and any(os.path.exists(name) and os.path.samefile(name, file) for name in names):
-        raise UsageError(f"{os.fspath(file)} is one of the captures")
     with replaced(file) as output:
-        output.write(checked(_native.save(path_words(names), option_words(options))))
+        output.write(checked(_native.save(path_words(paths), option_words(options))))
+
+
+def _expanded(names: list[str]) -> Iterator[str]:
+    for name in names:
+        if os.path.isdir(name):
+            yield from (os.path.join(name, file) for file in sorted(os.listdir(name)) if not file.startswith("."))
+        else:
+            yield from [name] if os.path.exists(name) else sorted(glob.glob(name)) or [name]
 
 
 def merge(files: Paths, *, all: bool = False) -> Report:
@@ -72,7 +79,7 @@ def merge(files: Paths, *, all: bool = False) -> Report:
     Raises DataError if one is damaged or from a later release, and UsageError if they do not belong together.
     """
     parts = []
-    for name in path_list(files):
+    for name in _expanded(path_list(files)):
         try:
             with open(name, "rb") as file:
                 head = file.read(6)

@@ -9,7 +9,7 @@ from typing import Any, BinaryIO
 from . import _native
 from ._files import replaced
 from ._options import Path, Paths, option_words, path_words
-from ._results import InputError, Status, UsageError, checked, exception
+from ._results import InputError, Status, checked, exception
 
 _STATUS_OF_ERRNO = {
     errno.EINVAL: Status.BAD_ARGUMENT,
@@ -24,7 +24,7 @@ def import_pyarrow() -> Any:
         import pyarrow
         import pyarrow.parquet
     except ImportError as error:
-        raise ImportError("writing Parquet needs pyarrow: pip install pyarrow") from error
+        raise ImportError("this needs pyarrow: pip install pyarrow") from error
     return pyarrow
 
 
@@ -40,6 +40,7 @@ class Table:
     def __init__(self, name: str, paths: Paths, options: Mapping[str, object], *, announce: bool = True) -> None:
         self._name = name
         self._paths = path_words(paths)
+        self._folder = os.getcwdb()
         self._options = option_words(options)
         self._announce = announce
         self._warnings = _native.Warnings()
@@ -53,7 +54,9 @@ class Table:
 
     def _open(self) -> _native.Stream:
         stream = _native.Stream()
-        checked(stream.open(self._name, self._paths, self._options, self._warnings, self._announce))
+        moved = os.getcwdb() != self._folder
+        paths = [os.path.join(self._folder, path) for path in self._paths] if moved else self._paths
+        checked(stream.open(self._name, paths, self._options, self._warnings, self._announce))
         return stream
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
@@ -76,14 +79,36 @@ class Table:
     def __reduce__(self) -> tuple[Any, ...]:
         raise TypeError("a kparse.Table cannot be pickled; pass its paths and options, or pyarrow.table(table)")
 
+    def scan_polars(self) -> Any:
+        """A polars.LazyFrame that reads the captures for each scan. It needs pyarrow.
+
+        Polars' own scan_arrow_c_stream() reads only once, so a self-join or a second collect() on it lacks rows.
+        """
+        import polars
+        from polars.io.plugins import register_io_source
+
+        def scan(
+            columns: list[str] | None, predicate: Any, limit: int | None, _batch_size: int | None
+        ) -> Iterator[Any]:
+            batches = Batches(self)
+            for batch in batches:
+                frame = polars.DataFrame(batch if limit is None else batch.slice(0, limit))
+                limit = None if limit is None else limit - frame.height
+                frame = frame if predicate is None else frame.filter(predicate)
+                yield frame if columns is None else frame.select(columns)
+                if limit == 0:
+                    return
+            if batches.unreadable:
+                raise batches.unreadable
+
+        return register_io_source(scan, schema=polars.DataFrame(Batches(self).schema.empty_table()).schema)
+
     def to_parquet(self, path: Path, **parquet_options: Any) -> int:
         """Writes a Parquet file through pyarrow's ParquetWriter, which gets the options. Returns the number of rows.
 
         The file is replaced only when it is complete. If some captures cannot be read, it gets the rows of the others,
         and InputError is raised afterwards.
         """
-        if os.path.exists(path) and any(os.path.exists(name) and os.path.samefile(name, path) for name in self._paths):
-            raise UsageError(f"{os.fspath(path)} is one of the captures")
         batches = Batches(self)
         with replaced(path) as file:
             rows = write_parquet(file, batches.schema, batches, parquet_options)

@@ -65,6 +65,7 @@ struct SharedTraffic {
   using Volumes = std::map<std::pair<std::string, std::string>, std::uint64_t>;
   Volumes left;                ///< Not analysed, because it belongs to another host's run.
   Volumes kept;                ///< Analysed, with a client on another of the hosts.
+  Volumes foreign;             ///< Analysed, with neither end on any of the hosts.
   std::uint64_t left_out = 0;  ///< Packets beyond max_rows.
 };
 

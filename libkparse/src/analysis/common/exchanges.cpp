@@ -129,7 +129,8 @@ void Exchanges::on_segment(const ConversationInfo& c, const SegmentSeen& segment
   if (now.time_ns - segment.at.time_ns > 1'000 * ns_per_ms) now = segment.at;
   advance(segment.at);
   Link* const known = links_.find(c);
-  if (known == nullptr) return;
+  // A duplicate without flags only carries the time of another shard's packet.
+  if (known == nullptr || (segment.duplicate && segment.flags == 0)) return;
   known->last_ns = now.time_ns;
   // Sequence numbers show a lost response long before on_gap(), which waits for a retransmission.
   const bool server = from_server(c, segment);

@@ -39,6 +39,10 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
   if (options.from_ns) settings["--from"] = rfc3339(*options.from_ns);
   if (options.to_ns) settings["--to"] = rfc3339(*options.to_ns);
   if (!options.packet_filter.empty()) settings["--filter"] = options.packet_filter;
+  if (const auto size = analyzers.records.max_batch; size != RecordOptions().max_batch)
+    settings["--max-batch"] = std::to_string(size);
+  if (const auto ratio = analyzers.records.max_ratio; ratio != RecordOptions().max_ratio)
+    settings["--max-ratio"] = std::to_string(ratio);
   if (analyzers.records.draft != nullptr) settings["--draft-headers"] = analyzers.records.draft->profile_name();
   if (!analyzers.lint) return settings;
   list("--select", analyzers.lint->select);

@@ -97,6 +97,8 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, s
                                "be missed or misjudged.{}",
                                unreplayed, has_details ? " Findings and details are listed for each summary." : ""));
   }
+  if (summary.run.streams.paths.proxies.empty())
+    caveats.emplace_back("If both legs of a proxy were captured, both count; only a single run would point that out.");
   if (summary.observations)
     caveats.emplace_back(
         "Some incidents are joined from the episodes of each summary, so their times and figures may differ a little.");

@@ -112,6 +112,29 @@ std::string shared_server(const std::vector<PartSet>& sets) {
   return "";
 }
 
+/// A server whose traffic with a third host is in the captures of two hosts. Empty if there is none.
+std::string server_of_others(const std::vector<PartSet>& sets) {
+  std::set<SharedTraffic::Volumes::key_type> seen;
+  for (const PartSet& set : sets)
+    for (const auto& [ends, bytes] : set.front()->summary.run.shared.foreign)
+      if (!seen.insert(ends).second) return ends.second;
+  return "";
+}
+
+Status check_hosts(const std::vector<PartSet>& sets) {
+  std::map<std::string_view, const Part*> owners;
+  for (const PartSet& set : sets) {
+    const Part& part = *set.front();
+    for (const std::string& address : part.split.captured_on) {
+      const Part& owner = *owners.try_emplace(address, &part).first->second;
+      if (!address.starts_with("127.") && address != "::1" &&
+          as_set(owner.split.captured_on) != as_set(part.split.captured_on))
+        return conflict(owner, part, fmt::format("their different lists in --captured-on both have {}", address));
+    }
+  }
+  return {};
+}
+
 bool lacks_topic_names(const std::vector<PartSet>& sets) {
   std::set<TopicNames::key_type> all;
   std::size_t fewest = SIZE_MAX;
@@ -150,7 +173,7 @@ Status sort_into_sets(std::vector<Part>& parts, std::vector<PartSet>& sets) {
   }
   for (PartSet& set : sets)
     if (Status status = check_set(set); !status.ok()) return status;
-  return {};
+  return check_hosts(sets);
 }
 
 MergeFacts judge_sets(const std::vector<PartSet>& sets) {
@@ -168,6 +191,12 @@ MergeFacts judge_sets(const std::vector<PartSet>& sets) {
         "--captured-hosts if there are several hosts.",
         printable(server)));
   }
+  if (const std::string server = server_of_others(sets); !server.empty()) {
+    facts.caveats.push_back(fmt::format(
+        "Two captures have connections to {} with neither end on their own host, which may count twice. Save such "
+        "captures together, as those of one host.",
+        printable(server)));
+  }
   if (sets.front().front()->settings.contains("--topic") && lacks_topic_names(sets)) {
     facts.caveats.emplace_back(
         "Some captures lack the names of topic ids, so --topic may have missed their traffic. --topic-id names them.");
@@ -183,30 +212,52 @@ void judge_shared_traffic(const SharedTraffic& traffic, MergeFacts& facts) {
         "There were too many hosts and ports to check that both ends captured the same traffic.");
     return;
   }
+  // By client, because NAT may give the server another address in each capture.
+  struct Balance {
+    std::uint64_t left = 0, kept = 0;
+    std::pair<std::uint64_t, std::string_view> most_lacking, most_in_excess;  ///< Bytes, and their server.
+  };
+  std::map<std::string_view, Balance> clients;
+  const auto beyond = [](std::uint64_t bytes, const SharedTraffic::Volumes& other, const auto& ends) {
+    const auto found = other.find(ends);
+    return std::pair(bytes - std::min(bytes, found == other.end() ? 0 : found->second), std::string_view(ends.second));
+  };
+  for (const auto& [ends, bytes] : traffic.left) {
+    Balance& balance = clients[ends.first];
+    balance.left += bytes;
+    balance.most_lacking = std::max(balance.most_lacking, beyond(bytes, traffic.kept, ends));
+  }
+  for (const auto& [ends, bytes] : traffic.kept) {
+    Balance& balance = clients[ends.first];
+    balance.kept += bytes;
+    if (!traffic.left.contains(ends))
+      balance.most_in_excess = std::max(balance.most_in_excess, beyond(bytes, traffic.left, ends));
+  }
   // The two ends differ a little by retransmissions, and by when their captures began.
   constexpr std::uint64_t tolerance = 20;
-  std::uint64_t lacking = 0, most = 0;
-  std::string example;
-  for (const auto& [ends, left] : traffic.left) {
-    const auto kept = traffic.kept.find(ends);
-    const std::uint64_t bytes = left - std::min(left, kept == traffic.kept.end() ? 0 : kept->second);
-    if (bytes <= left / tolerance) continue;
-    lacking += bytes;
-    if (bytes > most) example = printable(fmt::format("{} to {}", ends.first, ends.second));
-    most = std::max(most, bytes);
+  std::uint64_t lacking = 0;
+  std::string lacking_example, excess_example;
+  for (const auto& [client, balance] : clients) {
+    if (balance.kept < balance.left - balance.left / tolerance) {
+      lacking += balance.left - balance.kept;
+      lacking_example = printable(fmt::format("{} to {}", client, balance.most_lacking.second));
+    } else if (balance.kept > balance.left && balance.most_in_excess.first / 2 < balance.kept - balance.left &&
+               balance.most_in_excess.first > 0) {
+      excess_example = printable(fmt::format("{} to {}", client, balance.most_in_excess.second));
+    }
   }
   if (lacking > 0) {
     facts.missing.push_back(
         {"otherHost", lacking,
-         fmt::format("{} of connections that were left to another host's capture, which lacks them (most from {})",
-                     human_bytes(lacking), example)});
+         fmt::format("{} of connections, such as from {}, that were left to another host's capture, which lacks them",
+                     human_bytes(lacking), lacking_example)});
   }
-  const auto alone =
-      std::ranges::find_if(traffic.kept, [&](const auto& row) { return !traffic.left.contains(row.first); });
-  if (alone == traffic.kept.end()) return;
-  facts.caveats.push_back(printable(fmt::format(
-      "The capture of {0} lacks its connections to {1}. If it has them under other addresses (NAT), they count twice.",
-      alone->first.first, alone->first.second)));
+  if (excess_example.empty()) return;
+  facts.caveats.push_back(
+      fmt::format("The client's run did not leave the connections from {} to the server's run. If it has them under "
+                  "another address "
+                  "(NAT), they count twice: list that address among those of the server's host.",
+                  excess_example));
 }
 
 }  // namespace kparse::analysis::parts

@@ -63,7 +63,7 @@ typedef struct kparse_callbacks {
   void* user;
   /* Called about every 50 ms, and before each batch of a table. Return nonzero to stop the work. */
   int (*should_stop)(void* user);
-  /* Gets each warning of a table, since reading one has no kparse_result. */
+  /* Gets the warnings of a table when its end is reached, since reading one has no kparse_result. */
   void (*on_warning)(void* user, const char* message);
   /* Called once, when `user` is no longer needed, also after an error. For a table, that is when it is released. */
   void (*release)(void* user);

@@ -3,15 +3,16 @@
 
 import ipaddress
 import os
+import pathlib
 import posixpath
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Any, Literal, TypeAlias
 
 from .. import _native
-from .._options import Path, Paths, option_words, path_list
+from .._options import Path, Paths, local, option_words, path_list
 from .._reports import Report
 from .._results import Status, UsageError, checked, exception, warn
 from .._tables import Table, import_pyarrow
@@ -35,7 +36,7 @@ def _is_absolute_time(value: object) -> bool:
 
 def _checked_options(table: str, options: Mapping[str, object]) -> dict[str, object]:
     """Finds mistakes before a cluster starts."""
-    given = {name: value for name, value in options.items() if value is not None}
+    given = {name: list(v) if isinstance(v, Iterator) else v for name, v in options.items() if v is not None}
     for name in ("shard", "captured_on", "captured_hosts", "conversation", "count", "packet"):
         if name in given:
             raise UsageError(f"{name} cannot be used in a distributed run, since each task would apply it by itself")
@@ -46,10 +47,19 @@ def _checked_options(table: str, options: Mapping[str, object]) -> dict[str, obj
             )
     for name in _FILE_OPTIONS:
         value: Any = given.get(name)
-        if value:
-            given[name] = [os.path.abspath(path) for path in path_list(value)]
+        if value and value is not True:
+            given[name] = [os.path.abspath(local(path)) for path in path_list(value)]
     Table(table, "unread", given)
     return given
+
+
+def _with_config(options: dict[str, object]) -> dict[str, object]:
+    """Finds .kparse.toml as the command does, since each worker has a directory of its own."""
+    if "config" in options or options.get("no_config"):
+        return options
+    here = pathlib.Path.cwd()
+    files = (folder / ".kparse.toml" for folder in (here, *here.parents))
+    return {**options, "config": next((file for file in files if file.is_file()), False)}
 
 
 class _Job:
@@ -133,8 +143,8 @@ class _Job:
 
 def _check_arguments(paths: Inputs, client: Any, workers: int | None, shards: int | None) -> None:
     for name, value in (("workers", workers), ("shards", shards)):
-        if value is not None and value < 1:
-            raise UsageError(f"{name} must be at least 1")
+        if value is not None and not (isinstance(value, int) and value >= 1):
+            raise UsageError(f"{name} must be a whole number, and at least 1")
     if client is not None and workers is not None:
         raise UsageError("workers is for a local cluster, and cannot be used with a client or scheduler")
     for host in paths if isinstance(paths, Mapping) else ():
@@ -170,7 +180,7 @@ def report(
         options: Those of ``kparse report``. Its ``--client`` is ``client_id`` here.
     """
     _check_arguments(paths, client, workers, shards)
-    options = _checked_options("timeline", options)
+    options = _with_config(_checked_options("timeline", options))
     with connected(client, workers) as cluster:
         job = _Job(Runner(cluster, progress), storage_options)
         job.plan(paths, shards)
@@ -183,10 +193,10 @@ def report(
     return merged
 
 
-def _files_in(system: Any, folder: str, prefixes: tuple[str, ...]) -> list[str]:
+def _files_in(system: Any, folder: str, pattern: str) -> list[str]:
     system.invalidate_cache()
     names = system.ls(folder, detail=False) if system.exists(folder) else []
-    return [name for name in names if posixpath.basename(name).startswith(prefixes)]
+    return [name for name in names if re.fullmatch(pattern, posixpath.basename(name))]
 
 
 def export(
@@ -209,7 +219,7 @@ def export(
     Args:
         directory: A path or an fsspec URL that the workers can write to. It is created if necessary.
         table: "records" or "frames". The options are those of that command.
-        overwrite: Removes the files of an earlier export in the directory. Without it, they are an error.
+        overwrite: Replaces an earlier export in the directory if this one succeeds. Without it, that is an error.
 
     The other arguments are those of report().
     """
@@ -221,7 +231,7 @@ def export(
     shown = os.fspath(directory).rstrip("/") or "/"
     url = shown if is_url(shown) else os.path.abspath(shown)
     system, folder = _worker.file_system(url, storage_options or {})
-    earlier = _files_in(system, folder, ("part-", "_SUCCESS"))
+    earlier = _files_in(system, folder, r"part-\d{5,}\.parquet|_SUCCESS")
     if earlier and not overwrite:
         raise FileExistsError(f"{shown} has the files of an earlier export; use another directory, or overwrite them")
     with connected(client, workers) as cluster:
@@ -229,14 +239,21 @@ def export(
         job.plan(paths, shards)
         options, counts = job.with_topic_names(options)
         system.makedirs(folder, exist_ok=True)
-        for name in sorted(earlier):
-            system.rm(name)
         files = [f"part-{index:05}.parquet" for index in range(len(job.tasks))]
-        outcomes = job.note(job.run("writing", _worker.write_table, lambda i: (table, f"{url}/{files[i]}", options)))
-    for name in _files_in(system, folder, (_worker.TEMPORARY_PREFIX,)):
-        system.rm(name)
-    if not any(outcome.rows for outcome in outcomes):
-        job.warn(message for outcome in outcomes for message in outcome.warnings)
+        try:
+            outcomes = job.note(job.run("writing", _worker.write_table, lambda _: (table, url, options)))
+            has_rows = any(outcome.rows for outcome in outcomes)
+            if earlier or not has_rows:
+                job.raise_unreadable(None)
+            for name in sorted(earlier):
+                system.rm_file(name)
+            for outcome, name in zip(outcomes, files, strict=True):
+                system.mv(outcome.file, posixpath.join(folder, name))
+        finally:
+            for name in _files_in(system, folder, re.escape(_worker.TEMPORARY_PREFIX) + "[0-9a-f]{32}"):
+                system.rm_file(name)
+    if not has_rows:
+        job.warn(["the export has no rows", *(m for m in outcomes[0].warnings if " match" in m)])
     if counts:
         job.warn(f"not seen: {entry['message']}" for entry in counts["seen"]["notSeen"] if entry["what"] == "otherHost")
         job.warn(caveat for caveat in counts["merged"]["caveats"] if "twice" in caveat)

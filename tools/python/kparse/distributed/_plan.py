@@ -25,6 +25,7 @@ class Task:
     captures: tuple[Capture, ...]
     options: Mapping[str, object]
     size: int
+    host_number: int
 
 
 def group_by_host(captures: Sequence[Capture]) -> dict[str | None, list[Capture]]:
@@ -46,11 +47,11 @@ def make_tasks(groups: Mapping[str | None, Sequence[Capture]], workers: int, sha
     """Unless `shards` is given, a host is split if it has more than one worker's share of the bytes."""
     total = sum(capture.size for captures in groups.values() for capture in captures)
     tasks = []
-    for host, captures in groups.items():
+    for number, (host, captures) in enumerate(groups.items()):
         size = sum(capture.size for capture in captures)
         count = shards or min(max(1, round(workers * size / max(total, 1))), MAX_SHARDS)
         hosts = {"captured_on": host, "captured_hosts": list(groups)} if len(groups) > 1 else {}
         for shard in range(count):
             label = (host or "all captures") + (f", shard {shard}/{count}" if count > 1 else "")
-            tasks.append(Task(label, tuple(captures), {**hosts, "shard": (shard, count)}, size // count))
+            tasks.append(Task(label, tuple(captures), {**hosts, "shard": (shard, count)}, size // count, number))
     return tasks

@@ -21,6 +21,8 @@ from ._plan import Capture, Task
 TEMPORARY_PREFIX = ".kparse-"
 # Enough of a remote capture to find its host.
 _SAMPLE_BYTES = 8 << 20
+# Keeps the connection numbers of different hosts apart in an export.
+_CONNECTIONS_PER_HOST = 10**12
 
 
 @dataclass
@@ -28,6 +30,8 @@ class Outcome:
     captures: list[Capture] = field(default_factory=list)
     summary: bytes = b""
     rows: int = 0
+    file: str = ""
+    """The temporary name of what was written."""
     names: dict[str, str] = field(default_factory=dict)
     """From the paths that were read to the names of the captures."""
     warnings: list[str] = field(default_factory=list)
@@ -56,7 +60,9 @@ def is_url(path: str) -> bool:
 def file_system(url: str, storage_options: Mapping[str, Any]) -> tuple[Any, str]:
     import fsspec
 
-    system, path = fsspec.core.url_to_fs(url, **(storage_options if is_url(url) else {}))
+    if not is_url(url):
+        return fsspec.filesystem("file"), url
+    system, path = fsspec.core.url_to_fs(url, **storage_options)
     return system, path
 
 
@@ -77,17 +83,26 @@ def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
     try:
         if system.isfile(path):
             return Outcome([Capture(url, url, system.size(path) or 0)])
-        found = system.glob(path.rstrip("/") + "/*" if system.isdir(path) else path, detail=True)
+        if system.isdir(path):
+            found = {info["name"]: info for info in system.ls(path, detail=True)}
+        else:
+            found = system.glob(path, detail=True)
     except OSError as error:
         return Outcome(unreadable=[f"{url}: {error}"])
     # A chained URL, such as zip://*.pcap::s3://bucket/day.zip, keeps its outer part.
     outer = "".join(url.partition("::")[1:])
-    captures = []
+    outcome = Outcome()
     for name, info in sorted(found.items()):
-        if info["type"] == "file" and not posixpath.basename(name).startswith("."):
-            location = system.unstrip_protocol(name) + outer
-            captures.append(Capture(location, location, info.get("size") or 0))
-    return Outcome(captures, unreadable=[] if captures else [f"{url}: No such file or directory"])
+        location = system.unstrip_protocol(name) + outer
+        if posixpath.basename(name).startswith("."):
+            continue
+        if info["type"] == "directory":
+            outcome.warnings.append(f"left out: {location} is a directory")
+        else:
+            outcome.captures.append(Capture(location, location, info.get("size") or 0))
+    if not outcome.captures:
+        outcome.unreadable.append(f"{url}: " + ("it has no files" if found else "No such file or directory"))
+    return outcome
 
 
 def survey_url(capture: Capture, is_named: bool, storage_options: Mapping[str, Any]) -> Outcome:
@@ -147,7 +162,7 @@ def summarize(task: Task, options: Mapping[str, object], storage_options: Mappin
     return outcome
 
 
-def _renamed(batch: Any, outcome: Outcome) -> Any:
+def _for_export(batch: Any, task: Task, outcome: Outcome) -> Any:
     import pyarrow
     import pyarrow.compute
 
@@ -163,21 +178,22 @@ def _renamed(batch: Any, outcome: Outcome) -> Any:
             encoded = pyarrow.compute.dictionary_encode(columns[index])
             names = pyarrow.array([name_of(path) for path in encoded.dictionary.to_pylist()], pyarrow.string())
             columns[index] = names.take(encoded.indices)
+        elif column == "conversation":
+            columns[index] = pyarrow.compute.add(columns[index], task.host_number * _CONNECTIONS_PER_HOST)
     return pyarrow.RecordBatch.from_arrays(columns, schema=batch.schema)
 
 
 def write_table(
     task: Task, table: str, url: str, options: Mapping[str, object], storage_options: Mapping[str, Any]
 ) -> Outcome:
-    """The file gets its name only when it is complete."""
-    system, path = file_system(url, storage_options)
-    temporary = posixpath.join(posixpath.dirname(path), TEMPORARY_PREFIX + uuid.uuid4().hex)
+    """Writes to a new temporary name in the directory. The caller renames the file of the run that counts."""
+    system, folder = file_system(url, storage_options)
     with _local_files(task.captures, storage_options) as outcome:
+        outcome.file = posixpath.join(folder, TEMPORARY_PREFIX + uuid.uuid4().hex)
         rows = Table(table, outcome.names, {"threads": 1, **options, **task.options}, announce=False)
         batches = Batches(rows)
-        with system.open(temporary, "wb") as file:
-            outcome.rows = write_parquet(file, batches.schema, (_renamed(batch, outcome) for batch in batches), {})
-    system.mv(temporary, path)
+        with system.open(outcome.file, "wb") as file:
+            outcome.rows = write_parquet(file, batches.schema, (_for_export(b, task, outcome) for b in batches), {})
     outcome.warnings = [outcome.named(message) for message in rows.warnings]
     if batches.unreadable:
         outcome.unreadable = outcome.named(str(batches.unreadable)).split("\n")
