@@ -79,7 +79,7 @@ TEST(CInterface, ErrorsAreValuesThatNameTheirCause) {
   };
   for (const auto& [options, part] :
        std::vector<std::pair<std::vector<const char*>, const char*>>{{{"--topik", "a"}, "did you mean --topic"},
-                                                                     {{"--top", "a"}, "did you mean --topic"},
+                                                                     {{"--top", "a"}, "could be --topic"},
                                                                      {{"-o", "a"}, "only for the command line"},
                                                                      {{"--help"}, "unknown option"},
                                                                      {{"--details", "1"}, "'1' is neither"},
