@@ -67,6 +67,7 @@ struct Summary {
   }
   nb::tuple merge(const std::vector<std::pair<nb::bytes, nb::bytes>>& parts, const Words& options) {
     std::vector<kparse_saved> saved;
+    saved.reserve(parts.size());
     for (const auto& [name, bytes] : parts) saved.push_back({name.c_str(), bytes.c_str(), bytes.size()});
     const auto c_options = c_list(options);
     const kparse_callbacks callbacks = make_callbacks();
