@@ -3,6 +3,14 @@
 # as "layer/file.h": an include that the design does not draw does not compile. APART: a library of its own, kparse::name,
 # which is no part of libkparse.a, and whose LIBRARIES only those need who link it.
 
+# The same objects make the static and the shared libraries.
+set(CMAKE_CXX_VISIBILITY_PRESET default)
+set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
+if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF")
+  add_compile_options(-fno-semantic-interposition)
+endif()
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME development)
+
 function(kparse_layer name)
   cmake_parse_arguments(arg "APART" "" "SOURCES;USES;LIBRARIES" ${ARGN})
   set(root ${CMAKE_CURRENT_BINARY_DIR}/layers/${name})
@@ -21,8 +29,7 @@ function(kparse_layer name)
     set(scope INTERFACE)
   endif()
   if(arg_APART)
-    add_library(kparse::${name} ALIAS kparse_${name})
-    set_target_properties(kparse_${name} PROPERTIES EXPORT_NAME ${name} ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
+    set_target_properties(kparse_${name} PROPERTIES EXPORT_NAME ${name} ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib)
     target_include_directories(kparse_${name} PUBLIC
       $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> $<BUILD_INTERFACE:${root}>)
     target_link_libraries(kparse_${name} PUBLIC $<BUILD_INTERFACE:${arg_USES}> $<INSTALL_INTERFACE:kparse::kparse>
@@ -38,23 +45,48 @@ function(kparse_layer name)
 endfunction()
 
 add_library(kparse STATIC)
-add_library(kparse::kparse ALIAS kparse)
-set_target_properties(kparse PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
+set_target_properties(kparse PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
 target_compile_features(kparse PUBLIC cxx_std_20)
 target_include_directories(kparse PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include>
                                          $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 
-pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
-pkg_check_modules(SNAPPY REQUIRED IMPORTED_TARGET snappy)
+set(needed QUIET)  # The core alone adds no global names, which may be those of another project.
+set(global "")
+if(KPARSE_ANALYSIS OR KPARSE_TOOLS OR KPARSE_TESTS)
+  set(needed REQUIRED)
+  set(global GLOBAL)
+endif()
+set(KPARSE_HAS_ISAL OFF)
+if(KPARSE_ISAL AND NOT KPARSE_STATIC)
+  pkg_check_modules(ISAL IMPORTED_TARGET libisal)
+  set(KPARSE_HAS_ISAL ${ISAL_FOUND})
+endif()
+if(KPARSE_HAS_ISAL)
+  set(gzip_library PkgConfig::ISAL)
+else()
+  message(STATUS "Without ISA-L (Debian: libisal-dev): gzip and checksums are slower")
+  find_package(ZLIB REQUIRED ${global})
+  set(gzip_library ZLIB::ZLIB)
+endif()
+include(package/kparseSnappy.cmake)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET GLOBAL libzstd)
-find_package(OpenSSL 3.0 REQUIRED COMPONENTS Crypto GLOBAL)  # for the layer tls
+find_package(OpenSSL 3.0 ${needed} COMPONENTS Crypto ${global})  # for the layer tls
 include(archives.cmake)
-kparse_link_archives(PkgConfig::ISAL PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD OpenSSL::Crypto)
+kparse_link_archives(${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD)
 
-foreach(layer wire compress schema decode encode frame records headers dump session lint tls)
+foreach(layer wire compress schema decode encode frame records headers dump session lint)
   include(src/${layer}/layer.cmake)
 endforeach()
+if(OPENSSL_FOUND)
+  kparse_link_archives(OpenSSL::Crypto)
+  include(src/tls/layer.cmake)
+  if(NOT PROJECT_IS_TOP_LEVEL)  # as when it is installed
+    target_link_libraries(kparse_tls INTERFACE $<BUILD_INTERFACE:kparse>)
+  endif()
+else()
+  message(STATUS "Without OpenSSL 3 (Debian: libssl-dev): kparse::tls is not built")
+endif()
 if(KPARSE_ANALYSIS OR KPARSE_TOOLS)
   include(analysis.cmake)
 endif()
@@ -63,4 +95,6 @@ if(KPARSE_SERDE OR KPARSE_TOOLS)
   include(serde.cmake)
 endif()
 
+include(package/shared.cmake)
 include(package/install.cmake)
+include(package/built_with.cmake)

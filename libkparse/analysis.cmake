@@ -20,26 +20,37 @@ target_link_libraries(kparse_capture
   PUBLIC kparse_wire absl::flat_hash_map Threads::Threads
   PRIVATE PkgConfig::ZSTD ZLIB::ZLIB ${CMAKE_DL_LIBS})
 
-# capture/file/libpcap.h loads it; "libpcap.so" itself belongs to the development package.
-find_library(PCAP_SHARED NAMES libpcap.so HINTS ${PCAP_LIBRARY_DIRS} REQUIRED)
-if(IS_SYMLINK ${PCAP_SHARED})
-  file(READ_SYMLINK ${PCAP_SHARED} pcap_name)
+if(KPARSE_STATIC)
+  target_compile_definitions(kparse_capture PRIVATE KPARSE_STATIC)
 else()
-  set(pcap_name ${PCAP_SHARED})
+  # capture/file/libpcap.h loads it; "libpcap.so" itself belongs to the development package.
+  find_library(PCAP_SHARED NAMES libpcap${CMAKE_SHARED_LIBRARY_SUFFIX} HINTS ${PCAP_LIBRARY_DIRS})
+  set(pcap_name libpcap${CMAKE_SHARED_LIBRARY_SUFFIX})
+  if(PCAP_SHARED AND IS_SYMLINK ${PCAP_SHARED})
+    file(READ_SYMLINK ${PCAP_SHARED} pcap_name)
+  elseif(PCAP_SHARED)
+    set(pcap_name ${PCAP_SHARED})
+  endif()
+  set_source_files_properties(src/capture/file/libpcap.cpp PROPERTIES COMPILE_DEFINITIONS "KPARSE_LIBPCAP=\"${pcap_name}\"")
 endif()
-set_source_files_properties(src/capture/file/libpcap.cpp PROPERTIES COMPILE_DEFINITIONS "KPARSE_LIBPCAP=\"${pcap_name}\"")
 # capture/file/archive.cpp loads libarchive, whose major version has been 13 since 2013.
-target_compile_definitions(kparse_capture PRIVATE
-  "KPARSE_LIBARCHIVE=\"$<IF:$<PLATFORM_ID:Darwin>,libarchive.13.dylib,libarchive.so.13>\"")
+set(archive_name libarchive.so.13)
+if(APPLE)  # Homebrew's is not on the search path.
+  set(archive_name ${ARCHIVE_LIBDIR}/libarchive.13.dylib)
+endif()
+target_compile_definitions(kparse_capture PRIVATE "KPARSE_LIBARCHIVE=\"${archive_name}\"")
 
 add_library(kparse_analysis STATIC $<TARGET_OBJECTS:kparse_capture>)
-add_library(kparse::analysis ALIAS kparse_analysis)
 set_target_properties(kparse_analysis PROPERTIES
-  EXPORT_NAME analysis ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
+  EXPORT_NAME analysis ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
 target_link_libraries(kparse_analysis
   PUBLIC kparse
   PRIVATE kparse_tls absl::flat_hash_map absl::flat_hash_set PkgConfig::ZSTD ZLIB::ZLIB Threads::Threads
           ${CMAKE_DL_LIBS})
+
+if(KPARSE_STATIC)
+  target_link_libraries(kparse_analysis PRIVATE pcap dbus-1)  # Debian's libpcap uses D-Bus
+endif()
 
 # What it takes to include the private headers.
 add_library(kparse_analysis_headers INTERFACE)

@@ -1,10 +1,14 @@
 # SPDX-License-Identifier: MIT
 # The command is started once for each small capture, and loading twenty shared libraries takes longer than reading one.
 # So programs link the archive where one stands beside the shared library; shared objects do not, since most archives
-# can't be part of one.
+# can't be part of one. Nor does a program with the property KPARSE_SYSTEM_LIBRARIES.
 
 # kparse_link_archives(TARGET...): imported targets, and those that they need.
 function(kparse_link_archives)
+  if(NOT PROJECT_IS_TOP_LEVEL)  # the targets may be those of the other project
+    return()
+  endif()
+  set(wanted "$<AND:$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>,$<NOT:$<BOOL:$<TARGET_PROPERTY:KPARSE_SYSTEM_LIBRARIES>>>>")
   foreach(target ${ARGN})
     get_target_property(done ${target} KPARSE_ARCHIVE)
     if(done)
@@ -33,7 +37,7 @@ function(kparse_link_archives)
       if(TARGET ${library})
         kparse_link_archives(${library})
       elseif(NOT archive STREQUAL library AND EXISTS "${archive}")
-        set(library "$<IF:$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>,${archive},${library}>")
+        set(library "$<IF:${wanted},${archive},${library}>")
       endif()
       list(APPEND new "${library}")
     endforeach()

@@ -193,7 +193,7 @@ stage "checks against $shared"
 released=()
 if $full && [ -d "$shared" ]; then
   rm -rf build/installed
-  require "installing kparse" quietly cmake --install build/release --prefix "$PWD/build/installed"
+  require "installing kparse" quietly cmake --install build/release --prefix "$PWD/build/installed" --component development
   released=(--prefix build/installed)
   if [ -e $plugin ]; then
     released+=(--tshark "$(printf '%q ' "$PWD/tests/dissector/tshark.py" "$PWD/$plugin")")

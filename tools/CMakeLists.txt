@@ -3,7 +3,11 @@
 
 find_package(CLI11 REQUIRED)
 find_package(yaml-cpp REQUIRED)
-kparse_link_archives(yaml-cpp)
+set(yaml_library yaml-cpp)
+if(TARGET yaml-cpp::yaml-cpp)  # from version 0.8
+  set(yaml_library yaml-cpp::yaml-cpp)
+endif()
+kparse_link_archives(${yaml_library})
 
 foreach(part cli decrypt craft extract lint live paste proxy top)
   include(${part}/part.cmake)

@@ -4,7 +4,8 @@
 # root, where it looks for those of all users.
 # The extcap of `kparse proxy` goes into the matching folder, with a copy of the command.
 # It offers the profile "Kafka" too: columns, colouring rules and filter buttons.
-#   tools/install-plugin.sh [--profile | --no-profile | --uninstall]
+# --without-command leaves out the extcap, and needs none of the command's dependencies.
+#   tools/install-plugin.sh [--without-command] [--profile | --no-profile | --uninstall]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/packages.sh
@@ -27,6 +28,16 @@ folder() { "$wireshark" -G folders 2>/dev/null | sed -n "s/^$1:[[:space:]]*//p" 
 
 # "4.0" of "4.0.17"
 minor() { sed -E 's/^([0-9]+\.[0-9]+).*/\1/' <<<"$1"; }
+
+preset=release packages=$build_packages targets=(kparse_plugin kparse_command) options=()
+for option; do
+  if [ "$option" = --without-command ]; then
+    preset=plugin packages=$library_packages targets=(kparse_plugin)
+  else
+    options+=("$option")
+  fi
+done
+set -- ${options[@]+"${options[@]}"}
 
 wireshark=$(program)
 version=$("$wireshark" --version 2>/dev/null | sed -nE '1s/^[^0-9]*([0-9]+\.[0-9]+\.[0-9]+).*/\1/p')
@@ -71,27 +82,29 @@ case ${1:-} in
     exit
     ;;
   "" | --profile | --no-profile) ;;
-  *) die "usage: tools/install-plugin.sh [--profile | --no-profile | --uninstall]" ;;
+  *) die "usage: tools/install-plugin.sh [--without-command] [--profile | --no-profile | --uninstall]" ;;
 esac
 
-if command -v dpkg-query >/dev/null; then install_packages $build_packages wireshark-dev; fi
-configured=build/release/CMakeCache.txt
-if [ -e "$configured" ]; then cmake --preset release >/dev/null; else cmake --preset release -DKPARSE_TESTS=OFF >/dev/null; fi
+if command -v dpkg-query >/dev/null; then install_packages $packages wireshark-dev; fi
+configured=build/$preset/CMakeCache.txt
+if [ -e "$configured" ]; then cmake --preset $preset >/dev/null; else cmake --preset $preset -DKPARSE_TESTS=OFF >/dev/null; fi
 config=$(sed -n 's/^Wireshark_DIR:PATH=//p' "$configured")/WiresharkConfig.cmake
 [ -e "$config" ] || die "Wireshark's headers aren't here. Debian: apt-get install wireshark-dev"
 headers=$(sed -n 's/^set(Wireshark_VERSION "\(.*\)").*/\1/p' "$config")
 [ "$(minor "$headers")" = "$(minor "$version")" ] || die \
   "The headers here are Wireshark $headers's, but $wireshark is $version: a plugin built with the ones is not loaded" \
   "by the other. Install the headers (Debian: wireshark-dev) that belong to $wireshark."
-cmake --build --preset release --target kparse_plugin kparse_command
+cmake --build --preset $preset --target "${targets[@]}"
 
 mkdir -p "$place/epan"
-install -m 644 build/release/plugins/kparse.so "$plugin"
-install -D -m 755 tools/proxy/kparse-proxy "$extcap"
-install -D -m 755 build/release/bin/kparse "$extcap.d/kparse"
+install -m 644 build/$preset/plugins/kparse.so "$plugin"
 echo "Installed for $whose, Wireshark $version:"
 echo "  $plugin"
-echo "  $extcap"
+if [ $preset = release ]; then
+  install -D -m 755 tools/proxy/kparse-proxy "$extcap"
+  install -D -m 755 build/release/bin/kparse "$extcap.d/kparse"
+  echo "  $extcap"
+fi
 if ! "$wireshark" -G plugins 2>/dev/null | grep '^kparse\.so'; then
   "$wireshark" -G plugins 2>&1 | grep -i kparse >&2 || true
   die "But $wireshark doesn't load it."

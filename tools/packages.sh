@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: MIT
 # Sourced by tools/demo.sh and tests/run.sh: the Debian 12 packages that each needs.
 
-build_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev
-  libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev libcli11-dev rapidjson-dev libyaml-cpp-dev libtomlplusplus-dev
+# What the plugin needs without the command.
+library_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev rapidjson-dev
   libprotobuf-dev libprotoc-dev libhttp-parser-dev libcurl4-openssl-dev"
+build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev
+  libcli11-dev libyaml-cpp-dev libtomlplusplus-dev dpkg-dev file"  # the last two for cpack
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd librdkafka-dev kcat openssl
   tcpdump iproute2 python3-venv python3-dev"
@@ -18,6 +20,10 @@ check_packages="python3 jq"  # for the checks in ../shared only
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {
   local package missing=() as_root=()
+  if ! command -v dpkg-query >/dev/null; then
+    echo "This is not Debian, so nothing is installed. docs/installing.md lists the packages." >&2
+    return 0
+  fi
   for package; do
     [ "$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
   done

@@ -24,7 +24,8 @@ def run(*words, **environment):
 
 def main(cmake, build, folder):
     prefix = folder / "prefix"
-    run(cmake, "--install", build, "--prefix", prefix)
+    for component in ("c_library", "development"):  # A full installation would replace the list for `uninstall`.
+        run(cmake, "--install", build, "--prefix", prefix, "--component", component)
     (library,) = prefix.rglob("libkparse_c.so")
     assert "[libkparse_c.so.1]" in run("readelf", "-d", library)
     symbols = [line.split() for line in run("nm", "-D", "--defined-only", library).splitlines()]

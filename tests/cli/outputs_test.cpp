@@ -119,8 +119,12 @@ TEST(Usage, HelpAndVersion) {
     EXPECT_NE(r.out.find("Examples:\n  kparse "), std::string::npos) << command;
     EXPECT_EQ(run({"help", command}).out, r.out);
   }
-  EXPECT_EQ(run({"--version"}).out, "kparse " KPARSE_VERSION "\n");
-  EXPECT_EQ(run({"--version", "--format", "json"}).out, "{\"schemaVersion\":1,\"kparse\":\"" KPARSE_VERSION "\"}\n");
+  const std::string version = run({"--version"}).out;
+  EXPECT_TRUE(version.starts_with("kparse " KPARSE_VERSION "\nFeatures:  live-capture, ")) << version;
+  EXPECT_EQ(version.find(" ,"), std::string::npos) << "a library has no version: " << version;
+  EXPECT_NE(version.find(", zstd 1."), std::string::npos) << version;
+  EXPECT_TRUE(run({"--version", "--format", "json"}).out.starts_with(
+      "{\"schemaVersion\":1,\"kparse\":\"" KPARSE_VERSION "\",\"features\":[\"live-capture\","));
 }
 
 TEST(Determinism, ThreadsChangeNothing) {

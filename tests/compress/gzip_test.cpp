@@ -25,6 +25,19 @@ TEST(Gzip, HeaderWithNameCommentAndExtra) {
   EXPECT_EQ(str(open_exactly(Codec::gzip, with, scratch)), "hello");
 }
 
+TEST(Gzip, ReservedFlagsAreIgnoredAsInJava) {
+  Scratch scratch;
+  Blob member = gzip("hello");
+  member[3] |= 0x20;
+  Blob in = member;
+  append(in, member);
+  const Decompressed out = open_exactly(Codec::gzip, in, scratch);
+  EXPECT_FALSE(out.error);
+  EXPECT_EQ(str(out), "hellohello");
+  member[member.size() - 5] ^= 1;
+  EXPECT_EQ(open_exactly(Codec::gzip, member, scratch).error.code, Code::corrupt);
+}
+
 TEST(Gzip, AllMembersAndGarbageAfterThem) {
   Scratch scratch;
   Blob in = gzip("one ");

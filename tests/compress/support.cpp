@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "support.h"
 
-#include <isa-l/igzip_lib.h>
 #include <lz4frame.h>
 #include <snappy.h>
+#include <zlib.h>
 #include <zstd.h>
 
 #include <algorithm>
@@ -12,19 +12,16 @@
 namespace kparse::test {
 
 Blob gzip(std::string_view in) {
-  isal_zstream stream;
-  isal_deflate_stateless_init(&stream);
-  Blob level(ISAL_DEF_LVL1_DEFAULT), out(in.size() + in.size() / 8 + 1024);
-  stream.level = 1;
-  stream.level_buf = level.data();
-  stream.level_buf_size = ISAL_DEF_LVL1_DEFAULT;
-  stream.gzip_flag = IGZIP_GZIP;
+  z_stream stream{};
+  if (deflateInit2(&stream, 1, Z_DEFLATED, MAX_WBITS + 16, 8, Z_DEFAULT_STRATEGY) != Z_OK) return {};
+  Blob out(deflateBound(&stream, in.size()));
   stream.next_in = const_cast<std::uint8_t*>(view(in).data());
   stream.avail_in = static_cast<std::uint32_t>(in.size());
-  stream.end_of_stream = 1;
   stream.next_out = out.data();
   stream.avail_out = static_cast<std::uint32_t>(out.size());
-  if (isal_deflate_stateless(&stream) != COMP_OK) return {};
+  const int result = deflate(&stream, Z_FINISH);
+  deflateEnd(&stream);
+  if (result != Z_STREAM_END) return {};
   out.resize(stream.total_out);
   return out;
 }

@@ -4,6 +4,7 @@
 # made at the first call (40 s to 2 min, 900 MB). Builds the library and the plugin in there, loads it, and compares what
 # Wireshark shows with `kparse dump`, as compare.py does.
 #   tests/dissector/other-wireshark.sh trixie|sid [CAPTURE|FOLDER...]
+# KPARSE_WITH_COMMAND=1: builds the command in there instead, without optimisation, and compares its reports.
 # KPARSE_OTHER: the folder of the chroots, one for each suite (default: kparse/ in the user's cache folder).
 # KPARSE_COMMAND: the kparse command to compare with (default: build/release/bin/kparse).
 # Needs root. Where it can't be done, the last line is "skipped: ..." and the status 77.
@@ -45,13 +46,26 @@ if [ ! -x "$root/usr/bin/tshark" ]; then
   mv "$root.part" "$root"
 fi
 
-# Only what the plugin is made of; with their times, so that the next build is short.
+# With their times, so that the next build is short.
 mkdir -p "$root/kparse"
 rm -rf "$root/kparse/source"
 mkdir "$root/kparse/source"
-cp -a CMakeLists.txt libkparse dissector "$root/kparse/source/"
+cp -a CMakeLists.txt CHANGELOG.md LICENSE cmake libkparse dissector tools "$root/kparse/source/"
 
 inside() { chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/tmp LC_ALL=C.UTF-8 "$@"; }
+if [ -n "${KPARSE_WITH_COMMAND:-}" ]; then
+  . tools/packages.sh
+  inside sh -c "apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(echo $build_packages)" >/dev/null
+  inside cmake -S /kparse/source -B /kparse/command -G Ninja -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN=OFF >/dev/null
+  inside cmake --build /kparse/command --target kparse_command -j "$(nproc)"
+  inside /kparse/command/bin/kparse --version
+  for capture in "${captures[@]}"; do
+    "$kparse" report --details - <"$capture" >"$root/kparse/expected"
+    inside /kparse/command/bin/kparse report --details - <"$capture" | diff "$root/kparse/expected" -
+  done
+  echo "${#captures[@]} checked, 0 wrong"
+  exit
+fi
 inside cmake -S /kparse/source -B /kparse/build -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKPARSE_TOOLS=OFF \
   -DKPARSE_TESTS=OFF >/dev/null
 inside cmake --build /kparse/build --target kparse_plugin -j "$(nproc)"

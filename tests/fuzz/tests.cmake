@@ -12,7 +12,7 @@ if(KPARSE_TOOLS)
     ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/segment_search.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
   target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_analysis_private kparse_tool_lint kparse_tool_craft kparse_tool_paste
-    kparse_tool_relay kparse::serde)
+    kparse_tool_relay kparse_serde)
   target_include_directories(kparse_fuzz_targets SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS})
 
   kparse_test(fuzz_test SOURCES replay_test.cpp summary_mutation_test.cpp USES kparse_fuzz_targets)

@@ -83,7 +83,7 @@ while read -r hit; do fault "$hit: nothing includes tests"; done < <(
 
 while IFS= read -r -d '' file; do
   head -n 2 "$file" | grep -q 'SPDX-License-Identifier: ' || fault "$file: no SPDX line at the top"
-done < <(find CMakeLists.txt .ci .clang-format .clang-tidy libkparse tools tests samples dissector -type f \
+done < <(find CMakeLists.txt cmake .ci .clang-format .clang-tidy libkparse tools tests samples dissector -type f \
   \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.cmake' -o -name CMakeLists.txt -o -name '*.sh' -o -path .ci/run -o -name '.clang-*' \) -print0)
 
 while read -r lines file; do

@@ -3,7 +3,7 @@
 kparse_test(lint_tables_test SOURCES limits_test.cpp tables_test.cpp USES kparse_lint)
 if(KPARSE_TOOLS)
   kparse_test(lint_fixtures_test SOURCES fixtures_test.cpp quiet_test.cpp rates_test.cpp routine_test.cpp variants_test.cpp support.cpp
-    USES kparse_tool_craft kparse_analysis_private kparse::serde)
+    USES kparse_tool_craft kparse_analysis_private kparse_serde)
   # Tests are listed when the program is linked: a new fixture is a new test.
   file(GLOB fixtures CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/fixtures/*.yaml ${CMAKE_CURRENT_LIST_DIR}/quiet/*.yaml
     ${CMAKE_CURRENT_LIST_DIR}/variants/*.yaml)

@@ -15,7 +15,8 @@ function(check_configuration installs_analysis)
 endfunction()
 
 check_configuration(FALSE -DKPARSE_TESTS=OFF -DCMAKE_DISABLE_FIND_PACKAGE_absl=ON -DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON
-                    -DCMAKE_DISABLE_FIND_PACKAGE_RapidJSON=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON)
+                    -DCMAKE_DISABLE_FIND_PACKAGE_RapidJSON=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=${ISAL}
+                    -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON)
 if(ANALYSIS)
   check_configuration(TRUE -DKPARSE_TESTS=OFF -DKPARSE_ANALYSIS=ON)
 endif()

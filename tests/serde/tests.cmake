@@ -2,7 +2,7 @@
 # Keys and values with schemas: the library, the command, fastavro as a reference, and a real registry.
 if(TARGET kparse_serde)
   kparse_test(serde_test SOURCES avro_test.cpp json_test.cpp protobuf_test.cpp sources_test.cpp traffic_test.cpp
-              USES kparse::serde)
+              USES kparse_serde)
 endif()
 foreach(test command registry fastavro apicurio)
   if(TARGET kparse_command AND Python3_FOUND)

@@ -10,12 +10,12 @@ add_library(kparse::c ALIAS kparse_c)
 target_link_libraries(kparse_c PRIVATE kparse_tool_c)
 target_include_directories(kparse_c INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/c/include>
                                               $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-set(exports ${CMAKE_CURRENT_SOURCE_DIR}/c/exports.map)
-target_link_options(kparse_c PRIVATE LINKER:--version-script=${exports} LINKER:--as-needed)
+kparse_export_only(kparse_c ${CMAKE_CURRENT_SOURCE_DIR}/c/exports.map "kparse_*")
 # Raise SOVERSION only with a change that breaks existing programs.
-set_target_properties(kparse_c PROPERTIES EXPORT_NAME c VERSION 1.0.0 SOVERSION 1 LINK_DEPENDS ${exports}
-  LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
+set_target_properties(kparse_c PROPERTIES EXPORT_NAME c VERSION 1.0.0 SOVERSION 1
+  LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib)
 
-install(TARGETS kparse_c EXPORT kparseCTargets LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
-install(EXPORT kparseCTargets NAMESPACE kparse:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/kparse)
-install(FILES c/include/kparse/c.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/kparse)
+install(TARGETS kparse_c EXPORT kparseCTargets LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT c_library
+        NAMELINK_COMPONENT development)
+install(EXPORT kparseCTargets NAMESPACE kparse:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/kparse COMPONENT development)
+install(FILES c/include/kparse/c.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/kparse COMPONENT development)

@@ -8,12 +8,25 @@
 
 #include <cerrno>
 #include <charconv>
+#include <cstdio>
 #include <cstring>
 
 #include "cli/words.h"
 
 namespace kparse::cli {
 namespace {
+
+int open_anonymous_file() noexcept {
+#ifdef KPARSE_NO_MEMFD_CREATE
+  std::FILE* const file = std::tmpfile();
+  if (file == nullptr) return -1;
+  const int fd = ::fcntl(::fileno(file), F_DUPFD_CLOEXEC, 0);
+  (void)std::fclose(file);
+  return fd;
+#else
+  return ::memfd_create("kparse", MFD_CLOEXEC);
+#endif
+}
 
 /// The descriptor that `name` stands for, or -1.
 int descriptor_of(std::string_view name) noexcept {
@@ -39,8 +52,7 @@ std::string copy_pipe(int from, MemoryFile& to) {
 
 }  // namespace
 
-MemoryFile::MemoryFile(std::uint64_t limit) noexcept
-    : fd_(::memfd_create("kparse", MFD_CLOEXEC)), room_(limit), whole_(fd_ >= 0) {}
+MemoryFile::MemoryFile(std::uint64_t limit) noexcept : fd_(open_anonymous_file()), room_(limit), whole_(fd_ >= 0) {}
 
 MemoryFile::~MemoryFile() {
   if (fd_ >= 0) ::close(fd_);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Data in memory that can be opened by name, any number of times.
+// Data in memory that can be opened by name, any number of times. Outside Linux it is in a nameless temporary file.
 #pragma once
 
 #include <cstdint>

@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "cli/environment.h"
 #include "cli/terminal.h"
 #include "cli/words.h"
 

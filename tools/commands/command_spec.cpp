@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <CLI/App.hpp>
 
 #include "cli/words.h"
@@ -117,7 +118,7 @@ CommandSpec spec_of_kparse() {
     commands.options.push_back({{}, std::string(row.name), std::string(row.make()->info().summary)});
   const OptionSection options{"Options",
                               {{{"-h", "--help"}, "", "Show this help, or that of a command"},
-                               {{"-V", "--version"}, "", "Show the version; add --format json for scripts"}}};
+                               {{"-V", "--version"}, "", "Show version and features; --format json for scripts"}}};
   return {"",
           "Analyse Kafka traffic in packet captures",
           "COMMAND [OPTION]... [CAPTURE]...",

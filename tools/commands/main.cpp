@@ -25,13 +25,13 @@
 #include "commands/option_kinds.h"
 #include "commands/own_input.h"
 #include "commands/usage.h"
+#include "commands/version.h"
 #include "kparse/cpu.h"
 #include "cli/interrupt.h"
 #include "cli/large_heap.h"
 #include "cli/memory_file.h"
 #include "cli/terminal.h"
 #include "render/text.h"
-#include "kparse/version.h"
 
 namespace kparse::cli {
 namespace {
@@ -61,10 +61,9 @@ int say_version(const std::vector<std::string>& args) {
       return usage("", fmt::format("'{}' does not go with --version", args[i]));
     }
   }
-  if (format == "json")
-    return say(fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\"}}\n", schema_version, KPARSE_VERSION_STRING));
+  if (format == "json") return say(version_json());
   if (format != "text") return usage("", invalid_value("--format", format, "text or json"));
-  return say(fmt::format("kparse {}\n", KPARSE_VERSION_STRING));
+  return say(version_text());
 }
 
 /// Usage errors of CLI11 in one line.

@@ -9,6 +9,7 @@
 
 #include "craft/base64.h"
 #include "craft/yaml.h"
+#include "wire/read_number.h"
 
 namespace kparse::craft {
 namespace {
@@ -30,7 +31,7 @@ Item default_of(const Field& f, int version, int line) {
       break;
     case Type::float64:
       i.kind = Item::Kind::real;
-      if (!text.empty()) std::from_chars(text.data(), text.data() + text.size(), i.real);
+      if (!text.empty()) read_number(text.data(), text.data() + text.size(), i.real);
       break;
     case Type::uuid:
       return Item::of_bytes(std::array<std::uint8_t, 16>{}, line);

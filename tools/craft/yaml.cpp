@@ -12,6 +12,7 @@
 
 #include "craft/base64.h"
 #include "kparse/convert.h"
+#include "wire/read_number.h"
 
 namespace kparse::craft {
 namespace {
@@ -38,7 +39,7 @@ bool number(const std::string& t, Item& to) {
   }
   if (hex || (digits[0] != '.' && (digits[0] < '0' || digits[0] > '9'))) return false;
   double d = 0;
-  if (const auto [end, e] = std::from_chars(digits.data(), last, d); e != std::errc{} || end != last) return false;
+  if (const auto [end, e] = read_number(digits.data(), last, d); e != std::errc{} || end != last) return false;
   to.kind = Item::Kind::real;
   to.real = negative ? -d : d;
   return true;

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "capture/file/libpcap.h"
 #include "capture/net/segment_writer.h"

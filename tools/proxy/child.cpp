@@ -15,6 +15,8 @@
 
 #include <fmt/format.h>
 
+#include "cli/environment.h"
+
 namespace kparse::proxy {
 namespace {
 
@@ -22,9 +24,17 @@ std::atomic<int> signals_received = 0;
 std::atomic<int> signal_to_pass_on = 0;
 std::atomic<bool> command_is_running = false;
 
+bool is_from_terminal(const siginfo_t& info) noexcept {
+#ifdef KPARSE_NO_SI_KERNEL
+  return info.si_pid == 0;
+#else
+  return info.si_code == SI_KERNEL;
+#endif
+}
+
 void on_signal(int number, siginfo_t* info, void* /*context*/) {
   // A terminal sends Ctrl-C to the command as well, and many clients skip their clean-up on a second one.
-  if (info->si_code != SI_KERNEL) signal_to_pass_on = number;
+  if (!is_from_terminal(*info)) signal_to_pass_on = number;
   if (++signals_received > 1 && !command_is_running) {
     (void)std::signal(number, SIG_DFL);
     (void)std::raise(number);
@@ -54,6 +64,19 @@ bool has_terminal() noexcept {
   return terminal >= 0;
 }
 
+/// Keeps all but the standard streams from the command. Returns an errno value.
+int close_other_descriptors(posix_spawn_file_actions_t& actions) noexcept {
+#ifdef KPARSE_NO_SPAWN_CLOSEFROM
+  constexpr int searched = 65536;  // The system's limit may be a billion.
+  int error = 0;
+  for (int fd = STDERR_FILENO + 1; fd < searched && error == 0; ++fd)
+    if (::fcntl(fd, F_GETFD) == 0) error = posix_spawn_file_actions_addclose(&actions, fd);
+  return error;
+#else
+  return posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+#endif
+}
+
 /// Returns an errno value.
 int spawn(pid_t& pid, char* const* arguments, char* const* environment, bool own_group) noexcept {
   posix_spawn_file_actions_t actions;
@@ -67,7 +90,7 @@ int spawn(pid_t& pid, char* const* arguments, char* const* environment, bool own
   posix_spawnattr_setsigmask(&attributes, &none);
   posix_spawnattr_setflags(&attributes, static_cast<short>(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK |
                                                            (own_group ? POSIX_SPAWN_SETPGROUP : 0)));
-  int error = posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+  int error = close_other_descriptors(actions);
   if (error == 0) error = posix_spawnp(&pid, arguments[0], &actions, &attributes, arguments, environment);
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);

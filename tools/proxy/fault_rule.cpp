@@ -10,6 +10,7 @@
 #include "cli/time_text.h"
 #include "cli/words.h"
 #include "proxy/fields.h"
+#include "wire/read_number.h"
 
 namespace kparse::proxy {
 namespace {
@@ -20,7 +21,7 @@ using Mistake = std::optional<RuleError>;
 template <class T>
 std::optional<T> number_of(std::string_view text) {
   T value{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  const auto [end, error] = read_number(text.data(), text.data() + text.size(), value);
   if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
   return value;
 }

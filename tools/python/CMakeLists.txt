@@ -21,6 +21,6 @@ endif()
 
 target_link_libraries(kparse_python PRIVATE kparse_tool_c)
 # pyarrow and others bring their own Abseil, Protobuf and OpenSSL into the process.
-target_link_options(kparse_python PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map LINKER:--as-needed)
+kparse_export_only(kparse_python ${CMAKE_CURRENT_SOURCE_DIR}/exports.map "Py*")
 install(TARGETS kparse_python LIBRARY DESTINATION kparse COMPONENT python)
 install(TARGETS kparse_command RUNTIME DESTINATION ${SKBUILD_SCRIPTS_DIR} COMPONENT python)

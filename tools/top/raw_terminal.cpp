@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/select.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -92,6 +93,17 @@ std::size_t key_length(std::string_view bytes) noexcept {
   return 0;
 }
 
+bool wait_for_input(int fd, std::chrono::milliseconds wait) noexcept {
+  pollfd tty{.fd = fd, .events = POLLIN, .revents = 0};
+  if (::poll(&tty, 1, static_cast<int>(wait.count())) <= 0) return false;
+  if ((tty.revents & POLLNVAL) == 0 || fd < 0 || fd >= FD_SETSIZE) return true;
+  // On macOS, poll() does not work on devices.
+  fd_set set{};
+  FD_SET(fd, &set);
+  timeval limit{.tv_sec = wait.count() / 1000, .tv_usec = static_cast<suseconds_t>(wait.count() % 1000 * 1000)};
+  return ::select(fd + 1, &set, nullptr, nullptr, &limit) > 0;
+}
+
 }  // namespace
 
 bool RawTerminal::available() {
@@ -133,8 +145,7 @@ RawTerminal::~RawTerminal() {
 
 RawTerminal::Input RawTerminal::read(std::chrono::milliseconds wait) {
   Input input;
-  pollfd tty{.fd = tty_fd, .events = POLLIN, .revents = 0};
-  if (::poll(&tty, 1, static_cast<int>(wait.count())) > 0) {
+  if (wait_for_input(tty_fd, wait)) {
     std::array<char, 256> bytes{};
     const ssize_t count = ::read(tty_fd, bytes.data(), bytes.size());
     if (count > 0) unfinished_.append(bytes.data(), static_cast<std::size_t>(count));

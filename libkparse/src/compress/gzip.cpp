@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: MIT
 // RFC 1952 as java.util.zip.GZIPInputStream reads it.
+#include <isa-l/igzip_lib.h>
+
 #include <algorithm>
 #include <array>
 #include <limits>
 #include <new>
 
 #include "compress/codecs.h"
+#include "compress/gzip_member.h"
 
 namespace kparse {
 
-namespace {
+struct Inflate : inflate_state {};
 
-constexpr std::size_t smallest_member = 18;
+void InflateFree::operator()(Inflate* i) const noexcept { delete i; }
+
+namespace {
 
 /// False: no (whole) gzip header.
 bool read_header(inflate_state& state) noexcept {
@@ -68,17 +73,13 @@ Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) no
 Error read_gzip(Bytes in, Scratch::Impl& scratch, Output& out) noexcept {
   if (in.size() > std::numeric_limits<std::uint32_t>::max()) return out.past(0);
   if (!scratch.inflate) {
-    scratch.inflate.reset(new (std::nothrow) inflate_state);
+    scratch.inflate.reset(new (std::nothrow) Inflate);
     if (!scratch.inflate) return no_memory();
     isal_inflate_init(scratch.inflate.get());
   }
   inflate_state& state = *scratch.inflate;
 
-  if (in.size() >= smallest_member) {
-    std::uint32_t size = 0;  // of the last member; nearly always there is just one
-    for (std::size_t i = 0; i < 4; ++i) size |= std::uint32_t{in[in.size() - 4 + i]} << (8 * i);
-    if (!out.hint(size, 64)) return no_memory();
-  }
+  if (!reserve_for_gzip(in, out)) return no_memory();
   for (std::size_t at = 0;;) {
     isal_inflate_reset(&state);
     state.crc_flag = ISAL_GZIP_NO_HDR_VER;
@@ -86,12 +87,12 @@ Error read_gzip(Bytes in, Scratch::Impl& scratch, Output& out) noexcept {
     state.avail_in = static_cast<std::uint32_t>(in.size() - at);
     if (!read_header(state)) {
       if (at > 0) return {};  // what follows the last member is nobody's business
-      const bool short_one = state.avail_in == 0 && in.size() < smallest_member;
-      return short_one ? truncated(in.size(), smallest_member, in.size()) : corrupt(in.size() - state.avail_in);
+      const bool short_one = state.avail_in == 0 && in.size() < smallest_gzip_member;
+      return short_one ? truncated(in.size(), smallest_gzip_member, in.size()) : corrupt(in.size() - state.avail_in);
     }
     if (const Error e = read_member(in, state, out)) return e;
     at = in.size() - state.avail_in;
-    if (in.size() - at <= smallest_member) return {};
+    if (in.size() - at <= smallest_gzip_member) return {};
   }
 }
 

@@ -2,7 +2,6 @@
 // What a Scratch holds. Contexts are made when their codec is first met.
 #pragma once
 
-#include <isa-l/igzip_lib.h>
 #include <lz4frame.h>
 #include <zstd.h>
 
@@ -23,14 +22,19 @@ struct ZstdFree {
 struct ZstdWriteFree {
   void operator()(ZSTD_CCtx* c) const noexcept { ZSTD_freeCCtx(c); }
 };
-struct Deflate;  // gzip_write.cpp
+// These two are ISA-L's (gzip.cpp, gzip_write.cpp) or zlib's (gzip_zlib.cpp).
+struct Inflate;
+struct InflateFree {
+  void operator()(Inflate*) const noexcept;
+};
+struct Deflate;
 struct DeflateFree {
   void operator()(Deflate*) const noexcept;
 };
 
 struct Scratch::Impl {
   Buffer out;
-  std::unique_ptr<inflate_state> inflate;
+  std::unique_ptr<Inflate, InflateFree> inflate;
   std::unique_ptr<LZ4F_dctx, Lz4Free> lz4;
   std::unique_ptr<ZSTD_DCtx, ZstdFree> zstd;
   std::unique_ptr<Deflate, DeflateFree> deflate;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include <arpa/inet.h>
 #include <algorithm>
 #include <charconv>
 
 #include "kparse/detect.h"
+#include "wire/inet.h"
 
 namespace kparse {
 

@@ -110,7 +110,11 @@ bool is_connect(Bytes v) noexcept {
 }
 
 bool is_structured_event(Bytes v) noexcept {
+#ifdef KPARSE_NO_MEMMEM
+  if (text(v).find(event_sign) == std::string_view::npos) return false;
+#else
   if (!memmem(v.data(), v.size(), event_sign.data(), event_sign.size())) return false;
+#endif
   static constexpr std::string_view wanted[] = {"specversion", "id", "source", "type"};
   unsigned seen = 0;
   JsonMembers members(v);

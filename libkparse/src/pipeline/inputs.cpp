@@ -9,6 +9,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "capture/file/head.h"
 #include "capture/file/unwrap.h"

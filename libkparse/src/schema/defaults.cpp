@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "wire/read_number.h"
+
 namespace kparse {
 
 std::int64_t default_integer(const Field& f) noexcept {
@@ -19,7 +21,7 @@ std::int64_t default_integer(const Field& f) noexcept {
 
 double default_float(const Field& f) noexcept {
   double v = 0;
-  std::from_chars(f.default_value.data(), f.default_value.data() + f.default_value.size(), v);
+  read_number(f.default_value.data(), f.default_value.data() + f.default_value.size(), v);
   return v;
 }
 

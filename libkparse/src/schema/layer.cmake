@@ -5,15 +5,17 @@ add_library(kschema_core STATIC
   ${gen}/command.cpp ${gen}/parse.cpp ${gen}/parse_lists.cpp ${gen}/check.cpp ${gen}/emit.cpp ${gen}/print.cpp
   ${gen}/text.cpp)
 target_include_directories(kschema_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})  # the tests see it as "gen/file.h"
-find_package(RapidJSON QUIET)
-if(RapidJSON_FOUND)  # only for `kschema import`
+if(PROJECT_IS_TOP_LEVEL)
+  find_package(RapidJSON QUIET)
+endif()
+if(PROJECT_IS_TOP_LEVEL AND RapidJSON_FOUND)  # only for `kschema import`
   target_sources(kschema_core PRIVATE ${gen}/import.cpp ${gen}/merge.cpp ${gen}/marks.cpp ${gen}/signature.cpp)
   target_compile_definitions(kschema_core PRIVATE KSCHEMA_IMPORT)
   target_include_directories(kschema_core SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})
 endif()
 add_executable(kschema ${gen}/main.cpp)
 target_link_libraries(kschema PRIVATE kschema_core)
-set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/host)
+set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/host)
 
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${generated}/include/kparse ${generated}/schema)

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Names in X.509 certificates, which OpenSSL reads.
-#include <arpa/inet.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 
 #include "tls/cursor.h"
 #include "tls/handshake.h"
+#include "wire/inet.h"
 
 namespace kparse::tls {
 namespace {

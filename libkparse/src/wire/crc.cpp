@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/crc.h"
 
+#ifdef KPARSE_HAS_ISAL
 #include <isa-l/crc.h>
+#else
+#include "wire/portable_crc.h"
+#endif
 
 #include <algorithm>
 
@@ -11,6 +15,7 @@
 namespace kparse {
 namespace {
 
+#ifdef KPARSE_HAS_ISAL
 [[gnu::noinline]] std::uint32_t any_crc32c(Bytes data) noexcept {
   constexpr std::size_t most = 1u << 30;  // ISA-L takes the length as an int
   std::uint32_t crc = 0xffffffff;
@@ -22,6 +27,18 @@ namespace {
   return ~crc;
 }
 
+std::uint32_t any_crc32(Bytes data) noexcept { return crc32_gzip_refl(0, data.data(), data.size()); }
+#else
+[[gnu::noinline]] std::uint32_t any_crc32c(Bytes data) noexcept {
+#if defined(__x86_64__)
+  if (cpu::has_crc) return portable_crc::by_instruction(data);
+#endif
+  return portable_crc::by_table<portable_crc::castagnoli>(data);
+}
+
+std::uint32_t any_crc32(Bytes data) noexcept { return portable_crc::by_table<portable_crc::ieee>(data); }
+#endif
+
 }  // namespace
 
 std::uint32_t crc32c(Bytes data) noexcept {
@@ -31,6 +48,6 @@ std::uint32_t crc32c(Bytes data) noexcept {
   return any_crc32c(data);
 }
 
-std::uint32_t crc32(Bytes data) noexcept { return crc32_gzip_refl(0, data.data(), data.size()); }
+std::uint32_t crc32(Bytes data) noexcept { return any_crc32(data); }
 
 }  // namespace kparse

@@ -24,6 +24,7 @@ std::string json_of(const std::string& name) {
   std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::fopen(name.c_str(), "rb"), std::fclose);
   std::string text;
   if (!file) return text;
+  (void)std::fseek(file.get(), 0, SEEK_SET);  // Outside Linux, all who open /dev/fd/N share one position.
   char buffer[65536];
   for (std::size_t n; (n = std::fread(buffer, 1, sizeof buffer, file.get())) > 0;) {
     if (text.empty()) {

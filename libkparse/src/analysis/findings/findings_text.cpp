@@ -4,6 +4,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"

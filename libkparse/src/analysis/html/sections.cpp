@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/common/most_important.h"
 #include "analysis/findings/findings_out.h"

@@ -46,7 +46,12 @@ bool RecordSelection::Wanted::is_whole(Bytes bytes) const noexcept {
 bool RecordSelection::Wanted::is_part(Bytes bytes) const noexcept {
   if (bytes.data() == nullptr) return text == "null";
   const auto has = [bytes](std::string_view part) {
+#ifdef KPARSE_NO_MEMMEM
+    return std::search(bytes.begin(), bytes.end(), part.begin(), part.end(),
+                       [](std::uint8_t a, auto b) { return a == static_cast<std::uint8_t>(b); }) != bytes.end();
+#else
     return ::memmem(bytes.data(), bytes.size(), part.data(), part.size()) != nullptr;
+#endif
   };
   return has(text) || (binary && has(*binary));
 }

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/ranges.h>
+
 #include "analysis/audit/audit.h"
 #include "analysis/audit/clients.h"
 #include "analysis/common/phrases.h"

@@ -20,6 +20,12 @@ namespace {
   X(read_support_format_tar) X(read_support_format_zip_streamable)
 // clang-format on
 
+#ifdef KPARSE_STATIC
+constexpr const char* without_libarchive = "the static kparse cannot read this format; extract it first";
+#else
+constexpr const char* without_libarchive = "reading it needs libarchive (" KPARSE_LIBARCHIVE "), or extract it first";
+#endif
+
 struct Libarchive {
 // NOLINTNEXTLINE(bugprone-macro-parentheses): it is the name of a member
 #define KPARSE_DECLARE(name) decltype(&archive_##name) name = nullptr;
@@ -28,7 +34,11 @@ struct Libarchive {
   bool loaded = false;
 
   Libarchive() noexcept {
+#ifdef KPARSE_STATIC
+    void* const library = nullptr;
+#else
     void* const library = dlopen(KPARSE_LIBARCHIVE, RTLD_NOW | RTLD_LOCAL);
+#endif
     loaded = library != nullptr;
 #define KPARSE_FIND(name) find(library, "archive_" #name, name);
     KPARSE_ARCHIVE_FUNCTIONS(KPARSE_FIND)
@@ -92,7 +102,7 @@ Archive::Archive(Container container, ByteSource& from) : state_(new State{from}
   const Libarchive& lib = libarchive();
   if (lib.loaded) state_->handle = lib.read_new();
   if (!lib.loaded || state_->handle == nullptr || !enable(lib, state_->handle, container))
-    damage_ = Damage{"reading it needs libarchive (" KPARSE_LIBARCHIVE "), or extract it first", 0, true};
+    damage_ = Damage{without_libarchive, 0, true};
   else if (lib.read_open2(state_->handle, state_.get(), nullptr, State::read, State::skip, nullptr) != ARCHIVE_OK)
     damage_ = from.damage().value_or(Damage{"the archive is truncated or damaged", state_->consumed, true});
 }

@@ -34,7 +34,6 @@ std::string RawSource::open() {
   if (::fstat(fd_, &s) != 0) return std::strerror(errno);
   if (S_ISDIR(s.st_mode)) return "Is a directory";
   regular_ = S_ISREG(s.st_mode) && fd_ != 0;
-  if (regular_ && offset_ != 0) ::lseek(fd_, static_cast<off_t>(offset_), SEEK_SET);
   return {};
 }
 
@@ -67,7 +66,8 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
   ssize_t n = 0;
   do {
     if (!wait_for_data()) return 0;
-    n = ::read(fd_, to, room);
+    // Outside Linux, all who open /dev/fd/N share one position.
+    n = regular_ ? ::pread(fd_, to, room, static_cast<off_t>(offset_)) : ::read(fd_, to, room);
   } while (n < 0 && errno == EINTR);
   if (n < 0) {
     damage_ = Damage{std::strerror(errno), offset_, false};
@@ -84,7 +84,6 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
 bool RawSource::skip(std::uint64_t bytes) {
   if (!regular_ || again_at_ < again_.size()) return false;
   offset_ += bytes;
-  if (fd_ >= 0) ::lseek(fd_, static_cast<off_t>(offset_), SEEK_SET);
   return true;
 }
 

@@ -11,46 +11,62 @@ struct Loaded {
   std::string why;
 
   Loaded() {
-    void* const library = dlopen(KPARSE_LIBPCAP, RTLD_NOW | RTLD_LOCAL);
-    if (library == nullptr) {
-      why = std::string("libpcap can't be loaded: ") + dlerror();
-      return;
-    }
-    find(library, "pcap_close", functions.close);
-    find(library, "pcap_compile", functions.compile);
-    find(library, "pcap_datalink", functions.datalink);
-    find(library, "pcap_datalink_val_to_name", functions.datalink_val_to_name);
-    find(library, "pcap_fopen_offline_with_tstamp_precision", functions.fopen_offline_with_tstamp_precision);
-    find(library, "pcap_freecode", functions.freecode);
-    find(library, "pcap_geterr", functions.geterr);
-    find(library, "pcap_next_ex", functions.next_ex);
-    find(library, "pcap_offline_filter", functions.offline_filter);
-    find(library, "pcap_open_dead", functions.open_dead);
-    find(library, "pcap_activate", functions.activate);
-    find(library, "pcap_create", functions.create);
-    find(library, "pcap_dispatch", functions.dispatch);
-    find(library, "pcap_findalldevs", functions.findalldevs);
-    find(library, "pcap_freealldevs", functions.freealldevs);
-    find(library, "pcap_get_selectable_fd", functions.get_selectable_fd);
-    find(library, "pcap_get_tstamp_precision", functions.get_tstamp_precision);
-    find(library, "pcap_set_buffer_size", functions.set_buffer_size);
-    find(library, "pcap_set_datalink", functions.set_datalink);
-    find(library, "pcap_set_promisc", functions.set_promisc);
-    find(library, "pcap_set_snaplen", functions.set_snaplen);
-    find(library, "pcap_set_timeout", functions.set_timeout);
-    find(library, "pcap_set_tstamp_precision", functions.set_tstamp_precision);
-    find(library, "pcap_setfilter", functions.setfilter);
-    find(library, "pcap_setnonblock", functions.setnonblock);
-    find(library, "pcap_stats", functions.stats);
-    find(library, "pcap_statustostr", functions.statustostr);
+#ifdef KPARSE_STATIC
+#define KPARSE_PCAP_FUNCTION(name) functions.name = &pcap_##name
+#else
+    void* const library = load();
+    if (library == nullptr) return;
+#define KPARSE_PCAP_FUNCTION(name) find(library, "pcap_" #name, functions.name)
+#endif
+    KPARSE_PCAP_FUNCTION(close);
+    KPARSE_PCAP_FUNCTION(compile);
+    KPARSE_PCAP_FUNCTION(datalink);
+    KPARSE_PCAP_FUNCTION(datalink_val_to_name);
+    KPARSE_PCAP_FUNCTION(fopen_offline_with_tstamp_precision);
+    KPARSE_PCAP_FUNCTION(freecode);
+    KPARSE_PCAP_FUNCTION(geterr);
+    KPARSE_PCAP_FUNCTION(next_ex);
+    KPARSE_PCAP_FUNCTION(offline_filter);
+    KPARSE_PCAP_FUNCTION(open_dead);
+    KPARSE_PCAP_FUNCTION(activate);
+    KPARSE_PCAP_FUNCTION(create);
+    KPARSE_PCAP_FUNCTION(dispatch);
+    KPARSE_PCAP_FUNCTION(findalldevs);
+    KPARSE_PCAP_FUNCTION(freealldevs);
+    KPARSE_PCAP_FUNCTION(get_selectable_fd);
+    KPARSE_PCAP_FUNCTION(get_tstamp_precision);
+    KPARSE_PCAP_FUNCTION(set_buffer_size);
+    KPARSE_PCAP_FUNCTION(set_datalink);
+    KPARSE_PCAP_FUNCTION(set_promisc);
+    KPARSE_PCAP_FUNCTION(set_snaplen);
+    KPARSE_PCAP_FUNCTION(set_timeout);
+    KPARSE_PCAP_FUNCTION(set_tstamp_precision);
+    KPARSE_PCAP_FUNCTION(setfilter);
+    KPARSE_PCAP_FUNCTION(setnonblock);
+    KPARSE_PCAP_FUNCTION(stats);
+    KPARSE_PCAP_FUNCTION(statustostr);
+#undef KPARSE_PCAP_FUNCTION
   }
 
+#ifndef KPARSE_STATIC
  private:
+  void* load() {
+    // The name on the system that built this, then upstream's, Debian's and Apple's.
+    std::string first_error;
+    for (const char* name : {KPARSE_LIBPCAP, "libpcap.so.1", "libpcap.so.0.8", "libpcap.A.dylib"}) {
+      if (void* const library = dlopen(name, RTLD_NOW | RTLD_LOCAL)) return library;
+      if (first_error.empty()) first_error = dlerror();
+    }
+    why = "libpcap can't be loaded: " + first_error;
+    return nullptr;
+  }
+
   template <class Function>
   void find(void* library, const char* name, Function& to) {
     to = reinterpret_cast<Function>(dlsym(library, name));
     if (to == nullptr) why = std::string("libpcap has no ") + name;
   }
+#endif
 };
 
 }  // namespace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include <cerrno>
 #include <cstdio>
 #include <cstring>
 
@@ -8,6 +9,22 @@
 namespace kparse::capture {
 namespace {
 
+#ifdef KPARSE_NO_FOPENCOOKIE
+/// libpcap wants a FILE; this one is a temporary copy, so that packed files and pipes work as well.
+FILE* file_of(Window& w) {
+  FILE* const file = std::tmpfile();
+  bool written = file != nullptr;
+  while (written && w.need(1) != nullptr) {
+    written = std::fwrite(w.rest().data(), w.rest().size(), 1, file) == 1;
+    w.consume(w.rest().size());
+  }
+  if (written && std::fseek(file, 0, SEEK_SET) == 0) return file;
+  const int why = errno;
+  if (file != nullptr) std::fclose(file);
+  errno = why;
+  return nullptr;
+}
+#else
 /// libpcap wants a FILE; this one is fed from the window, so that packed files and pipes work as well.
 ssize_t read_window(void* cookie, char* to, std::size_t room) {
   auto& w = *static_cast<Window*>(cookie);
@@ -24,6 +41,9 @@ int tell_window(void* cookie, off64_t* offset, int whence) {
   *offset = static_cast<off64_t>(static_cast<Window*>(cookie)->offset());
   return 0;
 }
+
+FILE* file_of(Window& w) { return fopencookie(&w, "rb", cookie_io_functions_t{read_window, nullptr, tell_window, nullptr}); }
+#endif
 
 class LibpcapReader final : public Reader {
  public:
@@ -69,7 +89,7 @@ OpenReader open_with_libpcap(Window& w) {
   std::string unavailable;
   const Libpcap* const pcap = libpcap(unavailable);
   if (pcap == nullptr) return {nullptr, {}, unavailable};
-  FILE* file = fopencookie(&w, "rb", cookie_io_functions_t{read_window, nullptr, tell_window, nullptr});
+  FILE* file = file_of(w);
   if (file == nullptr) return {nullptr, {}, std::strerror(errno)};
   char why[PCAP_ERRBUF_SIZE] = {};
   pcap_t* p = pcap->fopen_offline_with_tstamp_precision(file, PCAP_TSTAMP_PRECISION_NANO, why);

@@ -32,9 +32,14 @@ class BatchTsrange final : public BatchRule {
   static std::string date(std::int64_t ms) {
     constexpr std::int64_t last = 253'402'300'799'999;  // of the year 9999
     char s[32];
+    if (ms < 0 || ms > last) return std::to_string(ms) + " ms";
     const std::time_t seconds = static_cast<std::time_t>(ms / 1000);
     std::tm parts{};
-    if (ms < 0 || ms > last || !gmtime_r(&seconds, &parts)) return std::to_string(ms) + " ms";
+#ifdef _WIN32
+    if (gmtime_s(&parts, &seconds) != 0) return std::to_string(ms) + " ms";
+#else
+    if (!gmtime_r(&seconds, &parts)) return std::to_string(ms) + " ms";
+#endif
     const std::size_t n = std::strftime(s, sizeof s, "%Y-%m-%d %H:%M:%SZ", &parts);
     return {s, n};
   }

@@ -29,7 +29,7 @@ extern "C" {
 #define KPARSE_C_API
 #endif
 
-/* The library's version, such as "0.1.0". The text is static. */
+/* The library's version, such as "0.2.0". The text is static. */
 KPARSE_C_API const char* kparse_version(void);
 
 /* Results */

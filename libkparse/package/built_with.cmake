@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: MIT
+# The optional features and the libraries of this build, as NAME=VALUE, for `kparse --version`.
+set(features live-capture=true tls=true avro=true json-schema=true)
+set(libraries "")
+macro(kparse_optional feature library version)
+  if(${ARGN})
+    list(APPEND features ${feature}=true)
+    list(APPEND libraries "${library}=${version}")
+  else()
+    list(APPEND features ${feature}=false)
+  endif()
+endmacro()
+kparse_optional(protobuf protobuf "${PROTOBUF_protobuf_VERSION}" KPARSE_SERDE_REQUIRES)
+kparse_optional(registry libcurl "${CURL_VERSION}" KPARSE_REGISTRY AND CURL_FOUND)
+kparse_optional(archives libarchive "${ARCHIVE_VERSION}" NOT KPARSE_STATIC)
+if(KPARSE_HAS_ISAL)
+  list(APPEND libraries "ISA-L=${ISAL_VERSION}")
+endif()
+list(PREPEND libraries "libpcap=${PCAP_VERSION}" "OpenSSL=${OPENSSL_VERSION}" "zlib=${ZLIB_VERSION_STRING}" "zstd=${ZSTD_VERSION}"
+                       "lz4=${LZ4_VERSION}" "snappy=${SNAPPY_VERSION}")
+list(APPEND libraries "Abseil=${absl_VERSION}" "fmt=${fmt_VERSION}")
+set(KPARSE_BUILT_FEATURES ${features} PARENT_SCOPE)
+set(KPARSE_BUILT_LIBRARIES ${libraries} PARENT_SCOPE)

@@ -1,0 +1,60 @@
+#!/bin/bash
+# SPDX-License-Identifier: MIT
+# Builds the command as one static Linux binary, build/static-ARCHITECTURE/kparse. Runs on Debian 12.
+# usage: tools/static.sh [x86_64|arm64]
+# Without an argument it builds for this machine. For another architecture, Debian's libraries are unpacked in the build
+# folder, not installed.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=tools/packages.sh
+. tools/packages.sh
+
+case ${1:-$(uname -m)} in
+  x86_64 | amd64) name=x86_64 machine=x86_64 debian=amd64 ;;
+  arm64 | aarch64) name=arm64 machine=aarch64 debian=arm64 ;;
+  *) echo "usage: tools/static.sh [x86_64|arm64]" >&2; exit 2 ;;
+esac
+work=$PWD/build/static-$name
+read -r -d '' -a packages <<<"$build_packages libdbus-1-dev" || true
+install_packages "${packages[@]}"
+
+unpack_libraries() {
+  local root=$1 package link libraries=()
+  local apt=(apt-get -qq -o "APT::Architecture=$debian" -o "APT::Architectures=$debian" -o "Dir::State=$work/apt"
+    -o "Dir::State::status=$work/apt/status" -o "Dir::Cache=$work/apt" -o "APT::Sandbox::User=$(id -un)")
+  for package in "${packages[@]}"; do
+    [[ $package != *-dev || $package == dpkg-dev ]] || libraries+=("$package")
+  done
+  mkdir -p "$work"/apt/{lists,archives}/partial
+  touch "$work/apt/status"
+  "${apt[@]}" update
+  "${apt[@]}" install --download-only --no-install-recommends "${libraries[@]}"
+  for package in "$work"/apt/archives/*.deb; do dpkg-deb -x "$package" "$root.new"; done
+  find "$root.new" -type l -lname '/*' | while read -r link; do ln -sfn "$root$(readlink "$link")" "$link"; done
+  mv "$root.new" "$root"
+}
+
+cross=() strip=strip
+if [ $machine != "$(uname -m)" ]; then
+  install_packages "g++-${machine/_/-}-linux-gnu" qemu-user
+  root=$work/root strip=$machine-linux-gnu-strip
+  [ -d "$root" ] || unpack_libraries "$root"
+  export QEMU_LD_PREFIX=$root PKG_CONFIG_SYSROOT_DIR=$root
+  export PKG_CONFIG_LIBDIR=$root/usr/lib/$machine-linux-gnu/pkgconfig:$root/usr/share/pkgconfig
+  cross=(-DCMAKE_SYSTEM_NAME=Linux "-DCMAKE_SYSTEM_PROCESSOR=$machine" "-DCMAKE_CXX_COMPILER=$machine-linux-gnu-g++"
+    "-DCMAKE_SYSROOT=$root" -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER "-DCMAKE_CROSSCOMPILING_EMULATOR=qemu-$machine")
+fi
+
+cmake -S . -B "$work" -G Ninja -DCMAKE_BUILD_TYPE=Release "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" -DKPARSE_STATIC=ON \
+  -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN=OFF -DMOLD=OFF "${cross[@]}" >/dev/null
+cmake --build "$work" -j "$(nproc)" --target kparse_command
+"$strip" -o "$work/kparse" "$work/bin/kparse"
+{
+  printf '======== kparse\n\n'
+  cat LICENSE
+  printf '\n%s\n' "The binary contains these Debian 12 packages, whose sources 'apt-get source' fetches. To link it with" \
+    "another version of one, such as glibc, run tools/static.sh in the source of kparse." ""
+  tools/notices.sh libabsl-dev libasio-dev libc6-dev libcli11-dev libdbus-1-dev libfmt-dev libhttp-parser-dev liblz4-dev \
+    libpcap0.8-dev libsnappy-dev libssl-dev libstdc++6 libtomlplusplus-dev libyaml-cpp-dev libzstd-dev rapidjson-dev zlib1g-dev
+} >"$work/licences.txt"
+echo "Built $work/kparse. Pass it on together with $work/licences.txt."
