@@ -40,6 +40,6 @@ ldd "$box/report_pcap" | has libkparse_analysis.so
 "$box/report_pcap" samples/captures/java-4.3-headers-lz4.pcap | has Produce
 
 apt-get remove -y -qq 'kparse*' 'libkparse*' >/dev/null
-diff <(echo "$before") <(files)
+diff <(echo "$before") - <<<"$(files)"
 rm -r "$box"
 echo "The packages work, and leave nothing behind."
