@@ -26,7 +26,8 @@ mkdir -p "$out"
 
 git archive --prefix="kparse-$version/" -o "$out/kparse-$version.tar.gz" HEAD
 
-cmake --preset release -B build/packages -DKPARSE_TESTS=OFF >/dev/null
+cmake --preset release -B build/packages -DKPARSE_TESTS=OFF \
+  ${KPARSE_MAINTAINER:+"-DKPARSE_MAINTAINER=$KPARSE_MAINTAINER"} >/dev/null
 cpack --config build/packages/CPackConfig.cmake -B "$out"
 compgen -G "$out/kparse-wireshark_*.deb" >/dev/null || die "the plugin was not built"
 rm -r "$out/_CPack_Packages"
