@@ -35,11 +35,12 @@ rm -r "$out/_CPack_Packages"
 for architecture in x86_64 arm64; do
   tools/static.sh $architecture
   cp "build/static-$architecture/kparse" "$out/kparse-$version-linux-$architecture"
+  cp "build/static-$architecture/licences.txt" "$out/kparse-$version-linux-$architecture-licences.txt"
 done
-cp build/static-x86_64/licences.txt "$out/kparse-$version-linux-licences.txt"
 
 python3 -m venv build/wheel-venv
 build/wheel-venv/bin/pip wheel --quiet --no-deps --wheel-dir "$out" --config-settings build-dir=build/wheel .
+tools/notices.sh >"$out/kparse-$version-wheel-licences.txt"
 
 cd "$out"
 sums=$(sha256sum -- *)

@@ -40,6 +40,7 @@ if [ $machine != "$(uname -m)" ]; then
   root=$work/root strip=$machine-linux-gnu-strip
   [ -d "$root" ] || unpack_libraries "$root"
   export QEMU_LD_PREFIX=$root PKG_CONFIG_SYSROOT_DIR=$root
+  export KPARSE_ROOT=$root KPARSE_DEBS=$work/apt/archives
   export PKG_CONFIG_LIBDIR=$root/usr/lib/$machine-linux-gnu/pkgconfig:$root/usr/share/pkgconfig
   cross=(-DCMAKE_SYSTEM_NAME=Linux "-DCMAKE_SYSTEM_PROCESSOR=$machine" "-DCMAKE_CXX_COMPILER=$machine-linux-gnu-g++"
     "-DCMAKE_SYSROOT=$root" -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER "-DCMAKE_CROSSCOMPILING_EMULATOR=qemu-$machine")
@@ -54,7 +55,7 @@ cmake --build "$work" -j "$(nproc)" --target kparse_command
   cat LICENSE
   printf '\n%s\n' "The binary contains these Debian 12 packages, whose sources 'apt-get source' fetches. To link it with" \
     "another version of one, such as glibc, run tools/static.sh in the source of kparse." ""
-  tools/notices.sh libabsl-dev libasio-dev libc6-dev libcli11-dev libdbus-1-dev libfmt-dev libhttp-parser-dev liblz4-dev \
-    libpcap0.8-dev libsnappy-dev libssl-dev libstdc++6 libtomlplusplus-dev libyaml-cpp-dev libzstd-dev rapidjson-dev zlib1g-dev
+  tools/notices.sh libc6-dev libdbus-1-dev libhttp-parser-dev liblz4-dev libpcap0.8-dev libsnappy-dev libssl-dev \
+    libstdc++6 libyaml-cpp-dev libzstd-dev zlib1g-dev
 } >"$work/licences.txt"
 echo "Built $work/kparse. Pass it on together with $work/licences.txt."

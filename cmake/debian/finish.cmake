@@ -28,8 +28,7 @@ foreach(group ${groups})
   file(COPY_FILE ${CPACK_KPARSE_SOURCE}/CHANGELOG.md ${documents}/NEWS)
   file(WRITE ${documents}/changelog "kparse (${CPACK_PACKAGE_VERSION}) unstable; urgency=medium\n\n"
        "  * Release ${CPACK_PACKAGE_VERSION}. NEWS.gz lists the changes.\n\n -- ${CPACK_PACKAGE_CONTACT}  ${now}\n")
-  run(${CPACK_KPARSE_SOURCE}/tools/notices.sh libabsl-dev libasio-dev libcli11-dev libfmt-dev libtomlplusplus-dev rapidjson-dev
-      OUTPUT_FILE ${documents}/third-party)
+  run(${CPACK_KPARSE_SOURCE}/tools/notices.sh OUTPUT_FILE ${documents}/third-party)
   run(gzip -9n ${documents}/third-party ${documents}/NEWS ${documents}/changelog)
 
   file(GLOB_RECURSE files ${root}/bin/* ${root}/lib/*)

@@ -61,6 +61,19 @@ TEST(Inputs, WhatIsNoCapture) {
   }
 }
 
+TEST(Inputs, AFileInAFolderThatCannotBeDecompressedIsAnError) {
+  using namespace std::string_literals;
+  for (const std::string& magic : {"\x1f\x8b\x08"s, "\x28\xb5\x2f\xfd"s, "\xfd\x37zXZ\0"s}) {
+    const Folder folder;
+    fs::copy_file(good, folder / "good.pcap");
+    write_file(folder / "broken", magic + std::string(100, '\xff'));
+    const Result r = run({"report", "--brief", folder / "."});
+    EXPECT_EQ(r.status, 3) << r.err;
+    EXPECT_NE(r.err.find("broken: "), std::string::npos) << r.err;
+    EXPECT_NE(r.out.find("Produce"), std::string::npos);
+  }
+}
+
 TEST(Inputs, StandardInput) {
   const Result by_name = run({"dump", "--format", "ndjson", good}),
                by_pipe = run({"dump", "--format", "ndjson", "-"}, read_file(good));

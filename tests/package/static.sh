@@ -37,5 +37,15 @@ for capture in "${captures[@]}"; do
   compare records --recognise --format ndjson capture
   compare frames --filter 'tcp and greater 100' capture
 done
+
+# A format that it cannot read must be an error in a folder, too.
+mkdir folder
+cp capture folder/
+xz -c capture >folder/more.pcap.xz
+checked=$((checked + 1))
+if "${static[@]}" report --brief folder >/dev/null 2>actual || ! grep -q 'more.pcap.xz: .*extract it first$' actual; then
+  echo "WRONG kparse report on a folder with an xz file"
+  wrong=$((wrong + 1))
+fi
 echo "$checked checked, $wrong wrong"
 [ $wrong -eq 0 ]

@@ -62,7 +62,7 @@ class InputExpander {
     return true;
   }
 
-  /// A file that cannot be opened counts as a capture, so that reading it reports the reason.
+  /// A file that cannot be opened or decompressed counts as a capture, so that reading it reports the reason.
   static bool holds_capture(const std::string& name) {
     capture::RawSource raw(name, nullptr);
     if (!raw.open().empty()) return true;
@@ -71,8 +71,8 @@ class InputExpander {
     std::size_t size = 0;
     for (std::size_t got = 1; got > 0 && size < head.size(); size += got)
       got = unwrapped.bytes().read(&head[size], head.size() - size);
-    return !unwrapped.error().empty() || capture::may_be_capture(Bytes(head).first(size)) ||
-           capture::is_named_like_capture(name);
+    return !unwrapped.error().empty() || (size == 0 && unwrapped.bytes().damage()) ||
+           capture::may_be_capture(Bytes(head).first(size)) || capture::is_named_like_capture(name);
   }
 
   void add_directory(const std::string& name) {

@@ -204,7 +204,7 @@ std::unique_ptr<Registry> open_registry(const RegistryOptions& options, std::str
 
 std::unique_ptr<kparse::serde::Registry> kparse::serde::open_registry(const RegistryOptions& /*options*/,
                                                                       std::string& error) {
-  error = "this build of kparse has no libcurl";
+  error = "this build of kparse cannot ask a registry; use the Debian package, or build it with libcurl";
   return nullptr;
 }
 

@@ -12,6 +12,7 @@
 namespace kparse::capture {
 
 std::string text_of(const Damage& d) {
+  if (d.compressed && d.offset == 0) return d.reason;  // It concerns the whole file.
   return d.reason + " at byte " + std::to_string(d.offset) + (d.compressed ? " of the compressed file" : "");
 }
 
