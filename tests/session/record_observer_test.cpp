@@ -126,7 +126,7 @@ TEST_F(RecordObserverTest, ARefusedBatchHasNoOffset) {
 }
 
 TEST_F(RecordObserverTest, TheOldestGoWhenTooMuchWaits) {
-  RecordObserver small(cluster_, {}, out_, true, 2000);
+  RecordObserver small(cluster_, {}, out_, 2000);
   const std::string big(900, 'b');
   const auto first = produce(small, {{named("t"), 0, {"1" + big}}});
   EXPECT_EQ(take(), Lines{});
@@ -139,7 +139,7 @@ TEST_F(RecordObserverTest, TheOldestGoWhenTooMuchWaits) {
 }
 
 TEST_F(RecordObserverTest, TheLimitHoldsWithinARequest) {
-  RecordObserver small(cluster_, {}, out_, true, 2000);
+  RecordObserver small(cluster_, {}, out_, 2000);
   const std::string big(900, 'b');
   const auto serial = produce(small, {{named("t"), 0, {big}}, {named("t"), 1, {big}}, {named("t"), 2, {"x"}}});
   EXPECT_EQ(take(), (Lines{"produce c t-0@null " + big, "produce c t-1@null " + big}));

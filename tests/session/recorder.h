@@ -48,7 +48,7 @@ class Recorder : public Observer {
   void on_limit(const LimitReached& l) override { say("limit", l.limit, l.left_out); }
   void on_close(const ConversationInfo&, Stamp) override { say("close"); }
 
- private:
+ protected:
   static std::string topic(const TopicRef& t) {
     std::string s = t.name.empty() ? "-" : std::string(t.name);
     return t.id ? s + "/" + std::to_string(t.id[0]) : s;

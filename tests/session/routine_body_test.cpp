@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "session/routine_body.h"
 
-#include <algorithm>
-
 #include <gtest/gtest.h>
 
 #include "build.h"
@@ -19,6 +17,8 @@ struct RoutineMaker {
   const Message& m;
   int version;
   std::uint32_t count = 2;
+  std::uint32_t aborted = count;  ///< transactions of each partition
+  bool tags = false;              ///< with all tagged fields; only for a Fetch request
   test::Build b{};
   std::uint8_t next = 1;
 
@@ -27,27 +27,59 @@ struct RoutineMaker {
     return b.done();
   }
   void members(int root) {
-    const bool compact = m.flexible.has(version);
+    std::vector<int> tagged;
     for (int n = root + 1; n <= root + fields()[root].below; n += 1 + fields()[n].below) {
-      const Field& f = fields()[n];
-      if (!f.versions.has(version) || f.tagged.has(version)) continue;
-      const int v = f.mark == Mark::error || f.mark == Mark::throttle ? 0 : next++ % 100 + 1;
-      if (f.array) {
-        const std::uint32_t elements = f.name == "forgottenTopicsData" ? 0 : count;
-        compact ? b.carray(elements) : b.i32(elements);
-        for (std::uint32_t i = 0; i < elements; ++i) f.type == Type::int32 ? void(b.i32(v)) : members(n);
-        continue;
+      if (!fields()[n].versions.has(version)) continue;
+      if (!fields()[n].tagged.has(version)) {
+        value(n);
+      } else if (tags) {
+        tagged.push_back(n);
       }
-      const std::string name = std::to_string(v);
-      if (f.type == Type::string) compact ? b.cstr(name) : b.str(name);
-      if (f.type == Type::records) compact ? b.cblob(Body(v % 3)) : b.blob(Body(v % 3));
-      if (f.type == Type::uuid) b.i8(v).raw(Body(15));
-      if (f.type == Type::int8 || f.type == Type::boolean) b.i8(v);
-      if (f.type == Type::int16) b.i16(v);
-      if (f.type == Type::int32) b.i32(v);
-      if (f.type == Type::int64) b.i64(v);
     }
-    if (compact) b.no_tags();
+    if (m.flexible.has(version)) b.i8(static_cast<int>(tagged.size()));
+    for (const int n : tagged) {
+      RoutineMaker inner{.m = m, .version = version, .next = next++};
+      inner.value(n);
+      const Body bytes = inner.b.done();
+      b.i8(fields()[n].tag).i8(static_cast<int>(bytes.size())).raw(bytes);
+    }
+  }
+  void value(int n) {
+    const bool compact = m.flexible.has(version);
+    const Field& f = fields()[n];
+    const int v = f.mark == Mark::error || f.mark == Mark::throttle ? 0 : next++ % 100 + 1;
+    if (f.array) {
+      const std::uint32_t elements =
+          f.name == "forgottenTopicsData" ? 0 : f.name == "abortedTransactions" ? aborted : count;
+      compact ? b.carray(elements) : b.i32(elements);
+      for (std::uint32_t i = 0; i < elements; ++i) f.type == Type::int32 ? void(b.i32(v)) : members(n);
+      return;
+    }
+    const std::string name = std::to_string(v);
+    if (f.type == Type::structure) members(n);
+    if (f.type == Type::string) compact ? b.cstr(name) : b.str(name);
+    if (f.type == Type::records) compact ? b.cblob(Body(v % 3)) : b.blob(Body(v % 3));
+    if (f.type == Type::uuid) b.i8(v).raw(Body(15));
+    if (f.type == Type::int8 || f.type == Type::boolean) b.i8(v);
+    if (f.type == Type::int16) b.i16(v);
+    if (f.type == Type::int32) b.i32(v);
+    if (f.type == Type::int64) b.i64(v);
+  }
+};
+
+struct FetchRecorder final : test::Recorder {
+  Wants wants() const noexcept override { return Wants::fetches | Wants::cluster; }
+  void on_fetch_asked(const FetchAsked& f) override {
+    say("asked", name_of(f.kind), f.session_id, f.session_epoch, f.replica_id, f.isolation, f.max_wait_ms, f.min_bytes,
+        f.max_bytes, f.rack, f.whole, f.forgotten.size());
+    for (const FetchTarget& t : f.named) say("target", topic(t.topic), t.partition, t.offset, t.leader_epoch, t.max_bytes);
+  }
+  void on_fetch_answered(const FetchAnswered& a) override {
+    say("head", name_of(a.session), a.asked_known, a.session_id, a.asked_session_id, a.replica_id, a.error);
+  }
+  void on_partition_fetched(const PartitionFetched& p) override {
+    say("fetched", topic(p.topic), p.partition, p.error, p.high_watermark, p.last_stable_offset, p.log_start_offset,
+        p.asked_offset, p.preferred_read_replica, p.record_bytes, p.aborted.size());
   }
 };
 
@@ -56,7 +88,7 @@ std::vector<std::string> events_of(const char* api, int version, const Body (&bo
   const ConversationInfo info;
   Cluster cluster;
   for (std::uint8_t id[16] = {1}; id[0] < 16; ++id[0]) cluster.learn_topic(id, std::to_string(id[0]));
-  test::Recorder seen;
+  FetchRecorder seen;
   Interpreter interpreter(info, cluster, programs, seen, {.short_cut = short_cut});
   interpreter.on_request(test::request_of(api, version, bodies[0], 0));
   interpreter.on_response(test::response_of(api, version, bodies[1], 0));
@@ -79,34 +111,12 @@ TEST(RoutineBody, EveryVersionHasOne) {
   }
 }
 
-TEST(RoutineMetadata, TellsWhatAFreshReadingDoesWhateverCameBefore) {
-  const Message& m = *find_message("MetadataResponse");
-  const Body usual = RoutineMaker{m, 1}.make(), cut(usual.begin(), usual.end() - 1);
-  const Body long_one = RoutineMaker{m, 1, 32}.make();  // more than is kept
-  Body other_port = usual;
-  other_port[14] ^= 1;
-  const std::pair<int, Body> answers[] = {{1, usual}, {0, usual},    {1, other_port}, {1, cut},
-                                          {1, {}},    {1, long_one}, {-1, usual},     {12, RoutineMaker{m, 12}.make()}};
-  const auto told = [](bool routine, const RoutineBody& body) {
-    std::string all;
-    if (!routine) return all;
-    for (const BrokerSeen& b : body.brokers()) all += std::string(b.host) + ":" + std::to_string(b.port) + " ";
-    for (const PartitionData& p : body.parts())
-      all += std::string(p.topic.name) + "/" + std::to_string(p.partition) + " ";
-    return all;
-  };
-  const auto kept = std::make_unique<RoutineMetadata>();
-  const auto fresh = std::make_unique<RoutineBody>();
-  ASSERT_GT(long_one.size(), 64u << 10);
-  for (const Body& body : {usual, other_port, long_one}) ASSERT_TRUE(fresh->read(m, 1, body));
-  for (const auto& before : answers) {
-    for (const auto& answer : answers) {
-      for (auto [version, body] : {before, answer, before}) {  // each a copy, gone before the next
-        const std::string right = told(fresh->read(m, version, body), *fresh);
-        EXPECT_EQ(told(kept->read(m, version, body), kept->body()), right);
-        std::ranges::fill(body, 0xff);
-      }
-    }
+TEST(RoutineBody, AFollowersFetchWithItsTagsIsOne) {
+  const auto routine = std::make_unique<RoutineBody>();
+  const Message& m = *find_message("FetchRequest");
+  for (int v = 12; v <= m.versions.hi; ++v) {
+    ASSERT_TRUE(routine->read(m, v, RoutineMaker{m, v, 2, 0, true}.make())) << v;
+    EXPECT_GT(routine->fetch.replica_id, 0);
   }
 }
 
@@ -114,8 +124,11 @@ TEST(RoutineBody, EventsAreThoseOfTheWalkWhateverIsCutOrChanged) {
   for (const char* name : {"Produce", "Fetch", "Metadata"}) {
     const Api& api = *find_api(name);
     for (int v = 0; v <= api.request->versions.hi; ++v) {
-      for (const std::uint32_t count : {0, 1, 2}) {
-        Body bodies[] = {RoutineMaker{*api.request, v, count}.make(), RoutineMaker{*api.response, v, count}.make()};
+      for (const auto& [count, follower] : {std::pair{0u, false}, {1, false}, {1, true}, {2, false}, {2, true}}) {
+        if (follower && api.name != "Fetch") continue;
+        const std::uint32_t aborted = follower ? 0 : count;
+        Body bodies[] = {RoutineMaker{*api.request, v, count, 0, follower}.make(),
+                         RoutineMaker{*api.response, v, count, aborted}.make()};
         const auto same = [&] { return events_of(name, v, bodies, true) == events_of(name, v, bodies, false); };
         ASSERT_TRUE(same()) << name << v;
         if (count != 1) continue;

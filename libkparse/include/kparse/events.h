@@ -120,9 +120,9 @@ struct PartitionData {
 };
 
 /// Hears in one call what would be many events: with one record a request, or none a partition, those cost more than
-/// the records. Only of bodies that fit their version and have no error code, throttle time or tagged field; and not of
-/// all those: the others come to the Observer. Views live until the call returns. Not for who needs on_partition of
-/// answers to Metadata: it is left out of such bodies.
+/// the records. Only of routine bodies (see Observer::on_routine_body), and not of all those: the others come to the
+/// Observer. Views live until the call returns. Not for who needs on_partition of answers to Metadata: it is left out of
+/// such bodies.
 class RoutineObserver {
  public:
   virtual ~RoutineObserver() = default;
@@ -158,6 +158,11 @@ class Observer {
   virtual void on_principal(const PrincipalSeen&) {}
   virtual void on_long_poll(std::int32_t /*max_wait_ms*/, bool /*data came*/) {}  ///< in a Fetch-like response
   virtual void on_throttle(std::int32_t /*ms*/) {}
+  /// The partitions of a Produce or Fetch message or a Metadata response, before the other events of its body, if that
+  /// is routine: it fits its version exactly, is encoded in the shortest form, and has no error code, throttle time,
+  /// zero topic id or tagged field, except the known tags of a Fetch request. It saves an observer its own walk, but
+  /// need not come for every such body. The views live until the frame's end_*.
+  virtual void on_routine_body(std::span<const PartitionData>) {}
   virtual void on_unanswered(const ConversationInfo&, std::uint64_t /*serial*/) {}
   virtual void on_sasl(const ConversationInfo&, const SaslToken&) {}
   virtual void on_gap(const ConversationInfo&, const Gap&) {}

@@ -32,6 +32,8 @@ struct FetchAsked {
   /// What is asked for: `named`, or for an incremental fetch the session after this request. nullptr: the session began
   /// before the capture (or was too many): then only `named` is known.
   const FetchSession* session = nullptr;
+  std::int32_t max_bytes = -1;               ///< of the whole response; -1: the version has no such limit
+  bool whole = false;                        ///< the request was read to its end, and the two lists lack nothing
 };
 [[nodiscard]] std::string_view name_of(FetchAsked::Kind) noexcept;
 

@@ -18,6 +18,7 @@ struct FetchTarget {
   std::int32_t partition = -1;
   std::int64_t offset = -1;
   std::int32_t leader_epoch = -1;
+  std::int32_t max_bytes = -1;  ///< the partition's limit; -1 in a FetchSession, which does not keep it
 };
 
 /// A topic, kept: the id counts where there is one.

@@ -15,6 +15,7 @@ namespace kparse {
 struct BodyFindings;
 class DetailReader;
 struct RequestFacts;
+struct RoutineBody;
 
 /// Compiled programs and buffers that the interpreters of one thread share. Built once: some 100 µs.
 class InterpreterPrograms {
@@ -73,12 +74,12 @@ class Interpreter final : public ConnectionHandler {
   [[gnu::noinline]] void tell_request(const Request&);
   [[gnu::noinline]] void tell_response(const Response&);
   Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
+  /// The body if it is routine, else nullptr.
   template <bool response, class R>
-  void read_body(const Message&, const R&, Error&);
+  const RoutineBody* read_body(const Message&, const R&, Error&);
   template <bool produce, bool response>
   void tell_routine(std::uint64_t serial);
-  /// False: it isn't routine, and nothing was told.
-  [[nodiscard, gnu::noinline]] bool tell_routine_metadata(const Message&, int version, Bytes body);
+  [[gnu::noinline]] void tell_routine_metadata();
   void tell_records(RecordsSeen&);
   void learn(const RecordsSeen&);
   void asked(int api_key, std::uint64_t serial, const BodyFindings&);

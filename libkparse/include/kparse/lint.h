@@ -198,6 +198,7 @@ class Linter final : public Observer {
   void on_principal(const PrincipalSeen&) override;
   void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
   void on_throttle(std::int32_t ms) override;
+  void on_routine_body(std::span<const PartitionData>) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_sasl(const ConversationInfo&, const SaslToken&) override;
   void on_gap(const ConversationInfo&, const Gap&) override;

@@ -74,10 +74,7 @@ inline constexpr std::uint64_t batch_header = 61;  ///< bytes
   return b;
 }
 
-/// Is the batch that this begins with neither compressed nor one of control records?
-[[nodiscard]] inline bool is_plain(Bytes entry) noexcept { return (entry[22] & 0x27) == 0; }
-
-/// sound_batch() of such a one, so that the compiler knows.
+/// sound_batch() of one that is neither compressed nor of control records, so that the compiler knows.
 [[nodiscard, gnu::always_inline]] inline Batch plain_batch(Bytes entry, std::uint64_t at,
                                                            const RecordOptions& options) noexcept {
   Batch b = sound_batch(entry, at, options);
@@ -114,11 +111,6 @@ void add_draft_headers(Bytes set, const Batch&, const RecordOptions&, Record&) n
 /// record() returns whether they are whole, to their last byte. False: nothing of the record counts.
 template <class S>
 concept ChecksHeaders = requires { S::checks_headers; };
-
-/// A sink whose events are inlined, and pass no Batch on, may say so by a member `inlined`. Uncompressed batches then
-/// get a loop of their own, where only those fields of a header are read that the sink uses.
-template <class S>
-concept IsInlined = S::inlined;
 
 /// Header by header up to `stop`, where the last one has to end.
 [[nodiscard, gnu::always_inline]] inline bool headers_whole(const std::uint8_t* at, const std::uint8_t* stop,
@@ -314,14 +306,6 @@ template <class S>
 void read_records(Bytes record_set, const RecordOptions& options, Scratch& scratch, S& sink) {
   for (std::uint64_t at = 0; at < record_set.size();) {
     const std::uint64_t size = detail::sound_size(record_set.subspan(at), options);
-    if constexpr (detail::IsInlined<S>) {
-      if (size != 0 && detail::is_plain(record_set.subspan(at))) {
-        Batch plain = detail::plain_batch({&record_set[at], size}, at, options);
-        detail::tell_batch(plain, options, scratch, sink);
-        at += size;
-        continue;
-      }
-    }
     Batch batch = size != 0 ? detail::sound_batch({&record_set[at], size}, at, options) : Batch{};
     at += size;
     if (size == 0) [[unlikely]] {

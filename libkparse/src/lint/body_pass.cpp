@@ -27,16 +27,6 @@ bool valid_utf8(std::string_view s) noexcept {
   }
 }
 
-/// Names of topics are all that can be written wrongly in a routine body.
-bool all_ascii(const RoutineBody& body) noexcept {
-  const char* before = nullptr;
-  for (const PartitionData& p : body.parts()) {
-    if (p.topic.name.data() != before && !ascii(p.topic.name)) return false;
-    before = p.topic.name.data();
-  }
-  return true;
-}
-
 struct CheckSink : Sink {
   CheckSink(const BodyRules& r, Bytes b) : rules(r), all(b) {}
   const BodyRules& rules;
@@ -83,16 +73,23 @@ Interest of_any_length() {
 
 }  // namespace
 
-BodyPass::BodyPass(const BodyRules& rules, bool short_cut)
-    : rules_(rules), short_cut_(short_cut), programs_(of_any_length()) {}
+BodyPass::BodyPass(const BodyRules& rules) : rules_(rules), programs_(of_any_length()) {}
 
-const RoutineBody* BodyPass::body(const Message& m, int version, Bytes bytes) {
-  if (short_cut_ && routine_.read(m, version, bytes) && all_ascii(routine_)) return &routine_;
+// Names of topics are all that can be written wrongly in a routine body.
+bool BodyPass::is_clean(std::span<const PartitionData> partitions) noexcept {
+  const char* before = nullptr;
+  for (const PartitionData& p : partitions) {
+    if (p.topic.name.data() != before && !ascii(p.topic.name)) return false;
+    before = p.topic.name.data();
+  }
+  return true;
+}
+
+void BodyPass::body(const Message& m, int version, Bytes bytes) {
   const Layout layout = layout_for(m, version, bytes);
   CheckSink sink(rules_, bytes);
   if (layout.differs) sink.note(layout.note);
   (void)walk(programs_.require(layout), bytes, sink);
-  return nullptr;
 }
 
 }  // namespace kparse::lint

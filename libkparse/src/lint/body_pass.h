@@ -2,11 +2,11 @@
 // One walk over all fields of a body, for the rules about how it is written.
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "kparse/decode.h"
 #include "lint/rule.h"
-#include "session/routine_body.h"
 
 namespace kparse::lint {
 
@@ -18,15 +18,14 @@ struct BodyRules {
 
 class BodyPass {
  public:
-  BodyPass(const BodyRules&, bool short_cut);
-  /// What it holds if it is routine, until the next call; else nullptr.
-  const RoutineBody* body(const Message&, int version, Bytes);
+  explicit BodyPass(const BodyRules&);
+  void body(const Message&, int version, Bytes);
+  /// Whether the walk would find nothing in the routine body that has these partitions.
+  [[nodiscard]] static bool is_clean(std::span<const PartitionData>) noexcept;
 
  private:
   const BodyRules& rules_;
-  const bool short_cut_;
   ProgramSet programs_;
-  RoutineBody routine_;
 };
 
 }  // namespace kparse::lint

@@ -104,9 +104,8 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   Impl& i = *impl_;
   i.pass_on_failure_of_records();
   Held& h = i.enter(c);
-  if (i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
-    if (const RoutineBody* body = i.body_pass_.body(*r.api->request, r.version, r.body))
-      i.frames_.parts = body->parts();
+  if (!i.frames_.parts.data() && i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
+    i.body_pass_.body(*r.api->request, r.version, r.body);
   i.each(Hook::end_request, e ? Routine::no : i.routine_, &Rule::end_request, *i.conn_, r, e);
   if (i.here_tells_ && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();
@@ -132,9 +131,9 @@ void Linter::end_response(const ConversationInfo& c, const Response& r, const Er
   Impl& i = *impl_;
   i.pass_on_failure_of_records();
   i.enter(c);
-  if (i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
-    if (const RoutineBody* body = i.body_pass_.body(*r.api->response, r.version, r.body))
-      i.frames_.parts = body->parts();
+  if (!i.frames_.parts.data() && i.body_rules_.any() && r.matched && r.known && r.header_whole && r.api &&
+      r.api->response)
+    i.body_pass_.body(*r.api->response, r.version, r.body);
   if (!i.errors_.empty() || i.throttle_ms_) i.tell_answered(r, e);
   i.each(Hook::end_response, e ? Routine::no : i.routine_, &Rule::end_response, *i.conn_, r, e);
   i.leave();
@@ -188,6 +187,10 @@ void Linter::on_principal(const PrincipalSeen& p) {
 
 void Linter::on_long_poll(std::int32_t ms, bool data) { impl_->each(Hook::on_long_poll, &Rule::on_long_poll, ms, data); }
 void Linter::on_throttle(std::int32_t ms) { impl_->throttle_ms_ = ms; }
+
+void Linter::on_routine_body(std::span<const PartitionData> partitions) {
+  if (impl_->options_.short_cuts && lint::BodyPass::is_clean(partitions)) impl_->frames_.parts = partitions;
+}
 
 void Linter::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
   Impl& i = *impl_;

@@ -41,7 +41,7 @@ struct Linter::Impl final : lint::Desk {
         listener_(listener),
         findings_(o.max_findings),
         compaction_(*this),
-        body_pass_(body_rules_, o.short_cuts),
+        body_pass_(body_rules_),
         record_pass_(rules_, o, *this) {
     for (const std::string& t : o.compacted) compaction_.add(t);
     for (const int n : lint::calling_order()) {

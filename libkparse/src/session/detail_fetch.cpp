@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // DetailReader: fetches, sessions, share groups.
 #include <optional>
+#include <utility>
 
 #include "kparse/same.h"
 #include "session/detail_walk.h"
@@ -34,6 +35,44 @@ class Offsets final : public AskedOffsets {
   std::size_t next_ = 0;
   std::optional<FetchSession> sorted_;
 };
+
+/// Saves the response from decoding its request again. `body`: what `asked` was read from.
+void keep_fetch(const FetchAsked& asked, Bytes body, KeptRequest& kept) {
+  const auto in_copy = [&](const void* at) {
+    return kept.body.data() + (static_cast<const std::uint8_t*>(at) - body.data());
+  };
+  kept.fetch = asked;
+  kept.fetch.rack = {};
+  kept.fetch.named = {};
+  kept.fetch.forgotten = {};
+  kept.targets.assign(asked.named.begin(), asked.named.end());
+  for (FetchTarget& target : kept.targets) {
+    const TopicRef topic = std::exchange(target.topic, {});
+    if (topic.id) {
+      target.topic.id = in_copy(topic.id);
+    } else if (!topic.name.empty()) {
+      target.topic.name = text({in_copy(topic.name.data()), topic.name.size()});
+    }
+  }
+}
+
+FetchAnswered::Session session_after(const FetchAnswered& a) noexcept {
+  using Session = FetchAnswered::Session;
+  if (a.error == session_not_found) return Session::lost;
+  if (a.error == invalid_session_epoch || a.error == topic_id_error) return Session::broken;
+  if (!a.asked_known || a.error != 0) return Session::none;
+  switch (a.asked) {
+    case FetchAsked::Kind::sessionless:
+      break;
+    case FetchAsked::Kind::closing:
+      return Session::closed;
+    case FetchAsked::Kind::full:
+      return a.session_id != 0 ? Session::opened : Session::refused;
+    case FetchAsked::Kind::incremental:
+      return Session::goes_on;
+  }
+  return Session::none;
+}
 
 }  // namespace
 
@@ -76,19 +115,24 @@ std::string_view share_acknowledge_name(std::int8_t type) noexcept {
   return type >= 0 && type < 5 ? names[type] : std::string_view("unknown");
 }
 
-void DetailReader::fetch_asked(const Request& r, const KeptRequest* kept) {
+void DetailReader::fetch_asked(const Request& r, const RoutineBody* routine) {
   if (!(wants_ & (Wants::fetches | Wants::offsets))) return;
-  FetchFacts& f = p_.fetch_of(info_.number);
+  FetchFacts& f = p_.fetch;
+  const std::uint64_t left_out = f.left_out();
   FetchRequestSink sink(cluster_, f);
-  const Error error = walk_body(*r.api->request, r.version, kept ? Bytes(kept->body) : r.body, sink);
+  if (routine) sink.take(*routine);
+  const bool readable = (routine || !walk_body(*r.api->request, r.version, r.body, sink)) && r.frame.whole();
   sink.finish(r.version);
   f.asked.serial = r.serial;
-  f.whole = !error;
-  if (kept) f.conversation = info_.number;
+  f.asked.whole = readable && f.left_out() == left_out;
+  if (KeptRequest* const kept = requests_.put(r)) {
+    keep_fetch(f.asked, r.body, *kept);
+    kept->whole = readable;
+  }
   FetchSessions& sessions = cluster_.state().sessions;
   if (f.asked.kind == FetchAsked::Kind::incremental) {
     // A request that can't be read to its end may have changed more than is known.
-    if (error || !r.frame.whole()) {
+    if (!readable) {
       sessions.close(info_.server, f.asked.session_id);
     } else {
       f.asked.session = sessions.follow(info_.server, f.asked);
@@ -99,62 +143,36 @@ void DetailReader::fetch_asked(const Request& r, const KeptRequest* kept) {
   if (wants_ & Wants::fetches) observer_.on_fetch_asked(f.asked);
 }
 
-// fetch_of() holds the request.
-void DetailReader::fetch_head(FetchAnswered& a) {
-  using Session = FetchAnswered::Session;
+void DetailReader::fetch_answer(const Response& r, const KeptRequest* asked, const RoutineBody* routine) {
   FetchSessions& sessions = cluster_.state().sessions;
-  if (a.error == session_not_found) {
-    a.session = Session::lost;
-  } else if (a.error == invalid_session_epoch || a.error == topic_id_error) {
-    a.session = Session::broken;
-  } else if (a.asked_known && a.error == 0) {
-    switch (a.asked) {
-      case FetchAsked::Kind::sessionless:
-        break;
-      case FetchAsked::Kind::closing:
-        a.session = Session::closed;
-        break;
-      case FetchAsked::Kind::full:
-        a.session = a.session_id != 0 ? Session::opened : Session::refused;
-        break;
-      case FetchAsked::Kind::incremental:
-        a.session = Session::goes_on;
-        break;
-    }
-  }
-  if (a.session == Session::lost || a.session == Session::broken) sessions.close(info_.server, a.asked_session_id);
-  if (a.session == Session::opened) sessions.open(info_.server, a.session_id, p_.fetch_of(info_.number).asked.named);
-  if (wants_ & Wants::fetches) observer_.on_fetch_answered(a);
-}
-
-void DetailReader::fetch_answer(const Response& r, const KeptRequest* asked) {
-  FetchFacts& f = p_.fetch_of(info_.number);
   FetchAnswered known;
-  const bool wanted = asked && (wants_ & (Wants::fetches | Wants::offsets));
-  // Mostly nobody has asked since of those that share its place.
-  if (!wanted || f.conversation != info_.number || f.asked.serial != asked->serial) {
-    FetchRequestSink sink(cluster_, f);
-    f.whole = wanted && !walk_request(*asked, sink);
-    if (wanted) sink.finish(asked->version);
+  if (asked) {
+    known.asked_known = asked->whole;
+    known.asked = asked->fetch.kind;
+    known.asked_session_id = asked->fetch.session_id;
+    known.asked_session_epoch = asked->fetch.session_epoch;
+    known.replica_id = asked->fetch.replica_id;
+    known.isolation = asked->fetch.isolation;
   }
-  known.asked_known = f.whole && wanted && asked->whole;
-  known.asked = f.asked.kind;
-  known.asked_session_id = f.asked.session_id;
-  known.asked_session_epoch = f.asked.session_epoch;
-  known.replica_id = f.asked.replica_id;
-  known.isolation = f.asked.isolation;
-  const FetchSession* session = nullptr;
-  if (known.asked_known && f.asked.kind == FetchAsked::Kind::incremental)
-    session = cluster_.state().sessions.find(info_.server, f.asked.session_id);
-  Offsets offsets(known.asked_known ? f.asked.named : std::span<const FetchTarget>{}, session);
+  const auto named = known.asked_known ? std::span(asked->targets) : std::span<const FetchTarget>();
+  const bool incremental = known.asked_known && known.asked == FetchAsked::Kind::incremental;
+  Offsets offsets(named, incremental ? sessions.find(info_.server, known.asked_session_id) : nullptr);
+  auto head = [&](FetchAnswered& a) {
+    using Session = FetchAnswered::Session;
+    a.session = session_after(a);
+    if (a.session == Session::lost || a.session == Session::broken) sessions.close(info_.server, a.asked_session_id);
+    if (a.session == Session::opened) sessions.open(info_.server, a.session_id, named);
+    if (wants_ & Wants::fetches) observer_.on_fetch_answered(a);
+  };
   FetchResponseSink sink({.cluster = cluster_,
                           .observer = observer_,
                           .wants = wants_,
                           .offsets = offsets,
                           .aborted = p_.aborted,
-                          .head = [](void* self, FetchAnswered& a) { static_cast<DetailReader*>(self)->fetch_head(a); },
-                          .with = this},
+                          .head = [](void* with, FetchAnswered& a) { (*static_cast<decltype(head)*>(with))(a); },
+                          .with = &head},
                          known);
+  if (routine && !routine->has_aborted) return sink.take(*routine);
   (void)walk_body(*r.api->response, r.version, r.body, sink);
   sink.finish();
 }

@@ -2,8 +2,6 @@
 // What the detail readers of one thread share: programs, and lists that are filled anew for each body.
 #pragma once
 
-#include <array>
-
 #include "kparse/compress.h"
 #include "kparse/decode.h"
 #include "session/consumer_protocol.h"
@@ -23,11 +21,7 @@ struct DetailPrograms {
   ConsumerProtocol consumer_protocol;
   GroupFacts asked_group, answered_group;
   RowFacts asked_rows, answered_rows;
-  /// Of the Fetch requests that were read last: their answers need them again.
-  std::array<FetchFacts, 8> fetches;
-  [[nodiscard]] FetchFacts& fetch_of(std::uint64_t conversation) noexcept {
-    return fetches[conversation % fetches.size()];
-  }
+  FetchFacts fetch;
   ShareFacts asked_share, answered_share;
   Listing<AbortedTransaction> aborted;
   Listing<PartitionRef> partitions;

@@ -24,10 +24,8 @@ DetailPrograms::DetailPrograms()
       programs(detail_interest(parts)) {}
 
 std::uint64_t DetailPrograms::left_out() const noexcept {
-  std::uint64_t of_fetches = 0;
-  for (const FetchFacts& f : fetches) of_fetches += f.named.left_out() + f.forgotten.left_out();
   return asked_group.left_out() + answered_group.left_out() + asked_rows.left_out() + answered_rows.left_out() +
-         of_fetches + asked_share.ranges.left_out() + answered_share.ranges.left_out() + aborted.left_out();
+         fetch.left_out() + asked_share.ranges.left_out() + answered_share.ranges.left_out() + aborted.left_out();
 }
 
 DetailReader::Kind DetailReader::kind_of(int api_key) const noexcept {
@@ -70,17 +68,13 @@ DetailReader::Kind DetailReader::kind_of(int api_key) const noexcept {
   }
 }
 
-void DetailReader::request(const Request& r) {
-  ask(r);
-}
-
-void DetailReader::response(const Response& r, bool errors) {
+void DetailReader::response(const Response& r, bool errors, const RoutineBody* routine) {
   if (r.api_key == api_key::produce && !errors) return;  // leaders are told beside an error only (KIP-951)
-  answer(r, requests_.find(r.serial));
+  answer(r, requests_.find(r.serial), routine);
   requests_.forget(r.serial);
 }
 
-void DetailReader::ask(const Request& r) {
+void DetailReader::request(const Request& r, const RoutineBody* routine) {
   const Kind kind = kind_of(r.api_key);
   const Message& m = *r.api->request;
   const bool whole = r.frame.whole();
@@ -102,15 +96,14 @@ void DetailReader::ask(const Request& r) {
       }
       break;
     case Kind::fetch:
-      fetch_asked(r, requests_.put(r));
-      return;
+      return fetch_asked(r, routine);
     default:
       break;
   }
   requests_.put(r);
 }
 
-void DetailReader::answer(const Response& r, const KeptRequest* asked) {
+void DetailReader::answer(const Response& r, const KeptRequest* asked, const RoutineBody* routine) {
   switch (kind_of(r.api_key)) {
     case Kind::none:
       return;
@@ -122,7 +115,7 @@ void DetailReader::answer(const Response& r, const KeptRequest* asked) {
     case Kind::rows:
       return rows_answer(r, asked);
     case Kind::fetch:
-      return fetch_answer(r, asked);
+      return fetch_answer(r, asked, routine);
     case Kind::share:
       return share_answer(r, asked);
     case Kind::coordinator:

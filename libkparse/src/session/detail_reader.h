@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// Reads bodies a second time for the events that an observer wants beside the basics (Wants).
+// The events that an observer wants beside the basics (Wants). Those of a routine Fetch come from the fields that the
+// interpreter has read; other bodies are walked for them.
 #pragma once
 
 #include <string>
@@ -9,6 +10,7 @@
 #include "session/cluster_state.h"
 #include "session/detail_programs.h"
 #include "session/kept_requests.h"
+#include "session/routine_body.h"
 
 namespace kparse {
 
@@ -20,9 +22,10 @@ class DetailReader {
       : info_(info), cluster_(cluster), p_(programs), observer_(observer), wants_(wants),
         batches_(observer, cluster.state().producers, programs.scratch) {}
 
-  void request(const Request&);
+  /// `routine`: the body, if it is routine.
+  void request(const Request&, const RoutineBody* routine);
   /// `errors`: it tells of any.
-  void response(const Response&, bool errors);
+  void response(const Response&, bool errors, const RoutineBody* routine);
   void unanswered(std::uint64_t serial);
   /// Hears of each records field. nullptr: nobody wants batches.
   [[nodiscard]] BatchPass* batches() noexcept { return wants_ & Wants::batches ? &batches_ : nullptr; }
@@ -33,8 +36,7 @@ class DetailReader {
   enum class Kind : std::uint8_t { none, group, commit, txn, rows, fetch, share, coordinator, cluster };
   [[nodiscard]] Kind kind_of(int api_key) const noexcept;
 
-  void ask(const Request&);
-  void answer(const Response&, const KeptRequest*);
+  void answer(const Response&, const KeptRequest*, const RoutineBody*);
   Error walk_request(const KeptRequest& r, auto& sink);
   template <class S>
   Error walk_body(const Message&, int version, Bytes, S& sink);
@@ -52,9 +54,8 @@ class DetailReader {
   void rows_answer(const Response&, const KeptRequest*);
   [[nodiscard]] const Row* result_of(const Row&, std::size_t& hint) const noexcept;
 
-  void fetch_asked(const Request&, const KeptRequest*);
-  void fetch_answer(const Response&, const KeptRequest*);
-  void fetch_head(FetchAnswered&);
+  void fetch_asked(const Request&, const RoutineBody*);
+  void fetch_answer(const Response&, const KeptRequest*, const RoutineBody*);
 
   void share_answer(const Response&, const KeptRequest*);
   void share_acknowledged(const KeptRequest&, bool answered, std::int16_t error);

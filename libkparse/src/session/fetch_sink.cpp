@@ -10,6 +10,15 @@ namespace ask = node::fetch_request;
 namespace got = node::fetch_response;
 namespace part = node::fetch_response::responses::partitions;
 
+/// Updates `topic` to that of the next partition of a routine body. An id is looked up once for all its partitions.
+void follow_topic(TopicRef& topic, const TopicRef& on_wire, const Cluster& cluster) noexcept {
+  if (!on_wire.id) {
+    topic = on_wire;
+  } else if (on_wire.id != topic.id) {
+    topic = {.name = cluster.topic_name(on_wire.id), .id = on_wire.id};
+  }
+}
+
 }  // namespace
 
 void add_fetch_interest(Interest& i) {
@@ -17,6 +26,7 @@ void add_fetch_interest(Interest& i) {
                          ask::replica_id,
                          ask::max_wait_ms,
                          ask::min_bytes,
+                         ask::max_bytes,
                          ask::isolation_level,
                          ask::session_id,
                          ask::session_epoch,
@@ -25,6 +35,7 @@ void add_fetch_interest(Interest& i) {
                          ask::topics::partitions::partition,
                          ask::topics::partitions::current_leader_epoch,
                          ask::topics::partitions::fetch_offset,
+                         ask::topics::partitions::partition_max_bytes,
                          ask::forgotten_topics_data::topic_id,
                          ask::forgotten_topics_data::topic,
                          ask::forgotten_topics_data::partitions,
@@ -64,6 +75,16 @@ void FetchRequestSink::finish(int version) noexcept {
   a.forgotten = f_.forgotten.view();
 }
 
+void FetchRequestSink::take(const RoutineBody& body) {
+  f_.asked = body.fetch;
+  TopicRef topic;
+  for (std::size_t i = 0; i < body.count; ++i) {
+    const RoutineBody::Asked& asked = body.asked[i];
+    follow_topic(topic, body.room[i].topic, cluster_);
+    f_.named.push({topic, body.room[i].partition, asked.offset, asked.leader_epoch, asked.max_bytes});
+  }
+}
+
 void FetchRequestSink::end_struct(NodeId node, const std::uint8_t*) {
   if (node == ask::topics::partitions::self) f_.named.push(target_);
 }
@@ -80,6 +101,9 @@ void FetchRequestSink::end_struct(NodeId node, const std::uint8_t*) {
       break;
     case ask::min_bytes:
       f_.asked.min_bytes = i;
+      break;
+    case ask::max_bytes:
+      f_.asked.max_bytes = i;
       break;
     case ask::isolation_level:
       f_.asked.isolation = static_cast<std::int8_t>(v);
@@ -100,6 +124,9 @@ void FetchRequestSink::end_struct(NodeId node, const std::uint8_t*) {
       break;
     case ask::topics::partitions::fetch_offset:
       target_.offset = v;
+      break;
+    case ask::topics::partitions::partition_max_bytes:
+      target_.max_bytes = i;
       break;
     case ask::forgotten_topics_data::partitions:
       f_.forgotten.push({.topic = target_.topic, .partition = i});
@@ -127,6 +154,24 @@ void FetchResponseSink::head() {
   c_.head(c_.with, answered_);
 }
 
+void FetchResponseSink::take(const RoutineBody& body) {
+  answered_.session_id = body.session_id;
+  head();
+  c_.aborted.clear();
+  for (std::size_t i = 0; i < body.count; ++i) {
+    const PartitionData& data = body.room[i];
+    const RoutineBody::Fetched& fetched = body.fetched[i];
+    follow_topic(topic_, data.topic, c_.cluster);
+    partition_.partition = data.partition;
+    partition_.high_watermark = fetched.high_watermark;
+    partition_.last_stable_offset = fetched.last_stable_offset;
+    partition_.log_start_offset = fetched.log_start_offset;
+    partition_.preferred_read_replica = fetched.preferred_read_replica;
+    partition_.record_bytes = data.records.size();
+    emit_partition();
+  }
+}
+
 void FetchResponseSink::begin_array(NodeId node, std::int32_t, const std::uint8_t*) {
   if (node == got::responses::self) head();
 }
@@ -141,7 +186,10 @@ void FetchResponseSink::begin_struct(NodeId node, const std::uint8_t*) noexcept 
 
 void FetchResponseSink::end_struct(NodeId node, const std::uint8_t*) {
   if (node == part::aborted_transactions::self) c_.aborted.push(aborted_);
-  if (node != part::self) return;
+  if (node == part::self) emit_partition();
+}
+
+void FetchResponseSink::emit_partition() {
   partition_.topic = topic_;
   if (c_.wants & (Wants::fetches | Wants::offsets)) {
     partition_.asked_offset = c_.offsets.of(topic_, partition_.partition);

@@ -6,14 +6,14 @@
 #include "kparse/decode.h"
 #include "kparse/events.h"
 #include "session/listing.h"
+#include "session/routine_body.h"
 
 namespace kparse {
 
 /// What a Fetch request says; the lists belong to it and live until it is filled again.
 struct FetchFacts {
-  static constexpr std::uint64_t nobody = ~std::uint64_t{0};
-  std::uint64_t conversation = nobody;  ///< whose kept request (asked.serial) it was read from
-  bool whole = false;                   ///< read to its end
+  [[nodiscard]] std::uint64_t left_out() const noexcept { return named.left_out() + forgotten.left_out(); }
+
   FetchAsked asked;
   Listing<FetchTarget> named;
   Listing<PartitionRef> forgotten;
@@ -22,13 +22,14 @@ struct FetchFacts {
 class FetchRequestSink : public Sink {
  public:
   FetchRequestSink(const Cluster& cluster, FetchFacts& facts) noexcept : cluster_(cluster), f_(facts) {
-    f_.conversation = FetchFacts::nobody;
     f_.asked = {};
     f_.named.clear();
     f_.forgotten.clear();
   }
   /// Walks it.
   Error read(const Program&, Bytes body);
+  /// Takes the fields of a routine body instead.
+  void take(const RoutineBody&);
   void finish(int version) noexcept;
 
   void end_struct(NodeId, const std::uint8_t*);
@@ -65,6 +66,8 @@ class FetchResponseSink : public Sink {
   FetchResponseSink(const Context& c, const FetchAnswered& known) noexcept : c_(c), answered_(known) {}
   /// Walks it.
   Error read(const Program&, Bytes body);
+  /// Takes the fields of a routine body without aborted transactions instead.
+  void take(const RoutineBody&);
   void finish() { head(); }
 
   void begin_array(NodeId, std::int32_t, const std::uint8_t*);
@@ -77,6 +80,7 @@ class FetchResponseSink : public Sink {
 
  private:
   void head();
+  void emit_partition();
 
   Context c_;
   FetchAnswered answered_;

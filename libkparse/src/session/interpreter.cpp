@@ -80,7 +80,6 @@ struct InterpreterPrograms::Impl {
   MetadataTopics metadata;
   std::unique_ptr<DetailPrograms> details;   ///< made when the first observer wants any
   RoutineBody routine;
-  RoutineMetadata routine_metadata;
 };
 
 InterpreterPrograms::InterpreterPrograms() : impl_(std::make_unique<Impl>()) {}
@@ -172,13 +171,12 @@ template <bool produce, bool response>
   BodyFindings found;
   found.data = data;
   found.has_wait = !response;
-  found.max_wait_ms = body.max_wait_ms;
+  found.max_wait_ms = body.fetch.max_wait_ms;
   response ? answered(api_key::fetch, state_->requests.find(serial), found) : asked(api_key::fetch, serial, found);
 }
 
-bool Interpreter::tell_routine_metadata(const Message& message, int version, Bytes bytes) {
-  if (!programs_.routine_metadata.read(message, version, bytes)) return false;
-  const RoutineBody& body = programs_.routine_metadata.body();
+void Interpreter::tell_routine_metadata() {
+  const RoutineBody& body = programs_.routine;
   for (const BrokerSeen& b : body.brokers()) {
     if (!b.host.empty()) cluster_.learn_broker(b.id, b.host, b.port);
     observer_.on_broker(b);
@@ -193,7 +191,6 @@ bool Interpreter::tell_routine_metadata(const Message& message, int version, Byt
     if (partitions) observer_.on_partition({p.topic, p.partition});
   }
   state_->errors = false;
-  return true;
 }
 
 [[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
@@ -223,17 +220,22 @@ bool Interpreter::tell_routine_metadata(const Message& message, int version, Byt
 }
 
 template <bool response, class R>
-[[gnu::always_inline]] inline void Interpreter::read_body(const Message& message, const R& r, Error& error) {
-  if (!options_.bodies) return;
-  if (options_.short_cut) [[likely]] {
-    if (response && r.api_key == api_key::metadata) {
-      if (tell_routine_metadata(message, r.version, r.body)) return;
-    } else if (programs_.routine.read(message, r.version, r.body)) {
-      if (r.api_key == api_key::produce) return tell_routine<true, response>(r.serial);
-      return tell_routine<false, response>(r.serial);
-    }
+[[gnu::always_inline]] inline const RoutineBody* Interpreter::read_body(const Message& message, const R& r,
+                                                                        Error& error) {
+  if (!options_.bodies) return nullptr;
+  if (!options_.short_cut || !programs_.routine.read(message, r.version, r.body)) {
+    error = both(error, walk_body(message, r.version, r.body, r.serial, response));
+    return nullptr;
   }
-  error = both(error, walk_body(message, r.version, r.body, r.serial, response));
+  observer_.on_routine_body(programs_.routine.parts());
+  if (r.api_key == api_key::produce) {
+    tell_routine<true, response>(r.serial);
+  } else if (r.api_key == api_key::fetch) {
+    tell_routine<false, response>(r.serial);
+  } else {
+    tell_routine_metadata();
+  }
+  return &programs_.routine;
 }
 
 void Interpreter::learn(const RecordsSeen& r) {
@@ -311,8 +313,8 @@ void Interpreter::tell_request(const Request& r) {
     if (BatchPass* const batches =
             state_->details && r.api_key == api_key::produce ? state_->details->batches() : nullptr)
       batches->produced_by(info_, r);
-    read_body<false>(*r.api->request, r, error);
-    if (state_->details) state_->details->request(r);
+    const RoutineBody* const routine = read_body<false>(*r.api->request, r, error);
+    if (state_->details) state_->details->request(r, routine);
   } else if (!error) {
     error = unread(r.api, r.api_key, r.version, r.known);
   }
@@ -327,8 +329,8 @@ void Interpreter::tell_response(const Response& r) {
   Error error = r.frame.error;
   if (r.matched) {
     if (r.known && r.header_whole && r.api && r.api->response) [[likely]] {
-      read_body<true>(*r.api->response, r, error);
-      if (state_->details) state_->details->response(r, state_->errors);
+      const RoutineBody* const routine = read_body<true>(*r.api->response, r, error);
+      if (state_->details) state_->details->response(r, state_->errors, routine);
     } else if (!error) {
       error = unread(r.api, r.api_key, r.version, r.known);
     }

@@ -19,6 +19,8 @@ void KeptRequests::release(KeptRequest& k) noexcept {
   k.live = false;
   k.body.clear();
   if (k.body.capacity() > worth_keeping) k.body.shrink_to_fit();
+  k.targets.clear();
+  if (k.targets.capacity() * sizeof(FetchTarget) > worth_keeping) k.targets.shrink_to_fit();
 }
 
 void KeptRequests::forget(std::uint64_t serial) noexcept {

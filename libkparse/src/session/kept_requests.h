@@ -8,6 +8,7 @@
 
 #include "kparse/bytes.h"
 #include "kparse/connection.h"
+#include "kparse/fetch_events.h"
 
 namespace kparse {
 
@@ -20,6 +21,9 @@ struct KeptRequest {
   std::int32_t number = 0;  ///< free for whoever keeps it
   Stamp first, completed;
   std::vector<std::uint8_t> body;
+  /// Of a Fetch: what was read from `body`. Its own lists are not kept, and topics are as on the wire.
+  FetchAsked fetch;
+  std::vector<FetchTarget> targets;
 };
 
 /// Of one connection, at most `max_requests`, together at most `max_bytes`; then the oldest make room. Reuses its

@@ -8,6 +8,7 @@
 
 #include "decode/fixed_size.h"
 #include "kparse/api_key.h"
+#include "kparse/node.h"
 #include "kparse/varint.h"
 #include "schema/rows.h"
 #include "session/roles.h"
@@ -17,6 +18,9 @@ namespace {
 
 using tables::field_rows;
 using tables::message_rows;
+
+namespace fetch_request = node::fetch_request;
+namespace fetch_response = node::fetch_response;
 
 /// The row after this one's subtree.
 constexpr int row_after(int node) noexcept { return node + 1 + field_rows[node].below; }
@@ -53,6 +57,11 @@ class RoutineReader {
   [[gnu::flatten]] static bool read(Bytes body, RoutineBody& out) noexcept {
     out.transactional_id = {};
     out.count = out.broker_count = 0;
+    if constexpr (message_rows[message].root == fetch_request::self) out.fetch = {};
+    if constexpr (message_rows[message].root == fetch_response::self) {
+      out.session_id = 0;
+      out.has_aborted = false;
+    }
     RoutineReader r(body, out);
     return r.structure<message, version, message_rows[message].root>() && r.at_ == r.end_;
   }
@@ -70,9 +79,34 @@ class RoutineReader {
       }
       return structure<message, version, node, row_after(member), (fixed > 0)>();
     } else if constexpr (message_rows[message].flexible.has(version)) {
-      return at_ != end_ && *at_++ == 0;  // no tags
+      if (at_ == end_) return false;
+      const unsigned count = *at_++;
+      if constexpr (message_rows[message].root == fetch_request::self) {  // followers identify themselves in tags
+        if (count > 0) return tags<message, version, node>(count);
+      }
+      return count == 0;
     } else {
       return true;
+    }
+  }
+
+  /// `count` tagged fields, whose tags and sizes take one byte each.
+  template <int message, int version, int node, int member = node + 1, int tag_before = -1>
+  bool tags(unsigned count) noexcept {
+    if constexpr (member == row_after(node)) {
+      return count == 0;
+    } else if constexpr (constexpr Field f = field_rows[member];
+                         f.versions.has(version) && f.tagged.has(version) && f.tag > tag_before) {
+      if (count > 0 && has(2) && at_[0] == f.tag) {
+        const std::size_t size = take(2)[1];
+        if (size >= 0x80 || size > left() || size < fixed_size(f.type)) return false;
+        const std::uint8_t* const value_end = at_ + size;
+        if (!value<message, version, member>() || at_ != value_end) return false;
+        --count;
+      }
+      return tags<message, version, node, row_after(member), f.tag>(count);
+    } else {
+      return tags<message, version, node, row_after(member), tag_before>(count);
     }
   }
 
@@ -88,16 +122,19 @@ class RoutineReader {
       if (!compact && !has(sizeof(Length))) return false;
       const std::int64_t n = compact ? compact_length() : load_be<Length>(take(sizeof(Length)).data());
       if (static_cast<std::uint64_t>(n) > left()) return nullable && n == -1;
+      if constexpr (node == fetch_request::rack_id) out_.fetch.rack = text({at_, static_cast<std::size_t>(n)});
       if constexpr (!f.array) return counted<role>(take(n));
       if constexpr (f.array && f.type == Type::structure) return structs<message, version, node>(n);
       if constexpr (f.array && f.type == Type::int32 && role == Role::none) return skip(4 * n);
     }
     if constexpr (!f.array) {
-      if constexpr (f.type == Type::int8 || f.type == Type::boolean) return integer<role, std::int8_t>();
-      if constexpr (f.type == Type::int16) return integer<role, std::int16_t>();
-      if constexpr (f.type == Type::int32) return integer<role, std::int32_t>();
-      if constexpr (f.type == Type::int64) return integer<role, std::int64_t>();
+      if constexpr (f.type == Type::int8 || f.type == Type::boolean) return integer<node, role, std::int8_t>();
+      if constexpr (f.type == Type::int16) return integer<node, role, std::int16_t>();
+      if constexpr (f.type == Type::int32) return integer<node, role, std::int32_t>();
+      if constexpr (f.type == Type::int64) return integer<node, role, std::int64_t>();
       if constexpr (role == Role::topic_id) return topic_id();
+      if constexpr (f.type == Type::uuid && role == Role::none) return skip(fixed_size(f.type));
+      if constexpr (f.type == Type::structure) return structure<message, version, node>();
     }
     return false;
   }
@@ -107,7 +144,10 @@ class RoutineReader {
     constexpr bool parts = has_member(node, Role::partition), brokers = has_member(node, Role::port);
     if (brokers && n > RoutineBody::max_brokers - out_.broker_count) return false;
     if (parts && (n == 0 || n > RoutineBody::max_parts - out_.count)) return false;
+    if constexpr (node == fetch_response::responses::partitions::aborted_transactions::self) out_.has_aborted |= n > 0;
     for (; n > 0; --n) {
+      if constexpr (node == fetch_request::topics::partitions::self) asked_ = &(out_.asked[out_.count] = {});
+      if constexpr (node == fetch_response::responses::partitions::self) fetched_ = &(out_.fetched[out_.count] = {});
       if constexpr (parts) part_ = new (&out_.room[out_.count++]) PartitionData{.topic = topic_, .records = {}};
       if constexpr (brokers) broker_ = &out_.broker_room[out_.broker_count++];
       if (!structure<message, version, node>()) [[unlikely]]
@@ -116,9 +156,32 @@ class RoutineReader {
     return true;
   }
 
-  template <Role role, class T>
+  template <int node, class T>
+  void keep_fetch_field(T v) noexcept {
+    namespace asked = fetch_request::topics::partitions;
+    namespace fetched = fetch_response::responses::partitions;
+    if constexpr (node == fetch_request::replica_id) out_.fetch.replica_id = v;
+    if constexpr (node == fetch_request::replica_state::replica_id) out_.fetch.replica_id = v;
+    if constexpr (node == fetch_request::max_wait_ms) out_.fetch.max_wait_ms = v;
+    if constexpr (node == fetch_request::min_bytes) out_.fetch.min_bytes = v;
+    if constexpr (node == fetch_request::max_bytes) out_.fetch.max_bytes = v;
+    if constexpr (node == fetch_request::isolation_level) out_.fetch.isolation = v;
+    if constexpr (node == fetch_request::session_id) out_.fetch.session_id = v;
+    if constexpr (node == fetch_request::session_epoch) out_.fetch.session_epoch = v;
+    if constexpr (node == asked::fetch_offset) asked_->offset = v;
+    if constexpr (node == asked::current_leader_epoch) asked_->leader_epoch = v;
+    if constexpr (node == asked::partition_max_bytes) asked_->max_bytes = v;
+    if constexpr (node == fetch_response::session_id) out_.session_id = v;
+    if constexpr (node == fetched::high_watermark) fetched_->high_watermark = v;
+    if constexpr (node == fetched::last_stable_offset) fetched_->last_stable_offset = v;
+    if constexpr (node == fetched::log_start_offset) fetched_->log_start_offset = v;
+    if constexpr (node == fetched::preferred_read_replica) fetched_->preferred_read_replica = v;
+  }
+
+  template <int node, Role role, class T>
   bool integer() noexcept {
     const T v = load_be<T>(take(sizeof(T)).data());
+    keep_fetch_field<node>(v);
     if constexpr (role == Role::partition) {
       part_->partition = v;
     } else if constexpr (role == Role::produced_at) {
@@ -131,10 +194,8 @@ class RoutineReader {
       return (broker_->port = v) > 0;
     } else if constexpr (role == Role::acks) {
       out_.acks = v;
-    } else if constexpr (role == Role::max_wait) {
-      out_.max_wait_ms = v;
     } else {
-      return role == Role::none || (v == 0 && (role == Role::error || role == Role::throttle));
+      return role == Role::none || node == fetch_request::max_wait_ms || (v == 0 && (role == Role::error || role == Role::throttle));
     }
     return true;
   }
@@ -190,6 +251,8 @@ class RoutineReader {
   const std::uint8_t* const end_;
   RoutineBody& out_;
   PartitionData* part_ = nullptr;
+  RoutineBody::Asked* asked_ = nullptr;
+  RoutineBody::Fetched* fetched_ = nullptr;
   BrokerSeen* broker_ = nullptr;
   TopicRef topic_;
 };
@@ -227,15 +290,6 @@ bool RoutineBody::read(const Message& m, int version, Bytes body) noexcept {
   if (m.api_key == api_key::metadata && m.kind == Kind::response)
     return read_routine<api_key::metadata, Kind::response>(version, body, *this);
   return false;
-}
-
-bool RoutineMetadata::read(const Message& m, int version, Bytes body) {
-  if (version == version_ && text(body) == text(kept_)) return version >= 0;
-  version_ = -1;
-  if (body.size() > most_kept) return body_.read(m, version, body);
-  kept_.assign(body.begin(), body.end());
-  if (body_.read(m, version, kept_)) version_ = version;
-  return version_ >= 0;
 }
 
 }  // namespace kparse

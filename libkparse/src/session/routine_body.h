@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
-#include <vector>
 
 #include "kparse/bytes.h"
 #include "kparse/events.h"
@@ -16,10 +15,22 @@
 
 namespace kparse {
 
-/// Routine is a body that fits its version to the last byte and has no error code, throttle time, tagged field,
-/// forgotten topic, topic without a name or without partitions, forbidden null, padded varint, or text beyond max_name;
-/// its texts other than names of topics are ASCII. Views point into the body. Large: keep one.
+/// Routine is a body that fits its version to the last byte and has no error code, throttle time, forgotten topic, topic
+/// without a name or without partitions, forbidden null, padded varint, or text beyond max_name; its texts other than
+/// names of topics are ASCII. Only a Fetch request may have tagged fields: known ones, in order. Views point into the
+/// body. Large: keep one.
 struct RoutineBody {
+  /// The rest of a partition in a Fetch request. -1: the version has no such field.
+  struct Asked {
+    std::int64_t offset = -1;
+    std::int32_t leader_epoch = -1, max_bytes = -1;
+  };
+  /// The same in a Fetch response.
+  struct Fetched {
+    std::int64_t high_watermark = -1, last_stable_offset = -1, log_start_offset = -1;
+    std::int32_t preferred_read_replica = -1;
+  };
+
   static constexpr std::size_t max_parts = 1024, max_brokers = 64;
 
   /// False: it isn't routine, and the members say nothing.
@@ -32,25 +43,14 @@ struct RoutineBody {
 
   std::string_view transactional_id;
   std::int16_t acks = 0;
-  std::int32_t max_wait_ms = 0;
+  FetchAsked fetch;             ///< of a Fetch request: its single fields
+  std::int32_t session_id = 0;  ///< of a Fetch response
+  bool has_aborted = false;     ///< a Fetch response lists aborted transactions, which are not kept here
   std::size_t count = 0, broker_count = 0;
   std::array<PartitionData, max_parts> room;
+  std::array<Asked, max_parts> asked;      ///< beside parts()
+  std::array<Fetched, max_parts> fetched;  ///< beside parts()
   std::array<BrokerSeen, max_brokers> broker_room{};
-};
-
-/// The newest answer to Metadata, with a copy of its bytes: a cluster tells all its clients the same, again and again.
-class RoutineMetadata {
- public:
-  /// As RoutineBody::read(), of a MetadataResponse.
-  [[nodiscard]] bool read(const Message& m, int version, Bytes body);
-  [[nodiscard]] const RoutineBody& body() const noexcept { return body_; }
-
- private:
-  static constexpr std::size_t most_kept = 64u << 10;
-
-  std::vector<std::uint8_t> kept_;
-  int version_ = -1;  ///< -1: body_ isn't of kept_
-  RoutineBody body_;
 };
 
 }  // namespace kparse

@@ -62,20 +62,10 @@ struct RecordObserver::Sink : RecordSink {
   }
 };
 
-struct RecordObserver::LoneSink : Sink {
-  static constexpr bool checks_headers = true;
-  bool record(const Batch& b, const Record& r) {
-    if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
-    Sink::record(b, r);
-    return true;
-  }
-};
-
-RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out, bool short_cuts,
+RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out,
                                std::uint64_t hold_limit, capture::MemoryHook memory_hook)
     : cluster_(cluster),
       options_(options),
-      lone_(short_cuts && options.open && options.verify_crc),
       out_(out),
       hold_(hold_limit, memory_hook) {}
 
@@ -200,8 +190,8 @@ void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
 
 void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
   out_.begin_field(place);
-  LoneSink sink{{*this, place, base_offset}};
-  if (!lone_ || !read_lone_record(records, sink)) read_records(records, options_, scratch_, static_cast<Sink&>(sink));
+  Sink sink(*this, place, base_offset);
+  read_records(records, options_, scratch_, sink);
 }
 
 }  // namespace kparse::analysis

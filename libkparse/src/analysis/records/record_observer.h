@@ -21,8 +21,7 @@ namespace kparse::analysis {
 /// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
 class RecordObserver final : public Observer, RoutineObserver {
  public:
-  /// Without `short_cuts`, for tests, a lone record has no way of its own.
-  RecordObserver(const Cluster&, const RecordOptions&, RecordOut&, bool short_cuts = true,
+  RecordObserver(const Cluster&, const RecordOptions&, RecordOut&,
                  std::uint64_t hold_limit = ProduceHold::default_limit, capture::MemoryHook = nullptr);
 
   /// What could not be read or trusted, and where it was first.
@@ -62,7 +61,6 @@ class RecordObserver final : public Observer, RoutineObserver {
     ClientIds clients;
   };
   struct Sink;
-  struct LoneSink;
 
   void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
@@ -80,7 +78,6 @@ class RecordObserver final : public Observer, RoutineObserver {
 
   const Cluster& cluster_;
   const RecordOptions options_;
-  const bool lone_;  ///< read_lone_record() may be tried
   RecordOut& out_;
   Scratch scratch_;
   ProduceHold hold_;

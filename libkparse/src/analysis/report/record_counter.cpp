@@ -34,7 +34,7 @@ struct RecordCounter::Sink : RecordSink {
     return true;
   }
 
-  static constexpr bool checks_headers = true, inlined = !shared;
+  static constexpr bool checks_headers = true;
 
   [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) {
     HeaderSums sums;
@@ -143,13 +143,8 @@ template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, LiveTopic&
 void RecordCounter::count(const RecordsSeen& seen, LiveTopic* row, HeaderTable& headers, Seen& totals,
                           RecordListener* also) {
   totals.unread_snapshot_bytes += seen.unread;
-  if (also || seen.also || !short_cuts_) {
-    Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};
-    read_records(seen.records, options_, scratch_, sink);
-  } else {
-    Sink<false> sink{{}, *this, seen.via, seen.topic, row, headers, totals};
-    read_records(seen.records, options_, scratch_, sink);
-  }
+  Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};
+  read_records(seen.records, options_, scratch_, sink);
 }
 
 }  // namespace kparse::analysis::report

@@ -138,8 +138,8 @@ Status list_records(const ListingInput& input, const ListingSetup& setup, EntryL
   const std::unique_ptr<RecordOut> lines = make_record_out(setup, extras, out, csv);
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values);
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
-  RecordObserver observer(*pipeline.cluster, setup.records, selects ? selection : *lines, pipeline.short_cuts,
-                          ProduceHold::default_limit, pipeline.memory_hook);
+  RecordObserver observer(*pipeline.cluster, setup.records, selects ? selection : *lines, ProduceHold::default_limit,
+                          pipeline.memory_hook);
   Status status = input.read_into(observer, setup, [&] {
     lines->flush();
     out.flush();

@@ -2,14 +2,20 @@
 #include <algorithm>
 #include <map>
 #include <utility>
+#include <vector>
 
-#include "kparse/api_key.h"
-#include "lint/fetch_limits.h"
+#include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 
 namespace kparse::lint::kp_fetch_too_small {
 namespace {
+
+struct FetchLimit {
+  PartitionKey key;
+  std::int64_t offset = -1;
+  std::int32_t max_bytes = -1;
+};
 
 class FetchTooSmall final : public Rule {
  public:
@@ -17,19 +23,22 @@ class FetchTooSmall final : public Rule {
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::end_records); }
 
-  void begin_request(const Conn& c, const Request& r) override {
-    const FetchLimits* const limits = r.api_key == api_key::fetch ? reader_.of(c, r) : nullptr;
-    if (!limits) return;
+  void on_fetch_asked(const FetchAsked& f) override {
+    if (!f.whole || f.named.empty()) return;
+    const Conn& c = conn();
     State& s = states_[c];
-    for (const FetchLimit& l : limits->partitions) {
+    std::vector<FetchLimit> limits;
+    limits.reserve(f.named.size());
+    for (const FetchTarget& target : f.named) {
+      const FetchLimit& l =
+          limits.emplace_back(FetchLimit{partition_key(target.topic, target.partition), target.offset, target.max_bytes});
       const Small* const small = s.small.find(l.key);
-      if (!small || r.frame.first.time_ns < small->at.time_ns) continue;
+      if (!small || frames().request->frame.first.time_ns < small->at.time_ns) continue;
       if (l.offset == small->limit.offset && l.max_bytes <= small->limit.max_bytes) say(c, *small);
       s.small.erase(l.key);
     }
-    if (limits->partitions.empty()) return;
     if (s.asked.size() >= Conn::max_outstanding) s.asked.erase(s.asked.begin());
-    s.asked[r.serial] = {limits->partitions};
+    s.asked[f.serial] = {std::move(limits)};
   }
 
   void on_records(const RecordsSeen& seen) override {
@@ -99,7 +108,6 @@ class FetchTooSmall final : public Rule {
     });
   }
 
-  FetchLimitsReader& reader_ = desk_.shared<FetchLimitsReader>();
   Room room_{*this, "a connection's partitions"};
   ConnectionMap<State> states_;
   std::uint64_t need_ = 0;

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/fetch_limits.h"
+#include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
@@ -14,29 +14,32 @@ class FetchUnsatisfiable final : public Rule {
  public:
   using Rule::Rule;
 
-  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::begin_request); }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key != api_key::fetch) return;
-    const FetchLimits* const limits = reader_.of(c, r);
-    if (!limits) return sessions_.erase(c);
-    if (limits->session_epoch < 0 && each_is_enough(*limits)) return;
+    if (r.api_key == api_key::fetch && (!r.known || !r.header_whole)) sessions_.erase(c);
+  }
+
+  void on_fetch_asked(const FetchAsked& f) override {
+    const Conn& c = conn();
+    if (!f.whole) return sessions_.erase(c);
+    if (f.session_epoch < 0 && each_is_enough(f)) return;
     std::int64_t allowed = -1;  // -1: not known
-    std::size_t fetched = limits->partitions.size();
-    if (limits->session_epoch <= 0) {
-      if (limits->session_epoch == 0) sessions_.erase(c);
+    std::size_t fetched = f.named.size();
+    if (f.session_epoch <= 0) {
+      if (f.session_epoch == 0) sessions_.erase(c);
       Session full;
-      for (const FetchLimit& l : limits->partitions) put(full, l);
+      for (const FetchTarget& target : f.named) put(full, target);
       if (full.whole) allowed = full.sum;
-      if (limits->session_epoch == 0) sessions_[c] = std::move(full);
+      if (f.session_epoch == 0) sessions_[c] = std::move(full);
     } else if (Session* const s = sessions_.find(c); s && s->whole) {
-      for (const FetchLimit& l : limits->partitions) put(*s, l);
-      for (const PartitionKey& k : limits->forgotten) take(*s, k);
+      for (const FetchTarget& target : f.named) put(*s, target);
+      for (const PartitionRef& p : f.forgotten) take(*s, partition_key(p.topic, p.partition));
       fetched = s->limits.size();
       if (s->whole) allowed = s->sum;
     }
-    if (fetched == 0 || limits->min_bytes <= 0) return;
-    const std::int32_t min_bytes = effective_min_bytes(*limits);
+    if (fetched == 0 || f.min_bytes <= 0) return;
+    const std::int32_t min_bytes = effective_min_bytes(f);
     if (allowed < 0 || min_bytes <= allowed) return;
     hit({}, [&](Text& t) {
       t << "Fetch from " << who(c) << " waits for at least " << min_bytes << " bytes but allows only "
@@ -58,16 +61,15 @@ class FetchUnsatisfiable final : public Rule {
   };
 
   /// The broker lowers min_bytes to max_bytes (KafkaApis.handleFetchRequest).
-  [[nodiscard]] static std::int32_t effective_min_bytes(const FetchLimits& f) noexcept {
+  [[nodiscard]] static std::int32_t effective_min_bytes(const FetchAsked& f) noexcept {
     return f.max_bytes < 0 ? f.min_bytes : std::min(f.min_bytes, f.max_bytes);
   }
   /// Any one partition may bring all that is asked for: then no sum is needed.
-  [[nodiscard]] bool each_is_enough(const FetchLimits& f) const noexcept {
-    return f.partitions.size() <= room_.most() &&
-           std::ranges::all_of(f.partitions, [&](const FetchLimit& l) { return l.max_bytes >= effective_min_bytes(f); });
+  [[nodiscard]] static bool each_is_enough(const FetchAsked& f) noexcept {
+    return std::ranges::all_of(f.named, [&](const FetchTarget& t) { return t.max_bytes >= effective_min_bytes(f); });
   }
-  void put(Session& s, const FetchLimit& l) {
-    std::int32_t* const there = s.limits.get(l.key, room_);
+  void put(Session& s, const FetchTarget& l) {
+    std::int32_t* const there = s.limits.get(partition_key(l.topic, l.partition), room_);
     s.whole = s.whole && there;
     if (!there) return;
     s.sum += std::int64_t{l.max_bytes} - *there;
@@ -80,7 +82,6 @@ class FetchUnsatisfiable final : public Rule {
     s.limits.erase(k);
   }
 
-  FetchLimitsReader& reader_ = desk_.shared<FetchLimitsReader>();
   Room room_{*this, "a fetch session's partitions", 100'000};
   ConnectionMap<Session> sessions_;
 };

@@ -4,18 +4,18 @@
 #include <vector>
 
 #include "kparse/compress.h"
-#include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 #include "lint/flat_table.h"
 #include "lint/partition_counts.h"
 #include "lint/partitioners.h"
+#include "lint/reread.h"
 
 namespace kparse::lint::kp_key_split {
 namespace {
 
 constexpr RuleOption options[] = {{"split-min", 2, "keys", "keys sent to two partitions needed for a finding"}};
 
-// A second partitioner moves most keys, so a sample finds it. Sampled batches are opened a second time.
+// A second partitioner moves most keys, so a sample finds it.
 constexpr std::uint64_t all_batches_up_to = 4 << 20;  ///< Bytes.
 constexpr std::uint64_t then_one_batch_in = 61;
 constexpr std::size_t keys_per_topic = 2000, keys_in_all = 200'000;
@@ -53,7 +53,7 @@ class KeySplit final : public BatchRule {
     KeySink<decltype(on_key)> sink{{}, on_key};
     RecordOptions reading = desk_.options().records;
     reading.verify_crc = false;
-    read_records(facts.bytes, reading, scratch_, sink);
+    reread_records(facts, reading, scratch_, sink);
   }
 
  private:

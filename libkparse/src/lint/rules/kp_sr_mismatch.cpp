@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "kparse/record_walk.h"
 #include "kparse/value_decoder.h"
 #include "lint/batch_rule.h"
+#include "lint/reread.h"
 
 namespace kparse::lint::kp_sr_mismatch {
 namespace {
@@ -16,12 +16,11 @@ class SrMismatch final : public BatchRule {
     return all_if(desk_.options().records.values == nullptr);
   }
 
-  // The shared pass has no hook for each record, and a run without schemas should not pay for one.
   void end_batch(const RecordsSeen& field, const BatchFacts& facts, const Error& /*error*/) override {
     const RecordOptions& options = desk_.options().records;
     if (options.values == nullptr || !sound(facts.batch) || field.via == Via::snapshot) return;
     Sink sink{{}, *this, field};
-    read_records(facts.bytes, options, scratch_, sink);
+    reread_records(facts, options, scratch_, sink);
   }
 
  private:

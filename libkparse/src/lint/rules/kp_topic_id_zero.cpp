@@ -29,11 +29,9 @@ class TopicIdZero final : public Rule {
  public:
   TopicIdZero(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), programs_(interest()) {}
 
-  Hooks skips(Routine) const noexcept override { return all_hooks; }
-
-  void begin_request(const Conn& c, const Request& r) override {
+  void end_request(const Conn& c, const Request& r, const Error&) override {
+    if (frames().parts.data()) return;  // a routine body has none
     if (r.api_key < 0 || r.api_key > api_key::fetch || r.version < 13 || !r.known || !r.header_whole) return;
-    attend(c, Next::request);
     ZeroSink sink;
     (void)walk(programs_.require(*r.api->request, r.version), r.body, sink);
     if (sink.zeros == 0) return;
