@@ -31,10 +31,11 @@ struct Sleeper final : SideWork {
     --in_turn;
     return 1u << 20;
   }
-  void work(unsigned t) override {
+  bool work(unsigned t) override {
     EXPECT_EQ(std::exchange(owing[t], {}), std::this_thread::get_id());
     if (t == failing) throw std::bad_alloc();
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    return false;
   }
   unsigned affordable_threads() const noexcept override { return affordable; }
 };

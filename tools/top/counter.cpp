@@ -113,7 +113,6 @@ void Counter::on_records(const RecordsSeen& records) {
   if (records.records.empty()) return;
   BatchTally tally;
   read_records(records.records, record_options_, scratch_, tally);
-  scratch_.release();
   unreadable_batches_ += tally.unreadable;
   const Counts counts = records.via == Via::produce
                             ? Counts{.produced_bytes = records.records.size(), .produced_records = tally.records}

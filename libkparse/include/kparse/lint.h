@@ -181,6 +181,9 @@ class Linter final : public Observer {
   /// What KP-FETCH-STUCK found, by client and partition, in the order of finding. Empty if that rule is not selected.
   [[nodiscard]] const std::vector<StuckFetch>& stuck_fetches() const noexcept;
 
+  /// Whether any of the selected rules looks into record batches.
+  [[nodiscard]] bool opens_records() const noexcept;
+
   Wants wants() const noexcept override;
   void on_conversation(const ConversationInfo&) override;
   void begin_request(const ConversationInfo&, const Request&) override;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Work that comes up while packets are read, and needn't be done in their order: see turns.h.
+// Work that comes up while packets are read, and can be done beside the reading: see turns.h.
 #pragma once
 
 #include <cstddef>
@@ -14,8 +14,8 @@ class SideWork {
   virtual void begin_turn(unsigned thread) = 0;
   /// The bytes that were put aside in it.
   virtual std::size_t end_turn() = 0;
-  /// After the thread's turn, at the same time as the turns and the work of others.
-  virtual void work(unsigned thread) = 0;
+  /// After the thread's turn, at the same time as the turns and the work of others. True: it had to wait for them.
+  virtual bool work(unsigned thread) = 0;
   /// In a turn: for how many threads there is memory, by what the work took so far.
   [[nodiscard]] virtual unsigned affordable_threads() const noexcept = 0;
 

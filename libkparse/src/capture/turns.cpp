@@ -55,7 +55,7 @@ class Turns {
   struct Seat {
     const unsigned thread;
     std::uint64_t turn = 0;
-    bool waited = false;  ///< for this turn
+    bool waited = false;  ///< for this turn, or in the work before it
     std::vector<std::uint8_t> buffer = {};
     std::shared_ptr<SharedSource> source = {};  ///< to read ahead in
   };
@@ -64,7 +64,7 @@ class Turns {
     Seat seat{thread};
     for (bool more = true; more;) {
       seat.turn = drawn_++;
-      seat.waited = !reading_.is_at(seat.turn);
+      seat.waited |= !reading_.is_at(seat.turn);
       reading_.enter(seat.turn);
       if (seat.source) attempt([&] { seat.source->fetch(seat.turn, seat.buffer); });
       reading_.leave();
@@ -75,7 +75,7 @@ class Turns {
       if (more) attempt([&] { have_turn(seat); });
       stepping_.leave();
 
-      if (more) attempt([&] { side_.work(thread); });
+      if (more) attempt([&] { seat.waited = side_.work(thread); });
       if (thread < wanted_) continue;
       std::unique_lock lock(mutex_);
       changed_.wait(lock, [&] { return thread < wanted_ || wanted_ == 0; });

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "compress/codecs.h"
+#include "compress/decompressed_ahead.h"
 
 namespace kparse {
 
@@ -28,6 +29,7 @@ Decompressed decompress(Codec codec, Bytes in, Scratch& scratch, const Decompres
     result.error = truncated(0, 1, 0);
     return result;
   }
+  if (const Decompressed* const early = DecompressedAhead::find(codec, in, limits, header)) return *early;
   Scratch::Impl& impl = scratch.impl();
   Output out(impl.out, in.size(), limits);
   switch (codec) {

@@ -7,7 +7,7 @@ else()
   set_source_files_properties(src/compress/gzip_zlib.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 kparse_layer(compress
-  SOURCES compress.cpp framing.cpp ${gzip_sources} snappy.cpp snappy_write.cpp large_outputs.cpp lz4.cpp lz4_write.cpp xxh32.cpp zstd.cpp zstd_write.cpp
+  SOURCES compress.cpp decompressed_ahead.cpp framing.cpp ${gzip_sources} snappy.cpp snappy_write.cpp large_outputs.cpp lz4.cpp lz4_write.cpp xxh32.cpp zstd.cpp zstd_write.cpp
   USES wire
   LIBRARIES ${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD
 )

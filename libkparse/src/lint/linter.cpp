@@ -13,8 +13,10 @@ Linter::Linter(const LintOptions& options, const Cluster& cluster, FindingListen
     : impl_(std::make_unique<Impl>(options, cluster, listener)) {}
 Linter::~Linter() = default;
 
+bool Linter::opens_records() const noexcept { return impl_->rules_.any(lint::record_hooks); }
+
 RecordListener* Linter::record_listener() noexcept {
-  if (!impl_->rules_.any(lint::record_hooks)) return nullptr;
+  if (!opens_records()) return nullptr;
   impl_->records_lent_ = true;
   return &impl_->record_pass_;
 }
@@ -60,11 +62,12 @@ std::vector<Finding> Linter::findings_so_far() const {
   return copy->take();
 }
 
-Wants Linter::wants() const noexcept {
-  const Impl& i = *impl_;
+Wants Linter::wants() const noexcept { return impl_->wants_; }
+
+Wants Linter::Impl::wanted_events() const noexcept {
   Wants w = Wants::segments;
   const auto add = [&](Hook h, Wants what) {
-    if (i.wanted(h)) w = w | what;
+    if (wanted(h)) w = w | what;
   };
   add(Hook::on_group_call, Wants::groups);
   add(Hook::on_group_answer, Wants::groups);

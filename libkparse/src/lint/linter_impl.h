@@ -58,10 +58,12 @@ struct Linter::Impl final : lint::Desk {
     for (const std::string_view id : {"KP-APIV-HDR", "KP-TAGBUF"})
       if (const int n = lint::rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
     body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
+    wants_ = wanted_events();
   }
 
   const std::vector<Rule*>& list(Hook h) const noexcept { return rules_.of(h); }
   [[nodiscard]] bool wanted(Hook h) const noexcept { return !list(h).empty(); }
+  [[nodiscard]] Wants wanted_events() const noexcept;
 
   template <class F, class... A>
   [[gnu::always_inline]] void each(Hook h, F f, const A&... args) {
@@ -216,6 +218,7 @@ struct Linter::Impl final : lint::Desk {
   lint::Room room_for_waiting_{*this, "a connection's pending requests", Conn::max_outstanding};
   lint::BodyRules body_rules_;
   lint::Roster rules_;
+  Wants wants_ = Wants::basics;  ///< stays when a failure removes the rules: another thread may be asking
   lint::BodyPass body_pass_;
   lint::RecordPass record_pass_;
   bool failed_ = false;

@@ -12,7 +12,8 @@ Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::
                const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
                Observer& observer, const InterpreterOptions& interpreter_options, DialogShared& shared)
     : info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
-      interpreter_(info_, cluster, programs, observer, interpreter_options),
+      delayed_(shared.stages != nullptr ? std::make_unique<DelayedInfo>() : nullptr),
+      interpreter_(observed_info(), cluster, programs, observer, interpreter_options),
       connection_(options, static_cast<ConnectionHandler&>(*this)),
       coverage_(shared.coverage),
       shared_(shared),
@@ -23,12 +24,19 @@ Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::
   name_sides();
 }
 
-void Dialog::name_sides() noexcept {
+void Dialog::publish_info() {
+  if (!delayed_) return;
+  const DelayedInfo::Change change = delayed_->change_to(info_);
+  if (!shared_.stages->add(*this, change)) analyse(change);
+}
+
+void Dialog::name_sides() {
   const int client = std::max(info_.client_direction, 0);
   info_.client = address_[client];
   info_.server = address_[1 - client];
   info_.translated_client = translated_[client];
   info_.translated_server = translated_[1 - client];
+  publish_info();
 }
 
 void Dialog::set_addresses(std::array<std::string, 2> preferred, std::array<std::string, 2> translated) {
@@ -87,6 +95,7 @@ void Dialog::end(int direction, const Stamp& at) {
 bool Dialog::close(const Closed& closed, const capture::Conn& tcp) {
   order_.set_ending(true);
   if (gate_) gate_->finish(closed.at);
+  publish_tls();
   check_memory();
   connection_.finish(closed.at);
   check_memory();
@@ -107,8 +116,11 @@ inline void Dialog::note_time(const Frame& f) noexcept {
 
 inline void Dialog::deliver(const Request& r) {
   note_time(r.frame);
+  const bool proxy_leg = info_.proxy_leg;
   shared_.paths.request(leg_, info_, r);
-  interpreter_.on_request(r);
+  if (info_.proxy_leg != proxy_leg) [[unlikely]]
+    publish_info();
+  pass_on(r);
 }
 
 inline void Dialog::deliver(const Response& r) {
@@ -116,29 +128,31 @@ inline void Dialog::deliver(const Response& r) {
   shared_.paths.response(leg_, info_, r);
   if (r.serial == 0 && r.matched && shared_.listeners.size() < DialogShared::most_listeners) [[unlikely]]
     shared_.listeners.insert(std::string(info_.server));
-  interpreter_.on_response(r);
+  pass_on(r);
 }
 
 void Dialog::deliver(const Closed& closed) {
   shared_.paths.close(leg_, info_);
-  interpreter_.on_close(closed.at);
+  pass_on(closed);
 }
 
 void Dialog::deliver_queued(const Event& event) {
   std::visit([this](const auto& e) { deliver(e); }, event);
 }
 
+void Dialog::analyse_listed(const EventList::Entry& entry) {
+  std::visit([this](const auto& e) { analyse(e); }, entry.event);
+}
+
 void Dialog::on_oriented(int client_direction, bool guessed) {
   info_.role_guessed = guessed;
   info_.client_direction = client_direction;
   name_sides();
-  interpreter_.on_oriented(client_direction, guessed);
 }
 
-void Dialog::on_proxied(std::string_view client, Stamp at) {
-  proxied_ = client;
-  info_.proxied = proxied_;
-  interpreter_.on_proxied(client, at);
+void Dialog::on_proxied(std::string_view client, Stamp) {
+  info_.proxied = other_ends_.emplace_front(client);
+  publish_info();
 }
 
 void Dialog::on_request(const Request& r) {
@@ -172,6 +186,7 @@ void Dialog::on_other(Side s, std::string_view what, Stamp at) {
     (s == Side::client ? outer_->client : outer_->server).why =
         heard_client_ && s == Side::server ? TlsSealed::plainClient : TlsSealed::noHandshake;
     info_.tls = outer_.get();
+    publish_info();
   }
   coverage_.other_protocol(info_, what);
   emit(OtherProtocol{s, what, at});

@@ -12,15 +12,18 @@
 #include "kparse/interpreter.h"
 #include "kparse/prefetch.h"
 #include "pipeline/coverage.h"
+#include "pipeline/delayed_info.h"
 #include "pipeline/dialog_shared.h"
 #include "pipeline/event_order.h"
+#include "pipeline/later_stages.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::analysis {
 
 /// Owns what a connection needs: what opens its TLS, its framer and tracker, its interpreter, and its name. Sits
 /// between them so that the interpreter's observer sees client and server already told apart. While any connection holds
-/// data back, events go through the shared queue on their way to the interpreter.
+/// data back, events go through the shared queue on their way to the interpreter. With LaterStages, the analyse
+/// functions may run on another thread than the rest, and alone use the interpreter and the observer.
 class Dialog final : ConnectionHandler, InnerStreams {
  public:
   /// `slot`: of ConversationInfo. `ends`: "ip:port" of direction 0 and 1.
@@ -33,8 +36,9 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void set_kafka_port(int direction) noexcept { connection_.set_kafka_port(direction); }
   /// NAT shows the connection under several addresses. By direction: the preferred one, and another or "".
   void set_addresses(std::array<std::string, 2> preferred, std::array<std::string, 2> translated);
-  void syn_from(int direction) noexcept {
+  void syn_from(int direction) {
     info_.syn_seen = true;
+    publish_info();
     connection_.syn_from(direction);
   }
   void begin_missed(int direction) noexcept { connection_.begin_missed(direction); }
@@ -54,7 +58,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void prefetch(int direction, int step) const noexcept {
     if (step == 0) return prefetch_bytes<256>(this);
     connection_.prefetch(direction, step - 1);
-    interpreter_.prefetch(step - 1);
+    if (!delayed_) interpreter_.prefetch(step - 1);
   }
   /// The connection is over. False: its Closed event is in the queue, and it must live until that is delivered.
   [[nodiscard]] bool close(const Closed&, const capture::Conn&);
@@ -64,6 +68,8 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void end_wait();
   /// Hands an event from the queue to the interpreter.
   void deliver_queued(const Event&);
+  /// The same for one from LaterStages.
+  void analyse_listed(const EventList::Entry&);
 
  private:
   template <class E>
@@ -79,14 +85,36 @@ class Dialog final : ConnectionHandler, InnerStreams {
   }
   void deliver(const Request&);
   void deliver(const Response&);
-  void deliver(const SaslToken& t) { interpreter_.on_sasl(t); }
-  void deliver(const Gap& g) { interpreter_.on_gap(g); }
-  void deliver(const OtherProtocol& o) { interpreter_.on_other(o.from, o.what, o.at); }
-  void deliver(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
-  void deliver(const Unanswered& u) { interpreter_.on_unanswered(u.serial); }
-  void deliver(const Resync& r) { interpreter_.on_resync(r.from, r.skipped, r.at); }
-  void deliver(const SegmentSeen& s) { observer_.on_segment(info_, s); }
   void deliver(const Closed&);
+  void deliver(const auto& event) { pass_on(event); }
+  template <class E>
+  void pass_on(const E& event) {
+    if (delayed_) {
+      publish_tls();
+      if (shared_.stages->add(*this, event)) return;
+    }
+    analyse(event);
+  }
+  /// After each change to info_.
+  void publish_info();
+  /// After the gate has been at work, and before each event that it causes.
+  void publish_tls() {
+    if (info_.tls != nullptr) [[unlikely]]
+      publish_info();
+  }
+
+  [[nodiscard]] const ConversationInfo& observed_info() const noexcept { return delayed_ ? delayed_->info() : info_; }
+  void analyse(const Request& r) { interpreter_.on_request(r); }
+  void analyse(const Response& r) { interpreter_.on_response(r); }
+  void analyse(const SaslToken& t) { interpreter_.on_sasl(t); }
+  void analyse(const Gap& g) { interpreter_.on_gap(g); }
+  void analyse(const OtherProtocol& o) { interpreter_.on_other(o.from, o.what, o.at); }
+  void analyse(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
+  void analyse(const Unanswered& u) { interpreter_.on_unanswered(u.serial); }
+  void analyse(const Resync& r) { interpreter_.on_resync(r.from, r.skipped, r.at); }
+  void analyse(const SegmentSeen& s) { observer_.on_segment(observed_info(), s); }
+  void analyse(const Closed& c) { interpreter_.on_close(c.at); }
+  void analyse(const DelayedInfo::Change& c) { delayed_->apply(c); }
   void note_time(const Frame&) noexcept;
 
   /// After each call into connection_, which cannot throw. Observers may be half updated, so the whole run must end.
@@ -100,10 +128,11 @@ class Dialog final : ConnectionHandler, InnerStreams {
       move_wait(since);
   }
   void move_wait(const Stamp* since);
-  void name_sides() noexcept;
+  void name_sides();
   void through_gate(int direction, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now);
   TlsGate& gate();
-  void drop_gate() noexcept {
+  void drop_gate() {
+    publish_tls();
     if ((plain_ = gate_->plain())) gate_.reset();
   }
   void name_tls();
@@ -129,6 +158,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void inner_sealed(Stamp) override;
 
   ConversationInfo info_;
+  std::unique_ptr<DelayedInfo> delayed_;  ///< with LaterStages: what observers get in place of info_
   Interpreter interpreter_;
   Connection connection_;
   bool plain_ = false;  ///< what comes needs no gate
@@ -149,8 +179,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   EventOrder order_;
   std::string ends_[2];
   std::string_view address_[2], translated_[2];  ///< by direction, in ends_ or other_ends_
-  std::forward_list<std::string> other_ends_;
-  std::string proxied_;
+  std::forward_list<std::string> other_ends_;  ///< only grows, since a DelayedInfo may point to any
 };
 
 }  // namespace kparse::analysis

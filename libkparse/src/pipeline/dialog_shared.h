@@ -15,6 +15,8 @@
 
 namespace kparse::analysis {
 
+class LaterStages;
+
 struct DialogShared {
   static constexpr std::size_t most_listeners = 4096;
 
@@ -29,6 +31,7 @@ struct DialogShared {
   std::function<void(Dialog*, const Closed&)> on_closed;  ///< after a queued Closed event was delivered
   capture::Waits* waits = nullptr;
   capture::Waits::Owner* owner = nullptr;  ///< of the waits of dialogs, whose subject is the Dialog
+  LaterStages* stages = nullptr;           ///< null: events go to the observer at once
   std::int64_t last_message_ns = 0;
   Coverage& coverage;
   StreamFacts& facts;

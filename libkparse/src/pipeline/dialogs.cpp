@@ -14,7 +14,7 @@ namespace {
 class DialogTable final : public Dialogs, capture::Waits::Owner {
  public:
   DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
-              StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split)
+              StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages)
       : split_(split),
         follows_other_shards_(split != nullptr && options.split.shards > 1 && !options.filter.any()),
         ports_(options.ports),
@@ -22,6 +22,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
         cluster_(cluster),
         observer_(observer),
         shared_(coverage, facts) {
+    shared_.stages = stages;
     if (streams != nullptr) tap_.emplace(*streams, tls);
     connection_options_.trust_port = options.port_only;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
@@ -141,7 +142,9 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 
   void dispose(const Dialog* finished) {
     free_slots_.push_back(finished->info().slot);
-    slots_[free_slots_.back()].dialog.reset();
+    std::unique_ptr<Dialog>& dialog = slots_[free_slots_.back()].dialog;
+    if (shared_.stages != nullptr) shared_.stages->retire(std::move(dialog));
+    dialog.reset();
   }
   /// For a connection whose SYN was seen.
   void mark_kafka_port(const capture::Conn& c, Dialog& d) const {
@@ -176,8 +179,8 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 
 std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Cluster& cluster,
                                       Coverage& coverage, Observer& observer, StreamFacts& facts,
-                                      StreamListener* streams, const ConnectionSplit* split) {
-  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams, split);
+                                      StreamListener* streams, const ConnectionSplit* split, LaterStages* stages) {
+  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams, split, stages);
 }
 
 }  // namespace kparse::analysis

@@ -15,6 +15,8 @@
 
 namespace kparse::analysis {
 
+class LaterStages;
+
 /// A stream handler that emits the events of all connections to an observer, in capture order.
 class Dialogs : public capture::StreamHandler {
  public:
@@ -27,6 +29,7 @@ class Dialogs : public capture::StreamHandler {
 /// The arguments must outlive the result.
 [[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Cluster&, Coverage&, Observer&,
                                                     StreamFacts&, StreamListener* streams = nullptr,
-                                                    const ConnectionSplit* split = nullptr);
+                                                    const ConnectionSplit* split = nullptr,
+                                                    LaterStages* stages = nullptr);
 
 }  // namespace kparse::analysis

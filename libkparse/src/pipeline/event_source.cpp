@@ -8,6 +8,7 @@
 #include "pipeline/coverage.h"
 #include "pipeline/dialogs.h"
 #include "pipeline/filter.h"
+#include "pipeline/later_stages.h"
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
 #include "pipeline/secret_store.h"
@@ -24,9 +25,14 @@ struct EventSource::Pass {
                    ? std::make_unique<Filter>(source.options_, source.cluster_, observer)
                    : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
+        stages(selects && source.more_.in_stages
+                   ? std::make_unique<LaterStages>(filter ? std::nullopt : source.more_.opens)
+                   : nullptr),
         dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts,
-                             selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get())),
-        reading(source.options_, source.files_, *dialogs, tls, source.more_.side_work) {
+                             selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(),
+                             stages.get())),
+        reading(source.options_, source.files_, *dialogs, tls, stages.get()) {
+    if (stages) coverage.selection().before_lookups = [this] { stages->catch_up(); };
     if (split && split->by_host()) reading.keep_only([this](const capture::Segment& s) { return split->keeps(s); });
   }
 
@@ -35,6 +41,7 @@ struct EventSource::Pass {
   StreamFacts facts;
   std::unique_ptr<Filter> filter;
   std::unique_ptr<ConnectionSplit> split;
+  std::unique_ptr<LaterStages> stages;
   std::unique_ptr<Dialogs> dialogs;
   Reading reading;
 };
@@ -86,6 +93,7 @@ void EventSource::read_files() {
                 " cannot be read twice, so a topic id has no name until a Metadata response has named it");
   }
   if (status_.ok()) pass_->reading.read_files(true);
+  if (pass_->stages) pass_->stages->stop();
 }
 
 void EventSource::feed(const Packet& packet) {
@@ -111,6 +119,7 @@ void EventSource::complete(RunStats& stats) const {
 }
 
 RunStats EventSource::snapshot() const {
+  if (pass_->stages) pass_->stages->catch_up();
   RunStats stats = pass_->reading.stats(more_.source);
   complete(stats);
   return stats;

@@ -9,7 +9,6 @@
 #include <string>
 #include <vector>
 
-#include "capture/side_work.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/packet_source.h"
 #include "kparse/analysis/run_stats.h"
@@ -24,7 +23,10 @@ class SecretStore;
 struct EventOptions {
   /// For an observer that applies part of the selection itself: the options before that part was removed.
   const PipelineOptions* as_given = nullptr;
-  capture::SideWork* side_work = nullptr;          ///< What the observer has for other threads.
+  /// The observer and the Cluster may be used by other threads, one at a time, while the files are read further: see
+  /// LaterStages. The observer's wants() must not depend on its events.
+  bool in_stages = false;
+  std::optional<RecordOptions> opens = {};         ///< How it opens every record batch, if it does.
   bool needs_names = false;                        ///< It uses topic names while it reads, so `names_first` applies.
   bool reads_drafts = false;                       ///< It has a decoder for KIP-82 drafts.
   const PacketSource* source = nullptr;            ///< Where the packets of feed() come from.
@@ -45,6 +47,7 @@ class EventSource {
   /// The pipe that feed() is given packets from has paused: see pipe_pause_ns.
   void pause();
   void advance(std::int64_t time_ns);
+  /// Afterwards the observer has had all events so far, and no other thread uses it until the reading goes on.
   [[nodiscard]] RunStats snapshot() const;
   /// Whether events of the packets so far may still come. See capture::Waits.
   [[nodiscard]] bool holds_events() const noexcept;

@@ -146,6 +146,7 @@ void SelectionCheck::note_time(const Stamp& at) {
 
 void SelectionCheck::note_names(const Message* message, int version, Bytes body) {
   if (message == nullptr || !names_ || !(topic_.collecting() || group_.collecting())) return;
+  if (topic_.collecting() && before_lookups) before_lookups();
   names_->each(
       *message, version, body, [this](const TopicRef& topic) { note_topic(topic); },
       [this](std::string_view group) {

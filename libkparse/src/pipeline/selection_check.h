@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,6 +21,9 @@ class SelectionCheck {
  public:
   /// `options` and `cluster` must outlive this object.
   SelectionCheck(const PipelineOptions& options, const Cluster& cluster);
+
+  /// If set, request() and response() call it before they look up topic ids in the cluster.
+  std::function<void()> before_lookups;
 
   [[nodiscard]] const Criteria& criteria() const noexcept { return criteria_; }
   /// Whether a new connection is on one of the ports of --port.

@@ -95,11 +95,7 @@ struct RecordCounter::Sink : RecordSink {
     if (batch.control) seen.control_records += records;
     if (error) ++seen.batches_unread;
     if (batch.crc_checked && !batch.crc_valid) ++seen.crc_bad;
-    if (batch.codec != Codec::none) {
-      counter.largest_ = std::max(counter.largest_, batch.uncompressed);
-      counter.scratch_.release();
-      throw_if_no_memory(error);
-    }
+    if (batch.codec != Codec::none) throw_if_no_memory(error);
     if (batch.codec != Codec::none && batch.readable && !error) {
       seen.compressed_bytes += batch.payload.size();
       seen.uncompressed_bytes += batch.uncompressed;

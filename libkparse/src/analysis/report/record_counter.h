@@ -12,7 +12,7 @@
 
 namespace kparse::analysis::report {
 
-/// One per thread. Allocates nothing per record: a header name that was not in the record before costs a table lookup.
+/// Allocates nothing per record: a header name that was not in the record before costs a table lookup.
 class RecordCounter {
  public:
   /// `names`: what header names mean; must outlive the tables. Without `short_cuts`, for tests, neither a lone
@@ -29,12 +29,6 @@ class RecordCounter {
   /// count() of produced or fetched records that nobody else hears of. False: see read_lone_record(); count() is next.
   template <bool produced>
   [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
-  /// Before the first count().
-  void share(LargeOutputs& large) noexcept { scratch_.share(large); }
-  /// Uncompressed bytes of the largest compressed batch so far.
-  [[nodiscard]] std::uint64_t largest() const noexcept { return largest_; }
-  /// One that counts alike, for another thread.
-  [[nodiscard]] RecordCounter another() const { return {options_, names_, short_cuts_}; }
 
  private:
   template <bool shared>
@@ -48,7 +42,6 @@ class RecordCounter {
   const bool lone_;  ///< read_lone_record() may be tried
   Scratch scratch_;
   KeyBuilder key_;
-  std::uint64_t largest_ = 0;
   std::uint64_t record_ = 0;  ///< of the newest with headers
 };
 

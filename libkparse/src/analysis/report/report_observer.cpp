@@ -30,12 +30,9 @@ ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegiste
     : counter_(options, names, short_cuts) {}
 ReportObserver::~ReportObserver() = default;
 
-capture::SideWork& ReportObserver::put_records_aside() { return *(aside_ = std::make_unique<RecordsAside>(counter_)); }
-
 // Clients, servers and TLS are counted when a connection closes, so a snapshot closes copies of the open ones.
 void ReportObserver::snapshot(Summary& summary) const {
   Traffic& traffic = summary.traffic.emplace(data_.copy());
-  if (aside_) aside_->snapshot(traffic);
   ReportData open;
   KeyBuilder key;
   conversations_.each([&](std::uint64_t, ConversationState c) { close(c, c.connection->proxied, open, key); });
@@ -47,8 +44,7 @@ void ReportObserver::snapshot(Summary& summary) const {
 void ReportObserver::finish(Summary& summary) {
   conversations_.each([this](std::uint64_t, ConversationState& c) { close(c, {}, data_, key_); });
   conversations_.clear();
-  Traffic& traffic = summary.traffic.emplace(data_.take());
-  if (aside_) aside_->finish(traffic);
+  summary.traffic.emplace(data_.take());
 }
 
 [[gnu::always_inline]] inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
@@ -221,8 +217,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
 
 template <bool produced>
 [[gnu::always_inline]] inline bool ReportObserver::count_lone(Bytes records, const TopicRef& topic, LiveTopic* row) {
-  return row && !listener_ && records.size() < RecordsAside::least_plain &&
-         counter_.count_lone<produced>(records, topic, *row, data_.headers, data_.seen);
+  return row && !listener_ && counter_.count_lone<produced>(records, topic, *row, data_.headers, data_.seen);
 }
 
 void ReportObserver::on_records(const RecordsSeen& r) {
@@ -238,7 +233,6 @@ void ReportObserver::count_produced(const PartitionData& p, LiveTopic* row) {
 }
 
 void ReportObserver::count_records(const RecordsSeen& r, LiveTopic* row) {
-  if (aside_ && aside_->add(r)) return;
   if (!r.records.empty() || r.unread > 0) counter_.count(r, row, data_.headers, data_.seen, listener_);
   if (listener_) listener_->end_records();
   if (r.also) r.also->end_records();

@@ -11,7 +11,6 @@
 
 #include "analysis/report/conversation.h"
 #include "analysis/report/record_counter.h"
-#include "analysis/report/records_aside.h"
 #include "analysis/report/tables.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/connection_map.h"
@@ -28,12 +27,10 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
   ~ReportObserver() override;
 
-  /// Before the first event: `listener` hears of all records that are opened. Not with put_records_aside().
+  /// Before the first event: `listener` hears of all records that are opened.
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
-  /// Before the first event: batches may be opened by several threads. The numbers don't depend on it.
-  [[nodiscard]] capture::SideWork& put_records_aside();
 
-  /// The totals so far. They lack the records that put_records_aside() has not counted yet.
+  /// The totals so far.
   [[nodiscard]] const Seen& seen() const noexcept { return data_.seen; }
 
   void snapshot(Summary&) const override;
@@ -103,7 +100,6 @@ class ReportObserver final : public Analyzer, RoutineObserver {
 
   ReportData data_;
   RecordCounter counter_;
-  std::unique_ptr<RecordsAside> aside_;  ///< nullptr: one thread
   RecordListener* listener_ = nullptr;
   KeyBuilder key_;
   ConnectionMap<const ConversationInfo*> tls_;

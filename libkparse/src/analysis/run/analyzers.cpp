@@ -47,6 +47,12 @@ bool selects_messages(const FilterOptions& filter) noexcept {
   return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
 }
 
+/// The caller's code may share data with its other callbacks, so it must not run beside them.
+bool calls_back(const AnalyzerOptions& o, const PipelineOptions& pipeline) noexcept {
+  return !o.custom.empty() || !o.observers.empty() || o.finding_listener != nullptr || o.records.draft != nullptr ||
+         o.records.values != nullptr || pipeline.streams != nullptr;
+}
+
 Stamp last_packet(const RunStats& run) noexcept {
   Stamp end;
   for (std::size_t i = 0; i < run.inputs.size(); ++i) {
@@ -98,6 +104,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   event_options_.as_given = &pipeline;
   event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
   event_options_.reads_drafts = options.records.draft != nullptr;
+  event_options_.in_stages = threads && !calls_back(options, pipeline);
 
   // The order matters. Your own observers, linters and trace must know which field the records are in before the
   // report passes on its batches.
@@ -120,7 +127,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     add<trace::TraceObserver>(context_, what);
   }
   if (options.details) add<trace::TraceObserver>(context_, with_limits({.delays_only = true}, options.records));
-  if (options.report) add_report(options, threads);
+  if (options.report) add_report(options);
   // Likewise, the ends of a group's partitions are in messages that do not name the group.
   if (options.groups || options.details)
     add<groups::GroupObserver>(context_,
@@ -133,18 +140,15 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     incidents_ = &add<incidents::IncidentAnalyzer>(exchanges_, events_,
                                                    selects_messages(reading_.filter) || reading_.split.shards > 1);
   if (over_time) events_.add(closer_);
+  if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
+    event_options_.opens = options.records;
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
 }
 
-void Analyzers::add_report(const AnalyzerOptions& options, bool threads) {
+void Analyzers::add_report(const AnalyzerOptions& options) {
   auto& report = add<report::ReportObserver>(
       options.records, options.headers != nullptr ? *options.headers : report::no_register(), reading_.short_cuts);
-  // Lint and the timeline need all records in order, and the decoder of drafts is for one thread.
-  if (linter_) {
-    if (RecordListener* const listener = linter_->record_listener()) report.share_records(*listener);
-  } else if (threads && options.records.draft == nullptr && !options.timeline) {
-    event_options_.side_work = &report.put_records_aside();
-  }
+  if (RecordListener* const listener = linter_ ? linter_->record_listener() : nullptr) report.share_records(*listener);
   if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records);
   if (options.timeline) add<timeline::TimelineAnalyzer>(exchanges_, report.seen(), events_);
 }

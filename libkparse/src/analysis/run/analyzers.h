@@ -20,7 +20,7 @@ namespace kparse::analysis {
 
 class Analyzers {
  public:
-  /// `pipeline` and `cluster` must outlive this object. `threads`: batches may be counted by several threads.
+  /// `pipeline` and `cluster` must outlive this object. `threads`: several threads may read the files.
   Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool threads);
   Analyzers(const Analyzers&) = delete;
   Analyzers& operator=(const Analyzers&) = delete;
@@ -39,7 +39,7 @@ class Analyzers {
  private:
   template <class T, class... Arguments>
   T& add(Arguments&&... arguments);
-  void add_report(const AnalyzerOptions& options, bool threads);
+  void add_report(const AnalyzerOptions& options);
   [[nodiscard]] Summary begin_summary(RunStats run) const;
 
   PipelineOptions reading_;
