@@ -11,13 +11,13 @@ namespace kparse::analysis {
 Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1,
                const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
                Observer& observer, const InterpreterOptions& interpreter_options, DialogShared& shared)
-    : info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
-      delayed_(shared.stages != nullptr ? std::make_unique<DelayedInfo>() : nullptr),
+    : delayed_(shared.stages != nullptr ? std::make_unique<DelayedInfo>() : nullptr),
+      observer_(observer),
       interpreter_(observed_info(), cluster, programs, observer, interpreter_options),
+      info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
       connection_(options, static_cast<ConnectionHandler&>(*this)),
       coverage_(shared.coverage),
       shared_(shared),
-      observer_(observer),
       tls_(tls),
       ends_{std::move(end0), std::move(end1)},
       address_{ends_[0], ends_[1]} {

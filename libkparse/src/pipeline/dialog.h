@@ -157,9 +157,11 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void inner_foreign(int direction, Bytes, Stamp carried) override;
   void inner_sealed(Stamp) override;
 
-  ConversationInfo info_;
+  // These three share no cache line with what the reading writes for each message.
   std::unique_ptr<DelayedInfo> delayed_;  ///< with LaterStages: what observers get in place of info_
+  Observer& observer_;
   Interpreter interpreter_;
+  ConversationInfo info_;
   Connection connection_;
   bool plain_ = false;  ///< what comes needs no gate
   bool out_of_memory_ = false;
@@ -167,7 +169,6 @@ class Dialog final : ConnectionHandler, InnerStreams {
   ConnectionCoverage coverage_;
   bool named_ = false;  ///< observers have seen a message, so the addresses stay as they are
   DialogShared& shared_;
-  Observer& observer_;
   capture::Waits::Ticket wait_;
   PathFinder::Leg leg_;
   // From here on: not needed for each packet.

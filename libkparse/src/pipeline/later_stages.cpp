@@ -8,6 +8,7 @@
 
 #include "compress/decompressed_ahead.h"
 #include "kparse/api_key.h"
+#include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
 #include "pipeline/dialog.h"
 #include "session/routine_body.h"
@@ -15,8 +16,9 @@
 namespace kparse::analysis {
 namespace {
 
-constexpr std::size_t memory_of_all_lanes = 32U << 20;  // if they are more than two
+constexpr std::size_t memory_of_all_threads = 32U << 20;  // if they are more than two
 constexpr std::size_t memory_of_thread = 3U << 19;      // its piece of the file, its codecs and its spare buffers
+constexpr std::size_t entries_ahead = 4;  // of the analysis, to prefetch: another processor may have written them
 
 /// Reads the headers of a record set's batches, and decompresses those of magic 2.
 struct CompressedBatches : RecordSink {
@@ -42,15 +44,15 @@ bool read_records_body(const EventList::Entry& entry, RoutineBody& body) noexcep
 
 }  // namespace
 
-/// What one thread has for itself.
-struct alignas(64) LaterStages::Lane {
-  explicit Lane(const RecordOptions& options)
+/// The work that one turn leaves. It is used again when that is done.
+struct alignas(64) LaterStages::Job {
+  explicit Job(const RecordOptions& options)
       : ahead({.max_out = options.max_batch, .max_ratio = options.max_ratio}, options.lz4_header) {}
 
-  std::optional<std::uint64_t> turn;  ///< whose work is still to be done
+  std::uint64_t turn = 0;  ///< guarded by the mutex
+  bool ready = false;      ///< for the analysis; guarded by the mutex
   EventList list;
   DecompressedAhead ahead;
-  std::size_t decompressed = 0;  ///< bytes, for the turn before
   std::vector<std::unique_ptr<Dialog>> retired;
   RoutineBody body;
   Scratch unused;  ///< read_records() needs one
@@ -60,83 +62,110 @@ LaterStages::LaterStages(const std::optional<RecordOptions>& opens) : opens_(ope
 LaterStages::~LaterStages() = default;
 
 void LaterStages::retire(std::unique_ptr<Dialog> dialog) {
-  if (lane_ == nullptr) return;
+  if (job_ == nullptr) return;
   try {
-    lane_->retired.push_back(std::move(dialog));
+    job_->retired.push_back(std::move(dialog));
   } catch (const std::bad_alloc&) {
     catch_up();  // The lists still point to it.
   }
 }
 
 void LaterStages::catch_up() {
-  if (lane_ == nullptr) return;
-  analysing_.enter(turns_ - 1);
-  analyse(*lane_);
+  if (job_ == nullptr) return;
+  std::unique_lock lock(mutex_);
+  analysed_.wait(lock, [this] { return due_.front() == job_; });
+  analyse(*job_, lock);
+  job_->list.clear();
   if (failure_) std::rethrow_exception(failure_);
 }
 
 void LaterStages::stop() noexcept {
-  lane_ = nullptr;
+  job_ = nullptr;
   list_ = nullptr;
-  for (std::unique_ptr<Lane>& lane : lanes_) lane.reset();
+  idle_.clear();
+  jobs_.clear();
 }
 
 void LaterStages::begin_turn(unsigned thread) {
-  if (!lanes_[thread]) lanes_[thread] = std::make_unique<Lane>(opens_.value_or(RecordOptions()));
-  lane_ = lanes_[thread].get();
-  list_ = &lane_->list;
-  lane_->retired.clear();  // Here, because a dialog shares buffers with the others.
-  lane_->turn = turns_++;
+  {
+    const std::lock_guard lock(mutex_);
+    if (idle_.empty()) {
+      idle_.reserve(jobs_.size() + 1);  // so that work() cannot fail to put one back
+      idle_.push_back(jobs_.emplace_back(std::make_unique<Job>(opens_.value_or(RecordOptions()))).get());
+    }
+    job_ = unfinished_[thread] = due_.emplace_back(idle_.back());
+    idle_.pop_back();
+    job_->turn = turns_++;
+    job_->ready = false;
+  }
+  list_ = &job_->list;
+  // The output of a codec is held twice: in its scratch, and in the job.
+  largest_job_ = std::max(largest_job_, list_->bytes() + 2 * job_->ahead.bytes());
+  // Here, because frames and dialogs give their buffers back to the reading.
+  list_->clear();
+  job_->retired.clear();
+  job_->ahead.clear();
 }
 
-std::size_t LaterStages::end_turn() {
-  // The output of a codec is held twice: in its scratch, and in the lane.
-  largest_lane_ = std::max(largest_lane_, list_->bytes() + 2 * lane_->decompressed);
-  return list_->bytes();
-}
+std::size_t LaterStages::end_turn() { return list_->bytes(); }
 
 bool LaterStages::work(unsigned thread) {
-  Lane* const lane = lanes_[thread].get();
-  if (lane == nullptr || !lane->turn) return false;
-  const std::uint64_t turn = *std::exchange(lane->turn, std::nullopt);
-  decompress(*lane);
-  const bool waits = !analysing_.is_at(turn);
-  analysing_.enter(turn);
-  analyse(*lane);
-  const std::exception_ptr failure = failure_;
-  analysing_.leave();
-  if (failure) std::rethrow_exception(failure);
+  Job* const job = std::exchange(unfinished_[thread], nullptr);
+  if (job == nullptr) return false;
+  decompress(*job);
+
+  std::unique_lock lock(mutex_);
+  job->ready = true;
+  const std::uint64_t turn = job->turn;
+  if (due_.front() == job) {
+    while (!due_.empty() && due_.front()->ready) {
+      analyse(*due_.front(), lock);
+      idle_.push_back(due_.front());
+      due_.pop_front();
+      analysed_.notify_all();
+    }
+  }
+  // One list in reserve keeps the analysis busy. More would only take memory.
+  const auto near_enough = [&] { return due_.empty() || due_.front()->turn + 1 >= turn; };
+  const bool waits = !near_enough();
+  analysed_.wait(lock, near_enough);
+  if (failure_) std::rethrow_exception(failure_);
   return waits;
 }
 
 unsigned LaterStages::affordable_threads() const noexcept {
-  return std::max(2U, static_cast<unsigned>(memory_of_all_lanes / (memory_of_thread + largest_lane_)));
+  return std::max(2U, static_cast<unsigned>(memory_of_all_threads / (memory_of_thread + largest_job_)));
 }
 
 // Batches that this misses are decompressed when they are analysed.
-void LaterStages::decompress(Lane& lane) const noexcept try {
+void LaterStages::decompress(Job& job) const noexcept try {
   if (!opens_) return;
-  CompressedBatches batches{{}, lane.ahead};
-  for (const EventList::Entry& entry : lane.list.entries()) {
-    if (!batches.goes_on || !read_records_body(entry, lane.body)) continue;
-    for (const PartitionData& partition : lane.body.parts())
-      read_records(partition.records, {.verify_crc = false, .open = false}, lane.unused, batches);
+  CompressedBatches batches{{}, job.ahead};
+  for (const EventList::Entry& entry : job.list.entries()) {
+    if (!batches.goes_on || !read_records_body(entry, job.body)) continue;
+    for (const PartitionData& partition : job.body.parts())
+      read_records(partition.records, {.verify_crc = false, .open = false}, job.unused, batches);
   }
-  lane.decompressed = lane.ahead.bytes();
 } catch (const std::bad_alloc&) {
-  lane.ahead.clear();
+  job.ahead.clear();
 }
 
-void LaterStages::analyse(Lane& lane) noexcept {
+void LaterStages::analyse(Job& job, std::unique_lock<std::mutex>& lock) noexcept {
+  if (failure_) return;
+  lock.unlock();
+  std::exception_ptr failure;
   try {
-    const DecompressedAhead::InUse in_use(lane.ahead);
-    for (const EventList::Entry& entry : failure_ ? std::span<const EventList::Entry>() : lane.list.entries())
-      entry.dialog->analyse_listed(entry);
+    const DecompressedAhead::InUse in_use(job.ahead);
+    const std::span entries = job.list.entries();
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+      if (i + entries_ahead < entries.size()) prefetch_object(&entries[i + entries_ahead]);
+      entries[i].dialog->analyse_listed(entries[i]);
+    }
   } catch (...) {
-    failure_ = std::current_exception();
+    failure = std::current_exception();
   }
-  lane.ahead.clear();
-  lane.list.clear();
+  lock.lock();
+  failure_ = failure;
 }
 
 }  // namespace kparse::analysis

@@ -1,23 +1,27 @@
 // SPDX-License-Identifier: MIT
 // What follows the reading of packets, when several threads take turns at a capture (capture/turns.h):
 //
-//     thread 0   READ 0 | decompress 0 | ANALYSE 0          | READ 2 | decompress 2 | ANALYSE 2
-//     thread 1            READ 1 | decompress 1 |           | ANALYSE 1 | READ 3 | ...
+//     thread 0   READ 0 | decompress 0 | ANALYSE 0             | ANALYSE 1             | ANALYSE 2
+//     thread 1            READ 1 | decompress 1 | READ 2 | decompress 2 |  READ 3 | decompress 3
 //
 // A turn takes packets through TCP, TLS and framing, and lists the events. The same thread then decompresses their
-// batches, and gives them to the observer when all earlier lists have been given. The stages in capitals run on one
-// thread at a time and in capture order, so no result depends on the number of threads.
+// batches. Whoever completes the list that is due gives it to the observer, and after it all others that are ready. So
+// when the analysis is the slowest stage, it stays on one processor and never waits for a thread to wake up. The stages
+// in capitals run on one thread at a time and in capture order, so no result depends on the number of threads.
 #pragma once
 
 #include <array>
+#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <exception>
 #include <memory>
+#include <mutex>
 #include <optional>
+#include <vector>
 
 #include "capture/side_work.h"
-#include "capture/turnstile.h"
 #include "kparse/records.h"
 #include "pipeline/event_list.h"
 
@@ -54,18 +58,24 @@ class LaterStages final : public capture::SideWork {
   [[nodiscard]] unsigned affordable_threads() const noexcept override;
 
  private:
-  struct Lane;
-  void decompress(Lane& lane) const noexcept;
-  void analyse(Lane& lane) noexcept;
+  struct Job;
+  void decompress(Job& job) const noexcept;
+  /// For the first of `due_`. The lock is released meanwhile.
+  void analyse(Job& job, std::unique_lock<std::mutex>& lock) noexcept;
 
   const std::optional<RecordOptions> opens_;
-  std::array<std::unique_ptr<Lane>, most_threads> lanes_;
-  Lane* lane_ = nullptr;       ///< of the newest turn
-  EventList* list_ = nullptr;  ///< of that lane
+  std::vector<std::unique_ptr<Job>> jobs_;       ///< at most two more than there are threads
+  std::array<Job*, most_threads> unfinished_{};  ///< by thread: the job whose work() is still to come
+  Job* job_ = nullptr;                           ///< of the newest turn
+  EventList* list_ = nullptr;                    ///< of that job
   std::uint64_t turns_ = 0;
-  std::size_t largest_lane_ = 0;  ///< bytes
-  capture::Turnstile analysing_;
-  std::exception_ptr failure_;  ///< of the analysis, which then stops; guarded by `analysing_`
+  std::size_t largest_job_ = 0;                  ///< bytes
+
+  alignas(64) std::mutex mutex_;  ///< for the rest
+  std::condition_variable analysed_;
+  std::deque<Job*> due_;  ///< in capture order; the first stays while it is analysed
+  std::vector<Job*> idle_;
+  std::exception_ptr failure_;  ///< of the analysis, which then stops
 };
 
 }  // namespace kparse::analysis
