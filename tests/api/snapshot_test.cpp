@@ -141,7 +141,7 @@ TEST(Snapshot, FromProgressWithThreads) {
       with_threads += running_threads() > threads_before ? 1 : 0;
       Summary now;
       ASSERT_OK(pipeline.snapshot(now));
-      // Records that other threads are counting must be in it too.
+      // Messages that other threads are analysing must be in it whole.
       const std::uint64_t whole_copies = now.traffic->seen.requests / 23;
       EXPECT_GE(now.traffic->seen.records, 240 * whole_copies);
       EXPECT_LE(now.traffic->seen.records, 240 * (whole_copies + 1));

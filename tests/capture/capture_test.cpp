@@ -60,7 +60,7 @@ TEST(Capture, LooksAheadAmongManyConnections) {
       Recorder::on_data(c, d, offset, b, carried, now);
     }
   };
-  constexpr std::uint32_t connections = 2 * Lookahead::worth_from, rounds = 10;
+  constexpr std::uint32_t connections = 300, rounds = 10;
   const Pcapng ng;
   Raw files[] = {pcap_header(), ng.section() + ng.interface(1)};
   for (std::uint32_t n = 0; n < 2 * rounds * connections; ++n) {  // twice: the ports are used again

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 if(TARGET kparse_analysis_private)
-  kparse_test(pipeline_test SOURCES filter_test.cpp USES kparse_analysis_private)
+  kparse_test(pipeline_test SOURCES delayed_info_test.cpp filter_test.cpp USES kparse_analysis_private)
   kparse_script_test(pipeline_not_seen not_seen.py)
   kparse_script_test(pipeline_same_rows same_rows.py ${PROJECT_SOURCE_DIR}/samples/captures)
+  kparse_script_test(pipeline_same_with_threads same_with_threads.py ${PROJECT_SOURCE_DIR}/samples)
 endif()

@@ -15,13 +15,15 @@ import tempfile
 import time
 from pathlib import Path
 
-# A plain report takes turns on the capture. Every other command reads ahead on a second thread.
+# Analyses work in stages on all threads. Listings read ahead on a second thread.
 RUNS = [
     "report --format json whole.pcapng",
     "report --format json whole.pcapng.gz",
     "report --format json whole.pcapng other.pcapng",
     "report --format json -",
-    "report --lint --details --format json whole.pcapng",
+    "report --brief --format json whole.pcapng",
+    "report --details --format json whole.pcapng",
+    "report --topic topic-1 --topic absent --format json whole.pcapng",
     "records --format ndjson whole.pcapng.gz",
     "audit --target 4.0 whole.pcapng other.pcapng",
 ]

@@ -20,6 +20,7 @@ function(kparse_threaded program)
 endfunction()
 
 kparse_threaded(capture_source_test Turns.* Source.ReadingAheadChangesNothing Window.* Timeline.PipesAreReadOnce)
+kparse_threaded(api_test Snapshot.FromProgressWithThreads)
 kparse_threaded(c_test CInterface.*)
 kparse_threaded(compress_test LargeOutputs.ThreadsTakeTurnsInOne)
 kparse_threaded(key_log_file_test KeyLogFiles.*)

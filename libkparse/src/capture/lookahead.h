@@ -15,7 +15,7 @@ namespace kparse::capture {
 /// Changes no result: a wrong guess, which anybody can cause, costs what no guess does. Memory: up to 4 MiB.
 class Lookahead {
  public:
-  static constexpr std::size_t worth_from = 1024;  ///< connections; fewer stay in the cache
+  static constexpr std::size_t worth_from = 128;  ///< connections; fewer stay in the cache
 
   Lookahead(const Timeline& timeline, const TcpTable& tcp, StreamHandler& handler)
       : timeline_(timeline), tcp_(tcp), handler_(handler) {}

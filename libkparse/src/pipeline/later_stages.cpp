@@ -17,7 +17,7 @@ namespace kparse::analysis {
 namespace {
 
 constexpr std::size_t memory_of_all_threads = 32U << 20;  // if they are more than two
-constexpr std::size_t memory_of_thread = 3U << 19;      // its piece of the file, its codecs and its spare buffers
+constexpr std::size_t memory_of_thread = 3U << 19;        // its piece of the file, its codecs and its spare buffers
 constexpr std::size_t entries_ahead = 4;  // of the analysis, to prefetch: another processor may have written them
 
 /// Reads the headers of a record set's batches, and decompresses those of magic 2.

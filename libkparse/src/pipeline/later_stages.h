@@ -69,7 +69,7 @@ class LaterStages final : public capture::SideWork {
   Job* job_ = nullptr;                           ///< of the newest turn
   EventList* list_ = nullptr;                    ///< of that job
   std::uint64_t turns_ = 0;
-  std::size_t largest_job_ = 0;                  ///< bytes
+  std::size_t largest_job_ = 0;  ///< bytes
 
   alignas(64) std::mutex mutex_;  ///< for the rest
   std::condition_variable analysed_;
