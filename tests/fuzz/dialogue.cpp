@@ -74,7 +74,7 @@ struct Places final : analysis::RecordOut {
 std::string places(const Talk& talk, bool short_cuts) {
   Cluster cluster(1000);
   Places out;
-  analysis::RecordObserver observer(cluster, limits(), out, short_cuts, 1u << 12);
+  analysis::RecordObserver observer(cluster, limits(), out, 1u << 12);
   observe(talk, cluster, observer, short_cuts);
   return std::string(out.all.view());
 }
@@ -83,7 +83,7 @@ void list_records(const Talk& talk) {
   Cluster cluster(1000);
   static Paper paper;
   analysis::RecordJson json(paper, captures, BytesAs::text, false);
-  analysis::RecordObserver observer(cluster, limits(), json, true, 1u << 16);
+  analysis::RecordObserver observer(cluster, limits(), json, 1u << 16);
   observe(talk, cluster, observer);
   analysis::RecordText text(paper, BytesAs::text, plain, false);
   analysis::RecordObserver again(cluster, limits(), text);

@@ -88,6 +88,16 @@ TEST(LintLimits, ATableOfARule) {
   EXPECT_EQ(throttled(10'003), "KP-THROTTLE/clients of an API 10000 3\n");
 }
 
+TEST(LintLimits, AFetchWithMorePartitionsThanItsEventLists) {
+  for (const std::string rule : {"KP-FETCH-TOO-SMALL", "KP-FETCH-UNSATISFIABLE"}) {
+    Told t(rule);
+    const ConversationInfo c = t.connection("10.0.0.1:5000");
+    t.request(c, 1, [&] { t.linter.on_fetch_asked({.whole = true, .left_out = 3}); });
+    t.close(c);
+    EXPECT_EQ(t.finish(), rule + "/a Fetch request's partitions 65536 3\n");
+  }
+}
+
 std::string joined(int groups, int connections) {
   Told t("KP-JOIN-LOOP");
   for (int n = 0; n < connections; ++n) {

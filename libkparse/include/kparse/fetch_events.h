@@ -2,6 +2,7 @@
 // Fetch sessions (KIP-227) rebuilt: what an incremental fetch really asks for, and what came of it.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <span>
 #include <string_view>
@@ -33,7 +34,10 @@ struct FetchAsked {
   /// before the capture (or was too many): then only `named` is known.
   const FetchSession* session = nullptr;
   std::int32_t max_bytes = -1;               ///< of the whole response; -1: the version has no such limit
-  bool whole = false;                        ///< the request was read to its end, and the two lists lack nothing
+  bool whole = false;                        ///< the request was captured and read to its end
+  std::uint64_t left_out = 0;                ///< partitions that `named` and `forgotten` had no room for
+
+  static constexpr std::size_t max_listed = 65'536;  ///< partitions in each of the two lists
 };
 [[nodiscard]] std::string_view name_of(FetchAsked::Kind) noexcept;
 

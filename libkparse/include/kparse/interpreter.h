@@ -38,7 +38,8 @@ struct InterpreterOptions {
 /// One per connection; give it to a Connection as its handler. Everything it holds must outlive it. Not thread-safe.
 /// Memory: what a request's answer needs to know of it (group, wait), for at most 4096 requests; the tail of the
 /// snapshot that is being fetched, at most 16 MiB. Allocates nothing per frame after warm-up. For what an observer wants
-/// beside the basics: copies of requests that wait for their answer (at most 512, together 4 MiB), and what Cluster keeps.
+/// beside the basics: copies of requests that wait for their answer (at most 512, together 4 MiB, and up to three
+/// times as much for the decoded partitions of Fetch requests), and what Cluster keeps.
 /// A body that can't be read to its end gives the events up to there; end_* has the error.
 /// std::bad_alloc, its own or the observer's, passes to the caller. If that is not a Connection, call on_failure() then,
 /// and nothing else but on_close(). The Cluster and the programs stay usable for other connections.

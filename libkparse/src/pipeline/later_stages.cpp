@@ -101,7 +101,7 @@ void LaterStages::begin_turn(unsigned thread) {
   list_ = &job_->list;
   // The output of a codec is held twice: in its scratch, and in the job.
   largest_job_ = std::max(largest_job_, list_->bytes() + 2 * job_->ahead.bytes());
-  // Here, because frames and dialogs give their buffers back to the reading.
+  // Cleared here, so that freed buffers return to the reading thread's pool.
   list_->clear();
   job_->retired.clear();
   job_->ahead.clear();

@@ -60,7 +60,7 @@ class LaterStages final : public capture::SideWork {
  private:
   struct Job;
   void decompress(Job& job) const noexcept;
-  /// For the first of `due_`. The lock is released meanwhile.
+  /// Gives the events of `job`, which is the first of `due_`, to the observer. The lock is released meanwhile.
   void analyse(Job& job, std::unique_lock<std::mutex>& lock) noexcept;
 
   const std::optional<RecordOptions> opens_;
@@ -71,7 +71,7 @@ class LaterStages final : public capture::SideWork {
   std::uint64_t turns_ = 0;
   std::size_t largest_job_ = 0;  ///< bytes
 
-  alignas(64) std::mutex mutex_;  ///< for the rest
+  alignas(64) std::mutex mutex_;  ///< guards the members below
   std::condition_variable analysed_;
   std::deque<Job*> due_;  ///< in capture order; the first stays while it is analysed
   std::vector<Job*> idle_;

@@ -121,18 +121,15 @@ void DetailReader::fetch_asked(const Request& r, const RoutineBody* routine) {
   const std::uint64_t left_out = f.left_out();
   FetchRequestSink sink(cluster_, f);
   if (routine) sink.take(*routine);
-  const bool readable = (routine || !walk_body(*r.api->request, r.version, r.body, sink)) && r.frame.whole();
+  f.asked.whole = (routine || !walk_body(*r.api->request, r.version, r.body, sink)) && r.frame.whole();
   sink.finish(r.version);
   f.asked.serial = r.serial;
-  f.asked.whole = readable && f.left_out() == left_out;
-  if (KeptRequest* const kept = requests_.put(r)) {
-    keep_fetch(f.asked, r.body, *kept);
-    kept->whole = readable;
-  }
+  f.asked.left_out = f.left_out() - left_out;
+  if (KeptRequest* const kept = requests_.put(r)) keep_fetch(f.asked, r.body, *kept);
   FetchSessions& sessions = cluster_.state().sessions;
   if (f.asked.kind == FetchAsked::Kind::incremental) {
     // A request that can't be read to its end may have changed more than is known.
-    if (!readable) {
+    if (!f.asked.whole) {
       sessions.close(info_.server, f.asked.session_id);
     } else {
       f.asked.session = sessions.follow(info_.server, f.asked);
@@ -147,7 +144,7 @@ void DetailReader::fetch_answer(const Response& r, const KeptRequest* asked, con
   FetchSessions& sessions = cluster_.state().sessions;
   FetchAnswered known;
   if (asked) {
-    known.asked_known = asked->whole;
+    known.asked_known = asked->fetch.whole;
     known.asked = asked->fetch.kind;
     known.asked_session_id = asked->fetch.session_id;
     known.asked_session_epoch = asked->fetch.session_epoch;

@@ -15,8 +15,8 @@ struct FetchFacts {
   [[nodiscard]] std::uint64_t left_out() const noexcept { return named.left_out() + forgotten.left_out(); }
 
   FetchAsked asked;
-  Listing<FetchTarget> named;
-  Listing<PartitionRef> forgotten;
+  Listing<FetchTarget, FetchAsked::max_listed> named;
+  Listing<PartitionRef, FetchAsked::max_listed> forgotten;
 };
 
 class FetchRequestSink : public Sink {

@@ -21,13 +21,13 @@ struct KeptRequest {
   std::int32_t number = 0;  ///< free for whoever keeps it
   Stamp first, completed;
   std::vector<std::uint8_t> body;
-  /// Of a Fetch: what was read from `body`. Its own lists are not kept, and topics are as on the wire.
+  /// Of a Fetch: its fields, with `rack`, `named` and `forgotten` empty. `targets` replaces `named` and points into `body`.
   FetchAsked fetch;
   std::vector<FetchTarget> targets;
 };
 
-/// Of one connection, at most `max_requests`, together at most `max_bytes`; then the oldest make room. Reuses its
-/// memory.
+/// Of one connection, at most `max_requests`, whose bodies are together at most `max_bytes`; then the oldest make room.
+/// The targets of a Fetch take up to three times as much as its body. Reuses its memory.
 class KeptRequests {
  public:
   static constexpr std::size_t max_requests = 512;

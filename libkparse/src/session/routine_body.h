@@ -43,13 +43,13 @@ struct RoutineBody {
 
   std::string_view transactional_id;
   std::int16_t acks = 0;
-  FetchAsked fetch;             ///< of a Fetch request: its single fields
+  FetchAsked fetch;             ///< of a Fetch request: the fields that are not lists
   std::int32_t session_id = 0;  ///< of a Fetch response
   bool has_aborted = false;     ///< a Fetch response lists aborted transactions, which are not kept here
   std::size_t count = 0, broker_count = 0;
   std::array<PartitionData, max_parts> room;
-  std::array<Asked, max_parts> asked;      ///< beside parts()
-  std::array<Fetched, max_parts> fetched;  ///< beside parts()
+  std::array<Asked, max_parts> asked;      ///< same index as parts()
+  std::array<Fetched, max_parts> fetched;  ///< same index as parts()
   std::array<BrokerSeen, max_brokers> broker_room{};
 };
 

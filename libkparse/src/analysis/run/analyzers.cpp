@@ -47,10 +47,10 @@ bool selects_messages(const FilterOptions& filter) noexcept {
   return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
 }
 
-/// The caller's code may share data with its other callbacks, so it must not run beside them.
-bool calls_back(const AnalyzerOptions& o, const PipelineOptions& pipeline) noexcept {
+/// The analysis runs beside callbacks such as on_progress, so it must not touch the caller's code or data.
+bool shares_with_caller(const AnalyzerOptions& o, const PipelineOptions& pipeline) noexcept {
   return !o.custom.empty() || !o.observers.empty() || o.finding_listener != nullptr || o.records.draft != nullptr ||
-         o.records.values != nullptr || pipeline.streams != nullptr;
+         o.records.values != nullptr || pipeline.streams != nullptr || pipeline.cluster != nullptr;
 }
 
 Stamp last_packet(const RunStats& run) noexcept {
@@ -104,7 +104,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   event_options_.as_given = &pipeline;
   event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
   event_options_.reads_drafts = options.records.draft != nullptr;
-  event_options_.in_stages = threads && !calls_back(options, pipeline);
+  event_options_.in_stages = threads && !shares_with_caller(options, pipeline);
 
   // The order matters. Your own observers, linters and trace must know which field the records are in before the
   // report passes on its batches.

@@ -24,6 +24,7 @@ class FetchTooSmall final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::end_records); }
 
   void on_fetch_asked(const FetchAsked& f) override {
+    room_in_request_.leave_out(f.left_out);
     if (!f.whole || f.named.empty()) return;
     const Conn& c = conn();
     State& s = states_[c];
@@ -108,6 +109,7 @@ class FetchTooSmall final : public Rule {
     });
   }
 
+  Room room_in_request_{*this, "a Fetch request's partitions", FetchAsked::max_listed};
   Room room_{*this, "a connection's partitions"};
   ConnectionMap<State> states_;
   std::uint64_t need_ = 0;

@@ -22,7 +22,8 @@ class FetchUnsatisfiable final : public Rule {
 
   void on_fetch_asked(const FetchAsked& f) override {
     const Conn& c = conn();
-    if (!f.whole) return sessions_.erase(c);
+    room_in_request_.leave_out(f.left_out);
+    if (!f.whole || f.left_out > 0) return sessions_.erase(c);
     if (f.session_epoch < 0 && each_is_enough(f)) return;
     std::int64_t allowed = -1;  // -1: not known
     std::size_t fetched = f.named.size();
@@ -82,6 +83,7 @@ class FetchUnsatisfiable final : public Rule {
     s.limits.erase(k);
   }
 
+  Room room_in_request_{*this, "a Fetch request's partitions", FetchAsked::max_listed};
   Room room_{*this, "a fetch session's partitions", 100'000};
   ConnectionMap<Session> sessions_;
 };

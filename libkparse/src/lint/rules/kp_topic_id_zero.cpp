@@ -30,7 +30,7 @@ class TopicIdZero final : public Rule {
   TopicIdZero(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), programs_(interest()) {}
 
   void end_request(const Conn& c, const Request& r, const Error&) override {
-    if (frames().parts.data()) return;  // a routine body has none
+    if (frames().parts.data()) return;  // a routine body has no zero topic id
     if (r.api_key < 0 || r.api_key > api_key::fetch || r.version < 13 || !r.known || !r.header_whole) return;
     ZeroSink sink;
     (void)walk(programs_.require(*r.api->request, r.version), r.body, sink);
