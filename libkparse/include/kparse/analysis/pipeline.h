@@ -49,7 +49,7 @@ struct AnalyzerOptions {
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after
 /// out_of_memory or bad_filter, every call returns an error. A bad_argument leaves it as it was. It is not thread-safe;
-/// separate pipelines share nothing. Memory is bounded, except that 5 to 11 KiB are kept for each open connection.
+/// separate pipelines share nothing. Memory is bounded, except that 5 to 14 KiB are kept for each open connection.
 class Pipeline {
  public:
   /// Copies the options. If that fails, the first call returns the error.
