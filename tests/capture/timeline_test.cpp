@@ -160,6 +160,20 @@ TEST(Timeline, StopEndsTheReadingWithoutDamage) {
   EXPECT_FALSE(t.files()[0].damage);
 }
 
+TEST(Timeline, AFileOpenedAfterTheStopIsNotCalledEmpty) {
+  Folder f;
+  const std::atomic<bool> stop{true};
+  TimelineOptions o;
+  o.stop = &stop;
+  const std::string name = f.write("a", pcap({packet(0, 10)}));
+  for (const auto& names : {std::vector{name}, std::vector{name, f.write("b", pcap({packet(1, 20)}))}}) {
+    Timeline t(names, o);
+    t.open();
+    EXPECT_EQ(t.next(), nullptr);
+    for (const FileInfo& file : t.files()) EXPECT_EQ(file.error, "");
+  }
+}
+
 TEST(Timeline, SecretsOfAllFiles) {
   Folder f;
   const Pcapng ng;

@@ -16,9 +16,14 @@ Source::Source(std::string name, std::uint32_t number, const std::atomic<bool>* 
 bool Source::open() {
   info_.error = raw_.open();
   if (!info_.error.empty()) return false;
+  // After a stop, any file seems to end where the reading did.
+  const auto fail = [this] {
+    if (stop_ != nullptr && stop_->load(std::memory_order_relaxed)) info_.error.clear();
+    return false;
+  };
   unwrapped_ = std::make_unique<UnpackedInput>(raw_, archive_limits_);
   info_.error = unwrapped_->error();
-  if (!info_.error.empty()) return false;
+  if (!info_.error.empty()) return fail();
   // What can't be opened again is read to its end by this one, also where it was meant for a first look.
   window_ = std::make_unique<Window>(unwrapped_->bytes(), raw_.regular() ? read_size_ : Window::large_read);
   OpenReader r = open_reader(*window_);
@@ -26,7 +31,7 @@ bool Source::open() {
   info_.error = std::move(r.error);
   info_.format = std::move(r.format);
   if (!info_.format.empty()) info_.format += unwrapped_->suffix();
-  return reader_ != nullptr;
+  return reader_ != nullptr || fail();
 }
 
 bool Source::next_of_another(Packet& p) {

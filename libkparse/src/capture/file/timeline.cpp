@@ -54,7 +54,8 @@ void Timeline::peek(Input& in) {
   FileInfo& info = files_[in.number];
   auto s = std::make_unique<Source>(info.name, in.number, options_.stop, small, options_.archive_limits);
   s->set_on_wait(options_.on_wait);
-  const bool packet = s->open() && s->next(in.head);
+  const bool opened = s->open();
+  const bool packet = opened && s->next(in.head);
   if (packet) {
     in.first_time = in.head.stamp.time_ns;
     if (s->regular()) {
@@ -66,7 +67,7 @@ void Timeline::peek(Input& in) {
     in.source = std::move(s);
   } else {
     info = s->info();
-    for (const Secret& x : info.error.empty() ? s->secrets() : std::vector<Secret>()) secrets_.push_back(x);
+    for (const Secret& x : opened && info.error.empty() ? s->secrets() : std::vector<Secret>()) secrets_.push_back(x);
   }
 }
 
