@@ -333,8 +333,8 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (bomb, 2_500, 64, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))
-WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "behind holes",
-            "bytes behind the holes of one direction": "behind holes"}  # of every command, once
+WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "out-of-order TCP",
+            "bytes behind the holes of one direction": "out-of-order TCP"}  # of every command, once
 WRITERS = (["decrypt", "-o", os.devnull], ["extract", "--from", "1", "-o", os.devnull])  # tried for these warnings only
 
 
