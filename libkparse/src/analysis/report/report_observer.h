@@ -27,7 +27,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
   ~ReportObserver() override;
 
-  /// Before the first event: `listener` hears of all records that are opened.
+  /// Before the first event: `listener` receives all records that are opened.
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
 
   /// The totals so far.
