@@ -317,7 +317,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (refused_connections, 70_000, 80, 200_000, "closed connections"),
          (connections, 12_000, 128, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
-         (syn_flood, 80_000, 416, 1_000_000, "connections without data"),
+         (syn_flood, 80_000, 440, 1_000_000, "connections without data"),  # with threads, 10 MiB are DelayedInfo
          (topics, 40_000, 128, 2**20, "topics"),
          (topic_ids, 40_000, 64, 2**20, None),
          (header_names, 40_000, 64, 1_000_000, "header names by topic"),

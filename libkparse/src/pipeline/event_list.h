@@ -20,7 +20,8 @@ namespace kparse::analysis {
 /// Owns the bytes that its events refer to, and keeps its memory from one use to the next. Not thread-safe.
 class EventList {
  public:
-  static constexpr std::size_t max_entries = 16384;
+  /// A piece of ordinary traffic with small messages has about 3,000 events.
+  static constexpr std::size_t max_entries = 4096;
   static constexpr std::size_t max_copied = 2U << 20;  ///< bytes
   static constexpr std::size_t max_kept = 4U << 20;    ///< bytes of frames whose buffers were taken over
 
@@ -33,7 +34,11 @@ class EventList {
         event;
   };
 
-  EventList() { copies_.reserve(max_copied); }
+  /// Reserved pages take no memory until they are used, and growing would leave the smaller buffers on the heap.
+  EventList() {
+    entries_.reserve(max_entries);
+    copies_.reserve(max_copied);
+  }
 
   /// False: there is no room for it.
   template <class E>

@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::size_t memory_of_all_threads = 32U << 20;  // if they are more than two
 constexpr std::size_t memory_of_thread = 3U << 19;        // its piece of the file, its codecs and its spare buffers
+constexpr std::size_t max_retired = 256;                  // dialogs in one job, of a few kilobytes each
 constexpr std::size_t entries_ahead = 4;  // of the analysis, to prefetch: another processor may have written them
 
 /// Reads the headers of a record set's batches, and decompresses those of magic 2.
@@ -47,7 +48,9 @@ bool read_records_body(const EventList::Entry& entry, RoutineBody& body) noexcep
 /// The work that one turn leaves. It is used again when that is done.
 struct alignas(64) LaterStages::Job {
   explicit Job(const RecordOptions& options)
-      : ahead({.max_out = options.max_batch, .max_ratio = options.max_ratio}, options.lz4_header) {}
+      : ahead({.max_out = options.max_batch, .max_ratio = options.max_ratio}, options.lz4_header) {
+    retired.reserve(max_retired);
+  }
 
   std::uint64_t turn = 0;  ///< guarded by the mutex
   bool ready = false;      ///< for the analysis; guarded by the mutex
@@ -63,11 +66,8 @@ LaterStages::~LaterStages() = default;
 
 void LaterStages::retire(std::unique_ptr<Dialog> dialog) {
   if (job_ == nullptr) return;
-  try {
-    job_->retired.push_back(std::move(dialog));
-  } catch (const std::bad_alloc&) {
-    catch_up();  // The lists still point to it.
-  }
+  job_->retired.push_back(std::move(dialog));
+  if (job_->retired.size() == max_retired) catch_up();
 }
 
 void LaterStages::catch_up() {
@@ -76,6 +76,7 @@ void LaterStages::catch_up() {
   analysed_.wait(lock, [this] { return due_.front() == job_; });
   analyse(*job_, lock);
   job_->list.clear();
+  job_->retired.clear();
   if (failure_) std::rethrow_exception(failure_);
 }
 
