@@ -11,12 +11,14 @@ import unittest
 
 import duckdb
 
+import dask
 import kparse
 import kparse.distributed
 from kparse.distributed._cluster import connected
 from python_case import CLUSTER, PLACES, SHARED, PythonCase, causes, split_by_host
 
 KEY = 'client, server, via, topic, partition, "offset", time_ns, key, value'
+PATIENCE_S = 120
 
 
 class Distributed(PythonCase):
@@ -51,8 +53,8 @@ class Distributed(PythonCase):
                 os.kill(self.client.run(os.getpid, workers=[busy])[busy], signal.SIGKILL)
                 self.killed = True
 
-        self.client.wait_for_workers(2)
-        self.addCleanup(self.client.wait_for_workers, 2)
+        self.client.wait_for_workers(2, timeout=PATIENCE_S)
+        self.addCleanup(self.client.wait_for_workers, 2, timeout=PATIENCE_S)
         return progress
 
     def test_hosts_are_found(self):
@@ -120,6 +122,13 @@ class Distributed(PythonCase):
             kparse.distributed.export(self.captures, out, client=self.client, overwrite=True, schemas="missing")
         self.assert_exported(out)
         self.assertTrue((out / "part-list.csv").exists() and (out / "_SUCCESS").exists())
+
+    def test_local_worker_returns_however_long_its_restart_takes(self):
+        with dask.config.set({"distributed.deploy.lost-worker-timeout": "1ms"}), connected(None, 1) as client:
+            (killed,) = client.run(os.getpid).values()
+            os.kill(killed, signal.SIGKILL)
+            self.assertNotEqual(client.submit(os.getpid, pure=False).result(timeout=PATIENCE_S), killed)
+            self.assertEqual(len(client.cluster.workers), 1)
 
     def test_errors(self):
         with self.assertRaisesRegex(kparse.InputError, "missing.pcap") as caught:

@@ -33,7 +33,12 @@ def connected(client: Any, workers: int | None) -> Iterator[Any]:
         with dask.Client(client, set_as_default=False) as own:
             yield own
     else:
+        from dask import config
+
         with (
+            # By default, Dask gives up a worker for good if it is absent 15 s after a crash: its restart was slow, or
+            # it has just crashed again. Without any worker, a job would wait forever.
+            config.set({"distributed.deploy.lost-worker-timeout": "365d"}),
             dask.LocalCluster(
                 n_workers=workers or os.cpu_count(),
                 threads_per_worker=1,
