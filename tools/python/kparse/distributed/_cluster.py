@@ -23,6 +23,21 @@ def _import_dask() -> Any:
     return distributed
 
 
+def _local_cluster_class() -> Any:
+    """A LocalCluster that always waits for a crashed worker to restart.
+
+    Its base class, SpecCluster, drops a worker that is absent 15 s after a crash, because its restart is slow or it has
+    crashed again. A job without workers would wait forever. The setting for that delay affects the whole process.
+    """
+    dask = _import_dask()
+
+    class PatientCluster(dask.LocalCluster):  # type: ignore[name-defined,misc]
+        def _update_worker_status(self, op: str, msg: Any) -> None:
+            super(dask.SpecCluster, self)._update_worker_status(op, msg)
+
+    return PatientCluster
+
+
 @contextmanager
 def connected(client: Any, workers: int | None) -> Iterator[Any]:
     """`client` is a Dask client, a scheduler's address or cluster, or None for a cluster on this machine."""
@@ -33,13 +48,8 @@ def connected(client: Any, workers: int | None) -> Iterator[Any]:
         with dask.Client(client, set_as_default=False) as own:
             yield own
     else:
-        from dask import config
-
         with (
-            # By default, Dask gives up a worker for good if it is absent 15 s after a crash: its restart was slow, or
-            # it has just crashed again. Without any worker, a job would wait forever.
-            config.set({"distributed.deploy.lost-worker-timeout": "365d"}),
-            dask.LocalCluster(
+            _local_cluster_class()(
                 n_workers=workers or os.cpu_count(),
                 threads_per_worker=1,
                 host="127.0.0.1",
