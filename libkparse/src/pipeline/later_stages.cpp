@@ -49,7 +49,7 @@ bool read_records_body(const EventList::Entry& entry, RoutineBody& body) noexcep
 struct alignas(64) LaterStages::Job {
   explicit Job(const RecordOptions& options)
       : ahead({.max_out = options.max_batch, .max_ratio = options.max_ratio}, options.lz4_header) {
-    retired.reserve(max_retired);
+    retired.reserve(max_retired);  // so that retire() cannot fail to keep a dialog that a list points to
   }
 
   std::uint64_t turn = 0;  ///< guarded by the mutex

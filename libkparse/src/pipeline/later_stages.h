@@ -45,7 +45,7 @@ class LaterStages final : public capture::SideWork {
     catch_up();
     return list_->add(dialog, event);
   }
-  /// Destroys a dialog once its events have been analysed.
+  /// Destroys a dialog once its events have been analysed. It may call catch_up().
   void retire(std::unique_ptr<Dialog> dialog);
   /// Analyses all events so far. Until the next add(), the caller may use the observer and the Cluster.
   void catch_up();
