@@ -25,6 +25,7 @@ endforeach()
 add_library(kparse_plugin MODULE ${sources})
 set_target_properties(kparse_plugin PROPERTIES
   UNITY_BUILD_MODE GROUP PREFIX "" OUTPUT_NAME kparse LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/plugins)
+target_include_directories(kparse_plugin PRIVATE common fields records stream taps tree)
 target_compile_definitions(kparse_plugin PRIVATE WS_BUILD_DLL HAVE_SSIZE_T KPARSE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(kparse_plugin PRIVATE kparse epan)
 if(TARGET kparse_serde)

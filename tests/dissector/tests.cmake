@@ -1,15 +1,18 @@
 # SPDX-License-Identifier: MIT
 # The Wireshark plugin in the tshark that is installed; see run.py for what each test does.
-kparse_test(segment_order_test SOURCES segment_order_test.cpp ../../dissector/segment_order.cpp USES kparse_wire)
-target_include_directories(segment_order_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
-kparse_test(kept_bytes_test SOURCES kept_bytes_test.cpp ../../dissector/kept_bytes.cpp USES kparse_frame)
-target_include_directories(kept_bytes_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
-kparse_test(value_kind_test SOURCES value_kind_test.cpp ../../dissector/value_kind.cpp USES kparse_dump)
-target_include_directories(value_kind_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
+kparse_test(segment_order_test SOURCES segment_order_test.cpp ../../dissector/stream/segment_order.cpp USES kparse_wire)
+target_include_directories(segment_order_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/stream)
+kparse_test(kept_bytes_test SOURCES kept_bytes_test.cpp ../../dissector/stream/kept_bytes.cpp USES kparse_frame)
+target_include_directories(kept_bytes_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common ${PROJECT_SOURCE_DIR}/dissector/stream)
+kparse_test(value_kind_test SOURCES value_kind_test.cpp ../../dissector/records/value_kind.cpp USES kparse_dump)
+target_include_directories(value_kind_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/records)
 kparse_test(plugin_parsers_test
-  SOURCES parsers_test.cpp ../../dissector/content_type.cpp ../../dissector/label.cpp ../../dissector/segment_search.cpp
+  SOURCES parsers_test.cpp ../../dissector/records/content_type.cpp ../../dissector/fields/label.cpp ../../dissector/stream/segment_search.cpp
   USES kparse_headers)
-target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
+target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
+    ${PROJECT_SOURCE_DIR}/dissector/fields
+    ${PROJECT_SOURCE_DIR}/dissector/records
+    ${PROJECT_SOURCE_DIR}/dissector/stream)
 
 find_package(Python3 COMPONENTS Interpreter QUIET)
 if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)

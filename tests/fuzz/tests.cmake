@@ -9,8 +9,10 @@ if(KPARSE_TOOLS)
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
     ${folder}/messages.cpp ${folder}/observed.cpp ${folder}/parts.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
     ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp
-    ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/segment_search.cpp)
-  target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector)
+    ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/records/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/stream/segment_search.cpp)
+  target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
+    ${PROJECT_SOURCE_DIR}/dissector/records
+    ${PROJECT_SOURCE_DIR}/dissector/stream)
   target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_analysis_private kparse_tool_lint kparse_tool_craft kparse_tool_paste
     kparse_tool_relay kparse_serde)
   target_include_directories(kparse_fuzz_targets SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS})
