@@ -100,6 +100,14 @@ class Faults(ProxyTest):
         expected = [wire.heartbeat_response(1), refusal, wire.heartbeat_response(3)]
         self.assertEqual([receive_frame(client) for _ in expected], expected)
 
+    def test_refusal_of_a_draft_produce_without_a_transactional_id(self):
+        self.start("--draft-headers=kip82-int32", "--fault=api=Produce,topic=t,refuse=NOT_LEADER_OR_FOLLOWER")
+        client, _ = self.connect()
+        topics = array([wire.string("t") + array([numbers("ii", 0, 0)])])
+        for correlation, acks in ((1, 0), (2, -1)):
+            client.sendall(wire.request(wire.PRODUCE, 3, correlation, numbers("hi", acks, 1000) + topics))
+        self.assertEqual(receive_frame(client), wire.produce_response(2, {"t": [(0, 6, -1)]}))
+
     def test_refused_metadata_lists_the_brokers(self):
         client, broker = self.start_with_faults("api=Metadata,topic=t,refuse=TOPIC_AUTHORIZATION_FAILED")
         client.sendall(wire.request(wire.METADATA, 2, 1, array([string("t")])))

@@ -115,6 +115,7 @@ class Decode final : public Command {
   int one(Context& context, JobDecoder& decoder, const RecordOptions& records) {
     if (job_.what == DecodeWhat::payload && job_.name.empty()) return usage_error(context, "decode", "--payload needs a KIND");
     MessageHints hints{.version = job_.version, .header = job_.header, .size_prefix = frame_};
+    hints.drafts = records.draft != nullptr;
     if (job_.what == DecodeWhat::message && !job_.name.empty())
       if (const std::string wrong = resolve_hints(hints); !wrong.empty()) return usage_error(context, "decode", wrong);
     if (inputs_.empty() && !context.input && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");

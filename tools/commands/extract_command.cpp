@@ -95,7 +95,8 @@ class ExtractCommand final : public Command {
   static RunStats run_quietly(Context& context, CommonOptions options, Cluster& cluster, Observer& observer, FileOutput* out = nullptr) {
     options.output = out;
     context.diagnostics.set_quiet(true);
-    const RunStats s = read_events(options, options.captures, cluster, observer);
+    const RunStats s =
+        read_events(options, options.captures, cluster, observer, {.reads_drafts = !context.options.draft_headers.empty()});
     context.diagnostics.set_quiet(context.options.quiet);
     return s;
   }

@@ -184,13 +184,14 @@ void add_limit_options(CLI::App& app, CommonOptions& o) {
             });
 }
 
-void add_header_options(CLI::App& app, CommonOptions& o, bool drafts) {
-  if (drafts) {
+void add_header_options(CLI::App& app, CommonOptions& o, Takes takes) {
+  if (takes & Takes::drafts) {
     std::vector<Choice<std::string>> profiles;
     for (const DraftProfileInfo& p : draft_profiles()) profiles.push_back({p.name, std::string(p.name)});
     add_enum(app, {"--draft-headers", "PROFILE", "Decode record headers as in a draft of KIP-82; kparse headers lists the profiles", output},
              o.draft_headers, profiles);
   }
+  if (!(takes & Takes::register_file)) return;
   app.add_option("--header-register", o.header_register, "Read the names of your own headers and header keys from FILE")
       ->type_name("FILE")
       ->group(output);
@@ -209,7 +210,7 @@ void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, cons
   if (takes & Takes::bytes)
     add_enum(app, {"--bytes", "", "How to show keys, values and header values (default: auto, text where possible)", output},
              options.bytes, bytes_modes);
-  if (takes & Takes::register_file) add_header_options(app, options, takes & Takes::drafts);
+  add_header_options(app, options, takes);
   if (takes & Takes::records)
     add_enum(app, {"--records", "", "How much of record batches to show (default: full)", output}, options.records,
              records_modes);

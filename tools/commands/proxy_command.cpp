@@ -119,6 +119,7 @@ class ProxyCommand final : public Command {
       listing_.reset();
     }
     server_.show_secrets = options.show_secrets;
+    server_.reads_drafts = !options.draft_headers.empty();
     return "";
   }
 

@@ -181,7 +181,7 @@ void FrameRedactor::request(std::uint64_t conversation, const Request& r, Writer
     PayloadGuide guide(header, {});
     const std::size_t size = r.frame.data.size() - r.body.size();
     (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
-    body(conversation, r.api != nullptr ? r.api->request : nullptr, r.version, r.known, r.body, copy_.data() + size, size,
+    body(conversation, r.api != nullptr ? r.api->request : nullptr, r.body_version(), r.known, r.body, copy_.data() + size, size,
          !r.frame.whole(), replacements);
   } else {  // API, version, correlation id
     std::copy_n(r.frame.data.begin(), std::min<std::size_t>(8, r.frame.data.size()), copy_.begin());

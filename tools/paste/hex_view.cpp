@@ -167,6 +167,7 @@ void HexView::message(const FoundMessage& found, bool hide_secrets) {
 }
 
 void HexView::fields(const Message& message, int version, Bytes bytes, bool hide_secrets) {
+  if (records_.draft != nullptr) version = draft_body_version(message, version, bytes);
   Tree tree;
   const Error error = tree.fill(programs_, layout_for(message, version, bytes), bytes);
   throw_if_no_memory(error);

@@ -84,6 +84,7 @@ class MessageFinder {
         return false;
       bytes = bytes.subspan(request ? as_request.size : as_response.size);
     }
+    if (hints_.drafts) version = draft_body_version(message, version, bytes);
     const Error error = tree_.fill(programs_, layout_for(message, version, bytes), bytes);
     throw_if_no_memory(error);
     return !error && std::ranges::none_of(tree_.notes(), [](const Note& note) {

@@ -20,6 +20,7 @@ struct MessageHints {
   int version = -1;
   bool header = false;
   bool size_prefix = false;
+  bool drafts = false;  ///< A KIP-82 draft profile is selected.
 };
 
 struct FoundMessage {

@@ -76,7 +76,7 @@ bool FaultPlan::selects_request(const FaultRule& rule, bool any_partition) const
   return false;
 }
 
-Faults FaultPlan::match(const RequestHeader& header, Bytes body, bool forwarded) {
+Faults FaultPlan::match(const RequestHeader& header, int body_version, Bytes body, bool forwarded) {
   Faults faults;
   std::optional<bool> decoded;
   bool replaced = false;
@@ -87,7 +87,7 @@ Faults FaultPlan::match(const RequestHeader& header, Bytes body, bool forwarded)
       continue;
     if (rule.client && *rule.client != header.client_id) continue;
     if (rule.topic || rule.partition) {
-      if (!decoded) decoded = header.known && request_.decode(*header.api->request, header.version, body);
+      if (!decoded) decoded = header.known && request_.decode(*header.api->request, body_version, body);
       if (!*decoded || !selects_request(rule, rule.api != nullptr && header.api_key == api_key::metadata)) continue;
     }
     if (!counted.is_due() || (rule.before_forwarding && forwarded) || (rule.replaces_response() && replaced)) continue;

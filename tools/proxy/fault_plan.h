@@ -24,7 +24,7 @@ class FaultPlan {
   /// Whether a rule may keep a request from the broker, so that requests must be complete before they are forwarded.
   [[nodiscard]] bool withholds_requests() const noexcept;
   /// `forwarded`: it is too late to keep the request from the broker.
-  [[nodiscard]] Faults match(const RequestHeader& header, Bytes body, bool forwarded);
+  [[nodiscard]] Faults match(const RequestHeader& header, int body_version, Bytes body, bool forwarded);
   /// A sentence for each rule that has never applied.
   [[nodiscard]] std::vector<std::string> unused_rules() const;
   /// Learns the ids of the rules' topics.

@@ -29,6 +29,7 @@ struct RelayContext {
   Recording recording;
   FaultPlan plan;
   const bool show_secrets;
+  bool reads_drafts = false;  ///< See ServerOptions.
   const Router router;
   AddressRewriter rewriter;
   ProgramSet request_programs;  ///< For the few fields that decide what follows a request.

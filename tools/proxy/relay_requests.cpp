@@ -120,12 +120,15 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
 }
 
 bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, std::string& comment) {
+  int body_version = header.version;
+  if (context_.reads_drafts && header.known)
+    body_version = draft_body_version(*header.api->request, header.version, body);
   SteeringSink steering;
   if (header.api_key == api_key::produce || header.api_key == api_key::sasl_handshake) {
     // A newer version most likely begins like the newest known one.
     const Message& request = *header.api->request;
     if (!header.error)
-      (void)walk(context_.request_programs.require(request, std::min(header.version, request.versions.hi)), body,
+      (void)walk(context_.request_programs.require(request, std::min<int>(body_version, request.versions.hi)), body,
                  steering);
   }
   if (header.api_key == api_key::sasl_handshake) {
@@ -138,7 +141,7 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
   if (drops_requests_) return false;
 
   Pending pending{.correlation_id = header.correlation_id, .api = header.api, .version = header.version};
-  if (whole) pending.faults = context_.plan.match(header, body, forwarded_ > 0);
+  if (whole) pending.faults = context_.plan.match(header, body_version, body, forwarded_ > 0);
   std::erase_if(pending.faults, [&](const FaultRule* rule) {
     if (rule->action == FaultRule::Action::cut || rule->action == FaultRule::Action::blackhole) {
       pending.replacement = rule;
@@ -158,7 +161,7 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
     const bool changes_layout = rule->action == FaultRule::Action::error && header.api_key == api_key::api_versions &&
                                 error_name(rule->error_code) == "UNSUPPORTED_VERSION";
     if (rule->action != FaultRule::Action::refuse && !changes_layout) return false;
-    if (!header.known || !context_.body.decode(*header.api->request, header.version, body)) {
+    if (!header.known || !context_.body.decode(*header.api->request, body_version, body)) {
       mark_fault(pending, *rule, "no effect, because the request cannot be decoded", comment);
       return true;
     }

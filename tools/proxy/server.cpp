@@ -75,6 +75,7 @@ class AsioServer final : public Server {
     raise_descriptor_limit();
     context_.emplace(sink, options_.faults, options_.seed, options_.show_secrets,
                      [this](const Address& broker) { return route(broker); });
+    context_->reads_drafts = options_.reads_drafts;
     for (const std::string& error : start_errors_) context_->note_once(error);
     io_->restart();
     accept(listeners_.front());

@@ -23,6 +23,7 @@ struct ServerOptions {
   std::vector<FaultRule> faults;
   std::uint64_t seed = 0;
   bool show_secrets = false;
+  bool reads_drafts = false;  ///< A KIP-82 draft profile is selected.
 };
 
 class Server : public cli::PacketProducer {

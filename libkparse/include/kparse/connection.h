@@ -47,6 +47,10 @@ struct Request {
   std::uint64_t serial = 0;     ///< counts the connection's requests; a Response names its request by it
   bool answer_expected = true;  ///< false: Produce with acks=0
   bool header_whole = true;  ///< false: bytes of the header are missing; fields that aren't there keep their defaults
+  bool draft_produce = false;  ///< Produce v3 without the transactional id field; see ConnectionOptions::draft_produce
+
+  /// The version to decode `body` with.
+  [[nodiscard]] int body_version() const noexcept { return draft_produce ? 2 : version; }
 };
 
 struct Response {
@@ -145,6 +149,7 @@ struct ConnectionOptions {
   std::uint32_t max_frame = 512u << 20;  ///< a larger size field isn't believed
   std::uint32_t max_pending = 16384;     ///< unanswered requests kept; past it the oldest is given up (on_unanswered)
   bool short_cut = true;                 ///< for routine frames (tracker.h); off to test that it changes nothing
+  bool draft_produce = false;            ///< Produce v3 may lack the transactional id field, as in KIP-82's first draft
 };
 
 /// Not thread-safe; one per TCP connection. Memory: what is needed to hold the frames not yet whole, and the requests

@@ -144,6 +144,10 @@ class ProgramSet {
 /// walk without a sink for each. Emit Layout::note when `differs`.
 [[nodiscard]] Layout layout_for(const Message&, int version, Bytes body) noexcept;
 
+/// The version to decode `body` with if it may follow a draft of KIP-82: 2 for a Produce v3 request without the
+/// transactional id field, and otherwise `version`. A truncated body needs at least 11 bytes.
+[[nodiscard]] int draft_body_version(const Message&, int version, Bytes body) noexcept;
+
 /// The first bytes of a request frame (what follows the size field).
 struct RequestHeader {
   std::int16_t api_key = -1;

@@ -22,6 +22,8 @@ namespace kparse {
 class Tracker {
  public:
   explicit Tracker(std::uint32_t max_pending);
+  /// See ConnectionOptions for both arguments.
+  Tracker(std::uint32_t max_pending, bool draft_produce);
   ~Tracker();
   Tracker(Tracker&&) noexcept;
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Which layout a body has, where one version number had several.
+#include <algorithm>
 #include <bitset>
 #include <new>
 
@@ -63,6 +64,15 @@ bool has_alternatives(const Message& m) noexcept {
   return {.message = &m, .version = version, .no_memory = true};
 }
 
+/// Whether the topics of a Produce request can start at `at`: none and nothing after them, or fewer than 65536 of which
+/// the first has a name of under 256 bytes. Unlike a walk, this gives the same result for a truncated request.
+bool topics_start_at(Bytes body, std::size_t at) noexcept {
+  if (body.size() < at + 4) return false;
+  const auto count = load_be<std::uint32_t>(body.data() + at);
+  if (body.size() == at + 4) return count == 0;
+  return count > 0 && count <= 0xffff && body[at + 4] == 0;
+}
+
 }  // namespace
 
 bool fits_exactly(const Program& program, Bytes body) {
@@ -74,6 +84,14 @@ bool fits_exactly(const Program& program, Bytes body) {
 Layout layout_for(const Message& m, int version, Bytes body) noexcept {
   if (answered_as_version_0(m, version) || has_alternatives(m)) return layout_that_fits(m, version, body);
   return {.message = &m, .version = version};
+}
+
+int draft_body_version(const Message& m, int version, Bytes body) noexcept {
+  constexpr std::size_t acks_and_timeout = 6;
+  if (version != 3 || m.api_key != api_key::produce || m.kind != Kind::request) return version;
+  if (!topics_start_at(body, acks_and_timeout)) return version;
+  const auto id_length = static_cast<std::size_t>(std::max<int>(load_be<std::int16_t>(body.data()), 0));
+  return topics_start_at(body, 2 + id_length + acks_and_timeout) ? version : 2;
 }
 
 }  // namespace kparse

@@ -26,6 +26,7 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
   shared.facts = {};
   shared.begun_at = out.size();
   shared.tags.clear();
+  if (shared.options.record_limits.draft) version = draft_body_version(m, version, body);
   const Layout layout = layout_for(m, version, body);
   const Program& program = shared.programs.require(layout);
   if (program.error()) {

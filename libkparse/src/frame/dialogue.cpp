@@ -16,7 +16,7 @@ using Edge = ResponseSeeker::Edge;
 
 Dialogue::Dialogue(const ConnectionOptions& o, ConnectionHandler& handler, Start client, Start server)
     : handler_(handler),
-      tracker_(o.max_pending),
+      tracker_(o.max_pending, o.draft_produce),
       client_(Side::client, *this, client.offset, client.known, o.max_frame),
       server_(Side::server, *this, server.offset, server.known, o.max_frame),
       short_cut_(o.short_cut),

@@ -95,6 +95,15 @@ bool open_ended(const Error& e, Bytes body, std::size_t missing) noexcept {
          ((mark != Mark::topic && mark != Mark::host) || e.need <= longest_name);
 }
 
+/// A Produce request of KIP-82's first draft is Kafka whether or not the caller accepts drafts. If it does not, the
+/// request must still be found, so that it is reported as malformed.
+Fit fit_request_body(const RequestHead& h, Bytes body, std::size_t total) {
+  const Message& m = *h.api->request;
+  const Fit shipped = fit(m, h.version, body, total);
+  const int draft = draft_body_version(m, h.version, body);
+  return draft == h.version ? shipped : std::max(shipped, fit(m, draft, body, total));
+}
+
 }  // namespace
 
 Fit fit(const Message& m, int version, Bytes body, std::size_t total, std::size_t* sound) {
@@ -167,7 +176,7 @@ bool fits_some_response(Bytes after_id) {
 Fit fit_request(const RequestHead& h, Bytes data, std::uint32_t size, bool at_its_place) {
   if (h.state == RequestHead::State::bad || !h.fixed_part) return Fit::bad;
   if (at_its_place && h.known && h.state == RequestHead::State::whole && !printable(h.client_id)) {
-    const Fit f = textual(h.client_id) ? fit(*h.api->request, h.version, data.subspan(h.length), size - h.length) : Fit::bad;
+    const Fit f = textual(h.client_id) ? fit_request_body(h, data.subspan(h.length), size - h.length) : Fit::bad;
     return f == Fit::exact || f == Fit::so_far ? f : Fit::bad;
   }
   const bool newer =
@@ -176,7 +185,7 @@ Fit fit_request(const RequestHead& h, Bytes data, std::uint32_t size, bool at_it
   if (h.state == RequestHead::State::cut) return data.size() < size ? Fit::so_far : Fit::bad;
   const Bytes body = data.subspan(h.length);
   const std::size_t total = size - h.length;
-  if (h.known) return fit(*h.api->request, h.version, body, total);
+  if (h.known) return fit_request_body(h, body, total);
   // Two compact strings come first: client software name and version.
   const Fit first = fit(*h.api->request, 3, body, total);
   if (first != Fit::bad) return first;

@@ -9,6 +9,7 @@
 #include "frame/pending.h"
 #include "frame/sasl.h"
 #include "kparse/api_key.h"
+#include "kparse/decode.h"
 #include "kparse/same.h"
 #include "kparse/varint.h"
 
@@ -99,12 +100,14 @@ struct Tracker::State {
   bool repeats = false;  // this client uses an id for several requests
   bool lossy = false;    // frames of either side may be missing
   bool early = true;     // no request that comes after authentication was seen
+  bool draft_produce = false;
   const std::uint8_t* head_of = nullptr;  // where `head` stands; nullptr: it is of no use
   PendingTable pending;
   SaslPhase sasl;
   RequestHead head;  // the one read last, for plausible(): nearly always its frame is the next to come
 
   void fill(const Frame& f, const RequestHead& h, Request& r);
+  void read_produce(Request& r, bool flexible) const noexcept;
   void answered(const Frame& f, const Pending& p, Response& r);
   [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame&);
   [[nodiscard]] std::size_t due(Bytes id_begin);
@@ -118,6 +121,11 @@ struct Tracker::State {
     for (std::uint64_t given_up = 0; pending.take_given_up(given_up);) handler.on_unanswered(given_up);
   }
 };
+
+[[gnu::always_inline]] inline void Tracker::State::read_produce(Request& r, bool flexible) const noexcept {
+  r.draft_produce = draft_produce && draft_body_version(*r.api->request, r.version, r.body) != r.version;
+  r.answer_expected = acks_of(r.body_version(), flexible, r.body) != 0;
+}
 
 [[gnu::always_inline]] inline void Tracker::State::fill(const Frame& f, const RequestHead& h, Request& r) {
   r.frame = f;
@@ -145,7 +153,7 @@ struct Tracker::State {
   }
   if (r.header_whole) r.body = f.data.subspan(h.length);
   if (h.key == api_key::produce && h.api && r.header_whole && h.version >= 0)
-    r.answer_expected = acks_of(h.version, request_header_version(*h.api, h.version) == 2, r.body) != 0;
+    read_produce(r, request_header_version(*h.api, h.version) == 2);
 
   repeats = repeats || (r.serial > 0 && h.correlation_id == last_id);
   last_id = h.correlation_id;
@@ -182,6 +190,9 @@ std::size_t Tracker::State::due(Bytes id_begin) {
 }
 
 Tracker::Tracker(std::uint32_t max_pending) : s_(new State(max_pending)) {}
+Tracker::Tracker(std::uint32_t max_pending, bool draft_produce) : Tracker(max_pending) {
+  s_->draft_produce = draft_produce;
+}
 Tracker::~Tracker() = default;
 Tracker::Tracker(Tracker&&) noexcept = default;
 
@@ -311,7 +322,7 @@ std::size_t Tracker::State::routine_requests(const FrameRun& run, ConnectionHand
     r.correlation_id = load_be<std::int32_t>(b.data() + 4);
     r.client_id = text({b.data() + 10, last_null ? 0 : client_id.size()});
     r.body = b.subspan(routine.length);
-    r.answer_expected = r.api_key != api_key::produce || acks_of(r.version, routine.flexible, r.body) != 0;
+    if (r.api_key == api_key::produce) read_produce(r, routine.flexible);
     if (r.correlation_id == last_id) [[unlikely]]
       repeats = true;
     last_id = r.correlation_id;

@@ -108,7 +108,7 @@ void Linter::end_request(const ConversationInfo& c, const Request& r, const Erro
   i.pass_on_failure_of_records();
   Held& h = i.enter(c);
   if (!i.frames_.parts.data() && i.body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
-    i.body_pass_.body(*r.api->request, r.version, r.body);
+    i.body_pass_.body(*r.api->request, r.body_version(), r.body);
   i.each(Hook::end_request, e ? Routine::no : i.routine_, &Rule::end_request, *i.conn_, r, e);
   if (i.here_tells_ && r.answer_expected) h.said_of.add(r.serial, i.here_);
   i.leave();

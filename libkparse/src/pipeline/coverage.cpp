@@ -62,7 +62,8 @@ void Coverage::look_for_drafts(const ConversationInfo& connection, const Message
   if (counts_.draft_messages || !selection_.criteria().connection(connection)) return;
   if (!record_programs_) record_programs_.emplace(record_fields());
   RecordSets sets;
-  (void)walk(record_programs_->require(layout_for(message, version, body)), body, sets);
+  const Layout layout = layout_for(message, draft_body_version(message, version, body), body);
+  (void)walk(record_programs_->require(layout), body, sets);
   counts_.draft_messages = sets.drafts.found;
 }
 

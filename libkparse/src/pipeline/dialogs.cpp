@@ -14,7 +14,8 @@ namespace {
 class DialogTable final : public Dialogs, capture::Waits::Owner {
  public:
   DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
-              StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages)
+              StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
+              bool reads_drafts)
       : split_(split),
         follows_other_shards_(split != nullptr && options.split.shards > 1 && !options.filter.any()),
         ports_(options.ports),
@@ -25,6 +26,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     shared_.stages = stages;
     if (streams != nullptr) tap_.emplace(*streams, tls);
     connection_options_.trust_port = options.port_only;
+    connection_options_.draft_produce = reads_drafts;
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
 
@@ -179,8 +181,10 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
 
 std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Cluster& cluster,
                                       Coverage& coverage, Observer& observer, StreamFacts& facts,
-                                      StreamListener* streams, const ConnectionSplit* split, LaterStages* stages) {
-  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams, split, stages);
+                                      StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
+                                      bool reads_drafts) {
+  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams, split, stages,
+                                       reads_drafts);
 }
 
 }  // namespace kparse::analysis

@@ -30,6 +30,6 @@ class Dialogs : public capture::StreamHandler {
 [[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Cluster&, Coverage&, Observer&,
                                                     StreamFacts&, StreamListener* streams = nullptr,
                                                     const ConnectionSplit* split = nullptr,
-                                                    LaterStages* stages = nullptr);
+                                                    LaterStages* stages = nullptr, bool reads_drafts = false);
 
 }  // namespace kparse::analysis

@@ -30,7 +30,7 @@ struct EventSource::Pass {
                    : nullptr),
         dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts,
                              selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(),
-                             stages.get())),
+                             stages.get(), source.more_.reads_drafts)),
         reading(source.options_, source.files_, *dialogs, tls, stages.get()) {
     if (stages) coverage.selection().before_lookups = [this] { stages->catch_up(); };
     if (split && split->by_host()) reading.keep_only([this](const capture::Segment& s) { return split->keeps(s); });

@@ -26,7 +26,7 @@ std::optional<bool> Filter::take_awaited(const ConversationInfo& c, std::uint64_
 
 void Filter::begin_request(const ConversationInfo& c, const Request& r) {
   const bool asked = criteria_.connection(c) && criteria_.api(r.api, r.api_key) && criteria_.client(r.client_id);
-  passes_ = asked && (!(by_topic_ || by_group_) || (r.known && names_wanted(r.api->request, r.version, r.body)));
+  passes_ = asked && (!(by_topic_ || by_group_) || (r.known && names_wanted(r.api->request, r.body_version(), r.body)));
   // A request that doesn't name the topic may have an answer that does: a Fetch in a session, a Metadata for all
   // topics.
   if (by_frame_ && r.answer_expected && asked) awaited_[c].add(r.serial, passes_);

@@ -37,7 +37,7 @@ struct CompressedBatches : RecordSink {
 bool read_records_body(const EventList::Entry& entry, RoutineBody& body) noexcept {
   if (const auto* request = std::get_if<Request>(&entry.event))
     return request->api_key == api_key::produce && request->known &&
-           body.read_produce<false>(request->version, request->body);
+           body.read_produce<false>(request->body_version(), request->body);
   const auto* response = std::get_if<Response>(&entry.event);
   return response != nullptr && response->api_key == api_key::fetch && response->matched && response->known &&
          body.read(*response->api->response, response->version, response->body);

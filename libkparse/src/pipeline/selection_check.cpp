@@ -117,7 +117,7 @@ void SelectionCheck::request(const Request& request) {
     api_.note(request.api ? std::string(request.api->name) : std::to_string(request.api_key),
               criteria_.api(request.api, request.api_key));
   client_.note(request.client_id, criteria_.client(request.client_id));
-  if (request.known) note_names(request.api->request, request.version, request.body);
+  if (request.known) note_names(request.api->request, request.body_version(), request.body);
 }
 
 void SelectionCheck::response(const Response& response) {

@@ -58,6 +58,9 @@ inline Error both(const Error& frame, const Error& walk) noexcept {
   return e;
 }
 
+int body_version_of(const Request& r) noexcept { return r.body_version(); }
+int body_version_of(const Response& r) noexcept { return r.version; }
+
 }  // namespace
 
 std::string_view name_of(Via v) noexcept {
@@ -223,8 +226,8 @@ template <bool response, class R>
 [[gnu::always_inline]] inline const RoutineBody* Interpreter::read_body(const Message& message, const R& r,
                                                                         Error& error) {
   if (!options_.bodies) return nullptr;
-  if (!options_.short_cut || !programs_.routine.read(message, r.version, r.body)) {
-    error = both(error, walk_body(message, r.version, r.body, r.serial, response));
+  if (!options_.short_cut || !programs_.routine.read(message, body_version_of(r), r.body)) {
+    error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, response));
     return nullptr;
   }
   observer_.on_routine_body(programs_.routine.parts());
@@ -283,7 +286,7 @@ void Interpreter::answered(int api_key, const RequestFacts* facts, const BodyFin
 template <bool response, class R>
 [[gnu::always_inline]] inline bool Interpreter::read_produce(const R& r) noexcept {
   return routine_observer_ && r.api_key == api_key::produce && r.known && r.header_whole && r.frame.whole() &&
-         programs_.routine.read_produce<response>(r.version, r.body);
+         programs_.routine.read_produce<response>(body_version_of(r), r.body);
 }
 
 void Interpreter::on_request(const Request& r) {

@@ -48,7 +48,8 @@ class Dump final : public Observer {
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
     if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
     Context& context = contexts_[c];
-    body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.version, r.body, context, {}, error);
+    body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.body_version(), r.body, context, {},
+         error);
     if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
       context.inner.add(r.serial, {f.inner_api_key, f.inner_version});
     finish();

@@ -87,7 +87,8 @@ class DupTopic final : public Rule {
         if (topics_.empty() || text(topics_.back()).data() != which.data()) sink.string(no_node, which, {});
       }
     } else {
-      (void)walk(programs_.require(m, version), body, sink);
+      const Request* const request = m.kind == Kind::request ? frames().request : nullptr;
+      (void)walk(programs_.require(m, request ? request->body_version() : version), body, sink);
     }
     if (topics_.size() < 2) return;
     std::ranges::sort(topics_, [](Bytes a, Bytes b) { return compare(a, b) < 0; });

@@ -36,7 +36,7 @@ class ProduceMulti final : public BatchRule {
  private:
   [[nodiscard]] bool looked_at() const noexcept {
     const Request* const r = frames().request;
-    return r && r->api_key == api_key::produce && r->version >= 3 && r->frame.whole();
+    return r && r->api_key == api_key::produce && r->body_version() >= 3 && r->frame.whole();
   }
   void told(const RecordsSeen& r, std::int32_t batches) {
     found(r, [&](Text& t, const Partition& at) {
