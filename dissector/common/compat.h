@@ -42,6 +42,12 @@ using Flag = bool;  ///< in the signatures of callbacks
 using Flag = gboolean;
 #endif
 
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
+using TableFlag = bool;  ///< The callbacks of user tables changed one release earlier than the others.
+#else
+using TableFlag = gboolean;
+#endif
+
 /// Makes Wireshark save `packet` whenever it saves the current one because of a display filter.
 inline void depend_on(packet_info* pinfo, guint32 packet) {
 #if KPARSE_WIRESHARK_AT_LEAST(4, 2)

@@ -2,6 +2,7 @@
 #include "named_fields.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <exception>
 #include <fstream>
 #include <iterator>
@@ -10,44 +11,14 @@
 #include <vector>
 
 #include "compat.h"
+#include "tshark_options.h"
 
 namespace kparse::dissector {
 namespace {
 
-std::vector<std::string> arguments() {
+std::string command_line() {
   std::ifstream file("/proc/self/cmdline", std::ios::binary);
-  const std::string all{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-  std::vector<std::string> out;
-  for (std::size_t at = 0; at < all.size();) {
-    const std::size_t end = std::min(all.find('\0', at), all.size());
-    out.push_back(all.substr(at, end - at));
-    at = end + 1;
-  }
-  return out;
-}
-
-bool is_tshark(std::string_view program) {
-  program.remove_prefix(program.find_last_of('/') == program.npos ? 0 : program.find_last_of('/') + 1);
-  return program == "tshark";
-}
-
-/// `-T fields`, `-Tfields`, or with other letters before the T. Any other kind of output beside it: no.
-bool only_fields(const std::vector<std::string>& args) {
-  bool fields = false;
-  for (std::size_t n = 1; n < args.size(); ++n) {
-    const std::string_view arg = args[n];
-    if (arg.size() < 2 || arg[0] != '-' || arg[1] == '-') continue;
-    const std::size_t t = arg.find('T');
-    if (t == arg.npos) continue;
-    std::string_view kind = arg.substr(t + 1);
-    if (kind.empty() && n + 1 < args.size()) kind = args[n + 1];
-    if (kind == "fields")
-      fields = true;
-    else if (kind == "json" || kind == "jsonraw" || kind == "ek" || kind == "pdml" || kind == "psml" || kind == "ps" ||
-             kind == "text" || kind == "tabs")
-      return false;
-  }
-  return fields;
+  return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
 }
 
 using Marks = std::vector<std::uint8_t>;
@@ -68,15 +39,14 @@ NamedFields named_fields;
 
 void read_named_fields() noexcept try {
   named_fields.known = true;
-  const std::vector<std::string> args = arguments();
-  if (args.empty() || !is_tshark(args[0]) || !only_fields(args)) return;
+  const TsharkOptions options = parse_tshark_options(command_line());
+  named_fields.prints_builtin = options.names_kafka && !options.names_kparse;
+  if (named_fields.prints_builtin && options.fields.empty() && (options.format.starts_with("json") || options.format == "ek"))
+    std::fputs("kparse: the members of \"kafka\" are the plugin's, as with -J kparse. For the built-in dissector's names and "
+               "paths, add -o kparse.give_way:TRUE.\n", stderr);
+  if (options.fields.empty()) return;
   auto& marks = *new Marks;
-  for (const std::string& arg : args) {
-    mark(arg, marks);
-    // -eNAME, also behind other letters: whatever part of it is a name.
-    if (arg.size() > 2 && arg[0] == '-' && arg[1] != '-')
-      for (std::size_t at = 2; at < arg.size(); ++at) mark(arg.substr(at), marks);
-  }
+  for (const std::string& name : options.fields) mark(name, marks);
   named_fields.only = true;
   named_fields.named = marks.data();
   named_fields.size = marks.size();

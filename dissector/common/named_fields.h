@@ -14,6 +14,7 @@ struct NamedFields {
   bool only = false;  ///< the process is a tshark that prints nothing of a tree but fields named to it
   const std::uint8_t* named = nullptr;  ///< by Wireshark's number: one of its arguments names this field
   std::size_t size = 0;
+  bool prints_builtin = false;  ///< -O or -J selects the protocol "kafka" instead of "kparse"
 };
 extern NamedFields named_fields;
 

@@ -10,7 +10,10 @@ Capture* current_capture = nullptr;  // not destroyed at exit: Wireshark may sti
 }  // namespace
 
 Capture* capture() {
-  if (!current_capture) current_capture = new Capture;
+  if (!current_capture) {
+    current_capture = new Capture;
+    add_configured_topic_ids(current_capture->cluster);
+  }
   return current_capture;
 }
 

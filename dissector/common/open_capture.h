@@ -14,9 +14,11 @@
 #include <utility>
 #include <vector>
 
+#include "batch_links.h"
 #include "conversation.h"
 #include "kept_bytes.h"
 #include "kparse/cluster.h"
+#include "topic_ids.h"
 
 namespace kparse::dissector {
 
@@ -39,7 +41,10 @@ struct Capture {
   std::uint8_t* spare = nullptr;  ///< for small things: file scope takes 16 to 32 bytes more for each call
   std::size_t spare_bytes = 0;
   std::set<ServerKey> servers;  ///< Known to speak plaintext Kafka.
-  bool warned_of_builtin = false;
+  BatchLinks links{cluster};
+  TopicSources topic_sources;
+  bool warned_of_builtin = false, warned_of_filter = false, warned_of_links = false;
+  unsigned warned_of_omissions = 0;  ///< A bit for each kind.
 };
 /// Made when it is first needed, which is before any packet is shown.
 Capture* capture();

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "kparse/connection.h"
 #include "kparse/error.h"
@@ -18,6 +19,7 @@ struct Pdu;
 struct Exchange {
   const Pdu* request = nullptr;
   const Pdu* response = nullptr;  ///< nullptr: not seen (yet)
+  const std::vector<const Pdu*>* topic_sources = nullptr;  ///< The messages that named its topic ids.
   bool answer_expected = true;   ///< false: Produce with acks=0
   std::int16_t inner_api_key = -1, inner_version = -1;  ///< of the request inside an Envelope
   std::int32_t max_wait_ms = -1;  ///< how long a Fetch may wait for data; known once somebody listens to the taps
@@ -106,6 +108,7 @@ struct Pdu {
     return kind == Kind::response && matched ? a->response : nullptr;
   }
   [[nodiscard]] bool whole() const noexcept { return error == Code::none; }
+  [[nodiscard]] bool malformed_header() const noexcept { return whole() && known && !header_whole; }
 };
 
 }  // namespace kparse::dissector

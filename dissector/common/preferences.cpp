@@ -3,7 +3,11 @@
 
 #include "decoded_values.h"
 #include "draft_items.h"
+#include "header_fields.h"
+#include "no_memory.h"
+#include "record_filter.h"
 #include "topic_formats.h"
+#include "topic_ids.h"
 
 namespace kparse::dissector {
 
@@ -27,12 +31,22 @@ const enum_val_t profiles[] = {
 void changed() {
   load_header_register(preferences.header_register);
   load_schemas(preferences.schemas);
+  guarded<load_record_filter, void>();
 }
 
 }  // namespace
 
 void register_preferences(int proto) {
   module_t* const m = prefs_register_protocol(proto, changed);
+  register_header_fields(m);
+  prefs_register_string_preference(m, "only_topic", "Show only records of topic",
+                                   "A topic's name or id. * and ? are wildcards.", &preferences.only_topic);
+  prefs_register_string_preference(m, "only_key", "Show only records with key",
+                                   "* and ? are wildcards. 0x00ff also matches those bytes, and null a null key.",
+                                   &preferences.only_key);
+  prefs_register_string_preference(m, "only_header", "Show only records with header",
+                                   "NAME or NAME=VALUE. * and ? are wildcards.", &preferences.only_header);
+  register_topic_ids(m);
   prefs_register_bool_preference(m, "heuristic", "Look for Kafka on every TCP port and inside TLS",
                                  "Recognise Kafka by its requests on connections that no other dissector claims.",
                                  &preferences.heuristic);
@@ -45,7 +59,7 @@ void register_preferences(int proto) {
                                  "No TCP preference is changed.",
                                  &preferences.every_segment);
   prefs_register_bool_preference(m, "dissect_values", "Pass record values to other dissectors",
-                                 "Dissect JSON, XML and Protobuf values by their content-type header or by the table of "
+                                 "Dissect JSON values, and XML and Protobuf by the content-type header or the table of "
                                  "topics, and call dissectors that registered for topics, content types or headers.",
                                  &preferences.dissect_values);
   register_topic_formats(m);
@@ -60,6 +74,9 @@ void register_preferences(int proto) {
                                  &preferences.max_uncompressed);
   prefs_register_uint_preference(m, "max_records", "Records shown of a batch",
                                  "0: all of them. What is left out is said.", 10, &preferences.max_records);
+  prefs_register_uint_preference(m, "max_linked_batches", "Batches linked between Produce and Fetch",
+                                 "Each takes about 200 bytes. Later batches have no links or assigned offsets. 0 turns both off.",
+                                 10, &preferences.max_linked_batches);
   prefs_register_bool_preference(m, "lint", "Look for what is wrong or risky (lint)",
                                  "The rules of \"kparse lint\" (\"kparse rules\" explains them), as expert items. "
                                  "Reading a capture takes longer with them.",

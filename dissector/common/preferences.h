@@ -14,6 +14,8 @@ struct Preferences {
   Flag verify_crc = TRUE;
   unsigned max_uncompressed = 256;  ///< MiB a batch
   unsigned max_records = 0;         ///< shown of a batch; 0: all
+  unsigned max_linked_batches = 1'000'000;
+  const char *only_topic = "", *only_key = "", *only_header = "";  ///< "": any
   Flag show_secrets = FALSE;
   gint draft_headers = -1;           ///< a DraftProfile; -1: nothing looks for messages of the drafts
   Flag lint = FALSE;                 ///< what is wrong or risky, as expert items

@@ -4,6 +4,7 @@
 #include <cinttypes>
 
 #include "fields.h"
+#include "items.h"
 #include "legacy.h"
 #include "no_memory.h"
 #include "schema_fields.h"
@@ -221,10 +222,10 @@ const char* text_of(const Note& n, packet_info* pinfo) {
   return "";
 }
 
-void add_error(const Error& e, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at, int length) {
+void add_error(const Error& e, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at, int length, const char* text) {
   if (!e) return;
   if (e.code == Code::noMemory) return note_no_memory();
-  expert_add_info_format(pinfo, item, expert_of(e), "%s", text_of(e, pinfo));
+  expert_add_info_format(pinfo, item, expert_of(e), "%s", text ? text : text_of(e, pinfo));
   if (!item) return;
   add_rule(name_of(e.code), item, tvb, at, length);
   if (const int old = old_name(e); old >= 0) {
@@ -247,6 +248,13 @@ void add_note(const Note& n, packet_info* pinfo, proto_item* item, tvbuff_t* tvb
     proto_item* hidden = proto_tree_add_item(item, old_names.size_mismatch, tvb, at, 0, ENC_NA);
     proto_item_set_hidden(hidden);
   }
+}
+
+bool old_error_names_asked_for() {
+  const OldNames& o = old_names;
+  for (const int name : {o.string_length, o.bytes_length, o.array_length, o.record_length, o.varint, o.set_length, o.too_large, o.size_mismatch})
+    if (asked_for(name)) return true;
+  return false;
 }
 
 void register_experts(int proto) {
@@ -281,6 +289,7 @@ void register_experts(int proto) {
        {"kparse.record.schemaMismatch", PI_PROTOCOL, PI_ERROR, "Key or value does not match its schema", EXPFILL}},
       {&e.not_decoded, {"kparse.record.notDecoded", PI_UNDECODED, PI_WARN, "Key or value is not fully decoded", EXPFILL}},
       {&e.limit, {"kparse.limit", PI_UNDECODED, PI_NOTE, "Output truncated", EXPFILL}},
+      {&e.filtered, {"kparse.record.filtered", PI_UNDECODED, PI_CHAT, "A preference hides records", EXPFILL}},
       {&e.no_memory, {"kparse.noMemory", PI_UNDECODED, PI_ERROR, "Out of memory: Kafka traffic is not shown", EXPFILL}},
   };
   expert_register_field_array(expert_register_protocol(proto), rows, array_length(rows));

@@ -31,19 +31,22 @@ struct Experts {
   expert_field schema_mismatch = EI_INIT;  ///< kparse.record.schemaMismatch                          error
   expert_field not_decoded = EI_INIT;      ///< kparse.record.notDecoded: a key or value              warning
   expert_field limit = EI_INIT;            ///< kparse.limit: not all of it is shown                  note
+  expert_field filtered = EI_INIT;         ///< kparse.record.filtered: hidden by a preference        chat
   expert_field no_memory = EI_INIT;        ///< kparse.noMemory: memory ran out                       error
 };
 extern Experts experts;
 
 void register_experts(int proto);
+/// kafka.bad_varint or one of its like is asked for.
+[[nodiscard]] bool old_error_names_asked_for();
 
 /// "kparse.FetchRequest.maxWaitMs needs 4 bytes, 2 are left" and the like, in packet scope.
 [[nodiscard]] const char* text_of(const Error&, packet_info*);
 [[nodiscard]] const char* text_of(const Note&, packet_info*);
 
 /// An expert item for a library's error or note, below `item`, which may be nullptr; the rule's id is in kparse.rule.
-/// `at`, `length`: the bytes it is about.
-void add_error(const Error&, packet_info*, proto_item*, tvbuff_t*, int at, int length);
+/// `at`, `length`: the bytes it is about. `text` replaces the error's own description.
+void add_error(const Error&, packet_info*, proto_item*, tvbuff_t*, int at, int length, const char* text = nullptr);
 /// The same where only the bytes end, because the capture lost or cut (`why`) the rest of the frame.
 void add_capture_end(const Error&, Code why, packet_info*, proto_item*, tvbuff_t*, int at);
 void add_note(const Note&, packet_info*, proto_item*, tvbuff_t*, int at);

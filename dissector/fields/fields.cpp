@@ -44,6 +44,9 @@ hf_register_info content(int& n, const char* abbreviation, const char* name, con
 hf_register_info flag(int& n, const char* abbreviation, const char* name, const char* help) {
   return row(n, abbreviation, name, FT_BOOLEAN, BASE_NONE, nullptr, help);
 }
+hf_register_info branch(int& n, const char* abbreviation, const char* name, const char* help) {
+  return row(n, abbreviation, name, FT_NONE, BASE_NONE, nullptr, help);
+}
 hf_register_info frame(int& n, const char* abbreviation, const char* name, ft_framenum_type_t kind, const char* help) {
   return row(n, abbreviation, name, FT_FRAMENUM, BASE_NONE, FRAMENUM_TYPE(kind), help);
 }
@@ -103,6 +106,9 @@ void register_frame_fields(int proto) {
             "Bytes that could not be read, or that no field is left for"),
       row(f.time, "kparse.time", "Time", FT_ABSOLUTE_TIME, ABSOLUTE_TIME_UTC, nullptr,
           "The time that an integer field means"),
+      branch(f.element, "kparse.element", "Element", "A struct in an array"),
+      branch(f.array, "kparse.array", "Array", "An array of numbers, strings or ids"),
+      branch(f.segments, "kparse.segments", "Segments", "The packets that carry this message"),
       text(f.payload, "kparse.payload", "Payload", "Kind of what a bytes field holds: consumer-subscription, ..."),
       text(f.payload_value, "kparse.payload.value", "Value", "\"name: value\" in a decoded payload"),
   };
@@ -112,6 +118,7 @@ void register_frame_fields(int proto) {
 void register_batch_fields(int proto) {
   Fields::Batch& b = fields.batch;
   static hf_register_info rows[] = {
+      branch(b.row, "kparse.batch", "Batch", "A record batch, or an outer message of magic 0 or 1"),
       number(b.base_offset, "kparse.batch.baseOffset", "Base Offset", FT_INT64,
              "Offset of the first record; of a compressed message (magic 0, 1): of its last one"),
       number(b.batch_length, "kparse.batch.batchLength", "Batch Length", FT_INT32,
@@ -166,6 +173,16 @@ void register_batch_fields(int proto) {
 void register_record_fields(int proto) {
   Fields::Record& r = fields.record;
   static hf_register_info rows[] = {
+      branch(r.row, "kparse.record", "Record", "One record"),
+      text(r.json, "kparse.record.json", "Record as JSON", "Topic, partition, offset, timestamp, key, value and headers"),
+      text(r.header_null, "kparse.record.header.null", "Null Header", "Name of a header whose value is null"),
+      text(r.header_value_text, "kparse.record.header.value.text", "Value Text", "Value of a header, if it is text"),
+      number(r.assigned_offset, "kparse.record.assignedOffset", "Assigned Offset", FT_INT64,
+             "Offset that the broker gave a produced record"),
+      frame(r.produced_in, "kparse.record.producedIn", "Produced In", FT_FRAMENUM_NONE, "Packet that produced this record"),
+      frame(r.fetched_in, "kparse.record.fetchedIn", "Fetched In", FT_FRAMENUM_NONE, "Packet that fetched this record"),
+      row(r.delay, "kparse.record.delay", "Produce-to-Fetch Delay", FT_RELATIVE_TIME, BASE_NONE, nullptr,
+          "From the end of the Produce request to the end of the Fetch response"),
       number(r.offset, "kparse.record.offset", "Offset", FT_INT64, "Offset in the partition"),
       number(r.timestamp, "kparse.record.timestamp", "Timestamp", FT_INT64,
              "ms since 1970, as the batch's timestampType says"),

@@ -46,9 +46,11 @@ struct Fields {
   int time = -1;            // kparse.time            ABSOLUTE_TIME, what an integer field means
   int payload = -1;         // kparse.payload         STRING, kind of a payload inside a bytes field
   int payload_value = -1;   // kparse.payload.value   STRING, "name: value" of it
+  int element = -1, array = -1, segments = -1;  // NONE, rows that hold other items
 
   // Batches: kparse.batch.NAME, the names of `kparse dump`.
   struct Batch {
+    int row = -1;                     // kparse.batch          NONE
     int base_offset = -1;             // baseOffset            INT64
     int batch_length = -1;            // batchLength           INT32
     int partition_leader_epoch = -1;  // partitionLeaderEpoch  INT32
@@ -82,6 +84,9 @@ struct Fields {
 
   // Records: kparse.record.NAME.
   struct Record {
+    int row = -1;           // kparse.record NONE
+    int json = -1, header_null = -1, header_value_text = -1;                      // STRING
+    int assigned_offset = -1, produced_in = -1, fetched_in = -1, delay = -1;      // links between Produce and Fetch
     int offset = -1;        // offset        INT64
     int timestamp = -1;     // timestamp     INT64, ms
     int sequence = -1;      // sequence      INT32

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "items.h"
 #include "legacy_table.h"
 
 namespace kparse::dissector {
@@ -259,6 +260,11 @@ int legacy_field(std::string_view name) noexcept {
 }
 
 bool has_legacy(NodeId n) noexcept { return !uses_of(n).empty(); }
+
+bool legacy_asked_for(NodeId n) {
+  const auto uses = uses_of(n);
+  return std::any_of(uses.begin(), uses.end(), [](const Use& use) { return asked_for(registered.numbers[static_cast<std::size_t>(use.name)]); });
+}
 
 void add_legacy_integer(proto_tree* tree, NodeId node, tvbuff_t* tvb, int at, int length, std::int64_t value,
                         int version) {

@@ -22,6 +22,8 @@ void register_legacy_fields(int proto);
 /// Does a field of the schema have any? O(1). Fields of a tagged field have none: the old dissector shows such as
 /// kafka.tagged_field_tag and kafka.tagged_field_data.
 [[nodiscard]] bool has_legacy(NodeId) noexcept;
+/// One of its old names is asked for.
+[[nodiscard]] bool legacy_asked_for(NodeId);
 
 /// The old names of a value, added hidden beside it. `at`, `length`: the whole encoding in `tvb`. Null: no text, no
 /// bytes. `version`: of the message; some fields changed their meaning. No call throws C++ exceptions; all may leave by

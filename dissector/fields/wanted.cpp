@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "wanted.h"
 
+#include <optional>
+#include <utility>
 #include <vector>
 
+#include "experts.h"
 #include "fields.h"
 #include "items.h"
 #include "legacy.h"
@@ -35,6 +38,9 @@ struct Asked {
   }
 };
 
+std::optional<Asked> asked_in_packet;
+std::uint64_t packet_serial = 1;
+
 bool payload_wanted(const Field& f, const Message* inner) {
   return inner && (f.mark == Mark::metadata || f.mark == Mark::assignment) && wanted_below(*inner);
 }
@@ -48,7 +54,7 @@ std::uint8_t want(NodeId n, const Field& f, const Asked& asked) {
   static const Message* const subscription = find_message("ConsumerProtocolSubscription");
   static const Message* const assignment = find_message("ConsumerProtocolAssignment");
   std::uint8_t w = asked_for(schema_field(n)) ? Want::item : 0;
-  if ((asked.old_names && has_legacy(n)) || (asked.tagged && f.tag >= 0)) w |= Want::old_name;
+  if ((asked.old_names && legacy_asked_for(n)) || (asked.tagged && f.tag >= 0)) w |= Want::old_name;
   switch (f.mark) {
     case Mark::topic:
     case Mark::topic_id:
@@ -82,7 +88,8 @@ std::vector<std::uint8_t>& table() {
 
 void fill(NodeId root) {
   std::vector<std::uint8_t>& wants = table();
-  const Asked asked = Asked::now();
+  if (!asked_in_packet) asked_in_packet = Asked::now();
+  const Asked asked = *asked_in_packet;
   const int last = root + field(root).below;
   for (int n = root; n <= last; ++n) wants[static_cast<std::size_t>(n)] = 0;
   for (int n = last; n >= root; --n) {
@@ -90,7 +97,7 @@ void fill(NodeId root) {
     std::uint8_t& w = wants[static_cast<std::size_t>(n)];
     w |= want(static_cast<NodeId>(n), f, asked);
     // Errors and notes tell of the whole body.
-    if (n == root && (asked.old_names || asked_for(fields.rule))) w |= Want::below;
+    if (n == root && ((asked.old_names && old_error_names_asked_for()) || asked_for(fields.rule))) w |= Want::below;
     if (w != 0 && f.parent != no_node) wants[f.parent] |= Want::below;
   }
 }
@@ -102,17 +109,31 @@ const std::uint8_t* wanted_fields(NodeId root, bool all) {
     static const std::vector<std::uint8_t>& everything = *new std::vector<std::uint8_t>(kparse::fields().size(), 0xff);
     return everything.data();
   }
-  static std::vector<bool>& kept = *new std::vector<bool>(kparse::fields().size());
-  const bool fixed = !filters_look() && !experts_wanted();
-  if (!fixed || !kept[root]) fill(root);
-  kept[root] = fixed;
+  static auto& filled_for = *new std::vector<std::uint64_t>(kparse::fields().size());
+  if (std::exchange(filled_for[root], packet_serial) != packet_serial) fill(root);
   return table().data();
+}
+
+void forget_wanted() {
+  static bool varied = true;
+  const bool varies = filters_look() || experts_wanted();
+  if (!std::exchange(varied, varies) && !varies) return;
+  ++packet_serial;
+  asked_in_packet.reset();
+  forget_record_wants();
+}
+
+std::uint8_t outline_wants(NodeId n) noexcept {
+  const Field& f = field(n);
+  if (f.type == Type::records) return Want::item | Want::content;
+  if (f.mark == Mark::error) return Want::meaning;
+  return f.type == Type::structure || f.mark == Mark::topic || f.mark == Mark::topic_id || f.mark == Mark::partition ? Want::item : 0;
 }
 
 bool wanted_below(const Message& m) { return wanted_fields(m.root, false)[m.root] != 0; }
 
 bool framing_asked_for() {
-  for (const int n : {fields.count, fields.present, fields.tag_count, fields.tag_number, fields.tag_size, fields.undecoded})
+  for (const int n : {fields.element, fields.array, fields.count, fields.present, fields.tag_count, fields.tag_number, fields.tag_size, fields.undecoded})
     if (asked_for(n)) return true;
   return false;
 }

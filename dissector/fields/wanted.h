@@ -20,6 +20,12 @@ struct Want {
 /// visible tree. Costs some ten nanoseconds a row.
 [[nodiscard]] const std::uint8_t* wanted_fields(NodeId root, bool all);
 
+/// What an outline of the body shows of this field.
+[[nodiscard]] std::uint8_t outline_wants(NodeId) noexcept;
+
+/// Filters and columns may differ from one packet to the next: call it before each.
+void forget_wanted();
+
 /// Any of it.
 [[nodiscard]] bool wanted_below(const Message&);
 

@@ -145,7 +145,9 @@ void add_framing_part(const ItemWriter& out, const FramingPart& part, int at) {
   }
 }
 
-const char* explanation_of(Framing framing) noexcept {
+const char* explanation_of(Framing framing, Bytes payload) noexcept {
+  if (framing == Framing::raw && text(payload).starts_with(std::string_view("\xff\x06\0\0sNaPpY", 10)))
+    return " (but these bytes are in snappy's stream format, which Kafka cannot read)";
   switch (framing) {
     case Framing::xerial:
       return " (snappy blocks, as Java writes them)";
@@ -190,17 +192,18 @@ void add_compression(const ItemWriter& out, Codec codec, Bytes payload, int at) 
   if (read_framing(codec, payload, list, std::uint64_t{preferences.max_uncompressed} << 20)) note_no_memory();
 
   proto_item* const item = out.text(framing_id, at, static_cast<int>(payload.size()), name_of(framing));
-  if (item && out.all) proto_item_append_text(item, "%s", explanation_of(framing));
+  if (item && out.all) proto_item_append_text(item, "%s", explanation_of(framing, payload));
   const ItemWriter inside = out.below(item, subtrees.compression);
   std::size_t end = 0;
   for (const FramingPart& part : list.parts) {
-    if (full(out.tree)) break;
+    if (!budget.has_spare_room(out.tree, 1)) break;
     add_framing_part(inside, part, at + static_cast<int>(part.offset));
     end = part.offset + part.size;
   }
   if (end == payload.size()) return;
   inside.undecoded(at + static_cast<int>(end), static_cast<int>(payload.size() - end));
-  expert_add_info_format(out.pinfo, inside.tree, &experts.limit, "Too many blocks to show them all");
+  expert_add_info_format(out.pinfo, inside.tree, &experts.limit,
+                         "Too many blocks to show them all (see gui.max_tree_items)");
 }
 
 }  // namespace kparse::dissector

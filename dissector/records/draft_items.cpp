@@ -7,10 +7,12 @@
 
 #include "experts.h"
 #include "fields.h"
+#include "header_fields.h"
 #include "kparse/header_register.h"
 #include "kparse/wrappers.h"
 #include "preferences.h"
 #include "record_items.h"
+#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
@@ -44,14 +46,15 @@ void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, i
                                                               static_cast<int>(name.size()), name.data());
   const int size = value_at + static_cast<int>(h.value.size()) - key_at, key_size = length_at - key_at;
   ItemWriter one = out;
-  if (out.wants(f.header))
-    one = out.below(out.text(f.header, key_at, size, header_pair({shown, h.value}, out.pinfo)), subtrees.record_headers);
+  if (out.for_content().wants(f.header))
+    one = out.below(out.for_content().text(f.header, key_at, size, header_pair({shown, h.value}, out.pinfo)), subtrees.record_headers);
   (void)one.number(f.header_key, key_at, key_size, h.key);
   if (!name.empty()) generated(one.text(f.header_registered, key_at, key_size, name));
   generated(one.text(f.header_range, key_at, key_size, range_of(h.key, scheme_of(h.key, form))));
   (void)one.number(f.header_value_length, length_at, value_at - length_at,
                    h.value.data() ? static_cast<std::int64_t>(h.value.size()) : -1);
-  (void)one.bytes(f.header_value, value_at, h.value);
+  (void)add_header_value(one, {wmem_strdup_printf(out.pinfo->pool, "%d", h.key), h.value}, value_at);
+  add_header_field(one, name, h.value, value_at, static_cast<int>(h.value.size()));
 }
 
 void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at) {
@@ -84,15 +87,18 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at) {
     const int begin = place(e.name), end = e.null ? begin + static_cast<int>(e.name.size())
                                                   : place(e.value) + static_cast<int>(e.value.size());
     ItemWriter one = out;
-    if (out.wants(f.header)) {
+    if (out.for_content().wants(f.header)) {
       proto_item* const item =
-          out.text(f.header, begin, end - begin, header_pair({text(name.view()), shown}, out.pinfo));
+          out.for_content().text(f.header, begin, end - begin, header_pair({text(name.view()), shown}, out.pinfo));
       if (out.all) one.tree = proto_item_add_subtree(item, subtrees.record_headers);
     }
     (void)one.text(f.header_name, begin, static_cast<int>(e.name.size()), text(name.view()));
     if (!e.null)
       (void)one.bytes(f.header_value, place(e.value),
                       Bytes{reinterpret_cast<const std::uint8_t*>(e.value.data()), e.value.size()});
+    if (e.null) generated(one.text(f.header_null, end, 0, text(name.view())));
+    else if (is_text(shown)) one.twin_text(f.header_value_text, begin, end - begin, text(shown));
+    add_header_field(one, text(name.view()), shown, begin, end - begin);
   }
 }
 

@@ -119,20 +119,20 @@ void add_message_attributes(const ItemWriter& out, const AttributeFields& f, Byt
   inside.twin(old.message_timestamp_type, at, 1, raw);
 }
 
-void add_outer_message(const RecordWants& wants, const Batch& batch, const Record* record, Bytes message,
-                       const RecordPlace& place, proto_tree* tree) {
+void add_wrapper_message(const RecordWants& wants, const Batch& batch, Bytes message, const RecordPlace& place,
+                         proto_tree* tree) {
   const ItemWriter out = place.writer(tree, wants);
-  if (record) {
-    out.unseen(fields.record.offset, place.at, 8, record->offset);
-    add_timestamp(out, fields.record.timestamp, record->timestamp, message, place.at);
-    const RecordItems items(wants, batch, *record, place, tree);
-    add_message_content(out, wants, &items, batch.codec, message, place.at);
-  } else if (batch.codec != Codec::none) {
-    add_timestamp(out, fields.batch.base_timestamp, batch.base_timestamp, message, place.at);
-    add_message_content(out, wants, nullptr, batch.codec, message, place.at);
-  } else {
-    out.undecoded(place.at + timestamp_at, static_cast<int>(message.size()) - timestamp_at);
-  }
+  add_timestamp(out, fields.batch.base_timestamp, batch.base_timestamp, message, place.at);
+  add_message_content(out, wants, nullptr, batch.codec, message, place.at);
+}
+
+void add_plain_message(const RecordWants& wants, const Batch& batch, const Record& record, Bytes message,
+                       const RecordPlace& place, proto_tree* tree) {
+  RecordItems items(wants, batch, record, place, tree);
+  items.open_row({record, timestamp_at, static_cast<std::uint32_t>(message.size() - timestamp_at)});
+  items.out.for_content().unseen(fields.record.offset, place.at, 8, record.offset);
+  add_timestamp(items.out, fields.record.timestamp, record.timestamp, message, place.at);
+  add_message_content(items.out, wants, &items, batch.codec, message, place.at);
 }
 
 void add_inner_message(const RecordWants& wants, const Batch& batch, const RecordRow& row, const RecordPlace& place,
@@ -148,10 +148,10 @@ void add_inner_message(const RecordWants& wants, const Batch& batch, const Recor
 
   const auto wire_offset = load_be<std::int64_t>(message.data());
   if (message[magic_at] == 0 && wire_offset == row.record.offset) {
-    (void)out.number(f.offset, at, 8, wire_offset);
+    (void)out.for_content().number(f.offset, at, 8, wire_offset);
   } else {
     (void)out.number(f.offset_delta, at, 8, wire_offset);
-    (void)out.made_up(f.offset, at, 8, row.record.offset);
+    (void)out.for_content().made_up(f.offset, at, 8, row.record.offset);
   }
   out.twin(old.offset, at, 8, wire_offset);
   const auto size = load_be<std::int32_t>(message.data() + 8);

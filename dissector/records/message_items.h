@@ -13,9 +13,10 @@ struct AttributeFields {
 /// `message` starts with its offset, has at least 18 bytes, and stands at `at`.
 void add_message_attributes(const ItemWriter&, const AttributeFields&, Bytes message, int at);
 
-/// What follows the attributes of a message that stands in a record set at `place.at`. `record` is null if the message
-/// is compressed or was not read.
-void add_outer_message(const RecordWants&, const Batch&, const Record* record, Bytes message, const RecordPlace& place,
+/// What follows the attributes of a compressed message that stands in a record set at `place.at`.
+void add_wrapper_message(const RecordWants&, const Batch&, Bytes message, const RecordPlace& place, proto_tree*);
+/// The same for an uncompressed message, which is its own record.
+void add_plain_message(const RecordWants&, const Batch&, const Record&, Bytes message, const RecordPlace& place,
                        proto_tree*);
 
 /// A message inside a compressed one.

@@ -6,64 +6,21 @@
 #include "convention_items.h"
 #include "decoded_values.h"
 #include "fields.h"
+#include "header_fields.h"
 #include "item_writer.h"
 #include "kparse/payload.h"
 #include "kparse/text.h"
 #include "kparse/varint.h"
+#include "link_items.h"
 #include "payload_tree.h"
 #include "preferences.h"
 #include "record_names.h"
 #include "subdissectors.h"
 #include "text_line.h"
+#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
-
-constexpr std::size_t label_text = 40;  // bytes of a key or value in a record's label
-
-/// A key or value, in short.
-void put_short(TextLine& line, Bytes v, bool secret, packet_info* pinfo) {
-  if (!v.data()) return line.put("null");
-  if (v.empty()) return line.put("(empty)");
-  if (secret) return line.put("(redacted)");
-  const std::string_view all = text(v);
-  std::size_t end = std::min(all.size(), label_text);
-  while (end < all.size() && end > 0 && (all[end] & 0xc0) == 0x80) --end;
-  if (!printable_utf8(all.substr(0, end))) {
-    line.put(static_cast<std::int64_t>(v.size()));
-    return line.put(v.size() == 1 ? " byte" : " bytes");
-  }
-  line.put(text_to_copy(all.substr(0, end), pinfo));
-  if (end < all.size()) line.put("…");
-}
-
-Decoded decode(const Batch& b, const Record& r, std::string_view topic, bool schemas) {
-  Decoded d;
-  if (schemas) {
-    d.schema_key = decode_part(value_decoder(), topic, b, r, RecordPart::key);
-    d.schema_value = decode_part(value_decoder(), topic, b, r, RecordPart::value);
-  }
-  if (!b.control && !is_internal_topic(topic)) return d;
-  const PayloadWriter w = payload_writer();
-  if (b.control) {
-    Error error;
-    if (w.dump.payload(w.json, "control-value", 0, r.control_type, r.value, error)) d.value = w.json.view();
-    throw_if_no_memory(error);
-    return d;
-  }
-  const InternalDecoded value = decode_internal_value(w.dump, w.json, topic, r.key, r.value);
-  const std::size_t value_size = w.json.size();
-  const InternalDecoded key = decode_internal_key(w.dump, w.json, topic, r.key);
-  if (!w.json.ok()) throw_no_memory();
-  const std::string_view all = w.json.view();
-  if (value.done) d.value = all.substr(0, value_size);
-  if (key.done) d.key = all.substr(value_size);
-  if (d.key.starts_with(',')) d.key.remove_prefix(1);
-  const bool show = preferences.show_secrets != 0;
-  d.key_secret = key.secret && r.key.data() && !show;
-  d.value_secret = value.secret && r.value.data() && !show;
-  return d;
-}
 
 struct Part {
   int field, text_field, old_field;
@@ -77,10 +34,10 @@ struct Part {
 proto_item* add_part(const ItemWriter& out, const Part& p) {
   proto_item* item = nullptr;
   if (p.secret) {
-    item = out.redacted(p.field, p.at);
+    item = out.for_content().redacted(p.field, p.at);
   } else {
-    item = out.bytes(p.field, p.at, p.bytes);
-    if (p.bytes.data() && out.wants_twin(p.text_field) && printable_utf8(text(p.bytes)))
+    item = out.for_content().bytes(p.field, p.at, p.bytes);
+    if (p.bytes.data() && out.wants_twin(p.text_field) && is_text(p.bytes))
       out.twin_text(p.text_field, p.at, static_cast<int>(p.bytes.size()), text(p.bytes));
     const int size = static_cast<int>(p.bytes.size());
     out.twin_bytes(p.old_field, p.at - p.old_before, size + p.old_before, p.bytes);
@@ -136,78 +93,62 @@ void add_headers(const RecordItems& items, RecordCursor in) {
     const int value_at = in.at();
     in.next += h.value.size();
     ItemWriter one = out;
-    if (out.wants(f.header) || out.wants_twin(old.header)) {
+    if (out.for_content().wants(f.header) || out.wants_twin(old.header)) {
       const auto pair = header_pair(h, out.pinfo);
-      one = out.below(out.text(f.header, name_length.at, in.at() - name_length.at, pair), subtrees.record_headers);
+      one = out.below(out.for_content().text(f.header, name_length.at, in.at() - name_length.at, pair), subtrees.record_headers);
       one.twin_text(old.header, name_at, in.at() - name_at, pair);
     }
     add_layout(items.wants, one, f.header_key_length, name_length);
     (void)one.text(f.header_name, name_at, name_size, h.name);
     add_layout(items.wants, one, f.header_value_length, value_length);
-    proto_item* const value = one.bytes(f.header_value, value_at, h.value);
+    proto_item* const value = add_header_value(one, h, value_at);
     if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
     one.twin_text(old.header_key, name_at, name_size, h.name);
     one.twin_bytes(old.header_value, value_at, static_cast<int>(h.value.size()), h.value);
   }
 }
 
-/// Of {"message":"OffsetCommitValue",...}.
-std::string_view message_name(std::string_view json) noexcept {
-  constexpr std::string_view begin = R"({"message":")";
-  if (!json.starts_with(begin)) return {};
-  json.remove_prefix(begin.size());
-  return json.substr(0, json.find('"'));
-}
-
-void put_label(TextLine& line, const Batch& b, const Record& r, const Decoded& d, packet_info* pinfo) {
-  line.put("Record [");
-  line.put(std::int64_t{r.index});
-  line.put("] offset ");
-  line.put(r.offset);
-  line.put(": ");
-  if (b.control) return line.put(control_type_name(r.control_type));
-  // What is in records of internal topics tells more than their bytes.
-  const std::string_view key = message_name(d.key), value = message_name(d.value);
-  if (!key.empty() || !value.empty()) {
-    line.put(value.empty() ? key : value);
-    if (!r.value.data()) line.put(" = null");
-    return;
-  }
-  if (r.key.data()) {
-    put_short(line, d.schema_key.decoded() ? d.schema_key.bytes() : r.key, d.key_secret, pinfo);
-    line.put(" = ");
-  }
-  put_short(line, d.schema_value.decoded() ? d.schema_value.bytes() : r.value, d.value_secret, pinfo);
-}
-
 }  // namespace
 
-std::string_view header_pair(const RecordHeader& h, packet_info* pinfo) {
-  const std::string_view value = h.value.data() ? text(h.value) : std::string_view("null");
-  const bool hex = !printable_utf8(value);
-  auto* const all = static_cast<char*>(wmem_alloc(pinfo->pool, h.name.size() + 2 + 2 * value.size()));
-  char* out = std::copy(h.name.begin(), h.name.end(), all);
-  *out++ = ':';
-  *out++ = ' ';
-  out = hex ? write_hex(h.value, out) : std::copy(value.begin(), value.end(), out);
-  return {all, static_cast<std::size_t>(out - all)};
+proto_item* add_header_value(const ItemWriter& out, const RecordHeader& h, int at) {
+  const Fields::Record& f = fields.record;
+  const int size = static_cast<int>(h.value.size());
+  proto_item* const item = out.bytes(f.header_value, at, h.value);
+  if (!h.value.data())
+    generated(out.text(f.header_null, at, 0, h.name));
+  else if (out.wants_twin(f.header_value_text) && is_text(h.value))
+    out.twin_text(f.header_value_text, at, size, text(h.value));
+  add_header_field(out, h.name, h.value, at, size);
+  return item;
 }
 
 ItemWriter RecordPlace::writer(proto_tree* tree, const RecordWants& wants) const {
-  return {tree, tvb, pinfo, wants.all, !preferences.show_secrets && is_internal_topic(topic)};
+  return {tree, tvb, pinfo, wants.all, !preferences.show_secrets && is_internal_topic(set.name)};
 }
 
 RecordItems::RecordItems(const RecordWants& w, const Batch& b, const Record& r, const RecordPlace& p, proto_tree* tree)
-    : wants(w), batch(b), record(r), place(p), decoded(w.content ? decode(b, r, p.topic, w.schemas) : Decoded{}),
+    : wants(w), batch(b), record(r), place(p), decoded(w.content ? decode_record(b, r, p.set.name, w.schemas) : Decoded{}),
       out(p.writer(tree, w)) {}
 
 void RecordItems::open_row(const RecordRow& row) {
-  if (!wants.all) return;
-  const bool secret = decoded.key_secret || decoded.value_secret;
-  TextLine line;
-  put_label(line, batch, record, decoded, place.pinfo);
-  out.tree = proto_tree_add_subtree(out.tree, place.tvb, place.at + static_cast<int>(row.at),
-                                    secret ? 0 : static_cast<int>(row.size), subtrees.record, nullptr, line.text());
+  const Fields::Record& f = fields.record;
+  const std::optional<std::int64_t> offset = log_offset(place.set, place.linked, record);
+  const bool assigned = offset && place.set.produced();
+  const int at = place.at + static_cast<int>(row.at);
+  if (displayed(out.tree) || asked_for(f.row)) {
+    TextLine line;
+    line.put("Record [");
+    line.put(std::int64_t{record.index});
+    line.put(assigned ? "] assigned offset " : "] offset ");
+    line.put(offset.value_or(record.offset));
+    line.put(": ");
+    put_record_summary(line, batch, record, decoded);
+    const bool secret = decoded.key_secret || decoded.value_secret;
+    out.tree = add_branch(out.tree, f.row, subtrees.record, place.tvb, at, secret ? 0 : static_cast<int>(row.size), line.text());
+  }
+  if (assigned) (void)out.made_up(f.assigned_offset, at, 0, *offset);
+  if (place.linked) add_link_items(out, *place.linked, record);
+  if (out.wants_twin(f.json)) out.twin_text(f.json, at, 0, record_json(place.set, batch, record, decoded, offset));
 }
 
 void RecordItems::add_key(int at) const {
@@ -226,11 +167,11 @@ void RecordItems::add_value(int at) const {
   proto_item* const item = add_part(out, {f.value, f.value_text, old_record_names().message_value, record.value, at,
                                           batch.magic < 2 ? 4 : 0, decoded.value, decoded.value_secret});
   add_decoded_items(out, item, RecordPart::value, decoded.schema_value, at, static_cast<int>(record.value.size()));
-  if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(out, item, record, place.topic, at);
+  if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(out, item, record, place.set.name, at);
 }
 
 void RecordItems::add_conventions() const {
-  if (wants.conventions && !batch.control && !is_internal_topic(place.topic)) add_convention_items(out, record);
+  if (wants.conventions && !batch.control && !is_internal_topic(place.set.name)) add_convention_items(out, record);
 }
 
 void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, const RecordPlace& p, proto_tree* tree) {
@@ -254,7 +195,7 @@ void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, cons
   out.twin_time(old.message_timestamp, time.at, time.size, r.timestamp);
   const RecordCursor::Number offset = in.varint();
   add_layout(w, out, f.offset_delta, offset);
-  (void)out.made_up(f.offset, offset.at, offset.size, r.offset);
+  (void)out.for_content().made_up(f.offset, offset.at, offset.size, r.offset);
   out.twin(old.offset, offset.at, offset.size, r.offset);
   if (r.sequence >= 0) (void)out.made_up(f.sequence, offset.at, offset.size, r.sequence);
   add_layout(w, out, f.key_length, in.varint());

@@ -4,9 +4,10 @@
 
 #include <string_view>
 
+#include "batch_links.h"
 #include "item_writer.h"
-#include "kparse/value_decoder.h"
 #include "record_set.h"
+#include "record_text.h"
 
 namespace kparse::dissector {
 
@@ -22,6 +23,8 @@ struct RecordWants {
   bool conventions = false;  ///< trace ids, schema ids and the like
   bool subdissect = false;   ///< what other dissectors find in values
   bool schemas = false;      ///< keys and values decoded by their schemas
+  bool links = false;        ///< assigned offsets, and links between Produce and Fetch
+  int record_fields = 0, header_fields = 0, batch_fields = 0;  ///< how many are asked for
 
   [[nodiscard]] static RecordWants of(proto_tree*);
 };
@@ -31,19 +34,15 @@ struct RecordPlace {
   tvbuff_t* tvb;
   int at;
   packet_info* pinfo;
-  std::string_view topic;  ///< "" unknown
+  const RecordSet& set;
+  const LinkedBatch* linked;  ///< may be null
 
   /// Hides undecoded bytes of Kafka's own topics, whose records may hold secrets.
   [[nodiscard]] ItemWriter writer(proto_tree*, const RecordWants&) const;
 };
-/// "name: value", bytes that are no text in hex. Packet scope.
-[[nodiscard]] std::string_view header_pair(const RecordHeader&, packet_info*);
-/// What the library knows of a record's key and value.
-struct Decoded {
-  std::string_view key, value;  ///< JSON, "" none
-  bool key_secret = false, value_secret = false;
-  DecodedValue schema_key = {}, schema_value = {};
-};
+
+/// The items that a header's value has in all formats. Returns the item of its bytes, if there is one.
+proto_item* add_header_value(const ItemWriter&, const RecordHeader&, int at);
 
 /// The items that records of all formats have. Use one at a time: they share the memory of `decoded`.
 struct RecordItems {
@@ -55,7 +54,7 @@ struct RecordItems {
   ItemWriter out;
 
   RecordItems(const RecordWants&, const Batch&, const Record&, const RecordPlace&, proto_tree*);
-  /// Later items go below a row for the record.
+  /// Adds a row for the record, with its links and its JSON. Later items go below it.
   void open_row(const RecordRow&);
   void add_key(int at) const;
   void add_value(int at) const;

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "record_names.h"
 
+#include <algorithm>
+#include <optional>
+
 #include "compression_items.h"
 #include "convention_items.h"
 #include "decoded_values.h"
 #include "fields.h"
+#include "header_fields.h"
 #include "items.h"
 #include "legacy.h"
 #include "preferences.h"
@@ -16,16 +20,14 @@ namespace kparse::dissector {
 namespace {
 
 template <std::size_t N>
-bool any(const int (&numbers)[N]) {
-  for (const int n : numbers)
-    if (asked_for(n)) return true;
-  return false;
+int count_asked(const int (&numbers)[N]) {
+  return static_cast<int>(std::count_if(numbers, numbers + N, asked_for));
 }
 
-bool batches_asked_for() {
+int batch_fields_asked_for() {
   const Fields::Batch& b = fields.batch;
   const OldRecordNames& o = old_record_names();
-  return any({b.base_offset,
+  return count_asked({b.row, b.base_offset,
               b.batch_length,
               b.partition_leader_epoch,
               b.magic,
@@ -56,8 +58,8 @@ bool batches_asked_for() {
               b.key,
               b.value_length,
               fields.undecoded,
-              fields.time}) ||
-         any({o.message_size, o.leader_epoch, o.message_magic, o.batch_crc, o.batch_codec, o.batch_timestamp_type,
+              fields.time}) +
+         count_asked({o.message_size, o.leader_epoch, o.message_magic, o.batch_crc, o.batch_codec, o.batch_timestamp_type,
               o.batch_transactional, o.batch_control_batch, o.batch_last_offset_delta, o.batch_first_timestamp,
               o.batch_last_timestamp, o.producer_id, o.producer_epoch, o.batch_base_sequence, o.batch_size,
               o.message_crc, o.message_codec, o.message_timestamp_type, o.truncated_content});
@@ -101,41 +103,57 @@ const OldRecordNames& old_record_names() {
 
 namespace {
 
-RecordWants wants_of(bool all) {
+std::optional<RecordWants> record_wants;
+
+RecordWants asked_of_records() {
   const Fields::Record& r = fields.record;
   const OldRecordNames& o = old_record_names();
+  const int layout = count_asked({r.timestamp_delta, r.offset_delta, r.key_length, r.value_length, r.header_count, r.magic, r.codec,
+                                  r.timestamp_type, r.headers_present, r.no_key, r.headers_length, r.unused_attributes, fields.undecoded});
+  const int header_layout = count_asked({r.header_key_length, r.header_value_length});
+  const int content = count_asked({r.row, r.json, r.key, r.value, r.key_text, r.value_text, r.control, fields.payload,
+                                   fields.payload_value, o.message_key, o.message_value});
+  const int links = count_asked({r.assigned_offset, r.produced_in, r.fetched_in, r.delay});
   RecordWants w;
-  w.all = all;
   w.subdissect = subdissectors_wanted();
   w.conventions = convention_fields_asked_for();
   w.compression = compression_fields_asked_for();
-  w.layout = any({r.timestamp_delta, r.offset_delta, r.key_length, r.value_length, r.header_count, r.header_key_length,
-                  r.header_value_length, r.magic, r.codec, r.timestamp_type, r.headers_present, r.no_key,
-                  r.headers_length, r.unused_attributes, fields.undecoded});
-  w.schemas = decoded_values_asked_for();
-  w.content = w.all || w.schemas || w.subdissect || w.conventions || any({r.key, r.value, r.key_text, r.value_text, r.control, fields.payload, fields.payload_value,
-                            o.message_key, o.message_value});
-  w.headers = w.all || w.subdissect || w.layout || any({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
-  w.records = w.content || w.headers ||
-              any({r.offset, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
-                   o.record_attributes, o.message_timestamp, o.message_size, o.message_magic, o.message_crc,
-                   o.message_codec, o.message_timestamp_type});
-  w.sizes = w.all || experts_wanted() || any({fields.batch.uncompressed, o.message_compression_reduction});
+  w.layout = layout + header_layout > 0;
+  w.schemas = decoded_values_asked_for() || asked_for(r.json);
+  w.links = links > 0 || asked_for(r.json);
+  w.header_fields = header_layout + header_fields_asked_for() +
+                    count_asked({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_null,
+                                 r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
+  constexpr int repeated = 4;  // A guess for the fields that a record may have several times.
+  w.record_fields = layout + content + repeated * (links + w.conventions) +
+                    count_asked({r.offset, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
+                                 o.record_attributes, o.message_timestamp, o.message_size, o.message_magic, o.message_crc,
+                                 o.message_codec, o.message_timestamp_type});
+  const int sizes = count_asked({fields.batch.uncompressed, o.message_compression_reduction});
+  w.batch_fields = batch_fields_asked_for() + sizes + w.compression + asked_for(o.offset);
+  w.content = w.schemas || w.subdissect || w.conventions || content > 0;
+  w.headers = w.subdissect || w.layout || w.header_fields > 0;
+  w.records = w.content || w.headers || w.record_fields > 0;
+  w.sizes = experts_wanted() || sizes > 0;
   return w;
 }
 
 }  // namespace
 
 RecordWants RecordWants::of(proto_tree* tree) {
-  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true};
-  if (filters_look() || experts_wanted()) return wants_of(false);
-  static const RecordWants fixed = wants_of(false);
-  return fixed;
+  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true, true};
+  if (!record_wants) record_wants = asked_of_records();
+  if (!displayed(tree)) return *record_wants;
+  RecordWants shown = *record_wants;
+  shown.records = shown.content = shown.headers = shown.links = true;
+  return shown;
 }
+
+void forget_record_wants() noexcept { record_wants.reset(); }
 
 bool records_asked_for() {
   const RecordWants w = RecordWants::of(nullptr);
-  return w.records || w.sizes || w.compression || batches_asked_for();
+  return w.records || w.sizes || w.batch_fields > 0;
 }
 
 }  // namespace kparse::dissector

@@ -6,6 +6,7 @@
 
 #include "kparse/record_walk.h"
 #include "no_memory.h"
+#include "record_filter.h"
 
 namespace kparse::dissector {
 namespace {
@@ -21,6 +22,11 @@ bool push(std::vector<T>& all, const T& one) noexcept try {
 
 Scratch& scratch() {
   static Scratch& kept = *new Scratch;
+  return kept;
+}
+
+std::vector<std::vector<std::uint8_t>>& draft_headers() {
+  static auto& kept = *new std::vector<std::vector<std::uint8_t>>;
   return kept;
 }
 
@@ -50,26 +56,23 @@ struct Rows : RecordSink {
   std::vector<RecordRow>& out;
   OpenedBatch result{};
   unsigned most;
-  std::uint64_t next_at = 0;  ///< where the next record begins
+  const RecordSet& set;
 
-  Rows(std::vector<RecordRow>& o, unsigned m) noexcept : out(o), most(m) {}
+  Rows(std::vector<RecordRow>& o, unsigned m, const RecordSet& s) noexcept : out(o), most(m), set(s) {}
 
-  void record(const Batch& b, const Record& r) noexcept {
+  void record(const Batch& b, const Record& r) {
     RecordRow row{.record = r};
-    std::uint64_t end = b.opened.size();
-    if (b.magic == 2 && !b.draft) {
-      end = static_cast<std::uint64_t>(r.headers.data() + r.headers.size() - b.opened.data());
-    } else if (b.codec != Codec::none && end - next_at >= 12) {
-      end = next_at + 12 + load_be<std::uint32_t>(b.opened.data() + next_at + 8);
+    row.at = result.intact_end;
+    result.intact_end = record_end(b, r, row.at);
+    row.size = result.intact_end - row.at;
+    ++result.intact;
+    if (!record_selected(set, b, r)) {
+      ++result.filtered;
+    } else if ((most > 0 && out.size() >= most) || !push(out, row)) {
+      ++result.left_out;
+    } else if (b.draft) {  // The draft reader reuses the memory of the headers for the next message.
+      out.back().record.headers = draft_headers().emplace_back(r.headers.begin(), r.headers.end());
     }
-    row.at = static_cast<std::uint32_t>(next_at);
-    row.size = static_cast<std::uint32_t>(end - next_at);
-    next_at = end;
-    if (b.draft) {  // The draft reader reuses the memory of the headers for the next message.
-      row.record.headers = {};
-      row.record.header_count = 0;
-    }
-    if ((most > 0 && out.size() >= most) || !push(out, row)) ++result.left_out;
   }
   void end_batch(const Batch& b, const Error& e) noexcept {
     result.batch = b;
@@ -79,26 +82,32 @@ struct Rows : RecordSink {
 
 struct Counter : RecordSink {
   RecordCount& count;
+  const RecordSet& set;
 
-  explicit Counter(RecordCount& c) noexcept : count(c) {}
+  Counter(RecordCount& c, const RecordSet& s) noexcept : count(c), set(s) {}
 
-  bool begin_batch(const Batch& b) noexcept {
-    if (b.magic < 2 || b.draft) return true;
-    if (b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
-    return false;
+  void record(const Batch& b, const Record& r) {
+    if (b.magic < 2 || b.draft) ++count.records;
+    if (!record_selected(set, b, r)) ++count.filtered;
   }
-  void record(const Batch&, const Record&) noexcept { ++count.records; }
   void end_batch(const Batch& b, const Error& e) noexcept {
+    if (b.magic == 2 && !b.draft && b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
     if (e) ++count.unreadable;
-    if (b.crc_checked && !b.crc_valid) ++count.bad_crc;
+    if (e && e.code != Code::tooLarge && e.code != Code::tooDense && e.code != Code::noMemory) count.malformed = true;
+    if (has_bad_crc(b)) ++count.bad_crc;
+  }
+  void partial(std::uint64_t, std::uint64_t) noexcept {
+    if (!set.produced() || set.cut) return;
+    ++count.unreadable;
+    count.malformed = true;
   }
 };
 
 }  // namespace
 
-void count_records(Bytes set, const RecordOptions& options, RecordCount& count) {
-  Counter counter(count);
-  read_records(set, options, scratch(), counter);
+void count_records(const RecordSet& set, const RecordOptions& options, RecordCount& count) {
+  Counter counter(count, set);
+  read_records(set.bytes, options, scratch(), counter);
 }
 
 BatchPlaces find_batches(Bytes set) {
@@ -113,10 +122,11 @@ BatchPlaces find_batches(Bytes set) {
   return sink.found;
 }
 
-OpenedBatch read_batch(Bytes entry, const RecordOptions& options, unsigned max_records) {
+OpenedBatch read_batch(const RecordSet& set, Bytes entry, const RecordOptions& options, unsigned max_records) {
   static std::vector<RecordRow>& kept = *new std::vector<RecordRow>;
   kept.clear();
-  Rows sink(kept, max_records);
+  draft_headers().clear();
+  Rows sink(kept, max_records, set);
   read_records(entry, options, scratch(), sink);
   sink.result.records = kept;
   return sink.result;

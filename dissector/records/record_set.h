@@ -7,8 +7,22 @@
 #include <span>
 
 #include "kparse/records.h"
+#include "pdu.h"
 
 namespace kparse::dissector {
+
+/// A records field of a body.
+struct RecordSet {
+  std::string_view name{};           ///< of its topic; "" unknown
+  const std::uint8_t* id = nullptr;  ///< of its topic, if the message has it
+  std::int32_t partition = -1;
+  Bytes bytes{};
+  const Pdu* message = nullptr;
+  std::uint32_t position = 0;  ///< of `bytes` in the message, from its size field; 0 in an embedded message
+  bool cut = false;            ///< the capture lacks its end
+
+  [[nodiscard]] bool produced() const noexcept { return message->kind == Pdu::Kind::request; }
+};
 
 /// Where a batch, or an outer message, stands in the set.
 struct BatchPlace {
@@ -26,11 +40,21 @@ struct BatchPlaces {
 [[nodiscard]] BatchPlaces find_batches(Bytes set);
 
 struct RecordCount {
-  std::uint64_t records = 0;
+  std::uint64_t records = 0, filtered = 0;
+  bool malformed = false;
   std::uint64_t unreadable = 0, bad_crc = 0;  ///< batches
 };
-/// Adds a set's records to `count`. Decompresses only the formats whose header has no count: magic 0, 1 and drafts.
-void count_records(Bytes set, const RecordOptions&, RecordCount& count);
+/// Adds a set's records to `count`.
+void count_records(const RecordSet&, const RecordOptions&, RecordCount& count);
+
+[[nodiscard]] inline bool has_bad_crc(const Batch& b) noexcept { return (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0; }
+
+/// Where a record ends that begins at `at` of its opened batch.
+[[nodiscard]] inline std::uint32_t record_end(const Batch& b, const Record& r, std::uint32_t at) noexcept {
+  if (b.magic == 2 && !b.draft) return static_cast<std::uint32_t>(r.headers.data() + r.headers.size() - b.opened.data());
+  if (b.codec == Codec::none) return static_cast<std::uint32_t>(b.opened.size());
+  return at + 12 + load_be<std::uint32_t>(b.opened.data() + at + 8);
+}
 
 struct RecordRow {
   Record record;
@@ -43,8 +67,11 @@ struct OpenedBatch {
   Error error;
   std::span<const RecordRow> records;
   std::uint64_t left_out = 0;  ///< records past the limit, or that there was no memory for
+  std::uint64_t filtered = 0;  ///< records that the preferences hide
+  std::int32_t intact = 0;     ///< records that could be read
+  std::uint32_t intact_end = 0;  ///< where they end in the opened batch
 };
 /// `entry`: the bytes of one place. `open`: its records, too, at most `max_records` of them (0: all).
-[[nodiscard]] OpenedBatch read_batch(Bytes entry, const RecordOptions&, unsigned max_records);
+[[nodiscard]] OpenedBatch read_batch(const RecordSet&, Bytes entry, const RecordOptions&, unsigned max_records);
 
 }  // namespace kparse::dissector

@@ -2,17 +2,16 @@
 // A records field as a tree: batches, records, headers; what was compressed in a data tab of its own.
 #pragma once
 
-#include <string_view>
-
 #include "compat.h"
-#include "kparse/bytes.h"
+#include "record_set.h"
 
 namespace kparse::dissector {
 
 /// Any field of batches or records is asked for, under a new or an old name.
 [[nodiscard]] bool records_asked_for();
+void forget_record_wants() noexcept;
 
-/// `set` are the bytes at `at` of `tvb`. `topic`: "" unknown; of internal topics keys and values are decoded.
-void add_records(tvbuff_t*, int at, Bytes set, std::string_view topic, packet_info*, proto_tree*);
+/// The set's bytes stand at `at` of `tvb`.
+void add_records(tvbuff_t*, int at, const RecordSet&, packet_info*, proto_tree*);
 
 }  // namespace kparse::dissector

@@ -7,14 +7,15 @@
 extern "C" {
 #include <epan/exceptions.h>
 #include <epan/show_exception.h>
+#include <wsutil/wsjson.h>
 }
 
 #include "content_type.h"
 #include "experts.h"
 #include "fields.h"
 #include "preferences.h"
-#include "protocol.h"
 #include "topic_formats.h"
+#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
@@ -46,7 +47,8 @@ void drop_repeated_layers(wmem_list_t* layers, unsigned before) {
 }
 
 /// A malformed value must not end the dissection of the records after it.
-void call_and_catch(const SubdissectorCall& call, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+bool call_and_catch(const SubdissectorCall& call, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+  volatile bool accepted = true;
   // NOLINTBEGIN: Wireshark's macros.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wpragmas"
@@ -57,7 +59,7 @@ void call_and_catch(const SubdissectorCall& call, tvbuff_t* tvb, packet_info* pi
     if (call.handle)
       (void)call_dissector_only(call.handle, tvb, pinfo, tree, call.data);
     else
-      (void)dissector_try_heuristic(subdissectors.heuristics, tvb, pinfo, tree, &entry, nullptr);
+      accepted = dissector_try_heuristic(subdissectors.heuristics, tvb, pinfo, tree, &entry, nullptr);
   }
   CATCH_ALL {
     subdissectors.running = false;  // Showing the error can fail too.
@@ -66,18 +68,35 @@ void call_and_catch(const SubdissectorCall& call, tvbuff_t* tvb, packet_info* pi
   ENDTRY;
 #pragma GCC diagnostic pop
   // NOLINTEND
+  return accepted;
 }
 
-/// Subdissectors may use a tenth of a visible tree, so that they leave room for the records.
-bool has_room_for_values(const ItemWriter& out) {
-  if (out.all ? twins_fit(out.tree) : !full(out.tree)) return true;
-  constexpr guint32 warned = 0x76616c73;
-  if (!p_get_proto_data(out.pinfo->pool, out.pinfo, proto_kparse, warned)) {
-    p_add_proto_data(out.pinfo->pool, out.pinfo, proto_kparse, warned, out.pinfo);
-    expert_add_info_format(out.pinfo, out.tree, &experts.limit,
-                           "Further values are not dissected: the tree is too large (see gui.max_tree_items)");
+/// A value may use the room that the records after it do not need.
+bool has_room_for_value(const SubdissectorCall& call, const ItemWriter& out, int at, std::size_t size) {
+  // Only for JSON can the items be counted in advance.
+  std::int64_t items = std::min<std::int64_t>(3 * static_cast<std::int64_t>(size), prefs.gui_max_tree_items / 2);
+  if (call.handle == subdissectors.by_format[static_cast<std::size_t>(ValueFormat::json)]) {
+    constexpr int items_per_member = 8;
+    const std::uint8_t* const bytes = tvb_get_ptr(out.tvb, at, static_cast<int>(size));
+    items =
+        items_per_member * std::count_if(bytes, bytes + size, [](int c) { return c == ',' || c == '{' || c == '['; });
   }
+  if (budget.has_spare_room(out.tree, items + 1)) return true;
+  ++budget.omitted.undissected_values;
   return false;
+}
+
+/// Text such as "[INFO] done [ok]" or Java's "{a=1}" is not JSON.
+bool looks_like_json(Bytes value, packet_info* pinfo) {
+  if (kind_of(value) != ValueKind::json) return false;
+  // Wireshark's dissector calls deeply nested values malformed.
+  constexpr int max_nesting = 16;
+  int depth = 0;
+  for (const std::uint8_t c : value) {
+    depth += (c == '{' || c == '[') - (depth > 0 && (c == '}' || c == ']'));
+    if (depth > max_nesting) return false;
+  }
+  return json_parse(text_to_copy(text(value), pinfo), nullptr, 0) > 0;
 }
 
 /// An exception leaves the depth raised. Early releases of Wireshark 4.0 and 4.2 have no such member.
@@ -86,8 +105,9 @@ void restore_depth(PacketInfo& now, const PacketInfo& before) noexcept {
   if constexpr (requires { now.dissection_depth; }) now.dissection_depth = before.dissection_depth;
 }
 
-void run_subdissector(const SubdissectorCall& call, const ItemWriter& out, proto_item* item, int at, std::size_t size) {
-  if (size == 0 || !has_room_for_values(out)) return;
+/// Returns false if the heuristics declined the value.
+bool run_subdissector(const SubdissectorCall& call, const ItemWriter& out, proto_item* item, int at, std::size_t size) {
+  if (size == 0 || !has_room_for_value(call, out, at, size)) return true;
   packet_info* const pinfo = out.pinfo;
   const packet_info before = *pinfo;
   const unsigned layers = wmem_list_count(pinfo->layers);
@@ -97,8 +117,8 @@ void run_subdissector(const SubdissectorCall& call, const ItemWriter& out, proto
   pinfo->can_desegment = 0;
   pinfo->fragmented = FALSE;
   subdissectors.running = true;
-  call_and_catch(call, tvb_new_subset_length(out.tvb, at, static_cast<int>(size)), pinfo,
-                 out.below(item, subtrees.value).tree);
+  const bool accepted = call_and_catch(call, tvb_new_subset_length(out.tvb, at, static_cast<int>(size)), pinfo,
+                                       out.below(item, subtrees.value).tree);
   subdissectors.running = false;
   col_set_writable(pinfo->cinfo, -1, writable);
   drop_repeated_layers(pinfo->layers, layers);
@@ -115,6 +135,7 @@ void run_subdissector(const SubdissectorCall& call, const ItemWriter& out, proto
   pinfo->can_desegment = before.can_desegment;
   pinfo->desegment_len = before.desegment_len;
   pinfo->fragmented = before.fragmented;
+  return accepted;
 }
 
 void dissect_format(ValueFormat format, std::string_view message_type, const ItemWriter& out, proto_item* item,
@@ -207,7 +228,9 @@ void dissect_value(const ItemWriter& out, proto_item* item, const Record& record
   if (run_registered(subdissectors.by_content_type, type.media_type.data())) return;
   if (type.format != ValueFormat::bytes)
     return dissect_format(type.format, type.message_type, out, item, record.value, at);
-  if (subdissectors.registered) run_subdissector({}, out, item, at, record.value.size());
+  if (subdissectors.registered && run_subdissector({}, out, item, at, record.value.size())) return;
+  if (type.media_type[0] == 0 && looks_like_json(without_schema_prefix(record.value, ValueFormat::json), out.pinfo))
+    dissect_format(ValueFormat::json, "", out, item, record.value, at);
 }
 
 void dissect_header_value(const ItemWriter& out, proto_item* item, const RecordHeader& header, int at) {

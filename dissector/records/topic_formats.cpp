@@ -28,7 +28,7 @@ const value_string* find_format(const char* text, unsigned size) noexcept {
   return nullptr;
 }
 
-Flag check_format(void*, const char* text, unsigned size, const void*, const void*, char** error) noexcept {
+TableFlag check_format(void*, const char* text, unsigned size, const void*, const void*, char** error) noexcept {
   *error = find_format(text, size) ? nullptr
                                    : g_strdup_printf("unknown format '%.*s' (expected JSON, XML, Protobuf or Bytes)",
                                                      static_cast<int>(size), text);
@@ -51,7 +51,7 @@ void* copy_row(void* to, const void* from, std::size_t) noexcept {
   return to;
 }
 
-Flag check_row(void* row, char** error) noexcept {
+TableFlag check_row(void* row, char** error) noexcept {
   char* const topic = static_cast<TopicFormat*>(row)->topic;
   if (topic && *g_strstrip(topic)) return TRUE;
   *error = g_strdup("the topic is empty (use * for all topics)");

@@ -7,15 +7,15 @@
 
 namespace kparse::dissector {
 
-namespace {
-
 bool is_text(Bytes v) noexcept {
-  const auto control = [](std::uint8_t c) { return (c < 0x20 && c != '\t' && c != '\n' && c != '\r') || c == 0x7f; };
-  if (std::any_of(v.begin(), v.end(), control)) return false;
-  return plain_utf8(text(v));
+  const auto is_break = [](std::uint8_t c) { return c == '\t' || c == '\n' || c == '\r'; };
+  for (auto begin = v.begin();; ++begin) {
+    const auto end = std::find_if(begin, v.end(), is_break);
+    if (!printable_utf8(text(Bytes(begin, end)))) return false;
+    if (end == v.end()) return true;
+    begin = end;
+  }
 }
-
-}  // namespace
 
 ValueKind kind_of(Bytes v) noexcept {
   if (v.empty() || !is_text(v)) return ValueKind::bytes;

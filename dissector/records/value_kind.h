@@ -10,7 +10,10 @@ namespace kparse::dissector {
 
 enum class ValueKind : std::uint8_t { bytes, text, json };
 
-/// text: UTF-8 without control characters but for line breaks and tabs. json: text in braces or brackets.
+/// UTF-8 without control characters, except for line breaks and tabs.
+[[nodiscard]] bool is_text(Bytes) noexcept;
+
+/// json: text in braces or brackets.
 [[nodiscard]] ValueKind kind_of(Bytes) noexcept;
 
 [[nodiscard]] const char* ending_of(ValueKind) noexcept;     ///< ".bin", ".txt", ".json"

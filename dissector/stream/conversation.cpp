@@ -9,8 +9,10 @@
 
 #include "facts.h"
 #include "kparse/decode.h"
+#include "kparse/detect.h"
 #include "no_memory.h"
 #include "open_capture.h"
+#include "preferences.h"
 #include "topics.h"
 
 namespace kparse::dissector {
@@ -36,6 +38,8 @@ const Words* keep(const Words& w, const Words* before) {
 }
 
 constexpr Words no_words;
+
+ConnectionOptions connection_options() noexcept { return {.draft_produce = preferences.draft_headers >= 0}; }
 
 InterpreterPrograms& interpreter_programs() {
   static auto* programs = new InterpreterPrograms;
@@ -93,10 +97,10 @@ const TlsInfo& opened_tls() {
 }  // namespace
 
 Conversation::Conversation()
-    : words_(&no_words), lint_(open_lint(capture()->cluster)), tee_(observers(record_sets_, lint_)),
+    : words_(&no_words), lint_(open_lint(capture()->cluster)), tee_(observers(contents_, lint_)),
       interpreter_(info_, capture()->cluster, interpreter_programs(),
-                   lint_ ? static_cast<Observer&>(tee_) : static_cast<Observer&>(record_sets_), {}),
-      connection_(std::in_place, ConnectionOptions{}, *this) {}
+                   lint_ ? static_cast<Observer&>(tee_) : static_cast<Observer&>(contents_), {}),
+      connection_(std::in_place, connection_options(), *this) {}
 
 Conversation::~Conversation() = default;
 
@@ -142,7 +146,7 @@ void Conversation::begin(int direction, Bytes bytes, std::int64_t offset, std::u
   // A live capture goes on after all.
   finished_ = false;
   open_.clear();
-  connection_.emplace(ConnectionOptions{}, *this);
+  connection_.emplace(connection_options(), *this);
   connection_->set_higher_port(client_);
 }
 
@@ -259,10 +263,6 @@ Frame Conversation::as_shown(const Frame& f) const noexcept {
   return shown;
 }
 
-void Conversation::RecordSets::on_records(const RecordsSeen& r) {
-  if (!r.records.empty()) seen.push_back(r.records);
-}
-
 Pdu* Conversation::add(Pdu::Kind kind, const Frame& f) {
   Pdu* pdu = in_file_scope<Pdu>();
   pdu->kind = kind;
@@ -339,7 +339,6 @@ void Conversation::on_proxied(std::string_view client, Stamp at) {
 }
 
 void Conversation::on_request(const Request& r) {
-  record_sets_.seen.clear();
   Request cited = r;
   cited.frame = as_shown(r.frame);
   if (lint_) lint_->begin_frame(cited.frame.first);
@@ -351,7 +350,8 @@ void Conversation::on_request(const Request& r) {
   Pdu* pdu = add(Pdu::Kind::request, r.frame);
   if (lint_) lint_->end_frame(pdu);
   pdu->api_key = r.api_key;
-  pdu->version = pdu->request_version = r.version;
+  pdu->version = static_cast<std::int16_t>(r.body_version());
+  pdu->request_version = r.version;
   pdu->header_version = r.header_version;
   pdu->known = r.known;
   pdu->header_whole = r.header_whole;
@@ -364,11 +364,11 @@ void Conversation::on_request(const Request& r) {
   pdu->exchange = exchange;
   if (open_.size() >= prune_at_) prune();
   open_.push_back({r.serial, exchange});
+  contents_.end_message(*pdu, r.frame);
   learn(*pdu, r.api ? r.api->request : nullptr, r.version, r.body);
 }
 
 void Conversation::on_response(const Response& r) {
-  record_sets_.seen.clear();
   Exchange* const asked = r.matched ? take(r.serial) : nullptr;
   Response cited = r;
   cited.frame = as_shown(r.frame);
@@ -393,11 +393,11 @@ void Conversation::on_response(const Response& r) {
     pdu->exchange = asked;
     asked->response = pdu;
   }
+  contents_.end_message(*pdu, r.frame);
   if (r.matched) learn(*pdu, r.api ? r.api->response : nullptr, r.version, r.body);
 }
 
 void Conversation::on_sasl(const SaslToken& t) {
-  record_sets_.seen.clear();
   Pdu* pdu = add(Pdu::Kind::sasl, t.frame);
   SaslToken cited = t;
   cited.frame = as_shown(t.frame);
@@ -428,7 +428,12 @@ void Conversation::on_other(Side from, std::string_view what, Stamp at) {
   interpreter_.on_other(from, what, at);
 }
 
-void Conversation::on_not_a_frame(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
+void Conversation::on_not_a_frame(const NotAFrame& n) {
+  if (n.kafka && !name_foreign(n.bytes).sure)
+    for (const Arrived& a : directions_[direction_of(n.from)].arrived)
+      if (a.offset <= n.offset && n.offset < a.offset + a.bytes) a.shown->malformed = true;
+  interpreter_.on_not_a_frame(n);
+}
 
 void Conversation::on_unanswered(std::uint64_t serial) {
   (void)take(serial);

@@ -18,6 +18,7 @@
 #include "kparse/interpreter.h"
 #include "kparse/tee.h"
 #include "lint.h"
+#include "message_contents.h"
 #include "pdu.h"
 #include "segment_order.h"
 
@@ -41,7 +42,8 @@ struct Shown {
   Rest rest = Rest::none;
   bool foreign = false;  ///< not Kafka: not ours to show
   bool at_end = false;   ///< only the end of the capture showed the frame that these bytes are part of
-  bool tells = false;    ///< with this packet it became clear that it is Conversation::foreign_name()
+  bool malformed : 1 = false;  ///< a message should begin here, but its size or header is impossible
+  bool tells : 1 = false;    ///< with this packet it became clear that it is Conversation::foreign_name()
 };
 
 class Conversation final : public ConnectionHandler, private OrderedBytes {
@@ -162,15 +164,10 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   std::vector<Open> open_;  // requests that wait, by serial
   std::size_t prune_at_ = 32;  // entries
 
-  struct RecordSets final : Observer {
-    void on_records(const RecordsSeen& r) override;
-    std::vector<Bytes> seen;  // in the frame that is being looked at
-  };
-
   Lint* const lint_;  // nullptr: nobody asked
   std::string ends_[2], proxied_;
   ConversationInfo info_;
-  RecordSets record_sets_;
+  MessageContents contents_;
   Tee tee_;
   Interpreter interpreter_;  // teaches the cluster
   std::optional<Connection> connection_;

@@ -81,7 +81,7 @@ void Conversation::place(Pdu& pdu, const Frame& f) {
     return;
   }
   Kept* const kept =
-      capture()->bytes.keep(f.size, f.data, record_sets_.seen, ends_here ? static_cast<std::uint32_t>(there) : 0);
+      capture()->bytes.keep(f.size, f.data, contents_.record_sets(), ends_here ? static_cast<std::uint32_t>(there) : 0);
   find_pieces(*kept, f, direction, length);
   pdu.kept = kept;
   pdu.is_kept = true;

@@ -15,6 +15,7 @@
 #include "recognise.h"
 #include "subdissectors.h"
 #include "topics.h"
+#include "transcript.h"
 
 namespace kparse::dissector {
 
@@ -92,8 +93,9 @@ void name(Conversation& c, const tcp_analysis& tcp, packet_info* pinfo, int dire
 }
 
 /// The conversation's state, made at its first bytes. nullptr: no memory.
-Conversation* find_or_open(conversation_t* c, packet_info* pinfo) noexcept try {
-  if (Conversation* known = find(c)) return known;
+Conversation* find_or_open(conversation_t* c, packet_info* pinfo, bool decrypted = false) noexcept try {
+  // On a Kafka port, the TLS handshake came here first. The decrypted bytes are a new stream.
+  if (Conversation* known = find(c); known && (!decrypted || known->inside_tls())) return known;
   Conversation& made = new_conversation();
   conversation_add_proto_data(c, proto_kparse, &made);
   if (const tcp_analysis* tcp = get_tcp_conversation_data(c, pinfo)) {
@@ -163,7 +165,7 @@ int show(const Shown* shown, Conversation& c, int direction, tvbuff_t* tvb, pack
 int dissect_payload(const TcpPayload& payload, conversation_t* conversation, packet_info* pinfo, proto_tree* tree) {
   const bool first_pass = !PINFO_FD_VISITED(pinfo);
   Conversation* const c = first_pass ? find_or_open(conversation, pinfo) : find(conversation);
-  if (!c) return 0;
+  if (!c || c->inside_tls()) return 0;
   const tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
   const Shown* const shown = first_pass ? first_pass_tcp(*c, payload, pinfo, tcp) : c->find(pinfo->num, payload.seq);
   if (shown) seen_packet = pinfo->num;
@@ -191,7 +193,7 @@ int dissect_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
     if (!c) return 0;
     return show(c->find(pinfo->num, key), *c, direction, tvb, pinfo, tree);
   }
-  c = find_or_open(conversation, pinfo);
+  c = find_or_open(conversation, pinfo, true);
   if (!c) return 0;
   c->set_inside_tls();
   return show(c->tls(direction, bytes_of(tvb), key, stamp_of(pinfo)), *c, direction, tvb, pinfo, tree);
@@ -274,12 +276,14 @@ int look_at_packet(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
     else l->now(stamp_of(pinfo));
     add_packet_lint(tvb, pinfo, tree);
   }
+  note_selected_packet(pinfo, tree);
   show_no_memory(tvb, pinfo, tree);
   return used;
 }
 
 void open_capture() {
   forget_no_memory();
+  forget_selected_packet();
   forget_conversations();
   find_subdissectors();
 }

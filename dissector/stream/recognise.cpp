@@ -40,7 +40,8 @@ bool begins_request(Bytes b) noexcept try {
   if (h.error || !h.known || !is_client_id(h.client_id)) return false;
   const Bytes body = frame.subspan(h.size);
   Sink nothing;
-  const Layout layout = layout_for(*h.api->request, h.version, body);
+  const int version = draft_body_version(*h.api->request, h.version, body);
+  const Layout layout = layout_for(*h.api->request, version, body);
   const Error error = walk(no_programs(), layout, body, nothing);
   throw_if_no_memory(error);
   if (frame.size() == size) return !error;

@@ -27,6 +27,7 @@ void reset() noexcept { progress = {}; }
 struct Exporter : RecordSink {
   export_object_list_t* list;
   std::uint32_t packet;
+  packet_info* pinfo;
   char topic[256];
   std::int32_t partition = -1;
   bool produced;
@@ -83,7 +84,7 @@ void set_topic(Exporter& e, std::string_view name) noexcept {
 
 void export_records(void* exporter, const RecordSet& set) {
   auto& e = *static_cast<Exporter*>(exporter);
-  set_topic(e, set.topic);
+  set_topic(e, topic_label(set, e.pinfo));
   e.partition = set.partition;
   e.index = 0;
   read_records(set.bytes, record_options(), listener_scratch(), e);
@@ -96,6 +97,7 @@ tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const 
   if (!body.tree) return TAP_PACKET_DONT_REDRAW;
   Exporter exporter;
   exporter.list = static_cast<export_object_list_t*>(with);
+  exporter.pinfo = pinfo;
   exporter.packet = pinfo->num;
   exporter.produced = tap.pdu->api_key == api_key::produce;
   const std::uint64_t before = progress.objects;

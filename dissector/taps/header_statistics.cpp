@@ -47,7 +47,7 @@ struct HeaderCounter : RecordSink {
 
 void count_header_names(void* with, const RecordSet& set) {
   auto& counter = *static_cast<HeaderCounter*>(with);
-  counter.topic = text_for_item(set.topic, counter.pinfo);
+  counter.topic = topic_label(set, counter.pinfo);
   read_records(set.bytes, record_options(), listener_scratch(), counter);
 }
 

@@ -2,9 +2,7 @@
 #include "listeners.h"
 
 #include "draft_items.h"
-#include "kparse/text.h"
 #include "preferences.h"
-#include "topics.h"
 
 namespace kparse::dissector {
 
@@ -37,26 +35,6 @@ RecordOptions record_options() {
   options.verify_crc = preferences.verify_crc;
   options.draft = draft_reader();
   return options;
-}
-
-void visit_record_sets(const Body& b, void* with, void (*visit)(void*, const RecordSet&)) {
-  using What = TreeNode::What;
-  if (!b.tree) return;
-  char id[uuid_text_size];
-  RecordSet set{"unknown", -1, {}};
-  for (const TreeNode& n : b.tree->nodes()) {
-    if (n.node == no_node) continue;
-    const Mark mark = field(n.node).mark;
-    set.bytes = b.bytes.subspan(n.value_offset, n.value_length);
-    if (n.what == What::string && mark == Mark::topic) set.topic = text(set.bytes);
-    if (n.what == What::uuid && mark == Mark::topic_id) {
-      uuid_text(set.bytes.data(), id);
-      const std::string_view name = cluster().topic_name(set.bytes.data());
-      set.topic = name.empty() ? std::string_view(id, sizeof id) : name;
-    }
-    if (n.what == What::integer && mark == Mark::partition) set.partition = static_cast<std::int32_t>(n.integer);
-    if (n.what == What::records && !set.bytes.empty()) visit(with, set);
-  }
 }
 
 Scratch& listener_scratch() {

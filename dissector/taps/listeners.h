@@ -4,6 +4,7 @@
 
 #include <string_view>
 
+#include "body_records.h"
 #include "kparse/api_key.h"
 #include "kparse/records.h"
 #include "taps.h"
@@ -42,15 +43,6 @@ void register_conversation_filters();
 [[nodiscard]] inline bool carries_record_sets(int api_key) noexcept {
   return api_key == api_key::produce || api_key == api_key::fetch || api_key == api_key::share_fetch;
 }
-
-/// A records field of a body.
-struct RecordSet {
-  std::string_view topic;  ///< its name, or its id where the name is unknown
-  std::int32_t partition;
-  Bytes bytes;
-};
-/// Calls `visit(with, set)` for each records field that isn't empty. The topic is valid during that call.
-void visit_record_sets(const Body&, void* with, void (*visit)(void* with, const RecordSet&));
 
 /// Fetch and ShareFetch, which the broker may hold back until data comes.
 [[nodiscard]] inline bool may_wait(int api_key) noexcept {

@@ -70,7 +70,7 @@ void count_frame(stats_tree* st, const FrameTap& tap, packet_info* pinfo) {
   }
   const int all = tick(st, request ? "Requests" : "Responses", 0);
   const int api = tick(st, api_label(p, pinfo), all);
-  tick(st, wmem_strdup_printf(pinfo->pool, "v%d", p.version), api, true);
+  tick(st, wmem_strdup_printf(pinfo->pool, "v%d", p.request_version), api, true);
   if (request) count_client(st, tap, pinfo);
   const Body body = decoded(tap);
   if (!body.message) return;

@@ -5,6 +5,7 @@
 #include <new>
 
 #include "listeners.h"
+#include "transcript.h"
 
 namespace kparse::dissector {
 
@@ -53,6 +54,7 @@ void register_taps(int proto) {
   register_flow_graph(proto);
   register_response_time(proto);
   register_summary();
+  register_transcript();
   register_export(proto);
   register_follow(proto);
   register_conversation_filters();

@@ -48,7 +48,6 @@ class Reading {
     std::string_view text{};
     const std::uint8_t* id = nullptr;  ///< topic without a name
     std::int64_t number = 0;
-    Bytes bytes{};
   };
 
   bool next(Meaning& m) noexcept {
@@ -57,7 +56,7 @@ class Reading {
       const TreeNode& row = rows_[at_];
       if (!row.leaf() || row.node == no_node) continue;
       if (row.what == What::records) {
-        m = {.of = Of::records, .bytes = value(row)};
+        m = {.of = Of::records};
         return ++at_, true;
       }
       const Mark mark = field(row.node).mark;
@@ -168,10 +167,12 @@ BodySummary summarise(const Body& body, packet_info* pinfo) {
         break;
       case Of::records:
         s.has_records = carries_record_sets(body.message->api_key);
-        if (s.has_records) count_records(m.bytes, record_options(), s.records);
         break;
     }
   }
+  visit_record_sets(body, &s.records, [](void* count, const RecordSet& set) {
+    count_records(set, record_options(), *static_cast<RecordCount*>(count));
+  });
   return s;
 }
 

@@ -16,7 +16,7 @@ namespace {
 using What = TreeNode::What;
 
 proto_tree* below(proto_tree* tree, proto_item* item, int subtree) {
-  return visible(tree) ? proto_item_add_subtree(item, subtree) : tree;
+  return displayed(tree) ? proto_item_add_subtree(item, subtree) : tree;
 }
 
 /// The struct has a field that tells whether its config is sensitive, in this version.
@@ -77,9 +77,9 @@ void add_array(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive
       item = proto_tree_add_int(tree, schema_field(t.node), b.tvb, at, length, static_cast<gint32>(t.integer));
       inside = below(tree, item, subtrees.array);
     }
-  } else if (b.all) {
-    inside = proto_tree_add_subtree_format(tree, b.tvb, at, length, subtrees.array, nullptr, "%s: %d", schema_label(t.node),
-                                           static_cast<int>(t.integer));
+  } else if (b.all || (b.framing && asked_for(fields.array))) {
+    inside = add_branch(tree, fields.array, subtrees.array, b.tvb, at, length,
+                        wmem_strdup_printf(b.pinfo->pool, "%s: %d", schema_label(t.node), static_cast<int>(t.integer)));
   }
   add_below(b, row, inside, sensitive);
 }
@@ -93,10 +93,10 @@ void add_struct(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitiv
     if (b.wants(t.node, Want::item))
       inside =
           below(tree, proto_tree_add_item(tree, schema_field(t.node), b.tvb, at, length, ENC_NA), subtrees.structure);
-  } else if (b.all) {
+  } else if (b.all || b.outline || (b.framing && asked_for(fields.element))) {
     const char* const label = element_label(b.body, row, b.pinfo);
-    inside = proto_tree_add_subtree_format(tree, b.tvb, at, length, subtrees.element, nullptr,
-                                           label ? "[%u] %s" : "[%u]", t.index, label);
+    inside = add_branch(tree, fields.element, subtrees.element, b.tvb, at, length,
+                        wmem_strdup_printf(b.pinfo->pool, label ? "[%u] %s" : "[%u]", t.index, label));
   }
   add_below(b, row, inside, sensitive);
 }
@@ -119,21 +119,13 @@ void add_row(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive) 
 void add_rows(BodyItems& b, std::uint32_t from, std::uint32_t end, proto_tree* tree, bool sensitive) {
   bool in_tags = false;
   for (std::uint32_t i = from; i < end; i = b.rows[i].end) {
-    if (full(tree)) {
-      b.left_out += end - i;
-      return;
-    }
+    if (full(tree)) return;
     if (b.framing && b.rows[i].what == What::framing) add_framing(b, i, in_tags, tree);
     add_row(b, i, tree, sensitive);
   }
 }
 
 void tell_limits(const BodyItems& b, proto_item* top) {
-  if (b.left_out > 0)
-    expert_add_info_format(b.pinfo, top, &experts.limit,
-                           "%u fields are not shown: the tree is large enough (a fifth of the preference "
-                           "gui.max_tree_items)",
-                           b.left_out);
   if (const auto more = b.body.tree->left_out(); more > 0)
     expert_add_info_format(b.pinfo, top, &experts.limit, "%" G_GUINT64_FORMAT " fields are not shown: too many",
                            static_cast<guint64>(more));
@@ -158,9 +150,14 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
     return;
   }
   const TreeNode& root = body.tree->nodes().front();
+  const bool outline = visible(tree) && budget.outline() && body.message->kind != Kind::header;
+  if (outline) {
+    budget.detail = Detail::label;
+    budget.omitted.fields = true;
+  }
   const bool all = visible(tree);
   const std::uint8_t* const wanted = wanted_fields(root.node, all);
-  if (!all && wanted[root.node] == 0 && !experts_wanted()) return;
+  if (!all && !outline && wanted[root.node] == 0 && !experts_wanted()) return;
 
   BodyItems b{.body = body,
               .tvb = tvb,
@@ -168,12 +165,13 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
               .pinfo = pinfo,
               .rows = body.tree->nodes(),
               .all = all,
-              .old_names = old_name_asked_for() || twins_fit(tree),
+              .old_names = all || old_name_asked_for(),
               .wanted = wanted,
               .guide = PayloadGuide(*body.message, body.context),
               .may_hide = may_hold_secrets(root.node) && !preferences.show_secrets,
               .hides = false,
-              .framing = all || framing_asked_for()};
+              .framing = all || framing_asked_for(),
+              .outline = outline};
   b.hides = b.may_hide && holds_secret(b);
   if (body.message->kind == Kind::header) {
     add_below(b, 0, tree, false);
@@ -191,6 +189,7 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
   }
   tell_notes(b, top);
   tell_limits(b, top);
+  if (outline) budget.detail = Detail::full;
 }
 
 void add_header_tags(const HeaderBytes& header, const Pdu& pdu, int depth, tvbuff_t* tvb, int at, packet_info* pinfo,

@@ -35,7 +35,7 @@ Place place_of(const BodyItems& b, const TreeNode& t) noexcept {
 bool wants_old(const BodyItems& b, NodeId n) noexcept { return b.old_names && b.wants(n, Want::old_name); }
 
 /// A general item beside a field: worth it?
-bool wants_twin(int field, const proto_tree* tree) { return asked_for(field) || twins_fit(tree); }
+bool wants_twin(int field, const proto_tree* tree) { return asked_for(field) || visible(tree); }
 
 proto_item* add_number(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
   const Place p = place_of(b, t);
@@ -104,7 +104,7 @@ void add_integer(BodyItems& b, const TreeNode& t, proto_tree* tree) {
   const Place p = place_of(b, t);
   b.guide.integer(f, t.integer);
   proto_item* item = nullptr;
-  if (b.wants(t.node, Want::item)) {
+  if (b.wants(t.node, Want::item) || (b.outline && f.mark == Mark::error && t.integer != 0)) {
     item = t.what == What::boolean
                ? proto_tree_add_boolean(tree, schema_field(t.node), b.tvb, p.at, p.length, t.integer != 0)
                : add_number(b, t, tree);
@@ -253,16 +253,16 @@ void add_null(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
   }
 }
 
-void add_record_set(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
+void add_record_set(const BodyItems& b, const TreeNode& t, const RecordSet* set, proto_tree* tree) {
   const Place p = place_of(b, t);
   proto_item* item = nullptr;
   if (b.wants(t.node, Want::item))
     item = proto_tree_add_uint(tree, schema_field(t.node), b.tvb, p.at, p.length, t.value_length);
   if (item && b.all) proto_item_append_text(item, " byte%s", t.value_length == 1 ? "" : "s");
-  if (!b.wants(t.node, Want::content) || t.value_length == 0 || !b.guide.whole_records()) return;
-  proto_tree* const inside = b.all ? proto_item_add_subtree(item, subtrees.array) : tree;
+  if (!b.wants(t.node, Want::content) || !set) return;
+  proto_tree* const inside = b.all || b.outline ? proto_item_add_subtree(item, subtrees.array) : tree;
   add_length(b, t, inside);
-  add_records(b.tvb, b.at + static_cast<int>(t.value_offset), b.value(t), b.guide.topic(), b.pinfo, inside);
+  add_records(b.tvb, b.at + static_cast<int>(t.value_offset), *set, b.pinfo, inside);
 }
 
 void add_unknown_tag(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -277,22 +277,10 @@ void add_unknown_tag(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
 }
 
 /// Where decoding stopped because the capture stops there: the batches of a record set of which that is the beginning.
-void add_cut_records(const BodyItems& b, const TreeNode& rest, proto_tree* tree) {
-  const NodeId n = b.body.error.node;
-  if (!ends_with_capture(b.body) || n == no_node || field(n).type != Type::records || !b.wants(n, Want::content)) return;
-  const Bytes bytes = b.body.bytes.subspan(rest.offset);
-  const std::uint8_t* at = bytes.data();
-  const std::uint8_t* const end = at + bytes.size();
-  std::uint32_t size = 0;
-  if (!b.body.message->flexible.has(b.body.version))
-    at = end - at < 4 ? nullptr : at + 4;
-  else
-    at = read_uvarint(at, end, size);
-  if (!at || at == end) return;
-  const auto before = static_cast<std::size_t>(at - bytes.data());
+void add_cut_records(const BodyItems& b, const RecordSet* set, proto_tree* tree) {
+  if (!set || !b.wants(b.body.error.node, Want::content)) return;
   proto_tree* const inside = b.all && b.rest ? proto_item_add_subtree(b.rest, subtrees.array) : tree;
-  add_records(b.tvb, b.at + static_cast<int>(rest.offset + before), bytes.subspan(before), b.guide.topic(), b.pinfo,
-              inside);
+  add_records(b.tvb, b.at + static_cast<int>(set->bytes.data() - b.body.bytes.data()), *set, b.pinfo, inside);
 }
 
 }  // namespace
@@ -336,6 +324,7 @@ void add_old_tag(BodyItems& b, const TreeNode& t, proto_tree* tree) {
 
 void add_value(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive) {
   if (t.tagged || t.what == What::unknown_tag) add_old_tag(b, t, tree);
+  const RecordSet* const set = b.record_sets.next(b.body, t);
   switch (t.what) {
     case What::null:
       add_null(b, t, tree);
@@ -358,7 +347,7 @@ void add_value(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive
       add_bytes(b, t, tree);
       break;
     case What::records:
-      add_record_set(b, t, tree);
+      add_record_set(b, t, set, tree);
       break;
     case What::unknown_tag:
       add_unknown_tag(b, t, tree);
@@ -367,7 +356,7 @@ void add_value(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive
       if (b.all || asked_for(fields.undecoded))
         b.rest = proto_tree_add_item(tree, fields.undecoded, b.tvb, place_of(b, t).at,
                                      b.hides ? 0 : place_of(b, t).length, ENC_NA);
-      add_cut_records(b, t, tree);
+      add_cut_records(b, set, tree);
       break;
     case What::framing:
     case What::structure:

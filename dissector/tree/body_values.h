@@ -7,6 +7,7 @@
 #include <span>
 
 #include "body.h"
+#include "body_records.h"
 #include "kparse/payload.h"
 #include "wanted.h"
 
@@ -27,9 +28,12 @@ struct BodyItems {
   bool hides;     ///< there are
   bool framing;   ///< counts, tags and flags are wanted
   proto_item* rest = nullptr;
-  std::uint32_t left_out = 0;
+  bool outline = false;  ///< the tree is displayed, but with only the structure, topics, partitions, errors and records
+  RecordSetFinder record_sets{};
 
-  [[nodiscard]] bool wants(NodeId n, std::uint8_t what) const noexcept { return (wanted[n] & what) != 0; }
+  [[nodiscard]] bool wants(NodeId n, std::uint8_t what) const noexcept {
+    return ((wanted[n] | (outline ? outline_wants(n) : 0)) & what) != 0;
+  }
   [[nodiscard]] Bytes value(const TreeNode& t) const noexcept {
     return body.bytes.subspan(t.value_offset, t.value_length);
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "body.h"
+#include "decompressed_bytes.h"
 #include "experts.h"
 #include "facts.h"
 #include "fields.h"
@@ -19,6 +20,8 @@
 #include "protocol.h"
 #include "record_tree.h"
 #include "taps.h"
+#include "tree_plan.h"
+#include "wanted.h"
 
 namespace kparse::dissector {
 
@@ -39,22 +42,10 @@ const OldNames& old_names() {
   return names;
 }
 
-nstime_t time_of(std::int64_t ns) noexcept {
-  nstime_t t;
-  t.secs = static_cast<time_t>(ns / 1'000'000'000);
-  t.nsecs = static_cast<int>(ns % 1'000'000'000);
-  return t;
-}
-
 Bytes bytes_at(tvbuff_t* tvb, std::uint32_t at) {
   const int left = static_cast<int>(tvb_captured_length(tvb)) - static_cast<int>(at);
   if (left <= 0) return {};
   return {tvb_get_ptr(tvb, static_cast<int>(at), left), static_cast<std::size_t>(left)};
-}
-
-/// The packet that shows the frame on this pass.
-std::uint32_t shown_in(const Pdu& p, const packet_info* pinfo) noexcept {
-  return PINFO_FD_VISITED(pinfo) ? p.packet : p.known_in;
 }
 
 void depend_on_packets_of(const Pdu& p, packet_info* pinfo) {
@@ -69,13 +60,22 @@ void mark_dependencies(const Pdu& p, packet_info* pinfo) {
   if (p.kind == Pdu::Kind::response && p.exchange) depend_on_packets_of(*p.exchange->request, pinfo);
 }
 
-void add_pieces(const Pdu& p, tvbuff_t* tvb, proto_tree* tree) {
+/// Without the messages that named its topic ids, a saved message would show only the ids.
+void mark_topic_sources(const Pdu& p, packet_info* pinfo) {
+  if (!p.exchange || !p.exchange->topic_sources) return;
+  for (const Pdu* source : *p.exchange->topic_sources) {
+    // Since 4.2, Wireshark stores each packet's dependencies and follows them itself.
+    if (!KPARSE_WIRESHARK_AT_LEAST(4, 2) || source->known_in != source->packet) mark_dependencies(*source, pinfo);
+    else if (source->packet < pinfo->num) depend_on(pinfo, source->packet);
+  }
+}
+
+void add_pieces(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
   if (!p.is_kept || p.kept->piece_count == 0) return;
   const Kept& kept = *p.kept;
-  proto_item* item = nullptr;
-  proto_tree* const pieces = proto_tree_add_subtree_format(tree, tvb, 0, 0, subtrees.pieces, &item, "Reassembled from %u packet%s",
-                                                           kept.piece_count, kept.piece_count == 1 ? "" : "s");
-  generated(item);
+  proto_tree* const pieces = generated(add_branch(
+      tree, fields.segments, subtrees.pieces, tvb, 0, 0,
+      wmem_strdup_printf(pinfo->pool, "Reassembled from %u packet%s", kept.piece_count, kept.piece_count == 1 ? "" : "s")));
   for (std::uint32_t i = 0; i < kept.piece_count; ++i)
     generated(proto_tree_add_uint_format(pieces, fields.piece, tvb, 0, 0, kept.pieces[i].packet, "Packet %u: %u bytes",
                                          kept.pieces[i].packet, kept.pieces[i].bytes));
@@ -100,7 +100,7 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
   if (e) {
     generated(proto_tree_add_uint(tree, fields.request_in, tvb, 0, 0, shown_in(*e->request, pinfo)));
     hidden(proto_tree_add_uint(tree, old.request_frame, tvb, 0, 0, shown_in(*e->request, pinfo)));
-    const nstime_t latency = time_of(p.latency_ns);
+    const nstime_t latency = time_of_ns(p.latency_ns);
     generated(proto_tree_add_time(tree, fields.response_time, tvb, 0, 0, &latency));
     if (!p.expected) generated(proto_tree_add_string(tree, fields.no_response, tvb, 0, 0, "answered although acks=0"));
   }
@@ -119,9 +119,9 @@ void add_header(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tre
     proto_tree_add_int(tree, fields.api_key, tvb, 4, 2, p.api_key);
     hidden(proto_tree_add_int(tree, old.api_key, tvb, 4, 2, p.api_key));
     hidden(proto_tree_add_int(tree, old.request_key, tvb, 4, 2, p.api_key));
-    proto_tree_add_int(tree, fields.version, tvb, 6, 2, p.version);
-    hidden(proto_tree_add_int(tree, old.api_version, tvb, 6, 2, p.version));
-    hidden(proto_tree_add_int(tree, old.request_version, tvb, 6, 2, p.version));
+    proto_tree_add_int(tree, fields.version, tvb, 6, 2, p.request_version);
+    hidden(proto_tree_add_int(tree, old.api_version, tvb, 6, 2, p.request_version));
+    hidden(proto_tree_add_int(tree, old.request_version, tvb, 6, 2, p.request_version));
     proto_tree_add_int(tree, fields.correlation_id, tvb, 8, 4, p.correlation_id);
     hidden(proto_tree_add_int(tree, old.correlation_id, tvb, 8, 4, p.correlation_id));
     if (p.header_version >= 1 && here >= 14) {
@@ -169,6 +169,7 @@ void add_what_is_wrong(const Pdu& p, packet_info* pinfo, proto_item* top) {
     expert_add_info(pinfo, top, &experts.no_request);
     return;
   }
+  if (p.malformed_header()) expert_add_info_format(pinfo, top, &experts.malformed, "The message's header is malformed");
   if (!p.header_whole || p.kind == Pdu::Kind::sasl) return;
   if (!p.api())
     expert_add_info_format(pinfo, top, &experts.unknown_api, "API key %d is newer than this plugin", p.api_key);
@@ -197,7 +198,7 @@ bool frame_fields_asked() {
   const OldNames& o = old_names();
   if (experts_wanted() || asked_for(experts.no_response.hf)) return true;
   for (int field : {f.length, f.api_key, f.api, f.version, f.correlation_id, f.client_id, f.offset, f.request, f.response,
-                    f.request_in, f.response_in, f.response_time, f.no_response, f.piece, f.group, o.len, o.api_key, o.request_key,
+                    f.request_in, f.response_in, f.response_time, f.no_response, f.piece, f.segments, f.group, o.len, o.api_key, o.request_key,
                     o.response_key, o.api_version, o.request_version, o.response_version, o.correlation_id, o.client_id,
                     o.request_frame, o.response_frame})
     if (asked_for(field)) return true;
@@ -208,15 +209,16 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbu
                proto_tree* tree) {
   const bool all = visible(tree);
   const int bytes = static_cast<int>(p.bytes);
+  const bool as_builtin = all && builtin_protocol >= 0 && named_fields.prints_builtin;
   proto_item* const top =
-      all ? proto_tree_add_protocol_format(tree, proto_kparse, tvb, 0, bytes, "Kafka (kparse), %s, %u bytes",
+      all ? proto_tree_add_protocol_format(tree, as_builtin ? builtin_protocol : proto_kparse, tvb, 0, bytes, "Kafka (kparse), %s, %u bytes",
                                            title_of(p, pinfo), p.size)
           : proto_tree_add_item(tree, proto_kparse, tvb, 0, bytes, ENC_NA);
   proto_tree* const sub = proto_item_add_subtree(top, subtrees.frame);
-  if (builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, 0, bytes, ENC_NA));
+  if (builtin_protocol >= 0) hidden(proto_tree_add_item(tree, as_builtin ? proto_kparse : builtin_protocol, tvb, 0, bytes, ENC_NA));
   const bool own_fields = all || frame_fields_asked();
   if (own_fields) {
-    add_pieces(p, tvb, sub);
+    add_pieces(p, tvb, pinfo, sub);
     proto_tree_add_int(sub, fields.length, tvb, 0, 4, static_cast<std::int32_t>(p.size));
     hidden(proto_tree_add_int(sub, old_names().len, tvb, 0, 4, static_cast<std::int32_t>(p.size)));
     hidden(proto_tree_add_uint64(sub, fields.offset, tvb, 0, 0, p.offset));
@@ -243,6 +245,7 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbu
   else if (wants_body(tree, *message))
     add_body(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb, static_cast<int>(body_at), pinfo, sub,
              top);
+  budget.report(pinfo, top);
 }
 
 /// `first`: of what this packet shows.
@@ -259,6 +262,32 @@ const std::uint8_t* whole_frame(const Kept& kept, std::uint32_t bytes, tvbuff_t*
   return whole;
 }
 
+tvbuff_t* tvb_of(const Pdu& p, tvbuff_t* packet, packet_info* pinfo) {
+  if (!p.is_kept) return tvb_new_subset_length(packet, static_cast<int>(p.at), static_cast<int>(p.bytes));
+  return tvb_new_child_real_data(packet, whole_frame(*p.kept, p.bytes, packet, pinfo), p.bytes, static_cast<int>(p.bytes));
+}
+
+template <class Visit>
+void each_frame(const PacketContent& content, const packet_info* pinfo, Visit visit) {
+  for (const Pdu* p = content.shown.first; p; p = p->next)
+    if (shown_in(*p, pinfo) == pinfo->num) visit(*p);
+  for (const Pdu* p : content.late) visit(*p);
+}
+
+void plan_tree(const PacketContent& content, tvbuff_t* packet, packet_info* pinfo, proto_tree* tree) {
+  budget.begin_packet();
+  forget_wanted();
+  TreePlan plan;
+  if (visible(tree)) {
+    each_frame(content, pinfo, [&](const Pdu& p) {
+      if (const Message* const message = p.message())
+        add_to_plan(decode_body(*message, p.version, bytes_at(tvb_of(p, packet, pinfo), p.body_at), p, 0), plan);
+    });
+    budget.plan(tree, plan);
+  }
+  begin_decompressed_bytes(plan.decompressed_bytes);
+}
+
 void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo, proto_tree* tree, bool info, bool first) {
   if (info) append_info(pinfo, first, title_with_id(p, pinfo));
   // Wireshark's list of expert items asks for no tree.
@@ -269,14 +298,10 @@ void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo,
     return;
   }
   mark_dependencies(p, pinfo);
-  tvbuff_t* tvb;
-  if (p.is_kept) {
-    if (!fill && !info && !anybody_listens()) return;
-    tvb = tvb_new_child_real_data(packet, whole_frame(*p.kept, p.bytes, packet, pinfo), p.bytes, static_cast<int>(p.bytes));
-    if (tree) add_new_data_source(pinfo, tvb, "Reassembled Kafka message");
-  } else {
-    tvb = tvb_new_subset_length(packet, static_cast<int>(p.at), static_cast<int>(p.bytes));
-  }
+  if (tree) mark_topic_sources(p, pinfo);
+  if (!fill && !info && !anybody_listens()) return;
+  tvbuff_t* const tvb = tvb_of(p, packet, pinfo);
+  if (tree && p.is_kept) add_new_data_source(pinfo, tvb, "Reassembled Kafka message");
   const Message* const message = p.message();
   const std::uint32_t body_at = p.body_at < p.bytes ? p.body_at : p.bytes;
 
@@ -337,11 +362,15 @@ void show_frames(const PacketContent& content, tvbuff_t* tvb, packet_info* pinfo
   col_set_str(pinfo->cinfo, COL_PROTOCOL, "Kafka");
   col_clear(pinfo->cinfo, COL_INFO);
   allow_as_dependency(pinfo);
+  plan_tree(content, tvb, pinfo, tree);
   bool first = true;
-  for (const Pdu* p = content.shown.first; p; p = p->next)
-    if (shown_in(*p, pinfo) == pinfo->num) show_frame(*p, content.sender, tvb, pinfo, tree, info, std::exchange(first, false));
-  for (const Pdu* p : content.late) show_frame(*p, content.sender, tvb, pinfo, tree, info, std::exchange(first, false));
+  each_frame(content, pinfo, [&](const Pdu& p) { show_frame(p, content.sender, tvb, pinfo, tree, info, std::exchange(first, false)); });
   show_rest(content, first, tvb, pinfo, tree, info);
+  if (content.shown.malformed) {
+    col_append_str(pinfo->cinfo, COL_INFO, " [Malformed]");
+    proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, 0, 0, "Kafka (kparse), [malformed message]");
+    expert_add_info_format(pinfo, item, &experts.malformed, "A message should begin in this packet, but its size or header is invalid");
+  }
   col_set_fence(pinfo->cinfo, COL_INFO);
 }
 

@@ -2,7 +2,9 @@
 #include "item_writer.h"
 
 #include "fields.h"
+#include "kparse/text.h"
 #include "text_line.h"
+#include "value_kind.h"
 
 namespace kparse::dissector {
 
@@ -68,7 +70,16 @@ proto_item* ItemWriter::bytes(int field, int at, Bytes v) const {
   if (v.empty())
     return proto_tree_add_bytes_format_value(tree, field, tvb, at, 0, nullptr, "%s", v.data() ? "(empty)" : "null");
   const int size = static_cast<int>(v.size());
-  return proto_tree_add_bytes_with_length(tree, field, tvb, at, size, v.data(), size);
+  proto_item* const item = proto_tree_add_bytes_with_length(tree, field, tvb, at, size, v.data(), size);
+  if (all && is_text(v) && !printable_utf8(kparse::text(v))) {  // Wireshark would show hexadecimal digits.
+    TextLine line;
+    line.put(proto_registrar_get_name(field));
+    line.put(": \"");
+    line.put_escaped(kparse::text(v), 200);
+    line.put("\"");
+    proto_item_set_text(item, "%s", line.text());
+  }
+  return item;
 }
 
 proto_item* ItemWriter::text(int field, int at, int length, std::string_view v) const {

@@ -14,7 +14,7 @@ struct ItemWriter {
   bool hides = false;  ///< bytes that are not decoded may hold a secret
 
   [[nodiscard]] bool wants(int field) const { return all || asked_for(field); }
-  [[nodiscard]] bool wants_twin(int field) const { return asked_for(field) || twins_fit(tree); }
+  [[nodiscard]] bool wants_twin(int field) const { return wants(field); }
 
   /// Integers and booleans of any size; nullptr: not wanted.
   proto_item* number(int field, int at, int length, std::int64_t v) const {
@@ -24,7 +24,7 @@ struct ItemWriter {
     proto_item* const item = number(field, at, length, v);
     return item ? generated(item) : nullptr;
   }
-  /// Hidden, but unlike a twin it is there in a tree of any size.
+  /// A hidden item.
   void unseen(int field, int at, int length, std::int64_t v) const {
     if (wants(field)) hidden(make(field, at, length, v));
   }
@@ -36,6 +36,8 @@ struct ItemWriter {
   [[nodiscard]] ItemWriter below(proto_item* item, int subtree) const {
     return {item && all ? proto_item_add_subtree(item, subtree) : tree, tvb, pinfo, all, hides};
   }
+  /// A writer for keys, values and headers, which an abridged record keeps.
+  [[nodiscard]] ItemWriter for_content() const { return {tree, tvb, pinfo, all || budget.detail == Detail::content, hides}; }
   void twin(int field, int at, int length, std::int64_t v) const {
     if (wants_twin(field)) hidden(make(field, at, length, v));
   }

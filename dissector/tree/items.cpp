@@ -52,7 +52,7 @@ const Watched& own_experts() {
          {&experts.malformed, &experts.note, &experts.remark, &experts.bad_crc, &experts.records,
           &experts.unknown_magic, &experts.partial_batch, &experts.error_code, &experts.error_serious,
           &experts.error_transient, &experts.error_normal, &experts.draft, &experts.limit, &experts.schema_mismatch,
-          &experts.not_decoded})
+          &experts.not_decoded, &experts.filtered})
       if (e->hf > 0) found->add(proto_registrar_get_nth(static_cast<unsigned>(e->hf)));
     return found;
   }();
@@ -89,14 +89,8 @@ bool experts_wanted() {
   return all_experts().filtered() || (filters_look() && own_experts().filtered());
 }
 
-bool full(const proto_tree* tree) {
-  if (!tree) return false;
-  const unsigned most = prefs.gui_max_tree_items;
-  return PTREE_DATA(tree)->count > (visible(tree) ? most / 5 : most / 4 * 3);
-}
-
-bool twins_fit(const proto_tree* tree) {
-  return visible(tree) && PTREE_DATA(tree)->count < prefs.gui_max_tree_items / 10;
+proto_tree* add_branch(proto_tree* tree, int field, int subtree, tvbuff_t* tvb, int at, int length, const char* label) {
+  return proto_item_add_subtree(proto_tree_add_none_format(tree, field, tvb, at, length, "%s", label), subtree);
 }
 
 const char* text_for_item(std::string_view text, packet_info* pinfo) {
@@ -173,7 +167,7 @@ void add_time(proto_tree* tree, proto_item* item, tvbuff_t* tvb, int at, int len
   line.put(ms);
   put_time(line, ms);
   proto_item_set_text(item, "%s", line.text());
-  if (asked_for(fields.time) || twins_fit(tree)) hidden(proto_tree_add_time(tree, fields.time, tvb, at, length, &time));
+  hidden(proto_tree_add_time(tree, fields.time, tvb, at, length, &time));
 }
 
 }  // namespace kparse::dissector

@@ -9,13 +9,18 @@
 #include "compat.h"
 #include "kparse/bytes.h"
 #include "named_fields.h"
+#include "pdu.h"
+#include "tree_budget.h"
 
 namespace kparse::dissector {
 
-/// The tree is to be seen, all of it.
-[[nodiscard]] inline bool visible(const proto_tree* tree) {
+/// Somebody will see the tree, although perhaps not in full detail.
+[[nodiscard]] inline bool displayed(const proto_tree* tree) {
   return tree && PTREE_DATA(tree)->visible && !prints_named_fields_only();
 }
+
+/// The tree is to be seen, all of it.
+[[nodiscard]] inline bool visible(const proto_tree* tree) { return displayed(tree) && budget.detail == Detail::full; }
 
 /// Somebody named this field.
 [[nodiscard]] inline bool asked_for(int field) {
@@ -33,12 +38,15 @@ namespace kparse::dissector {
 /// Somebody wants expert items: a tap, or a filter on them.
 [[nodiscard]] bool experts_wanted();
 
-/// No more items may be added: the tree holds a fifth of what Wireshark allows (gui.max_tree_items), three quarters
-/// where it isn't visible and so holds only what was asked for. Past Wireshark's own limit it throws.
-[[nodiscard]] bool full(const proto_tree*);
-/// Hidden twins of items that nobody asked for are worth their room: some outputs print them (PDML), and the user may
-/// have hidden items shown.
-[[nodiscard]] bool twins_fit(const proto_tree*);
+/// No more items may be added. If so, the message will say that fields are missing.
+[[nodiscard]] inline bool full(const proto_tree* tree) {
+  if (!tree || budget.room(tree) > 0) return false;
+  budget.omitted.fields = true;
+  return true;
+}
+
+/// A row that only holds other items. It is a field, so that its name in `-T json` does not depend on its label.
+proto_tree* add_branch(proto_tree*, int field, int subtree, tvbuff_t*, int at, int length, const char* label);
 
 inline proto_item* hidden(proto_item* item) {
   proto_item_set_hidden(item);
@@ -57,6 +65,14 @@ inline proto_item* generated(proto_item* item) {
 /// Packet scope.
 [[nodiscard]] const char* uuid_for_item(const std::uint8_t* id, packet_info*);
 
+/// The packet that shows the frame on this pass.
+[[nodiscard]] inline std::uint32_t shown_in(const Pdu& p, const packet_info* pinfo) noexcept {
+  return PINFO_FD_VISITED(pinfo) ? p.packet : p.known_in;
+}
+
+[[nodiscard]] inline nstime_t time_of_ns(std::int64_t ns) noexcept {
+  return {static_cast<time_t>(ns / 1'000'000'000), static_cast<int>(ns % 1'000'000'000)};
+}
 [[nodiscard]] nstime_t time_of_ms(std::int64_t ms) noexcept;
 /// kparse.time hidden beside `item`, and the time in the item's own text; where the tree isn't visible kparse.time alone, if it
 /// is asked for. Nothing for times that mean none (below 0).

@@ -118,7 +118,8 @@ void add_elements(JsonItems& j, const char* path, proto_tree* tree, int depth) {
 }
 
 void add_any(JsonItems& j, const char* name, const char* path, proto_tree* tree, int depth) {
-  if (++j.items > most_items || full(tree) || depth > deepest) {
+  if (++j.items > most_items || !budget.has_spare_room(tree, 1) || depth > deepest) {
+    if (!budget.has_spare_room(tree, 1)) budget.omitted.fields = true;
     j.stopped = true;
     return;
   }
@@ -159,7 +160,7 @@ void add_json_as(int field, bool paths, tvbuff_t* tvb, int at, int length, std::
   } else {
     add_any(j, "value", "", tree, 0);
   }
-  if (j.stopped)
+  if (j.stopped && budget.has_spare_room(tree, 1))
     expert_add_info_format(pinfo, tree, &experts.limit, "Not all of the payload is shown: it has too many parts");
 }
 

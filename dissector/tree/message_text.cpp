@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cinttypes>
 
+#include "body_values.h"
 #include "items.h"
 
 namespace kparse::dissector {
@@ -53,9 +54,18 @@ void append_errors(wmem_strbuf_t* line, const BodySummary& summary) {
     wmem_strbuf_append_printf(line, " and %u other error%s", summary.other_errors, plural(summary.other_errors));
 }
 
+bool is_malformed(const Body& body) noexcept {
+  if (body.error && !ends_with_capture(body)) return true;
+  // Brokers refuse a null that the schema does not allow, although they send some themselves.
+  return body.tree && body.message->kind == Kind::request &&
+         std::ranges::any_of(body.tree->notes(),
+                             [](const Note& note) { return note.rule == Note::Rule::nullNotAllowed; });
+}
+
 void append_records(wmem_strbuf_t* line, const RecordCount& count) {
   if (count.records > 0 || count.unreadable == 0)
     wmem_strbuf_append_printf(line, " · %" PRIu64 " record%s", count.records, plural(count.records));
+  if (count.filtered > 0) wmem_strbuf_append_printf(line, " (%" PRIu64 " hidden)", count.filtered);
   if (count.unreadable > 0)
     wmem_strbuf_append_printf(line, " · %" PRIu64 " unreadable batch%s", count.unreadable,
                               count.unreadable == 1 ? "" : "es");
@@ -74,7 +84,7 @@ const char* title_of(const Pdu& p, packet_info* pinfo) {
   switch (p.kind) {
     case Pdu::Kind::request:
       if (!p.header_whole && p.api_key < 0) return "Request";
-      return wmem_strdup_printf(pinfo->pool, "%s v%d Request", api_name(p, pinfo), p.version);
+      return wmem_strdup_printf(pinfo->pool, "%s v%d Request", api_name(p, pinfo), p.request_version);
     case Pdu::Kind::response:
       if (p.matched) return wmem_strdup_printf(pinfo->pool, "%s v%d Response", api_name(p, pinfo), p.request_version);
       if (const Api* guess = p.guess >= 0 ? find_api(p.guess) : nullptr)
@@ -95,6 +105,7 @@ const char* title_of(const Pdu& p, packet_info* pinfo) {
 
 const char* title_with_id(const Pdu& p, packet_info* pinfo) {
   const char* const title = title_of(p, pinfo);
+  if (p.malformed_header()) return wmem_strdup_printf(pinfo->pool, "%s [Malformed]", title);
   if ((p.kind != Pdu::Kind::request && p.kind != Pdu::Kind::response) || !p.header_whole) return title;
   if (!p.matched || !p.whole() || !p.exchange || !p.exchange->request->whole() || p.latency_ns < 0)
     return wmem_strdup_printf(pinfo->pool, "%s (id %d)", title, p.correlation_id);
@@ -107,6 +118,8 @@ const char* title_with_id(const Pdu& p, packet_info* pinfo) {
 const char* summary_of(const Body& body, packet_info* pinfo) {
   BodySummary summary = summarise(body, pinfo);
   wmem_strbuf_t* const line = wmem_strbuf_new(pinfo->pool, "");
+  if (is_malformed(body) || summary.records.malformed || summary.records.bad_crc > 0)
+    wmem_strbuf_append(line, " [Malformed]");
   append_errors(line, summary);
   const Pdu* const request = body.pdu->exchange ? body.pdu->exchange->request : nullptr;
   if (!summary.group && request && request->has_group) summary.group = text_for_item(request->words->group, pinfo);

@@ -3,6 +3,7 @@
 
 import collections
 import glob
+import itertools
 import os
 import re
 from xml.etree import ElementTree
@@ -18,7 +19,7 @@ VALUES = {"kparse.record.headerMap", "kparse.undecoded"}
 
 def span(item):
     # PDML adds the parent's position to that of an item which starts before it, as decompressed records may.
-    begin = int((item[0] if label(item).startswith("Record [") else item).get("pos"))
+    begin = int((parts(item)[0] if label(item).startswith("Record [") else item).get("pos"))
     return begin, begin + int(item.get("size"))
 
 
@@ -59,7 +60,7 @@ def problems(item, seen, varints=False):
     seen[name] += 1
     if varints and name in VARINTS and zigzag(bytes.fromhex(item.get("value"))) != int(item.get("show")):
         yield f"'{label(item)}' stands on {item.get('value')}"
-    if name == "" and not children and label(item).startswith(("Batch [", "Record [")):
+    if name in ("kparse.batch", "kparse.record") and not children:
         yield f"'{label(item)}' has no items"
     if not children or name in VALUES:
         return
@@ -70,12 +71,14 @@ def problems(item, seen, varints=False):
         first = next((i for i, child in enumerate(children) if label(child).startswith("Record [")), len(children))
         on_wire, decompressed = children[:first], children[first:]
     yield from (f"{label(item)}: {hole}" for hole in holes(on_wire, *span(item)))
-    if decompressed and decompressed[-1].get("name") == "kparse.undecoded":
-        decompressed[-1].set("pos", str(span(decompressed[-2])[1]))  # See span(). Its size is still checked.
+    for before, child in itertools.pairwise(decompressed):
+        if child.get("name") == "kparse.undecoded":
+            child.set("pos", str(span(before)[1]))  # See span(). Its size is still checked.
     if decompressed:
         size = item.find("field[@name='kparse.batch.uncompressedSize']")
-        end = None if size is None else int(size.get("show"))
-        yield from (f"{label(item)}, decompressed: {hole}" for hole in holes(decompressed, 0, end))
+        begin = span(decompressed[0])[0]  # The batches of a packet share one buffer.
+        end = None if size is None else begin + int(size.get("show"))
+        yield from (f"{label(item)}, decompressed: {hole}" for hole in holes(decompressed, begin, end))
     for child in children:
         yield from problems(child, seen, varints)
 

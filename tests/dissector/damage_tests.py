@@ -12,7 +12,8 @@ import frames
 import pdml
 
 TOPIC_OF_ID = re.compile(r'(?<=[\w-]{22}) \(.*\)')  # its name may be learnt later
-LATER = {'kparse.topic', 'kparse.response_in', 'kafka.response_frame', 'kparse.no_response', 'kparse.reassembled_in'}
+LATER = {'kparse.topic', 'kparse.response_in', 'kafka.response_frame', 'kparse.no_response', 'kparse.reassembled_in',
+         'kparse.record.assignedOffset', 'kparse.record.fetchedIn', 'kparse.record.producedIn', 'kparse.record.delay', 'kparse.record.json'}
 LATER_EXPERT = re.compile('No response|no response')
 BUGS = re.compile(r'Dissector bug|\[Malformed Packet: [^\]]*afka|Assertion|AddressSanitizer')
 
@@ -93,6 +94,8 @@ def lines(node):
     if node.name in LATER or LATER_EXPERT.search(node.label or ''):
         return
     label = TOPIC_OF_ID.sub('', node.label or '').split(' in packet ')[0].rstrip(']')
+    if node.name == 'kparse.record':
+        label = label.partition(': ')[2][:150]  # without the assigned offset
     yield node.name, label, node.show, node.value
     for child in node.children:
         yield from lines(child)

@@ -117,5 +117,5 @@ def headers(want, row, where, problems, found):
         one({'n': names[n]}, 'n', 'string', name, f'{where}, header {n} name', problems, found)
         one({'n': contents[n]}, 'n', 'bytes', value, f'{where}, header {n} value', problems, found)
         found.values += 1
-        if not values.same_text((pairs[n].show or '')[:len(name) + 1], name + ':') and name:
+        if not (pairs[n].show or '').startswith(f'{names[n].show}:') and name:
             problems.append(f'{where}, header {n}: pair {pairs[n].show!r:.90}, name {name!r:.90}')

@@ -14,15 +14,19 @@ import shutil
 import subprocess
 import sys
 
+import broken_tests
 import compare
 import connection_tests
 import coverage_tests
 import damage_tests
 import draft_tests
+import header_tests
+import link_tests
 import lint_tests
 import loading_tests
 import presentation_tests
 import record_tests
+import size_tests
 import takeover_tests
 import value_tests
 from wireshark import Wireshark
@@ -30,7 +34,7 @@ from wireshark import Wireshark
 SKIPPED = 77
 TESTS = {}
 for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests, connection_tests,
-               coverage_tests, presentation_tests, value_tests):
+               coverage_tests, presentation_tests, value_tests, broken_tests, header_tests, link_tests, size_tests):
     TESTS.update({name[5:]: getattr(module, name) for name in dir(module) if name.startswith('test_')})
 
 

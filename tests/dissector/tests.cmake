@@ -24,7 +24,11 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       open_connections every_byte_has_an_item every_byte_of_odd_messages_has_an_item values_by_content_type values_by_topic values_by_schema
       stored_topic_formats save_after_a_hole malformed_values undecoded_secrets
       many_values_in_one_packet lua_example conventions labels info_column error_codes_and_context draft_details profile
-      header_statistics flow_graph)
+      header_statistics flow_graph
+      broken_records broken_messages mutated_records info_marks_malformed_messages draft_produce header_fields records_as_json
+      record_preferences json_without_content_type builtin_protocol_name transcript record_links offsets_and_delays
+      topic_id_names stored_tables tls_on_a_kafka_port ordinary_fetch_is_whole detail_goes_before_records
+      wide_message_keeps_its_partitions batches_share_a_byte_tab)
   foreach(test ${tests})
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/run.py ${test}
              --kparse $<TARGET_FILE:kparse_command> --plugin $<TARGET_FILE:kparse_plugin>)

@@ -35,7 +35,7 @@ def test_values_by_content_type(c):
         {"value": '{"untyped":1}'},
         codec="lz4",
     )
-    assert column(c, path, "json.key") == "a,b,c"
+    assert column(c, path, "json.key") == "a,b,c,untyped"
     assert column(c, path, "xml.tag") == "<order/>"
     assert column(c, path, "protobuf.field.value.uint32") == "150"
     assert c.count(path, 'json.key == "c"') == 1, "a filter that names nothing of the plugin"
@@ -50,8 +50,8 @@ def test_values_by_topic(c):
 
     path = capture(c, {"value": '{"a":1}'}, typed("text/xml", '{"b":1}'), topic="shop.orders")
     assert column(c, path, "json.key", *row("shop.*", "json", "")) == "a,b"
-    assert column(c, path, "json.key", *row("orders", "JSON", "")) == ""
-    assert c.count(path, "xml", *row("*", "Bytes", "")) == 0
+    assert column(c, path, "json.key", *row("orders", "JSON", "")) == "a"
+    assert c.count(path, "xml || json", *row("*", "Bytes", "")) == 0
     refused = c.shark.run("-r", c.shark.readable(path), *row("*", "avro", ""))
     assert refused.returncode != 0 and "unknown format 'avro'" in refused.stderr, refused.stderr
 

@@ -2,12 +2,68 @@
 // The Wireshark plugin's own parsers.
 #include <cstring>
 
+#include "broken_record.h"
 #include "content_type.h"
 #include "input.h"
+#include "kparse/record_walk.h"
 #include "segment_search.h"
 #include "targets.h"
+#include "tshark_options.h"
 
 namespace kparse::fuzz {
+namespace {
+
+struct BrokenRecordCheck : RecordSink {
+  Bytes entry;
+  DraftProfile profile;
+  dissector::OpenedBatch opened{};
+
+  void record(const Batch& batch, const Record& record) {
+    opened.intact_end = dissector::record_end(batch, record, opened.intact_end);
+    ++opened.intact;
+  }
+  void end_batch(const Batch& batch, const Error& error) {
+    opened.batch = batch;
+    opened.error = error;
+    const auto broken = dissector::read_broken_record(opened, entry, profile);
+    if (!broken) return;
+    std::size_t next = broken->begin;
+    for (const auto& field : broken->fields) {
+      KPARSE_HOLDS(field.at == next);
+      next += field.size;
+    }
+    KPARSE_HOLDS(next <= broken->end && broken->end <= (batch.opened.data() ? batch.opened : entry).size());
+  }
+};
+
+/// The input follows an entry's offset and length. With `wrap`, it is the content of a compressed message instead.
+void check_broken_record(Bytes input, DraftProfile profile, bool wrap) {
+  std::vector<std::uint8_t> entry(8);
+  const auto put_size = [&](std::size_t size) {
+    for (const int shift : {24, 16, 8, 0}) entry.push_back(static_cast<std::uint8_t>(size >> shift));
+  };
+  if (input.empty() || input.size() > 127) return;
+  if (wrap) {
+    // Magic 0 with an empty key, and one snappy literal.
+    put_size(input.size() + 17);
+    entry.insert(entry.end(), {0, 0, 0, 0, 0, 2, 0, 0, 0, 0});
+    put_size(input.size() + 3);
+    entry.insert(entry.end(),
+                 {static_cast<std::uint8_t>(input.size()), 60 << 2, static_cast<std::uint8_t>(input.size() - 1)});
+  } else {
+    put_size(input.size());
+  }
+  entry.insert(entry.end(), input.begin(), input.end());
+  // A draft is recognised by its CRC.
+  if (entry.size() > 16 && entry[12] != 0) store_be(&entry[12], crc32(Bytes(entry).subspan(16)));
+  const Copy copy(entry);
+  DraftReader draft(profile);
+  Scratch scratch;
+  BrokenRecordCheck check{{}, copy, profile};
+  read_records(copy, {.max_batch = 1U << 16, .draft = &draft}, scratch, check);
+}
+
+}  // namespace
 
 void plugin(Bytes input) {
   Input in(input);
@@ -24,6 +80,12 @@ void plugin(Bytes input) {
 
   const dissector::ContentType type = dissector::parse_content_type(text(bytes));
   KPARSE_HOLDS(std::strlen(type.media_type.data()) <= bytes.size() && type.message_type.size() <= bytes.size());
+
+  check_broken_record(bytes, draft_profiles()[(how >> 1) % draft_profiles().size()].profile, (how & 1) != 0);
+
+  for (const std::string& field :
+       dissector::parse_tshark_options(std::string("tshark").append(1, 0).append(text(bytes))).fields)
+    KPARSE_HOLDS(text(bytes).find(field) != std::string_view::npos);
 
   const Bytes payload = dissector::without_schema_prefix(bytes, static_cast<dissector::ValueFormat>(how >> 1 & 3));
   KPARSE_HOLDS(payload.empty() || (payload.size() <= bytes.size() && &payload.back() == &bytes.back()));

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <charconv>
 
-#include "kparse/convert.h"
-
 namespace kparse::analysis {
 namespace {
 
@@ -15,43 +13,6 @@ std::optional<capture::Endpoint> address_without_port(std::string_view text) {
 }
 
 }  // namespace
-
-std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept {
-  if (text.size() == uuid_text_size + 2 && text.ends_with("==")) text.remove_suffix(2);
-  std::array<char, 32> digits{};
-  if (text.size() == uuid_text_size) {
-    std::transform(text.begin(), text.end(), digits.begin(), [](char c) {
-      return c == '+' ? '-' : c == '/' ? '_' : c;
-    });
-    return uuid_from_text({digits.data(), uuid_text_size});
-  }
-  if (text.size() - static_cast<std::size_t>(std::count(text.begin(), text.end(), '-')) != digits.size())
-    return std::nullopt;
-  std::remove_copy(text.begin(), text.end(), digits.begin(), '-');
-  std::array<std::uint8_t, 16> id{};
-  return read_hex({digits.data(), digits.size()}, id.data()) ? std::optional(id) : std::nullopt;
-}
-
-bool is_topic_pattern(std::string_view text) noexcept { return text.find_first_of("*?") != text.npos; }
-
-bool matches_pattern(std::string_view pattern, std::string_view name) noexcept {
-  std::size_t p = 0, n = 0, star = pattern.npos, resume = 0;
-  while (n < name.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      resume = n;
-    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == name[n])) {
-      ++p;
-      ++n;
-    } else if (star != pattern.npos) {
-      p = star + 1;
-      n = ++resume;
-    } else {
-      return false;
-    }
-  }
-  return pattern.find_first_not_of('*', p) == pattern.npos;
-}
 
 HostPattern::HostPattern(std::string_view text) {
   if (const std::size_t slash = text.rfind('/'); slash != text.npos) {

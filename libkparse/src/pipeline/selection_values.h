@@ -2,22 +2,18 @@
 // Topic ids, topic patterns and hosts in the forms that people copy from logs and tools.
 #pragma once
 
-#include <array>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "capture/net/endpoint.h"
+#include "dump/record_match.h"
 
 namespace kparse::analysis {
 
-/// Accepts base64 in either alphabet, with or without padding, and 32 hex digits with or without dashes.
-[[nodiscard]] std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept;
-
-/// It has `*` or `?`, which no topic name may contain.
-[[nodiscard]] bool is_topic_pattern(std::string_view text) noexcept;
-[[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view name) noexcept;
+using kparse::is_topic_pattern;
+using kparse::matches_pattern;
+using kparse::topic_id_of;
 
 /// "10.0.0.1", "10.0.0.1:9092", "[::1]:9092", "10.0.0.0/24", Java's "kafka/10.0.0.1:9092", or a listener such as
 /// "PLAINTEXT://10.0.0.1:9092". Host names match nothing, because they are not resolved.

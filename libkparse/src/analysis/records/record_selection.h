@@ -8,6 +8,7 @@
 
 #include "analysis/common/entry_limit.h"
 #include "analysis/records/record_out.h"
+#include "dump/record_match.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/value_decoder.h"
 
@@ -29,30 +30,13 @@ class RecordSelection final : public RecordOut {
   void flush() override { next_.flush(); }
 
  private:
-  /// As typed, and the bytes that it stands for if it starts with "0x".
-  struct Wanted {
-    explicit Wanted(std::string_view typed);
-    [[nodiscard]] bool is_whole(Bytes bytes) const noexcept;
-    [[nodiscard]] bool is_part(Bytes bytes) const noexcept;
-
-    std::string_view text;
-    std::optional<std::string> binary;
-  };
-  struct WantedHeader {
-    std::string_view name;
-    std::optional<Wanted> value;
-  };
-
-  [[nodiscard]] bool content_matches(const Batch& batch, const Record& record) const;
-
   const RecordFilter& filter_;
   bool control_records_;
   EntryLimit& limit_;
   RecordOut& next_;
   ValueDecoder* decoder_;
   std::string_view topic_;
-  std::vector<Wanted> keys_, values_;
-  std::vector<WantedHeader> headers_;
+  RecordMatcher content_;
   bool partition_matches_ = true;
   std::uint64_t seen_ = 0, without_offset_ = 0;
 };

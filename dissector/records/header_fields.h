@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The user table kparse_header_fields, which makes a field kparse.header.NAME for each of its headers.
+#pragma once
+
+#include <string_view>
+
+#include "item_writer.h"
+
+namespace kparse::dissector {
+
+void register_header_fields(module_t* module);
+[[nodiscard]] bool header_fields_asked_for();
+
+/// Adds the header's own field, if the table has its name.
+void add_header_field(const ItemWriter& out, std::string_view name, Bytes value, int at, int size);
+
+}  // namespace kparse::dissector

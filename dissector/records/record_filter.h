@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The preferences kparse.only_topic, kparse.only_key and kparse.only_header.
+#pragma once
+
+#include "record_set.h"
+
+namespace kparse::dissector {
+
+/// Call it when the preferences have changed.
+void load_record_filter();
+/// The preferences that are set, for messages. Empty if there are none.
+[[nodiscard]] const char* record_filter_text() noexcept;
+[[nodiscard]] inline bool records_are_filtered() noexcept { return *record_filter_text() != 0; }
+[[nodiscard]] bool record_selected(const RecordSet& set, const Batch& batch, const Record& record);
+
+}  // namespace kparse::dissector

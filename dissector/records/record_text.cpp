@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "record_text.h"
+
+#include <algorithm>
+
+#include "decoded_values.h"
+#include "kparse/payload.h"
+#include "kparse/text.h"
+#include "payload_tree.h"
+#include "preferences.h"
+#include "value_kind.h"
+
+namespace kparse::dissector {
+namespace {
+
+constexpr std::size_t label_part_bytes = 40;
+constexpr std::size_t label_header_bytes = 56;  // A whole traceparent, so that Find Packet sees it.
+
+Bytes name_bytes(const RecordHeader& header) noexcept {
+  return {reinterpret_cast<const std::uint8_t*>(header.name.data()), header.name.size()};
+}
+
+void put_short(TextLine& line, Bytes bytes, std::size_t limit, bool secret = false) {
+  if (!bytes.data()) return line.put("null");
+  if (bytes.empty()) return line.put("(empty)");
+  if (secret) return line.put("(redacted)");
+  if (text(bytes) == "null") return line.put("\"null\"");
+  if (is_text(bytes)) return line.put_escaped(text(bytes), limit);
+  line.put(static_cast<std::int64_t>(bytes.size()));
+  line.put(bytes.size() == 1 ? " byte" : " bytes");
+}
+
+/// Of {"message":"OffsetCommitValue",...}.
+std::string_view message_name(std::string_view json) noexcept {
+  constexpr std::string_view begin = R"({"message":")";
+  if (!json.starts_with(begin)) return {};
+  json.remove_prefix(begin.size());
+  return json.substr(0, json.find('"'));
+}
+
+void write_json_bytes(JsonWriter& json, Bytes bytes, bool secret = false) {
+  if (!bytes.data()) return json.null();
+  if (secret || is_text(bytes)) {
+    json.string(secret ? "(redacted)" : text(bytes));
+    return;
+  }
+  json.begin_object();
+  json.key("base64");
+  json.base64(bytes);
+  json.end_object();
+}
+
+void write_json_place(JsonWriter& json, const RecordSet& set, std::optional<std::int64_t> offset) {
+  json.key("topic");
+  if (set.name.empty())
+    json.null();
+  else
+    json.string(set.name);
+  if (set.id) {
+    json.key("topicId");
+    json.uuid(set.id);
+  }
+  json.key("partition");
+  json.integer(set.partition);
+  json.key("offset");
+  if (offset)
+    json.integer(*offset);
+  else
+    json.null();
+}
+
+}  // namespace
+
+Decoded decode_record(const Batch& b, const Record& r, std::string_view topic, bool schemas) {
+  Decoded d;
+  if (schemas) {
+    d.schema_key = decode_part(value_decoder(), topic, b, r, RecordPart::key);
+    d.schema_value = decode_part(value_decoder(), topic, b, r, RecordPart::value);
+  }
+  if (!b.control && !is_internal_topic(topic)) return d;
+  const PayloadWriter w = payload_writer();
+  if (b.control) {
+    Error error;
+    if (w.dump.payload(w.json, "control-value", 0, r.control_type, r.value, error)) d.value = w.json.view();
+    throw_if_no_memory(error);
+    return d;
+  }
+  const InternalDecoded value = decode_internal_value(w.dump, w.json, topic, r.key, r.value);
+  const std::size_t value_size = w.json.size();
+  const InternalDecoded key = decode_internal_key(w.dump, w.json, topic, r.key);
+  if (!w.json.ok()) throw_no_memory();
+  const std::string_view all = w.json.view();
+  if (value.done) d.value = all.substr(0, value_size);
+  if (key.done) d.key = all.substr(value_size);
+  if (d.key.starts_with(',')) d.key.remove_prefix(1);
+  const bool show = preferences.show_secrets != 0;
+  d.key_secret = key.secret && r.key.data() && !show;
+  d.value_secret = value.secret && r.value.data() && !show;
+  return d;
+}
+
+std::string_view text_or_hex(Bytes bytes, packet_info* pinfo) {
+  if (is_text(bytes)) return text(bytes);
+  auto* const digits = static_cast<char*>(wmem_alloc(pinfo->pool, 2 * bytes.size()));
+  return {digits, write_hex(bytes, digits)};
+}
+
+std::string_view header_pair(const RecordHeader& header, packet_info* pinfo) {
+  const std::string_view value = header.value.data() ? text_or_hex(header.value, pinfo) : "null";
+  auto* const pair = static_cast<char*>(wmem_alloc(pinfo->pool, header.name.size() + 2 + value.size()));
+  char* const colon = std::copy(header.name.begin(), header.name.end(), pair);
+  return {pair, std::copy(value.begin(), value.end(), std::copy_n(": ", 2, colon))};
+}
+
+void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& d) {
+  if (batch.control) return line.put(control_type_name(record.control_type));
+  // For an internal topic, the kind of message says more than its bytes.
+  const std::string_view key = message_name(d.key), value = message_name(d.value);
+  if (!key.empty() || !value.empty()) {
+    line.put(value.empty() ? key : value);
+    if (!record.value.data()) line.put(" = null");
+  } else {
+    if (record.key.data()) {
+      put_short(line, d.schema_key.decoded() ? d.schema_key.bytes() : record.key, label_part_bytes, d.key_secret);
+      line.put(" = ");
+    }
+    put_short(line, d.schema_value.decoded() ? d.schema_value.bytes() : record.value, label_part_bytes, d.value_secret);
+  }
+  const char* separator = " [";
+  HeaderReader headers(record);
+  for (RecordHeader header; !line.cut() && headers.next(header); separator = ", ") {
+    line.put(separator);
+    put_short(line, name_bytes(header), label_part_bytes);
+    line.put("=");
+    put_short(line, header.value, label_header_bytes);
+  }
+  if (record.header_count > 0) line.put("]");
+}
+
+std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record, const Decoded& decoded,
+                             std::optional<std::int64_t> offset) {
+  static JsonWriter& json = *new JsonWriter;
+  json.clear();
+  json.begin_object();
+  write_json_place(json, set, offset);
+  json.key("timestamp");
+  json.integer(record.timestamp);
+  if (batch.control) {
+    json.key("control");
+    json.string(control_type_name(record.control_type));
+  }
+  json.key("key");
+  write_json_bytes(json, record.key, decoded.key_secret);
+  json.key("value");
+  write_json_bytes(json, record.value, decoded.value_secret);
+  json.key("headers");
+  json.begin_array();
+  HeaderReader headers(record);
+  for (RecordHeader header; headers.next(header);) {
+    json.begin_array();
+    json.string(header.name);
+    write_json_bytes(json, header.value);
+    json.end_array();
+  }
+  json.end_array();
+  for (const auto& [member, value] : {std::pair("keyDecoded", decoded.key), std::pair("valueDecoded", decoded.value)}) {
+    if (value.empty()) continue;
+    json.key(member);
+    json.raw(value);
+  }
+  write_decoded_members(json, RecordPart::key, decoded.schema_key);
+  write_decoded_members(json, RecordPart::value, decoded.schema_value);
+  json.end_object();
+  if (!json.ok()) throw_no_memory();
+  return json.view();
+}
+
+}  // namespace kparse::dissector

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// One record as text: its label in the tree, and its JSON object.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "compat.h"
+#include "kparse/value_decoder.h"
+#include "record_set.h"
+#include "text_line.h"
+
+namespace kparse::dissector {
+
+/// What the library knows of a record's key and value. The views are valid until the next decode_record().
+struct Decoded {
+  std::string_view key, value;  ///< JSON for Kafka's own records, or empty.
+  bool key_secret = false, value_secret = false;
+  DecodedValue schema_key = {}, schema_value = {};
+};
+[[nodiscard]] Decoded decode_record(const Batch& batch, const Record& record, std::string_view topic, bool schemas);
+
+/// The bytes themselves if they are text, and otherwise hexadecimal digits in packet scope.
+[[nodiscard]] std::string_view text_or_hex(Bytes bytes, packet_info* pinfo);
+/// "name: value", in packet scope.
+[[nodiscard]] std::string_view header_pair(const RecordHeader& header, packet_info* pinfo);
+
+/// "key = value [name=value, ...]", with each part shortened.
+void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
+
+/// Its members are named as in `kparse records`. Valid until the next call.
+[[nodiscard]] std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record,
+                                           const Decoded& decoded, std::optional<std::int64_t> offset);
+
+}  // namespace kparse::dissector

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "body_records.h"
+
+#include "body_values.h"
+#include "items.h"
+#include "kparse/api_key.h"
+#include "kparse/varint.h"
+#include "topics.h"
+
+namespace kparse::dissector {
+namespace {
+
+/// What the capture has of a records field in which it ends.
+Bytes cut_records(const Body& body, const TreeNode& rest) noexcept {
+  if (!ends_with_capture(body) || body.error.node == no_node || field(body.error.node).type != Type::records) return {};
+  const Bytes bytes = body.bytes.subspan(rest.offset);
+  if (!body.message->flexible.has(body.version)) return bytes.size() < 4 ? Bytes{} : bytes.subspan(4);
+  std::uint32_t size = 0;
+  const std::uint8_t* const end = bytes.data() + bytes.size();
+  const std::uint8_t* const begin = read_uvarint(bytes.data(), end, size);
+  return begin ? Bytes(begin, end) : Bytes{};
+}
+
+}  // namespace
+
+const RecordSet* RecordSetFinder::next(const Body& body, const TreeNode& row) noexcept {
+  const Bytes value = body.bytes.subspan(row.value_offset, row.value_length);
+  if (row.what == TreeNode::What::records || row.what == TreeNode::What::rest) {
+    set_.cut = row.what == TreeNode::What::rest;
+    set_.bytes = set_.cut ? cut_records(body, row) : value;
+    if (set_.bytes.empty() || inside_batch_) return nullptr;
+    set_.message = body.pdu;
+    set_.position =
+        body.depth > 0 ? 0 : body.pdu->body_at + static_cast<std::uint32_t>(set_.bytes.data() - body.bytes.data());
+    return &set_;
+  }
+  if (row.node == no_node) return nullptr;
+  const Field& f = field(row.node);
+  if (row.what == TreeNode::What::string && f.mark == Mark::topic) {
+    set_ = {.name = text(value)};
+  } else if (row.what == TreeNode::What::uuid && f.mark == Mark::topic_id) {
+    set_ = {.name = cluster().topic_name(value.data()), .id = value.data()};
+  } else if (row.what == TreeNode::What::integer && f.mark == Mark::partition) {
+    set_.partition = static_cast<std::int32_t>(row.integer);
+  } else if (row.what == TreeNode::What::integer && body.message->api_key == api_key::fetch_snapshot &&
+             f.name == "position") {
+    inside_batch_ = row.integer != 0;  // A snapshot may be sliced anywhere.
+  }
+  return nullptr;
+}
+
+void visit_record_sets(const Body& body, void* with, void (*visit)(void*, const RecordSet&)) {
+  if (!body.tree) return;
+  RecordSetFinder finder;
+  for (const TreeNode& row : body.tree->nodes())
+    if (const RecordSet* const set = finder.next(body, row)) visit(with, *set);
+}
+
+const char* topic_label(const RecordSet& set, packet_info* pinfo) {
+  return !set.name.empty() ? text_for_item(set.name, pinfo) : set.id ? uuid_for_item(set.id, pinfo) : "unknown";
+}
+
+}  // namespace kparse::dissector

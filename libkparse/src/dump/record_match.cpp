@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: MIT
+#include "dump/record_match.h"
+
+#include <algorithm>
+#include <cstring>
+
+#include "kparse/convert.h"
+
+namespace kparse {
+
+std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept {
+  if (text.size() == uuid_text_size + 2 && text.ends_with("==")) text.remove_suffix(2);
+  std::array<char, 32> digits{};
+  if (text.size() == uuid_text_size) {
+    std::transform(text.begin(), text.end(), digits.begin(), [](char c) {
+      return c == '+' ? '-' : c == '/' ? '_' : c;
+    });
+    return uuid_from_text({digits.data(), uuid_text_size});
+  }
+  if (text.size() - static_cast<std::size_t>(std::count(text.begin(), text.end(), '-')) != digits.size())
+    return std::nullopt;
+  std::remove_copy(text.begin(), text.end(), digits.begin(), '-');
+  std::array<std::uint8_t, 16> id{};
+  return read_hex({digits.data(), digits.size()}, id.data()) ? std::optional(id) : std::nullopt;
+}
+
+bool is_topic_pattern(std::string_view text) noexcept { return text.find_first_of("*?") != text.npos; }
+
+bool matches_pattern(std::string_view pattern, std::string_view name) noexcept {
+  std::size_t p = 0, n = 0, star = pattern.npos, resume = 0;
+  while (n < name.size()) {
+    if (p < pattern.size() && pattern[p] == '*') {
+      star = p++;
+      resume = n;
+    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == name[n])) {
+      ++p;
+      ++n;
+    } else if (star != pattern.npos) {
+      p = star + 1;
+      n = ++resume;
+    } else {
+      return false;
+    }
+  }
+  return pattern.find_first_not_of('*', p) == pattern.npos;
+}
+
+RecordMatcher::Wanted::Wanted(std::string_view typed) : text(typed) {
+  if (typed.size() <= 2 || !typed.starts_with("0x")) return;
+  std::string bytes(typed.size() / 2 - 1, '\0');
+  if (read_hex(typed.substr(2), reinterpret_cast<std::uint8_t*>(bytes.data()))) binary = std::move(bytes);
+}
+
+bool RecordMatcher::Wanted::is_whole(Bytes bytes) const noexcept {
+  if (bytes.data() == nullptr) return text == "null";
+  return matches_pattern(text, kparse::text(bytes)) || binary == kparse::text(bytes);
+}
+
+bool RecordMatcher::Wanted::is_part(Bytes bytes) const noexcept {
+  if (bytes.data() == nullptr) return text == "null";
+  const auto has = [bytes](std::string_view part) {
+#ifdef KPARSE_NO_MEMMEM
+    return std::search(bytes.begin(), bytes.end(), part.begin(), part.end(),
+                       [](std::uint8_t a, auto b) { return a == static_cast<std::uint8_t>(b); }) != bytes.end();
+#else
+    return ::memmem(bytes.data(), bytes.size(), part.data(), part.size()) != nullptr;
+#endif
+  };
+  return has(text) || (binary && has(*binary));
+}
+
+RecordMatcher::RecordMatcher(std::span<const std::string> keys, std::span<const std::string> values,
+                             std::span<const std::string> headers)
+    : keys_(keys.begin(), keys.end()), values_(values.begin(), values.end()) {
+  for (const std::string_view header : headers) {
+    const std::size_t equals = header.find('=');
+    headers_.push_back({header.substr(0, equals), std::nullopt});
+    if (equals != std::string_view::npos) headers_.back().value.emplace(header.substr(equals + 1));
+  }
+}
+
+bool RecordMatcher::matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch,
+                            const Record& record) const {
+  const auto part_matches = [&](const std::vector<Wanted>& wanted, RecordPart part, Bytes raw, auto test) {
+    const auto found_in = [&](Bytes bytes) {
+      return std::ranges::any_of(wanted, [&](const Wanted& one) { return (one.*test)(bytes); });
+    };
+    if (wanted.empty() || found_in(raw)) return true;
+    const DecodedValue decoded = decode_part(decoder, topic, batch, record, part);
+    // "null" is for tombstones, and would be in nearly every decoded value.
+    return decoded.decoded() && std::ranges::any_of(wanted, [&](const Wanted& one) {
+             return one.text != "null" && (one.*test)(decoded.bytes());
+           });
+  };
+  if (!part_matches(keys_, RecordPart::key, record.key, &Wanted::is_whole) ||
+      !part_matches(values_, RecordPart::value, record.value, &Wanted::is_part))
+    return false;
+  HeaderReader reader(record);
+  for (RecordHeader header; !headers_.empty() && reader.next(header);)
+    for (const auto& [name, value] : headers_)
+      if (matches_pattern(name, header.name) && (!value || value->is_whole(header.value))) return true;
+  return headers_.empty();
+}
+
+}  // namespace kparse

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: MIT
+// Matches topics and records against what the user typed. The command and the Wireshark plugin share this code.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kparse/value_decoder.h"
+
+namespace kparse {
+
+/// Accepts base64 in either alphabet, with or without padding, and 32 hex digits with or without dashes.
+[[nodiscard]] std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept;
+
+/// It has `*` or `?`, which no topic name may contain.
+[[nodiscard]] bool is_topic_pattern(std::string_view text) noexcept;
+[[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view name) noexcept;
+
+/// A record must match one entry of each list that is not empty.
+class RecordMatcher {
+ public:
+  /// The strings must outlive this object. A header is NAME or NAME=VALUE.
+  RecordMatcher(std::span<const std::string> keys, std::span<const std::string> values,
+                std::span<const std::string> headers);
+
+  [[nodiscard]] bool empty() const noexcept { return keys_.empty() && values_.empty() && headers_.empty(); }
+  /// With a `decoder`, the decoded key and value are searched too.
+  [[nodiscard]] bool matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch,
+                             const Record& record) const;
+
+ private:
+  /// As typed, and the bytes that it stands for if it starts with "0x".
+  struct Wanted {
+    explicit Wanted(std::string_view typed);
+    [[nodiscard]] bool is_whole(Bytes bytes) const noexcept;
+    [[nodiscard]] bool is_part(Bytes bytes) const noexcept;
+
+    std::string_view text;
+    std::optional<std::string> binary;
+  };
+  struct WantedHeader {
+    std::string_view name;
+    std::optional<Wanted> value;
+  };
+
+  std::vector<Wanted> keys_, values_;
+  std::vector<WantedHeader> headers_;
+};
+
+}  // namespace kparse

@@ -1,0 +1,115 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Headers as fields, and records as units."""
+
+import json
+import subprocess
+
+from traffic import capture, contains, equal, fetch, produce, run, values
+
+TRACE = "java.lang.IllegalStateException\r\n\tat Shop.pay"
+RECORDS = [
+    {"key": "a1", "value": '{"id":1}', "headers": [["tenant", "acme"], ["tag", "x"], ["trace", TRACE]]},
+    {"key": None, "value": "two\nlines", "headers": [["tenant", "null"], ["a b", "blank"], ["a_b", "line"]]},
+    {"key": "b3", "value": None, "headers": [["tenant", None], ["größe.", {"hex": "00ff"}]]},
+]
+
+
+def three_records(c):
+    return capture(c, produce([{"timestamp": 5000, "records": RECORDS}], offset=70))
+
+
+def test_header_fields(c):
+    path = three_records(c)
+    names = ("tenant", " tenant ", "tag", "trace", "a b", "a_b", "größe.", "..", "-")
+    table = [f'-ouat:kparse_header_fields:"{name}",""' for name in names]
+    for field, expected in (("tag_", "x"), ("trace", TRACE), ("a_b", "line"), ("a_b_", "blank"), ("gr____e_", "00ff")):
+        equal(values(c, path, f"kparse.header.{field}", *table), [expected])
+    equal(
+        c.fields(path, "kparse.header.tenant", options=table, filter='kparse.header.tenant == "acme"'), [["acme,null,"]]
+    )
+    contains(run(c, path, *table, "-o", 'gui.column.format:"T","%Cus:kparse.header.tenant"').stdout, "acme,null")
+    equal(values(c, path, "kparse.record.header.null"), ["tenant"])
+    equal(values(c, path, "kparse.record.value.text"), ['{"id":1}', "two\nlines"])
+    contains(run(c, path, "-V").stdout, r'two\nlines [tenant="null", a b=blank, a_b=line]', "b3 = null [tenant=null, ")
+
+
+def test_records_as_json(c):
+    path = three_records(c)
+    expected = [
+        {"topic": "orders", "partition": 0, "offset": 70 + n, "timestamp": 5000, **one} for n, one in enumerate(RECORDS)
+    ]
+    expected[2]["headers"] = [["tenant", None], ["größe.", {"base64": "AP8="}]]
+    equal([json.loads(text) for text in values(c, path, "kparse.record.json", "-2")], expected)
+    equal([json.loads(text)["offset"] for text in values(c, path, "kparse.record.json")], [None] * 3)
+
+    node = json.loads(run(c, path, "-Y", "kparse.request", "-T", "json", "--no-duplicate-keys").stdout)[0]
+    topics = "kparse.ProduceRequest.topicData"
+    for member in (
+        f"_source layers kparse kparse.ProduceRequest {topics}_tree kparse.element {topics}.partitionData_tree "
+        f"kparse.element {topics}.partitionData.records_tree kparse.batch kparse.record"
+    ).split():
+        node = node[member]
+    equal([record["kparse.record.offset"] for record in node], ["0", "1", "2"])
+
+
+def test_record_preferences(c):
+    path = capture(
+        c,
+        fetch([{"records": RECORDS}]),
+        fetch([{"baseOffset": 10, "codec": "gzip", "records": RECORDS}], topic="audit"),
+    )
+    for selection, offsets in (
+        ({"topic": "aud*"}, [10, 11, 12]),
+        ({"key": "null"}, [1, 11]),
+        ({"key": "0x6233", "topic": "orders"}, [2]),
+        ({"header": "tenant=ac?e"}, [0, 10]),
+        ({"header": "tag", "key": "b3"}, []),
+    ):
+        options = [f"-okparse.only_{name}:{value}" for name, value in selection.items()]
+        equal(list(map(int, values(c, path, "kparse.record.offset", *options))), offsets)
+        command = [c.kparse, "records", "-f", "%o ", *(f"--{name}={value}" for name, value in selection.items()), path]
+        equal(list(map(int, subprocess.run(command, capture_output=True).stdout.split())), offsets)
+    done = run(c, path, "-PV", "-o", "kparse.only_header:tenant: acme")
+    contains(done.stdout, "3 records (2 hidden)", 'Records hidden by kparse.only_header "tenant: acme": 2')
+    contains(done.stderr, "kparse.only_header")
+
+
+def test_json_without_content_type(c):
+    texts = [
+        '{"a":1}',
+        ' [{"b":2}]\n',
+        "{c=1}",
+        "[INFO] done [ok]",
+        "[" * 5000 + "]" * 5000,
+        '{"d":' * 16 + "1" + "}" * 16,
+    ]
+    plain = {"value": '{"e":1}', "headers": {"content-type": "text/plain"}}
+    path = capture(c, produce([{"records": [*({"value": text} for text in texts), plain]}]))
+    equal(set(values(c, path, "json.key")), {"a", "b", "d"})
+    equal(c.count(path, "_ws.malformed || data-text-lines"), 0)
+
+
+def test_builtin_protocol_name(c):
+    path = three_records(c)
+    for options in (("-O", "kafka"), ("-lOtcp,kafka", "-Y", "kparse"), ("-O", "kafka,kparse")):
+        equal(run(c, path, *options).stdout.count("Header: tenant: acme"), 1)
+    done = run(c, path, "-T", "json", "-J", "tcp kafka")
+    contains(done.stdout, '"kafka.header_key": "tenant"')
+    contains(done.stderr, "kparse.give_way")
+
+
+def test_transcript(c):
+    path = three_records(c)
+    text = run(c, path, "-2", "-q", "-z", "kparse,transcript,0").stdout
+    contains(
+        text,
+        "->  Produce v7 Request",
+        "<-  Produce v7 Response",
+        "header größe.: 0x00ff",
+        "value: two\n        | lines",
+    )
+    contains(text, "orders-0@70\n      key: a1\n      header tenant: acme\n")
+    contains(run(c, path, "-q", "-z", "kparse,transcript,tcp.port==1").stdout, "No Kafka messages")
+    hostile = "\x1b[2J\x9b"
+    path = capture(c, produce([{"records": [{"key": hostile, "headers": [[hostile, hostile]]}]}], topic=hostile))
+    assert not {"\x1b", "\x9b"} & set(run(c, path, "-q", "-z", "kparse,transcript").stdout)

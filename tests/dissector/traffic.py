@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Steps for `kparse craft`, and tshark's output for them."""
+
+import json
+
+TOPIC_ID = "AAECAwQFBgcICQoLDA0ODw"
+
+
+def produce(batches, offset=0, topic="orders", error=0, acks=1, partition=0):
+    body = {"acks": acks, "topicData": [{"name": topic, "partitionData": [{"index": partition, "records": batches}]}]}
+    step = {"request": "Produce", "version": 7, "body": body}
+    if acks != 0:
+        result = {"index": partition, "baseOffset": offset, "errorCode": error}
+        step["answer"] = {"responses": [{"name": topic, "partitionResponses": [result]}]}
+    return step
+
+
+def fetch(batches, topic="orders", partition=0, later=()):
+    by_id = topic == TOPIC_ID
+    first = {"topicId" if by_id else "topic": topic, "partitions": [{"partitionIndex": partition, "records": batches}]}
+    return {"request": "Fetch", "version": 13 if by_id else 11, "answer": {"responses": [first, *later]}}
+
+
+def capture(c, *steps, **settings):
+    return c.craft("traffic.pcapng", {"steps": steps, "mss": 32768, **settings})
+
+
+def run(c, path, *options):
+    done = c.shark.run("-n", "-r", c.shark.readable(path), *options)
+    c.check_run(done)
+    assert done.returncode == 0 and "Dissector bug" not in done.stdout, done.stderr
+    return done
+
+
+def values(c, path, field, *options):
+    """All occurrences of a field, in order."""
+    packets = json.loads(run(c, path, "-T", "json", "-e", field, *options).stdout)
+    return [value for packet in packets for found in packet["_source"]["layers"].values() for value in found]
+
+
+def equal(found, expected):
+    assert found == expected, f"{found!r:.1000}, expected {expected!r:.1000}"
+
+
+def contains(text, *parts):
+    for part in parts:
+        assert part in text, f"{part!r} is not in {text[-1500:]}"
