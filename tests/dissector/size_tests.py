@@ -34,7 +34,7 @@ def test_detail_goes_before_records(c):
             missing = sum(map(int, re.findall(r"\[Records left out: (\d+)", done.stdout)))
             equal(done.stdout.count("Record [") + missing, 1001)
             equal(missing > 0, limit == 1000)
-            equal(done.stdout.count("Header: ") == 3000, limit == 20000)
+            equal(done.stdout.count("  Header: ") == 3000, limit == 20000)
         for condition, limit in (('kafka.header_value == "id-999"', 7000), ("json.value.number == 999", 30000)):
             contains(run(c, path, "-V", "-Y", condition, "-o", f"gui.max_tree_items:{limit}").stdout, "key-999")
         selected = run(c, path, "-V", "-o", "gui.max_tree_items:1000", "-o", "kparse.only_key:key-999")
