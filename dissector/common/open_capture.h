@@ -43,7 +43,7 @@ struct Capture {
   std::set<ServerKey> servers;  ///< Known to speak plaintext Kafka.
   BatchLinks links{cluster};
   TopicSources topic_sources;
-  bool warned_of_builtin = false, warned_of_filter = false, warned_of_links = false;
+  bool warned_of_builtin = false, warned_of_filter = false, warned_of_ids = false, warned_of_links = false;
   unsigned warned_of_omissions = 0;  ///< A bit for each kind.
 };
 /// Made when it is first needed, which is before any packet is shown.

@@ -40,7 +40,7 @@ void register_preferences(int proto) {
   module_t* const m = prefs_register_protocol(proto, changed);
   register_header_fields(m);
   prefs_register_string_preference(m, "only_topic", "Show only records of topic",
-                                   "A topic's name or id. * and ? are wildcards.", &preferences.only_topic);
+                                   "Names or ids, separated by commas. * and ? are wildcards.", &preferences.only_topic);
   prefs_register_string_preference(m, "only_key", "Show only records with key",
                                    "* and ? are wildcards. 0x00ff also matches those bytes, and null a null key.",
                                    &preferences.only_key);

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "text_table.h"
 
+#include <wsutil/filesystem.h>
+
+#include <cstdio>
+#include <string_view>
+
 namespace kparse::dissector {
 namespace {
 
@@ -22,9 +27,26 @@ void free_text_row(void* row) noexcept {
 
 }  // namespace
 
+void warn_of_unread_rows() {
+  for (const char* table : {"kparse_header_fields", "kparse_topic_ids", "kparse_topic_formats"}) {
+    char* const path = get_persconffile_path(table, TRUE);
+    char* content = nullptr;
+    if (g_file_get_contents(path, &content, nullptr, nullptr)) {
+      const std::string_view text = content;
+      if (text.find('"', text.rfind('\n') + 1) != text.npos)
+        std::fprintf(stderr, "kparse: %s does not end with a line break, so Wireshark may ignore its last row.\n",
+                     path);
+    }
+    g_free(content);
+    g_free(path);
+  }
+}
+
 void TextTable::register_in(module_t* module, const Description& d) {
   columns_ = {{UAT_FLD_CSTRING(text_row, first, d.first.title, d.first.help),
                UAT_FLD_CSTRING(text_row, second, d.second.title, d.second.help), UAT_END_FIELDS}};
+  columns_[0].name = d.first.title;  // For error messages.
+  columns_[1].name = d.second.title;
   uat_t* const table = uat_new(d.table.title, sizeof(Row), d.file, TRUE, static_cast<void*>(&rows_), &count_, d.flags,
                                nullptr, copy_text_row, d.check, free_text_row, d.changed, d.changed, columns_.data());
   prefs_register_uat_preference(module, d.preference, d.table.title, d.table.help, table);

@@ -5,7 +5,6 @@
 
 #include "draft_items.h"
 #include "fields.h"
-#include "record_filter.h"
 #include "record_items.h"
 #include "record_names.h"
 #include "value_kind.h"
@@ -100,8 +99,8 @@ void add_broken_record(ItemWriter out, const BrokenRecord& record, Bytes bytes, 
                           out.hides ? 0 : static_cast<int>(record.end - record.begin), record.description.c_str());
   const BrokenItems items{bytes, base};
   std::size_t next = 0, end = record.begin;
-  // After a wrong length, any field may hold a secret. Nor can such a record be matched against the preferences.
-  while (next < record.fields.size() && !out.hides && !records_are_filtered() && !full(out.tree)) {
+  // After a wrong length, any field may hold a secret.
+  while (next < record.fields.size() && !out.hides && !full(out.tree)) {
     next += items.add_next(out, std::span(record.fields).subspan(next));
     end = record.fields[next - 1].at + record.fields[next - 1].size;
   }

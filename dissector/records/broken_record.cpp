@@ -55,7 +55,7 @@ class BrokenRecordReader {
       text += "missing: the batch ends, although its record count is " + std::to_string(count);
     } else {
       text += "malformed: " + problem_;
-      if (count > index + 1) text += ". Later records in the batch are not read: " + std::to_string(count - index - 1);
+      if (count > index + 1) text += ". The rest of the batch is not read";
     }
     return std::move(result_);
   }

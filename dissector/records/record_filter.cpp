@@ -4,20 +4,51 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "decoded_values.h"
 #include "dump/record_match.h"
+#include "kparse/convert.h"
 #include "preferences.h"
+#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
 
 struct ActiveFilter {
   std::vector<std::string> topics, keys, headers;
-  std::optional<std::array<std::uint8_t, 16>> topic_id;
+  std::vector<std::array<std::uint8_t, 16>> topic_ids;
   std::optional<RecordMatcher> matcher;
   std::string text;
+
+  [[nodiscard]] bool has_topic(const RecordSet& set) const noexcept {
+    return topics.empty() ||
+           std::ranges::any_of(topics,
+                               [&](const std::string& pattern) { return matches_pattern(pattern, set.name); }) ||
+           (set.id &&
+            std::ranges::any_of(topic_ids, [&](const auto& id) { return std::equal(id.begin(), id.end(), set.id); }));
+  }
+
+  void split_topics() {
+    const std::string list = std::exchange(topics, {}).front();
+    for (std::size_t begin = 0; (begin = list.find_first_not_of(", ", begin)) != list.npos;
+         begin += topics.back().size()) {
+      topics.push_back(list.substr(begin, list.find_first_of(", ", begin) - begin));
+      if (const auto id = topic_id_of(topics.back())) topic_ids.push_back(*id);
+    }
+  }
+
+  /// People copy a header from the tree, which writes "name: value", and bytes without "0x".
+  void add_header_as_in_tree() {
+    std::string copied = headers.front();
+    const std::size_t colon = copied.find(": ");
+    if (colon >= copied.find('=')) return;
+    headers.push_back(copied.replace(colon, 2, "="));
+    std::vector<std::uint8_t> bytes((copied.size() - colon - 1) / 2);
+    if (read_hex(copied.substr(colon + 1), bytes.data()) && !is_text(bytes))
+      headers.push_back(copied.insert(colon + 1, "0x"));
+  }
 
   void read(const char* preference, const char* value, std::vector<std::string>& list) {
     // Wireshark trims a preference when it reads its file, but not in its dialog.
@@ -40,25 +71,21 @@ void load_record_filter() {
   filter.read("kparse.only_key", preferences.only_key, filter.keys);
   filter.read("kparse.only_header", preferences.only_header, filter.headers);
   if (filter.text.empty()) return;
-  if (!filter.topics.empty()) filter.topic_id = topic_id_of(filter.topics[0]);
-  if (!filter.headers.empty()) {
-    // The tree writes a header as "name: value", and people copy it from there.
-    std::string copied = filter.headers[0];
-    if (const std::size_t colon = copied.find(": "); colon < copied.find('='))
-      filter.headers.push_back(copied.replace(colon, 2, "="));
-  }
+  if (!filter.topics.empty()) filter.split_topics();
+  if (!filter.headers.empty()) filter.add_header_as_in_tree();
   filter.matcher.emplace(filter.keys, std::span<const std::string>(), filter.headers);
 }
 
 const char* record_filter_text() noexcept { return active_filter.text.c_str(); }
 
+bool whole_set_selected(const RecordSet& set) noexcept {
+  return !active_filter.matcher || (active_filter.matcher->empty() && active_filter.has_topic(set));
+}
+
 bool record_selected(const RecordSet& set, const Batch& batch, const Record& record) {
   const ActiveFilter& filter = active_filter;
-  if (!filter.matcher) return true;
-  const bool topic_matches =
-      filter.topics.empty() || matches_pattern(filter.topics[0], set.name) ||
-      (filter.topic_id && set.id && std::equal(filter.topic_id->begin(), filter.topic_id->end(), set.id));
-  return topic_matches && filter.matcher->matches(value_decoder(), set.name, batch, record);
+  return !filter.matcher ||
+         (filter.has_topic(set) && filter.matcher->matches(value_decoder(), set.name, batch, record));
 }
 
 }  // namespace kparse::dissector

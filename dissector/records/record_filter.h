@@ -11,6 +11,8 @@ void load_record_filter();
 /// The preferences that are set, for messages. Empty if there are none.
 [[nodiscard]] const char* record_filter_text() noexcept;
 [[nodiscard]] inline bool records_are_filtered() noexcept { return *record_filter_text() != 0; }
+/// Every record of the set is selected, even one that cannot be read.
+[[nodiscard]] bool whole_set_selected(const RecordSet& set) noexcept;
 [[nodiscard]] bool record_selected(const RecordSet& set, const Batch& batch, const Record& record);
 
 }  // namespace kparse::dissector

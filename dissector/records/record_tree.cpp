@@ -108,6 +108,7 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
   const Batch& b = o.batch;
   const bool faulty = o.error || has_bad_crc(b);
   budget.omitted.filtered_records += o.filtered;
+  if (s.set.name.empty() && *preferences.only_topic) budget.omitted.nameless_records += o.filtered;
   if (!faulty && o.records.empty() && records_are_filtered()) return;
   if (faulty ? !budget.has_room_for_error(s.tree) : budget.room(s.tree) <= 0) {
     budget.omitted.missing_records += o.records.size() + o.left_out;
@@ -141,7 +142,7 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
               broken ? text_for_item(broken->description, s.pinfo) : nullptr);
   }
   if (b.draft && o.error && !fits_profile(entry)) suggest_draft_profile(entry, s.pinfo, tree);
-  if (wants.records && b.readable) add_opened(s, o, entry, broken, place, tree);
+  if (wants.records && b.readable) add_opened(s, o, entry, whole_set_selected(s.set) ? broken : nullptr, place, tree);
 }
 
 void add_partial(const SetItems& s, const BatchPlaces& p) {

@@ -7,15 +7,14 @@
 extern "C" {
 #include <epan/exceptions.h>
 #include <epan/show_exception.h>
-#include <wsutil/wsjson.h>
 }
 
 #include "content_type.h"
 #include "experts.h"
 #include "fields.h"
+#include "json_check.h"
 #include "preferences.h"
 #include "topic_formats.h"
-#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
@@ -80,23 +79,11 @@ bool has_room_for_value(const SubdissectorCall& call, const ItemWriter& out, int
     const std::uint8_t* const bytes = tvb_get_ptr(out.tvb, at, static_cast<int>(size));
     items =
         items_per_member * std::count_if(bytes, bytes + size, [](int c) { return c == ',' || c == '{' || c == '['; });
+    items += std::count(bytes, bytes + size, '\n');  // What is not JSON is shown line by line.
   }
   if (budget.has_spare_room(out.tree, items + 1)) return true;
   ++budget.omitted.undissected_values;
   return false;
-}
-
-/// Text such as "[INFO] done [ok]" or Java's "{a=1}" is not JSON.
-bool looks_like_json(Bytes value, packet_info* pinfo) {
-  if (kind_of(value) != ValueKind::json) return false;
-  // Wireshark's dissector calls deeply nested values malformed.
-  constexpr int max_nesting = 16;
-  int depth = 0;
-  for (const std::uint8_t c : value) {
-    depth += (c == '{' || c == '[') - (depth > 0 && (c == '}' || c == ']'));
-    if (depth > max_nesting) return false;
-  }
-  return json_parse(text_to_copy(text(value), pinfo), nullptr, 0) > 0;
 }
 
 /// An exception leaves the depth raised. Early releases of Wireshark 4.0 and 4.2 have no such member.
@@ -229,7 +216,7 @@ void dissect_value(const ItemWriter& out, proto_item* item, const Record& record
   if (type.format != ValueFormat::bytes)
     return dissect_format(type.format, type.message_type, out, item, record.value, at);
   if (subdissectors.registered && run_subdissector({}, out, item, at, record.value.size())) return;
-  if (type.media_type[0] == 0 && looks_like_json(without_schema_prefix(record.value, ValueFormat::json), out.pinfo))
+  if (type.media_type[0] == 0 && is_dissectable_json(without_schema_prefix(record.value, ValueFormat::json)))
     dissect_format(ValueFormat::json, "", out, item, record.value, at);
 }
 

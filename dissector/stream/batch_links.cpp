@@ -2,6 +2,8 @@
 #include "batch_links.h"
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
@@ -22,6 +24,7 @@ bool outcome_unknown(std::int16_t error) noexcept {
 
 /// What survives when a broker recompresses a batch. It tells apart two clusters that use the same offsets.
 bool same_origin(const LinkedBatch& a, const LinkedBatch& b) noexcept {
+  if (a.append_time >= 0 && b.append_time >= 0 && a.append_time != b.append_time) return false;
   return a.old_format || b.old_format ||
          (a.first == b.first && a.last == b.last && a.producer_hash == b.producer_hash &&
           (a.timestamp == b.timestamp || a.timestamp < 0 || b.timestamp < 0));
@@ -44,25 +47,32 @@ struct BatchLinks::Collector : RecordSink {
   BatchLinks& links;
   LinkedBatch common;
   std::size_t limit;
-  std::int64_t records_before = 0, first_offset = 0;
+  std::int64_t records_before = 0;
+  std::vector<std::int64_t> offsets{};
 
-  // Only the old formats must be decompressed to count their records.
-  static bool begin_batch(const Batch& batch) noexcept { return batch.magic < 2 || batch.draft; }
-  void record(const Batch&, const Record& record) noexcept {
-    if (record.index == 0) first_offset = record.offset;
+  static bool is_old(const Batch& batch) noexcept { return batch.magic < 2 || batch.draft; }
+  // A batch is decompressed only if its header does not give the offsets of its records.
+  bool begin_batch(const Batch& batch) noexcept {
+    offsets.clear();
+    return is_old(batch) || (!common.produced() && batch.count <= batch.last_offset_delta);
   }
+  void record(const Batch&, const Record& record) { offsets.push_back(record.offset); }
   void end_batch(const Batch& batch, const Error& error) {
     if (error || batch.control || batch.count <= 0) return;
-    if (links.batches_.size() >= limit) {
+    constexpr std::size_t offsets_per_batch = 25;  // These take as much memory.
+    if (links.batches_.size() + links.compacted_offsets_ / offsets_per_batch >= limit) {
       links.full_since_ = common.message->packet;
       return;
     }
     LinkedBatch& kept = links.batches_.emplace_back(common);
     kept.position += static_cast<std::uint32_t>(batch.position);
     kept.crc = batch.crc;
-    kept.old_format = begin_batch(batch);
-    kept.timestamp =
-        batch.timestamp_type == TimestampType::CreateTime && !batch.has_delete_horizon ? batch.base_timestamp : -1;
+    kept.idempotent = batch.producer_id >= 0;
+    kept.append_time = batch.timestamp_type == TimestampType::LogAppendTime ? batch.max_timestamp : -1;
+    kept.old_format = is_old(batch);
+    kept.timestamp = batch.timestamp_type == TimestampType::CreateTime && !batch.has_delete_horizon && offsets.empty()
+                         ? batch.base_timestamp
+                         : -1;
     kept.producer_hash =
         static_cast<std::uint32_t>(batch.producer_id) * 0x9e3779b1U + static_cast<std::uint32_t>(batch.base_sequence);
     if (kept.produced()) {
@@ -70,8 +80,12 @@ struct BatchLinks::Collector : RecordSink {
       records_before += batch.count;
       kept.last = records_before - 1;
     } else {
-      kept.first = kept.old_format ? first_offset : batch.base_offset;
+      kept.first = kept.old_format ? offsets.front() : batch.base_offset;
       kept.last = saturated_sum(batch.base_offset, std::int64_t{batch.last_offset_delta});
+      if (offsets.empty() || saturated_sum(kept.first, std::int64_t{batch.count} - 1) == kept.last) return;
+      std::sort(offsets.begin(), offsets.end());
+      links.compacted_[&kept] = offsets;
+      links.compacted_offsets_ += offsets.size();
     }
   }
 };
@@ -119,6 +133,7 @@ void BatchLinks::assign(const Pdu& request, std::span<const ProduceAnswered> res
     if (i < indexed_) by_crc_.erase(crc_key(i));
     if (result.error == 0 && result.base_offset >= 0) {
       batch.state = LinkState::accepted;
+      batch.append_time = result.log_append_time;
       batch.first = saturated_sum(result.base_offset, batch.first);
       batch.last = saturated_sum(result.base_offset, batch.last);
     } else if (!outcome_unknown(result.error)) {
@@ -151,11 +166,31 @@ void BatchLinks::add_to_indexes(std::uint32_t index) {
     by_offset_.emplace(b.produced(), shape, b.partition, named(b.topic), b.last, index);
 }
 
-/// The last offset at which these bytes were fetched, or -1 if there are several such offsets or none.
+/// The last offset of an unconfirmed batch, going by where its bytes were fetched. It is -1 if that is ambiguous.
 std::int64_t BatchLinks::only_fetched_offset(const LinkedBatch& batch) const {
   const auto begin = by_crc_.lower_bound({false, batch.partition, batch.crc, 0, 0});
   const auto end = by_crc_.upper_bound({false, batch.partition, batch.crc, INT64_MAX, UINT32_MAX});
-  return begin != end && std::get<3>(*begin) == std::get<3>(*std::prev(end)) ? std::get<3>(*begin) : -1;
+  if (begin == end || std::get<3>(*begin) != std::get<3>(*std::prev(end))) return -1;
+  // Only an idempotent producer's retry is given the offset of an earlier attempt.
+  const std::int64_t last = std::get<3>(*begin);
+  const bool taken = by_crc_.lower_bound({true, batch.partition, batch.crc, last, 0}) !=
+                     by_crc_.upper_bound({true, batch.partition, batch.crc, last, UINT32_MAX});
+  return taken && !batch.idempotent ? -1 : last;
+}
+
+/// False if equal bytes went to several topics, so that they do not show which name an id has.
+bool BatchLinks::has_one_name_and_id(const LinkedBatch& batch, std::int64_t last) {
+  std::array<const Topic*, 2> seen{};
+  for (const auto& [produced, offset] :
+       {std::pair(true, last), std::pair(true, std::int64_t{-1}), std::pair(false, last)}) {
+    auto next = by_crc_.lower_bound({produced, batch.partition, batch.crc, offset, 0});
+    const auto end = by_crc_.upper_bound({produced, batch.partition, batch.crc, offset, UINT32_MAX});
+    for (int tried = 0; next != end && tried < max_candidates; ++next, ++tried) {
+      const Topic* const topic = named(batches_[std::get<4>(*next)].topic);
+      if (const Topic* const before = std::exchange(seen[topic->first], topic); before && before != topic) return false;
+    }
+  }
+  return true;
 }
 
 /// Equal bytes link a topic's name to an id that nothing names, and need no Produce response.
@@ -163,11 +198,17 @@ void BatchLinks::link_by_crc(const LinkedBatch& batch, std::int64_t last, Record
   auto next = by_crc_.lower_bound({!batch.produced(), batch.partition, batch.crc, last, 0});
   const auto end = by_crc_.upper_bound({!batch.produced(), batch.partition, batch.crc, last, UINT32_MAX});
   const Topic* const topic = named(batch.topic);
+  std::optional<bool> unambiguous;
   for (int tried = 0; next != end && tried < max_candidates; ++next, ++tried) {
     const LinkedBatch& other = batches_[std::get<4>(*next)];
     const Topic* const other_topic = named(other.topic);
     const bool both_ids = batch.topic->first && other.topic->first;
-    if (other_topic == topic || (!both_ids && other_topic->first != topic->first)) append_link(links, batch, other);
+    if (other_topic != topic) {
+      if (both_ids || other_topic->first == topic->first) continue;
+      if (!unambiguous) unambiguous = has_one_name_and_id(batch, batch.produced() ? last : batch.last);
+      if (!*unambiguous) continue;
+    }
+    append_link(links, batch, other);
   }
   if (next != end) links.complete = false;
 }
@@ -180,6 +221,8 @@ void BatchLinks::link_by_offset(const LinkedBatch& batch, std::int64_t offset, S
   for (int tried = 0; next != end && tried < max_candidates; ++next, ++tried) {
     const LinkedBatch& other = batches_[std::get<5>(*next)];
     if (other.first > offset) return;
+    const auto left = compacted_.find(&other);
+    if (left != compacted_.end() && !std::binary_search(left->second.begin(), left->second.end(), offset)) continue;
     if (same_origin(batch, other)) append_link(links, batch, other);
   }
   if (next != end) links.complete = false;

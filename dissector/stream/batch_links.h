@@ -11,6 +11,7 @@
 #include <string>
 #include <tuple>
 #include <unordered_map>
+#include <vector>
 
 #include "kparse/cluster.h"
 #include "kparse/events.h"
@@ -29,11 +30,12 @@ struct LinkedBatch {
   std::int64_t time_ns;
   std::int64_t first, last;  ///< Offsets. Until a produced batch is accepted, they count from 0 in its record set.
   std::int64_t timestamp;    ///< The producer's, or -1 if the broker may have replaced it.
+  std::int64_t append_time;  ///< The broker's, or -1.
   std::uint32_t position;    ///< In the message, from its size field.
   std::int32_t partition;
   std::uint32_t crc, producer_hash;
   State state;
-  bool old_format;
+  bool old_format, idempotent;
 
   [[nodiscard]] bool produced() const noexcept { return state != State::fetched; }
 };
@@ -79,12 +81,16 @@ class BatchLinks {
   [[nodiscard]] CrcKey crc_key(std::uint32_t index) const;
   void add_to_indexes(std::uint32_t index);
   [[nodiscard]] std::int64_t only_fetched_offset(const LinkedBatch& batch) const;
+  [[nodiscard]] bool has_one_name_and_id(const LinkedBatch& batch, std::int64_t last);
   void link_by_crc(const LinkedBatch& batch, std::int64_t last, RecordLinks& links);
   void link_by_offset(const LinkedBatch& batch, std::int64_t offset, Shape shape, RecordLinks& links);
 
   const Cluster& cluster_;
   std::deque<LinkedBatch> batches_;
   std::unordered_map<const Pdu*, std::pair<std::uint32_t, std::uint32_t>> by_message_;  ///< Ranges of `batches_`.
+  /// The sorted offsets that are left in fetched batches from which compaction removed records.
+  std::unordered_map<const LinkedBatch*, std::vector<std::int64_t>> compacted_;
+  std::size_t compacted_offsets_ = 0;
   std::set<Topic> topics_;
   std::set<CrcKey> by_crc_;
   std::set<OffsetKey> by_offset_;

@@ -14,6 +14,7 @@
 #include "protocol.h"
 #include "recognise.h"
 #include "subdissectors.h"
+#include "text_table.h"
 #include "topics.h"
 #include "transcript.h"
 
@@ -310,6 +311,7 @@ void hand_off() {
                      HEURISTIC_ENABLE);
   tcp_heuristic = find_heur_dissector_by_unique_short_name("kparse_tcp");
   prepare_routes();
+  warn_of_unread_rows();
   ssl_dissector_add(0, tls_handle);
   set_builtin_protocol(proto_get_id_by_filter_name("kafka"));
 }

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "broken_items.h"
 #include "experts.h"
 #include "kparse/record_walk.h"
 #include "kparse/text.h"
@@ -94,8 +95,12 @@ struct TranscriptRecords : RecordSink {
     part("value", record.value, d.value.empty() ? d.schema_value.json : d.value, d.value_secret);
   }
 
-  void end_batch(const Batch&, const Error& error) const {
-    if (error) out.line(place() + ": the rest of a batch is unreadable: ", text_of(error, pinfo));
+  void end_batch(const Batch& batch, const Error& error) const {
+    if (!error) return;
+    const Bytes entry =
+        set->bytes.subspan(batch.position, batch.readable ? 12 + static_cast<std::size_t>(batch.batch_length) : 0);
+    const BrokenRecord* const broken = find_broken_record(read_batch(*set, entry, record_options(), 1), entry);
+    out.line(place() + ": unreadable batch: ", broken ? broken->description.c_str() : text_of(error, pinfo));
   }
 };
 
@@ -121,7 +126,7 @@ tap_packet_status transcribe(void* with, packet_info* pinfo, epan_dissect_t*, co
 
 void end_transcript(void* with) {
   auto& out = *static_cast<Transcript*>(with);
-  if (out.empty) out.line("No Kafka messages were decoded in the selected packets.");
+  if (out.empty) out.line("No Kafka messages were decoded in the selected packets. For TLS, set tls.keylog_file.");
 }
 
 /// `selection` is a TCP stream's number, a display filter, or empty.
@@ -156,6 +161,8 @@ void show_transcript_window(void*) {
   if (!selected_stream) {
     out.line("Select a packet of a TCP connection first.");
   } else if (const std::string stream = std::to_string(*selected_stream); listen_for_transcript(out, stream)) {
+    // Qt takes the text for HTML if its first line has a tag, so that line has nothing from the capture.
+    out.text = "TCP stream " + stream + "\n\n";
     gui->retap_packets(gui->ops_id);
     remove_tap_listener(&out);
     end_transcript(&out);

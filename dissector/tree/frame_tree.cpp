@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "body.h"
+#include "decoded_values.h"
 #include "decompressed_bytes.h"
 #include "experts.h"
 #include "facts.h"
@@ -19,6 +20,7 @@
 #include "payload_tree.h"
 #include "protocol.h"
 #include "record_tree.h"
+#include "subdissectors.h"
 #include "taps.h"
 #include "tree_plan.h"
 #include "wanted.h"
@@ -278,14 +280,14 @@ void plan_tree(const PacketContent& content, tvbuff_t* packet, packet_info* pinf
   budget.begin_packet();
   forget_wanted();
   TreePlan plan;
-  if (visible(tree)) {
+  if (visible(tree) || (tree && (subdissectors_wanted() || decoded_values_asked_for()))) {
     each_frame(content, pinfo, [&](const Pdu& p) {
       if (const Message* const message = p.message())
         add_to_plan(decode_body(*message, p.version, bytes_at(tvb_of(p, packet, pinfo), p.body_at), p, 0), plan);
     });
-    budget.plan(tree, plan);
+    visible(tree) ? budget.plan(tree, plan) : budget.reserve_for_records(plan.records.label);
   }
-  begin_decompressed_bytes(plan.decompressed_bytes);
+  begin_decompressed_bytes(visible(tree) ? plan.decompressed_bytes : 0);
 }
 
 void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo, proto_tree* tree, bool info, bool first) {

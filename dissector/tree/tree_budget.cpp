@@ -32,6 +32,7 @@ void TreeBudget::plan(const proto_tree* tree, const TreePlan& plan) noexcept {
 
 void TreeBudget::begin_records(const proto_tree* tree) noexcept {
   ceiling_ = std::min(limit_, used(tree) + record_share_);
+  reserved_ = fixed_reserve_;
   body_detail_ = detail;
 }
 
@@ -82,6 +83,10 @@ void TreeBudget::report(packet_info* pinfo, proto_item* message) {
                          lost.filtered_records);
   if (!std::exchange(capture()->warned_of_filter, true))
     std::fprintf(stderr, "kparse: only the records that match %s are shown.\n", filter);
+  if (lost.nameless_records == 0) return;
+  const char* const hint = "Some hidden records have a topic id without a name. Name it in the table kparse_topic_ids";
+  expert_add_info_format(pinfo, message, &experts.filtered, "%s", hint);
+  if (!std::exchange(capture()->warned_of_ids, true)) std::fprintf(stderr, "kparse: %s, or try tshark -2.\n", hint);
 }
 
 }  // namespace kparse::dissector

@@ -35,6 +35,7 @@ struct TreePlan {
 struct Omissions {
   std::uint64_t abridged_records = 0, abridged_batches = 0, missing_records = 0, undissected_values = 0;
   std::uint64_t filtered_records = 0;   ///< By kparse.only_topic and its like.
+  std::uint64_t nameless_records = 0;   ///< Those of them whose topic's name is unknown.
   std::uint64_t surplus_records = 0;    ///< By kparse.max_records.
   std::uint64_t oversized_records = 0;  ///< By kparse.max_uncompressed.
   bool fields = false;
@@ -47,7 +48,9 @@ class TreeBudget {
   Omissions omitted;
 
   void begin_packet() noexcept;
-  /// Only visible trees are planned. The others have no detail to drop.
+  /// For a tree that is not displayed: keeps other dissectors from using the room that the records need.
+  void reserve_for_records(std::int64_t items) noexcept { fixed_reserve_ = items; }
+  /// For a visible tree.
   void plan(const proto_tree* tree, const TreePlan& plan) noexcept;
   /// The bodies are too large to show all of their fields.
   [[nodiscard]] bool outline() const noexcept { return outline_; }
@@ -73,7 +76,7 @@ class TreeBudget {
  private:
   static std::int64_t used(const proto_tree* tree) noexcept { return tree ? PTREE_DATA(tree)->count : 0; }
 
-  std::int64_t limit_ = 0, ceiling_ = 0, record_share_ = 0, reserved_ = 0;
+  std::int64_t limit_ = 0, ceiling_ = 0, record_share_ = 0, reserved_ = 0, fixed_reserve_ = 0;
   ItemCost pending_;
   Detail body_detail_ = Detail::full;
   bool outline_ = false;

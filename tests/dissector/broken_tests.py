@@ -72,10 +72,13 @@ DRAFT = ("-o", "kparse.draft_headers:kip82-int32")
 def test_broken_records(c):
     for codec in (0, 1):
         path = produced(c, [batch(GOOD + sized(START + rest) + GOOD, 3, codec) for rest in MISTAKES.values()])
-        expected = [f"Record [1] is malformed: {what}. Later records in the batch are not read: 1" for what in MISTAKES]
+        expected = [f"Record [1] is malformed: {what}. The rest of the batch is not read" for what in MISTAKES]
         equal(values(c, path, "_ws.expert.message", "-Y", "kparse.request"), expected)
         equal(values(c, path, "kparse.record.key.text"), ["good", "broken-key"] * len(MISTAKES))
         equal(values(c, path, "kparse.record.header"), ["tenant: acme"] * 5)
+        equal(values(c, path, "kparse.record.header", "-o", "kparse.only_topic:orders"), ["tenant: acme"] * 5)
+        equal(c.count(path, "kparse.record", "-o", "kparse.only_topic:other"), 0)
+        contains(run(c, path, "-qz", "kparse,transcript").stdout, *expected)
         equal(run(c, path).stdout.count("[Malformed]"), len(MISTAKES))
         equal(coverage_tests.check(c, path, collections.Counter()), [])
         c.compare([path])

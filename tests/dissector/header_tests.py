@@ -59,7 +59,7 @@ def test_record_preferences(c):
         fetch([{"baseOffset": 10, "codec": "gzip", "records": RECORDS}], topic="audit"),
     )
     for selection, offsets in (
-        ({"topic": "aud*"}, [10, 11, 12]),
+        ({"topic": "x,aud*"}, [10, 11, 12]),
         ({"key": "null"}, [1, 11]),
         ({"key": "0x6233", "topic": "orders"}, [2]),
         ({"header": "tenant=ac?e"}, [0, 10]),
@@ -69,6 +69,7 @@ def test_record_preferences(c):
         equal(list(map(int, values(c, path, "kparse.record.offset", *options))), offsets)
         command = [c.kparse, "records", "-f", "%o ", *(f"--{name}={value}" for name, value in selection.items()), path]
         equal(list(map(int, subprocess.run(command, capture_output=True).stdout.split())), offsets)
+    equal(values(c, path, "kparse.record.offset", "-o", "kparse.only_header:größe.: 00ff"), ["2", "12"])
     done = run(c, path, "-PV", "-o", "kparse.only_header:tenant: acme")
     contains(done.stdout, "3 records (2 hidden)", 'Records hidden by kparse.only_header "tenant: acme": 2')
     contains(done.stderr, "kparse.only_header")
@@ -78,14 +79,20 @@ def test_json_without_content_type(c):
     texts = [
         '{"a":1}',
         ' [{"b":2}]\n',
-        "{c=1}",
+        "{name=1}",
+        "[10.0.0.1]",
+        "[[1]",
+        '{"c":1}}',
+        "[1,]",
+        json.dumps({"x" * 2000: [1]}),
+        json.dumps({"f": ["[" * 20 + 'é"', -1.5e-9, True, None, {}]}),
         "[INFO] done [ok]",
         "[" * 5000 + "]" * 5000,
         '{"d":' * 16 + "1" + "}" * 16,
     ]
     plain = {"value": '{"e":1}', "headers": {"content-type": "text/plain"}}
     path = capture(c, produce([{"records": [*({"value": text} for text in texts), plain]}]))
-    equal(set(values(c, path, "json.key")), {"a", "b", "d"})
+    equal(set(values(c, path, "json.key")), {"a", "b", "d", "f"})
     equal(c.count(path, "_ws.malformed || data-text-lines"), 0)
 
 

@@ -36,6 +36,13 @@ def test_record_links(c):
     equal(links(c, produce(batch(), acks=0), fetch(batch(70))), [(0, 1)] * 2)
     equal(links(c, produce(batch(), acks=0), fetch(batch(70)), fetch(batch(72))), [])
     equal(links(c, produce(batch(magic=0), 70), fetch(batch(70))), [(0, 1)] * 2)
+    equal(links(c, produce(batch(), acks=0), produce(batch(), 70), fetch(batch(70))), [(1, 2)] * 2)
+    equal(links(c, produce(batch(), 70), produce(batch(), 70, "audit"), fetch(batch(70), TOPIC_ID)), [])
+    compacted = batch(70, timestamp=5001, records=[{"offset": 71, "value": "b"}])
+    equal(links(c, produce(batch(), 70), fetch(compacted)), [(0, 1)])
+    # After a truncation, the broker gives the same offset to another record.
+    attempts = [produce(batch(), 70, append_time=time) for time in (5500, 6000)]
+    equal(links(c, *attempts, fetch(same[2])), [(1, 2)] * 2)
 
 
 def test_offsets_and_delays(c):
@@ -75,6 +82,9 @@ def test_stored_tables(c):
             file.write(f"# A comment.\r\n{row}\r\n")
     path = capture(c, fetch([{"records": [{"headers": {"tenant": "acme"}}]}], TOPIC_ID))
     equal(c.fields(path, "kparse.topic", "kparse.header.tenant", filter="kparse.record"), [["named", "acme"]])
+    with open(file.name, "a") as unfinished:
+        unfinished.write('"trace",""')
+    contains(run(c, path).stderr, "kparse_header_fields", "line break")
 
 
 def test_tls_on_a_kafka_port(c):

@@ -9,7 +9,9 @@ with Gui(ROOT / "build/release/plugins/kparse.so") as gui:
     client, header = '"%Cus:kparse.client_id"', '"%Cus:kparse.header.traceparent"'
     columns = f'"No.", "%m", "Time", "%t", "Client ID", {client}, "traceparent", {header}, "Info", "%i"'
     gui.configure("preferences", f"kparse.only_header: traceparent=*4fb3080e*\ngui.column.format: {columns}\n")
-    gui.configure("recent", f"column.width: %m, 80, %t, 100, {client}, 170, {header}, 480, %i, 600\ngui.byte_view_show: FALSE\n")
+    gui.configure(
+        "recent", f"column.width: %m, 80, %t, 100, {client}, 170, {header}, 480, %i, 600\ngui.byte_view_show: FALSE\n"
+    )
     gui.open(ROOT / "samples/incidents/broker-stall.pcap.zst")
     gui.do("key", "ctrl+slash", "type", 'kparse.header.traceparent contains "4fb3080e"\r')
     # Select the Produce request, and expand all of its tree but the JSON value.

@@ -37,6 +37,7 @@ def test_detail_goes_before_records(c):
             equal(done.stdout.count("  Header: ") == 3000, limit == 20000)
         for condition, limit in (('kafka.header_value == "id-999"', 7000), ("json.value.number == 999", 30000)):
             contains(run(c, path, "-V", "-Y", condition, "-o", f"gui.max_tree_items:{limit}").stdout, "key-999")
+        equal(c.count(path, 'kafka.message_key == "key-999" && !_ws.malformed', "-o", "gui.max_tree_items:5000"), 1)
         selected = run(c, path, "-V", "-o", "gui.max_tree_items:1000", "-o", "kparse.only_key:key-999")
         contains(selected.stdout, "Header: id: id-999", "Header Count: 3")
 

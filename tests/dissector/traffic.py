@@ -6,11 +6,11 @@ import json
 TOPIC_ID = "AAECAwQFBgcICQoLDA0ODw"
 
 
-def produce(batches, offset=0, topic="orders", error=0, acks=1, partition=0):
+def produce(batches, offset=0, topic="orders", error=0, acks=1, partition=0, append_time=-1):
     body = {"acks": acks, "topicData": [{"name": topic, "partitionData": [{"index": partition, "records": batches}]}]}
     step = {"request": "Produce", "version": 7, "body": body}
     if acks != 0:
-        result = {"index": partition, "baseOffset": offset, "errorCode": error}
+        result = {"index": partition, "baseOffset": offset, "errorCode": error, "logAppendTimeMs": append_time}
         step["answer"] = {"responses": [{"name": topic, "partitionResponses": [result]}]}
     return step
 

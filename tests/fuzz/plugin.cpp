@@ -5,6 +5,7 @@
 #include "broken_record.h"
 #include "content_type.h"
 #include "input.h"
+#include "json_check.h"
 #include "kparse/record_walk.h"
 #include "segment_search.h"
 #include "targets.h"
@@ -86,6 +87,11 @@ void plugin(Bytes input) {
   for (const std::string& field :
        dissector::parse_tshark_options(std::string("tshark").append(1, 0).append(text(bytes))).fields)
     KPARSE_HOLDS(text(bytes).find(field) != std::string_view::npos);
+
+  if (dissector::is_dissectable_json(bytes)) {
+    const std::size_t last = text(bytes).find_last_of("]}");
+    KPARSE_HOLDS(last != std::string_view::npos && !dissector::is_dissectable_json(bytes.first(last)));
+  }
 
   const Bytes payload = dissector::without_schema_prefix(bytes, static_cast<dissector::ValueFormat>(how >> 1 & 3));
   KPARSE_HOLDS(payload.empty() || (payload.size() <= bytes.size() && &payload.back() == &bytes.back()));
