@@ -60,7 +60,7 @@ def open_fetch(options):
             subprocess.run([options.kparse, "craft", "--output", path, "-"], input=script, text=True, check=True)
             gui.open(path, "-Y", "kparse.api")
             before = gui.cpu_seconds()
-            gui.do("key", "ctrl+End")
+            gui.do("mousemove", 300, 101, "click", 1)  # The second row is the response.
             return gui.cpu_seconds() - before
 
     small = [{"codec": "snappy", "records": [record]} for record in records(68)]

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Takes docs/wireshark.png, the picture of the manual's walk-through. Needs wireshark, xvfb, xdotool and imagemagick."""
+"""Takes docs/wireshark.png for the manual's walk-through. Needs wireshark, xvfb, xdotool and imagemagick."""
 
 from gui import ROOT, Gui
 
