@@ -25,7 +25,7 @@ option(KPARSE_SANITIZE_THREADS "ThreadSanitizer, in place of the other sanitizer
 option(KPARSE_HARDEN "Optimised builds: checks of buffers and of the stack, no writable relocations" ON)
 option(KPARSE_UNITY "Compile the sources of a target together: a quicker build, and calls between them can be inlined" ON)
 option(KPARSE_WERROR "Warnings are errors" OFF)
-option(KPARSE_FUZZ "Fuzz targets (clang): tests/fuzz/run.sh" OFF)
+option(KPARSE_FUZZ "Fuzz targets (clang): tests/robustness/fuzz/run.sh" OFF)
 
 set(CMAKE_UNITY_BUILD ${KPARSE_UNITY})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 48)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # kparse::analysis: reads captures, analyses them and renders the results. Abseil, fmt, RapidJSON and zlib are private:
-# no public header includes them. tests/layers checks which part may include which.
+# no public header includes them. tests/project/layers checks which part may include which.
 
 pkg_check_modules(PCAP REQUIRED libpcap)
 pkg_check_modules(ARCHIVE REQUIRED libarchive)

@@ -4,7 +4,7 @@
 # Tests name just what they mean, and files that are compiled together needn't know of one another's constants.
 add_compile_options(-Wno-conversion -Wno-missing-field-initializers -Wno-shadow)
 if(KPARSE_FUZZ)  # both for RapidJSON 1.1
-  add_compile_options(-Wno-ambiguous-reversed-operator -fsanitize-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/fuzz/sanitizer-ignore.txt)
+  add_compile_options(-Wno-ambiguous-reversed-operator -fsanitize-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/robustness/fuzz/sanitizer-ignore.txt)
 endif()
 
 # kparse_unoptimised(TARGET): optimising most tests takes longer than running them. Sanitizer reports need the line numbers.
@@ -70,8 +70,12 @@ function(kparse_script_test name script)
 endfunction()
 
 set(KPARSE_TEST_PARTS "*" CACHE STRING "Which folders of tests/ to build")
-list(TRANSFORM KPARSE_TEST_PARTS REPLACE "(.+)" "${CMAKE_CURRENT_SOURCE_DIR}/\\1/tests.cmake" OUTPUT_VARIABLE patterns)
+set(patterns "")
+foreach(name ${KPARSE_TEST_PARTS})  # a group such as "core", or a folder in one
+  list(APPEND patterns ${name}/tests.cmake ${name}/*/tests.cmake */${name}/tests.cmake)
+endforeach()
 file(GLOB parts CONFIGURE_DEPENDS ${patterns})
+list(REMOVE_DUPLICATES parts)
 foreach(part ${parts})
   include(${part})
 endforeach()
@@ -82,7 +86,7 @@ foreach(target interop kparse_fuzz_targets)
   endif()
 endforeach()
 if(KPARSE_FUZZ AND TARGET kparse_fuzz_targets)
-  include(fuzz/byte_readers.cmake)
+  include(robustness/fuzz/byte_readers.cmake)
 endif()
 
 # tests/run.sh leaves these to --full: each takes over ten seconds, or needs Java.

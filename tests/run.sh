@@ -158,12 +158,12 @@ if $full; then run_tests release; else run_tests release --label-exclude slow; f
 stage "linters on new files"
 style=(--build build/release)
 if $full; then style+=(--analyzer); fi
-python3 tests/style/check.py "${style[@]}" 2>&1 | tee build/style.log
+python3 tests/project/style/check.py "${style[@]}" 2>&1 | tee build/style.log
 add_result build/style.log
 
 if $full; then
   stage "clang-tidy on the older byte readers"
-  tally tests/static.sh libkparse/src/{wire,compress,records}/*.cpp
+  tally tests/project/static.sh libkparse/src/{wire,compress,records}/*.cpp
 fi
 
 # With clang, so that one build serves the sanitizers, the fuzzers and a second compiler's warnings.
@@ -180,7 +180,7 @@ if $full; then run_tests fuzz; else run_tests fuzz --tests-regex '^byte_readers$
 if $full; then
   seconds=${KPARSE_FUZZ_SECONDS:-5}
   stage "fuzzing, $seconds s a target"
-  tally env KPARSE_FUZZ_SEED="${KPARSE_FUZZ_SEED:-1}" KPARSE_FUZZ_BUILD=build/fuzz tests/fuzz/run.sh "$seconds"
+  tally env KPARSE_FUZZ_SEED="${KPARSE_FUZZ_SEED:-1}" KPARSE_FUZZ_BUILD=build/fuzz tests/robustness/fuzz/run.sh "$seconds"
 
   stage "build with ThreadSanitizer"
   configure tsan

@@ -11,7 +11,7 @@ Status 77: valgrind isn't there, or the build isn't the optimised one that the b
 import collections, json, os, re, shutil, struct, subprocess, sys, tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, '..', 'hostile'))
+sys.path.insert(0, os.path.join(HERE, '..', 'robustness', 'hostile'))
 from packets import renumbered  # noqa: E402
 
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')

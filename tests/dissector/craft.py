@@ -5,7 +5,7 @@ import random
 import struct
 import sys
 
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'hostile'))
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'robustness', 'hostile'))
 from packets import ETHERNET, renumbered  # noqa: E402
 
 

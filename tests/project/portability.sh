@@ -1,13 +1,13 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Checks on Debian 12 what can be checked of other systems.
-# usage: tests/portability.sh [fallbacks] [libc++] [mingw]
+# usage: tests/project/portability.sh [fallbacks] [libc++] [mingw]
 #   fallbacks  builds with the fallbacks for Linux's calls, without ISA-L and with shared libraries, and runs tests
 #   libc++     compiles the libraries, the command and the plugin with clang 19 and libc++, without linking
 #   mingw      compiles the public headers and the layers without dependencies for Windows, without linking
 # Without an argument it runs all three.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=tools/packages.sh
 . tools/packages.sh
 jobs=$(nproc)
@@ -30,7 +30,7 @@ compile() {
 
 fallbacks() {
   configure build/fallbacks -DKPARSE_FALLBACKS=ON -DKPARSE_ISAL=OFF -DBUILD_SHARED_LIBS=ON -DKPARSE_PLUGIN=OFF \
-    -DKPARSE_WERROR=ON "-DKPARSE_TEST_PARTS=cli;compress;core;craft;extract;package;proxy;samples"
+    -DKPARSE_WERROR=ON "-DKPARSE_TEST_PARTS=cli;compress;wire;craft;extract;package;proxy;samples"
   cmake --build build/fallbacks -j "$jobs"
   ctest --test-dir build/fallbacks -j "$jobs" --label-exclude slow --progress --output-on-failure
 }
@@ -68,7 +68,7 @@ for check; do
     fallbacks) fallbacks ;;
     libc++) with_libcxx ;;
     mingw) mingw ;;
-    *) echo "usage: tests/portability.sh [fallbacks] [libc++] [mingw]" >&2; exit 2 ;;
+    *) echo "usage: tests/project/portability.sh [fallbacks] [libc++] [mingw]" >&2; exit 2 ;;
   esac
   echo "$check: passed"
 done

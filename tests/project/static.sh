@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: MIT
 # What clang warns of and clang-tidy finds (.clang-tidy says what is looked for), as errors, in files of the library, the
 # command and the plugin.
-# usage: tests/static.sh [FILE...]     without files: all, half an hour on two processors
+# usage: tests/project/static.sh [FILE...]     without files: all, half an hour on two processors
 # The last line is "N checked, N wrong"; status 1 if something was found.
 set -uo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 2
+cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 . tools/packages.sh
 
 install_packages $build_packages $plugin_packages $static_packages || exit 2

@@ -7,7 +7,7 @@
 namespace api_test {
 namespace {
 
-std::string version_1() { return read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v1.json"); }
+std::string version_1() { return read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v1.json"); }
 
 void expect_round_trip(const Summary& summary) {
   const std::string text = saved(summary);
@@ -135,7 +135,7 @@ TEST(Storage, Version1OpensWhole) {
 // Version 2 adds the timeline and the observations. The file is of samples/captures/kraft-two-nodes.pcapng, at whose
 // end the nodes are stopped.
 TEST(Storage, Version2OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v2.json");
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v2.json");
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
@@ -152,7 +152,7 @@ TEST(Storage, Version2OpensWhole) {
 // Version 3 adds the framing of batches. The file is of samples/captures/librdkafka-snappy-ipv6.pcap, and librdkafka
 // writes raw snappy.
 TEST(Storage, Version3OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v3.json");
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v3.json");
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
@@ -162,7 +162,7 @@ TEST(Storage, Version3OpensWhole) {
 // Version 4 adds the error code and the cause of findings. The file has only the findings of tests/lint/fixtures/
 // KP-SASL-STATE.yaml, in which a SaslHandshake v1 fails with ILLEGAL_SASL_STATE.
 TEST(Storage, Version4OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/api/summary-v4.json");
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v4.json");
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));

@@ -8,8 +8,8 @@ import tempfile
 from datetime import datetime
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parent.parent
-sys.path[:0] = [str(TESTS / "networks"), str(TESTS / "hostile")]
+TESTS = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "analysis/networks"), str(TESTS / "robustness/hostile")]
 from results import Checks  # noqa: E402
 from rewrite import Capture  # noqa: E402
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from rewrite import Capture
 
 HERE = Path(__file__).resolve().parent
-SAMPLES = HERE.parent.parent / "samples" / "captures"
+SAMPLES = HERE.parents[2] / "samples" / "captures"
 OWN = [
     SAMPLES / "java-4.3-headers-lz4.pcap",
     SAMPLES / "otel-traceparent.pcap",

@@ -6,7 +6,7 @@ import sys
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "hostile"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "robustness/hostile"))
 from packets import ACK, SYN, read_pcap, renumbered, segment_of, write_pcap
 
 SERVICE = bytes([10, 96, 0, 0])

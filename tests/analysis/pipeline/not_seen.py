@@ -13,8 +13,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parent.parent
-sys.path[:0] = [str(TESTS / "hostile"), str(TESTS / "capture")]
+TESTS = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "robustness/hostile"), str(TESTS / "analysis/capture")]
 from encapsulations import NOT_READ, ORDINARY
 from packets import Packet, read_pcap, replace, segment_of, write_pcap
 

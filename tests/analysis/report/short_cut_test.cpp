@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "../session/build.h"
+#include "../../core/session/build.h"
 #include "kparse/interpreter.h"
 #include "support.h"
 

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 KPARSE = sys.argv.pop(1)
-SAMPLES = Path(__file__).resolve().parents[2] / "samples"
+SAMPLES = Path(__file__).resolve().parents[3] / "samples"
 JAVA = SAMPLES / "captures" / "java-4.3-headers-lz4.pcap"
 
 

@@ -8,7 +8,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 SAMPLE = ROOT / "samples/code/c_interface.c"
 PROJECT = f"""cmake_minimum_required(VERSION 3.25)
 project(user LANGUAGES C)
@@ -41,7 +41,7 @@ def main(cmake, build, folder):
     run(cmake, "--build", folder / "build")
     for program in (folder / "by-pkg-config", folder / "build/user"):
         printed = run(program, ROOT / "samples/captures/java-4.3-headers-lz4.pcap", LD_LIBRARY_PATH=str(library.parent))
-        assert printed == (ROOT / "tests/samples/c_interface.txt").read_text(), printed
+        assert printed == (ROOT / "tests/project/samples/c_interface.txt").read_text(), printed
 
 
 if __name__ == "__main__":

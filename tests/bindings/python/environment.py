@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-SOURCE = HERE.parents[1] / "tools" / "python"
+SOURCE = HERE.parents[2] / "tools" / "python"
 
 
 def run(*words):

@@ -3,7 +3,7 @@
 # install.sh [FOLDER]: builds a wheel from the last commit, and uses it in a new virtual environment.
 # The wheel and the environment stay in FOLDER if one is given.
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 git -C "$root" rev-parse HEAD >/dev/null || { echo "skipped: this is not a git checkout"; exit 77; }
 work=${1:-$(mktemp -d)}
 [ $# -gt 0 ] || trap 'rm -rf "$work"' EXIT

@@ -11,7 +11,7 @@ import duckdb
 import kparse
 from python_case import SAMPLES, PythonCase
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "docs"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "project/docs"))
 from pages import ROOT, code_blocks, inline_code, prose
 
 PAGE = ROOT / "docs/python.md"

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import kparse
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "parts"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "analysis/parts"))
 from parts_case import CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, split_by_host
 
 __all__ = ["CLUSTER", "JAVA", "PLACES", "SAMPLES", "SHARED", "PythonCase", "causes", "split_by_host"]

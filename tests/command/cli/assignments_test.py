@@ -6,7 +6,7 @@ from pathlib import Path
 
 from kparse_case import KparseCase
 
-FIXTURES = Path(__file__).resolve().parents[1] / "lint" / "fixtures"
+FIXTURES = Path(__file__).resolve().parents[2] / "lint" / "fixtures"
 
 
 class Assignments(KparseCase):

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 KPARSE = os.path.abspath(os.environ["KPARSE"])
-SAMPLES = Path(__file__).resolve().parents[2] / "samples" / "captures"
+SAMPLES = Path(__file__).resolve().parents[3] / "samples" / "captures"
 
 
 class KparseCase(unittest.TestCase):

@@ -17,7 +17,7 @@ import termios
 import unicodedata
 from pathlib import Path
 
-SAMPLES = Path(__file__).resolve().parents[2] / "samples"
+SAMPLES = Path(__file__).resolve().parents[3] / "samples"
 ENVIRONMENT = {"PAGER": "cat", "TERM": "xterm", "LC_ALL": "C.UTF-8", "PATH": os.environ["PATH"]}
 EMPTY_TITLES = ("assignment", "errors", "group", "software", "state")
 COLOUR = re.compile(r"\x1b\[\d+m")

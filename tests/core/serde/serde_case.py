@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "cli"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "command/cli"))
 from kparse_case import SAMPLES, KparseCase
 
 VALUES = SAMPLES.parent / "values"

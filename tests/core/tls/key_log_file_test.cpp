@@ -10,7 +10,7 @@
 #include <fstream>
 #include <thread>
 
-#include "../cli/captures.h"
+#include "../../command/cli/captures.h"
 
 namespace kparse::analysis {
 namespace {

@@ -5,16 +5,16 @@ kparse_test(tls_test
   USES kparse_tls kparse_wire OpenSSL::Crypto)
 kparse_test(tls_captures_test SOURCES captures_test.cpp loss_test.cpp streams.cpp USES kparse_tls kparse_wire kparse_capture)
 if(TARGET kparse_analysis_private)
-  kparse_test(key_log_file_test SOURCES key_log_file_test.cpp ../cli/captures.cpp USES kparse_analysis_private)
+  kparse_test(key_log_file_test SOURCES key_log_file_test.cpp ../../command/cli/captures.cpp USES kparse_analysis_private)
 endif()
 
 kparse_script_test(tls_live_secrets live_secrets.py ${PROJECT_SOURCE_DIR}/samples/tls)
 kparse_script_test(tls_damaged damaged.py ${shared}/captures/tls)
 
-# See tests/fuzz/run.sh.
+# See tests/robustness/fuzz/run.sh.
 if(KPARSE_FUZZ)
   foreach(target records key_log)
-    add_executable(fuzz_tls_${target} ${PROJECT_SOURCE_DIR}/tests/fuzz/fuzz_main.cpp ${CMAKE_CURRENT_LIST_DIR}/fuzz.cpp ${CMAKE_CURRENT_LIST_DIR}/support.cpp)
+    add_executable(fuzz_tls_${target} ${PROJECT_SOURCE_DIR}/tests/robustness/fuzz/fuzz_main.cpp ${CMAKE_CURRENT_LIST_DIR}/fuzz.cpp ${CMAKE_CURRENT_LIST_DIR}/support.cpp)
     set_target_properties(fuzz_tls_${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
     target_compile_definitions(fuzz_tls_${target} PRIVATE KPARSE_FUZZ_TARGET=${target} KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_link_options(fuzz_tls_${target} PRIVATE -fsanitize=fuzzer)

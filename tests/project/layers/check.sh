@@ -4,7 +4,7 @@
 # Prints every fault; status 1 if there is one.
 set -u
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-cd "$here/../.." || exit 2
+cd "$here/../../.." || exit 2
 faults=0
 fault() { echo "$*"; faults=$((faults + 1)); }
 
@@ -27,7 +27,7 @@ allowed() {
     kparse/analysis/*) layer=results ;;
     kparse/*)
       layer=${layer_of[${target%.*}.h]:-}  # events.def counts as events.h
-      [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/layers/layers.txt"; return; }
+      [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/project/layers/layers.txt"; return; }
       [[ ${may[$2]} == *" library "* ]] && return ;;
     absl/* | fmt/*) layer=external ; [[ $1 == tools/* || $1 =~ $analysis ]] && return ;;
     analysis/*) layer=${target%/*} ;;
@@ -39,7 +39,7 @@ allowed() {
 
 check_includes() {  # FOLDER LAYER
   local file line
-  [ -n "${may[$2]:-}" ] || { fault "$1: no layer of tests/layers/layers.txt"; return; }
+  [ -n "${may[$2]:-}" ] || { fault "$1: no layer of tests/project/layers/layers.txt"; return; }
   while IFS=: read -r file line; do
     line=${line#*\"}
     allowed "$file" "$2" "${line%%\"*}"
@@ -59,7 +59,7 @@ check_includes dissector dissector
 check_includes libkparse/include/kparse/analysis results
 for header in libkparse/include/kparse/*.h; do
   name=kparse/$(basename "$header")
-  [ -n "${layer_of[$name]:-}" ] || { fault "$header stands in no layer of tests/layers/layers.txt"; continue; }
+  [ -n "${layer_of[$name]:-}" ] || { fault "$header stands in no layer of tests/project/layers/layers.txt"; continue; }
   check_includes "$header" "${layer_of[$name]}"
 done
 
@@ -87,7 +87,7 @@ done < <(find CMakeLists.txt cmake .ci .clang-format .clang-tidy libkparse tools
   \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.cmake' -o -name CMakeLists.txt -o -name '*.sh' -o -path .ci/run -o -name '.clang-*' \) -print0)
 
 while read -r lines file; do
-  [ "$file" = total ] || [ "$lines" -le 500 ] || grep -q "^$file " "$here/long_files.txt" || fault "$file: $lines lines: split it, or say why not in tests/layers/long_files.txt"
+  [ "$file" = total ] || [ "$lines" -le 500 ] || grep -q "^$file " "$here/long_files.txt" || fault "$file: $lines lines: split it, or say why not in tests/project/layers/long_files.txt"
 done < <(find libkparse tools dissector tests samples -type f \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.sh' \) -exec wc -l {} +)
 
 echo "$faults faults"

@@ -18,7 +18,7 @@ endforeach()
 
 include(${SOURCE}/../samples/samples.cmake)
 function(check_sample name program)
-  run(${CMAKE_COMMAND} -E chdir ${SOURCE}/../.. ${CMAKE_COMMAND} -DPROGRAM=${program} -DINPUT=${${name}_input}
+  run(${CMAKE_COMMAND} -E chdir ${SOURCE}/../../.. ${CMAKE_COMMAND} -DPROGRAM=${program} -DINPUT=${${name}_input}
       -DEXPECTED=${SOURCE}/../samples/${name}.txt -P ${SOURCE}/../samples/compare.cmake)
 endfunction()
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# cmake -DSOURCE=tests/package -DBUILD=build/release -DCXX=c++ -DGENERATOR=Ninja -DVERSION=0.2.0 -DANALYSIS=1 -DISAL=1 -P check.cmake
+# cmake -DSOURCE=tests/project/package -DBUILD=build/release -DCXX=c++ -DGENERATOR=Ninja -DVERSION=0.2.0 -DANALYSIS=1 -DISAL=1 -P check.cmake
 set(box ${BUILD}/package-test)
 set(prefix ${box}/prefix)
 file(REMOVE_RECURSE ${box})
@@ -77,7 +77,7 @@ if(EXISTS ${prefix}/bin/kparse)
 endif()
 
 file(RENAME ${prefix} ${box}/installed)
-run(${CMAKE_COMMAND} -DBUILD=${box} -P ${SOURCE}/../../cmake/uninstall.cmake)
+run(${CMAKE_COMMAND} -DBUILD=${box} -P ${SOURCE}/../../../cmake/uninstall.cmake)
 file(GLOB_RECURSE left LIST_DIRECTORIES true RELATIVE ${box}/installed ${box}/installed/*)
 list(FILTER left INCLUDE REGEX "kparse|Kafka|\\.[a-z1]+$")
 list(FILTER left EXCLUDE REGEX "vendor_completions.d$")

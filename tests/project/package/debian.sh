@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: MIT
 # Installs the Debian packages in FOLDER, uses each, and removes them. Run it as root in a Debian 12 that you can
 # throw away, such as a container.
-# usage: tests/package/debian.sh FOLDER
+# usage: tests/project/package/debian.sh FOLDER
 set -euo pipefail
-folder=$(realpath "${1:?usage: tests/package/debian.sh FOLDER}")
-cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+folder=$(realpath "${1:?usage: tests/project/package/debian.sh FOLDER}")
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 export DEBIAN_FRONTEND=noninteractive
 install() { apt-get install -y -qq --no-install-recommends "$@" >/dev/null; }
 has() { grep "$1" >/dev/null || { echo "The output lacks: $1" >&2; return 1; }; }
@@ -31,7 +31,7 @@ tshark -C Kafka -r samples/captures/java-4.3-headers-lz4.pcap -Y kparse | has Pr
 tshark -D | has kafka-proxy
 
 install "$folder"/libkparse*.deb g++ cmake ninja-build
-cmake -G Ninja -S tests/package -B "$box/cmake" >/dev/null
+cmake -G Ninja -S tests/project/package -B "$box/cmake" >/dev/null
 cmake --build "$box/cmake" >/dev/null
 "$box/cmake/user" | has ApiVersions
 read -r -a flags <<<"$(pkg-config --cflags --libs kparse-analysis)"

@@ -3,11 +3,11 @@
 # Builds a project outside the checkout that gets the last commit of kparse through FetchContent, as a static and as a
 # shared library. Only the library's own dependencies can be found.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 commit=$(git rev-parse HEAD 2>/dev/null) || { echo "skipped: this is not a git checkout"; exit 77; }
 box=$(mktemp -d)
 trap 'rm -rf "$box"' EXIT
-cp tests/package/fetch/CMakeLists.txt tests/package/user.cpp "$box"
+cp tests/project/package/fetch/CMakeLists.txt tests/project/package/user.cpp "$box"
 hidden=()
 for package in absl CLI11 fmt GTest OpenSSL RapidJSON Wireshark yaml-cpp; do
   hidden+=("-DCMAKE_DISABLE_FIND_PACKAGE_$package=ON")

@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: MIT
 # Builds the static command, and compares its output on the samples, or on the captures that are named, with that of
 # build/release/bin/kparse. It runs in a chroot that has nothing but the captures, or under qemu for another architecture.
-# usage: tests/package/static.sh x86_64|arm64 [CAPTURE...]
+# usage: tests/project/package/static.sh x86_64|arm64 [CAPTURE...]
 # Needs root. The last line is "N checked, N wrong"; the exit status is 1 if something differs.
 set -euo pipefail
-architecture=${1:?usage: tests/package/static.sh x86_64|arm64 [CAPTURE...]}
+architecture=${1:?usage: tests/project/package/static.sh x86_64|arm64 [CAPTURE...]}
 shift
 captures=()
 for capture; do captures+=("$(realpath "$capture")"); done
-cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 [ ${#captures[@]} -gt 0 ] || captures=("$PWD"/samples/captures/*.pcap* "$PWD"/samples/incidents/*.pcap*)
 reference=$PWD/build/release/bin/kparse
 [ -x "$reference" ] || { echo "$reference is missing: tools/demo.sh builds it" >&2; exit 2; }

@@ -3,13 +3,13 @@
 # Not with sanitizers: the installed library would need them.
 if(NOT KPARSE_SANITIZE)
   set(has_isal $<IN_LIST:PkgConfig::ISAL,$<TARGET_PROPERTY:kparse,LINK_LIBRARIES>>)
-  add_test(NAME package COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}/tests/package -DBUILD=${PROJECT_BINARY_DIR}
+  add_test(NAME package COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}/tests/project/package -DBUILD=${PROJECT_BINARY_DIR}
            -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DVERSION=${PROJECT_VERSION} -DISAL=${has_isal}
-           -DANALYSIS=$<TARGET_EXISTS:kparse::analysis> -P ${PROJECT_SOURCE_DIR}/tests/package/check.cmake)
+           -DANALYSIS=$<TARGET_EXISTS:kparse::analysis> -P ${PROJECT_SOURCE_DIR}/tests/project/package/check.cmake)
   set_tests_properties(package PROPERTIES TIMEOUT 900)
   add_test(NAME package_options COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
            -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DANALYSIS=$<TARGET_EXISTS:kparse::analysis>
-           -DISAL=${has_isal} -P ${PROJECT_SOURCE_DIR}/tests/package/options.cmake)
-  add_test(NAME package_fetch COMMAND ${PROJECT_SOURCE_DIR}/tests/package/fetch.sh)
+           -DISAL=${has_isal} -P ${PROJECT_SOURCE_DIR}/tests/project/package/options.cmake)
+  add_test(NAME package_fetch COMMAND ${PROJECT_SOURCE_DIR}/tests/project/package/fetch.sh)
   set_tests_properties(package_fetch PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS slow)
 endif()

@@ -8,7 +8,7 @@ function(kparse_sample name source)
   cmake_parse_arguments(arg "" "INPUT;EXPECTED" "USES" ${ARGN})
   target_link_libraries(sample_${name} PRIVATE kparse::kparse ${arg_USES})
   add_test(NAME sample_${name} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:sample_${name}> -DINPUT=${arg_INPUT}
-           -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/samples/compare.cmake
+           -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/project/samples/compare.cmake
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 

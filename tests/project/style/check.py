@@ -39,7 +39,7 @@ def source_files() -> Iterator[Path]:
 
 
 def is_test(file: Path) -> bool:
-    return file.is_relative_to("tests") and not file.is_relative_to("tests/style")
+    return file.is_relative_to("tests") and not file.is_relative_to("tests/project/style")
 
 
 @functools.cache

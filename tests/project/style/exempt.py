@@ -11,12 +11,12 @@ import sys
 from collections.abc import Iterable
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-LIST = "tests/style/exempt.txt"
+ROOT = Path(__file__).resolve().parents[3]
+LIST = "tests/project/style/exempt.txt"
 BASE = "586ef1e"
 HEADER = f"""\
 # Files of commit {BASE}, which the linters leave alone. A file that has moved is followed by its path in that commit.
-# The list only shrinks. After moving or deleting files: git add -A && tests/style/exempt.py --update
+# The list only shrinks. After moving or deleting files: git add -A && tests/project/style/exempt.py --update
 """
 RENAMES = ("--name-status", "-z", "--find-renames", "-l0", "--diff-filter=DR")
 
@@ -75,7 +75,7 @@ def always_listed() -> set[str] | None:
 
 def missing_files(entries: Iterable[str]) -> list[str]:
     return [
-        f"{LIST}: {path} does not exist; run tests/style/exempt.py --update"
+        f"{LIST}: {path} does not exist; run tests/project/style/exempt.py --update"
         for path in entries
         if not (ROOT / path).is_file()
     ]

@@ -132,7 +132,7 @@ class Tidy:
         """Checks the source files, then the headers that none of them includes."""
         module = ROOT / "tools/python"
         if any(file.parent == module for file in files) and module / "module.cpp" not in self.units:
-            print("clang-tidy leaves out tools/python, which tests/python/environment.py has not built")
+            print("clang-tidy leaves out tools/python, which tests/bindings/python/environment.py has not built")
             files = {file for file in files if file.parent != module}
         results = self.check_together(file for file in files if file.suffix == ".cpp")
         seen = {path for _, read in results for path in read}

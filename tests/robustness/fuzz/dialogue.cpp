@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <optional>
 
-#include "../session/recorder.h"
+#include "../../core/session/recorder.h"
 #include "analysis/diff/profile.h"
 #include "observed.h"
 #include "render/text.h"

@@ -14,7 +14,7 @@ namespace {
 class Replay : public testing::TestWithParam<Target> {};
 
 TEST_P(Replay, Corpus) {
-  const std::string file = std::string(KPARSE_SOURCE_DIR "/tests/fuzz/corpus/") + std::string(GetParam().name) + ".corpus";
+  const std::string file = std::string(KPARSE_SOURCE_DIR "/tests/robustness/fuzz/corpus/") + std::string(GetParam().name) + ".corpus";
   EXPECT_GE(each_input(file, GetParam().run), 40);
 }
 

@@ -1,16 +1,16 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# tests/fuzz/run.sh SECONDS [TARGET...]: builds the fuzz targets with clang and runs each for so long, as many at once as
+# tests/robustness/fuzz/run.sh SECONDS [TARGET...]: builds the fuzz targets with clang and runs each for so long, as many at once as
 # there are processors. Status 0: nothing was found. What was found is in build/fuzz/findings.
 #   --keep    afterwards the corpora of this folder are made anew, of what adds to the code that is reached
 # KPARSE_FUZZ_BUILD: a build folder of the preset fuzz instead of build/fuzz, used as it is.
 # KPARSE_FUZZ_SEED: of the mutations; without it each run has others.
 set -uo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.." || exit 2
 
 keep=
 if [ "${1-}" = --keep ]; then keep=1; shift; fi
-seconds=${1:?usage: tests/fuzz/run.sh [--keep] SECONDS [TARGET...]}
+seconds=${1:?usage: tests/robustness/fuzz/run.sh [--keep] SECONDS [TARGET...]}
 shift
 targets=("$@")
 [ ${#targets[@]} -gt 0 ] || targets=(frames dialogue lint messages payloads records codecs capture_file packets segments encode craft settings summary saved_parts plugin pasted option_values containers fault_rules relay avro_values protobuf_values json_values registry_traffic tls_records tls_key_log)
@@ -27,8 +27,8 @@ mkdir -p "$findings"
 
 corpus_of() {
   case $1 in
-    tls_*) echo "tests/tls/data/${1#tls_}.corpus" ;;
-    *) echo "tests/fuzz/corpus/$1.corpus" ;;
+    tls_*) echo "tests/core/tls/data/${1#tls_}.corpus" ;;
+    *) echo "tests/robustness/fuzz/corpus/$1.corpus" ;;
   esac
 }
 
@@ -38,7 +38,7 @@ fuzz_one() {
   local t=$1 log=$findings/$1.log
   mkdir -p "$work/$t"
   [ ! -e "$(corpus_of "$t")" ] || "$build/tests/fuzz_driver" --unpack "$(corpus_of "$t")" "$work/$t" || return 1
-  if "$build/tests/fuzz_$t" "$work/$t" "${limits[@]}" -seed="${KPARSE_FUZZ_SEED:-0}" -max_total_time="$seconds" -dict=tests/fuzz/kafka.dict \
+  if "$build/tests/fuzz_$t" "$work/$t" "${limits[@]}" -seed="${KPARSE_FUZZ_SEED:-0}" -max_total_time="$seconds" -dict=tests/robustness/fuzz/kafka.dict \
       -artifact_prefix="$findings/$t-" -print_final_stats=1 >"$log" 2>&1; then
     echo "$t: $(sed -n 's/^stat::number_of_executed_units: *//p' "$log") inputs, $(grep -o 'cov: [0-9]*' "$log" | tail -n 1), nothing found"
   else

@@ -15,7 +15,7 @@ import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, "..", "hostile"))
-sys.path.insert(0, os.path.join(HERE, "..", "capture"))
+sys.path.insert(0, os.path.join(HERE, "..", "..", "analysis", "capture"))
 from encapsulations import LINK_TYPES, NESTED, NOT_READ  # noqa: E402
 from packets import read_pcap, segment_of  # noqa: E402
 
@@ -158,7 +158,7 @@ def records(shared, out):
 
 
 def texts(out):
-    root = os.path.join(HERE, "..", "..")
+    root = os.path.join(HERE, "..", "..", "..")
     for path in glob.glob(os.path.join(root, "samples", "captures", "crafted", "*")) + glob.glob(os.path.join(root, "tests", "lint", "fixtures", "*.yaml")):
         with open(path, "rb") as f:
             out.add("craft", f.read())

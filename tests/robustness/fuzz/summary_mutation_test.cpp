@@ -104,7 +104,7 @@ TEST(SummaryMutations, AreRejectedOrSafeToUse) {
   std::mt19937 random(28);  // NOLINT(cert-msc32-c,cert-msc51-cpp): a failure must be repeatable
   int accepted = 0;
   int damaged = 0;
-  const long inputs = each_input(KPARSE_SOURCE_DIR "/tests/fuzz/corpus/summary.corpus", [&](Bytes original) {
+  const long inputs = each_input(KPARSE_SOURCE_DIR "/tests/robustness/fuzz/corpus/summary.corpus", [&](Bytes original) {
     if (!analysis::Summary().deserialize(text(original)).ok()) return;
     for (int round = 0; round < 40; ++round) {
       Mutant mutant(original, random);

@@ -5,7 +5,7 @@ import os
 import re
 import subprocess
 
-OTHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "samples", "captures", "otel-traceparent.pcap")
+OTHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "samples", "captures", "otel-traceparent.pcap")
 
 # Arguments for each command, "FORMAT" being each of its formats. None: what it shows is what the user gave it, or
 # nothing of a capture. A command that isn't here is an error: new ones have to be looked at.
@@ -22,7 +22,7 @@ RUNS = {
     "lint": [["--all"], []],
     "audit": [[]],
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
-    "merge": None,      # tests/parts has it
+    "merge": None,      # tests/analysis/parts has it
     "man": None, "completions": None,
     "proxy": None,      # reads no capture
     "decrypt": None,    # copies the inside of TLS: no text of its own

@@ -42,7 +42,7 @@ def build(folder):
     for program in ("java", "javac", "mvn", "go", "kcat", "openssl"):
         if not shutil.which(program):
             raise Missing(f"{program} is not installed")
-    jars = download("Kafka", [SOURCES.parents[2] / "interop/broker_jars.sh", folder])
+    jars = download("Kafka", [SOURCES.parents[3] / "conformance/interop/broker_jars.sh", folder])
     subprocess.run(["javac", "-proc:none", "-cp", f"{jars}/*", "-d", folder, SOURCES / "Client.java"], check=True)
 
     download("franz-go", ["go", "mod", "download"], cwd=SOURCES / "go")
