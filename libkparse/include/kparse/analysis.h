@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Everything in kparse::analysis, the library that reads captures, analyses them and renders the results.
 // CMake: find_package(kparse COMPONENTS analysis) and the target kparse::analysis. pkg-config: kparse-analysis.
-//
-// This interface is experimental until it is part of a release.
 #pragma once
 
 #include "kparse/analysis/analyzer.h"
