@@ -55,11 +55,15 @@ function(kparse_test name)
 endfunction()
 
 # kparse_script_test(NAME SCRIPT ARGUMENT...): a Python script of the caller's folder with the command as its first argument.
-# Status 77: it skips itself, as without the captures in ${shared}.
+# Status 77: it skips itself. ${shared} is the optional full collection of captures, or else the repository's selection.
 find_package(Python3 COMPONENTS Interpreter QUIET)
 set(shared $ENV{KPARSE_SHARED})
 if(NOT shared)
   set(shared ${PROJECT_SOURCE_DIR}/../shared)
+endif()
+cmake_path(ABSOLUTE_PATH shared BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
+if(NOT EXISTS ${shared}/captures)
+  set(shared ${CMAKE_CURRENT_SOURCE_DIR}/data)
 endif()
 function(kparse_script_test name script)
   if(NOT TARGET kparse_command OR NOT Python3_FOUND)

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: MIT
 """Times kparse's report and tshark's io,stat on a real cluster's traffic, and prints a Markdown table.
 
-The workload is one minute of traffic from the optional test data, repeated. The commands take turns, and each figure
-is a median. Exit status: 0, 2 if a command failed, or 77 if the test data is missing.
+The workload is one minute of traffic from tests/data, repeated. The commands take turns, and each figure
+is a median. Exit status: 0, or 2 if a command failed.
 """
 
 import argparse
@@ -16,9 +16,9 @@ import tempfile
 import time
 from pathlib import Path
 
-SHARED = Path(os.environ.get("KPARSE_SHARED", Path(__file__).resolve().parents[3] / "shared"))
-TILE = SHARED / "bench/tile.py"
-MINUTE = SHARED / "captures/incidents/healthy-a.pcap.zst"
+TESTS = Path(__file__).resolve().parents[1]
+TILE = TESTS / "bench/tile.py"
+MINUTE = TESTS / "data/captures/incidents/healthy-a.pcap.zst"
 TSHARK = "tshark `-z io,stat`"
 
 
@@ -64,12 +64,9 @@ def main() -> int:
     options = parser.parse_args()
     if options.minutes < 1 or options.runs < 1:
         parser.error("--minutes and --runs must be at least 1")
-    for program in [options.kparse] + ([] if options.no_tshark else ["tshark"]):
+    for program in [options.kparse, "zstd"] + ([] if options.no_tshark else ["tshark"]):
         if not shutil.which(program):
             parser.error(f"{program} was not found")
-    if not TILE.exists() or not MINUTE.exists():
-        print(f"skipped: the test data is not in {SHARED}")
-        return 77
 
     with tempfile.TemporaryDirectory() as folder:
         capture = str(Path(folder) / "cluster.pcap")

@@ -48,6 +48,8 @@ class Context:
     def __init__(self, options, shark):
         self.kparse, self.plugin, self.shark = options.kparse, options.plugin, shark
         self.source, self.shared = options.source, options.shared
+        if not os.path.isdir(os.path.join(self.shared, 'captures')):
+            self.shared = os.path.join(self.source, 'tests', 'data')
 
     def samples(self):
         return sorted(glob.glob(os.path.join(self.source, 'samples', 'captures', '*.pcap*')))

@@ -6,7 +6,7 @@
 - Captures of 4.x brokers, against their own release: what the broker answered is ok, what is refused was never answered.
 - Pairs: an old client against 3.9, and the same client against 4.3.1.
 Exit 1 if anything differs; without CAPTURES: exit 77."""
-import concurrent.futures, json, os, re, subprocess, sys
+import concurrent.futures, gzip, json, os, re, subprocess, sys
 
 # KIP-896 as 4.0 has it: the highest version that is gone. Metadata, FindCoordinator, JoinGroup, SaslHandshake, DeleteGroups were kept.
 REMOVED = {'Produce': 2, 'Fetch': 3, 'ListOffsets': 0, 'OffsetCommit': 1, 'OffsetFetch': 0, 'CreateTopics': 1, 'DeleteTopics': 0,
@@ -33,10 +33,14 @@ def refused_calls(a, ids=''):
     return {(c['api'], c['version']) for x in a['clients'] if not x['interBroker'] and (x['clientId'] or '').endswith(ids)
             for c in x['calls'] if c['verdict'] == 'refused'}
 
+def request_log(capture):
+    log = os.path.splitext(capture)[0] + '.requests.jsonl'
+    return log if os.path.exists(log) else log + '.gz'
+
 def of_39(path):
-    log = os.path.splitext(path)[0] + '.requests.jsonl'
+    log = request_log(path)
     want, seen = set(), set()   # the log writes null as ""
-    for line in open(log, encoding='utf-8'):
+    for line in (gzip.open if log.endswith('.gz') else open)(log, 'rb'):
         r = json.loads(line)
         seen.add(r['clientId'])
         if r['version'] <= REMOVED.get(r['apiName'], -1) and not r.get('replica'):
@@ -87,7 +91,7 @@ def main():
     for e in entries.values():
         p = os.path.join(folder, e['file'])
         target = re.search(r'Kafka (4\.\d)', e['broker'])
-        if re.match(r'Apache Kafka 3\.9', e['broker']) and os.path.exists(os.path.splitext(p)[0] + '.requests.jsonl'):
+        if re.match(r'Apache Kafka 3\.9', e['broker']) and os.path.exists(request_log(p)):
             jobs.append((e['name'], of_39, (p,)))
         elif target:
             jobs.append((e['name'], of_4, (p, target.group(1))))
@@ -103,6 +107,8 @@ def main():
             for p in problems:
                 print(f'{name}: {p}')
     for old, ids, will_be, new, was in PAIRS:
+        if old not in entries:  # the repository has only the first pair
+            continue
         checked += 1
         problems = []
         with_39, with_4 = refused_calls(audit(path(old), '4.3'), ids), refused_calls(audit(path(new), '4.3'))

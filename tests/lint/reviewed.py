@@ -27,6 +27,14 @@ def lines(entry, findings):
             out.append(severity + ' ' + ', '.join(f'{rule} x{n}' for rule, n in sorted(counts.items())))
     return out + ['']
 
+def by_capture(listed):
+    blocks = {}
+    for line in listed:
+        if line.startswith('# '):
+            block = blocks[line.partition(':')[0]] = []
+        block.append(line)
+    return blocks
+
 def main():
     args = [a for a in sys.argv[1:] if a != '--update']
     if len(args) != 2:
@@ -52,11 +60,13 @@ def main():
     os.makedirs(os.path.join(HERE, 'reviewed'), exist_ok=True)
     for group, now in sorted(texts.items()):
         path = os.path.join(HERE, 'reviewed', group + '.txt')
+        # CAPTURES may be a selection: the lists of the other captures stay as they are.
+        before = open(path, encoding='utf-8').read().split('\n') if os.path.exists(path) else []
+        now = [line for block in (by_capture(before) | by_capture(now)).values() for line in block]
         if '--update' in sys.argv:
             with open(path, 'w', encoding='utf-8') as f:
                 f.write('\n'.join(now))
             continue
-        before = open(path, encoding='utf-8').read().split('\n') if os.path.exists(path) else []
         change = list(difflib.unified_diff(before, now, f'reviewed/{group}.txt', 'now', lineterm='', n=1))
         wrong += sum(1 for l in change if l[:1] in '+-' and l[:3] not in ('+++', '---'))
         print('\n'.join(change))

@@ -89,8 +89,12 @@ std::vector<std::string> all_samples() {
 std::vector<std::string> real_captures() {
   const std::string folder = KPARSE_SHARED_DIR "/captures/";
   if (!std::filesystem::exists(folder)) return {};
-  return {folder + "real/kafka4/b-cluster-broker-restart.pcap", folder + "real/kafka4/b-lossy-large.pcap",
-          folder + "real/kafka4/b-many-topics.pcap", folder + "incidents/open-transaction-a.pcap.zst"};
+  std::vector<std::string> files = {folder + "real/kafka4/b-cluster-broker-restart.pcap",
+                                    folder + "real/kafka4/b-lossy-large.pcap",
+                                    folder + "incidents/open-transaction-a.pcap.zst"};
+  const std::string large = folder + "real/kafka4/b-many-topics.pcap";  // not in the repository's selection
+  if (std::filesystem::exists(large)) files.push_back(large);
+  return files;
 }
 
 std::string read_file(const std::string& path) {

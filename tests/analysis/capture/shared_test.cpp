@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Real captures, damaged on purpose, with a known answer (KPARSE_SHARED/captures/mangled).
+// Real captures, damaged on purpose, with a known answer (tests/data/captures/mangled).
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -10,6 +10,7 @@
 #include <rapidjson/document.h>
 #include <rapidjson/istreamwrapper.h>
 
+#include "../../data_folder.h"
 #include "capture/net/decoder.h"
 #include "capture/tcp/tcp.h"
 #include "capture/file/timeline.h"
@@ -58,10 +59,7 @@ Collect run(const std::vector<std::string>& files, TcpStats* stats = nullptr) {
   return c;
 }
 
-std::filesystem::path captures() {
-  const char* shared = std::getenv("KPARSE_SHARED");
-  return std::filesystem::path(shared != nullptr ? shared : KPARSE_SOURCE_DIR "/../shared") / "captures";
-}
+std::filesystem::path captures() { return kparse::test::data_folder() / "captures"; }
 
 TEST(SharedMangled, BytesAndLossesOfEveryConversation) {
   const auto dir = captures() / "mangled";

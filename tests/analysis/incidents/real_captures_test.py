@@ -126,6 +126,8 @@ if run.shared:
     # Those with a note were taken on an overloaded machine, where other faults are real too.
     truths = [{**entry, "path": folder / entry["file"]} for entry in listed if "note" not in entry]
     for file, wanted in NAMED_IN_REAL.items():
+        if not (run.shared / "real" / file).exists():  # the repository has only some
+            continue
         found = run.incidents(run.shared / "real" / file)
         named = [(i["cause"], {k: i["culprit"].get(k) for k in c}) for i, (_, c) in zip(found, wanted, strict=False)]
         run.equal(file, (len(found), named), (len(wanted), wanted))
@@ -138,7 +140,8 @@ for truth in truths:
     check_variants(truth, capture)
     if truth["cause"] != "none":
         faults.append((truth, capture))
-pairs = zip(faults, faults[5:] + faults[:5], strict=True)
+step = min(5, len(faults) - 1)
+pairs = zip(faults, faults[step:] + faults[:step], strict=True)
 for a, b in itertools.permutations(faults, 2) if "--all-pairs" in sys.argv else pairs:
     check_overlay(*a, *b)
 run.finish()

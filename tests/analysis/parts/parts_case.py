@@ -11,6 +11,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "command/cli"))
 from kparse_case import SAMPLES, KparseCase
 
 SHARED = Path(os.environ.get("KPARSE_SHARED", SAMPLES.parents[2] / "shared")) / "captures"
+if not SHARED.is_dir():
+    SHARED = Path(__file__).resolve().parents[2] / "data/captures"
 CLUSTER = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"
 BROKERS = ["10.20.0.11", "10.20.0.12", "10.20.0.13"]
 

@@ -15,7 +15,7 @@ class RealCaptures(PartsCase):
     def test_shards_add_up(self):
         chance = random.Random(35)
         captures = sorted(path for path in (SHARED / "real").rglob("*.pcap*") if ".json" not in path.name)
-        self.assertGreater(len(captures), 50)
+        self.assertGreater(len(captures), 30)
         for capture in captures:
             with self.subTest(capture.name):
                 parts = self.shards(chance.randint(2, 5), "--details", capture)

@@ -8,6 +8,7 @@
 #include <set>
 #include <sstream>
 
+#include "../../data_folder.h"
 #include "captures.h"
 #include "process.h"
 
@@ -103,16 +104,14 @@ TEST(CarriersInCaptures, OfTheSamples) {
 }
 
 TEST(CarriersInCaptures, OfManyClients) {
-  const char* folder = std::getenv("KPARSE_SHARED");
-  const fs::path real = fs::path(folder ? folder : KPARSE_SOURCE_DIR "/../shared") / "captures/real";
-  if (!fs::exists(real)) GTEST_SKIP() << "no " << real;
+  const fs::path real = data_folder() / "captures/real";
   Count count;
   for (const auto& e : fs::recursive_directory_iterator(real)) {
     const auto extension = e.path().extension();
     if (extension == ".pcap" || extension == ".pcapng") measure(e.path(), count);
   }
-  EXPECT_GT(count.captures, 200u);
-  EXPECT_GT(count.records, 20'000u);
+  EXPECT_GT(count.captures, 30u);
+  EXPECT_GT(count.records, 2'000u);
   EXPECT_EQ(count.wrong, 0u);
   for (const auto& [kind, n] : count.kinds) RecordProperty("found_" + kind, static_cast<int>(n));
   for (const auto& [topic, kinds] : count.looks) {

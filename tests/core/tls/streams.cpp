@@ -7,6 +7,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "../../data_folder.h"
 #include "capture/file/secrets.h"
 
 namespace kparse::test {
@@ -112,10 +113,7 @@ std::map<std::uint64_t, Inner> open_capture(const std::string& file, KeyLog& log
   return all;
 }
 
-std::string shared_folder() {
-  const char* from_environment = std::getenv("KPARSE_SHARED");
-  return from_environment != nullptr ? from_environment : KPARSE_SOURCE_DIR "/../shared";
-}
+std::string shared_folder() { return data_folder().string(); }
 
 std::string read_text(const std::string& file) {
   std::ifstream in(file, std::ios::binary);

@@ -83,12 +83,12 @@ while read -r hit; do fault "$hit: nothing includes tests"; done < <(
 
 while IFS= read -r -d '' file; do
   head -n 2 "$file" | grep -q 'SPDX-License-Identifier: ' || fault "$file: no SPDX line at the top"
-done < <(find CMakeLists.txt cmake .ci .clang-format .clang-tidy libkparse tools tests samples dissector -type f \
+done < <(find CMakeLists.txt cmake .ci .clang-format .clang-tidy libkparse tools tests samples dissector -path tests/data -prune -o -type f \
   \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.cmake' -o -name CMakeLists.txt -o -name '*.sh' -o -path .ci/run -o -name '.clang-*' \) -print0)
 
 while read -r lines file; do
   [ "$file" = total ] || [ "$lines" -le 500 ] || grep -q "^$file " "$here/long_files.txt" || fault "$file: $lines lines: split it, or say why not in tests/project/layers/long_files.txt"
-done < <(find libkparse tools dissector tests samples -type f \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.sh' \) -exec wc -l {} +)
+done < <(find libkparse tools dissector tests samples -path tests/data -prune -o -type f \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.sh' \) -exec wc -l {} +)
 
 echo "$faults faults"
 [ "$faults" -eq 0 ]

@@ -22,6 +22,7 @@ from tidy import Tidy
 
 VENV = ROOT / "build" / "venv"
 REQUIREMENTS = Path(__file__).with_name("requirements.txt")
+NOT_SOURCE = (ROOT / "build", ROOT / ".git", ROOT / "tests" / "data")  # the releases' programs are frozen
 
 
 class Skipped(Exception):
@@ -34,7 +35,7 @@ def source_files() -> Iterator[Path]:
         if "CMakeCache.txt" in names or "pyvenv.cfg" in names:
             subfolders.clear()
             continue
-        subfolders[:] = [name for name in subfolders if Path(folder, name) not in (ROOT / "build", ROOT / ".git")]
+        subfolders[:] = [name for name in subfolders if Path(folder, name) not in NOT_SOURCE]
         yield from (Path(folder, name).relative_to(ROOT) for name in names)
 
 

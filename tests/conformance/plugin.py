@@ -1,0 +1,28 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Runs compare.py or stats.py of tests/dissector on a set's captures. Unknown options are passed on."""
+
+import os
+import sys
+
+import common
+
+
+def main():
+    parser = common.parser(__doc__)
+    parser.add_argument("script", choices=["compare", "stats"])
+    parser.add_argument("plugin")
+    args, options = parser.parse_known_args()
+    captures = [
+        path
+        for path in common.files(args, "**/*")
+        if path.name.removesuffix(".gz").endswith((".pcap", ".pcapng")) and common.wanted(args, path.name)
+    ]
+    script = common.TESTS / "dissector" / f"{args.script}.py"
+    os.execv(
+        sys.executable, [sys.executable, "-B", script, args.kparse, args.plugin, *captures, *options, *["-v"] * args.v]
+    )
+
+
+if __name__ == "__main__":
+    main()
