@@ -35,6 +35,7 @@ std::string value_text(const RuleOption& option) {
   std::string text = fmt::format("{:.6f}", option.value);
   text.erase(text.find_last_not_of('0') + 1);
   if (text.back() == '.') text.pop_back();
+  if (text == "1" && option.unit == "hours") return "1 hour";
   return option.unit.empty() ? text : fmt::format("{} {}", text, option.unit);
 }
 
