@@ -52,11 +52,13 @@ if(KPARSE_STATIC)
   target_link_libraries(kparse_analysis PRIVATE pcap dbus-1)  # Debian's libpcap uses D-Bus
 endif()
 
+include(fmt/fmt.cmake)
+
 # What it takes to include the private headers.
 add_library(kparse_analysis_headers INTERFACE)
 target_include_directories(kparse_analysis_headers INTERFACE ${analysis_sources})
 target_include_directories(kparse_analysis_headers SYSTEM INTERFACE ${RAPIDJSON_INCLUDE_DIRS})
-target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::flat_hash_map fmt::fmt-header-only)
+target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::flat_hash_map kparse_fmt)
 
 # For the command and the tests: the library with its private headers.
 add_library(kparse_analysis_private INTERFACE)

@@ -50,7 +50,7 @@ if(KPARSE_STATIC)
   target_sources(kparse_command PRIVATE commands/static/stand_ins.cpp)
   set_target_properties(kparse_command PROPERTIES POSITION_INDEPENDENT_CODE OFF)
   target_link_options(kparse_command PRIVATE -static)
-elseif(NOT KPARSE_SANITIZE)  # a quicker start, as in libkparse/archives.cmake; for that fmt is taken as headers, too
+elseif(NOT KPARSE_SANITIZE)  # a quicker start, as in libkparse/archives.cmake
   kparse_linker_flags(static_runtime -static-libstdc++ -static-libgcc)
   target_link_options(kparse_command PRIVATE ${static_runtime})
 endif()

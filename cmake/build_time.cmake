@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: MIT
+# Shortens the build. Include it after the product's targets are defined.
+
+# kparse_optimise(LEVEL TARGET...): for code that runs once for each command or result, not for each message.
+function(kparse_optimise level)
+  foreach(target ${ARGN})
+    if(TARGET ${target})
+      target_compile_options(${target} PRIVATE $<$<CONFIG:Release,RelWithDebInfo>:${level}>)
+    endif()
+  endforeach()
+endfunction()
+kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_lint kparse_analysis_findings
+  kparse_analysis_html kparse_analysis_summary)
+kparse_optimise(-O1 kparse_analysis_audit kparse_analysis_diff kparse_tool_craft kparse_tool_paste)
+
+# Only gcc accepts a precompiled header under other macros and optimisation levels. A build without unity shows that
+# each file has its own includes.
+if(NOT (PROJECT_IS_TOP_LEVEL AND TARGET kparse_analysis AND KPARSE_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"))
+  return()
+endif()
+
+# kparse_precompile(OWNER FOLDER PATTERN HEADER...): OWNER compiles the headers for the folder's matching libraries.
+function(kparse_precompile owner folder pattern)
+  target_precompile_headers(${owner} PRIVATE <algorithm> <array> <charconv> <deque> <functional> <map> <memory>
+    <optional> <set> <span> <string> <unordered_map> <variant> <vector> ${ARGN})
+  get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
+  list(FILTER targets INCLUDE REGEX "^kparse_(${pattern})$")
+  foreach(target ${targets})
+    get_target_property(type ${target} TYPE)
+    if(NOT type MATCHES "STATIC|OBJECT")
+      continue()
+    endif()
+    if(NOT target STREQUAL owner)
+      target_precompile_headers(${target} REUSE_FROM ${owner})
+    endif()
+    target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
+    if(CCACHE)  # It caches what uses a precompiled header only with these.
+      set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+      target_compile_options(${target} PRIVATE -fpch-preprocess)
+    endif()
+  endforeach()
+endfunction()
+
+kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|session|lint")
+kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <absl/container/flat_hash_map.h> <fmt/format.h>
+  <kparse/events.h>)
+if(KPARSE_TOOLS)
+  kparse_precompile(kparse_tool_cli tools "main|tool_.*" <filesystem> <fmt/format.h> <kparse/events.h>)
+endif()
