@@ -1,31 +1,37 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Builds and tests kparse on Debian 12, and installs the packages that are missing.
-# usage: tests/run.sh [--full]
-#   The quick run: the optimised build, its tests without the label "slow", the linters on new files, the byte readers
-#   under ASan and UBSan, and the checks on real captures where KPARSE_SHARED (default ../shared) has them.
-#   --full adds the slow tests, Chromium, Java interop, the proxy with real brokers, a real schema registry, clang's
-#   static analyzer, the tests under ASan and UBSan, fuzzing, ThreadSanitizer, the released C++ API and Wireshark
-#   fields, and the plugin on real captures.
+# usage: tests/run.sh [--full | PART...]
+#   quick       the default: the optimised build, its tests without the label "slow", the linters on new files, and the
+#               byte readers under ASan and UBSan
+#   slow        the other tests: Chromium, Java interop, real brokers and a registry, the released C++ API, and the
+#               plugin on real captures
+#   analyzer    clang's static analyzer
+#   sanitizers  the tests under ASan and UBSan, and fuzzing
+#   threads     ThreadSanitizer
+#   --full      all five
+# KPARSE_SHARED (default ../shared) may name a folder with more test data.
 # The last line is "N passed, N failed, N skipped". Exit status: 0 if nothing failed, 1 otherwise, 2 for wrong usage.
 set -uo pipefail
 
 usage() { sed -n '3,/^set /s/^# //p' "${BASH_SOURCE[0]}"; }
-full=false
+all_parts=(quick slow analyzer sanitizers threads)
+parts=()
 for option; do
   case $option in
-    --full) full=true ;;
+    --full) parts=("${all_parts[@]}") ;;
+    quick | slow | analyzer | sanitizers | threads) parts+=("$option") ;;
     -h | --help) usage; exit 0 ;;
-    *) echo "unknown option: $option" >&2; usage >&2; exit 2 ;;
+    *) echo "unknown option or part: $option" >&2; usage >&2; exit 2 ;;
   esac
 done
+[ ${#parts[@]} -gt 0 ] || parts=(quick)
+wants() { [[ " ${parts[*]} " == *" $1 "* ]]; }
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 2
 # shellcheck source=tools/packages.sh
 . tools/packages.sh
 
-shared=${KPARSE_SHARED:-../shared}
-plugin=build/release/plugins/kparse.so
 jobs=$(nproc)
 passed=0 failed=0 skipped=0
 export CTEST_PARALLEL_LEVEL=$jobs GTEST_COLOR=no PYTHONDONTWRITEBYTECODE=1
@@ -43,15 +49,12 @@ stage() {
 finish() {
   end_stage
   printf '\n== times%s\n%6d s  in all\n' "$stage_times" $SECONDS
-  $full || echo "This was the quick run; --full adds the slow parts."
+  local part others=''
+  for part in "${all_parts[@]}"; do wants "$part" || others+=" $part"; done
+  [ -z "$others" ] || echo "Parts that were not selected:$others"
   printf '\n%d passed, %d failed, %d skipped\n' $passed $failed $skipped
   [ $failed -eq 0 ]
   exit
-}
-
-skip() {
-  echo "skipped: $*"
-  skipped=$((skipped + 1))
 }
 
 # require NAME COMMAND...: what follows depends on it, so a failure counts as one and ends the run.
@@ -104,133 +107,69 @@ add_result() {
   fi
 }
 
-# start NAME SCRIPT ARGUMENT...: a script that compares, on the side; at most as many as there are processors.
-checks=()
-start() {
-  local name=$1 script=$2 log
-  shift 2
-  if [ ! -d "$shared" ] || [ ! -e "$script" ]; then
-    skip "$shared isn't here: $name"
-    return
-  fi
-  while [ "$(jobs -pr | wc -l)" -ge "$jobs" ]; do wait -n; done
-  log=build/check-${#checks[@]}.log
-  checks+=("$name")
-  python3 "$script" build/release/bin/kparse "$@" >"$log" 2>&1 &
-}
-check() { start "$1" "$shared/check/$2" "${@:3}"; }
-# The plugin in the tshark of this system.
-wireshark() {
-  if [ -e $plugin ]; then
-    start "Wireshark: $1" "tests/dissector/$2" $plugin "${@:3}"
-  else
-    skip "no plugin was built: $1"
-  fi
-}
-
-# Their results, in order.
-finish_checks() {
-  local i log
-  wait
-  for i in "${!checks[@]}"; do
-    log=build/check-$i.log
-    echo "${checks[$i]}: $(tail -n 1 "$log")"
-    add_result "$log" || grep -v '^ok' "$log" | tail -n 40
-  done
-}
-
 stage "packages"
-packages="$build_packages $plugin_packages $test_packages $static_packages $style_packages $fuzz_packages"
-if $full; then packages+=" $browser_packages"; fi
-[ ! -d "$shared" ] || packages+=" $check_packages"
-if $full && ! { command -v javac && command -v mvn; } >/dev/null; then packages+=" $interop_packages"; fi
-if $full && ! command -v go >/dev/null; then packages+=" $go_packages"; fi
+packages="$build_packages $plugin_packages $test_packages $check_packages $static_packages $style_packages $fuzz_packages"
+if wants slow; then
+  packages+=" $browser_packages"
+  { command -v javac && command -v mvn; } >/dev/null || packages+=" $interop_packages"
+  command -v go >/dev/null || packages+=" $go_packages"
+fi
 # shellcheck disable=SC2086  # a list of words
 require "installing packages" install_packages $packages
 
-stage "optimised build"
-configure release
-build release
+if wants quick || wants slow || wants analyzer; then
+  stage "optimised build"
+  configure release
+  build release
+fi
 
-stage "tests"
-if $full; then run_tests release; else run_tests release --label-exclude slow; fi
+if wants quick; then
+  stage "tests"
+  run_tests release --label-exclude slow
+fi
 
-stage "linters on new files"
-style=(--build build/release)
-if $full; then style+=(--analyzer); fi
-python3 tests/project/style/check.py "${style[@]}" 2>&1 | tee build/style.log
-add_result build/style.log
+if wants slow; then
+  stage "slow tests"
+  run_tests release --label-regex slow
+fi
 
-if $full; then
+if wants quick || wants analyzer; then
+  stage "linters on new files"
+  style=(--build build/release)
+  if wants analyzer; then style+=(--analyzer); fi
+  python3 tests/project/style/check.py "${style[@]}" 2>&1 | tee build/style.log
+  add_result build/style.log
+fi
+
+if wants analyzer; then
   stage "clang-tidy on the older byte readers"
   tally tests/project/static.sh libkparse/src/{wire,compress,records}/*.cpp
 fi
 
 # With clang, so that one build serves the sanitizers, the fuzzers and a second compiler's warnings.
 # What reads bytes of strangers, not what prints: sanitizers more than double what a build takes.
-stage "build with ASan and UBSan"
-configure fuzz \
-  -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;serde;session;tls"
-if $full; then build fuzz --target all fuzz; else build fuzz --target byte_readers_test; fi
+if wants quick || wants sanitizers; then
+  stage "build with ASan and UBSan"
+  configure fuzz \
+    -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;serde;session;tls"
+  if wants sanitizers; then build fuzz --target all fuzz; else build fuzz --target byte_readers_test; fi
 
-stage "tests with ASan and UBSan"
-export ASAN_OPTIONS=detect_stack_use_after_return=1
-if $full; then run_tests fuzz; else run_tests fuzz --tests-regex '^byte_readers$'; fi
+  stage "tests with ASan and UBSan"
+  export ASAN_OPTIONS=detect_stack_use_after_return=1
+  if wants sanitizers; then run_tests fuzz; else run_tests fuzz --tests-regex '^byte_readers$'; fi
+fi
 
-if $full; then
+if wants sanitizers; then
   seconds=${KPARSE_FUZZ_SECONDS:-5}
   stage "fuzzing, $seconds s a target"
   tally env KPARSE_FUZZ_SEED="${KPARSE_FUZZ_SEED:-1}" KPARSE_FUZZ_BUILD=build/fuzz tests/robustness/fuzz/run.sh "$seconds"
+fi
 
+if wants threads; then
   stage "build with ThreadSanitizer"
   configure tsan
   build tsan
   stage "tests with ThreadSanitizer"
   run_tests tsan
 fi
-
-stage "checks against $shared"
-released=()
-if $full && [ -d "$shared" ]; then
-  rm -rf build/installed
-  require "installing kparse" quietly cmake --install build/release --prefix "$PWD/build/installed" --component development
-  released=(--prefix build/installed)
-  if [ -e $plugin ]; then
-    released+=(--tshark "$(printf '%q ' "$PWD/tests/dissector/tshark.py" "$PWD/$plugin")")
-  else
-    skip "no plugin was built: released Wireshark fields"
-  fi
-fi
-check "what was written against a release" released.py "$shared/released" "${released[@]}"
-check "real captures" truth.py "$shared/captures/real"
-check "the report's numbers" report.py "$shared/captures/real"
-check "Kafka's own vectors" golden.py "$shared/golden" --encode
-check "payloads inside fields" payloads.py "$shared/golden"
-check "TLS captures, closed" truth.py "$shared/captures/tls"
-check "TLS captures, opened" truth.py "$shared/captures/tls" --tls
-check "damaged captures" mangled.py "$shared/captures/mangled"
-check "lint, cases from public bug reports" cases.py "$shared/captures/cases"
-check "captures that begin on open connections" midstream.py "$shared/captures/real"
-check "incidents" incidents.py "$shared/captures/incidents"
-check "no incidents in healthy captures" incidents.py "$shared/captures/real"
-check "production networks" expect.py "$shared/captures/field" --only area=capture
-check "specifications" expect.py "$shared/captures/spec" --only area=capture
-check "everyday input" ordinary.py "$shared/captures/ordinary"
-check "input from bug reports" expect.py "$shared/captures/field" --only area=input
-check "lint: faults from bug reports" expect.py "$shared/captures/field" --only area=lint
-check "lint: as specified" expect.py "$shared/captures/spec" --only area=lint
-check "input as specified" expect.py "$shared/captures/spec" --only area=input
-check "values behind a schema registry" serde.py "$shared/captures/serde"
-if [ -e $plugin ]; then
-  check "Wireshark in the field" expect.py "$shared/captures/field" --only area=plugin \
-    --tshark "$(printf '%q ' "$PWD/tests/dissector/tshark.py" "$PWD/$plugin")"
-fi
-if $full; then
-  wireshark "real captures" compare.py "$shared/captures/real"
-  wireshark "odd captures" compare.py "$shared"/captures/{cases,probe,ooo,mock,mock-head} --two-pass
-  wireshark "damaged captures" compare.py "$shared/captures/mangled"
-  wireshark "damaged captures, two passes" compare.py "$shared/captures/mangled" --two-pass
-fi
-wireshark "statistics" stats.py "$shared/captures/real/network"
-finish_checks
 finish

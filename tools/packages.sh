@@ -15,7 +15,7 @@ style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: te
 interop_packages="default-jdk-headless maven"
 go_packages="golang-go"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
-check_packages="python3 jq"  # for the checks in ../shared only
+check_packages="python3 jq"  # for tests/conformance
 
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {
