@@ -30,6 +30,15 @@ std::string text_of(const Json& object, const char* name) {
 
 bool flag(const Json& object, const char* name) { return text_of(object, name) == "true"; }
 
+/// The rule of src/schema/header_version.cpp, which cannot be linked here because it needs the generated tables.
+int decoded_header_version(const Message& m, int version) {
+  constexpr int controlled_shutdown = 7, api_versions = 18;
+  const bool flexible = m.flexible.has(version);
+  if (m.kind == "response") return flexible && m.api_key != api_versions ? 1 : 0;
+  if (m.api_key == controlled_shutdown && version == 0) return 0;
+  return flexible ? 2 : 1;
+}
+
 class Reader {
  public:
   Reader(const std::string& file, Import& out, Diagnostics& d) : file_(file), out_(out), d_(d) {}
@@ -79,11 +88,31 @@ class Reader {
     in.none = versions->empty();
     m.versions = *versions;
     m.flexible = open_range(j, "flexibleVersions", m.versions);
+    check_header_versions(j, m);
     if (flag(j, "latestVersionUnstable")) m.unstable = {m.versions.hi, m.versions.hi};
     m.listeners = listeners(j);
     common_ = j.HasMember("commonStructs") ? &j["commonStructs"] : nullptr;
     if (!in.none && j.HasMember("fields")) fields(j["fields"], m.versions, m.fields);
     out_.messages.push_back(std::move(in));
+  }
+
+  /// A .k file has no header versions, so a message that departs from the decoder's rule would be misread.
+  void check_header_versions(const Json& j, const Message& m) {
+    const auto headers = j.FindMember("headerVersions");
+    if (headers == j.MemberEnd() || !m.is_api()) return;
+    if (!headers->value.IsObject()) return say(m.name + ": headerVersions must be an object");
+    for (const auto& entry : headers->value.GetObject()) {
+      const std::string key = text_of(entry.name), header = text_of(entry.value);
+      const auto stated = range(key, m.versions.hi);
+      if (!stated) return say(m.name + ": bad range '" + key + "' in headerVersions");
+      const Range versions = clip(*stated, m.versions);
+      for (int version = versions.lo; version <= versions.hi; ++version) {
+        const std::string decoded = std::to_string(decoded_header_version(m, version));
+        if (header != decoded)
+          return say(m.name + " v" + std::to_string(version) + ": header version '" + header +
+                     "' is not supported; kparse would decode header version " + decoded);
+      }
+    }
   }
 
   /// .../group-coordinator/src/main/resources/common/message/X.json

@@ -257,6 +257,39 @@ TEST_F(Import, AlternativeLayouts) {
       << k("201_park.k");
 }
 
+std::string with_header_versions(int key, const std::string& type, const std::string& headers) {
+  return R"({"apiKey": )" + std::to_string(key) + R"(, "type": ")" + type + R"(", "name": ")" +
+         (type == "request" ? "ParkRequest" : "ParkResponse") +
+         R"(", "validVersions": "0-2", "flexibleVersions": "2+", "fields": [], "headerVersions": )" + headers + "}";
+}
+
+TEST_F(Import, HeaderVersionsMustBeThoseOfTheDecoder) {
+  struct Case {
+    int key;
+    std::string request, response, error;
+  };
+  const std::string request = R"({"0-1": "1", "2+": "2"})", response = R"({"0-1": "0", "2+": "1"})";
+  const Case cases[] = {
+      {201, request, response, ""},
+      {7, R"({"0": "0", "1": "1", "2+": "2"})", response, ""},  // ControlledShutdown
+      {18, request, R"({"0+": "0"})", ""},                      // ApiVersions
+      {201, R"({"0-1": "1", "2+": "3"})", response, "ParkRequest v2: header version '3' is not supported"},
+      {201, request, R"({"0-1": "0", "2+": "2"})", "ParkResponse v2: header version '2' is not supported"},
+      {201, R"({"0+": "1"})", response, "would decode header version 2"},
+      {201, R"({"all": "1"})", response, "bad range 'all'"},
+      {201, "[1]", response, "must be an object"},
+  };
+  for (const Case& c : cases) {
+    SCOPED_TRACE(c.request + " " + c.response);
+    fs::remove_all(dir_ / "k");
+    write("request.json", with_header_versions(c.key, "request", c.request));
+    write("response.json", with_header_versions(c.key, "response", c.response));
+    EXPECT_EQ(import({"request.json", "response.json"}), c.error.empty() ? 0 : 1) << said_;
+    EXPECT_NE(said_.find(c.error), std::string::npos) << said_;
+    EXPECT_EQ(fs::is_empty(dir_ / "k"), !c.error.empty());
+  }
+}
+
 /// The committed files say what the study of 46 releases found: importing it changes nothing.
 TEST_F(Import, NoDriftFromTheMergedForm) {
   const char* given = std::getenv("KPARSE_SHARED");
