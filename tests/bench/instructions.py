@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""instructions.py KPARSE [--write]: what `kparse report` and `records` cost in instructions, beside the committed budget.
+"""instructions.py KPARSE [--write]: what `kparse report`, `lint` and `records` cost in instructions, beside the committed budget.
 
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
@@ -19,11 +19,17 @@ BUDGET = os.path.join(HERE, 'instructions.json')
 NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
 CHATTY = os.path.join(HERE, 'one-record-batches.pcap')  # librdkafka and its mock cluster: the beginning of chatty
 FETCHES = os.path.join(HERE, 'wide-fetches.pcap')  # a consumer of chatty: many partitions, all idle; a handshake was put in front
+JAVA = os.path.join(SAMPLES, NAMES[0])
+LINT = ['lint', '--no-config', '--fail-on', 'never']
 REPORT = ['report', '--brief', '--format', 'json']
 CASES = {name: (os.path.join(SAMPLES, name), REPORT, {}) for name in NAMES} | {
     'one-record-batches.pcap': (CHATTY, REPORT, {}),
     'one-record-batches.pcap, records': (CHATTY, ['records', '--format', 'ndjson'], {}),
     'wide-fetches.pcap': (FETCHES, REPORT, {}),
+    'java-4.3-headers-lz4.pcap, default report': (JAVA, ['report', '--no-config'], {}),
+    'one-record-batches.pcap, default report': (CHATTY, ['report', '--no-config'], {}),
+    'java-4.3-headers-lz4.pcap, lint': (JAVA, LINT, {}),
+    'one-record-batches.pcap, lint': (CHATTY, LINT, {}),
     # Were this no dearer, the tests that compare both ways would compare nothing.
     'one-record-batches.pcap, no short cuts': (CHATTY, REPORT, {'KPARSE_SHORT_CUTS': 'off'})}
 TIMES = 21

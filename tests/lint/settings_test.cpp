@@ -41,7 +41,7 @@ class ConfigFile : public testing::Test {
 };
 
 TEST_F(ConfigFile, AllItCanSay) {
-  if (rule_catalogue().empty() || !with_option()) GTEST_SKIP() << "no rules";
+  ASSERT_NE(with_option(), nullptr);
   const std::string id(any_rule().id), option = std::string(with_option()->id) + "." + std::string(with_option()->options[0].name);
   const ConfigError error = read("select = [\"" + id + "\", \"KP-*\"]\nignore = \"" + id + "\"\ncompacted = [\"states\"]\n" +
                                  "baseline = \"known.json\"\nfail-on = \"warning\"\n[set]\n\"" + option +
@@ -60,7 +60,7 @@ TEST_F(ConfigFile, AllItCanSay) {
 
 // An option's name without quotes is a table in a table for TOML.
 TEST_F(ConfigFile, OptionNamesNeedNoQuotes) {
-  if (!with_option()) GTEST_SKIP() << "no rules";
+  ASSERT_NE(with_option(), nullptr);
   const std::string option = std::string(with_option()->id) + "." + std::string(with_option()->options[0].name);
   ASSERT_EQ(read("[set]\n" + option + " = 1.5\n").message, "");
   EXPECT_EQ(config_.lint.set.at(option), 1.5);

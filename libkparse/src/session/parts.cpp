@@ -86,7 +86,6 @@ constexpr Named row_fields[] = {
     {"groups.topics.partitions.errorCode", Part::row_error},
     {"topics.topicId", Part::row_topic_id},
     {"topics.name", Part::row_topic},
-    {"topics.partitions", Part::row_partitions},
     {"topics.partitions.partitionIndex", Part::row_partition},
     {"topics.partitions.committedOffset", Part::row_offset},
     {"topics.partitions.committedLeaderEpoch", Part::row_leader_epoch},
@@ -149,14 +148,29 @@ std::string path_below(NodeId n, NodeId root) {
   return path;
 }
 
-void assign(NodeId root, std::span<const Named> named, std::vector<Part>& parts) {
+template <class Visit>
+void match_below(NodeId root, std::span<const Named> named, Visit& visit) {
   for (int n = root + 1; n <= root + field(root).below; ++n) {
     const std::string path = path_below(static_cast<NodeId>(n), root);
     for (const Named& f : named) {
       if (f.path != path) continue;
       // An array of structs of that name holds rows; an array of numbers is of them.
       if (f.part == Part::row_partitions && field(static_cast<NodeId>(n)).type == Type::structure) continue;
-      parts[n] = f.part;
+      visit(static_cast<NodeId>(n), f);
+    }
+  }
+}
+
+/// Calls `visit` with each field that a table names, and with the table's entry.
+template <class Visit>
+void for_each_match(Visit visit) {
+  for (const Messages& m : about) {
+    const Api* api = find_api(m.key);
+    if (!api || !api->request || !api->response) continue;
+    for (const Message* message : {api->request, api->response}) {
+      match_below(message->root, m.fields, visit);
+      for (const AltLayout& alt : alt_layouts())
+        if (alt.message == message->name) match_below(alt.root, m.fields, visit);
     }
   }
 }
@@ -165,16 +179,22 @@ void assign(NodeId root, std::span<const Named> named, std::vector<Part>& parts)
 
 std::vector<Part> make_parts() {
   std::vector<Part> parts(fields().size(), Part::none);
+  for_each_match([&parts](NodeId n, const Named& entry) { parts[n] = entry.part; });
+  return parts;
+}
+
+std::vector<std::string_view> unmatched_part_paths() {
+  std::vector<const Named*> seen;
+  for_each_match([&seen](NodeId, const Named& entry) { seen.push_back(&entry); });
+  std::vector<std::string_view> unmatched;
   for (const Messages& m : about) {
-    const Api* api = find_api(m.key);
-    if (!api || !api->request || !api->response) continue;
-    for (const Message* message : {api->request, api->response}) {
-      assign(message->root, m.fields, parts);
-      for (const AltLayout& alt : alt_layouts())
-        if (alt.message == message->name) assign(alt.root, m.fields, parts);
+    for (const Named& entry : m.fields) {
+      if (std::ranges::find(seen, &entry) != seen.end()) continue;
+      seen.push_back(&entry);
+      unmatched.push_back(entry.path);
     }
   }
-  return parts;
+  return unmatched;
 }
 
 void add_interest(const std::vector<Part>& parts, Interest& interest) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 #include <vector>
 
 #include "kparse/decode.h"
@@ -70,6 +71,8 @@ enum class Part : std::uint8_t {
 
 /// One for each row of the schema.
 [[nodiscard]] std::vector<Part> make_parts();
+/// The paths in the tables that match no field, for example after Kafka has renamed one. A test expects none.
+[[nodiscard]] std::vector<std::string_view> unmatched_part_paths();
 void add_interest(const std::vector<Part>&, Interest&);
 
 }  // namespace kparse

@@ -166,12 +166,28 @@ TEST(Storage, Version4OpensWhole) {
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-  if (Summary::format_version == 4) {
-    EXPECT_TRUE(same_text(content(saved(summary)), content(text)));
-  }
   const kparse::Finding& finding = summary.shards.at(0).findings.value().findings.at(0);
   EXPECT_EQ(finding.error_code, 34);
   EXPECT_EQ(finding.cause, "SaslHandshake v1");
+}
+
+// Version 8 is that of release 0.2.0. The file is the summary that `kparse report --details --schemas values/schemas
+// --save FILE values/orders.pcapng captures/librdkafka-share-group.pcap` wrote in the folder samples.
+TEST(Storage, Version8OpensWhole) {
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v8.json");
+  ASSERT_TRUE(text.starts_with(R"({"kparseSummary":8,"kparse":"0.2.0",)"));
+  const Summary summary = restored(text);
+  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
+  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
+  EXPECT_EQ(summary.traffic.value().seen.records_produced, 44);
+  EXPECT_EQ(summary.traffic->seen.records_fetched, 40);
+  EXPECT_NE(rendered(summary, {}).find("does not match Avro schema 1"), std::string::npos);
+}
+
+TEST(Storage, TheCurrentVersionHasAFixture) {
+  const std::string version = std::to_string(Summary::format_version);
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v" + version + ".json");
+  EXPECT_TRUE(text.starts_with(R"({"kparseSummary":)" + version + ","));
 }
 
 }  // namespace
