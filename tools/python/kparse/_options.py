@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 from typing import TypeAlias
 
 from ._results import UsageError
+from ._urls import public_name
 
 Path: TypeAlias = str | os.PathLike[str]
 Paths: TypeAlias = Path | Iterable[Path]
@@ -33,7 +34,9 @@ def path_list(paths: Paths) -> list[str]:
 def local(path: Path) -> str:
     name = os.fspath(path)
     if "://" in name and not os.path.exists(name):
-        raise UsageError(f"{name} is a URL; only the captures and exports of kparse.distributed may be URLs")
+        raise UsageError(
+            f"{public_name(name)} is a URL; only the captures and exports of kparse.distributed may be URLs"
+        )
     return name
 
 

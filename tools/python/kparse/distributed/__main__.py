@@ -6,11 +6,12 @@ import json
 import sys
 import warnings
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NoReturn
 
 from .._files import replaced
 from .._reports import Report
 from .._results import Error, InputError, UsageError
+from .._urls import redacted
 from ._jobs import Inputs, export, report
 
 # The options of the kparse command that make sense here.
@@ -24,6 +25,12 @@ _OWN_VALUES = {
     "export": "key value header partition offset bytes secrets slower-than",
 }
 _OWN_FLAGS = {"report": "brief details all lint no-lint no-config", "export": "recognise errors"}
+
+
+class _Parser(argparse.ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        """The message may quote a misplaced URL."""
+        super().error(redacted(message))
 
 
 def _add_command(commands: Any, name: str, summary: str) -> argparse.ArgumentParser:
@@ -62,7 +69,7 @@ def _add_command(commands: Any, name: str, summary: str) -> argparse.ArgumentPar
 
 
 def _parse(arguments: Sequence[str]) -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="kparse-distributed", description="Runs kparse on a Dask cluster.")
+    parser = _Parser(prog="kparse-distributed", description="Runs kparse on a Dask cluster.")
     commands = parser.add_subparsers(dest="command", required=True)
     reporting = _add_command(commands, "report", "Write one report on the captures of many hosts.")
     reporting.add_argument("--format", choices=("text", "json", "html"), default="text")

@@ -16,9 +16,10 @@ from .._options import Path, Paths, local, option_words, path_list
 from .._reports import Report
 from .._results import Status, UsageError, checked, exception, warn
 from .._tables import Table, import_pyarrow
+from .._urls import public_name, redacting_errors
 from . import _worker
 from ._cluster import Progress, Runner, connected
-from ._plan import Capture, Task, group_by_host, make_tasks
+from ._plan import Capture, Task, group_by_host, make_tasks, with_distinct_names
 from ._worker import Outcome, is_url
 
 Inputs: TypeAlias = Paths | Mapping[str, Paths]
@@ -92,7 +93,7 @@ class _Job:
         run, storage = self.runner.run, self.storage_options
         urls = [name for name in names if is_url(name)]
         listed = self.note(run("listing files", _worker.list_url, [(url, storage) for url in urls]))
-        remote = [(c, c.name in urls, storage) for outcome in listed for c in outcome.captures]
+        remote = [(c, c.location in urls, storage) for outcome in listed for c in outcome.captures]
         local = [(name, os.path.abspath(name)) for name in names if not is_url(name)]
         found = run("finding hosts", _worker.survey_path, local) + run("finding hosts", _worker.survey_url, remote)
         return list({c.location: c for outcome in self.note(found) for c in outcome.captures}.values())
@@ -106,6 +107,7 @@ class _Job:
             self.raise_unreadable(None)
         if not captures:
             raise UsageError("no capture was given")
+        captures = with_distinct_names(captures)
         groups = group_by_host(captures)
         if None in groups and any(capture.host for capture in captures):
             unknown = next(c.name for c in captures if c.has_tcp and c.host is None)
@@ -148,11 +150,12 @@ def _check_arguments(paths: Inputs, client: Any, workers: int | None, shards: in
     if client is not None and workers is not None:
         raise UsageError("workers is for a local cluster, and cannot be used with a client or scheduler")
     for host in paths if isinstance(paths, Mapping) else ():
+        shown = public_name(host)
         try:
-            for address in host.split(","):
+            for address in shown.split(","):
                 ipaddress.ip_address(address.strip())
         except ValueError:
-            raise UsageError(f"a host must be given by its IP addresses, not as {host!r}") from None
+            raise UsageError(f"a host must be given by its IP addresses, not as {shown!r}") from None
 
 
 def report(
@@ -228,30 +231,35 @@ def export(
     _check_arguments(paths, client, workers, shards)
     options = _checked_options(table, options)
     import_pyarrow()
-    shown = os.fspath(directory).rstrip("/") or "/"
-    url = shown if is_url(shown) else os.path.abspath(shown)
+    given = os.fspath(directory).rstrip("/") or "/"
+    shown = public_name(given)
+    url = given if is_url(given) else os.path.abspath(given)
     system, folder = _worker.file_system(url, storage_options or {})
-    earlier = _files_in(system, folder, r"part-\d{5,}\.parquet|_SUCCESS")
+    with redacting_errors(url):
+        earlier = _files_in(system, folder, r"part-\d{5,}\.parquet|_SUCCESS")
     if earlier and not overwrite:
         raise FileExistsError(f"{shown} has the files of an earlier export; use another directory, or overwrite them")
     with connected(client, workers) as cluster:
         job = _Job(Runner(cluster, progress), storage_options)
         job.plan(paths, shards)
         options, counts = job.with_topic_names(options)
-        system.makedirs(folder, exist_ok=True)
+        with redacting_errors(url):
+            system.makedirs(folder, exist_ok=True)
         files = [f"part-{index:05}.parquet" for index in range(len(job.tasks))]
         try:
             outcomes = job.note(job.run("writing", _worker.write_table, lambda _: (table, url, options)))
             has_rows = any(outcome.rows for outcome in outcomes)
             if earlier or not has_rows:
                 job.raise_unreadable(None)
-            for name in sorted(earlier):
-                system.rm_file(name)
-            for outcome, name in zip(outcomes, files, strict=True):
-                system.mv(outcome.file, posixpath.join(folder, name))
+            with redacting_errors(url):
+                for name in sorted(earlier):
+                    system.rm_file(name)
+                for outcome, name in zip(outcomes, files, strict=True):
+                    system.mv(outcome.file, posixpath.join(folder, name))
         finally:
-            for name in _files_in(system, folder, re.escape(_worker.TEMPORARY_PREFIX) + "[0-9a-f]{32}"):
-                system.rm_file(name)
+            with redacting_errors(url):
+                for name in _files_in(system, folder, re.escape(_worker.TEMPORARY_PREFIX) + "[0-9a-f]{32}"):
+                    system.rm_file(name)
     if not has_rows:
         job.warn(["the export has no rows", *(m for m in outcomes[0].warnings if " match" in m)])
     if counts:
@@ -259,5 +267,6 @@ def export(
         job.warn(caveat for caveat in counts["merged"]["caveats"] if "twice" in caveat)
     written = [f"{shown}/{name}" for name in files]
     job.raise_unreadable(written)
-    system.pipe_file(posixpath.join(folder, "_SUCCESS"), b"")
+    with redacting_errors(url):
+        system.pipe_file(posixpath.join(folder, "_SUCCESS"), b"")
     return written

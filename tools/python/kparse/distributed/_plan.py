@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: MIT
 """Which task reads which files."""
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 
 # Each shard reads all packets of its host, so more would mostly repeat that work.
 MAX_SHARDS = 32
@@ -12,8 +13,8 @@ MAX_SHARDS = 32
 class Capture:
     name: str
     """What the results call it."""
-    location: str
-    """An absolute path, or a URL."""
+    location: str = field(repr=False)
+    """An absolute path, or a URL. It may have credentials, so it must never be shown."""
     size: int = 0
     host: str | None = None
     has_tcp: bool = True
@@ -26,6 +27,17 @@ class Task:
     options: Mapping[str, object]
     size: int
     host_number: int
+
+
+def with_distinct_names(captures: Sequence[Capture]) -> list[Capture]:
+    """Appends #2, #3 and so on to the names of URLs that differ only in their queries or credentials."""
+    numbers: defaultdict[str, dict[str, int]] = defaultdict(dict)
+    named = []
+    for capture in captures:
+        locations = numbers[capture.name]
+        number = locations.setdefault(capture.location, len(locations) + 1)
+        named.append(capture if number == 1 else replace(capture, name=f"{capture.name}#{number}"))
+    return named
 
 
 def group_by_host(captures: Sequence[Capture]) -> dict[str | None, list[Capture]]:

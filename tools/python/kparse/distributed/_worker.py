@@ -2,6 +2,7 @@
 """What runs on the workers. Dask may run a task twice, even at the same time."""
 
 import json
+import logging
 import os
 import posixpath
 import shutil
@@ -16,6 +17,7 @@ from .. import _native
 from .._options import option_words, path_words
 from .._results import Status, exception, warnings_of
 from .._tables import Batches, Table, write_parquet
+from .._urls import public_name, redact_log_record, redacting_errors
 from ._plan import Capture, Task
 
 TEMPORARY_PREFIX = ".kparse-"
@@ -62,14 +64,19 @@ def file_system(url: str, storage_options: Mapping[str, Any]) -> tuple[Any, str]
 
     if not is_url(url):
         return fsspec.filesystem("file"), url
-    system, path = fsspec.core.url_to_fs(url, **storage_options)
+    if public_name(url) != url:
+        # These log whole URLs at the level DEBUG.
+        for logger in ("fsspec", "fsspec.http", "fsspec.cached"):
+            logging.getLogger(logger).addFilter(redact_log_record)
+    with redacting_errors(url):
+        system, path = fsspec.core.url_to_fs(url, **storage_options)
     return system, path
 
 
 def _download(url: str, folder: str, storage_options: Mapping[str, Any], limit: int | None = None) -> str:
     system, path = file_system(url, storage_options)
     copy = os.path.join(tempfile.mkdtemp(dir=folder), "capture")
-    with system.open(path, "rb") as source, open(copy, "wb") as target:
+    with redacting_errors(url), system.open(path, "rb") as source, open(copy, "wb") as target:
         if limit is None:
             shutil.copyfileobj(source, target, 8 << 20)
         else:
@@ -79,16 +86,18 @@ def _download(url: str, folder: str, storage_options: Mapping[str, Any], limit: 
 
 def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
     """The files that a URL names: itself, those in a directory, or those that match a pattern."""
-    system, path = file_system(url, storage_options)
+    shown = public_name(url)
     try:
-        if system.isfile(path):
-            return Outcome([Capture(url, url, system.size(path) or 0)])
-        if system.isdir(path):
-            found = {info["name"]: info for info in system.ls(path, detail=True)}
-        else:
-            found = system.glob(path, detail=True)
+        system, path = file_system(url, storage_options)
+        with redacting_errors(url):
+            if system.isfile(path):
+                return Outcome([Capture(shown, url, system.size(path) or 0)])
+            if system.isdir(path):
+                found = {info["name"]: info for info in system.ls(path, detail=True)}
+            else:
+                found = system.glob(path, detail=True)
     except OSError as error:
-        return Outcome(unreadable=[f"{url}: {error}"])
+        return Outcome(unreadable=[f"{shown}: {error}"])
     # A chained URL, such as zip://*.pcap::s3://bucket/day.zip, keeps its outer part.
     outer = "".join(url.partition("::")[1:])
     outcome = Outcome()
@@ -97,11 +106,11 @@ def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
         if posixpath.basename(name).startswith("."):
             continue
         if info["type"] == "directory":
-            outcome.warnings.append(f"left out: {location} is a directory")
+            outcome.warnings.append(f"left out: {public_name(location)} is a directory")
         else:
-            outcome.captures.append(Capture(location, location, info.get("size") or 0))
+            outcome.captures.append(Capture(public_name(location), location, info.get("size") or 0))
     if not outcome.captures:
-        outcome.unreadable.append(f"{url}: " + ("it has no files" if found else "No such file or directory"))
+        outcome.unreadable.append(f"{shown}: " + ("it has no files" if found else "No such file or directory"))
     return outcome
 
 
@@ -192,7 +201,7 @@ def write_table(
         outcome.file = posixpath.join(folder, TEMPORARY_PREFIX + uuid.uuid4().hex)
         rows = Table(table, outcome.names, {"threads": 1, **options, **task.options}, announce=False)
         batches = Batches(rows)
-        with system.open(outcome.file, "wb") as file:
+        with redacting_errors(url), system.open(outcome.file, "wb") as file:
             outcome.rows = write_parquet(file, batches.schema, (_for_export(b, task, outcome) for b in batches), {})
     outcome.warnings = [outcome.named(message) for message in rows.warnings]
     if batches.unreadable:
