@@ -28,6 +28,8 @@ def _local_cluster_class() -> Any:
 
     Its base class, SpecCluster, drops a worker that is absent 15 s after a crash, because its restart is slow or it has
     crashed again. A job without workers would wait forever. The setting for that delay affects the whole process.
+
+    The overridden method is private, so pyproject.toml limits Dask to a range whose ends have been tested.
     """
     dask = _import_dask()
 
