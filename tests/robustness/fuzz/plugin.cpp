@@ -56,7 +56,10 @@ void check_broken_record(Bytes input, DraftProfile profile, bool wrap) {
   }
   entry.insert(entry.end(), input.begin(), input.end());
   // A draft is recognised by its CRC.
-  if (entry.size() > 16 && entry[12] != 0) store_be(&entry[12], crc32(Bytes(entry).subspan(16)));
+  if (entry.size() > 16 && entry[12] != 0) {
+    const std::uint32_t crc = crc32(Bytes(entry).subspan(16));
+    for (int i = 0; i < 4; ++i) entry[15 - i] = static_cast<std::uint8_t>(crc >> 8 * i);
+  }
   const Copy copy(entry);
   DraftReader draft(profile);
   Scratch scratch;
