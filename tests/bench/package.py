@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
 """package.py CAPTURE HOST...: Arrow against ndjson, and one Dask worker against two.
 
-Run it through tests/bindings/python/environment.py. CAPTURE is an Ethernet pcap of a cluster on IPv4, and the hosts are its
-brokers. Each gets the packets that it would have captured, and a twin in a second cluster with other addresses.
+Run it through tests/bindings/python/environment.py. CAPTURE is an Ethernet pcap of a cluster on IPv4, and the hosts
+are its brokers. Each gets the packets that it would have captured, and a twin in a second cluster with other addresses.
 """
 
 import ipaddress

@@ -34,7 +34,7 @@ class Unit:
 
 
 # For what the build does not compile, such as programs that use the installed package.
-PUBLIC_FLAGS = ("-std=c++20", "-Wall", "-Wextra", f"-I{ROOT}/libkparse/include")
+PUBLIC_FLAGS = ("-std=c++20", "-Wall", "-Wextra", f"-I{ROOT}/libkparse/include", f'-DKPARSE_SOURCE_DIR="{ROOT}"')
 
 
 def clang_flags(command: str) -> tuple[str, ...]:
