@@ -4,6 +4,7 @@
 import base64
 import json
 import logging
+import pathlib
 import pickle
 import shutil
 import subprocess
@@ -16,6 +17,7 @@ import zipfile
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
+import fsspec
 import pyarrow.parquet
 
 import kparse
@@ -150,8 +152,11 @@ class Credentials(PythonCase):
     def test_export_to_a_url(self) -> None:
         (self.folder / "out").mkdir()
         url = f"ftp://user:{SECRET}@{self.ftp}/out"
-        files = kparse.distributed.export(JAVA, url, client=self.client)
-        self.assertEqual(files, [f"ftp://{self.ftp}/out/part-00000.parquet"])
+        (name,) = kparse.distributed.export(JAVA, url, client=self.client)
+        with fsspec.open(name) as file:  # Programs written for 0.2.0 rely on this.
+            self.assertEqual(file.read(4), b"PAR1")
+        (self.folder / "out2").mkdir()
+        self.assert_fails_cleanly(kparse.distributed.export, [JAVA, "missing.pcap"], url + "2", client=self.client)
         for refused in (url, f"http://{self.http}/new?sig={SECRET}"):
             self.assert_fails_cleanly(kparse.distributed.export, JAVA, refused, client=self.client)
 
@@ -182,6 +187,13 @@ class Credentials(PythonCase):
         self.assert_fails_cleanly(kparse.report, self.signed)
         self.assert_fails_cleanly(kparse.distributed.report, JAVA, self.client, keylog=self.signed)
         self.assert_fails_cleanly(kparse.distributed.report, {self.signed: JAVA}, self.client)
+        self.assert_fails_cleanly(kparse.distributed.report, JAVA, self.client, port=self.signed)
+        self.assert_fails_cleanly(kparse.distributed.export, JAVA, self.folder, self.signed, self.client)
+
+    def test_urls_as_path_objects(self) -> None:
+        for url in (self.signed, f"zip://*::ftp://user:{SECRET}@{self.ftp}/day.zip"):
+            self.assert_fails_cleanly(kparse.distributed.report, pathlib.Path(url), self.client)
+            self.assert_fails_cleanly(kparse.distributed.export, JAVA, pathlib.Path(url), client=self.client)
 
     def test_debug_log_of_fsspec(self) -> None:
         with self.assertLogs("fsspec", logging.DEBUG) as logs:

@@ -2,6 +2,7 @@
 """Python's arguments as the words of a command line."""
 
 import os
+import re
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime, timedelta
 from typing import TypeAlias
@@ -25,10 +26,20 @@ def _encoded(word: Path) -> bytes:
     return encoded
 
 
+def path_text(path: Path) -> str:
+    """Refuses a URL with credentials whose "//" pathlib has shortened, since messages would show it as a file name."""
+    name = os.fspath(path)
+    if isinstance(name, str) and "://" not in name and re.match(r"[\w+:]+:/", name):
+        url = name.replace(":/", "://")
+        if public_name(url) != url and not os.path.exists(name):
+            raise UsageError(f"{public_name(url)}: a URL needs both slashes; pass it as a string, not a pathlib.Path")
+    return name
+
+
 def path_list(paths: Paths) -> list[str]:
     if isinstance(paths, bytes | bytearray | memoryview) or hasattr(paths, "read"):
         raise TypeError("expected the path of a file, not its content or an open file")
-    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
+    return [path_text(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
 
 
 def local(path: Path) -> str:

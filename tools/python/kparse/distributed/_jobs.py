@@ -12,11 +12,11 @@ from datetime import datetime
 from typing import Any, Literal, TypeAlias
 
 from .. import _native
-from .._options import Path, Paths, local, option_words, path_list
+from .._options import Path, Paths, local, option_words, path_list, path_text
 from .._reports import Report
 from .._results import Status, UsageError, checked, exception, warn
 from .._tables import Table, import_pyarrow
-from .._urls import public_name, redacting_errors
+from .._urls import public_name, redacted, redacting_errors
 from . import _worker
 from ._cluster import Progress, Runner, connected
 from ._plan import Capture, Task, group_by_host, make_tasks, with_distinct_names
@@ -50,7 +50,12 @@ def _checked_options(table: str, options: Mapping[str, object]) -> dict[str, obj
         value: Any = given.get(name)
         if value and value is not True:
             given[name] = [os.path.abspath(local(path)) for path in path_list(value)]
-    Table(table, "unread", given)
+    try:
+        Table(table, "unread", given)
+    except UsageError as error:
+        # An option whose value was forgotten takes the capture's URL, and the message quotes it.
+        error.args = (redacted(str(error)),)
+        raise
     return given
 
 
@@ -220,18 +225,19 @@ def export(
     Topic ids have their names from the first row on, as with ``names="all"``, so the captures are read twice.
 
     Args:
-        directory: A path or an fsspec URL that the workers can write to. It is created if necessary.
+        directory: A path or an fsspec URL that the workers can write to. It is created if necessary. The returned
+            names begin with it, including any credentials, so that they can be opened.
         table: "records" or "frames". The options are those of that command.
         overwrite: Replaces an earlier export in the directory if this one succeeds. Without it, that is an error.
 
     The other arguments are those of report().
     """
     if table not in ("records", "frames"):
-        raise UsageError(f"the table must be records or frames, not {table!r}")
+        raise UsageError(redacted(f"the table must be records or frames, not {table!r}"))
     _check_arguments(paths, client, workers, shards)
     options = _checked_options(table, options)
     import_pyarrow()
-    given = os.fspath(directory).rstrip("/") or "/"
+    given = path_text(directory).rstrip("/") or "/"
     shown = public_name(given)
     url = given if is_url(given) else os.path.abspath(given)
     system, folder = _worker.file_system(url, storage_options or {})
@@ -265,8 +271,7 @@ def export(
     if counts:
         job.warn(f"not seen: {entry['message']}" for entry in counts["seen"]["notSeen"] if entry["what"] == "otherHost")
         job.warn(caveat for caveat in counts["merged"]["caveats"] if "twice" in caveat)
-    written = [f"{shown}/{name}" for name in files]
-    job.raise_unreadable(written)
+    job.raise_unreadable([f"{shown}/{name}" for name in files])
     with redacting_errors(url):
         system.pipe_file(posixpath.join(folder, "_SUCCESS"), b"")
-    return written
+    return [f"{given}/{name}" for name in files]
