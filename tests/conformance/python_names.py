@@ -7,7 +7,11 @@ so nothing has to be built or downloaded. With a capture: the table columns and 
 """
 
 import inspect
+import io
+import os
+import re
 import sys
+from contextlib import redirect_stdout, suppress
 from pathlib import Path
 from unittest.mock import MagicMock
 
@@ -35,6 +39,21 @@ def show_names():
 
     for name in kparse.__all__:
         show(name, getattr(kparse, name))
+    show_distributed()
+
+
+def show_distributed():
+    from kparse import distributed
+    from kparse.distributed.__main__ import main
+
+    for name in distributed.__all__:
+        show(f"distributed.{name}", getattr(distributed, name))
+    os.environ["COLUMNS"] = "1000"  # argparse would wrap lines at an option's hyphen
+    for command in ("report", "export"):
+        with redirect_stdout(io.StringIO()) as text, suppress(SystemExit):
+            main([command, "--help"])
+        for option in sorted(set(re.findall(r"(?<= )--?[a-z][a-z-]*", text.getvalue()))):
+            print(f"kparse-distributed {command} {option}")
 
 
 def show_results(capture):
