@@ -8,8 +8,12 @@ for capture; do captures+=("$(realpath "$capture")"); done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/packages.sh
 
-install_packages $build_packages
-cmake --preset release -DKPARSE_TESTS=OFF >/dev/null
+# With ccache and -Werror, the compiler's commands are those of tests/run.sh, which then reuses this build.
+# Other compilers may have other warnings, and these must not stop the demo.
+install_packages $build_packages ccache
+strict=OFF
+if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *'(Debian 12.2.'* ]]; then strict=ON; fi
+cmake --preset release -DKPARSE_TESTS=OFF -DKPARSE_WERROR=$strict >/dev/null
 cmake --build --preset release --target kparse_command
 kparse=build/release/bin/kparse
 
