@@ -179,7 +179,8 @@ def stored(kparse, folder):
 def installation(build):
     """A temporary folder, which lasts until the program ends."""
     prefix = tempfile.TemporaryDirectory()
-    output_of("cmake", "--install", build, "--prefix", prefix.name, "--component", "development")
+    for component in ("development", "c_library"):
+        output_of("cmake", "--install", build, "--prefix", prefix.name, "--component", component)
     return prefix
 
 

@@ -47,8 +47,8 @@ browser = Browser(run.folder / "profile")
 check_loaded("wide", sample, 1300)
 light = browser.evaluate(BACKGROUND)
 by_requests = [g["group"] for g in sorted(report["groups"], key=lambda g: g["requests"])]
-run.equal("sorted by a number", browser.evaluate(SORT % ("Group", "calls")), by_requests[::-1])
-run.equal("and the other way", browser.evaluate(SORT % ("Group", "calls")), by_requests)
+run.equal("sorted by a number", browser.evaluate(SORT % ("Group", "requests")), by_requests[::-1])
+run.equal("and the other way", browser.evaluate(SORT % ("Group", "requests")), by_requests)
 run.equal("sorted by name", browser.evaluate(SORT % ("Group", "Group")), sorted(by_requests))
 produced = [t for t in report["topicTraffic"] if t["recordsProduced"]]
 by_p99 = [t["topic"] for t in sorted(produced, key=lambda t: -t["produceLatencyMs"]["p99"])]
