@@ -4,6 +4,9 @@ if(NOT KPARSE_SANITIZE_THREADS)
   return()
 endif()
 
+# ThreadSanitizer ignores the fences in Asio. That can add a false report, but cannot hide a race.
+target_compile_options(kparse_tool_proxy PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
+
 add_custom_target(threaded_tests)
 add_dependencies(threaded_tests kparse_command)
 kparse_script_test(threads_commands commands.py)
