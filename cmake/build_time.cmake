@@ -41,7 +41,7 @@ function(kparse_precompile owner folder pattern)
   endforeach()
 endfunction()
 
-kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|session|lint")
+kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|session|model|lint")
 kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <absl/container/flat_hash_map.h> <fmt/format.h>
   <kparse/events.h>)
 if(KPARSE_TOOLS)

@@ -5,7 +5,6 @@
 #include <map>
 #include <random>
 
-#include "lint/conversations.h"
 #include "lint/finding_table.h"
 #include "lint/flat_table.h"
 
@@ -13,15 +12,13 @@ namespace kparse::lint {
 namespace {
 
 struct EmptyDesk final : Desk {
+  using Desk::Desk;
   bool found(const RuleInfo&, int, const Place&) override { return false; }
   void say(Text&&) override {}
   bool said_here(std::string_view) const override { return false; }
-  const Conn* conn(std::uint64_t) const noexcept override { return nullptr; }
-  const Cluster& cluster() const noexcept override { return known; }
   const LintOptions& options() const noexcept override { return chosen; }
   std::string name_of(const TopicRef&) const override { return {}; }
   bool compacted(std::string_view) const override { return false; }
-  Cluster known;
   LintOptions chosen;
 };
 
@@ -29,7 +26,9 @@ TEST(LintTables, AFlatTableLosesNothingWhereKeysFallTogether) {
   struct Poor {
     std::size_t operator()(std::size_t k) const noexcept { return k % 13; }
   };
-  EmptyDesk desk;
+  const Cluster cluster;
+  model::Model model(cluster);
+  EmptyDesk desk(model);
   Room room(desk, "things", 60);
   FlatTable<std::size_t, int, Poor> table;
   std::map<std::size_t, int> plain;
@@ -51,7 +50,9 @@ TEST(LintTables, AFlatTableLosesNothingWhereKeysFallTogether) {
 TEST(LintTables, FindingsThatDifferInOneThingStayApart) {
   const ConversationInfo infos[] = {
       {.number = 0, .client = "a:1"}, {.number = 4096, .client = "b:1"}, {.number = 1, .client = "a:2"}};
-  Conversations conversations;
+  const Cluster cluster;
+  model::Model model(cluster);
+  const auto& traffic = model.part<model::Connections>();
   FindingTable table(10'000);
   std::map<std::string, std::uint64_t> plain;
   std::mt19937 random(1);
@@ -62,13 +63,12 @@ TEST(LintTables, FindingsThatDifferInOneThingStayApart) {
                       cause = digit(2);
     const int rule = static_cast<int>(random() % 3);
     const bool any = random() % 4 == 0;
-    Held& h = conversations.of(info);
-    conversations.request(h, {.client_id = id, .client_id_null = false});
+    model.events().begin_request(info, {.client_id = id, .client_id_null = false});
     table.add(*rule_catalogue()[rule], rule, {.topic = topic, .group = group, .cause = cause, .any_client = any},
-              &h.conn, {}, {});
+              traffic.connection, {}, {});
     ASSERT_EQ(table.last()->count,
               ++plain[topic + group + cause + std::to_string(rule) + (any ? "" : id + info.client[0])]);
-    if (random() % 50 == 0) conversations.drop(info.number);
+    if (random() % 50 == 0) model.events().on_close(info, {});
   }
 }
 

@@ -26,11 +26,11 @@ struct BatchTally : RecordSink {
   }
 };
 
-Traffic traffic_of(const Exchanges& exchanges) noexcept {
-  switch (exchanges.role == timeline::Role::setup ? exchanges.link->role : exchanges.role) {
-    case timeline::Role::replication:
+Traffic traffic_of(const model::Connections& exchanges) noexcept {
+  switch (exchanges.purpose == Purpose::setup ? exchanges.connection->purpose : exchanges.purpose) {
+    case Purpose::replication:
       return Traffic::replication;
-    case timeline::Role::controller:
+    case Purpose::controller:
       return Traffic::controller;
     default:
       return Traffic::application;
@@ -44,9 +44,8 @@ void count_failure(Counts& counts, std::int16_t code) noexcept {
 
 }  // namespace
 
-Counter::Connection& Counter::connection(const ConversationInfo& c) {
-  if (connections_.find(c) == nullptr) ++open_;
-  return connections_[c];
+void Counter::count_connection() {
+  if (!std::exchange(counted_[*traffic_.connection], true)) ++open_;
 }
 
 Counts& Counter::topic(const TopicRef& topic) {
@@ -55,57 +54,56 @@ Counts& Counter::topic(const TopicRef& topic) {
   return message_.topics[{.name = std::string(topic.name)}];
 }
 
-void Counter::recall_groups(const ConversationInfo& c, std::uint64_t serial) {
-  Connection* const known = connections_.find(c);
-  if (known == nullptr) return;
-  known->groups.each(serial, [this](const std::string& group) { message_.groups.try_emplace({.name = group}); });
-  known->groups.erase(serial);
+void Counter::recall_groups() {
+  if (const auto* const groups = traffic_.exchange != nullptr ? groups_.find(*traffic_.exchange) : nullptr)
+    for (const std::string& group : *groups) message_.groups.try_emplace({.name = group});
 }
 
 void Counter::add_message(const ConversationInfo& c, std::optional<std::int64_t> latency_ns) {
-  const Traffic traffic = traffic_of(*exchanges_);
+  const Traffic traffic = traffic_of(traffic_);
   const auto add = [&](By by, RowKey key, const Counts& counts) {
     key.traffic = traffic;
     window_.add(by, key, counts, latency_ns);
   };
   window_.add_total(traffic, message_.counts, latency_ns);
-  add(By::client, {.name = std::string(context_->client_id())}, message_.counts);
+  add(By::client, {.name = traffic_.connection->client_id}, message_.counts);
   add(By::broker, {.name = std::string(c.server)}, message_.counts);
   for (const auto& [key, counts] : message_.topics) add(By::topic, key, counts);
   for (const auto& [key, counts] : message_.groups) add(By::group, key, counts);
 }
 
-void Counter::begin_request(const ConversationInfo& c, const Request& /*request*/) {
-  connection(c);
+void Counter::begin_request(const ConversationInfo& /*c*/, const Request& /*request*/) {
+  count_connection();
   message_ = {.is_request = true, .counts = {.requests = 1}};
 }
 
 void Counter::end_request(const ConversationInfo& c, const Request& request, const Error& error) {
   if (error || !request.known) ++unreadable_messages_;
   if (request.answer_expected)
-    for (const auto& [key, counts] : message_.groups) connection(c).groups.add(request.serial, key.name);
+    for (const auto& [key, counts] : message_.groups) groups_[*traffic_.exchange].push_back(key.name);
   add_message(c, std::nullopt);
 }
 
-void Counter::begin_response(const ConversationInfo& c, const Response& response) {
-  connection(c);
+void Counter::begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) {
+  count_connection();
   message_ = {};
-  if (response.matched) recall_groups(c, response.serial);
+  recall_groups();
 }
 
 void Counter::end_response(const ConversationInfo& c, const Response& response, const Error& error) {
   // Without any request from this connection, a follower's fetch would pass for a consumer's.
-  if (!response.matched || (exchanges_->exchange == nullptr && !exchanges_->link->role_known)) {
+  if (!response.matched || (traffic_.exchange == nullptr && !traffic_.connection->purpose_known)) {
     ++unmatched_responses_;
     return;
   }
   if (error || !response.known) ++unreadable_messages_;
-  // If a fetch could not be decoded, its wait is only known from Exchanges.
-  const Exchange* const request = exchanges_->exchange;
+  // If a fetch could not be decoded, its wait is only known from its Exchange.
+  std::int32_t max_wait_ms = traffic_.outcome.max_wait_ms;
+  const model::Exchange* const request = traffic_.exchange;
   const bool fetch = response.api_key == api_key::fetch || response.api_key == api_key::share_fetch;
-  if (fetch && message_.max_wait_ms < 0 && request != nullptr)
-    message_.max_wait_ms = static_cast<std::int32_t>(request->wait_ns / 1'000'000);
-  const bool timed = shows_broker_speed(response, message_.max_wait_ms);
+  if (fetch && max_wait_ms < 0 && request != nullptr)
+    max_wait_ms = static_cast<std::int32_t>(request->wait_ns / 1'000'000);
+  const bool timed = shows_broker_speed(response, max_wait_ms);
   add_message(c, timed ? std::optional(response.latency_ns) : std::nullopt);
 }
 
@@ -133,10 +131,6 @@ void Counter::on_error(const ErrorSeen& error) {
     if (error.group.empty() || key.name == error.group) count_failure(counts, error.code);
 }
 
-void Counter::on_long_poll(std::int32_t max_wait_ms, bool /*data_came*/) {
-  message_.max_wait_ms = std::max(max_wait_ms, 0);
-}
-
 void Counter::on_group(const GroupSeen& group) {
   if (message_.is_request) message_.groups[{.name = std::string(group.group)}].requests = 1;
 }
@@ -149,14 +143,18 @@ void Counter::on_offset_commit(const OffsetCommit& commit) {
   message_.groups[{.name = std::string(commit.group)}].commits = 1;
 }
 
-void Counter::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
+void Counter::on_unanswered(const ConversationInfo& c, std::uint64_t /*serial*/) {
+  const model::Exchange* const request = traffic_.exchange;
+  if (request == nullptr) return;
   message_ = {};
-  recall_groups(c, serial);
-  if (waited_in_vain(*exchanges_)) add_message(c, exchanges_->now.time_ns - exchanges_->exchange->sent_ns);
+  recall_groups();
+  if (waited_in_vain(
+          {traffic_.origin(), *request, traffic_.overdue_ns(), traffic_.is_sure(*traffic_.connection, *request)}))
+    add_message(c, traffic_.now.time_ns - request->sent_ns);
 }
 
-void Counter::on_close(const ConversationInfo& c, Stamp /*at*/) {
-  if (connections_.take(c) != nullptr) --open_;
+void Counter::on_close(const ConversationInfo& /*c*/, Stamp /*at*/) {
+  if (counted_.find(*traffic_.connection) != nullptr) --open_;
 }
 
 }  // namespace kparse::top

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "analysis/common/exchanges.h"
+#include "analysis/common/model.h"
 #include "kparse/compress.h"
 #include "kparse/events.h"
 #include "top/members.h"
@@ -15,16 +15,16 @@
 
 namespace kparse::top {
 
-/// It must get each event after `context` and `exchanges`.
+/// It must get each event after the model.
 class Counter final : public Observer {
  public:
-  Counter(Window& window, const RecordOptions& records) : window_(window), record_options_(records) {}
+  Counter(Model& model, Window& window, const RecordOptions& records)
+      : window_(window),
+        record_options_(records),
+        traffic_(model.part<model::Connections>()),
+        counted_(model),
+        groups_(model) {}
 
-  /// Before the first event, and again whenever these are replaced.
-  void attach(const FrameContext& context, const Exchanges& exchanges) noexcept {
-    context_ = &context;
-    exchanges_ = &exchanges;
-  }
   [[nodiscard]] Members& members() noexcept { return members_; }
   /// Open connections that have had a message.
   [[nodiscard]] std::uint64_t connections() const noexcept { return open_; }
@@ -40,7 +40,6 @@ class Counter final : public Observer {
   void on_records(const RecordsSeen& records) override;
   void on_produce_answered(const ProduceAnswered& answer) override;
   void on_error(const ErrorSeen& error) override;
-  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
   void on_group(const GroupSeen& group) override;
   void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override;
   void on_offset_commit(const OffsetCommit& commit) override;
@@ -51,27 +50,23 @@ class Counter final : public Observer {
   /// The message that is being read. Its Traffic is known only at its end, so the keys do not have it yet.
   struct Message {
     bool is_request = false;
-    std::int32_t max_wait_ms = -1;
     Counts counts = {};
     std::map<RowKey, Counts> topics = {}, groups = {};
   };
-  struct Connection {
-    RequestMap<std::string, 4096> groups;  ///< Of the pending requests, because few responses name their group.
-  };
 
-  Connection& connection(const ConversationInfo& c);
+  void count_connection();
   Counts& topic(const TopicRef& topic);
-  void recall_groups(const ConversationInfo& c, std::uint64_t serial);
+  void recall_groups();
   void add_message(const ConversationInfo& c, std::optional<std::int64_t> latency_ns);
 
   Window& window_;
   RecordOptions record_options_;
   Scratch scratch_;
-  const FrameContext* context_ = nullptr;
-  const Exchanges* exchanges_ = nullptr;
+  const model::Connections& traffic_;
   Message message_;
   Members members_;
-  ConnectionMap<Connection> connections_;
+  model::PerConnection<bool> counted_;
+  model::PerRequest<std::vector<std::string>> groups_;  ///< Few responses name their group.
   std::uint64_t open_ = 0, unreadable_batches_ = 0, unreadable_messages_ = 0, unmatched_responses_ = 0;
 };
 

@@ -42,33 +42,29 @@ class WithoutRecords final : public ForwardingObserver {
   void on_records(const RecordsSeen& /*records*/) override {}
 };
 
-/// The analyzers whose tables never drop an entry.
 struct Monitor::Detectors {
-  Detectors(const Cluster& cluster, bool short_cuts, AnalyzerSet& observers)
-      : context(cluster), report({}, report::no_register(), short_cuts) {
-    observers.add(context);
-    observers.add(exchanges);
-    observers.add(to_report);
-    observers.add(partitions);
-    incidents = std::make_unique<incidents::IncidentAnalyzer>(exchanges, observers, false);
+  Detectors(Model& model, bool short_cuts)
+      : cluster(model.cluster()),
+        report({}, report::no_register(), short_cuts),
+        partitions(model, history),
+        incidents(model, false) {
+    model.events().add(to_report);
   }
 
   void snapshot(Summary& summary) const {
-    context.cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+    cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
     summary.shards.emplace_back();
     report.snapshot(summary);
     partitions.add_results(summary.timeline.emplace());
-    incidents->snapshot(summary);
+    incidents.snapshot(summary);
   }
 
-  FrameContext context;
-  Exchanges exchanges{context};
-  ExchangesCloser closer{exchanges};
+  const Cluster& cluster;
   report::ReportObserver report;
   WithoutRecords to_report{report};
   timeline::Timeline history;
-  timeline::PartitionTracker partitions{exchanges, history};
-  std::unique_ptr<incidents::IncidentAnalyzer> incidents;
+  timeline::PartitionTracker partitions;
+  incidents::IncidentAnalyzer incidents;
 };
 
 Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>& files, const PacketSource* source,
@@ -76,32 +72,19 @@ Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>&
     : as_given_(reading),
       without_selection_(reading),
       options_(options),
-      cluster_(cluster),
+      model_(cluster),
       window_(options.intervals, options.interval_ns),
-      counter_(window_, options.records),
+      counter_(model_, window_, options.records),
       selection_(reading, cluster, counter_) {
   without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
-  start_detectors();
-  events_.emplace(without_selection_, files, cluster, observers_, EventOptions{.as_given = &reading, .source = source});
+  detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts);
+  model_.events().add(clock_, model::Stage::caller);
+  model_.events().add(selection_);
+  events_.emplace(without_selection_, files, cluster, model_.events(),
+                  EventOptions{.as_given = &reading, .source = source});
 }
 
 Monitor::~Monitor() = default;
-
-void Monitor::start_detectors() {
-  AnalyzerSet observers;
-  observers.add(clock_);
-  auto fresh = std::make_unique<Detectors>(cluster_, as_given_.short_cuts, observers);
-  if (detectors_) {
-    detectors_->context.each_open([&](const ConversationInfo& c) {
-      if (detectors_->exchanges.find(c) != nullptr) observers.on_conversation(c);
-    });
-  }
-  observers.add(selection_);
-  observers.add(fresh->closer);
-  counter_.attach(fresh->context, fresh->exchanges);
-  observers_ = std::move(observers);
-  detectors_ = std::move(fresh);
-}
 
 void Monitor::advance(std::int64_t time_ns) {
   if (time_ns >= last_packet_ns_) events_->advance(time_ns);
@@ -112,8 +95,7 @@ void Monitor::drain() { advance(std::min(last_packet_ns_ + 2 * capture::Waits::l
 void Monitor::refresh() {
   run_ = events_->snapshot();
   if (!std::exchange(renewal_is_due_, false)) return;
-  detectors_since_ns_ = detectors_->exchanges.now.time_ns;
-  start_detectors();
+  detectors_since_ns_ = model_.part<model::Connections>().now.time_ns;
   ++renewals_;
 }
 
@@ -129,8 +111,7 @@ std::vector<NotSeen> Monitor::not_counted() const {
 }
 
 Sample Monitor::sample(std::int64_t time_ns) {
-  Exchanges& exchanges = detectors_->exchanges;
-  exchanges.advance({.time_ns = time_ns, .packet = exchanges.now.packet, .file = exchanges.now.file});
+  model_.part<model::Connections>().tick(time_ns);
   Sample sample;
   sample.time_ns = time_ns;
   sample.connections = counter_.connections();

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/common/analyzer_set.h"
+#include "analysis/common/model.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/packet_source.h"
 #include "pipeline/event_source.h"
@@ -77,13 +77,12 @@ class Monitor {
     Monitor& monitor_;
   };
 
-  void start_detectors();
   [[nodiscard]] std::vector<NotSeen> not_counted() const;
 
   const PipelineOptions& as_given_;
   PipelineOptions without_selection_;
   const Options options_;
-  Cluster& cluster_;
+  Model model_;
   Window window_;
   Counter counter_;
   Filter selection_;
@@ -94,7 +93,6 @@ class Monitor {
   bool renewal_is_due_ = false;
   RunStats run_;
   EventClock clock_{*this};
-  AnalyzerSet observers_;
   std::optional<EventSource> events_;
 };
 

@@ -185,43 +185,8 @@ class Linter final : public Observer {
   [[nodiscard]] bool opens_records() const noexcept;
 
   Wants wants() const noexcept override;
-  void on_conversation(const ConversationInfo&) override;
-  void begin_request(const ConversationInfo&, const Request&) override;
-  void end_request(const ConversationInfo&, const Request&, const Error&) override;
-  void begin_response(const ConversationInfo&, const Response&) override;
-  void end_response(const ConversationInfo&, const Response&, const Error&) override;
-  void on_error(const ErrorSeen&) override;
-  void on_acks(std::int16_t) override;
-  void on_transactional_id(std::string_view) override;
-  void on_records(const RecordsSeen&) override;
-  void on_produce_answered(const ProduceAnswered&) override;
-  void on_partition(const PartitionSeen&) override;
-  void on_topic_id(const TopicIdSeen&) override;
-  void on_broker(const BrokerSeen&) override;
-  void on_principal(const PrincipalSeen&) override;
-  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
-  void on_throttle(std::int32_t ms) override;
-  void on_routine_body(std::span<const PartitionData>) override;
-  void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
-  void on_sasl(const ConversationInfo&, const SaslToken&) override;
-  void on_gap(const ConversationInfo&, const Gap&) override;
-  void on_resync(const ConversationInfo&, Side, std::uint64_t skipped) override;
-  void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
-  void on_not_a_frame(const ConversationInfo&, const NotAFrame&) override;
-  void on_close(const ConversationInfo&, Stamp) override;
-  void on_failure(const ConversationInfo&, const Error&) override;
-  void on_group_call(const GroupCall&) override;
-  void on_group_answer(const GroupCall&, const GroupAnswer&) override;
-  void on_offset_commit(const OffsetCommit&) override;
-  void on_fetch_asked(const FetchAsked&) override;
-  void on_fetch_answered(const FetchAnswered&) override;
-  void on_partition_fetched(const PartitionFetched&) override;
-  void on_txn_answer(const TxnCall&, const TxnAnswer&) override;
-  void on_batch(const BatchSeen&) override;
-  void on_leader(const LeaderTold&) override;
-  void on_coordinator(const CoordinatorTold&) override;
-  void on_versions(const VersionsTold&) override;
-  void on_segment(const ConversationInfo&, const SegmentSeen&) override;
+#define KPARSE_EVENT(name, parameters, arguments) void name parameters override;
+#include "kparse/events.def"
   void prefetch(const ConversationInfo&, int step) const noexcept override;
 
  private:

@@ -14,7 +14,7 @@ inline constexpr RuleOption big_request_options[] = {
     {"socket-request-max", 104857600, "bytes", "the broker's socket.request.max.bytes"}};
 
 struct BigRequest {
-  Asked asked;
+  model::SentRequest asked;
   bool refused = false;   ///< the server ended the connection without an answer
 };
 
@@ -29,7 +29,7 @@ class BigRequestRule : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     if (r.frame.size <= option(0)) return;
     attend(c, Next::response);
-    std::vector<Asked>& open = open_[c];
+    std::vector<model::SentRequest>& open = open_[c];
     if (!room_.beside(open.size())) return;
     const bool broken_off = r.frame.error.code == Code::cut && !c.lost[static_cast<std::size_t>(Side::client)];
     open.push_back({.serial = r.serial,
@@ -51,7 +51,7 @@ class BigRequestRule : public Rule {
     if (size <= option(0) || !api || !api->request->versions.has(version) || id_size <= 0 || id_size > 255) return;
     const std::string_view id = text(n.bytes).substr(14, id_size);
     if (id.empty() || !std::ranges::all_of(id, [](char x) { return x >= ' ' && x <= '~'; })) return;
-    if (std::vector<Asked>& open = open_[c]; room_.beside(open.size())) {
+    if (std::vector<model::SentRequest>& open = open_[c]; room_.beside(open.size())) {
       open.push_back({.serial = UINT64_MAX,
                       .api = api,
                       .api_key = api->key,
@@ -63,26 +63,25 @@ class BigRequestRule : public Rule {
   }
   void begin_response(const Conn& c, const Response& r) override {
     if (!r.matched) return;
-    std::vector<Asked>* const open = open_.find(c);
+    std::vector<model::SentRequest>* const open = open_.find(c);
     if (!open || open->empty()) return;
     attend(c, Next::response);
-    std::erase_if(*open, [&](const Asked& a) {
+    std::erase_if(*open, [&](const model::SentRequest& a) {
       if (a.serial != r.serial) return false;
       judge(c, {a, false});
       return true;
     });
   }
   void on_close(const Conn& c, const Stamp&) override {
-    if (const std::vector<Asked>* const open = open_.find(c)) {
+    if (const std::vector<model::SentRequest>* const open = open_.find(c)) {
       const bool refused = ended_first(c, Side::server) && !c.lost[static_cast<std::size_t>(Side::server)];
-      for (const Asked& a : *open) judge(c, {a, refused && a.answer_expected});
+      for (const model::SentRequest& a : *open) judge(c, {a, refused && a.answer_expected});
     }
-    open_.erase(c);
   }
 
  private:
   Room room_{*this, "a connection's large requests without a response", 64};
-  ConnectionMap<std::vector<Asked>> open_;
+  PerConnection<std::vector<model::SentRequest>> open_{model()};
 };
 
 }  // namespace kparse::lint

@@ -12,8 +12,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-
-#include "lint/delivery.h"
+#include "lint/connection.h"
 
 namespace kparse::lint {
 

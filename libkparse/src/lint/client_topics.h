@@ -22,7 +22,7 @@ namespace kparse::lint {
 /// costs a few compares.
 class ClientTopics {
  public:
-  explicit ClientTopics(Desk& d) : room_for_topics_(d, "topics"), room_for_pairs_(d, "client and topic pairs") {}
+  ClientTopics(Desk& d, model::Model& m) : spots_(m), room_for_topics_(d, "topics"), room_for_pairs_(d, "client and topic pairs") {}
 
   struct Topic {
     std::string name;  ///< "" when only its id is known
@@ -36,15 +36,17 @@ class ClientTopics {
   };
 
   Spot at(const Conn& c, const TopicRef& t, const Stamp& now) {
+    if (!c.from) return look_up(c, t, now);
+    auto& spots = spots_[*c.from];
     Recent& topic = recent_[t.name.empty() ? cache_place(t, recent_bits) : cache_place(t.name, recent_bits)];
     if (topic.number != Spot::none && (t.name.empty() ? same_topic(topic.ref, t) : same_name(topic.ref.name, t.name))) {
-      const Spot s = c.spots[topic.number % c.spots.size()];
+      const Spot s = spots[topic.number % spots.size()];
       if (s.topic == topic.number) return s;
     }
     const Spot s = look_up(c, t, now);
     if (s.topic == Spot::none) return s;
     topic = {topics_[s.topic].ref(), s.topic};
-    return c.spots[s.topic % c.spots.size()] = s;
+    return spots[s.topic % spots.size()] = s;
   }
   [[nodiscard]] const Topic& topic(std::uint32_t n) const noexcept { return topics_[n]; }
   [[nodiscard]] const Pair& pair(std::uint32_t n) const noexcept { return pairs_[n]; }
@@ -94,6 +96,7 @@ class ClientTopics {
     return s;
   }
 
+  model::Slot<model::Client, std::array<Spot, 8>> spots_;
   std::deque<Topic> topics_;
   std::deque<Pair> pairs_;
   std::unordered_map<std::string, std::uint32_t> by_topic_, by_pair_;

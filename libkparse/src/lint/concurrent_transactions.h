@@ -22,7 +22,6 @@ class ConcurrentTransactionsRule : public Rule {
   void on_txn_answer(const TxnCall& asked, const TxnAnswer& a) override {
     if (matters(a.error)) record(text_hash(asked.transactional_id), a.error);
   }
-  void on_close(const Conn& c, const Stamp&) override { since_.erase(c); }
 
  protected:
   /// Whether this error code of the current response is a CONCURRENT_TRANSACTIONS that has lasted less than a second.
@@ -55,7 +54,7 @@ class ConcurrentTransactionsRule : public Rule {
   }
 
   Room room_for_waits_{*this, "a connection's waiting transactions"};
-  ConnectionMap<Bounded<std::uint64_t, std::int64_t>> since_;
+  PerConnection<Bounded<std::uint64_t, std::int64_t>> since_{model()};
   std::uint64_t lasting_response_ = 0;  ///< A value of Desk::responses().
 };
 

@@ -35,13 +35,6 @@ bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() |
 
 }  // namespace
 
-[[gnu::noinline]] std::uint32_t FindingTable::number_of_client(const Conn& c) {
-  if (c.requests == 0) return unnumbered;  // which side is the client may not be settled
-  if (clients_.size() >= limit_) return c.client_number = unnumbered;
-  const auto next = static_cast<std::uint32_t>(first_client + clients_.size());
-  return c.client_number = clients_.try_emplace(client_key(c), next).first->second;
-}
-
 inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at) {
   Finding& f = rows_[row].finding;
   f.count += p.count;
@@ -55,9 +48,8 @@ inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at
 
 bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const Conn* conn, std::string_view api,
                        const Stamp& at) {
-  std::uint32_t client = p.any_client ? anybody : conn && !p.witness ? conn->client_number : unnumbered;
-  if (client == 0) client = number_of_client(*conn);
-  if (client == unnumbered) return look_up(rule, number, p, conn, api, at);
+  if (!p.any_client && (!conn || p.witness || !conn->from)) return look_up(rule, number, p, conn, api, at);
+  const std::uint64_t client = p.any_client ? anybody : first_client + conn->from->number;
   Recent& recent = recent_[(cache_place(p.topic, recent_bits) + 61 * client + 7 * p.cause.size() + number) % recent_.size()];
   if (recent.client == client) {
     const Row& r = rows_[recent.row];

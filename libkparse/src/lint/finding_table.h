@@ -45,7 +45,6 @@ class FindingTable {
   };
   bool look_up(const RuleInfo&, int number, const Place&, const Conn*, std::string_view api, const Stamp& at);
   bool again(std::size_t row, const Place&, const Stamp& at);
-  std::uint32_t number_of_client(const Conn&);
   /// Adds the row, or folds it into an equal one that was added this way.
   void fold(Row&&);
   /// By row: a finding of a rule that is to be told instead holds for it.
@@ -60,13 +59,12 @@ class FindingTable {
 
   /// What a client does wrong it does with every batch: its row is found again without making a key.
   struct Recent {
-    std::uint32_t client = 0;  ///< Conn::client_number; 0: empty
+    std::uint64_t client = 0;  ///< first_client plus Client::number; 0: empty
     std::uint32_t row = 0;
   };
   static constexpr unsigned recent_bits = 13;
-  static constexpr std::uint32_t anybody = 1, unnumbered = 2, first_client = 3;
+  static constexpr std::uint32_t anybody = 1, first_client = 2;
   std::array<Recent, 1 << recent_bits> recent_;
-  std::unordered_map<std::string, std::uint32_t> clients_;  ///< at most `limit_`
 };
 
 }  // namespace kparse::lint

@@ -67,7 +67,6 @@ class LatencyRule : public Rule {
     wait_ms_ = throttle_ms_ = 0;
     timed_out_ = false;
   }
-  void on_close(const Conn& c, const Stamp&) override { state_.erase(c); }
 
  private:
   static constexpr double produce_timeout_ms = 30'000;
@@ -91,7 +90,7 @@ class LatencyRule : public Rule {
 
   Family<LatencyRule> family_{*this, desk_, ~these(Hook::on_finish)};
   Waits waits_;
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
   std::int32_t wait_ms_ = 0, throttle_ms_ = 0;
   bool timed_out_ = false;
 };

@@ -9,10 +9,10 @@ endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc CONTENT "${lint_rules_text}" @ONLY)
 
 kparse_layer(lint
-  SOURCES body_pass.cpp compaction.cpp conversations.cpp finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
+  SOURCES body_pass.cpp compaction.cpp engine.cpp finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
           partitioners.cpp record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
           ${lint_rule_files}
-  USES session headers
+  USES model headers
 )
 target_include_directories(kparse_lint PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated-lint)
 include(${CMAKE_CURRENT_LIST_DIR}/error_severity.cmake)

@@ -41,7 +41,6 @@ class OldCallRule : public Rule {
             [&](Text& t) { tell(t << who(all->who) << " sends " << what, *k.api, all->count); });
       }
     }
-    calls_.erase(c);
   }
 
  protected:
@@ -62,7 +61,7 @@ class OldCallRule : public Rule {
   };
   Room room_{*this, "clients' old versions"};
   Room room_for_calls_{*this, "a connection's old versions", 256};
-  ConnectionMap<std::vector<Call>> calls_;
+  PerConnection<std::vector<Call>> calls_{model()};
   Bounded<std::string, Total> totals_;
 };
 

@@ -12,7 +12,7 @@ namespace kparse::lint {
 
 /// An older request that a response passed over.
 struct PassedOver {
-  Asked asked;
+  model::SentRequest asked;
   std::int32_t got = 0;     ///< correlation id of the response that passed it over first
   Stamp at;                 ///< its packet
 };
@@ -38,7 +38,8 @@ class OutOfTurnRule : public Rule {
         st->passed.erase(at);
       }
     }
-    for (const Asked& a : c.outstanding) {   // oldest first; this one's request is out already
+    for (const Asked* older : c.outstanding.all()) {   // oldest first; this one's request is out already
+      const Asked& a = *older;
       if (a.serial >= r.serial) break;
       if (!st) st = &state_[c];
       if (std::ranges::find(st->passed, a.serial, serial_of) != st->passed.end())
@@ -59,7 +60,6 @@ class OutOfTurnRule : public Rule {
     if (!c.lost[0] && !c.lost[1] && !st->resynced) never(c, *at);
     st->passed.erase(at);
   }
-  void on_close(const Conn& c, const Stamp&) override { state_.erase(c); }
 
  private:
   static std::uint64_t serial_of(const PassedOver& p) noexcept { return p.asked.serial; }
@@ -68,7 +68,7 @@ class OutOfTurnRule : public Rule {
     std::vector<PassedOver> passed;
   };
   Room room_{*this, "a connection's skipped requests", 256};
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace kparse::lint

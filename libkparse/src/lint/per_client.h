@@ -23,7 +23,8 @@ template <class T>
 class PerClient {
  public:
   /// `what`: as Room says. Where there is no room, each connection is a client.
-  PerClient(Rule& r, std::string_view what, Brokers brokers = Brokers::apart) : room_(r, what), brokers_(brokers) {}
+  PerClient(Rule& r, std::string_view what, Brokers brokers = Brokers::apart)
+      : room_(r, what), brokers_(brokers), open_(r.model()) {}
 
   T& operator[](const Conn& c) {
     std::shared_ptr<Client>& client = open_[c];
@@ -40,7 +41,6 @@ class PerClient {
   void close(const Conn& c) {
     if (const auto* const client = open_.find(c))
       std::erase_if((*client)->connections, [&c](const auto& to) { return to.second == &c; });
-    open_.erase(c);
   }
 
  private:
@@ -66,7 +66,7 @@ class PerClient {
 
   Room room_;
   Brokers brokers_;
-  ConnectionMap<std::shared_ptr<Client>> open_;
+  PerConnection<std::shared_ptr<Client>> open_;
   Bounded<std::string, std::vector<std::shared_ptr<Client>>> clients_;
 };
 

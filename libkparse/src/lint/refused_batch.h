@@ -103,7 +103,6 @@ class TooLargeRule : public Rule {
 
   void end_response(const Conn& c, const Response& r, const Error&) override { forget(c, r.serial); }
   void on_unanswered(const Conn& c, const Asked& a) override { forget(c, a.serial); }
-  void on_close(const Conn& c, const Stamp&) override { sent_.erase(c); }
   void on_finish(const Stamp&) override {
     for (const auto& [key, refused] : refused_) tell(&TooLargeRule::too_large, refused);
   }
@@ -126,7 +125,7 @@ class TooLargeRule : public Rule {
 
   Family<TooLargeRule> family_{*this, desk_, all_hooks};
   Room room_{*this, "rejected batches"};
-  ConnectionMap<RequestMap<SentBatches>> sent_;
+  PerConnection<RequestMap<SentBatches>> sent_{model()};
   Bounded<PartitionKey, RefusedBatches, KeyHash> refused_;
   Bounded<PartitionKey, Stamp, KeyHash> split_;
   SentBatches field_;

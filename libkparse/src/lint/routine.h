@@ -21,6 +21,7 @@
 //   perhaps PSH, an open window, all bytes captured, no duplicate, retransmission or keep-alive.
 #pragma once
 
+#include <array>
 #include <cstdint>
 
 namespace kparse::lint {
@@ -54,5 +55,16 @@ using RuleBits = std::uint64_t;
 
 /// What a rule may ask to be shown of a connection: Rule::attend().
 enum class Next : std::uint8_t { request, response, segment, count_ };
+
+/// What makes a connection's next events routine.
+struct Habits {
+  std::uint32_t usual_request = 0, usual_response = 0;  ///< What they must be like. 0: they will not be routine.
+  std::uint64_t epoch = 0;                              ///< Of Desk::look_anew().
+  bool established = false;                             ///< It has had data.
+  std::array<bool, 2> started{};                        ///< By direction: it has had a segment.
+  std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};
+
+  void break_routine() noexcept { usual_request = usual_response = 0; }
+};
 
 }  // namespace kparse::lint

@@ -15,7 +15,6 @@
 #include <utility>
 #include <vector>
 
-#include "kparse/connection_map.h"
 #include "kparse/decode.h"
 #include "kparse/lint.h"
 #include "lint/client_topics.h"
@@ -70,7 +69,12 @@ struct Place {
 /// What the Linter does for its rules.
 class Desk {
  public:
+  explicit Desk(model::Model& m) : model_(m), traffic_(m.part<model::Connections>()), habits_(m) {}
   virtual ~Desk() = default;
+
+  [[nodiscard]] model::Model& model() const noexcept { return model_; }
+  [[nodiscard]] const model::Connections& traffic() const noexcept { return traffic_; }
+  [[nodiscard]] Habits& habits(const Conn& c) { return habits_[c]; }
   /// Counts it, unless a rule of `instead` has spoken of the frame at hand (or, of a response, of its request). True
   /// when it is the first of its kind, or renewed: it wants a message, say(). In the end findings also go that have one
   /// of `instead` for the same conversation, or the same client, and the same topic and group where both have one.
@@ -80,9 +84,9 @@ class Desk {
   [[nodiscard]] virtual bool said_here(std::string_view id) const = 0;
 
   [[nodiscard]] const Frames& frames() const noexcept { return frames_; }
-  [[nodiscard]] const Conn* conn() const noexcept { return conn_; }                  ///< nullptr in on_finish
-  [[nodiscard]] virtual const Conn* conn(std::uint64_t number) const noexcept = 0;   ///< one that is still open
-  [[nodiscard]] virtual const Cluster& cluster() const noexcept = 0;
+  [[nodiscard]] const Conn* conn() const noexcept { return finishing_ ? nullptr : traffic_.connection; }  ///< nullptr in on_finish
+  [[nodiscard]] const Conn* conn(std::uint64_t number) const noexcept { return traffic_.find(number); }   ///< one that is still open
+  [[nodiscard]] const Cluster& cluster() const noexcept { return model_.cluster(); }
   [[nodiscard]] virtual const LintOptions& options() const noexcept = 0;
   /// A name for people: the topic's, else its id in base64url, "?" for none.
   [[nodiscard]] virtual std::string name_of(const TopicRef&) const = 0;
@@ -115,7 +119,10 @@ class Desk {
 
  protected:
   Frames frames_;
-  const Conn* conn_ = nullptr;
+  model::Model& model_;
+  const model::Connections& traffic_;
+  PerConnection<Habits> habits_;
+  bool finishing_ = false;
   std::optional<Spot> spot_;
   Routine routine_ = Routine::no;  ///< of the frame at hand
   std::uint64_t responses_ = 0, epoch_ = 0;
@@ -124,13 +131,13 @@ class Desk {
   friend class Room;
   [[gnu::noinline]] Spot find_spot(const TopicRef& t) {
     const Frame& frame = frames_.request ? frames_.request->frame : frames_.response->frame;
-    return spot_.emplace(client_topics_.at(*conn_, t, frame.first));
+    return spot_.emplace(client_topics_.at(*conn(), t, frame.first));
   }
 
   std::vector<const Room*> rooms_;
   std::vector<StuckFetch> stuck_fetches_;
   std::vector<std::pair<const char*, std::shared_ptr<void>>> shared_;
-  ClientTopics client_topics_{*this};
+  ClientTopics client_topics_{*this, model_};
 };
 
 /// The events. Which of them a rule overrides is found out when it is compiled: a rule isn't called for the others.
@@ -144,6 +151,8 @@ class Rule {
 
   /// The hooks that needn't come for what is routine (routine.h). They may all the same. Asked once for each kind.
   [[nodiscard]] virtual Hooks skips(Routine) const noexcept { return no_hooks; }
+  /// For slots, and for listening to records in a constructor.
+  [[nodiscard]] model::Model& model() const noexcept { return desk_.model(); }
   /// Of a Family: these hooks never come.
   void leave_to_head(Hooks h) noexcept { left_to_head_ = h; }
   [[nodiscard]] Hooks left_to_head() const noexcept { return left_to_head_; }
@@ -230,14 +239,16 @@ class Rule {
     return true;
   }
   /// The connection's next begin_request, begin_response or on_segment comes even if it is routine.
-  void attend(const Conn& c, Next n) const noexcept { c.attending[static_cast<std::size_t>(n)] |= bit(); }
-  void attend_frames(const Conn& c) const noexcept {
+  void attend(const Conn& c, Next n) const { desk_.habits(c).attending[static_cast<std::size_t>(n)] |= bit(); }
+  void attend_frames(const Conn& c) const {
     attend(c, Next::request);
     attend(c, Next::response);
   }
   [[nodiscard]] double option(std::size_t n) const noexcept { return options_[n]; }   ///< in the order of RuleInfo
   [[nodiscard]] std::string topic(const TopicRef& t) const { return desk_.name_of(t); }
   [[nodiscard]] const Conn& conn() const noexcept { return *desk_.conn(); }
+  /// The current request, or that of the current response. Null if it was not seen.
+  [[nodiscard]] const Asked* exchange() const noexcept { return desk_.traffic().exchange; }
   [[nodiscard]] const Frames& frames() const noexcept { return desk_.frames(); }
 
   Desk& desk_;

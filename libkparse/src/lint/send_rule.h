@@ -78,10 +78,6 @@ class SendRule : public Rule {
   }
   void begin_request(const Conn& c, const Request& r) override { frame(c, r.frame, r.api); }
   void begin_response(const Conn& c, const Response& r) override { frame(c, r.frame, r.matched ? r.api : nullptr); }
-  void on_close(const Conn& c, const Stamp&) override {
-    sending_.erase(c);
-    pauses_.erase(c);
-  }
 
  private:
   [[gnu::noinline]] void keep_pause(const Conn& c, const Sending& me, const SegmentSeen& s) {
@@ -109,8 +105,8 @@ class SendRule : public Rule {
   Room room_{*this, "a connection's pauses within a message", 64};
   Family<SendRule> family_{*this, desk_, these(Hook::on_segment)};
   double least_ns_ = std::numeric_limits<double>::infinity();  ///< the shortest pause that any of them keeps
-  ConnectionMap<std::array<Sending, 2>> sending_;
-  ConnectionMap<std::array<std::vector<Pause>, 2>> pauses_;
+  PerConnection<std::array<Sending, 2>> sending_{model()};
+  PerConnection<std::array<std::vector<Pause>, 2>> pauses_{model()};
 };
 
 }  // namespace kparse::lint

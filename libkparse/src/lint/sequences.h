@@ -162,8 +162,6 @@ class SequenceRule : public Rule {
         if (d.losses == losses()) tell(d.wrong);
       });
     }
-    doubts_.erase(c);
-    waiting_.erase(c);
   }
 
  protected:
@@ -310,8 +308,8 @@ class SequenceRule : public Rule {
   std::size_t batches_ = 0;                          ///< of it
   Bounded<Key, Producer, Hash> producers_;
   Bounded<std::uint64_t, Init> inits_;
-  ConnectionMap<RequestMap<std::pair<Key, std::uint64_t>>> waiting_;  ///< with Sent::order
-  ConnectionMap<RequestMap<Doubt>> doubts_;
+  PerConnection<RequestMap<std::pair<Key, std::uint64_t>>> waiting_{model()};  ///< with Sent::order
+  PerConnection<RequestMap<Doubt>> doubts_{model()};
   std::array<std::uint64_t, 256> losses_{};
 };
 

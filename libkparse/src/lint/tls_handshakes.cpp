@@ -76,7 +76,7 @@ bool TlsHandshakeRule::find_encrypted_alert(const Conn& c, const State& state, F
 }
 
 void TlsHandshakeRule::on_close(const Conn& c, const Stamp& /*at*/) {
-  const auto state = state_.take(c);
+  const auto* const state = state_.find(c);
   const TlsInfo* const tls = c.info->tls;
   if (!state || tls == nullptr) return;
   learn(c, *tls, *state);

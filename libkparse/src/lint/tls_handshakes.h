@@ -71,7 +71,7 @@ class TlsHandshakeRule : public Rule {
   KafkaServers kafka_{*this};
   Room room_for_failures_{*this, "failed TLS handshakes"};
   Room room_for_addresses_{*this, "TLS servers"};
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
   Bounded<std::string, Address> addresses_;
   std::vector<FailedHandshake> failures_;
 };

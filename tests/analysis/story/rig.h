@@ -5,8 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "analysis/common/analyzer_set.h"
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 
@@ -20,15 +19,14 @@ inline analysis::Summary summary_of(analysis::Analyzer& analyzer) {
   return summary;
 }
 
-/// Gives each event to a FrameContext, and then to an analyzer of type A.
+/// Gives each event to a model, and then to an analyzer of type A.
 template <class A>
 class Rig final : public Observer {
  public:
-  /// `arguments` follow the context in A's constructor.
+  /// `arguments` follow the model in A's constructor.
   template <class... Arguments>
-  explicit Rig(const Arguments&... arguments) : analyzer_(context_, arguments...) {
-    events_.add(context_);
-    events_.add(analyzer_);
+  explicit Rig(const Arguments&... arguments) : analyzer_(model_, arguments...) {
+    model_.events().add(analyzer_);
   }
   Rig(const Rig&) = delete;
   Rig& operator=(const Rig&) = delete;
@@ -42,14 +40,13 @@ class Rig final : public Observer {
   }
 
 #define KPARSE_EVENT(name, parameters, arguments) \
-  void name parameters override { events_.name arguments; }
+  void name parameters override { model_.events().name arguments; }
 #include "kparse/events.def"
 
  private:
   Cluster cluster_;
-  analysis::FrameContext context_{cluster_};
+  model::Model model_{cluster_};
   A analyzer_;
-  analysis::AnalyzerSet events_;
 };
 
 }  // namespace kparse::test

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # What groups, txns, trace and diff say, against what brokers and applications say.
 if(KPARSE_TOOLS)
-  kparse_test(story_test SOURCES analyzer_set_test.cpp pending_requests_test.cpp
+  kparse_test(story_test SOURCES observer_set_test.cpp pending_requests_test.cpp
     delay_join_test.cpp diff_test.cpp groups_test.cpp lookup_test.cpp network_test.cpp trace_test.cpp txns_test.cpp
     USES kparse_analysis_private)
   foreach(script truth damaged)

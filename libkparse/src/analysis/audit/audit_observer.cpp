@@ -45,7 +45,7 @@ void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
             .last = first,
             .start_seen = c.syn_seen && !open.lost};
   // What the broker told by the time of the call: answers come before what they lead to.
-  const Cluster::Advertised* range = context_.cluster.advertised(c.server, r.api_key);
+  const Cluster::Advertised* range = model_.cluster().advertised(c.server, r.api_key);
   call.brokers_limit = range && r.version >= range->highest;
   add(says_->calls, call, unseen_.calls_left_out);
 }
@@ -128,7 +128,7 @@ void AuditObserver::on_close(const ConversationInfo& c, Stamp) {
 
 void AuditObserver::snapshot(Summary& summary) const {
   AuditObserver copy(*this);
-  context_.each_open([&copy](const ConversationInfo& c) { copy.on_close(c, {}); });
+  context_.open().each([&copy](const model::Connection& c) { copy.on_close(*c.info, {}); });
   copy.finish(summary);
 }
 

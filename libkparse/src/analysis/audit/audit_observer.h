@@ -7,8 +7,9 @@
 #include <string>
 
 #include "analysis/audit/clients.h"
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
+#include "kparse/connection_map.h"
 
 namespace kparse::analysis::audit {
 
@@ -16,7 +17,7 @@ class AuditObserver final : public Analyzer {
  public:
   static constexpr std::size_t max_ids_of_a_connection = 64;
 
-  explicit AuditObserver(const FrameContext& context) : context_(context) {}
+  explicit AuditObserver(Model& model) : model_(model) {}
 
   void snapshot(Summary&) const override;
   void finish(Summary&) override;
@@ -51,7 +52,8 @@ class AuditObserver final : public Analyzer {
   Speaker* speaker(Open&, const Request&);
   void merge(const ConversationInfo&, Open&);
 
-  const FrameContext& context_;
+  Model& model_;
+  const model::Connections& context_ = model_.part<model::Connections>();
   ConnectionMap<Open> open_;
   ClientsByHost clients_;
   Unseen unseen_;

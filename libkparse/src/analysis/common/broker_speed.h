@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "analysis/common/exchanges.h"
+#include "analysis/common/model.h"
 #include "kparse/api_key.h"
 #include "kparse/long_poll.h"
 
@@ -20,14 +20,12 @@ namespace kparse::analysis {
   return response.timed() && !kept_to_wait && !waits_for_members(response.api_key);
 }
 
-/// For on_unanswered(): whether the request's wait counts as a latency. Leaving these out would make a frozen broker
+/// Whether the request's wait counts as a latency. Leaving these out would make a frozen broker
 /// look fast.
-[[nodiscard]] inline bool waited_in_vain(const Exchanges& exchanges) noexcept {
+[[nodiscard]] inline bool waited_in_vain(const model::NoResponse& r) noexcept {
   // A request that has waited less when the capture ends is simply in flight.
   constexpr std::int64_t least_overdue_ns = 1'000'000'000;
-  const Exchange* const request = exchanges.exchange;
-  return request != nullptr && !waits_for_members(request->api_key) && exchanges.overdue_ns() >= least_overdue_ns &&
-         exchanges.is_sure(*exchanges.link, *request);
+  return r.sure && !waits_for_members(r.exchange.api_key) && r.overdue_ns >= least_overdue_ns;
 }
 
 }  // namespace kparse::analysis

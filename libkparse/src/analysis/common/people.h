@@ -8,38 +8,25 @@
 #include <string_view>
 
 #include "kparse/analysis/client.h"
-#include "kparse/connection_map.h"
 #include "kparse/convert.h"
 #include "kparse/events.h"
+#include "model/connections.h"
 
 namespace kparse::analysis {
 
-/// Text from the wire, kept: at most `most` bytes of it.
-[[nodiscard]] std::string clipped(std::string_view, std::size_t most = 512);
+using model::clipped;
+using model::time_of;
 
-/// The clients of open connections. A software that one connection told is that of the same client id at the same host.
-class People {
- public:
-  /// Returns whether the client id differs from that of the previous request.
-  bool request(const ConversationInfo&, const Request&);
-  void software(const ConversationInfo&, const ClientSoftwareSeen&);
-  void close(const ConversationInfo&);
-  /// Of the connection: by its newest request.
-  [[nodiscard]] Person of(const ConversationInfo&) const;
-  /// Likewise, its client id only, "" unknown. Valid until the next call of request() or close().
-  [[nodiscard]] std::string_view client_id(const ConversationInfo&) const;
-
- private:
-  struct Software {
-    std::string name, version;
-  };
-  static constexpr std::size_t max_software = 20'000;
-  ConnectionMap<Person> open_;
-  std::map<std::pair<std::string, std::string>, Software> software_;  ///< by host and client id
-};
-
-/// When a frame was there: of one that lacks bytes, when the last of it that is there came.
-[[nodiscard]] inline Stamp time_of(const Frame& f) noexcept { return f.whole() ? f.completed : f.last; }
+/// The client of a connection. If that has not named its software, another connection of the client may have.
+[[nodiscard]] inline Person person_of(const model::Connection& c) {
+  const bool own = !c.software.empty() || c.client_id_null || c.from == nullptr;
+  return {.client_id = clipped(c.client_id),
+          .client_id_null = c.client_id_null,
+          .address = std::string(c.client()),
+          .server = std::string(c.server()),
+          .software = own ? c.software : c.from->software,
+          .software_version = own ? c.software_version : c.from->software_version};
+}
 
 /// Orders by time; where that is equal, by place.
 [[nodiscard]] inline bool earlier(const Stamp& a, const Stamp& b) noexcept {

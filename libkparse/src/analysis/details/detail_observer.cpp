@@ -17,7 +17,7 @@ void DetailObserver::begin_request(const ConversationInfo&, const Request& r) {
 std::uint32_t DetailObserver::client() {
   if (client_known_) return client_;
   client_known_ = true;
-  const std::string_view id = context_.client_id();
+  const std::string_view id = context_.connection->client_id;
   if (!names_.empty() && same_text(names_[client_], id)) return client_;
   auto it = numbers_.find(id);
   if (it == numbers_.end()) {
@@ -38,7 +38,7 @@ void DetailObserver::begin_response(const ConversationInfo&, const Response& r) 
 }
 
 void DetailObserver::on_throttle(std::int32_t ms) {
-  const std::pair key{api_, std::string(context_.client_id())};
+  const std::pair key{api_, std::string(context_.connection->client_id)};
   if (seen_.throttled.size() >= max_rows && !seen_.throttled.contains(key)) {
     ++left_out_;
     return;
@@ -51,7 +51,7 @@ void DetailObserver::on_throttle(std::int32_t ms) {
 
 void DetailObserver::on_leader(const LeaderTold& l) {
   if (l.leader < 0 && l.error == 0) return;
-  const PartitionKey key{context_.topics.of_frame(l.topic), l.partition};
+  const PartitionKey key{topics_.of(l.topic), l.partition};
   const auto it = seen_.leaders.find(key);
   if (it == seen_.leaders.end()) {
     if (seen_.leaders.size() >= max_rows) {
@@ -104,7 +104,7 @@ void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
 }
 
 void DetailObserver::finish(Summary& summary) {
-  seen_.topics = context_.topics.resolved(context_.cluster);
+  seen_.topics = topics_.resolved(model_.cluster());
   for (std::size_t i = 0; i < names_.size(); ++i) {
     const Sessions& one = sessions_[i];
     if (one.full + one.incremental + one.sessionless > 0) seen_.sessions[names_[i]] = one;

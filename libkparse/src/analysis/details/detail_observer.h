@@ -8,7 +8,7 @@
 
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 
 namespace kparse::analysis::details {
 
@@ -17,7 +17,7 @@ class DetailObserver final : public Analyzer {
   static constexpr std::size_t max_rows = 100'000;
 
   /// `stuck_fetches` runs the rule KP-FETCH-STUCK on the same events.
-  DetailObserver(FrameContext& context, const Linter& stuck_fetches) : context_(context), linter_(stuck_fetches) {}
+  DetailObserver(Model& model, const Linter& stuck_fetches) : model_(model), linter_(stuck_fetches) {}
 
   void snapshot(Summary& summary) const override { DetailObserver(*this).finish(summary); }
   void finish(Summary&) override;
@@ -35,7 +35,9 @@ class DetailObserver final : public Analyzer {
   std::uint32_t client();
 
   DetailsSeen seen_;
-  FrameContext& context_;
+  Model& model_;
+  TopicIndex topics_;
+  const model::Connections& context_ = model_.part<model::Connections>();
   const Linter& linter_;
   std::map<std::string, std::uint32_t, std::less<>> numbers_;    ///< of client ids
   std::vector<std::string> names_;

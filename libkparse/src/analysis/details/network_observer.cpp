@@ -146,8 +146,8 @@ void NetworkObserver::add(const ConversationInfo& c, const State& st, Network& n
 
 void NetworkObserver::snapshot(Summary& summary) const {
   Network& network = summary.network.emplace(network_);
-  context_.each_open([&](const ConversationInfo& c) {
-    if (const State* const state = states_.find(c)) add(c, *state, network);
+  context_.open().each([&](const model::Connection& c) {
+    if (const State* const state = states_.find(*c.info); state && (c.kafka || c.tls)) add(*c.info, *state, network);
   });
 }
 

@@ -6,9 +6,10 @@
 #include <cstdint>
 #include <memory>
 
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
+#include "kparse/connection_map.h"
 
 namespace kparse::analysis::details {
 
@@ -17,7 +18,7 @@ class NetworkObserver final : public Analyzer {
   /// Silence that is worth a word: middleboxes forget a connection after a minute at the soonest.
   static constexpr std::int64_t idle = 60'000'000'000;
 
-  explicit NetworkObserver(const FrameContext& context) : context_(context) {}
+  explicit NetworkObserver(Model& model) : model_(model) {}
 
   void snapshot(Summary&) const override;
   void finish(Summary&) override;
@@ -54,7 +55,8 @@ class NetworkObserver final : public Analyzer {
   static_assert(sizeof(State) <= 64);
   static void add(const ConversationInfo&, const State&, Network&);
 
-  const FrameContext& context_;
+  Model& model_;
+  const model::Connections& context_ = model_.part<model::Connections>();
   ConnectionMap<State> states_;
   Network network_;
 };

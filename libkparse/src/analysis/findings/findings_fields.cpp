@@ -5,14 +5,6 @@
 
 namespace kparse::analysis {
 
-Findings findings_of(const Linter& linter, std::vector<Finding> findings) {
-  Findings found{std::move(findings), 0, linter.findings_left_out(), {}};
-  for (const LintLimit& l : linter.limits())
-    found.limits.push_back(
-        {fmt::format("{}: {}", l.rule.empty() ? "several rules" : l.rule, l.what), l.limit, l.left_out});
-  return found;
-}
-
 std::vector<Stamp> packets_of(const Finding& f) {
   std::vector<Stamp> packets;
   for (const Stamp& at : f.places) {

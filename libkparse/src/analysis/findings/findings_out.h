@@ -24,8 +24,15 @@ struct Found {
   }
 };
 
-/// What a linter has found. `findings` are those of Linter::finish() or Linter::findings_so_far().
-[[nodiscard]] Findings findings_of(const Linter&, std::vector<Finding> findings);
+/// What a Linter or a lint::Engine has found. `findings` are those of its finish() or findings_so_far().
+template <class L>
+[[nodiscard]] Findings findings_of(const L& linter, std::vector<Finding> findings) {
+  Findings found{std::move(findings), 0, linter.findings_left_out(), {}};
+  for (const LintLimit& l : linter.limits())
+    found.limits.push_back(
+        {std::string(l.rule.empty() ? "several rules" : l.rule).append(": ").append(l.what), l.limit, l.left_out});
+  return found;
+}
 
 [[nodiscard]] Style style_of(Severity);
 /// Whether RuleInfo::fix adds anything to a finding. It does not if there is nothing to do, or if the advice depends on

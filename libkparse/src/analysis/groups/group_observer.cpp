@@ -18,8 +18,8 @@ constexpr bool is_kept(std::int16_t key) noexcept {
 
 }  // namespace
 
-GroupObserver::GroupObserver(FrameContext& context, std::vector<std::string> only, const Budget& budget)
-    : only_(std::move(only)), budget_(budget), context_(context) {}
+GroupObserver::GroupObserver(Model& model, std::vector<std::string> only, const Budget& budget)
+    : only_(std::move(only)), budget_(budget), model_(model) {}
 
 GroupState* GroupObserver::group(std::string_view name) {
   if (name.empty()) return nullptr;
@@ -30,12 +30,12 @@ GroupState* GroupObserver::group(std::string_view name) {
     ++groups_out_;
     return nullptr;
   }
-  return &groups_.try_emplace(std::string(name), std::string(name), budget_, context_.topics).first->second;
+  return &groups_.try_emplace(std::string(name), std::string(name), budget_, topics_).first->second;
 }
 
 Speaker GroupObserver::speaker(const Stamp& first, const Stamp& at) const {
   Speaker s;
-  if (context_.conversation) s.person = context_.person();
+  if (context_.connection) s.person = person_of(*context_.connection);
   s.first = first;
   s.at = at;
   s.whole = context_.whole;
@@ -51,7 +51,7 @@ void GroupObserver::on_group_call(const GroupCall& c) {
   if (!g) return;
   g->call(c, speaker());
   if (c.group_kind != GroupKind::classic || c.kind == GroupCall::Kind::heartbeat || open_.size() >= 10'000) return;
-  open_.at(*context_.conversation, c.serial) = {.group = std::string(c.group),
+  open_.at(*context_.connection->info, c.serial) = {.group = std::string(c.group),
                                               .member = std::string(c.member),
                                               .call = c.kind == GroupCall::Kind::join   ? "JoinGroup"
                                                       : c.kind == GroupCall::Kind::sync ? "SyncGroup"
@@ -78,7 +78,7 @@ constexpr auto always = [](const auto&) { return true; };
 
 template <class Past>
 void GroupObserver::end_of(const TopicRef& topic, std::int32_t partition, std::int64_t offset, Past past) {
-  const PartitionKey key{context_.topics.of_frame(topic), partition};
+  const PartitionKey key{topics_.of(topic), partition};
   End* end = ends_.find(key);
   if (!end) {
     if (ends_.size() >= max_ends) {
@@ -126,7 +126,7 @@ void GroupObserver::finish(Summary& summary) {
   GroupsSeen& out = summary.shards.back().groups.emplace();
   for (auto& [name, state] : groups_) out.groups.push_back(state.finish(budget_));
   groups_.clear();
-  out.topics = context_.topics.resolved(context_.cluster);
+  out.topics = topics_.resolved(model_.cluster());
   ends_.each([&](const PartitionKey& key, const End& end) {
     End& mine = out.ends[out.topics.same(key)];
     const bool together = !earlier(mine.at, end.at) && !earlier(end.at, mine.at);
@@ -141,8 +141,8 @@ void GroupObserver::finish(Summary& summary) {
                 limit_of("partitions of groups", budget_.rows),
                 limit_of("long texts of groups", budget_.bytes),
                 {"ends of partitions", max_ends, ends_out_},
-                {"topics", TopicIndex::limit, context_.topics.left_out()}};
-  context_.add_event_limits(out.limits);
+                {"topics", TopicIndex::limit, topics_.left_out()}};
+  add_model_limits(out.limits, model_);
 }
 
 }  // namespace kparse::analysis::groups

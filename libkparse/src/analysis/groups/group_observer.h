@@ -9,7 +9,7 @@
 #include "analysis/groups/group_state.h"
 #include "kparse/analysis/analyzer.h"
 #include "analysis/common/following_map.h"
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "analysis/common/pending_requests.h"
 
 namespace kparse::analysis::groups {
@@ -21,7 +21,7 @@ class GroupObserver final : public Analyzer {
   static constexpr std::size_t max_ends = 200'000;
 
   /// `only`: these groups; empty: all. `budget`: for tests.
-  explicit GroupObserver(FrameContext&, std::vector<std::string> only = {}, const Budget& budget = {});
+  explicit GroupObserver(Model&, std::vector<std::string> only = {}, const Budget& budget = {});
 
   void snapshot(Summary& summary) const override { GroupObserver(*this).finish(summary); }
   void finish(Summary&) override;
@@ -57,7 +57,9 @@ class GroupObserver final : public Analyzer {
 
   const std::vector<std::string> only_;
   Budget budget_;
-  FrameContext& context_;
+  Model& model_;
+  TopicIndex topics_;
+  const model::Connections& context_ = model_.part<model::Connections>();
   std::map<std::string, GroupState, std::less<>> groups_;
   std::uint64_t groups_out_ = 0, ends_out_ = 0;
   FollowingMap<PartitionKey, End> ends_;

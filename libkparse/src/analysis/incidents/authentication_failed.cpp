@@ -8,6 +8,7 @@
 
 #include "analysis/incidents/detector.h"
 #include "kparse/api_key.h"
+#include "kparse/connection_map.h"
 #include "kparse/enums.h"
 #include "lint/sasl_login.h"
 #include "render/human.h"
@@ -28,10 +29,10 @@ class Watcher final : public Tracker {
   using Tracker::Tracker;
 
   void on_principal(const PrincipalSeen& principal) override {
-    if (seen_.link == nullptr || principal.user.empty()) return;
+    if (seen_.connection == nullptr || principal.user.empty()) return;
     // The response follows at once, so few connections are between the two.
     if (users_.size() >= max_users) users_.erase(users_.begin());
-    users_[seen_.link->number] = clipped(principal.user, 128);
+    users_[seen_.connection->number] = clipped(principal.user, 128);
   }
   void on_error(const ErrorSeen& error) override {
     if (client() == nullptr || server() == nullptr || seen_.exchange == nullptr) return;
@@ -39,7 +40,7 @@ class Watcher final : public Tracker {
       return;
     if (error.code != unsupported_mechanism && error.code != illegal_state && error.code != wrong_credentials) return;
     if (responding_ != nullptr) responding_->unreliable = true;
-    const auto user = users_.find(seen_.link->number);
+    const auto user = users_.find(seen_.connection->number);
     Episode& e = log_.extend(
         rejected, {.client_id = client()->id, .host = client()->host, .name = user != users_.end() ? user->second : ""},
         seen_.now, seen_.now);
@@ -75,8 +76,8 @@ class Watcher final : public Tracker {
     if (!login || login->unreliable || login->closer != 1 - std::max(c.client_direction, 0)) return;
     const lint::SaslLogin& exchange = login->exchange;
     if (!exchange.failed(login->closed)) return;
-    const Link* const link = seen_.find(c);
-    const Client* const who = link != nullptr ? link->client : nullptr;
+    const model::Connection* const link = followed();
+    const Client* const who = link != nullptr ? client() : nullptr;
     Episode& e = log_.extend(dropped,
                              {.client_id = who != nullptr ? who->id : "",
                               .host = who != nullptr ? who->host : std::string(host_of(c.client))},

@@ -8,6 +8,7 @@
 
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
+#include "kparse/connection_map.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -29,8 +30,8 @@ class Watcher final : public Tracker {
 
   void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
     if (s.duplicate) return;
-    if (const Link* const link = seen_.find(c)) {
-      if (link->server != nullptr) on_established(*link, c, s);
+    if (const model::Connection* const link = followed()) {
+      if (link->to != nullptr) on_established(*link, c, s);
     } else if (s.has(SegmentSeen::syn) || s.has(SegmentSeen::rst)) {
       on_handshake(c, s);
     }
@@ -67,9 +68,9 @@ class Watcher final : public Tracker {
     return &*states_.emplace(address, State()).first;
   }
 
-  void on_established(const Link& link, const ConversationInfo& c, const SegmentSeen& s) {
-    Entry*& entry = by_server_[*link.server];
-    if (entry == nullptr) entry = state_of(link.server->address, true);
+  void on_established(const model::Connection& link, const ConversationInfo& c, const SegmentSeen& s) {
+    Entry*& entry = by_server_[*link.to];
+    if (entry == nullptr) entry = state_of(link.to->address, true);
     if (!from_server(c, s)) {
       if (s.again && s.length > 0 && link.server_seen) count_timeout(entry->second, c);
       if (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst)) attempts_[c] = -1;
@@ -82,7 +83,7 @@ class Watcher final : public Tracker {
     if (std::exchange(attempts_[c], -1) == -1) return;
     Episode& closes = entry->second.closes;
     if (closes.count++ == 0) closes.first = seen_.now;
-    if (link.client != nullptr && link.role == timeline::Role::application) closes.clients.add(link.client->name());
+    if (link.from != nullptr && link.purpose == Purpose::application) closes.clients.add(link.from->name());
   }
 
   void on_handshake(const ConversationInfo& c, const SegmentSeen& s) {
@@ -143,7 +144,7 @@ class Watcher final : public Tracker {
   }
 
   std::map<std::string, State, std::less<>> states_;
-  ByIndex<Entry*> by_server_;
+  model::Slot<Server, Entry*> by_server_{model_};
   ConnectionMap<int> attempts_;  ///< 1: a SYN waits for its reply. -1: one side has closed the connection.
 };
 

@@ -23,57 +23,58 @@ constexpr std::size_t max_examined = 1'024;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_no_response); }
 
   void begin_request(const ConversationInfo& /*c*/, const Request& /*request*/) override {
-    if (server() == nullptr || seen_.link->waiting != 1) return;
+    if (server() == nullptr || seen_.connection->outstanding.awaited().size() != 1) return;
     State& state = servers_[*server()];
     state.server = server();
-    state.links.try_emplace(seen_.link->number, seen_.link);
+    state.links.try_emplace(seen_.connection->number, seen_.connection);
   }
   // Any data counts, so that a large response on a slow link is no silence.
   void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
-    const Link* const link = seen_.find(c);
-    if (link == nullptr || link->server == nullptr || s.duplicate) return;
+    const model::Connection* const link = followed();
+    if (link == nullptr || link->to == nullptr || s.duplicate) return;
     const bool data = s.length > 0 && !s.keepalive;
     if (from_server(c, s) && (data || s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst))) {
-      show_life(servers_[*link->server]);
+      show_life(servers_[*link->to]);
     } else if (!from_server(c, s) && s.window == 0 && s.flags == SegmentSeen::ack) {
       // The client does not read, so the server cannot respond.
-      servers_[*link->server].links.erase(link->number);
+      servers_[*link->to].links.erase(link->number);
     }
   }
   void begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) override {
     if (server() == nullptr) return;
     State& state = servers_[*server()];
-    if (seen_.exchange != nullptr && is_quiet(state)) add_request(state.given_up, *seen_.link, *seen_.exchange);
+    if (seen_.exchange != nullptr && is_quiet(state)) add_request(state.given_up, *seen_.connection, *seen_.exchange);
     show_life(state);
   }
   // Clients time out and reconnect while the silence goes on.
-  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
-    if (server() == nullptr || seen_.exchange == nullptr) return;
-    State& state = servers_[*server()];
-    if (is_quiet(state) && state.links.contains(seen_.link->number))
-      add_request(state.given_up, *seen_.link, *seen_.exchange);
+  void on_no_response(const model::NoResponse& r) {
+    if (r.server == nullptr) return;
+    State& state = servers_[*r.server];
+    if (is_quiet(state) && state.links.contains(r.connection.number))
+      add_request(state.given_up, r.connection, r.exchange);
   }
-  void on_gap(const ConversationInfo& c, const Gap& gap) override {
-    const Link* const link = seen_.find(c);
-    if (gap.cut || link == nullptr || link->server == nullptr || link->client == nullptr) return;
+
+  void on_gap(const ConversationInfo& /*c*/, const Gap& gap) override {
+    const model::Connection* const link = followed();
+    if (gap.cut || link == nullptr || link->to == nullptr || link->from == nullptr) return;
     Stamp since = gap.at;
     since.time_ns = link->free_ns;
-    if (since.time_ns == -capture::max_time_ns || gap.at.time_ns - since.time_ns < least_overdue) return;
-    Episode& e = log_.extend(
-        signals::missing, {.server = link->server->address, .client_id = link->client->id, .host = link->client->host},
-        since, gap.at);
+    if (since.time_ns == model::never_ns || gap.at.time_ns - since.time_ns < least_overdue) return;
+    Episode& e = log_.extend(signals::missing,
+                             {.server = link->to->address, .client_id = link->from->id, .host = link->from->host},
+                             since, gap.at);
     e.total = e.last.time_ns - e.first.time_ns;
     ++e.count;
   }
-  void on_close(const ConversationInfo& c, Stamp /*at*/) override {
-    if (const Link* const link = seen_.find(c); link != nullptr && link->server != nullptr)
-      servers_[*link->server].links.erase(link->number);
+  void on_close(const ConversationInfo& /*c*/, Stamp /*at*/) override {
+    if (const model::Connection* const link = followed(); link != nullptr && link->to != nullptr)
+      servers_[*link->to].links.erase(link->number);
   }
   void add_unfinished(Log& copy) const override {
-    for (const State& state : servers_.all()) record(copy, state, true);
+    servers_.each([&](const Server& /*server*/, const State& state) { record(copy, state, true); });
   }
 
  private:
@@ -84,19 +85,19 @@ class Watcher final : public Tracker {
   };
   struct State {
     const Server* server = nullptr;
-    Stamp life;                                  ///< The last packet with data from the server.
-    std::map<std::uint64_t, const Link*> links;  ///< Those that have had a request.
-    Waiting given_up;                            ///< The requests since then that are no longer pending.
+    Stamp life;                                               ///< The last packet with data from the server.
+    std::map<std::uint64_t, const model::Connection*> links;  ///< Those that have had a request.
+    Waiting given_up;                                         ///< The requests since then that are no longer pending.
   };
 
   [[nodiscard]] bool is_quiet(const State& state) const noexcept {
     return state.life.packet == 0 || seen_.now.time_ns - state.life.time_ns >= least_overdue;
   }
 
-  void add_request(Waiting& waiting, const Link& link, const Exchange& request) const {
+  void add_request(Waiting& waiting, const model::Connection& link, const Exchange& request) const {
     if (!seen_.is_sure(link, request)) return;
     Episode& e = waiting.episode;
-    if (e.count == 0 || request.request.time_ns < e.peak_at.time_ns) e.peak_at = request.request;
+    if (e.count == 0 || request.first.time_ns < e.peak_at.time_ns) e.peak_at = request.first;
     if (e.count == 0 || waiting.last_link != link.number) {
       e.value = std::max<std::int64_t>(e.value, 0) + 1;
       if (request.needs == Needs::nothing) waiting.due_ns = std::min(waiting.due_ns, link.due_ns(request));
@@ -104,7 +105,7 @@ class Watcher final : public Tracker {
     ++e.count;
     e.last = seen_.now;
     waiting.last_link = link.number;
-    if (link.client != nullptr && request.role == timeline::Role::application) e.clients.add(link.client->name());
+    if (link.from != nullptr && request.purpose == Purpose::application) e.clients.add(link.from->name());
   }
 
   void record(Log& log, const State& state, bool open) const {
@@ -113,10 +114,11 @@ class Watcher final : public Tracker {
     std::size_t examined = 0;
     for (const auto& [number, link] : state.links) {
       if (++examined > max_examined) break;
-      const Exchange* const oldest = link->pending.oldest();
+      const Exchange* const oldest =
+          link->outstanding.awaited().empty() ? nullptr : link->outstanding.awaited().front();
       if (oldest == nullptr || !seen_.is_sure(*link, *oldest)) continue;
       add_request(waiting, *link, *oldest);
-      waiting.episode.count += link->waiting - 1;
+      waiting.episode.count += link->outstanding.awaited().size() - 1;
     }
     Episode& e = waiting.episode;
     if (e.count == 0) return;
@@ -135,7 +137,7 @@ class Watcher final : public Tracker {
     state.life = seen_.now;
   }
 
-  ByIndex<State> servers_;
+  model::Slot<Server, State> servers_{model_};
 };
 
 bool same_server(const Row& a, const Row& b) { return a.subject->server == b.subject->server; }

@@ -29,7 +29,7 @@ constexpr SignalType committing{"committing", 6 * second};
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_no_response); }
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::groups | Wants::offsets; }
   void end_request(const ConversationInfo& /*c*/, const Request& /*request*/, const Error& /*error*/) override {
@@ -46,9 +46,10 @@ class Watcher final : public Tracker {
     if (Episode* const e = extend_fetching()) e->value = 1;
   }
   // A consumer whose Fetch is not answered has not stopped.
-  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
-    if (seen_.exchange != nullptr && seen_.is_sure(*seen_.link, *seen_.exchange)) extend_fetching();
+  void on_no_response(const model::NoResponse& r) {
+    if (r.sure) extend_fetching();
   }
+
   void on_fetch_answered(const FetchAnswered& answer) override { read_committed_ = answer.isolation == 1; }
   void on_partition_fetched(const PartitionFetched& fetched) override {
     if (fetched.record_bytes == 0 || !is_consumer()) return;
@@ -101,14 +102,14 @@ class Watcher final : public Tracker {
   [[nodiscard]] bool is_consumer() const noexcept {
     const Exchange* const x = seen_.exchange;
     return x != nullptr && (x->api_key == api_key::fetch || x->api_key == api_key::share_fetch) &&
-           x->role == timeline::Role::application && client() != nullptr && server() != nullptr;
+           x->purpose == Purpose::application && client() != nullptr && server() != nullptr;
   }
   Episode* extend_fetching() {
     Slot* const slot = is_consumer() ? bounded(fetching_, std::pair(client()->index, server()->index)) : nullptr;
     if (slot == nullptr) return nullptr;
     if (!*slot)
       *slot = log_.slot(fetching, {.server = server()->address, .client_id = client()->id, .host = client()->host});
-    return &log_.extend(*slot, seen_.exchange->request, seen_.now);
+    return &log_.extend(*slot, seen_.exchange->first, seen_.now);
   }
 
   std::map<std::pair<std::size_t, std::size_t>, Slot> fetching_;

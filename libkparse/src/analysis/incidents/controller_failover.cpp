@@ -14,25 +14,22 @@ namespace {
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_response); }
 
-  void begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) override { failed_ = false; }
-  void on_error(const ErrorSeen& /*error*/) override { failed_ = true; }
   // Only the active controller accepts heartbeats, and serves the metadata log.
-  void end_response(const ConversationInfo& /*c*/, const Response& response, const Error& error) override {
-    if (failed_ || error || seen_.exchange == nullptr || server() == nullptr || client() == nullptr) return;
-    const bool metadata = response.api_key == api_key::fetch && seen_.exchange->role == timeline::Role::controller;
-    if (!metadata && response.api_key != api_key::broker_heartbeat) return;
-    Slot& slot = slots_[*server()];
-    if (!slot) slot = log_.slot(signals::controlling, {.server = server()->address});
-    Episode& e = log_.extend(slot, seen_.now, seen_.now);
+  void on_response(const model::Responded& r) {
+    if (r.error != 0 || !r.decoded || r.exchange == nullptr || r.server == nullptr || r.client == nullptr) return;
+    const bool metadata = r.api_key == api_key::fetch && r.exchange->purpose == Purpose::controller;
+    if (!metadata && r.api_key != api_key::broker_heartbeat) return;
+    Slot& slot = slots_[*r.server];
+    if (!slot) slot = log_.slot(signals::controlling, {.server = r.server->address});
+    Episode& e = log_.extend(slot, r.at, r.at);
     ++e.count;
-    e.clients.add(client()->host);
+    e.clients.add(r.client->host);
   }
 
  private:
-  ByIndex<Slot> slots_;
-  bool failed_ = false;
+  model::Slot<Server, Slot> slots_{model_};
 };
 
 bool same_cluster(const Row& a, const Row& b) {

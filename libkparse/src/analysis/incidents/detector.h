@@ -8,33 +8,44 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/common/analyzer_set.h"
-#include "analysis/common/exchanges.h"
 #include "analysis/common/merge_limits.h"
+#include "analysis/common/model.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/log.h"
 
 namespace kparse::analysis::incidents {
 
-/// Derive a final class, and override the events that you need.
+using model::Client;
+using model::Exchange;
+using model::from_server;
+using model::has_kafka_port;
+using model::Needs;
+using model::Server;
+
+/// Derive a final class, and listen to the model's records in its constructor.
 class Tracker : public Observer {
  public:
-  Tracker(const Exchanges& exchanges, Log& log) noexcept : seen_(exchanges), log_(log) {}
+  Tracker(Model& model, Log& log) : model_(model), seen_(model.part<model::Connections>()), log_(log) {}
 
   /// Adds the episodes that have not ended, and the limits of its own tables, to a copy of the log.
   virtual void add_unfinished(Log& /*copy*/) const {}
 
  protected:
   /// The sender or receiver of the current message. Null if it is not known.
-  [[nodiscard]] const Client* client() const noexcept { return seen_.link != nullptr ? seen_.link->client : nullptr; }
-  [[nodiscard]] const Server* server() const noexcept { return seen_.link != nullptr ? seen_.link->server : nullptr; }
+  [[nodiscard]] const Client* client() const noexcept { return seen_.connection->from; }
+  [[nodiscard]] const Server* server() const noexcept { return seen_.connection->to; }
 
-  const Exchanges& seen_;
+  [[nodiscard]] const model::Connection* followed() const noexcept {
+    return seen_.connection->followed ? seen_.connection : nullptr;
+  }
+
+  Model& model_;
+  const model::Connections& seen_;
   Log& log_;
 };
 
 struct Detector {
-  std::unique_ptr<Tracker> (*start)(const Exchanges&, Log&, AnalyzerSet&);
+  std::unique_ptr<Tracker> (*start)(Model&, Log&);
   void (*judge)(Facts&, std::vector<Candidate>&);
   /// What the tracker must see at once. A merge of saved summaries joins the episodes of a tracker that needs only
   /// single connections, and runs the others again on the saved events.
@@ -48,9 +59,9 @@ struct Detector {
 };
 
 template <class T>
-std::unique_ptr<Tracker> start(const Exchanges& exchanges, Log& log, AnalyzerSet& events) {
-  auto tracker = std::make_unique<T>(exchanges, log);
-  events.add(*tracker);
+std::unique_ptr<Tracker> start(Model& model, Log& log) {
+  auto tracker = std::make_unique<T>(model, log);
+  model.events().add(*tracker);
   return tracker;
 }
 

@@ -37,7 +37,7 @@ class Watcher final : public Tracker {
   // Followers and consumers see how far partitions grow, also those that are written to elsewhere.
   void on_partition_fetched(const PartitionFetched& f) override {
     if (f.error != 0 || f.high_watermark < 0 || seen_.exchange == nullptr ||
-        seen_.exchange->role == timeline::Role::controller)
+        seen_.exchange->purpose == Purpose::controller)
       return;
     Topic* const topic = fetched_.get(f.topic);
     Partition* const p = partition_of(topic, f.partition);

@@ -13,23 +13,22 @@ namespace kparse::analysis::incidents {
 
 class IncidentAnalyzer final : public Analyzer {
  public:
-  /// Adds the trackers to `events`. `filtered`: see Observations.
-  IncidentAnalyzer(Exchanges& exchanges, AnalyzerSet& events, bool filtered) : exchanges_(exchanges) {
+  /// `filtered`: see Observations.
+  IncidentAnalyzer(Model& model, bool filtered) : model_(model) {
     log_.observations.filtered = filtered;
-    for (const Detector* detector : detectors) trackers_.push_back(detector->start(exchanges, log_, events));
-    for (const auto& tracker : trackers_) exchanges.report_pending_to(*tracker);
+    for (const Detector* detector : detectors) trackers_.push_back(detector->start(model, log_));
   }
 
   void snapshot(Summary& summary) const override {
     Log copy = log_;
-    copy.observations.last = exchanges_.now;
-    merge_limits(copy.observations.limits, exchanges_.limits());
+    copy.observations.last = model_.part<model::Connections>().now;
+    merge_limits(copy.observations.limits, limits_of(model_));
     for (const auto& tracker : trackers_) tracker->add_unfinished(copy);
     summary.observations = std::move(copy.observations);
   }
 
  private:
-  const Exchanges& exchanges_;
+  Model& model_;
   Log log_;
   std::vector<std::unique_ptr<Tracker>> trackers_;
 };

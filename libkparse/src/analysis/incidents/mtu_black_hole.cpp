@@ -16,23 +16,15 @@ namespace {
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_closed); }
 
-  void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
-    State& state = states_[c];
-    state.info = &c;
-    state.delivery.add(s);
-    if (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst)) [[unlikely]]
-      state.ended = s.at;
-  }
-  void on_close(const ConversationInfo& c, Stamp /*at*/) override {
-    if (const auto state = states_.take(c)) left_out_ += add(holes_, *state);
-  }
+  void on_closed(const model::Closed& closed) { left_out_ += add(holes_, closed.connection); }
+
   void add_unfinished(Log& copy) const override {
     Holes holes = holes_;
     Quota quota(Holes::max_suspects);
     quota.leave_out(left_out_);
-    states_.each([&](std::uint64_t /*number*/, const State& state) { quota.leave_out(add(holes, state)); });
+    seen_.open().each([&](const model::Connection& open) { quota.leave_out(add(holes, open)); });
     holes.each([&copy](const lint::Stall& stall, const Context& context, bool certain) {
       Episode e;
       e.first = e.peak_at = stall.first;
@@ -48,11 +40,6 @@ class Watcher final : public Tracker {
   }
 
  private:
-  struct State {
-    lint::Delivery delivery;
-    const ConversationInfo* info = nullptr;
-    Stamp ended;
-  };
   struct Context {
     Subject subject;
     std::string client;
@@ -62,29 +49,27 @@ class Watcher final : public Tracker {
   using Holes = lint::BlackHoles<Context>;
 
   /// Returns the number of stalls for which there was no room.
-  std::uint64_t add(Holes& holes, const State& state) const {
-    const ConversationInfo& c = *state.info;
-    const bool open = state.ended.packet == 0;
-    const Stamp& last = open ? seen_.now : state.ended;
+  std::uint64_t add(Holes& holes, const model::Connection& connection) const {
+    const ConversationInfo& c = *connection.info;
+    const bool open = !connection.is_ended();
+    const Stamp& last = open ? seen_.now : std::max(connection.ended[0], connection.ended[1], earlier);
     std::uint64_t left_out = 0;
     for (const int direction : {0, 1}) {
       const bool client = direction == std::max(c.client_direction, 0);
       const auto context = [&] {
-        const Link* const link = seen_.find(c);
         const std::string host(host_of(c.client));
         return Context{{.server = std::string(c.server), .host = host, .name = client ? "client" : "server"},
-                       link != nullptr && link->client != nullptr ? link->client->name() : host,
+                       connection.from != nullptr ? connection.from->name() : host,
                        last,
                        open};
       };
-      if (!holes.add(state.delivery.flow(direction), client ? c.client : c.server, client ? c.server : c.client,
+      if (!holes.add(connection.delivery.flow(direction), client ? c.client : c.server, client ? c.server : c.client,
                      last.time_ns, context))
         ++left_out;
     }
     return left_out;
   }
 
-  ConnectionMap<State> states_;
   Holes holes_;
   std::uint64_t left_out_ = 0;
 };

@@ -8,6 +8,8 @@
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/detector.h"
 #include "kparse/enums.h"
+#include "model/error_code.h"
+#include "model/topics.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -16,28 +18,22 @@ namespace {
 
 /// Subject: topic, and number 1 for transactional writes. count, total: errors. note: the error's name.
 constexpr SignalType rejecting{"too-few-replicas", 10 * second, 1};
-constexpr std::int16_t too_few = 19, too_few_after_append = 20;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_failed); }
 
-  void on_transactional_id(std::string_view id) override {
-    if (!id.empty() && seen_.link != nullptr) transactional_.insert(seen_.link->number);
-  }
-  void on_close(const ConversationInfo& c, Stamp /*at*/) override { transactional_.erase(c.number); }
-  void on_error(const ErrorSeen& error) override {
-    if (error.code != too_few && error.code != too_few_after_append) return;
-    const bool in_transaction = error.code == too_few && transactional_.contains(seen_.link->number);
-    Episode& e = log_.extend(rejecting, {.topic = keep_topic(error.topic), .number = in_transaction ? 1 : 0}, seen_.now,
-                             seen_.now);
+  void on_failed(const model::Failed& f) {
+    if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;
+    const bool in_transaction =
+        f.code == error_code::not_enough_replicas && f.exchange != nullptr && f.exchange->transactional;
+    Episode& e = log_.extend(
+        rejecting, {.topic = f.topic != nullptr ? f.topic->kept() : TopicKept(), .number = in_transaction ? 1 : 0},
+        f.at, f.at);
     e.total = static_cast<std::int64_t>(++e.count);
-    e.note = error_text(error.code);
-    if (client() != nullptr) e.clients.add(client()->name());
+    e.note = error_text(f.code);
+    if (f.client != nullptr) e.clients.add(f.client->name());
   }
-
- private:
-  std::set<std::uint64_t> transactional_;  ///< Connection numbers.
 };
 
 void judge(Facts& facts, std::vector<Candidate>& found) {

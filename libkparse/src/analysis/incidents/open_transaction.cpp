@@ -42,10 +42,10 @@ class Watcher final : public Tracker {
     Producer* const producer = producer_of(id);
     if (producer == nullptr) return;
     producer->last_write = seen_.now;
-    writers_[seen_.link->number] = producer;
+    writers_[seen_.connection->number] = producer;
   }
   void on_produce_answered(const ProduceAnswered& answer) override {
-    const auto writer = writers_.find(seen_.link->number);
+    const auto writer = writers_.find(seen_.connection->number);
     if (writer == writers_.end() || answer.base_offset < 0) return;
     Producer& producer = *writer->second;
     if (!same_topic(producer.subject.topic, answer.topic)) producer.subject.topic = keep_topic(answer.topic);

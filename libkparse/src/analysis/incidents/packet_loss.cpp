@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/incidents/detector.h"
+#include "kparse/connection_map.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -30,7 +31,7 @@ class Watcher final : public Tracker {
   using Tracker::Tracker;
 
   void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
-    const Link* const link = seen_.find(c);
+    const model::Connection* const link = followed();
     if (link == nullptr || s.duplicate || s.has(SegmentSeen::rst)) return;
     State& state = states_[c];
     if (state.path == nullptr) state.path = path_of(c);
@@ -120,7 +121,7 @@ class Watcher final : public Tracker {
     return 3 * ratio < 1 || ratio > 3;
   }
 
-  void count_loss(Path& path, const Link& link, std::int64_t delay, const Stamp& at) {
+  void count_loss(Path& path, const model::Connection& link, std::int64_t delay, const Stamp& at) {
     const std::uint64_t earlier = std::exchange(path.recent[path.losses++ % path.recent.size()], path.segments);
     Episode& e = has_rate_changed(path, path.segments - earlier) ? log_.begin(path.losing, at, at)
                                                                  : log_.extend(path.losing, at, at);
@@ -128,7 +129,7 @@ class Watcher final : public Tracker {
     e.value = static_cast<std::int64_t>(path.segments - path.episode_start);
     e.total = static_cast<std::int64_t>(++e.count);
     raise_peak(e, delay, at);
-    if (link.client != nullptr && link.role == timeline::Role::application) e.clients.add(link.client->name());
+    if (link.from != nullptr && link.purpose == Purpose::application) e.clients.add(link.from->name());
   }
 
   ConnectionMap<State> states_;

@@ -136,8 +136,8 @@ class Watcher final : public Tracker {
   /// seen.
   Consumer* predecessor(std::vector<Consumer>& all, const GroupCall& call) const {
     const auto rank = [&](const Consumer& c) {
-      const bool crashed =
-          !c.gone && call.instance.empty() && seen_.find(c.connection) == nullptr && c.seen.time_ns <= call.at.time_ns;
+      const bool crashed = !c.gone && call.instance.empty() && seen_.find(c.connection.number) == nullptr &&
+                           c.seen.time_ns <= call.at.time_ns;
       return std::tuple(c.gone || crashed, c.client == client(), c.gone, c.seen.time_ns);
     };
     const auto best = std::ranges::max_element(all, {}, rank);

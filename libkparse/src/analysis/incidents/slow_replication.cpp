@@ -29,7 +29,7 @@ class Watcher final : public Tracker {
     if (fetcher == nullptr) return;
     const Stamp response = std::exchange(fetcher->response, {});
     Episode& activity = log_.extend(fetcher->following, seen_.now, seen_.now);
-    if (response.packet == 0 || fetcher->link != seen_.link->number || seen_.link->lossy) return;
+    if (response.packet == 0 || fetcher->link != seen_.connection->number || seen_.connection->lossy) return;
     const std::int64_t pause = seen_.now.time_ns - response.time_ns;
     if (pause >= least_pause) return add_pause(log_, fetcher->subject, response, false);
     ++activity.count;
@@ -38,8 +38,8 @@ class Watcher final : public Tracker {
   void begin_response(const ConversationInfo& /*c*/, const Response& response) override {
     Fetcher* const fetcher = response.api_key == api_key::fetch ? current() : nullptr;
     if (fetcher == nullptr) return;
-    fetcher->response = response.timed() && seen_.link->waiting == 0 ? seen_.now : Stamp();
-    fetcher->link = seen_.link->number;
+    fetcher->response = response.timed() && seen_.connection->outstanding.awaited().size() == 0 ? seen_.now : Stamp();
+    fetcher->link = seen_.connection->number;
   }
   // A follower backs off on purpose after an error, and has other requests to send after a change of leader.
   void on_error(const ErrorSeen& /*error*/) override { excuse(current()); }
@@ -47,8 +47,8 @@ class Watcher final : public Tracker {
     if (request.api_key != api_key::fetch) excuse(current());
   }
   // A follower closes the connection when it has nothing left to fetch from this leader.
-  void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
-    if (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst)) excuse(find(seen_.find(c)));
+  void on_segment(const ConversationInfo& /*c*/, const SegmentSeen& s) override {
+    if (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst)) excuse(find(followed()));
   }
   void add_unfinished(Log& copy) const override {
     for (const auto& [key, fetcher] : fetchers_)
@@ -69,18 +69,15 @@ class Watcher final : public Tracker {
     if (fetcher != nullptr) fetcher->response = {};
   }
 
-  Fetcher* current() { return find(seen_.link); }
-  Fetcher* find(const Link* link) {
-    if (link == nullptr || link->role != timeline::Role::replication || link->client == nullptr ||
-        link->server == nullptr)
+  Fetcher* current() { return find(seen_.connection); }
+  Fetcher* find(const model::Connection* link) {
+    if (link == nullptr || link->purpose != Purpose::replication || link->from == nullptr || link->to == nullptr)
       return nullptr;
-    const std::tuple key(link->client->index, link->server->index, link->replica_id);
+    const std::tuple key(link->from->index, link->to->index, link->replica_id);
     if (const auto known = fetchers_.find(key); known != fetchers_.end()) return &known->second;
     if (!quota_.has_room(fetchers_.size())) return nullptr;
-    const Subject subject{.server = link->server->address,
-                          .client_id = link->client->id,
-                          .host = link->client->host,
-                          .number = link->replica_id};
+    const Subject subject{
+        .server = link->to->address, .client_id = link->from->id, .host = link->from->host, .number = link->replica_id};
     return &fetchers_.emplace(key, Fetcher{subject, log_.slot(signals::following, subject), {}, 0}).first->second;
   }
 

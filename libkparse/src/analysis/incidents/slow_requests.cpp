@@ -19,50 +19,51 @@ constexpr std::int64_t least_overdue = 800 * millisecond;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_response, &Watcher::on_no_response);
+  }
 
-  void end_response(const ConversationInfo& /*c*/, const Response& /*response*/, const Error& /*error*/) override {
-    if (server() == nullptr) return;
-    Slot& slot = responding_[*server()];
-    if (!slot) slot = log_.slot(signals::responding, {.server = server()->address});
-    Episode& activity = log_.extend(slot, seen_.now, seen_.now);
-    if (seen_.exchange == nullptr || seen_.exchange->needs == Needs::other) return;
-    const std::int64_t overdue = seen_.overdue_ns();
-    if (overdue >= least_overdue) return add_late(log_, *seen_.link, *seen_.exchange, overdue, false);
+  void on_response(const model::Responded& r) {
+    if (r.server == nullptr) return;
+    Slot& slot = responding_[*r.server];
+    if (!slot) slot = log_.slot(signals::responding, {.server = r.server->address});
+    Episode& activity = log_.extend(slot, r.at, r.at);
+    if (r.exchange == nullptr || r.exchange->needs == Needs::other) return;
+    if (r.overdue_ns >= least_overdue) return add_late(log_, r.connection, *r.exchange, r.overdue_ns, false);
     ++activity.count;
-    activity.total += overdue;
+    activity.total += r.overdue_ns;
   }
-  void on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) override {
-    if (seen_.exchange != nullptr) add_waiting(log_, *seen_.link, *seen_.exchange, seen_.overdue_ns());
-  }
+
+  void on_no_response(const model::NoResponse& r) { add_waiting(log_, r.connection, r.exchange, r.overdue_ns); }
+
   void add_unfinished(Log& copy) const override {
-    seen_.each_link([&](const Link& link) {
-      if (const Exchange* const oldest = link.pending.oldest())
-        add_waiting(copy, link, *oldest, seen_.now.time_ns - link.due_ns(*oldest));
+    seen_.open().each([&](const model::Connection& link) {
+      if (const auto awaited = link.outstanding.awaited(); !awaited.empty())
+        add_waiting(copy, link, *awaited.front(), seen_.now.time_ns - link.due_ns(*awaited.front()));
     });
   }
 
  private:
-  void add_waiting(Log& log, const Link& link, const Exchange& request, std::int64_t overdue) const {
-    if (link.server != nullptr && seen_.is_sure(link, request) && request.needs != Needs::other &&
-        overdue >= least_overdue)
+  void add_waiting(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue) const {
+    if (link.to != nullptr && seen_.is_sure(link, request) && request.needs != Needs::other && overdue >= least_overdue)
       add_late(log, link, request, overdue, true);
   }
 
-  void add_late(Log& log, const Link& link, const Exchange& request, std::int64_t overdue, bool open) const {
-    Stamp due = request.request;
+  void add_late(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue,
+                bool open) const {
+    Stamp due = request.first;
     due.time_ns = seen_.now.time_ns - overdue;
     Episode& e = log.extend(request.needs == Needs::replicas ? signals::late_replicated : signals::late,
-                            {.server = link.server->address}, due, seen_.now);
+                            {.server = link.to->address}, due, seen_.now);
     ++e.count;
     e.total = saturated_sum(e.total, overdue);
     e.open = open;
     if (overdue > e.peak) e.note = name_or_key(request.api_key);
-    raise_peak(e, overdue, request.request);
-    if (link.client != nullptr && request.role == timeline::Role::application) e.clients.add(link.client->name());
+    raise_peak(e, overdue, request.first);
+    if (link.from != nullptr && request.purpose == Purpose::application) e.clients.add(link.from->name());
   }
 
-  ByIndex<Slot> responding_;
+  model::Slot<Server, Slot> responding_{model_};
 };
 
 double usual_latency(Facts& facts) {

@@ -9,6 +9,7 @@
 #include "analysis/incidents/detector.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/saturate.h"
+#include "model/partitions.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -20,30 +21,30 @@ constexpr SignalType throttling{"throttling", 10 * second, second};
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
-
-  void begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) override {
-    throttle_ms_ = 0;
-    topic_ = {};
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_appended, &Watcher::on_response);
   }
-  void on_throttle(std::int32_t ms) override { throttle_ms_ = std::max(throttle_ms_, ms); }
-  void on_produce_answered(const ProduceAnswered& answer) override { topic_ = answer.topic; }
-  void end_response(const ConversationInfo& /*c*/, const Response& response, const Error& /*error*/) override {
-    if (throttle_ms_ <= 0 || client() == nullptr) return;
-    const std::int64_t time = throttle_ms_ * millisecond;
-    Stamp until = seen_.now;
+
+  void on_appended(const model::Appended& appended) { topic_ = appended.partition.topic; }
+
+  void on_response(const model::Responded& r) {
+    const model::Topic* const topic = std::exchange(topic_, nullptr);
+    if (r.throttle_ms <= 0 || r.client == nullptr) return;
+    const std::int64_t time = r.throttle_ms * millisecond;
+    Stamp until = r.at;
     until.time_ns = std::min(until.time_ns + time, capture::max_time_ns);
     Episode& e = log_.extend(
-        throttling, {.client_id = client()->id, .host = client()->host, .topic = keep_topic(topic_)}, seen_.now, until);
+        throttling,
+        {.client_id = r.client->id, .host = r.client->host, .topic = topic != nullptr ? topic->kept() : TopicKept()},
+        r.at, until);
     ++e.count;
     e.total = saturated_sum(e.total, time);
-    e.note = name_or_key(response.api_key);
-    raise_peak(e, time, response.frame.first);
+    e.note = name_or_key(r.api_key);
+    raise_peak(e, time, r.first);
   }
 
  private:
-  std::int32_t throttle_ms_ = 0;
-  TopicRef topic_;  ///< Points into the current response.
+  const model::Topic* topic_ = nullptr;  ///< The last one in the current response.
 };
 
 /// A quota applies to a client id on all hosts together.

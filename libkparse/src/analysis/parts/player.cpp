@@ -155,8 +155,9 @@ class Player {
     expect(next_.has_value());
   }
 
-  // Reading the topic has already given its name to the cluster.
-  void emit(const TopicNamed& /*e*/) {}
+  void emit(const TopicNamed& e) {
+    if (e.topic.id != nullptr) to_.on_topic_id({e.topic.name, e.topic.id});
+  }
   void emit(const TransactionalId& e) { to_.on_transactional_id(e.id); }
   void emit(const Acks& e) { to_.on_acks(e.acks); }
   void emit(const LongPoll& e) { to_.on_long_poll(e.max_wait_ms, false); }

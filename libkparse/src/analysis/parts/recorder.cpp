@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "analysis/common/topic_index.h"
 #include "analysis/parts/packing.h"
 #include "kparse/crc.h"

@@ -30,16 +30,16 @@ LintOptions without_rules() {
 
 /// The analyzers of AnalyzerOptions::details.
 struct Details {
-  Details(FrameContext& context, AnalyzerSet& events)
-      : no_linter(without_rules(), context.cluster),
-        delays(context, {.delays_only = true}),
-        groups(context),
-        transactions(context),
-        details(context, no_linter) {
-    events.add(delays);
-    events.add(groups);
-    events.add(transactions);
-    events.add(details);
+  explicit Details(Model& model)
+      : no_linter(without_rules(), model.cluster()),
+        delays(model, {.delays_only = true}),
+        groups(model),
+        transactions(model),
+        details(model, no_linter) {
+    model.events().add(delays);
+    model.events().add(groups);
+    model.events().add(transactions);
+    model.events().add(details);
   }
 
   Linter no_linter;  ///< Stuck fetches are on one connection, so the parts have found them.
@@ -78,20 +78,15 @@ using Scope = incidents::Detector::Scope;
 
 /// What every replay needs, and the trackers of one scope.
 struct Analysis {
-  Analysis() {
-    events.add(context);
-    events.add(exchanges);
-  }
-
   void add_trackers(Scope wanted) {
     scope = wanted;
     for (const incidents::Detector* detector : incidents::detectors) {
       if (detector->scope != scope) continue;
-      exchanges.report_pending_to(*trackers.emplace_back(detector->start(exchanges, log, events)));
+      trackers.push_back(detector->start(model, log));
     }
   }
   void replace_signals(incidents::Observations& observations) {
-    exchanges.advance(observations.last);
+    traffic.advance(observations.last);
     for (const auto& tracker : trackers) tracker->add_unfinished(log);
     for (const incidents::Detector* detector : incidents::detectors)
       if (detector->scope == scope)
@@ -101,10 +96,8 @@ struct Analysis {
   }
 
   Cluster cluster;
-  FrameContext context{cluster};
-  Exchanges exchanges{context};
-  ExchangesCloser closer{exchanges};  ///< Add it to `events` last.
-  AnalyzerSet events;
+  Model model{cluster};
+  model::Connections& traffic = model.part<model::Connections>();
   Scope scope = Scope::connection;
   incidents::Log log;
   std::vector<std::unique_ptr<incidents::Tracker>> trackers;
@@ -116,22 +109,19 @@ Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations
                       const std::atomic<bool>* stop) {
   Analysis a;
   a.add_trackers(Scope::server);
-  a.events.add(a.closer);
-  Status status = play(logs, a.cluster, a.events, nullptr, stop);
+  Status status = play(logs, a.cluster, a.model.events(), nullptr, stop);
   if (status.ok() && (stop == nullptr || !*stop)) a.replace_signals(observations);
   return status;
 }
 
 Status replay(const std::vector<EventLog>& logs, Summary& summary, Shard& whole, const std::atomic<bool>* stop) {
   Analysis a;
-  const auto details = summary.shards.front().details ? std::make_unique<Details>(a.context, a.events) : nullptr;
+  const auto details = summary.shards.front().details ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
-  timeline::PartitionTracker partitions(a.exchanges, timeline);
-  if (summary.timeline) a.events.add(partitions);
+  timeline::PartitionTracker partitions(a.model, timeline);
   if (summary.observations) a.add_trackers(Scope::cluster);
-  a.events.add(a.closer);
 
-  Status status = play(logs, a.cluster, a.events, details ? &details->delays : nullptr, stop);
+  Status status = play(logs, a.cluster, a.model.events(), details ? &details->delays : nullptr, stop);
   if (!status.ok() || (stop != nullptr && *stop)) return status;
 
   for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);

@@ -63,7 +63,7 @@ Stamp last_packet(const RunStats& run) noexcept {
   return end;
 }
 
-void warn_of_late_names(const Linter& linter, DiagnosticHandler& diagnostics) {
+void warn_of_late_names(lint::Engine& linter, DiagnosticHandler& diagnostics) {
   const std::uint64_t n = linter.topics_in_two_parts();
   if (n == 0) return;
   diagnostics.warning(
@@ -94,13 +94,13 @@ T& Analyzers::add(Arguments&&... arguments) {
   T& analyzer = *owned;
   own_.push_back(std::move(owned));
   all_.push_back(&analyzer);
-  events_.add(analyzer);
+  model_.events().add(analyzer);
   return analyzer;
 }
 
 Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
                      bool threads)
-    : reading_(pipeline), context_(cluster) {
+    : reading_(pipeline), model_(cluster) {
   event_options_.as_given = &pipeline;
   event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
   event_options_.reads_drafts = options.records.draft != nullptr;
@@ -108,38 +108,34 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
 
   // The order matters. Your own observers, linters and trace must know which field the records are in before the
   // report passes on its batches.
-  for (Analyzer* analyzer : options.custom) events_.add(*analyzer);
-  for (Observer* observer : options.observers) events_.add(*observer);
-  if (options.details) events_.add(stuck_fetches_.emplace(stuck_fetches_only(options.lint), cluster));
+  for (Analyzer* analyzer : options.custom) model_.events().add(*analyzer, model::Stage::caller);
+  for (Observer* observer : options.observers) model_.events().add(*observer, model::Stage::caller);
+  if (options.details) model_.events().add(stuck_fetches_.emplace(stuck_fetches_only(options.lint), cluster));
   if (options.lint) {
     LintOptions rules = *options.lint;
     rules.records = options.records;
-    events_.add(linter_.emplace(rules, cluster, options.finding_listener));
+    linter_.emplace(model_, rules, options.finding_listener);
   }
-  const bool over_time = options.incidents || options.timeline;
-  if (options.groups || options.transactions || options.details || options.audit || options.trace || over_time)
-    events_.add(context_);
-  if (over_time) events_.add(exchanges_);
+  if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.trace) {
     // A consumer's group is in messages that name no topic, so the filter must not drop those.
     trace::Options what = with_limits(*options.trace, options.records);
     if (what.topics.empty()) what.topics = std::exchange(reading_.filter.topics, {});
-    add<trace::TraceObserver>(context_, what);
+    add<trace::TraceObserver>(model_, what);
   }
-  if (options.details) add<trace::TraceObserver>(context_, with_limits({.delays_only = true}, options.records));
+  if (options.details) add<trace::TraceObserver>(model_, with_limits({.delays_only = true}, options.records));
   if (options.report) add_report(options);
   // Likewise, the ends of a group's partitions are in messages that do not name the group.
   if (options.groups || options.details)
-    add<groups::GroupObserver>(context_,
+    add<groups::GroupObserver>(model_,
                                options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
-  if (options.transactions || options.details) add<txns::TxnObserver>(context_);
-  if (stuck_fetches_) add<details::DetailObserver>(context_, *stuck_fetches_);
-  if (options.details || options.timeline) add<details::NetworkObserver>(context_);
-  if (options.audit) add<audit::AuditObserver>(context_);
+  if (options.transactions || options.details) add<txns::TxnObserver>(model_);
+  if (stuck_fetches_) add<details::DetailObserver>(model_, *stuck_fetches_);
+  if (options.details || options.timeline) add<details::NetworkObserver>(model_);
+  if (options.audit) add<audit::AuditObserver>(model_);
   if (options.incidents)
-    incidents_ = &add<incidents::IncidentAnalyzer>(exchanges_, events_,
-                                                   selects_messages(reading_.filter) || reading_.split.shards > 1);
-  if (over_time) events_.add(closer_);
+    incidents_ =
+        &add<incidents::IncidentAnalyzer>(model_, selects_messages(reading_.filter) || reading_.split.shards > 1);
   if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
     event_options_.opens = options.records;
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
@@ -150,11 +146,11 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
       options.records, options.headers != nullptr ? *options.headers : report::no_register(), reading_.short_cuts);
   if (RecordListener* const listener = linter_ ? linter_->record_listener() : nullptr) report.share_records(*listener);
   if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records);
-  if (options.timeline) add<timeline::TimelineAnalyzer>(exchanges_, report.seen(), events_);
+  if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
 }
 
 void Analyzers::tick(std::int64_t time_ns) {
-  exchanges_.advance({.time_ns = time_ns, .packet = exchanges_.now.packet, .file = exchanges_.now.file});
+  if (traffic_ != nullptr) traffic_->tick(time_ns);
   if (linter_) linter_->advance(time_ns);
   for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
 }
@@ -172,7 +168,7 @@ bool Analyzers::has_full_table() const {
 Summary Analyzers::begin_summary(RunStats run) const {
   Summary summary;
   summary.run = std::move(run);
-  context_.cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+  model_.cluster().each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
   Shard& shard = summary.shards.emplace_back();
   for (const capture::FileInfo& file : summary.run.inputs) shard.captures.push_back(file.name);
   return summary;

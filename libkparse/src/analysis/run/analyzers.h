@@ -7,10 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "analysis/common/analyzer_set.h"
-#include "analysis/common/exchanges.h"
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "kparse/analysis/pipeline.h"
+#include "lint/engine.h"
 #include "pipeline/event_source.h"
 
 namespace kparse::analysis {
@@ -26,7 +25,7 @@ class Analyzers {
   Analyzers& operator=(const Analyzers&) = delete;
 
   /// What the EventSource is to be constructed with.
-  [[nodiscard]] Observer& observer() noexcept { return events_.entry(); }
+  [[nodiscard]] Observer& observer() noexcept { return model_.events().entry(); }
   [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
 
@@ -44,14 +43,13 @@ class Analyzers {
 
   PipelineOptions reading_;
   EventOptions event_options_;
-  FrameContext context_;
-  Exchanges exchanges_{context_};
-  ExchangesCloser closer_{exchanges_};
-  std::optional<Linter> linter_, stuck_fetches_;
+  Model model_;
+  model::Connections* traffic_ = nullptr;  ///< Only for analyzers that follow the clock.
+  std::optional<lint::Engine> linter_;
+  std::optional<Linter> stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;
   const Analyzer* incidents_ = nullptr;
-  AnalyzerSet events_;
 };
 
 }  // namespace kparse::analysis

@@ -87,7 +87,7 @@ void PartitionTracker::set_end(Partition& partition, std::int64_t end) {
 }
 
 void PartitionTracker::set_committed(std::string_view group_name, const TopicRef& topic, std::int32_t number,
-                                     std::int64_t offset, const Client* client) {
+                                     std::int64_t offset, const model::Client* client) {
   Group* const group = offset >= 0 ? group_of(group_name) : nullptr;
   Partition* const partition = group != nullptr ? partition_of(topic, number) : nullptr;
   if (partition == nullptr) return;
@@ -121,7 +121,7 @@ void PartitionTracker::on_produce_answered(const ProduceAnswered& answer) {
 
 void PartitionTracker::on_offset_commit(const OffsetCommit& commit) {
   if (commit.answered && commit.error == 0)
-    set_committed(commit.group, commit.topic, commit.partition, commit.offset, exchanges_.link->client);
+    set_committed(commit.group, commit.topic, commit.partition, commit.offset, exchanges_.connection->from);
 }
 
 void PartitionTracker::on_offset_fetched(const OffsetFetched& fetched) {

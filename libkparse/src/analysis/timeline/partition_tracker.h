@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "analysis/common/exchanges.h"
+#include "analysis/common/model.h"
 #include "analysis/common/topic_table.h"
 #include "kparse/analysis/details.h"
 #include "kparse/analysis/timeline.h"
@@ -18,7 +18,10 @@ namespace kparse::analysis::timeline {
 /// Lag is a partition's end minus a group's committed offset. Fetch offsets would hide it, because clients prefetch.
 class PartitionTracker final : public Observer {
  public:
-  PartitionTracker(const Exchanges& exchanges, Timeline& timeline) : exchanges_(exchanges), timeline_(timeline) {}
+  PartitionTracker(Model& model, Timeline& timeline)
+      : exchanges_(model.part<model::Connections>()), timeline_(timeline) {
+    model.events().add(*this);
+  }
 
   /// Adds the peaks of the partitions, and the limits that were reached, to a copy of the timeline.
   void add_results(Timeline& copy) const;
@@ -45,12 +48,12 @@ class PartitionTracker final : public Observer {
   };
   struct Reader {
     Group* group = nullptr;
-    const Client* client = nullptr;
+    const model::Client* client = nullptr;
     std::uint32_t term = 0;
     std::int64_t committed = -1;
     std::int64_t lag = 0;  ///< Its part of Group::lag, if the terms agree.
     std::int64_t peak = 0;
-    const Client* peak_client = nullptr;
+    const model::Client* peak_client = nullptr;
     Stamp peak_at;
   };
   struct Partition {
@@ -72,11 +75,11 @@ class PartitionTracker final : public Observer {
   Group* group_of(std::string_view name);
   void set_end(Partition& partition, std::int64_t end);
   void set_committed(std::string_view group, const TopicRef& topic, std::int32_t number, std::int64_t offset,
-                     const Client* client);
+                     const model::Client* client);
   void update(Reader& reader, std::int64_t end);
   void count(Buckets<Sample>& buckets, std::int64_t value);
 
-  const Exchanges& exchanges_;
+  const model::Connections& exchanges_;
   Timeline& timeline_;
   TopicTable<Alias> aliases_;
   std::deque<Topic> topics_;

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "analysis/common/analyzer_set.h"
+#include "analysis/common/model.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/timeline/traffic_counter.h"
@@ -15,26 +15,22 @@ namespace kparse::analysis::timeline {
 
 class TimelineAnalyzer final : public Analyzer {
  public:
-  /// Adds its observers to `events`, which must already have the analyzer that counts into `seen`.
-  TimelineAnalyzer(Exchanges& exchanges, const report::Seen& seen, AnalyzerSet& events)
-      : exchanges_(exchanges), traffic_(exchanges, seen, timeline_), partitions_(exchanges, timeline_) {
-    events.add(traffic_);
-    exchanges.report_pending_to(traffic_);
-    events.add(partitions_);
-  }
+  /// The model's events must already go to the analyzer that counts into `seen`.
+  TimelineAnalyzer(Model& model, const report::Seen& seen)
+      : model_(model), traffic_(model, seen, timeline_), partitions_(model, timeline_) {}
 
   void snapshot(Summary& summary) const override {
     Timeline copy = timeline_;
     // Silence at the end is part of the picture.
-    if (copy.first != copy.end) cover(copy, exchanges_.now.time_ns);
+    if (copy.first != copy.end) cover(copy, model_.part<model::Connections>().now.time_ns);
     partitions_.add_results(copy);
-    merge_limits(copy.limits, exchanges_.limits());
+    merge_limits(copy.limits, limits_of(model_));
     keep_worst(copy);
     summary.timeline = std::move(copy);
   }
 
  private:
-  const Exchanges& exchanges_;
+  Model& model_;
   Timeline timeline_;
   TrafficCounter traffic_;
   PartitionTracker partitions_;

@@ -20,7 +20,8 @@ void add_to(Row& row, std::int64_t bucket, const Counts& counts) {
 
 }  // namespace
 
-void TrafficCounter::begin_message() {
+void TrafficCounter::begin_message(Purpose purpose) {
+  role_ = static_cast<Role>(purpose);
   bucket_ = cover(timeline_, exchanges_.now.time_ns);
   message_ = {};
   produced_to_.clear();
@@ -35,19 +36,18 @@ Row& TrafficCounter::topic_row(const TopicRef& topic) {
 }
 
 report::ApiRow& TrafficCounter::api_row(std::int16_t key) {
-  report::ApiRow& row = timeline_.apis_by_role[{exchanges_.role, key}];
+  report::ApiRow& row = timeline_.apis_by_role[{role_, key}];
   row.key = key;
   return row;
 }
 
 void TrafficCounter::add_message(std::int16_t api_key) {
-  const Server* const server = exchanges_.link->server;
+  const model::Server* const server = exchanges_.connection->to;
   Row* broker = server != nullptr ? brokers_[*server] : &timeline_.brokers[""];
   if (broker == nullptr)
     broker = brokers_[*server] = &row_of(timeline_, timeline_.brokers, server->address, {}, "brokers of the timeline");
   Row& api = row_of(timeline_, timeline_.apis, api_key, std::int16_t{-1}, "APIs of the timeline");
-  for (Row* row : {&timeline_.total, &timeline_.roles[exchanges_.role], broker, &api})
-    add_to(*row, bucket_, message_.counts);
+  for (Row* row : {&timeline_.total, &timeline_.roles[role_], broker, &api}) add_to(*row, bucket_, message_.counts);
 }
 
 void TrafficCounter::add_latency(std::int64_t latency_ns) {
@@ -59,15 +59,19 @@ void TrafficCounter::add_latency(std::int64_t latency_ns) {
 }
 
 void TrafficCounter::note_internal_client() {
-  const Client* const client = exchanges_.link->client;
-  const Role link_role = exchanges_.link->role;
-  if (client == nullptr || link_role == Role::application || std::exchange(internal_[*client], 1) != 0) return;
+  const model::Client* const client = exchanges_.connection->from;
+  if (client == nullptr || exchanges_.connection->purpose == Purpose::application ||
+      std::exchange(internal_[*client], 1) != 0)
+    return;
   timeline_.internal_clients.emplace(client->id, client->host);
 }
 
-void TrafficCounter::begin_request(const ConversationInfo& /*c*/, const Request& /*request*/) { begin_message(); }
+void TrafficCounter::begin_request(const ConversationInfo& /*c*/, const Request& /*request*/) {
+  begin_message(exchanges_.purpose);
+}
 
 void TrafficCounter::end_request(const ConversationInfo& /*c*/, const Request& request, const Error& /*error*/) {
+  role_ = static_cast<Role>(exchanges_.purpose);  // The body of a Fetch may have changed it.
   message_.counts.requests = 1;
   message_.counts.request_bytes = request.frame.size + size_field;
   add_message(request.api_key);
@@ -80,7 +84,7 @@ void TrafficCounter::end_request(const ConversationInfo& /*c*/, const Request& r
 }
 
 void TrafficCounter::begin_response(const ConversationInfo& /*c*/, const Response& response) {
-  begin_message();
+  begin_message(exchanges_.purpose);
   message_.api_key = response.matched ? std::optional(response.api_key) : std::nullopt;
 }
 
@@ -112,7 +116,7 @@ void TrafficCounter::on_records(const RecordsSeen& records) {
   counts.fetched = seen_.records_fetched - std::exchange(fetched_, seen_.records_fetched);
   const std::uint64_t control = seen_.control_records - std::exchange(control_, seen_.control_records);
   if (records.records.empty()) return;
-  if (exchanges_.role != Role::application) counts.replicated = counts.fetched;
+  if (role_ != Role::application) counts.replicated = counts.fetched;
   message_.counts.merge(counts);
   if (records.via == Via::snapshot) return;
   // As in the report, the totals include control records and a topic's counts do not.
@@ -151,21 +155,20 @@ void TrafficCounter::on_throttle(std::int32_t ms) {
   if (ms > 0) message_.counts.throttle_ms += static_cast<std::uint64_t>(ms);
 }
 
-void TrafficCounter::on_unanswered(const ConversationInfo& c, std::uint64_t /*serial*/) {
-  if (!waited_in_vain(exchanges_)) return;
-  const Exchange* const request = exchanges_.exchange;
-  const Link& link = *exchanges_.link;
-  begin_message();
+void TrafficCounter::on_no_response(const model::NoResponse& r) {
+  if (!waited_in_vain(r)) return;
+  const model::Exchange* const request = &r.exchange;
+  begin_message(request->purpose);
   const std::int64_t waited_ns = exchanges_.now.time_ns - request->sent_ns;
   add_latency(waited_ns);
   add_message(request->api_key);
   timeline_.unanswered.push_back({.api_key = request->api_key,
                                   .version = request->version,
                                   .waited_ns = waited_ns,
-                                  .request = request->request,
-                                  .conversation = c.number,
-                                  .client_id = link.client != nullptr ? link.client->id : "",
-                                  .server = std::string(c.server)});
+                                  .request = request->first,
+                                  .conversation = r.connection.number,
+                                  .client_id = r.connection.client_id,
+                                  .server = std::string(r.connection.server())});
   if (timeline_.unanswered.size() > 2 * Timeline::max_unanswered) keep_worst(timeline_);
 }
 

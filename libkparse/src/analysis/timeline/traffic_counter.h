@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/common/exchanges.h"
+#include "analysis/common/model.h"
 #include "analysis/common/topic_table.h"
 #include "kparse/analysis/timeline.h"
 
@@ -15,8 +15,15 @@ namespace kparse::analysis::timeline {
 /// It must get each event after the analyzer that counts records into `seen`.
 class TrafficCounter final : public Observer {
  public:
-  TrafficCounter(const Exchanges& exchanges, const report::Seen& seen, Timeline& timeline) noexcept
-      : exchanges_(exchanges), seen_(seen), timeline_(timeline) {}
+  TrafficCounter(Model& model, const report::Seen& seen, Timeline& timeline)
+      : exchanges_(model.part<model::Connections>()),
+        seen_(seen),
+        timeline_(timeline),
+        brokers_(model),
+        internal_(model) {
+    model.events().add(*this);
+    model.listen(this, &TrafficCounter::on_no_response);
+  }
 
   void begin_request(const ConversationInfo& c, const Request& request) override;
   void end_request(const ConversationInfo& c, const Request& request, const Error& error) override;
@@ -27,7 +34,7 @@ class TrafficCounter final : public Observer {
   void on_error(const ErrorSeen& error) override;
   void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
   void on_throttle(std::int32_t ms) override;
-  void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override;
+  void on_no_response(const model::NoResponse& r);
 
  private:
   /// The message that is being read.
@@ -39,7 +46,7 @@ class TrafficCounter final : public Observer {
     const Row* failed_topic = nullptr;
   };
 
-  void begin_message();
+  void begin_message(Purpose purpose);
   Row& topic_row(const TopicRef& topic);
   report::ApiRow& api_row(std::int16_t key);
   /// Adds the message to the rows for all traffic, its role, its broker and its API.
@@ -47,15 +54,16 @@ class TrafficCounter final : public Observer {
   void add_latency(std::int64_t latency_ns);
   void note_internal_client();
 
-  const Exchanges& exchanges_;
+  const model::Connections& exchanges_;
   const report::Seen& seen_;
   Timeline& timeline_;
   std::int64_t bucket_ = 0;
+  Role role_ = Role::application;
   Message message_;
   std::vector<Row*> produced_to_;                           ///< The topics of the current Produce response.
   std::uint64_t produced_ = 0, fetched_ = 0, control_ = 0;  ///< The totals of `seen_` that have been counted.
-  ByIndex<Row*> brokers_;
-  ByIndex<char> internal_;  ///< Whether a client is in Timeline::internal_clients.
+  model::Slot<model::Server, Row*> brokers_;
+  model::Slot<model::Client, char> internal_;  ///< Whether a client is in Timeline::internal_clients.
   TopicTable<Row*> topics_;
 };
 

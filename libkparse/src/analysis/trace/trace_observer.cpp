@@ -13,8 +13,8 @@
 
 namespace kparse::analysis::trace {
 
-TraceObserver::TraceObserver(const FrameContext& context, const Options& options)
-    : context_(context), options_(options), clients_(options.max_actors), join_(options.delays) {
+TraceObserver::TraceObserver(Model& model, const Options& options)
+    : model_(model), options_(options), clients_(options.max_actors), join_(options.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
 }
 
@@ -55,7 +55,7 @@ void TraceObserver::begin_response(const ConversationInfo& c, const Response& r)
 void TraceObserver::on_fetch_asked(const FetchAsked& f) { connection_->replica = f.replica_id >= 0; }
 
 std::uint32_t TraceObserver::actor() {
-  if (connection_->actor == none) connection_->actor = clients_.actor(context_.person());
+  if (connection_->actor == none) connection_->actor = clients_.actor(person_of(*context_.connection));
   return connection_->actor;
 }
 
@@ -235,7 +235,7 @@ void TraceObserver::on_group_call(const GroupCall& c) {
   if (c.group.empty()) return;
   // Of KIP-848, an epoch below 0 leaves.
   const bool leaves = c.kind == GroupCall::Kind::leave || (c.group_kind != GroupKind::classic && c.generation < 0);
-  clients_.note_membership(context_.person(), c.group, context_.at, leaves);
+  clients_.note_membership(person_of(*context_.connection), c.group, context_.at, leaves);
 }
 
 // A batch comes whole, and the client skips the records before its fetch offset. Partitions are reported in the order
@@ -257,7 +257,7 @@ void TraceObserver::end_response(const ConversationInfo&, const Response& r, con
 }
 
 void TraceObserver::add_fetched() {
-  if (!share_group_.empty()) clients_.note_membership(context_.person(), share_group_, context_.at, false);
+  if (!share_group_.empty()) clients_.note_membership(person_of(*context_.connection), share_group_, context_.at, false);
   if (connection_->reader == none) connection_->reader = clients_.add_reader(actor(), context_.at);
   const std::uint32_t reader = connection_->reader;
   for (const Fetched& f : fetched_) {
@@ -339,7 +339,7 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
 
 void TraceObserver::finish(Summary& summary) {
   TraceSeen& s = seen_;
-  names_.resolve(context_.cluster);
+  names_.resolve(model_.cluster());
   s.names = names_;
   s.grouped = options_.by != Options::By::offset;
   const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();
@@ -359,7 +359,7 @@ void TraceObserver::finish(Summary& summary) {
               {"batches that may be resent", max_unconfirmed, unconfirmed_out_},
               {"topics", TopicIndex::limit, names_.left_out()}};
   for (const TableLimit& limit : join_.limits()) s.limits.push_back(limit);
-  context_.add_event_limits(s.limits);
+  add_model_limits(s.limits, model_);
   Shard& shard = summary.shards.back();
   (options_.delays_only ? shard.delays : shard.trace) = std::move(seen_);
 }

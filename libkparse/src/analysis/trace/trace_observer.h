@@ -11,15 +11,16 @@
 #include <tuple>
 #include <vector>
 
-#include "analysis/common/frame_context.h"
-#include "capture/hash_table.h"
-#include "kparse/analysis/analyzer.h"
-#include "kparse/saturate.h"
+#include "analysis/common/model.h"
 #include "analysis/trace/clients.h"
 #include "analysis/trace/delay_join.h"
 #include "analysis/trace/offset_sink.h"
 #include "analysis/trace/origin.h"
+#include "capture/hash_table.h"
+#include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/trace.h"
+#include "kparse/connection_map.h"
+#include "kparse/saturate.h"
 #include "kparse/value_decoder.h"
 
 namespace kparse::analysis::trace {
@@ -34,7 +35,7 @@ struct Marked {
 
 class TraceObserver final : public Analyzer {
  public:
-  TraceObserver(const FrameContext&, const Options&);
+  TraceObserver(Model&, const Options&);
 
   // With Options::delays_only the result is Shard::delays, else Shard::trace.
   void snapshot(Summary& summary) const override { TraceObserver(*this).finish(summary); }
@@ -106,7 +107,8 @@ class TraceObserver final : public Analyzer {
   [[nodiscard]] bool mark(const Record&, const DecodedValue& key, const std::string& trace_id, std::string& out) const;
   void add_mark(const PartitionKey&, std::int64_t offset, std::size_t written, std::string&& text);
 
-  const FrameContext& context_;
+  Model& model_;
+  const model::Connections& context_ = model_.part<model::Connections>();
   Options options_;
   std::shared_ptr<Scratch> scratch_ = std::make_shared<Scratch>();  ///< a copy for a snapshot does not use it
   TopicIndex names_;  ///< its own: the order of the results follows the numbers

@@ -43,8 +43,8 @@ void merge(TxnPartition& into, const TxnPartition& from) {
 }  // namespace
 
 PartitionKey TxnObserver::key_of(const TopicRef& topic, std::int32_t partition) {
-  const TopicNumber number = context_.topics.of_frame(topic);
-  context_.topics.learn_name(number, topic);
+  const TopicNumber number = topics_.of(topic);
+  topics_.learn_name(number, topic);
   return {number, partition};
 }
 
@@ -53,7 +53,7 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
                          std::int64_t offset, std::int64_t written_ns) {
   if (offset >= 0) {
     if (!budget_.markers.has_room(markers_.size())) return;
-    if (markers_.contains({id, context_.topics.alias(key), offset})) return;
+    if (markers_.contains({id, topics_.alias(key), offset})) return;
     if (!markers_.emplace(std::tuple{id, key, offset}, true).second) return;
   }
   const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = context_.first};
@@ -179,7 +179,7 @@ void TxnObserver::finish(Summary& summary) {
   std::stable_sort(held_.begin(), held_.end(),
                    [](const Held& a, const Held& b) { return earlier(a.since, b.since); });
   out.held = std::move(held_);
-  out.topics = context_.topics.resolved(context_.cluster);
+  out.topics = topics_.resolved(model_.cluster());
   for (Producer& p : producers_) {
     doubt(p);
     merge_partitions(p, out.topics);
@@ -204,8 +204,8 @@ void TxnObserver::finish(Summary& summary) {
                 limit_of("markers", budget_.markers),
                 limit_of("batches that wait for their answer", sent_quota_),
                 limit_of("held back partitions", held_quota_),
-                {"topics", TopicIndex::limit, context_.topics.left_out()}};
-  context_.add_event_limits(out.limits);
+                {"topics", TopicIndex::limit, topics_.left_out()}};
+  add_model_limits(out.limits, model_);
 }
 
 }  // namespace kparse::analysis::txns

@@ -117,8 +117,8 @@ void TxnObserver::on_gap(const ConversationInfo& c, const Gap& g) { lost(c, g.fr
 void TxnObserver::on_resync(const ConversationInfo& c, Side side, std::uint64_t) { lost(c, side, last_.time_ns); }
 
 void TxnObserver::answered() {
-  if (!context_.conversation) return;
-  if (const auto it = met_at_.find(context_.conversation->number); it != met_at_.end())
+  if (!context_.connection) return;
+  if (const auto it = met_at_.find(context_.connection->number); it != met_at_.end())
     it->second.answered = std::max(it->second.answered, context_.at.time_ns);
 }
 
@@ -147,13 +147,13 @@ void TxnObserver::doubt(Producer& p) const {
 
 void TxnObserver::met(Producer& p) {
   p.requests_seen = true;
-  if (context_.conversation && (met_at_.size() < max_gaps || met_at_.contains(context_.conversation->number))) {
-    Met& met = met_at_[context_.conversation->number];
+  if (context_.connection && (met_at_.size() < max_gaps || met_at_.contains(context_.connection->number))) {
+    Met& met = met_at_[context_.connection->number];
     met.asked = std::max(met.asked, context_.at.time_ns);
   }
-  if (!context_.conversation || p.conversations.size() >= max_people || !p.conversations.insert(context_.conversation->number).second)
+  if (!context_.connection || p.conversations.size() >= max_people || !p.conversations.insert(context_.connection->number).second)
     return;
-  Person who = context_.person();
+  Person who = person_of(*context_.connection);
   std::pair key{who.address, who.client_id};
   p.people.insert_or_assign(std::move(key), std::move(who));
 }
@@ -237,13 +237,13 @@ void TxnObserver::on_txn_call(const TxnCall& c) {
   Producer* p = producer(c.transactional_id, c.producer_id);
   if (!p) return;
   const bool by_broker = c.kind == TxnCall::Kind::add_partitions && c.version >= 4 &&
-                         context_.client_id().starts_with("AddPartitionsManager-");
+                         context_.connection->client_id.starts_with("AddPartitionsManager-");
   if (!by_broker) met(*p);
   if (c.producer_epoch >= 0) p->epochs.insert(c.producer_epoch);
   if (c.kind != TxnCall::Kind::end) return;
   if (Txn* t = current(*p); t && (c.producer_epoch < 0 || t->epoch == c.producer_epoch)) t->end_asked = true;
   if (ends_.size() < sent_quota_.limit())
-    ends_.at(*context_.conversation, c.serial) = static_cast<std::size_t>(by_id_[c.producer_id]);
+    ends_.at(*context_.connection->info, c.serial) = static_cast<std::size_t>(by_id_[c.producer_id]);
 }
 
 void TxnObserver::init(const TxnCall& c, const TxnAnswer& a) {
@@ -267,7 +267,7 @@ void TxnObserver::init(const TxnCall& c, const TxnAnswer& a) {
 }
 
 void TxnObserver::end(Producer& p, const TxnCall& c, const TxnAnswer& a) {
-  ends_.take(*context_.conversation, c.serial);
+  ends_.take(*context_.connection->info, c.serial);
   Txn* t = nullptr;
   for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size() && !t; --i) {
     Txn& x = p.transactions[i - 1];
@@ -330,7 +330,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
   if (!p) return;
   if (c.kind == TxnCall::Kind::end) return end(*p, c, a);
   // Brokers add on behalf of producers (KIP-890), and say so by their client id.
-  const bool by_broker = c.version >= 4 && context_.client_id().starts_with("AddPartitionsManager-");
+  const bool by_broker = c.version >= 4 && context_.connection->client_id.starts_with("AddPartitionsManager-");
   if (c.kind != TxnCall::Kind::commit_offsets && !by_broker) p->own_adds = true;
   if (a.error != 0) fault(*p, current(*p), name_of(c.kind), a.error);
   const bool any = a.error == 0 || std::any_of(a.partitions.begin(), a.partitions.end(),
@@ -344,7 +344,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
   if (!c.group.empty() && t->groups.size() < 64) t->groups.insert(clipped(c.group));
   if (c.kind != TxnCall::Kind::add_partitions) return;
   for (const PartitionResult& r : a.partitions) {
-    const PartitionKey key{context_.topics.of(r.topic), r.partition};
+    const PartitionKey key{topics_.of(r.topic), r.partition};
     if (p->partitions.size() < max_partitions) p->partitions.insert(key);
     if (TxnPartition* row = part(*t, key)) {
       row->added = row->added || r.error == 0;
@@ -372,7 +372,7 @@ void TxnObserver::on_offset_commit(const OffsetCommit& o) {
   if (t->groups.size() < 64) t->groups.insert(clipped(o.group));
   if (!budget_.rows.take()) return;
   t->offsets.push_back({.group = clipped(o.group),
-                        .partition = {context_.topics.of(o.topic), o.partition},
+                        .partition = {topics_.of(o.topic), o.partition},
                         .offset = o.offset,
                         .answered = o.answered,
                         .error = o.error});
@@ -423,13 +423,13 @@ void TxnObserver::batch(const BatchSeen& b) {
     }
   }
   if (!sent_quota_.has_room(sent_.size())) return;
-  sent_.at(*context_.conversation, serial_).emplace(sent.partition, sent);
+  sent_.at(*context_.connection->info, serial_).emplace(sent.partition, sent);
 }
 
 void TxnObserver::produce_answered(const ProduceAnswered& a) {
-  auto* const batches = sent_.find(*context_.conversation, a.request_serial);
+  auto* const batches = sent_.find(*context_.connection->info, a.request_serial);
   if (!batches) return;
-  const PartitionKey key{context_.topics.of_frame(a.topic), a.partition};
+  const PartitionKey key{topics_.of(a.topic), a.partition};
   const auto first = batches->lower_bound(key);
   if (first == batches->end() || first->first != key) return;
   const Sent* const s = &first->second;
@@ -452,7 +452,7 @@ void TxnObserver::produce_answered(const ProduceAnswered& a) {
     if (t->outcome == Outcome::open && is_fencing(a.error)) close(p, *t, Outcome::fenced);
   }
   batches->erase(first);
-  if (batches->empty()) sent_.take(*context_.conversation, a.request_serial);
+  if (batches->empty()) sent_.take(*context_.connection->info, a.request_serial);
   answered();
 }
 

@@ -11,7 +11,7 @@
 
 #include "capture/hash_table.h"
 #include "kparse/analysis/analyzer.h"
-#include "analysis/common/frame_context.h"
+#include "analysis/common/model.h"
 #include "analysis/common/pending_requests.h"
 #include "kparse/analysis/transactions.h"
 
@@ -24,7 +24,7 @@ struct Budget {
 
 class TxnObserver final : public Analyzer {
  public:
-  explicit TxnObserver(FrameContext& context, const Budget& budget = {}) : budget_(budget), context_(context) {}
+  explicit TxnObserver(Model& model, const Budget& budget = {}) : budget_(budget), model_(model) {}
 
   void snapshot(Summary& summary) const override { TxnObserver(*this).finish(summary); }
   void finish(Summary&) override;
@@ -84,7 +84,7 @@ class TxnObserver final : public Analyzer {
   template <class Row>
   auto find_partition(std::map<PartitionKey, Row>& rows, const PartitionKey& key) {
     const auto it = rows.find(key);
-    const PartitionKey alias = context_.topics.alias(key);
+    const PartitionKey alias = topics_.alias(key);
     return it != rows.end() || alias.topic == no_topic ? it : rows.find(alias);
   }
   TxnPartition* part(Txn&, const PartitionKey&);
@@ -101,7 +101,9 @@ class TxnObserver final : public Analyzer {
 
   Budget budget_;
   Quota sent_quota_{20'000}, held_quota_{20'000};
-  FrameContext& context_;
+  Model& model_;
+  TopicIndex topics_;
+  const model::Connections& context_ = model_.part<model::Connections>();
   std::deque<Producer> producers_;
   std::map<std::pair<std::string, std::int64_t>, std::size_t> by_key_;
   std::map<std::int64_t, std::size_t> by_id_;                ///< the newest with that producer id

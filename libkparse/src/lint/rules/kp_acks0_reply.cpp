@@ -33,14 +33,13 @@ class Acks0Reply final : public Rule {
       t << c.server() << " responded to a Produce request with acks=0 (correlation id " << r.correlation_id << ").";
     });
   }
-  void on_close(const Conn& c, const Stamp&) override { silent_.erase(c); }
 
  private:
   struct Silent {
     std::array<std::int32_t, 64> ids{};
     std::uint64_t count = 0;
   };
-  ConnectionMap<Silent> silent_;
+  PerConnection<Silent> silent_{model()};
 };
 
 }  // namespace

@@ -69,7 +69,6 @@ class Advertised final : public Rule {
         if (n->count++ == 0) n->refused = refused;
       }
     }
-    trying_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -123,7 +122,7 @@ class Advertised final : public Rule {
   Room room_for_failed_{*this, "unreachable servers"};
   Room room_for_told_{*this, "broker addresses"};
   Room room_for_reached_{*this, "reachable servers"};
-  ConnectionMap<Try> trying_;
+  PerConnection<Try> trying_{model()};
   Bounded<std::string, Tries> failed_;
   Bounded<std::string, Told> told_;
   std::set<std::string, std::less<>> reached_;

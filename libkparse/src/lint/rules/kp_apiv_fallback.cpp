@@ -47,7 +47,7 @@ class Fallback final : public Rule {
     refused_.erase(c);
   }
 
-  ConnectionMap<Refused> refused_;
+  PerConnection<Refused> refused_{model()};
 };
 
 }  // namespace

@@ -22,15 +22,14 @@ class NoReply final : public Rule {
   void on_close(const Conn& c, const Stamp& at) override {
     const Waiting* const w = waiting_.find(c);
     if (w && !w->told && silence_counts(c)) judge(c, *w, std::max(at.time_ns, c.last.time_ns));
-    waiting_.erase(c);
   }
 
   void on_other(const Conn& c, Side from, std::string_view what, const Stamp&) override {
     if (from != Side::server || !silence_counts(c)) return;
-    for (const Asked& a : c.outstanding)
-      if (a.api_key == api_key::api_versions) {
+    for (const Asked* a : c.outstanding.all())
+      if (a->api_key == api_key::api_versions) {
         waiting_[c].told = true;
-        return say(c, a, "the server sent " + std::string(what));
+        return say(c, *a, "the server sent " + std::string(what));
       }
   }
 
@@ -71,7 +70,7 @@ class NoReply final : public Rule {
     });
   }
 
-  ConnectionMap<Waiting> waiting_;
+  PerConnection<Waiting> waiting_{model()};
 };
 
 }  // namespace

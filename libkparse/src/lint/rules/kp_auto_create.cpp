@@ -132,7 +132,8 @@ class AutoCreate final : public Rule {
 
   static constexpr std::size_t max_pending = 32;
   ProgramSet programs_{flag_field()};
-  ConnectionMap<std::vector<std::uint64_t>> allowing_;  ///< Serials of the latest requests that allow creation.
+  PerConnection<std::vector<std::uint64_t>> allowing_{
+      model()};  ///< Serials of the latest requests that allow creation.
   Room room_{*this, "topics"};
   Bounded<std::string, Topic> topics_;
 };

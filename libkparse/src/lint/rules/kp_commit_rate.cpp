@@ -42,7 +42,6 @@ class CommitRate final : public Rule {
       const double seconds = seconds_between(m.first, m.last);
       say(c, m, static_cast<double>(m.commits - 1) / std::max(seconds, 1.0), m.first);
     }
-    members_.erase(c);
   }
 
  private:
@@ -82,7 +81,7 @@ class CommitRate final : public Rule {
 
   Room room_for_members_{*this, "a connection's group members"};
   Room room_for_partitions_{*this, "a member's partitions"};
-  ConnectionMap<Members> members_;
+  PerConnection<Members> members_{model()};
 };
 
 }  // namespace

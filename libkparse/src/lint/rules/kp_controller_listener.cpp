@@ -50,7 +50,6 @@ class ControllerListener final : public AdvertisedRule {
         ended_first(c, Side::client)) {
       if (Pair* const p = pairs_.get(key_of(c), room_); p && p->silent++ == 0) p->first = witness_of(c, l->at);
     }
-    listed_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -77,7 +76,7 @@ class ControllerListener final : public AdvertisedRule {
     t << client << " connects to the controller listener " << server << ", which does not serve clients.";
   }
 
-  ConnectionMap<Listed> listed_;
+  PerConnection<Listed> listed_{model()};
   Room room_{*this, "clients of a server"};
   Bounded<std::string, Pair> pairs_;
   Bounded<std::string, bool> users_;  ///< clients that use any controller

@@ -46,16 +46,12 @@ class Corr final : public OutOfTurnRule {
     state_[c].odd = true;
   }
   void on_not_a_frame(const Conn& c, const NotAFrame&) override { state_[c].odd = true; }
-  void on_close(const Conn& c, const Stamp& at) override {
-    OutOfTurnRule::on_close(c, at);
-    state_.erase(c);
-  }
 
  private:
   struct State {
     bool tokens = false, odd = false;
   };
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -26,7 +26,6 @@ class Orphan final : public Rule {
           << (n->responses == 1 ? " has" : " have") << " no request in the capture.";
       });
     }
-    count_.erase(c);
   }
 
  private:
@@ -34,7 +33,7 @@ class Orphan final : public Rule {
     std::uint64_t responses = 0;
     Stamp first;
   };
-  ConnectionMap<Count> count_;
+  PerConnection<Count> count_{model()};
 };
 
 }  // namespace

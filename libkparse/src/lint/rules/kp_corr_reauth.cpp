@@ -53,7 +53,6 @@ class Reauth final : public Rule {
   void on_sasl(const Conn& c, const SaslToken& t) override {
     if (t.frame.from == Side::server) state_[c].authenticated = true;
   }
-  void on_close(const Conn& c, const Stamp&) override { state_.erase(c); }
 
  private:
   struct State {
@@ -61,7 +60,7 @@ class Reauth final : public Rule {
     std::int64_t lifetime_ms = 0;
   };
   ProgramSet lifetime_;
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -21,7 +21,7 @@ class SameId final : public Rule {
     if (c.highest_id || c.outstanding.size() < 2) return;
     const std::size_t all = c.outstanding.size() - 1;
     for (std::size_t n = all - std::min(all, looked_at); n < all; ++n) {
-      const Asked& a = c.outstanding[n];
+      const Asked& a = *c.outstanding.all()[n];
       if (a.correlation_id != r.correlation_id || a.serial == r.serial) continue;
       hit({}, [&](Text& t) {
         t << "Requests in packets " << a.first.packet << " and " << r.frame.first.packet

@@ -6,7 +6,6 @@
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/payload.h"
-#include "kparse/request_map.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_cred_in_clear {
@@ -124,24 +123,18 @@ class CredInClear final : public Rule {
     const RequestHeader inner = decode_request_header(data);
     if (inner.error || !inner.known) return;
     look(*inner.api->request, inner.version, data.subspan(inner.size), *inner.api, forwarded);
-    if (carriers_[inner.api->response->root]) pending_[c].add(r.serial, {inner.api, inner.version});
+    if (carriers_[inner.api->response->root]) pending_[*exchange()] = {inner.api, inner.version};
   }
   void begin_response(const Conn& c, const Response& r) override {
     if (!r.matched || !r.known || !r.header_whole || !c.in_clear()) return;
     if (r.api_key != api_key::envelope) return look(*r.api->response, r.version, r.body, *r.api, "");
-    auto* const pending = pending_.find(c);
-    const Inner* const found = pending ? pending->find(r.serial) : nullptr;
+    const Inner* const found = exchange() ? pending_.find(*exchange()) : nullptr;
     if (!found) return;
     const Inner inner = *found;
-    pending->erase(r.serial);
     const Bytes data = inside(*r.api->response, r.version, r.body);
     const ResponseHeader header = decode_response_header(data, response_header_version(*inner.api, inner.version));
     if (!header.error) look(*inner.api->response, inner.version, data.subspan(header.size), *inner.api, forwarded);
   }
-  void on_unanswered(const Conn& c, const Asked& a) override {
-    if (auto* const pending = pending_.find(c)) pending->erase(a.serial);
-  }
-  void on_close(const Conn& c, const Stamp&) override { pending_.erase(c); }
 
  private:
   struct Inner {
@@ -169,7 +162,7 @@ class CredInClear final : public Rule {
 
   std::vector<bool> carriers_;
   ProgramSet programs_, envelopes_;
-  ConnectionMap<RequestMap<Inner>> pending_;  ///< Forwarded requests whose response may hold a secret.
+  PerRequest<Inner> pending_{model()};  ///< Forwarded requests whose response may hold a secret.
 };
 
 }  // namespace

@@ -76,7 +76,6 @@ class DupProduce final : public Rule {
       if (gone_.empty()) gone_.resize(max_gone);
       gone_[c.number % max_gone] = witness_of(c, at);
     }
-    sent_.erase(c);
   }
 
  private:
@@ -199,7 +198,7 @@ class DupProduce final : public Rule {
   }
 
   std::unordered_map<std::uint64_t, std::uint32_t> unnamed_;  ///< ids; no more than ClientTopics has
-  ConnectionMap<RequestMap<Sent>> sent_;
+  PerConnection<RequestMap<Sent>> sent_{model()};
   Room room_{*this, "batches with an unknown outcome", 100'000};
   Bounded<Key, Doubt, Hash> doubts_;
   std::vector<Witness> gone_;   ///< the newest connections that are closed, by number

@@ -61,8 +61,7 @@ class ErrLoop final : public ConcurrentTransactionsRule {
     count(a.error, {}, asked.group, *r);
   }
 
-  void on_close(const Conn& c, const Stamp& at) override {
-    ConcurrentTransactionsRule::on_close(c, at);
+  void on_close(const Conn& c, const Stamp&) override {
     seen_.close(c);
     generations_.close(c);
   }

@@ -73,7 +73,7 @@ class FetchSpin final : public Rule {
     });
   }
 
-  ConnectionMap<Run> runs_;
+  PerConnection<Run> runs_{model()};
   bool empty_ = false;  ///< The current Fetch response has no records and no error.
 };
 

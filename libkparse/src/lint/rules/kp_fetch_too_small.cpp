@@ -38,7 +38,7 @@ class FetchTooSmall final : public Rule {
       if (l.offset == small->limit.offset && l.max_bytes <= small->limit.max_bytes) say(c, *small);
       s.small.erase(l.key);
     }
-    if (s.asked.size() >= Conn::max_outstanding) s.asked.erase(s.asked.begin());
+    if (s.asked.size() >= 4096) s.asked.erase(s.asked.begin());
     s.asked[f.serial] = {std::move(limits)};
   }
 
@@ -78,7 +78,6 @@ class FetchTooSmall final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     if (State* const s = states_.find(c))
       for (const auto& [key, small] : s->small) say(c, small);
-    states_.erase(c);
   }
 
  private:
@@ -111,7 +110,7 @@ class FetchTooSmall final : public Rule {
 
   Room room_in_request_{*this, "a Fetch request's partitions", FetchAsked::max_listed};
   Room room_{*this, "a connection's partitions"};
-  ConnectionMap<State> states_;
+  PerConnection<State> states_{model()};
   std::uint64_t need_ = 0;
   std::uint64_t with_data_ = 0;  ///< the newest response that had records
   bool filler_ = false, data_before_ = false;

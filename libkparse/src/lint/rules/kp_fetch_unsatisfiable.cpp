@@ -52,7 +52,6 @@ class FetchUnsatisfiable final : public Rule {
   void on_gap(const Conn& c, const Gap& g) override {
     if (g.from == Side::client) sessions_.erase(c);
   }
-  void on_close(const Conn& c, const Stamp&) override { sessions_.erase(c); }
 
  private:
   struct Session {
@@ -85,7 +84,7 @@ class FetchUnsatisfiable final : public Rule {
 
   Room room_in_request_{*this, "a Fetch request's partitions", FetchAsked::max_listed};
   Room room_{*this, "a fetch session's partitions", 100'000};
-  ConnectionMap<Session> sessions_;
+  PerConnection<Session> sessions_{model()};
 };
 
 }  // namespace

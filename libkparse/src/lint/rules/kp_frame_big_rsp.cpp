@@ -31,7 +31,6 @@ class BigResponse final : public Rule {
         });
       }
     }
-    big_.erase(c);
   }
 
  private:
@@ -44,7 +43,7 @@ class BigResponse final : public Rule {
     return !c.waits && c.last_request.time_ns > b.last.time_ns;
   }
 
-  ConnectionMap<Big> big_;
+  PerConnection<Big> big_{model()};
 };
 
 }  // namespace

@@ -47,7 +47,6 @@ class Desync final : public Rule {
       t << " in packet " << packet << ".";
     });
   }
-  void on_close(const Conn& c, const Stamp&) override { good_.erase(c); }
 
  private:
   struct Good {
@@ -55,7 +54,7 @@ class Desync final : public Rule {
     std::int16_t key = -1, version = -1;
     bool lost = false;
   };
-  ConnectionMap<std::array<Good, 2>> good_;
+  PerConnection<std::array<Good, 2>> good_{model()};
 };
 
 }  // namespace

@@ -29,7 +29,6 @@ class Short final : public Rule {
     if (n.kafka) return say(f);
     if (n.first && room_.beside(waiting_.size())) waiting_.push_back(std::move(f));
   }
-  void on_close(const Conn& c, const Stamp&) override { lost_.erase(c); }
 
   // Where nobody speaks Kafka, such bytes are anybody's.
   void on_finish(const Stamp&) override {
@@ -54,7 +53,7 @@ class Short final : public Rule {
 
   KafkaServers servers_{*this};
   Room room_{*this, "possible Kafka connections"};
-  ConnectionMap<std::array<std::optional<std::uint64_t>, 2>> lost_;  ///< Conn::last_whole when the place was found again
+  PerConnection<std::array<std::optional<std::uint64_t>, 2>> lost_{model()};  ///< Conn::last_whole when the place was found again
   std::vector<Found> waiting_;
 };
 

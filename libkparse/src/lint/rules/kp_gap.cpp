@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "lint/delivery.h"
 #include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
@@ -18,7 +17,7 @@ class Missed final : public Rule {
     if (Early& early = early_[c]; early.count++ == 0) early.gap = g;
   }
   void on_close(const Conn& c, const Stamp&) override {
-    if (const auto early = early_.take(c); early && captured(c, early->gap.from)) report(c, early->gap, early->count);
+    if (const auto* const early = early_.find(c); early && captured(c, early->gap.from)) report(c, early->gap, early->count);
   }
 
  private:
@@ -28,7 +27,7 @@ class Missed final : public Rule {
     std::uint64_t count = 0;
   };
 
-  static bool captured(const Conn& c, Side side) { return !c.segments || c.delivery->flow(c.direction_of(side)).seen; }
+  static bool captured(const Conn& c, Side side) { return !c.segments || c.delivery.flow(c.direction_of(side)).seen; }
 
   void report(const Conn& c, const Gap& g, std::uint64_t count) {
     hit({.cause = name_of_side(g.from), .at = &g.at, .count = count}, [&](Text& t) {
@@ -37,7 +36,7 @@ class Missed final : public Rule {
     });
   }
 
-  ConnectionMap<Early> early_;
+  PerConnection<Early> early_{model()};
 };
 
 }  // namespace

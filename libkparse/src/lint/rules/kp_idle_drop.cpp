@@ -42,7 +42,6 @@ class IdleDrop final : public Rule {
   void on_close(const Conn& c, const Stamp&) override {
     if (const State* const st = state_.find(c); st && st->waiting && st->again > 0 && st->again >= option(1))
       say(c, *st, "no response (retransmissions: " + std::to_string(st->again) + ")");
-    state_.erase(c);
   }
 
  private:
@@ -60,7 +59,7 @@ class IdleDrop final : public Rule {
     });
   }
 
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -38,15 +38,13 @@ class JoinLoop final : public Rule {
       s->given = a.error == member_id_required && !a.member.empty();
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
-
  private:
   struct State {
     std::uint64_t again = 0;
     bool given = false, spoke = false;
   };
   Room room_{*this, "a connection's groups"};
-  ConnectionMap<Bounded<std::string, State>> states_;
+  PerConnection<Bounded<std::string, State>> states_{model()};
 };
 
 }  // namespace

@@ -57,7 +57,6 @@ class LsoStuck final : public Rule {
     for (const auto& [key, unused] : session->open)
       if (State* const s = stuck_.find(key); s && s->response != desk_.responses()) still_there(*s, key.partition);
   }
-  void on_close(const Conn& c, const Stamp&) override { sessions_.erase(c); }
 
  private:
   struct State {
@@ -87,7 +86,7 @@ class LsoStuck final : public Rule {
   }
 
   Room room_for_open_{*this, "a fetch session's partitions with open transactions", 1000};
-  ConnectionMap<Session> sessions_;
+  PerConnection<Session> sessions_{model()};
   std::uint64_t of_session_ = 0;  ///< the newest answer that was, by Desk::responses()
   Room room_{*this, "partitions with open transactions", 100'000};
   Bounded<PartitionKey, State, KeyHash> stuck_;

@@ -14,7 +14,7 @@ class Mtu final : public Rule {
 
   void on_close(const Conn& c, const Stamp& at) override {
     for (const Side side : {Side::client, Side::server}) {
-      const Delivery::Flow& flow = c.delivery->flow(c.direction_of(side));
+      const Delivery::Flow& flow = c.delivery.flow(c.direction_of(side));
       const bool client = side == Side::client;
       const auto context = [&] { return Context{witness_of(c, flow.stall->first), side, c.kafka, c.tls}; };
       if (!holes_.add(flow, client ? c.info->client : c.server(), client ? c.server() : c.info->client, at.time_ns,

@@ -39,7 +39,6 @@ class Nagle final : public SendRule {
         });
       }
     }
-    seen_.erase(c);
     SendRule::on_close(c, at);
   }
 
@@ -49,7 +48,7 @@ class Nagle final : public SendRule {
     double ms = 0;
     Stamp first;
   };
-  ConnectionMap<std::array<Seen, 2>> seen_;
+  PerConnection<std::array<Seen, 2>> seen_{model()};
 };
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/delivery.h"
 #include "lint/keys.h"
 #include "lint/telling.h"
 #include "lint/waits.h"
@@ -25,7 +24,7 @@ bool expects_response(const Asked& a) noexcept {
 
 /// Offsets inside TLS are not those of the TCP stream.
 bool never_arrived(const Conn& c, const Asked& a) noexcept {
-  const Stall* const stall = c.delivery->flow(c.direction_of(Side::client)).stall.get();
+  const Stall* const stall = c.delivery.flow(c.direction_of(Side::client)).stall.get();
   return !c.tls && stall && !stall->recovered && stall->retransmissions >= 2 && stall->offset < a.offset + 4 + a.size;
 }
 
@@ -70,7 +69,6 @@ class NoResponse final : public Rule {
       }
       room_.leave_out(s->more);
     }
-    state_.erase(c);
   }
 
  private:
@@ -111,8 +109,8 @@ class NoResponse final : public Rule {
   }
 
   Waits waits_;
-  Room room_{*this, "a connection's requests without a response", Conn::max_outstanding};
-  ConnectionMap<State> state_;
+  Room room_{*this, "a connection's requests without a response", 4096};
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -27,7 +27,6 @@ class NoApiVersions final : public Rule {
     if (asked && !*asked && c.from_syn && !c.inter_broker && !c.lost[0] && !c.lost[1]) {
       if (Client* const k = clients_.get(key_of(c), room_); k && k->connections++ == 0) k->first = witness_of(c, c.opened);
     }
-    asked_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -44,7 +43,7 @@ class NoApiVersions final : public Rule {
     std::uint64_t connections = 0;
     Witness first;
   };
-  ConnectionMap<bool> asked_;
+  PerConnection<bool> asked_{model()};
   Room room_{*this, "clients"};
   Bounded<std::string, Client> clients_;
 };

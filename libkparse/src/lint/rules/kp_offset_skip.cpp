@@ -81,7 +81,7 @@ class OffsetSkip final : public Rule {
 
   /// No earlier Fetch awaits its response.
   [[nodiscard]] bool caught_up() const {
-    return std::ranges::count(conn().outstanding, api_key::fetch, &Asked::api_key) <= 1;
+    return std::ranges::count(conn().outstanding.all(), api_key::fetch, &Asked::api_key) <= 1;
   }
 
   void check(const FetchTarget& target, const Position& position) {
@@ -101,7 +101,7 @@ class OffsetSkip final : public Rule {
 
   Room room_for_partitions_{*this, "a connection's partitions"};
   Room room_for_clients_{*this, "clients"};
-  ConnectionMap<Positions> consumers_;
+  PerConnection<Positions> consumers_{model()};
   Bounded<std::uint64_t, std::int64_t> lookups_;  ///< When each client last sent ListOffsets or OffsetFetch.
   FetchedBatches batches_;
   bool from_consumer_ = false;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "lint/delivery.h"
 #include "lint/kafka_servers.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -11,7 +10,7 @@ namespace {
 
 /// Whether the packets of one side prove that the other side has sent some during the capture.
 bool peer_was_active(const Conn& c, int captured) {
-  const Delivery::Flow &mine = c.delivery->flow(captured), &theirs = c.delivery->flow(1 - captured);
+  const Delivery::Flow &mine = c.delivery.flow(captured), &theirs = c.delivery.flow(1 - captured);
   if (theirs.acknowledgements >= 2 || (mine.syn && c.data_segments[captured] > 0)) return true;
   // Without acknowledgements it would have retransmitted by now.
   return c.data_segments[captured] >= 2 && !mine.retransmitted && seconds_between(c.opened, c.last) >= 2;
@@ -25,7 +24,7 @@ class OneWay final : public Rule {
 
   void on_close(const Conn& c, const Stamp& /*at*/) override {
     // Direction 0 is that of the first packet.
-    if (!c.segments || c.delivery->flow(1).seen) return;
+    if (!c.segments || c.delivery.flow(1).seen) return;
     const Side missing = c.direction_of(Side::client) == 0 ? Side::server : Side::client;
     if (!c.lost[static_cast<std::size_t>(missing)] && !peer_was_active(c, 0)) return;
     Witness witness = witness_of(c, c.opened);

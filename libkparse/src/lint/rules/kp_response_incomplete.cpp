@@ -124,7 +124,7 @@ class ResponseIncomplete final : public Rule {
   static constexpr std::uint64_t max_before_first_response = 64;
   Room room_for_pending_{*this, "a connection's requested partitions", 100'000};
   Room room_for_topics_{*this, "topics", 200'000};
-  ConnectionMap<std::deque<Pending>> pending_;
+  PerConnection<std::deque<Pending>> pending_{model()};
   FlatTable<std::uint64_t, TopicKept> topics_;
   std::uint64_t last_topic_ = 0;
   std::vector<PartitionKey> expected_, answered_;  ///< Of the current response.

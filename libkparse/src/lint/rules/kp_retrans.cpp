@@ -60,7 +60,6 @@ class Retrans final : public Rule {
         });
       }
     }
-    count_.erase(c);
   }
 
  private:
@@ -77,7 +76,7 @@ class Retrans final : public Rule {
     return retransmitted > 0 && n >= option(1) && n * 100 > option(0) * static_cast<double>(segments);
   }
 
-  ConnectionMap<std::array<Count, 2>> count_;
+  PerConnection<std::array<Count, 2>> count_{model()};
 };
 
 }  // namespace

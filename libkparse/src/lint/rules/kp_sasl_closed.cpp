@@ -34,7 +34,7 @@ class Closed final : public Rule {
   }
 
   void on_close(const Conn& c, const Stamp& /*at*/) override {
-    const auto s = state_.take(c);
+    const auto* const s = state_.find(c);
     if (!s || !ended_first(c, Side::server) || c.lost[0] || c.lost[1]) return;
     if (!s->login.failed(c.ended[static_cast<std::size_t>(c.direction_of(Side::server))])) return;
     const std::string& mechanism = s->login.bare() ? s->mechanism : c.mechanism;
@@ -65,7 +65,7 @@ class Closed final : public Rule {
     if (State* const s = state_.find(c)) s->login.reply();
   }
 
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -32,8 +32,6 @@ class GssapiRaw final : public Rule {
     }
   }
 
-  void on_close(const Conn& c, const Stamp&) override { later_.erase(c); }
-
  private:
   void look(const Conn& c, const Frame& f) {
     bool& later = later_[c];
@@ -46,7 +44,7 @@ class GssapiRaw final : public Rule {
     });
   }
 
-  ConnectionMap<bool> later_;   ///< something else than ApiVersions was sent, a handshake too
+  PerConnection<bool> later_{model()};   ///< something else than ApiVersions was sent, a handshake too
 };
 
 }  // namespace

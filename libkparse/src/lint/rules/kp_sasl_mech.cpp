@@ -32,12 +32,10 @@ class SaslMechanism final : public Rule {
     });
   }
 
-  void on_close(const Conn& c, const Stamp&) override { asked_.erase(c); }
-
  private:
   TextFields request_{node::sasl_handshake_request::mechanism};
   TextFields response_{node::sasl_handshake_response::mechanisms};
-  ConnectionMap<std::string> asked_;
+  PerConnection<std::string> asked_{model()};
 };
 
 }  // namespace

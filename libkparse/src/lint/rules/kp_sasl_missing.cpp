@@ -56,7 +56,6 @@ class SaslMissing final : public AdvertisedRule {
         k->witness = witness_of(c, s->asked.first);
       }
     }
-    state_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -87,7 +86,7 @@ class SaslMissing final : public AdvertisedRule {
   Room room_for_open_{*this, "servers without SASL"};
   Room room_for_suspects_{*this, "rejected clients"};
   Bounded<std::string, bool> open_;  ///< servers that answer without SASL; false: it may have been before the capture
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
   Bounded<std::string, Suspect> suspects_;
 };
 

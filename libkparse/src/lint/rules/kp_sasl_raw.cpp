@@ -2,7 +2,6 @@
 #include <string>
 
 #include "kparse/api_key.h"
-#include "lint/delivery.h"
 #include "lint/sasl_tokens.h"
 #include "lint/telling.h"
 
@@ -28,14 +27,14 @@ class RawToken final : public Rule {
     }
     if (std::exchange(state.had_token, true) || !token.mechanism.empty() || state.handshake_version == 0) return;
     // The capture may lack the handshake.
-    const bool from_start = c.delivery->flow(c.direction_of(Side::client)).syn;
+    const bool from_start = c.delivery.flow(c.direction_of(Side::client)).syn;
     if (c.lost[static_cast<std::size_t>(Side::client)] || (state.handshake_version < 0 && !from_start)) return;
     state.mechanism = mechanism_of(token);
     state.at = token.frame.first;
   }
 
   void on_close(const Conn& c, const Stamp& /*at*/) override {
-    const auto taken = state_.take(c);
+    const auto* const taken = state_.find(c);
     if (!taken || taken->mechanism.empty()) return;
     const State& state = *taken;
     hit({.cause = state.mechanism, .conn = &c, .at = &state.at}, [&](Text& t) {
@@ -55,7 +54,7 @@ class RawToken final : public Rule {
     std::string mechanism;  ///< Of a bare token that the server has not accepted.
     Stamp at;
   };
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -25,14 +25,12 @@ class SessionChurn final : public Rule {
                          << " in a row)."; });
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
-
  private:
   struct State {
     std::uint64_t row = 0;
     std::int32_t session = 0;
   };
-  ConnectionMap<State> states_;
+  PerConnection<State> states_{model()};
 };
 
 }  // namespace

@@ -69,8 +69,6 @@ class Silent final : public Rule {
       k->open.erase(c.number);
       k->closed = together(k->closed, activity_of(c));
     }
-    state_.erase(c);
-    listed_.erase(c);
   }
 
  private:
@@ -138,8 +136,8 @@ class Silent final : public Rule {
 
   Room room_for_clients_{*this, "clients"};
   Room room_for_connections_{*this, "a silent client's connections", 1000};
-  ConnectionMap<State> state_;
-  ConnectionMap<Listed> listed_;
+  PerConnection<State> state_{model()};
+  PerConnection<Listed> listed_{model()};
   Bounded<std::string, Client> clients_;
 };
 

@@ -29,7 +29,6 @@ class Snaplen final : public Rule {
       packets_ += cut->packets;
       stored_ = std::max(stored_, cut->stored);
     }
-    cut_.erase(c);
   }
 
   void on_finish(const Stamp&) override {
@@ -48,7 +47,7 @@ class Snaplen final : public Rule {
     Stamp first;
     bool gap = false;  ///< it may be Kafka of which no frame is whole
   };
-  ConnectionMap<Cut> cut_;
+  PerConnection<Cut> cut_{model()};
   std::uint64_t packets_ = 0;
   std::uint32_t stored_ = 0;
   Witness first_;

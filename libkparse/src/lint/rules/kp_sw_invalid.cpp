@@ -88,7 +88,7 @@ class SoftwareInvalid final : public Rule {
   }
 
   ProgramSet programs_{software_fields()};
-  ConnectionMap<Pending> pending_;
+  PerConnection<Pending> pending_{model()};
 };
 
 constexpr std::string_view instead[] = {"KP-TAGBUF"};

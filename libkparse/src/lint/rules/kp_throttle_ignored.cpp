@@ -63,15 +63,13 @@ class ThrottleIgnored final : public Rule {
     });
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.erase(c); }
-
  private:
   struct State {
     Stamp from;
     std::int64_t until = 0;
     bool pipelined = false;
   };
-  ConnectionMap<State> states_;
+  PerConnection<State> states_{model()};
 };
 
 }  // namespace

@@ -43,7 +43,6 @@ class Sealed final : public Rule {
         }
       });
     }
-    state_.erase(c);
   }
 
  private:
@@ -51,7 +50,7 @@ class Sealed final : public Rule {
     Stamp begun;
     std::array<bool, 2> data{};
   };
-  ConnectionMap<State> state_;
+  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -27,7 +27,6 @@ class TopicRecreated final : public Rule {
     if (r.api_key == api_key::create_topics && text(r.body).ends_with(std::string_view("\1\0", 2)))
       dry_run_[c] = r.serial;
   }
-  void on_close(const Conn& c, const Stamp&) override { dry_run_.erase(c); }
   void begin_response(const Conn& c, const Response& r) override {
     const bool tells = r.matched && (r.api_key == api_key::metadata || r.api_key == api_key::create_topics ||
                                      r.api_key == api_key::describe_topic_partitions);
@@ -73,7 +72,7 @@ class TopicRecreated final : public Rule {
   TextFields cluster_id_{node::metadata_response::cluster_id};
   Bounded<std::string, std::string> clusters_;        ///< of servers
   Bounded<std::string, std::vector<Id>> topics_;
-  ConnectionMap<std::uint64_t> dry_run_;  ///< its serial
+  PerConnection<std::uint64_t> dry_run_{model()};  ///< its serial
   std::string cluster_, key_;
   std::uint64_t response_ = 0;  ///< that `cluster_` is of
 };

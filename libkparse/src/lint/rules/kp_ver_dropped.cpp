@@ -37,7 +37,6 @@ class Dropped final : public AdvertisedRule {
           << " without responding: it does not support this version.";
       });
     }
-    first_.erase(c);
   }
 
  private:
@@ -46,7 +45,7 @@ class Dropped final : public AdvertisedRule {
     std::uint64_t responses = 0;
   };
   Refusals refusals_{*this};
-  ConnectionMap<Unanswered> first_;
+  PerConnection<Unanswered> first_{model()};
 };
 
 }  // namespace

@@ -51,7 +51,6 @@ class ZeroWindow final : public Rule {
         });
       }
     }
-    readers_.erase(c);
   }
 
  private:
@@ -83,7 +82,7 @@ class ZeroWindow final : public Rule {
   }
 
   Room room_{*this, "a connection's zero windows within a message", 1024};
-  ConnectionMap<std::array<Reader, 2>> readers_;
+  PerConnection<std::array<Reader, 2>> readers_{model()};
 };
 
 }  // namespace

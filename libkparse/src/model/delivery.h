@@ -11,7 +11,7 @@
 
 #include "kparse/transport_events.h"
 
-namespace kparse::lint {
+namespace kparse::model {
 
 /// Bytes that the receiver has not acknowledged, although they were retransmitted or later bytes have arrived.
 struct Stall {
@@ -190,4 +190,4 @@ class Delivery {
   std::array<Flow, 2> flows_;
 };
 
-}  // namespace kparse::lint
+}  // namespace kparse::model

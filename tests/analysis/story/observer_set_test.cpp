@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/common/analyzer_set.h"
+#include "model/observer_set.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-namespace kparse::analysis {
+namespace kparse::model {
 namespace {
 
 /// Appends its letter and the value of each throttle event to a log.
@@ -35,12 +35,12 @@ struct HasFastPaths final : Observer, RoutineObserver {
   void on_fetch_partitions(std::span<const PartitionData> /*partitions*/) override {}
 };
 
-TEST(AnalyzerSet, AnEventGoesToItsSubscribersInTheOrderOfAdding) {
+TEST(ObserverSet, AnEventGoesToItsSubscribersInTheOrderOfAdding) {
   std::string log;
   HearsThrottles a(log, 'a');
   HearsThrottles b(log, 'b');
   HearsAcks acks(log);
-  AnalyzerSet set;
+  ObserverSet set;
   set.add(b);
   set.add(acks);
   set.add(a);
@@ -51,11 +51,11 @@ TEST(AnalyzerSet, AnEventGoesToItsSubscribersInTheOrderOfAdding) {
   EXPECT_EQ(log, "b7a7acks1b8a8");
 }
 
-TEST(AnalyzerSet, AnObserverThatIsAddedByItsBaseClassGetsEveryEvent) {
+TEST(ObserverSet, AnObserverThatIsAddedByItsBaseClassGetsEveryEvent) {
   std::string log;
   HearsThrottles throttles(log, 'a');
   HearsAcks acks(log);
-  AnalyzerSet set;
+  ObserverSet set;
   set.add<Observer>(throttles);
   set.add<Observer>(acks);
   set.entry().on_acks(-1);
@@ -74,10 +74,10 @@ struct LooksUnsubscribed final : CountsThrottles {
   using Observer::on_throttle;
 };
 
-TEST(AnalyzerSet, AnObserverThatHasNotSubscribedIsNotCalled) {
+TEST(ObserverSet, AnObserverThatHasNotSubscribedIsNotCalled) {
   LooksUnsubscribed unsubscribed;
   CountsThrottles subscribed;
-  AnalyzerSet set;
+  ObserverSet set;
   set.add(unsubscribed);
   set.add(subscribed);
   set.entry().on_throttle(1);
@@ -87,20 +87,20 @@ TEST(AnalyzerSet, AnObserverThatHasNotSubscribedIsNotCalled) {
   EXPECT_EQ(unsubscribed.calls, 1) << "a call would have been counted";
 }
 
-TEST(AnalyzerSet, WantsWhatAnyObserverWants) {
+TEST(ObserverSet, WantsWhatAnyObserverWants) {
   std::string log;
   HearsThrottles groups(log, 'g', Wants::groups);
   HearsThrottles batches(log, 'b', Wants::batches);
-  AnalyzerSet set;
+  ObserverSet set;
   EXPECT_EQ(set.entry().wants(), Wants::basics);
   set.add(groups);
   set.add(batches);
   EXPECT_EQ(set.entry().wants(), Wants::groups | Wants::batches);
 }
 
-TEST(AnalyzerSet, OnlyALoneObserverKeepsItsFastPaths) {
+TEST(ObserverSet, OnlyALoneObserverKeepsItsFastPaths) {
   HasFastPaths fast;
-  AnalyzerSet set;
+  ObserverSet set;
   set.add(fast);
   EXPECT_EQ(set.entry().routine_observer(), &fast);
 
@@ -111,4 +111,4 @@ TEST(AnalyzerSet, OnlyALoneObserverKeepsItsFastPaths) {
 }
 
 }  // namespace
-}  // namespace kparse::analysis
+}  // namespace kparse::model

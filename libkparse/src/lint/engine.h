@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The state of a Linter, and what it does for its rules.
+// Runs the rules on the events and the records of a model. A Linter has a model of its own, and a Pipeline shares one.
 #pragma once
 
 #include <array>
@@ -10,56 +10,96 @@
 
 #include "lint/body_pass.h"
 #include "lint/compaction.h"
-#include "lint/conversations.h"
 #include "lint/finding_table.h"
 #include "lint/header_tags.h"
 #include "lint/record_pass.h"
 #include "lint/registry.h"
 
-namespace kparse {
+namespace kparse::lint {
 
-using lint::Asked;
-using lint::Conn;
-using lint::Held;
-using lint::Hook;
-using lint::Next;
-using lint::Place;
-using lint::Routine;
-using lint::Rule;
-
-struct Linter::Impl final : lint::Desk {
+struct Engine final : Observer, Desk {
   /// A rule's values live here, since rules only see a pointer.
   struct Loaded {
     std::vector<double> options;
     std::unique_ptr<Rule> rule;
-    std::bitset<lint::max_rules> instead;  ///< RuleInfo::instead, as numbers
+    std::bitset<max_rules> instead;  ///< RuleInfo::instead, as numbers
   };
 
-  Impl(const LintOptions& o, const Cluster& c, FindingListener* listener)
-      : options_(o),
-        cluster_(c),
+  Engine(model::Model& m, const LintOptions& o, FindingListener* listener)
+      : Desk(m),
+        options_(o),
         listener_(listener),
         findings_(o.max_findings),
         compaction_(*this),
         body_pass_(body_rules_),
         record_pass_(rules_, o, *this) {
     for (const std::string& t : o.compacted) compaction_.add(t);
-    for (const int n : lint::calling_order()) {
-      const lint::RuleEntry& e = *lint::entries()[static_cast<std::size_t>(n)];
-      if (!lint::chosen(o, e.info.id)) continue;
+    for (const int n : calling_order()) {
+      const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
+      if (!chosen(o, e.info.id)) continue;
       Loaded& l = loaded_[static_cast<std::size_t>(n)];
-      l.options = lint::values_of(o, e.info);
+      l.options = values_of(o, e.info);
       l.rule = e.make(*this, e.info, l.options.data());
       l.rule->set_number(n);
       rules_.add(*l.rule, e.hooks, o.short_cuts);
       for (const std::string_view id : e.info.instead)
-        if (const int other = lint::rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
+        if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
     }
     for (const std::string_view id : {"KP-APIV-HDR", "KP-TAGBUF"})
-      if (const int n = lint::rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
+      if (const int n = rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
     body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
     wants_ = wanted_events();
+    m.events().add(*this);
   }
+
+  // As in Linter.
+  [[nodiscard]] bool opens_records() const noexcept;
+  [[nodiscard]] RecordListener* record_listener() noexcept;
+  [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
+  [[nodiscard]] std::uint64_t topics_in_two_parts();
+  [[nodiscard]] std::vector<LintLimit> limits() const;
+  [[nodiscard]] Error error() const noexcept;
+  [[nodiscard]] std::vector<Finding> finish(Stamp end);
+  [[nodiscard]] std::vector<Finding> findings_so_far() const;
+
+  Wants wants() const noexcept override;
+  void on_conversation(const ConversationInfo&) override;
+  void begin_request(const ConversationInfo&, const Request&) override;
+  void end_request(const ConversationInfo&, const Request&, const Error&) override;
+  void begin_response(const ConversationInfo&, const Response&) override;
+  void end_response(const ConversationInfo&, const Response&, const Error&) override;
+  void on_error(const ErrorSeen&) override;
+  void on_acks(std::int16_t) override;
+  void on_transactional_id(std::string_view) override;
+  void on_records(const RecordsSeen&) override;
+  void on_produce_answered(const ProduceAnswered&) override;
+  void on_partition(const PartitionSeen&) override;
+  void on_topic_id(const TopicIdSeen&) override;
+  void on_broker(const BrokerSeen&) override;
+  void on_principal(const PrincipalSeen&) override;
+  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
+  void on_throttle(std::int32_t ms) override;
+  void on_routine_body(std::span<const PartitionData>) override;
+  void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
+  void on_sasl(const ConversationInfo&, const SaslToken&) override;
+  void on_gap(const ConversationInfo&, const Gap&) override;
+  void on_resync(const ConversationInfo&, Side, std::uint64_t skipped) override;
+  void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
+  void on_not_a_frame(const ConversationInfo&, const NotAFrame&) override;
+  void on_close(const ConversationInfo&, Stamp) override;
+  void on_failure(const ConversationInfo&, const Error&) override;
+  void on_group_call(const GroupCall&) override;
+  void on_group_answer(const GroupCall&, const GroupAnswer&) override;
+  void on_offset_commit(const OffsetCommit&) override;
+  void on_fetch_asked(const FetchAsked&) override;
+  void on_fetch_answered(const FetchAnswered&) override;
+  void on_partition_fetched(const PartitionFetched&) override;
+  void on_txn_answer(const TxnCall&, const TxnAnswer&) override;
+  void on_batch(const BatchSeen&) override;
+  void on_leader(const LeaderTold&) override;
+  void on_coordinator(const CoordinatorTold&) override;
+  void on_versions(const VersionsTold&) override;
+  void on_segment(const ConversationInfo&, const SegmentSeen&) override;
 
   const std::vector<Rule*>& list(Hook h) const noexcept { return rules_.of(h); }
   [[nodiscard]] bool wanted(Hook h) const noexcept { return !list(h).empty(); }
@@ -75,38 +115,26 @@ struct Linter::Impl final : lint::Desk {
   }
   /// Of what rules may attend.
   template <class F, class M>
-  [[gnu::always_inline]] void each_of(Next next, Hook h, Routine routine, F f, const M& m) {
-    const Conn& c = *conn_;
-    for (Rule* r : rules_.of(h, routine, std::exchange(c.attending[static_cast<std::size_t>(next)], 0))) (r->*f)(c, m);
+  [[gnu::always_inline]] void each_of(Habits& habits, Next next, Hook h, Routine routine, F f, const M& m) {
+    const Conn& c = current();
+    for (Rule* r : rules_.of(h, routine, std::exchange(habits.attending[static_cast<std::size_t>(next)], 0)))
+      (r->*f)(c, m);
   }
   void header_tags(Bytes tags) {
     if (tags.size() > 1) each(Hook::on_header_tags, &Rule::on_header_tags, tags);
   }
 
-  Held& enter(const ConversationInfo& info) {
-    held_ = &conversations_.of(info);
-    conn_ = &held_->conn;
-    return *held_;
-  }
-  Held& enter_frame(const ConversationInfo& info) {
-    Held& h = enter(info);
+  [[nodiscard]] const Conn& current() const noexcept { return *traffic_.connection; }
+  Habits& enter_frame() {
+    Habits& h = habits(current());
     leave();
     if (std::exchange(h.epoch, epoch_) != epoch_) h.break_routine();
     return h;
   }
   /// For what comes between frames.
-  Held& interrupt(const ConversationInfo& info) {
-    enter(info).break_routine();
-    return *held_;
-  }
-  /// What rules said of the request whose answer is at hand.
-  void recall(Held& h, std::uint64_t serial) {
-    if (h.said_of.empty()) return;
-    h.said_of.each(serial, [this](const auto& said) {
-      asked_bits_ = said;
-      asked_said_ = &asked_bits_;
-    });
-    h.said_of.erase(serial);
+  const Conn& interrupt() {
+    habits(current()).break_routine();
+    return current();
   }
   void leave() noexcept {
     frames_ = {};
@@ -134,12 +162,13 @@ struct Linter::Impl final : lint::Desk {
 
   void advance(std::int64_t time_ns) {
     constexpr std::int64_t interval_ns = 1'000'000'000;
-    if (time_ns < next_check_ns_) return;
+    if (time_ns < next_check_ns_ || failed_) return;
     next_check_ns_ = time_ns + interval_ns;
-    if (!overdue_) overdue_ = std::make_unique<lint::FindingTable>(options_.max_findings);
+    if (!overdue_) overdue_ = std::make_unique<FindingTable>(options_.max_findings);
     checks_overdue_ = true;
-    for (const Conn* c : conversations_.waiting())
-      each(Hook::on_waiting, &Rule::on_waiting, *c, Stamp{.time_ns = time_ns});
+    traffic_.open().each([&](const Conn& c) {
+      if (!c.outstanding.empty()) each(Hook::on_waiting, &Rule::on_waiting, c, Stamp{.time_ns = time_ns});
+    });
     checks_overdue_ = false;
   }
 
@@ -153,7 +182,7 @@ struct Linter::Impl final : lint::Desk {
                !rule.instead.empty() && ((here_ & others).any() || (asked_said_ && (*asked_said_ & others).any()))) {
       return false;
     }
-    const Conn* const c = p.conn ? p.conn : conn_;
+    const Conn* const c = p.conn ? p.conn : conn();
     here_.set(static_cast<std::size_t>(n));
     here_tells_ = here_tells_ || rule.severity > Severity::info;
     Stamp at = end_;
@@ -161,12 +190,12 @@ struct Linter::Impl final : lint::Desk {
     if (frames_.request) {
       at = frames_.request->frame.first;
       api = frames_.request->api ? frames_.request->api->name
-                                 : unknown_api_ = lint::api_text(nullptr, frames_.request->api_key);
+                                 : unknown_api_ = api_text(nullptr, frames_.request->api_key);
     } else if (frames_.response) {
       at = frames_.response->frame.first;
       if (frames_.response->matched)
         api = frames_.response->api ? frames_.response->api->name
-                                    : unknown_api_ = lint::api_text(nullptr, frames_.response->api_key);
+                                    : unknown_api_ = api_text(nullptr, frames_.response->api_key);
     } else if (c) {
       at = c->last;
     }
@@ -176,7 +205,7 @@ struct Linter::Impl final : lint::Desk {
     if (listener_ && !first) tell();
     return first;
   }
-  void say(lint::Text&& t) override {
+  void say(Text&& t) override {
     if (checks_overdue_) {
       overdue_->say(std::move(t).take());
       return listener_->on_overdue(*overdue_->last());
@@ -189,43 +218,36 @@ struct Linter::Impl final : lint::Desk {
   }
 
   bool said_here(std::string_view id) const override {
-    const int n = lint::rule_number(id);
+    const int n = rule_number(id);
     if (n < 0) return false;
     const auto bit = static_cast<std::size_t>(n);
     return here_.test(bit) || (asked_said_ && asked_said_->test(bit));
   }
-  const Conn* conn(std::uint64_t number) const noexcept override {
-    const Held* const h = conversations_.find(number);
-    return h ? &h->conn : nullptr;
-  }
-  const Cluster& cluster() const noexcept override { return cluster_; }
   const LintOptions& options() const noexcept override { return options_; }
   std::string name_of(const TopicRef& t) const override { return names_.of(t); }
   bool compacted(std::string_view topic) const override { return compaction_.has(topic); }
 
   LintOptions options_;
-  const Cluster& cluster_;
   FindingListener* const listener_;
   Stamp found_at_;
   std::string unknown_api_;
-  mutable lint::TopicNames names_{cluster_};
-  lint::FindingTable findings_;
-  std::unique_ptr<lint::FindingTable> overdue_;
+  mutable TopicNames names_{cluster()};
+  FindingTable findings_;
+  std::unique_ptr<FindingTable> overdue_;
   bool checks_overdue_ = false;
   std::int64_t next_check_ns_ = listener_ != nullptr && options_.streams ? INT64_MIN : INT64_MAX;
-  lint::Compaction compaction_;
-  lint::Conversations conversations_;
-  lint::Room room_for_waiting_{*this, "a connection's pending requests", Conn::max_outstanding};
-  lint::BodyRules body_rules_;
-  lint::Roster rules_;
+  Compaction compaction_;
+  PerRequest<std::bitset<max_rules>> said_of_{model_};
+  BodyRules body_rules_;
+  Roster rules_;
   Wants wants_ = Wants::basics;  ///< stays when a failure removes the rules: another thread may be asking
-  lint::BodyPass body_pass_;
-  lint::RecordPass record_pass_;
+  BodyPass body_pass_;
+  RecordPass record_pass_;
   bool failed_ = false;
   bool records_lent_ = false;  ///< somebody else opens them
-  std::array<Loaded, lint::max_rules> loaded_;
+  std::array<Loaded, max_rules> loaded_;
 
-  std::bitset<lint::max_rules> misreading_;  ///< where these speak of it an answer says something else than was read
+  std::bitset<max_rules> misreading_;  ///< where these speak of it an answer says something else than was read
 
   /// What an answer says: told of once it is clear that it was read as it was meant.
   struct Answered {
@@ -248,14 +270,10 @@ struct Linter::Impl final : lint::Desk {
   std::vector<Answered> errors_;
   std::optional<std::int32_t> throttle_ms_;
 
-  Held* held_ = nullptr;
-  using Desk::frames_, Desk::conn_, Desk::spot_, Desk::routine_, Desk::responses_;
-  Asked asked_;
-  std::bitset<lint::max_rules> here_;  ///< rules that spoke of the frame at hand
-  bool here_tells_ = false;            ///< ... more than an info: only then it counts for the answer
-  std::bitset<lint::max_rules> asked_bits_;
-  const std::bitset<lint::max_rules>* asked_said_ = nullptr;  ///< ... of its request
+  std::bitset<max_rules> here_;                         ///< rules that spoke of the frame at hand
+  bool here_tells_ = false;                             ///< ... more than an info: only then it counts for the answer
+  const std::bitset<max_rules>* asked_said_ = nullptr;  ///< ... of its request
   Stamp end_;
 };
 
-}  // namespace kparse
+}  // namespace kparse::lint

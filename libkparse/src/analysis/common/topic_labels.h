@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+// How results refer to the model's topics and partitions. The model must not expire them meanwhile.
+#pragma once
+
+#include "analysis/common/model.h"
+#include "model/partitions.h"
+
+namespace kparse::analysis {
+
+[[nodiscard]] inline TopicNumber number_of(const model::Topic* topic) noexcept {
+  return topic != nullptr ? topic->index : no_topic;
+}
+[[nodiscard]] inline PartitionKey key_of(const model::Partition& partition) noexcept {
+  return {partition.topic->index, partition.number};
+}
+
+/// TopicLabels::same() leads from a topic that was joined to the one that was kept.
+[[nodiscard]] TopicLabels labels_of(const model::Topics& topics);
+
+}  // namespace kparse::analysis

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: MIT
+// A TCP connection, from its first packet until it has closed.
+#pragma once
+
+#include <string>
+
+#include "kparse/convert.h"
+#include "model/delivery.h"
+#include "model/exchange.h"
+#include "model/identity.h"
+
+namespace kparse::model {
+
+/// Long before any capture. Its difference from a capture's time does not overflow.
+inline constexpr std::int64_t never_ns = -(std::int64_t{1} << 62) + 1;
+
+enum class End : std::uint8_t { open, fin, rst };
+
+struct Connection : Entity {
+  static Registry& registry(Model& model);
+  static constexpr std::size_t max_outstanding = 65'536;
+  static constexpr std::int64_t least_pause_ns = 5'000'000'000;
+
+  const ConversationInfo* info = nullptr;
+  std::uint64_t number = 0;
+  Ref<Client> from;       ///< Null before the first request, and beyond the limit.
+  Ref<Server> to;         ///< Null unless `followed`, and beyond the limit.
+  bool kafka = false;     ///< It has carried a Kafka message.
+  bool followed = false;  ///< It has carried one, or TLS on a Kafka port.
+  bool tls = false;       ///< It uses TLS, whether or not that is decrypted.
+
+  // The client.
+  bool client_id_null = true;
+  std::string client_id;  ///< Of the newest request that had one.
+  std::string software, software_version;
+  std::string mechanism, user;  ///< SASL.
+  bool sasl_seen = false;
+  bool inter_broker = false;   ///< It has had a replica id, or a request that only brokers send.
+  bool purpose_known = false;  ///< It has had a request other than for setup.
+  bool fetched = false;        ///< It has had a Fetch request.
+  Purpose purpose = Purpose::application;
+  std::int32_t replica_id = -1;  ///< Of a follower.
+
+  // Messages.
+  std::uint64_t requests = 0, responses = 0;
+  Outstanding outstanding;
+  Stamp last_request;  ///< Where the newest one begins.
+  std::int64_t last_response_ns = 0;
+  /// A broker handles the requests of a connection one at a time, and pauses a throttled one. This is when it was free
+  /// to begin the next.
+  std::int64_t free_ns = never_ns;
+  /// The newest time of at least least_pause_ns between a message and the next request.
+  std::int64_t paused_ns = 0, resumed_ns = 0;
+  std::int64_t highest_correlation_id = INT64_MIN;
+  bool highest_id = false;  ///< The newest request expects a response, and has raised highest_correlation_id.
+  bool waits = false;       ///< The newest message expects a response, or is one and leaves requests outstanding.
+
+  // What the capture lacks. Arrays are by Side.
+  bool lost[2] = {false, false};
+  bool lossy = false;                    ///< It lacks bytes since the last response.
+  bool server_seen = false;              ///< It has the server's direction.
+  std::uint64_t last_whole[2] = {0, 0};  ///< The packet in which the newest whole message begins, or 0.
+  std::uint64_t next_serial = 0;
+  std::uint64_t first_sure = 0;  ///< It may lack the responses to earlier requests.
+  std::uint64_t server_end = 0;  ///< How far it has the server's stream.
+
+  // TCP. Arrays are by direction.
+  bool segments = false;  ///< The source has packets. Without them, the following members are not known.
+  bool from_syn = false;  ///< The capture has both streams from their first byte.
+  bool any_syn = false;   ///< It was opened during the capture.
+  End end[2] = {End::open, End::open};
+  Stamp ended[2];
+  Stamp opened, last;                       ///< The first and the newest packet.
+  std::int64_t quiet_ns = 0;                ///< Between the two newest packets.
+  std::uint64_t data_segments[2] = {0, 0};  ///< Without duplicates and keep-alives.
+  Delivery delivery;
+
+  [[nodiscard]] int direction_of(Side side) const noexcept {
+    const int of_client = std::max(info->client_direction, 0);
+    return side == Side::client ? of_client : 1 - of_client;
+  }
+  [[nodiscard]] End how_ended(Side side) const noexcept { return end[direction_of(side)]; }
+  /// Whether either side has closed it.
+  [[nodiscard]] bool is_ended() const noexcept { return end[0] != End::open || end[1] != End::open; }
+  [[nodiscard]] bool in_clear() const noexcept { return !tls; }
+  /// The client's "ip:port", from the PROXY header if there is one.
+  [[nodiscard]] std::string_view client() const noexcept {
+    return info->proxied.empty() ? info->client : info->proxied;
+  }
+  /// The sender of the PROXY header, or "".
+  [[nodiscard]] std::string_view proxy() const noexcept {
+    return info->proxied.empty() ? std::string_view() : info->client;
+  }
+  [[nodiscard]] std::string_view server() const noexcept { return info->server; }
+  [[nodiscard]] std::string_view client_host() const noexcept { return without_port(client()); }
+  /// When a working broker would have responded to the oldest request.
+  [[nodiscard]] std::int64_t due_ns(const Exchange& oldest) const noexcept {
+    return std::min(std::max(oldest.sent_ns, free_ns) + oldest.wait_ns, -never_ns);
+  }
+};
+
+template <class T>
+using PerConnection = Slot<Connection, T>;
+
+[[nodiscard]] inline bool from_server(const ConversationInfo& c, const SegmentSeen& segment) noexcept {
+  return segment.direction != std::max(c.client_direction, 0);
+}
+
+}  // namespace kparse::model

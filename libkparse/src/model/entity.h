@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: MIT
+// How the model stores its entities, and how listeners attach their own state to them.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "model/model.h"
+
+namespace kparse::model {
+
+/// Each kind of entity has `static Registry& registry(Model&)`, which Slot uses.
+struct Entity {
+  std::uint32_t index = 0;            ///< Dense. It is reused after the entity has been removed.
+  mutable std::uint32_t holders = 0;  ///< See Ref.
+  mutable std::uint64_t slots = 0;    ///< The bits of the Slots that may have a value for it.
+  mutable std::int64_t seen_ns = 0;   ///< When the traffic last referred to it.
+};
+
+/// A pointer that keeps its entity from expiring. Use it for every entity that you keep beyond one event, except for
+/// connections and exchanges, which end with the traffic whatever refers to them.
+template <class E>
+class Ref {
+ public:
+  Ref(const E* entity = nullptr) noexcept : entity_(entity) {  // NOLINT(google-explicit-constructor)
+    if (entity_ != nullptr) ++entity_->holders;
+  }
+  Ref(const Ref& other) noexcept : Ref(other.entity_) {}
+  Ref& operator=(Ref other) noexcept {
+    std::swap(entity_, other.entity_);
+    return *this;
+  }
+  ~Ref() {
+    if (entity_ != nullptr) --entity_->holders;
+  }
+  operator const E*() const noexcept { return entity_; }  // NOLINT(google-explicit-constructor)
+  const E* operator->() const noexcept { return entity_; }
+
+ private:
+  const E* entity_;
+};
+
+class SlotBase;
+
+/// The slots of one kind of entity.
+class Registry {
+ public:
+  Registry() = default;
+  Registry(const Registry&) = delete;
+  Registry& operator=(const Registry&) = delete;
+
+ protected:
+  void clear_slots(const Entity& entity) const noexcept;
+
+ private:
+  friend class SlotBase;
+  std::vector<SlotBase*> slots_;
+};
+
+class SlotBase {
+ public:
+  SlotBase& operator=(const SlotBase&) = delete;
+
+ protected:
+  explicit SlotBase(Registry& registry);
+  SlotBase(const SlotBase& other);
+  virtual ~SlotBase();
+  void mark(const Entity& entity) const noexcept { entity.slots |= bit_; }
+
+ private:
+  friend class Registry;
+  virtual void clear(std::uint32_t index) noexcept = 0;
+
+  Registry& registry_;
+  std::uint64_t bit_;  ///< Several slots may share one.
+};
+
+/// A listener's own value for each entity of type E. It is freed with the entity, and keeps its address until then.
+template <class E, class T>
+class Slot final : SlotBase {
+ public:
+  explicit Slot(Model& model) : SlotBase(E::registry(model)) {}
+  explicit Slot(Registry& registry) : SlotBase(registry) {}
+  Slot(const Slot& other) : SlotBase(other) {
+    for (const auto& cell : other.cells_) cells_.push_back(cell ? std::make_unique<Cell>(*cell) : nullptr);
+  }
+
+  /// Adds a default value if the entity has none.
+  T& operator[](const E& entity) {
+    T* const value = find(entity);
+    return value != nullptr ? *value : add(entity);
+  }
+  [[nodiscard]] T* find(const E& entity) noexcept {
+    Cell* const cell = entity.index < cells_.size() ? cells_[entity.index].get() : nullptr;
+    return cell != nullptr ? &cell->value : nullptr;
+  }
+  [[nodiscard]] const T* find(const E& entity) const noexcept { return const_cast<Slot*>(this)->find(entity); }
+  void erase(const E& entity) noexcept { clear(entity.index); }
+
+  /// Calls f(entity, value) for each value, by index. `f` must not add one.
+  template <class F>
+  void each(const F& f) {
+    for (const auto& cell : cells_)
+      if (cell) f(*cell->entity, cell->value);
+  }
+  template <class F>
+  void each(const F& f) const {
+    for (const auto& cell : cells_)
+      if (cell) f(*cell->entity, std::as_const(cell->value));
+  }
+
+ private:
+  struct Cell {
+    const E* entity = nullptr;
+    T value{};
+  };
+
+  [[gnu::noinline]] T& add(const E& entity) {
+    if (entity.index >= cells_.size()) cells_.resize(std::size_t{entity.index} + 1);
+    const auto& cell = cells_[entity.index] = std::make_unique<Cell>();
+    cell->entity = &entity;
+    mark(entity);
+    return cell->value;
+  }
+  void clear(std::uint32_t index) noexcept override {
+    if (index < cells_.size()) cells_[index].reset();
+  }
+
+  std::vector<std::unique_ptr<Cell>> cells_;
+};
+
+/// Owns the entities of one kind. They keep their addresses.
+template <class E>
+class Pool : public Registry {
+ public:
+  /// Without a limit, for entities that the source of events bounds.
+  Pool() noexcept : quota_(UINT32_MAX) {}
+  /// `rows` is the limit under the default budget.
+  Pool(Model& model, std::string_view name, std::size_t rows) : quota_(model.budget().rows(rows)) {
+    model.add_limit(name, quota_);
+  }
+
+  /// Null if the pool is full.
+  E* add() {
+    if (free_.empty() && !grow()) return nullptr;
+    const std::uint32_t index = free_.back();
+    E& entity = places_[index]->emplace();
+    entity.index = index;
+    free_.pop_back();
+    return &entity;
+  }
+  void remove(const E& entity) noexcept {
+    if (entity.slots != 0) clear_slots(entity);
+    free_.push_back(entity.index);
+    places_[entity.index]->reset();
+  }
+  /// Removes the entities that nothing holds and that were last seen before this time, each after `unlink(entity)`.
+  template <class F>
+  void expire(std::int64_t before_ns, const F& unlink) {
+    for (const auto& place : places_) {
+      if (!*place || (*place)->holders > 0 || (*place)->seen_ns >= before_ns) continue;
+      unlink(**place);
+      remove(**place);
+    }
+  }
+  template <class F>
+  void each(const F& f) const {
+    for (const auto& place : places_)
+      if (*place) f(std::as_const(**place));
+  }
+  /// Listeners only get constant entities, and the part that owns the pool changes them through this.
+  [[nodiscard]] E& edit(const E& entity) noexcept { return const_cast<E&>(entity); }
+
+ private:
+  [[gnu::noinline]] bool grow() {
+    if (!quota_.has_room(places_.size())) return false;
+    if (free_.capacity() <= places_.size()) free_.reserve(2 * places_.size() + 8);  // So that remove() cannot fail.
+    places_.push_back(std::make_unique<std::optional<E>>());
+    free_.push_back(static_cast<std::uint32_t>(places_.size() - 1));
+    return true;
+  }
+
+  std::vector<std::unique_ptr<std::optional<E>>> places_;
+  std::vector<std::uint32_t> free_;
+  Quota quota_;
+};
+
+/// A pool whose entities are found by their member `std::string key`.
+template <class E>
+class Table : public Pool<E> {
+ public:
+  using Pool<E>::Pool;
+
+  [[nodiscard]] E* find(std::string_view key) const {
+    const auto found = by_key_.find(key);
+    return found != by_key_.end() ? found->second : nullptr;
+  }
+  /// Finds the entity, or adds it and calls `describe(entity)`. Null if the table is full.
+  template <class F>
+  E* get(std::string_view key, std::int64_t now_ns, const F& describe) {
+    E* entity = find(key);
+    if (entity == nullptr) {
+      entity = this->add();
+      if (entity == nullptr) return nullptr;
+      entity->key = key;
+      by_key_.emplace(entity->key, entity);
+      describe(*entity);
+    }
+    entity->seen_ns = now_ns;
+    return entity;
+  }
+  void expire(std::int64_t before_ns) {
+    Pool<E>::expire(before_ns, [this](const E& entity) { by_key_.erase(entity.key); });
+  }
+
+ private:
+  std::unordered_map<std::string_view, E*> by_key_;
+};
+
+}  // namespace kparse::model

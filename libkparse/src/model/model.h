@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: MIT
+// One picture of the traffic, which rules, detectors and reports share. See docs/architecture.md.
+//
+// The model holds the present, and its listeners hold history. It consists of parts, such as Connections and Groups,
+// and builds only those that something asks for.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "kparse/cluster.h"
+#include "kparse/quota.h"
+#include "model/budget.h"
+#include "model/observer_set.h"
+
+namespace kparse::model {
+
+/// Keeps one kind of entity up to date. A part is a final class that is constructed from the Model, asks for the parts
+/// that it builds on in its constructor, and derives from a Channel for each of its records.
+class Part : public Observer {
+ public:
+  /// Removes the entities that have not been seen since this time.
+  virtual void expire(std::int64_t /*before_ns*/) {}
+};
+
+/// Passes one kind of record to its listeners. A record is valid during the call, and names its part as `Source`.
+template <class Record>
+class Channel {
+ public:
+  void connect(std::function<void(const Record&)> listener) { listeners_.push_back(std::move(listener)); }
+
+ protected:
+  [[nodiscard]] bool has_listeners() const noexcept { return !listeners_.empty(); }
+  void emit(const Record& record) const {
+    for (const auto& listener : listeners_) listener(record);
+  }
+
+ private:
+  std::vector<std::function<void(const Record&)>> listeners_;
+};
+
+template <class... Records>
+class Channels : public Channel<Records>... {
+ protected:
+  using Channel<Records>::emit...;
+};
+
+/// Ask for parts and add listeners before the first event. The model must outlive its listeners.
+class Model {
+ public:
+  struct Limit {
+    std::string_view name;
+    const Quota* quota;
+  };
+
+  explicit Model(const Cluster& cluster, const Budget& budget = {}) noexcept : cluster_(cluster), budget_(budget) {}
+  Model(const Model&) = delete;
+  Model& operator=(const Model&) = delete;
+  ~Model() {
+    while (!parts_.empty()) parts_.pop_back();  // Later parts refer to earlier ones.
+  }
+
+  /// Builds the part if there is none yet.
+  template <class P>
+  P& part() {
+    for (const auto& known : parts_)
+      if (P* const found = dynamic_cast<P*>(known.get())) return *found;
+    auto built = std::make_unique<P>(*this);
+    P& added = *built;
+    parts_.push_back(std::move(built));
+    events_.add(added, Stage::update);
+    return added;
+  }
+
+  /// Calls each of these member functions with the records that it takes, after their part has been updated.
+  template <class Listener, class... Records>
+  void listen(Listener* listener, void (Listener::*... functions)(const Records&)) {
+    (connect(listener, functions), ...);
+  }
+
+  /// For code that needs the messages themselves.
+  [[nodiscard]] ObserverSet& events() noexcept { return events_; }
+  [[nodiscard]] const Cluster& cluster() const noexcept { return cluster_; }
+  [[nodiscard]] const Budget& budget() const noexcept { return budget_; }
+
+  /// For parts. `name` completes "too many ...", and both arguments must live as long as the model.
+  void add_limit(std::string_view name, const Quota& quota) { limits_.push_back({name, &quota}); }
+  [[nodiscard]] const std::vector<Limit>& limits() const noexcept { return limits_; }
+
+  /// For live traffic, between two packets. See Part::expire().
+  void expire(std::int64_t before_ns) {
+    for (std::size_t n = parts_.size(); n > 0; --n) parts_[n - 1]->expire(before_ns);
+  }
+
+ private:
+  template <class Listener, class Record>
+  void connect(Listener* listener, void (Listener::*function)(const Record&)) {
+    Channel<Record>& channel = part<typename Record::Source>();
+    channel.connect([listener, function](const Record& record) { (listener->*function)(record); });
+  }
+
+  const Cluster& cluster_;
+  Budget budget_;
+  ObserverSet events_;
+  std::vector<Limit> limits_;
+  std::vector<std::unique_ptr<Part>> parts_;
+};
+
+}  // namespace kparse::model

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: MIT
+#include "model/partitions.h"
+
+#include <algorithm>
+
+#include "kparse/saturate.h"
+
+namespace kparse::model {
+namespace {
+
+/// A request and its response name a topic in the same form, while its Topic may change between them.
+std::pair<std::int32_t, std::size_t> write_key(const TopicRef& topic, std::int32_t partition) noexcept {
+  return {partition, std::hash<std::string_view>()(wire_form(topic))};
+}
+
+}  // namespace
+
+Registry& Partition::registry(Model& model) { return model.part<Partitions>().partitions_; }
+
+Partitions::Partitions(Model& model)
+    : traffic_(model.part<Connections>()),
+      topics_(model.part<Topics>()),
+      partitions_(model, "partitions", 200'000),
+      by_topic_(model),
+      writes_(model) {
+  model.listen(this, &Partitions::join);
+}
+
+Wants Partitions::wants() const noexcept {
+  return Wants::offsets | Wants::batches | (Channel<LeaderSeen>::has_listeners() ? Wants::cluster : Wants::basics);
+}
+
+Partition* Partitions::get(const TopicRef& topic, std::int32_t number) {
+  const Topic* const owner = topics_.of(topic);
+  if (owner == nullptr) return nullptr;
+  auto& partitions = by_topic_[*owner];
+  auto found = partitions.find(number);
+  if (found == partitions.end()) {
+    Partition* const added = partitions_.add();
+    if (added == nullptr) return nullptr;
+    added->topic = owner;
+    added->number = number;
+    found = partitions.emplace(number, added).first;
+  }
+  found->second->seen_ns = traffic_.now.time_ns;
+  return found->second;
+}
+
+void Partitions::join(const TopicsJoined& topics) {
+  for (const auto& [number, merged] : std::exchange(by_topic_[topics.merged], {})) {
+    Partition& kept = *by_topic_[topics.kept].try_emplace(number, merged).first->second;
+    kept.topic = &topics.kept;
+    if (&kept == merged) continue;
+    if (merged->end.offset > kept.end.offset) kept.end = merged->end;
+    if (kept.leader < 0 || merged->leader_epoch > kept.leader_epoch) {
+      kept.leader = merged->leader;
+      kept.leader_epoch = merged->leader_epoch;
+    }
+    emit(PartitionsJoined{kept, *merged});
+  }
+}
+
+void Partitions::expire(std::int64_t before_ns) {
+  partitions_.expire(before_ns,
+                     [this](const Partition& partition) { by_topic_[*partition.topic].erase(partition.number); });
+}
+
+// Responses on different connections overtake each other, so only a later request can show that an offset went back.
+bool Partitions::is_newer_than(const SeenOffset& known) const noexcept {
+  return traffic_.exchange != nullptr && traffic_.exchange->first.time_ns > known.at.time_ns;
+}
+
+void Partitions::set_end(Partition& partition, std::int64_t offset) {
+  if (std::exchange(partition.end, {offset, traffic_.at}).offset != offset) emit(EndMoved{partition, offset});
+}
+
+std::int64_t Partitions::set_high_watermark(Partition& partition, std::int64_t offset) {
+  const std::int64_t before = partition.high_watermark.offset;
+  const bool same_server = partition.watermark_server == traffic_.connection->to;
+  // The log was truncated, or recreated under the same name. Another replica may just be a little behind.
+  const bool went_back = offset < (same_server ? before : before / 2) && is_newer_than(partition.high_watermark);
+  if (offset < before && !went_back) return 0;
+  partition.high_watermark = {offset, traffic_.at};
+  if (!same_server && offset != before) partition.watermark_server = traffic_.connection->to;
+  if (went_back || offset >= partition.end.offset) set_end(partition, offset);
+  return same_server && before >= 0 && !went_back ? offset - before : 0;
+}
+
+void Partitions::on_batch(const BatchSeen& seen) {
+  const Exchange* const request = traffic_.exchange;
+  const Partition* const partition =
+      seen.via == Via::produce && request != nullptr ? get(seen.topic, seen.partition) : nullptr;
+  if (partition == nullptr) return;
+  const std::int64_t records = std::max(seen.batch.count, 1);
+  if (request->answer_expected) writes_[*request][write_key(seen.topic, seen.partition)] += records;
+  emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence});
+}
+
+void Partitions::on_produce_answered(const ProduceAnswered& answer) {
+  Partition* const partition = get(answer.topic, answer.partition);
+  if (partition == nullptr) return;
+  Writes* const writes = traffic_.exchange != nullptr ? writes_.find(*traffic_.exchange) : nullptr;
+  const std::int64_t records = writes != nullptr ? (*writes)[write_key(answer.topic, answer.partition)] : 0;
+  if (answer.error == 0 && answer.base_offset >= 0) {
+    const std::int64_t end = saturated_sum(answer.base_offset, std::max<std::int64_t>(records, 1));
+    // A resent batch gets its old offset, so only a write far before the end shows a new log.
+    const bool went_back = end < partition->end.offset / 2 && records > 0 && is_newer_than(partition->end);
+    if (went_back) partition->high_watermark = {};
+    if (went_back || end > partition->end.offset) set_end(*partition, end);
+  }
+  emit(Appended{traffic_.origin(), traffic_.exchange, *partition, answer.error, answer.base_offset, records});
+}
+
+void Partitions::on_partition_fetched(const PartitionFetched& fetched) {
+  Partition* const partition = get(fetched.topic, fetched.partition);
+  if (partition == nullptr) return;
+  const bool has_end = fetched.error == 0 && fetched.high_watermark >= 0;
+  const std::int64_t growth = has_end ? set_high_watermark(*partition, fetched.high_watermark) : 0;
+  emit(Fetched{traffic_.origin(), traffic_.exchange, *partition, fetched, growth});
+}
+
+void Partitions::on_offset_listed(const OffsetListed& listed) {
+  constexpr std::int64_t latest = -1;
+  // With read_committed it is the last stable offset, and for a follower the end of the leader's log.
+  if (listed.error != 0 || listed.asked != latest || listed.isolation != 0 || listed.offset < 0 ||
+      traffic_.purpose != Purpose::application)
+    return;
+  if (Partition* const partition = get(listed.topic, listed.partition)) set_high_watermark(*partition, listed.offset);
+}
+
+void Partitions::on_leader(const LeaderTold& leader) {
+  Partition* const partition = get(leader.topic, leader.partition);
+  if (partition == nullptr) return;
+  const bool current =
+      leader.leader >= 0 && (leader.leader_epoch < 0 || leader.leader_epoch >= partition->leader_epoch);
+  const bool moved = current && partition->leader >= 0 && partition->leader != leader.leader;
+  if (current) {
+    partition->leader = leader.leader;
+    partition->leader_epoch = std::max(partition->leader_epoch, leader.leader_epoch);
+  }
+  emit(LeaderSeen{traffic_.origin(), *partition, leader.leader, leader.leader_epoch, leader.error, leader.source,
+                  moved});
+}
+
+}  // namespace kparse::model

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: MIT
+// The part of the model that knows the leader and the end of each partition.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "model/topics.h"
+
+namespace kparse::model {
+
+class Partitions;
+
+struct SeenOffset {
+  std::int64_t offset = -1;  ///< -1 if it is not known.
+  Stamp at;                  ///< The newest response that showed it.
+};
+
+struct Partition : Entity {
+  static Registry& registry(Model& model);
+
+  Ref<Topic> topic;  ///< It changes when topics are joined.
+  std::int32_t number = -1;
+  std::int32_t leader = -1, leader_epoch = -1;  ///< The newest leader that was seen. -1 if unknown.
+  SeenOffset high_watermark;
+  Ref<Server> watermark_server;
+  SeenOffset end;  ///< The high watermark, or the end of an acknowledged write if that is higher.
+};
+
+/// Follows TopicsJoined for a partition that both topics had. Other partitions only change their `topic`.
+struct PartitionsJoined {
+  using Source = Partitions;
+  const Partition& kept;
+  const Partition& merged;
+};
+
+/// A batch in a Produce request.
+struct BatchSent : Origin {
+  using Source = Partitions;
+  const Exchange& exchange;
+  const Partition& partition;
+  const Batch& batch;
+  std::int64_t records;  ///< At least 1. Before format 2, a compressed message counts as one.
+  Sequence sequence;
+};
+
+/// A partition in a Produce response.
+struct Appended : Origin {
+  using Source = Partitions;
+  const Exchange* exchange;
+  const Partition& partition;
+  std::int16_t error;
+  std::int64_t base_offset;
+  std::int64_t records;  ///< 0 if the batches of the request were not seen.
+};
+
+/// A partition in a Fetch response.
+struct Fetched : Origin {
+  using Source = Partitions;
+  const Exchange* exchange;
+  const Partition& partition;
+  const PartitionFetched& result;
+  std::int64_t growth;  ///< Of the high watermark, if the same server had shown the previous one.
+};
+
+struct EndMoved {
+  using Source = Partitions;
+  const Partition& partition;
+  std::int64_t end;
+};
+
+/// A response has named a partition's leader, or said why it has none.
+struct LeaderSeen : Origin {
+  using Source = Partitions;
+  const Partition& partition;
+  std::int32_t leader, epoch;  ///< As in the response, which may be outdated.
+  std::int16_t error;
+  LeaderTold::Source source;
+  bool moved;  ///< It has replaced another leader.
+};
+
+class Partitions final : public Part,
+                         public Channels<PartitionsJoined, BatchSent, Appended, Fetched, EndMoved, LeaderSeen> {
+ public:
+  explicit Partitions(Model& model);
+
+  /// The partition that the current message refers to. Null beyond the limit.
+  const Partition* of(const TopicRef& topic, std::int32_t number) { return get(topic, number); }
+  [[nodiscard]] const Pool<Partition>& all() const noexcept { return partitions_; }
+
+  [[nodiscard]] Wants wants() const noexcept override;
+  void expire(std::int64_t before_ns) override;
+  void on_batch(const BatchSeen& seen) override;
+  void on_produce_answered(const ProduceAnswered& answer) override;
+  void on_partition_fetched(const PartitionFetched& fetched) override;
+  void on_offset_listed(const OffsetListed& listed) override;
+  void on_leader(const LeaderTold& leader) override;
+
+ private:
+  friend Partition;
+  /// The records of a Produce request, by partition number and topic.
+  using Writes = std::map<std::pair<std::int32_t, std::size_t>, std::int64_t>;
+
+  Partition* get(const TopicRef& topic, std::int32_t number);
+  void join(const TopicsJoined& topics);
+  /// Returns Fetched::growth.
+  std::int64_t set_high_watermark(Partition& partition, std::int64_t offset);
+  void set_end(Partition& partition, std::int64_t offset);
+  [[nodiscard]] bool is_newer_than(const SeenOffset& known) const noexcept;
+
+  const Connections& traffic_;
+  Topics& topics_;
+  Pool<Partition> partitions_;
+  Slot<Topic, std::map<std::int32_t, Partition*>> by_topic_;
+  PerRequest<Writes> writes_;
+};
+
+}  // namespace kparse::model

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: MIT
+#include "model/topics.h"
+
+#include <algorithm>
+
+namespace kparse::model {
+namespace {
+
+constexpr std::array<std::uint8_t, 16> zero_topic_id{};
+
+}  // namespace
+
+Registry& Topic::registry(Model& model) { return model.part<Topics>().topics_; }
+
+Topics::Topics(Model& model)
+    : cluster_(model.cluster()), traffic_(model.part<Connections>()), topics_(model, "topics", 100'000) {}
+
+Topic* Topics::find_name(std::string_view name, std::uint32_t cluster) {
+  const Index& names = names_[cluster];
+  const auto found = names.find(kept_name(name));
+  return found != names.end() ? found->second : nullptr;
+}
+
+void Topics::give_name(Topic& topic, std::string_view name) {
+  Topic* const earlier = find_name(name, topic.cluster);
+  topic.name = kept_name(name);
+  topic.owns_name = true;
+  Index& names = names_[topic.cluster];
+  names.erase(topic.name);
+  names.emplace(topic.name, &topic);
+  if (earlier == nullptr) return;
+  earlier->owns_name = false;
+  if (earlier->has_id) return;
+  earlier->joined = &topic;
+  ++topic.holders;
+  emit(TopicsJoined{topic, *earlier});
+}
+
+Topic* Topics::by_name(std::string_view name) {
+  if (Topic* const known = find_name(name, traffic_.cluster())) return known;
+  Topic* const added = topics_.add();
+  if (added == nullptr) return nullptr;
+  added->cluster = traffic_.cluster();
+  give_name(*added, name);
+  return added;
+}
+
+Topic* Topics::by_id(const TopicRef& topic) {
+  const std::string_view name = topic.name.empty() ? cluster_.topic_name(topic.id) : topic.name;
+  if (!name.empty() && same_id(topic.id, zero_topic_id.data())) return by_name(name);
+  const auto known = ids_.find(wire_form(topic));
+  Topic* found = known != ids_.end() ? known->second : nullptr;
+  if (found == nullptr) {
+    found = name.empty() ? nullptr : find_name(name, traffic_.cluster());
+    if (found == nullptr || found->has_id) {
+      found = topics_.add();
+      if (found == nullptr) return nullptr;
+      found->first_by_id = true;
+    }
+    found->has_id = true;
+    std::copy_n(topic.id, found->id.size(), found->id.begin());
+    ids_.emplace(wire_form(found->ref()), found);
+  }
+  if (!found->name.empty()) return found;
+  found->cluster = traffic_.cluster();
+  if (!name.empty()) give_name(*found, name);
+  return found;
+}
+
+void Topics::learn_names() {
+  topics_.each([this](const Topic& topic) {
+    if (!topic.has_id || !topic.name.empty()) return;
+    if (const std::string_view name = cluster_.topic_name(topic.id.data()); !name.empty())
+      give_name(topics_.edit(topic), name);
+  });
+}
+
+void Topics::on_topic_id(const TopicIdSeen& seen) { of({seen.name, seen.id}); }
+
+void Topics::on_error(const ErrorSeen& error) {
+  if (!Channel<Failed>::has_listeners()) return;
+  const Topic* const topic = wire_form(error.topic).empty() ? nullptr : of(error.topic);
+  emit(Failed{traffic_.origin(), traffic_.exchange, error.code, topic, error.partition});
+}
+
+void Topics::expire(std::int64_t before_ns) {
+  recent_ = {};
+  topics_.expire(before_ns, [this](const Topic& topic) {
+    if (topic.has_id) ids_.erase(wire_form(topic.ref()));
+    if (topic.owns_name) names_[topic.cluster].erase(topic.name);
+    if (topic.joined != nullptr) --topic.joined->holders;
+  });
+}
+
+}  // namespace kparse::model

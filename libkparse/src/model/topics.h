@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: MIT
+// The part of the model that makes one topic of a name and an id.
+#pragma once
+
+#include <array>
+#include <unordered_map>
+
+#include "kparse/fetch_session.h"
+#include "model/connections.h"
+
+namespace kparse::model {
+
+class Topics;
+
+/// A topic that is recreated with a new id is another Topic, and its name then means the new one.
+struct Topic : Entity {
+  static Registry& registry(Model& model);
+
+  std::string name;  ///< Empty while only the id is known.
+  std::array<std::uint8_t, 16> id{};
+  bool has_id = false;
+  bool first_by_id = false;
+  bool owns_name = false;
+  std::uint32_t cluster = 0;
+  const Topic* joined = nullptr;  ///< See TopicsJoined. It stays as long as this one.
+
+  /// With both its name and its id, as far as they are known.
+  [[nodiscard]] TopicRef ref() const noexcept { return {name, has_id ? id.data() : nullptr}; }
+  /// A key for results that never changes: its name or its id, whichever was seen first.
+  [[nodiscard]] TopicKept kept() const { return first_by_id ? TopicKept{true, id, {}} : TopicKept{false, {}, name}; }
+};
+
+/// A capture that begins in mid-stream has a topic's name and its id long before anything pairs them. They are two
+/// Topics until then. Listeners add what they have of `merged` to `kept`; no later record refers to `merged`.
+struct TopicsJoined {
+  using Source = Topics;
+  const Topic& kept;
+  const Topic& merged;
+};
+
+/// An error code in a response.
+struct Failed : Origin {
+  using Source = Topics;
+  const Exchange* exchange;
+  std::int16_t code;
+  const Topic* topic;      ///< Null if it is about none.
+  std::int32_t partition;  ///< -1 likewise.
+};
+
+class Topics final : public Part, public Channels<TopicsJoined, Failed> {
+ public:
+  explicit Topics(Model& model);
+
+  /// The topic that the current message refers to. Null beyond the limit. It may emit TopicsJoined.
+  const Topic* of(const TopicRef& topic) {
+    const Topic*& recent = recent_[cache_place(topic, recent_bits)];
+    if (recent == nullptr || !is(*recent, topic)) recent = topic.id != nullptr ? by_id(topic) : by_name(topic.name);
+    if (recent != nullptr) recent->seen_ns = traffic_.now.time_ns;
+    return recent;
+  }
+  [[nodiscard]] const Pool<Topic>& all() const noexcept { return topics_; }
+  /// Call it before results are taken. It applies the names that the Cluster has from messages that a filter hid.
+  void learn_names();
+
+  void expire(std::int64_t before_ns) override;
+  void on_topic_id(const TopicIdSeen& seen) override;
+  void on_error(const ErrorSeen& error) override;
+
+ private:
+  friend Topic;
+  static constexpr unsigned recent_bits = 10;
+  using Index = std::unordered_map<std::string_view, Topic*>;
+
+  [[nodiscard]] bool is(const Topic& known, const TopicRef& topic) const noexcept {
+    if (topic.id == nullptr)
+      return known.owns_name && same_name(known.name, topic.name) && known.cluster == traffic_.cluster();
+    return known.has_id && same_id(known.id.data(), topic.id) && (topic.name.empty() || !known.name.empty());
+  }
+  Topic* by_id(const TopicRef& topic);
+  Topic* by_name(std::string_view name);
+  Topic* find_name(std::string_view name, std::uint32_t cluster);
+  void give_name(Topic& topic, std::string_view name);
+
+  const Cluster& cluster_;
+  const Connections& traffic_;
+  Pool<Topic> topics_;
+  Index ids_;
+  std::map<std::uint32_t, Index> names_;  ///< By cluster.
+  std::array<const Topic*, 1U << recent_bits> recent_{};
+};
+
+}  // namespace kparse::model
