@@ -22,7 +22,9 @@ Dialogue::Dialogue(const ConnectionOptions& o, ConnectionHandler& handler, Start
       short_cut_(o.short_cut),
       max_frame_(o.max_frame),
       start_{client, server},
-      edge_{client.known ? Edge::none : Edge::first, server.known ? Edge::none : Edge::first} {}
+      edge_{client.known ? Edge::none : Edge::first, server.known ? Edge::none : Edge::first} {
+  if (!client.known) missed_requests_at_ = 0;
+}
 
 void Dialogue::begin_missed(Side side) {
   Framer& framer = side == Side::client ? client_ : server_;
@@ -30,6 +32,7 @@ void Dialogue::begin_missed(Side side) {
   if (!start_[n].known || framer.next_offset() != start_[n].offset) return;  // its data has come
   framer = Framer(side, *this, start_[n].offset, false, max_frame_);
   start_[n].known = false;
+  if (side == Side::client) missed_requests_at_ = 0;
   edge_[n] = Edge::first;
   may_seek_ = true;
 }
@@ -181,6 +184,7 @@ void Dialogue::on_lost_place(Side side, Bytes rest, Stamp now) {
 
 void Dialogue::on_found_place(Side side, std::uint64_t skipped, Stamp now) {
   tracker_.lost(side);
+  if (side == Side::client) missed_requests_at_ = tracker_.requests();
   handler_.on_resync(side, skipped, now);
 }
 
@@ -198,7 +202,31 @@ bool Dialogue::on_frame(const Frame& f) {
   return taken != Taken::denied;
 }
 
+// A response that precedes a request with its correlation id was usually just captured out of order. But some clients
+// give all requests one id, and then it belongs to a request that the capture lacks. Matching it with this request would
+// shift every later pair too.
+void Dialogue::release_earlier_responses(const Frame& request) {
+  if (!missed_requests_at_ || request.data.size() < 8) return;
+  const auto id = load_be<std::int32_t>(request.data.data() + 4);
+  const bool first = tracker_.requests() == 0;
+  // A client that counts its requests has passed 0 on a connection that was already open.
+  if (first ? id != 0 && id != -1 : id != tracker_.newest_id()) return;
+  if (first && server_.held_since() != nullptr) {
+    tentative_ = true;
+    server_.stop_waiting(request.completed);
+    tentative_ = false;
+  }
+  // Long after the missing requests, reordering is the likelier reason for a small lead.
+  const std::int64_t tolerance_ns = tracker_.requests() - *missed_requests_at_ < 2 ? 0 : 1'000'000;
+  while (held_.has(id) && request.first.time_ns - held_.front().last.time_ns >= tolerance_ns) {
+    (void)server_frame(held_.front(), false);
+    held_.pop();
+  }
+}
+
 void Dialogue::client_frame(const Frame& f) {
+  if (!held_.empty() || may_seek_) [[unlikely]]
+    release_earlier_responses(f);
   Request r;
   SaslToken& t = token_;
   if (tracker_.client(f, r, t) == Tracker::Got::token) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "frame/held.h"
@@ -55,6 +56,7 @@ class Dialogue final : public FramerHost {
   enum class Taken : std::uint8_t { yes, waits, denied };
   [[nodiscard]] Taken server_frame(const Frame&, bool may_wait, bool may_deny = false);
   void release_held(bool may_wait);
+  [[gnu::noinline]] void release_earlier_responses(const Frame& request);
   void tell_unanswered();
   void catch_up(const Stamp& now);
   [[gnu::noinline]] void look_again(const Stamp& now);
@@ -79,6 +81,7 @@ class Dialogue final : public FramerHost {
   ResponseSeeker::Edge edge_[2];         ///< of the window of this side's search
   std::uint64_t searched_requests_ = 0;  ///< Tracker::requests() when the server's search last ran
   Stamp searched_at_;
+  std::optional<std::uint64_t> missed_requests_at_;  ///< Tracker::requests() when the capture last missed some
   SaslToken token_;  ///< for the tracker to fill in: not made anew for each frame
 };
 

@@ -59,6 +59,7 @@ class PendingTable {
   /// The first that waits for an answer.
   [[nodiscard]] std::size_t oldest();
   [[nodiscard]] std::int32_t id(std::size_t place) const noexcept { return entries_[head_ + place].id; }
+  [[nodiscard]] bool waits(std::size_t place) const noexcept { return entries_[head_ + place].state == State::waits; }
   /// Was this one passed over by later answers?
   [[nodiscard]] bool passed(std::size_t place) const noexcept { return entries_[head_ + place].state == State::passed; }
   [[nodiscard, gnu::always_inline]] Pending at(std::size_t place) const noexcept {

@@ -103,6 +103,7 @@ struct Tracker::State {
   bool draft_produce = false;
   const std::uint8_t* head_of = nullptr;  // where `head` stands; nullptr: it is of no use
   PendingTable pending;
+  std::uint64_t responses_end = 0;  // the stream offset after the newest frame of the server; 0: unknown
   SaslPhase sasl;
   RequestHead head;  // the one read last, for plausible(): nearly always its frame is the next to come
 
@@ -168,15 +169,21 @@ std::size_t Tracker::State::find_after_loss(std::int32_t id, const Frame& f) {
   const bool several = pending.find(id, first + 1) != PendingTable::none;
   if (!several && !repeats) return first;
   // Order no longer tells which of them: time and the layout may.
-  std::size_t at = first;
-  for (int tries = 0; at != PendingTable::none && tries < 8; ++tries, at = pending.find(id, at + 1)) {
+  // Responses that are missing before this one went to the oldest requests. Their number is estimated from its size.
+  const std::uint64_t gap = responses_end != 0 && f.offset > responses_end ? f.offset - responses_end : 0;
+  const std::uint64_t missing = gap < 8 ? 0 : std::max<std::uint64_t>(1, gap / (total + 8));
+  std::size_t at = first, best = PendingTable::none;
+  for (unsigned tries = 0; at != PendingTable::none && tries < 8; ++tries, at = pending.find(id, at + 1)) {
+    if (best != PendingTable::none && !pending.waits(at)) break;
     const Pending p = pending.at(at);
     if (p.first_ns > f.completed.time_ns) continue;
     int layout = 0;
-    if (!p.api() || !p.api()->request->versions.has(p.version)) return at;
-    if (frame::fit_response(*p.api(), p.version, after_id, total, layout) != Fit::bad) return at;
+    const bool known = p.api() && p.api()->request->versions.has(p.version);
+    if (known && frame::fit_response(*p.api(), p.version, after_id, total, layout) == Fit::bad) continue;
+    best = at;
+    if (tries >= missing) break;
   }
-  return several ? first : PendingTable::none;
+  return best == PendingTable::none && several ? first : best;
 }
 
 /// The oldest request without an answer, if its id begins like this.
@@ -246,6 +253,7 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   const std::int32_t id = has_id ? load_be<std::int32_t>(f.data.data()) : 0;
   std::size_t at =
       has_id && f.size >= 4 ? (s.lossy ? s.find_after_loss(id, f) : s.pending.find(id, 0)) : PendingTable::none;
+  s.responses_end = f.offset_exact ? std::max(s.responses_end, f.offset + 4 + f.size) : 0;
   // Whose id is damaged answers what is due: brokers answer in the order of the requests. After a loss that may be one that
   // nobody has seen, but then the client's next request mustn't lose its answer to this one where all have the same id.
   if (!has_id && f.size >= 4 && (!s.lossy || (s.repeats && s.pending.one_waits()))) at = s.due(f.data);
@@ -351,6 +359,7 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
       break;
     if ((routine.flexible && b[4] != 0) || !pending.answer_first(r)) [[unlikely]]
       break;
+    responses_end = run.offset_exact ? r.frame.offset + 4 + b.size() : 0;
     r.body = b.subspan(length);
     handler.on_response(r);
     if (pending.any_given_up()) [[unlikely]]

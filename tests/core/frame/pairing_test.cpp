@@ -2,6 +2,7 @@
 // Which request a response answers. The rules are PROTOCOL's: order, confirmed by the correlation id.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <map>
 
@@ -71,6 +72,66 @@ TEST(Pairing, one_id_for_all_requests) {
   EXPECT_EQ(t.finish(),
             "client is 0\nrequest 3 v1 #0 @0\nrequest 12 v0 #0 @29\nrequest 0 v2 #0 silent @67\nrequest 3 v1 #0 @142\n"
             "response 3 v1 #0 @0\nresponse 12 v0 #0 @43\nresponse 3 v1 #0 @53\n");
+}
+
+namespace {
+
+/// Adds `count` exchanges that take 1 ms each, a second apart, and checks that they are measured as such.
+void expect_right_pairs(Talk& t, std::int32_t id, std::ptrdiff_t count = 4) {
+  for (std::ptrdiff_t n = 0; n < count; ++n) {
+    t.now.time_ns += 1'000'000'000;
+    t.c(produce(id, 1)).s(produce_answer(id));
+  }
+  const std::string events = t.finish();
+  const std::vector<std::int64_t>& all = t.heard.latencies;
+  ASSERT_GE(std::ssize(all), count) << events;
+  EXPECT_EQ(std::vector(all.end() - count, all.end()), std::vector<std::int64_t>(count, 1'000'000)) << events;
+}
+
+}  // namespace
+
+TEST(Pairing, one_id_and_a_capture_that_begins_with_a_response) {
+  for (const int id : {0, -1}) {
+    Talk t(false);
+    expect_right_pairs(t.s(produce_answer(id)), id);
+    EXPECT_TRUE(std::ranges::is_sorted(t.heard.last, {}, &Stamp::packet)) << t.heard.all();
+  }
+}
+
+TEST(Pairing, any_other_constant_id_shows_in_the_second_request) {
+  Talk t(false);
+  expect_right_pairs(t.s(produce_answer(1234)).c(produce(1234, 1)).s(produce_answer(1234)), 1234);
+}
+
+TEST(Pairing, one_id_and_a_capture_that_begins_between_pipelined_requests) {
+  Talk t(false);
+  for (int n = 0; n < 5; ++n) t.c(produce(0, 1)).s(produce_answer(0));
+  expect_right_pairs(t.s(produce_answer(0)), 0);
+}
+
+TEST(Pairing, one_id_and_a_missing_request) {
+  Talk t;
+  t.c(produce(0, 1)).s(produce_answer(0)).lose_c(produce(0, 1).size()).s(produce_answer(0));
+  expect_right_pairs(t, 0);
+  EXPECT_TRUE(std::ranges::is_sorted(t.heard.last, {}, &Stamp::packet)) << t.heard.all();
+}
+
+TEST(Pairing, one_id_and_missing_responses) {
+  for (int missing = 1; missing <= 3; ++missing) {
+    Talk t;
+    t.c(produce(0, 1)).s(produce_answer(0));
+    for (int n = 0; n < missing; ++n) t.c(produce(0, 1)).lose_s(produce_answer(0).size());
+    expect_right_pairs(t, 0);
+  }
+}
+
+TEST(Pairing, one_id_and_a_response_captured_just_before_its_request) {
+  for (const bool syn : {true, false}) {
+    Talk t(syn);
+    for (int n = 0; n < 3; ++n) t.c(produce(0, 1)).s(produce_answer(0));
+    t.s(produce_answer(0)).now.time_ns -= 990'000;
+    expect_right_pairs(t.c(produce(0, 1)), 0);
+  }
 }
 
 TEST(Pairing, ids_that_go_backwards_and_come_twice) {
