@@ -15,6 +15,7 @@
 #include "commands/arguments.h"
 #include "commands/command_spec.h"
 #include "commands/inputs.h"
+#include "commands/topic_id_files.h"
 #include "pipeline/connection_split.h"
 
 namespace kparse::c {
@@ -80,6 +81,8 @@ int Invocation::parse(Words options) {
   for (const CLI::Option* option : app_->get_options())
     if (option->get_positional() && option->count() > 0)
       return refuse(fmt::format("'{}' is neither an option nor the value of one", option->results().front()));
+  if (std::ranges::count(options_.topic_id_files, "-") > 0)
+    return refuse("standard input is only for the command line");
   if (const std::string wrong = wrong_with(options_.split); !wrong.empty()) return refuse(wrong);
   if (const std::string wrong = command_ ? command_->check_arguments(options_) : ""; !wrong.empty())
     return refuse(wrong);
@@ -103,6 +106,9 @@ int Invocation::prepare() {
     if (!inputs.readable) return status_input;
     input_status_ = inputs.status;
   }
+  cli::TopicIdFiles topic_ids(options_, diagnostics_);
+  if (const int wrong = topic_ids.read_lists()) return wrong;
+  if (const int wrong = topic_ids.read_captures()) return wrong;
   return values_.load(options_, diagnostics_);
 }
 

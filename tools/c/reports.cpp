@@ -29,6 +29,7 @@ Result run_report(const char* const* paths, const char* const* options, const Ca
 }
 
 Result merge_saved(std::span<const kparse_saved> saved, Invocation& call, kparse_summary& made) {
+  if (const int wrong = call.prepare()) return call.take_result(wrong);
   std::vector<Part> parts;
   for (const kparse_saved& file : saved) {
     if (file.name == nullptr || (file.bytes == nullptr && file.size > 0)) return null_argument();
@@ -39,8 +40,9 @@ Result merge_saved(std::span<const kparse_saved> saved, Invocation& call, kparse
     made.view.selection = part.selection;
     if (!part.summary.timeline) made.view.without_findings = cli::brief_report_note;
   }
-  if (const Status status = merge_parts(std::move(parts), made.summary, call.options().stop); !status.ok())
-    return result_of(status);
+  const Status status =
+      merge_parts_named(std::move(parts), call.options().topic_ids, made.summary, call.options().stop);
+  if (!status.ok()) return result_of(status);
   cli::Diagnostics& diagnostics = call.context().diagnostics;
   for (const NotSeen& entry : made.summary.run.merged.missing) diagnostics.warning("", "not seen: " + entry.message);
   for (const std::string& sentence : made.summary.run.unmatched) diagnostics.warning("", sentence);
@@ -82,7 +84,7 @@ kparse_result* kparse_merge(const kparse_saved* saved, size_t count, const char*
   return entry(summary, [&](auto& made) {
     if (saved == nullptr && count > 0) return null_argument();
     made = std::make_unique<kparse_summary>();
-    Invocation call(cli::Takes::nothing, [&](CLI::App& app) { app.add_flag("--all", made->view.all); });
+    Invocation call(cli::Takes::topic_ids, [&](CLI::App& app) { app.add_flag("--all", made->view.all); });
     if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
     return run_stoppable(call, own, [&] { return merge_saved({saved, count}, call, *made); });
   });

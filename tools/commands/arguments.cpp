@@ -39,7 +39,8 @@ bool was_added_later(std::string_view command, std::string_view option) {
   };
   return among({"annotate", "binary", "brief", "count", "errors", "no-pager", "recognize", "slower-than", "template",
                 "value", "interface", "buffer", "user", "duration", "write", "ring", "decode-values", "schemas",
-                "value-schema", "key-schema", "save", "shard", "captured-on", "captured-hosts", "max-events"}) ||
+                "value-schema", "key-schema", "save", "shard", "captured-on", "captured-hosts", "max-events",
+                "topic-ids"}) ||
          option.starts_with("registry") ||
          (command == "records" && among({"header", "key", "offset", "partition"})) ||
          (command == "report" && option == "all") || (command == "decode" && option == "frame") || (command != "extract" && option == "packet");

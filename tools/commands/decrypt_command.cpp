@@ -111,7 +111,8 @@ class DecryptCommand final : public Command {
   std::string check_arguments(CommonOptions& options) override {
     const FilterOptions& f = options.filter;
     if (!(f.apis.empty() && f.topics.empty() && f.groups.empty() && f.clients.empty() && f.hosts.empty()) ||
-        options.from || options.to || options.names_first || !options.topic_ids.empty())
+        options.from || options.to || options.names_first || !options.topic_ids.empty() ||
+        !options.topic_id_files.empty())
       return "the only filters that work here are --conversation, --port and --filter";
     if (embed_ && !streams_.empty()) return "--streams and --embed-secrets cannot be used together";
     if (embed_ && (!f.conversations.empty() || !options.ports.empty() || !options.packet_filter.empty()))

@@ -12,8 +12,8 @@
 
 namespace kparse::cli {
 
-FindingStream::FindingStream(Context& context, const findings::Baseline& known, Severity least)
-    : context_(context), known_(known), least_(least), live_(context.feed != nullptr) {}
+FindingStream::FindingStream(Context& context, findings::Baseline& known, const Cluster& cluster, Severity least)
+    : context_(context), known_(known), cluster_(cluster), least_(least), live_(context.feed != nullptr) {}
 
 void FindingStream::on_finding(const Finding& finding, const Stamp& /*at*/) noexcept {
   if (finding.order < next_order_) return;
@@ -29,6 +29,7 @@ void FindingStream::on_overdue(const Finding& finding) noexcept {
 
 void FindingStream::add(const Finding& finding) {
   constexpr std::int64_t recent_ns = 60'000'000'000;
+  if (std::exchange(named_topics_, cluster_.topics()) != cluster_.topics()) known_.name_topics(cluster_);
   if (finding.severity() < least_ || known_.has(finding)) return;
   held_.push_back(finding);
   live_ = live_ || std::abs(wall_clock_ns() - finding.places.front().time_ns) < recent_ns;

@@ -20,7 +20,7 @@ namespace kparse::cli {
 class FindingStream final : public FindingListener {
  public:
   /// The arguments must outlive this object. The format must be text or ndjson.
-  FindingStream(Context& context, const findings::Baseline& known, Severity least);
+  FindingStream(Context& context, findings::Baseline& known, const Cluster& cluster, Severity least);
 
   void on_finding(const Finding& finding, const Stamp& at) noexcept override;
   void on_overdue(const Finding& finding) noexcept override;
@@ -36,7 +36,9 @@ class FindingStream final : public FindingListener {
   void print(const Finding& finding);
 
   Context& context_;
-  const findings::Baseline& known_;
+  findings::Baseline& known_;
+  const Cluster& cluster_;
+  std::size_t named_topics_ = 0;  ///< How many names of `cluster_` the baseline has got.
   const Severity least_;
   bool live_, printed_ = false;
   std::size_t next_order_ = 0;

@@ -58,6 +58,7 @@ int LintRun::load(Context& context, std::string_view command) {
     return status_usage;
   }
   if (is_own_input(write_baseline_, context.options.captures, context.diagnostics)) return status_usage;
+  if (is_own_input(write_baseline_, context.options.topic_id_files, context.diagnostics)) return status_usage;
   return status_done;
 }
 
@@ -98,17 +99,20 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   bool failed = false;
   do {
     const bool with_infos = all_ || lists_infos() || format == Format::ndjson;
-    FindingStream stream(context, known_, with_infos ? Severity::info : Severity::notice);
+    Cluster cluster;
+    FindingStream stream(context, known_, cluster, with_infos ? Severity::info : Severity::notice);
     PipelineOptions options = context.options;
     if (streams) {
       analyzers.finding_listener = &stream;
       options.on_wait = [&stream](std::int64_t waited_ns) { stream.on_wait(waited_ns); };
+      options.cluster = &cluster;
       options.output = &context.out;
     }
     status = exit_status(analyze(options, analyzers, summary));
     if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
     stream.release();
     if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
+    known_.name_topics(summary.topic_names);
     show(context, summary);
     failed = failed || fails(summary.shards.front().findings.value());
   } while (analyzers.ends_when_full_ns != 0 && status == status_done && starts_anew(context));

@@ -24,6 +24,7 @@
 #include "commands/live_input.h"
 #include "commands/option_kinds.h"
 #include "commands/own_input.h"
+#include "commands/topic_id_files.h"
 #include "commands/usage.h"
 #include "commands/version.h"
 #include "kparse/cpu.h"
@@ -99,7 +100,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
     return usage(name, first_line(error.what()));
   }
   if (const std::string wrong = check_input_arguments(app, *command, options); !wrong.empty()) return usage(name, wrong);
-  if (std::count(options.captures.begin(), options.captures.end(), "-") > 1)
+  if (std::ranges::count(options.captures, "-") + std::ranges::count(options.topic_id_files, "-") > 1)
     return usage(name, "- (standard input) can be given only once");
 
   Diagnostics diagnostics;
@@ -123,12 +124,17 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   if (is_own_input(options.output_file, named, diagnostics) ||
       (!interface && is_own_input(options.output_file, options.captures, diagnostics)) ||
       is_own_input(options.output_file, options.key_logs, diagnostics) ||
+      is_own_input(options.output_file, options.topic_id_files, diagnostics) ||
+      is_own_input(options.recording.path, options.topic_id_files, diagnostics) ||
       is_own_input(options.recording.path, named, diagnostics) || is_own_input(options.recording.path, options.key_logs, diagnostics))
     return status_usage;
   ValueSetup values;
   if (const int wrong = values.load(options, diagnostics)) return wrong;
+  TopicIdFiles topic_ids(options, diagnostics);
+  if (const int wrong = topic_ids.read_lists()) return wrong;
   LiveInput input;
   if (const int wrong = interface ? input.open(options, diagnostics) : status_done) return wrong;
+  if (const int wrong = topic_ids.read_captures()) return wrong;
   if (!out.open(options.output_file, live)) return status_input;
   if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !streams) out.allow_pager();
   if (live) options.output = &out;

@@ -27,6 +27,7 @@ class MergeCommand final : public Command {
                 "kparse merge a.kps b.kps\n"
                 "kparse merge --format html -o report.html summaries/\n",
             .formats = {Format::text, Format::json, Format::html},
+            .takes = Takes::topic_ids,
             .arguments = "FILE..."};
   }
 
@@ -42,7 +43,9 @@ class MergeCommand final : public Command {
         ->group("Output");
   }
 
-  std::string check_arguments(CommonOptions& /*options*/) override {
+  std::string check_arguments(CommonOptions& options) override {
+    if (std::ranges::count(files_, "-") > 0 && std::ranges::count(options.topic_id_files, "-") > 0)
+      return "- (standard input) can be given only once";
     return files_.empty() ? "missing saved summaries; kparse report --save FILE writes them" : "";
   }
 
@@ -57,7 +60,7 @@ class MergeCommand final : public Command {
                             .without_findings = parts.front().summary.timeline ? "" : brief_report_note,
                             .selection = parts.front().selection};
     Summary summary;
-    const Status status = merge_parts(std::move(parts), summary, context.options.stop);
+    const Status status = merge_parts_named(std::move(parts), context.options.topic_ids, summary, context.options.stop);
     if (status.failure == Failure::bad_argument || status.failure == Failure::bad_summary) {
       context.diagnostics.error("", status.message());
       return fail(context);

@@ -95,6 +95,18 @@ bool add_topic_id(const std::string& text, std::vector<NamedTopicId>& to) {
   return true;
 }
 
+void add_topic_id_options(CLI::App& app, CommonOptions& o, const char* group) {
+  add_repeated(app,
+               {"--topic-id", "ID=NAME", "Name a topic id that the capture does not name", group,
+                "a topic id in base64 or hex, '=' and a name"},
+               [&o](const std::string& text) { return add_topic_id(text, o.topic_ids); });
+  add_repeated(app,
+               {"--topic-ids", "FILE",
+                "Name topic ids from the output of kafka-topics --describe, ID=NAME lines, or another capture", group,
+                "a file name"},
+               [&o](const std::string& text) { return append_to(o.topic_id_files)(text) && !text.empty(); });
+}
+
 void add_reading_options(CLI::App& app, CommonOptions& o) {
   app.add_option("CAPTURE", o.captures,
                  "A pcap or pcapng file (also compressed), an archive, a directory, or - for standard input. Multiple "
@@ -109,10 +121,7 @@ void add_reading_options(CLI::App& app, CommonOptions& o) {
   add_enum(app,
            {"--names", "", "With all, read the captures twice, so that topic ids have names from the start", reading},
            o.names_first, names_modes);
-  add_repeated(app,
-               {"--topic-id", "ID=NAME", "Name a topic id that the capture does not name", reading,
-                "a topic id in base64 or hex, '=' and a name"},
-               [&o](const std::string& text) { return add_topic_id(text, o.topic_ids); });
+  add_topic_id_options(app, o, reading);
   add_repeated(app,
                {"--keylog", "FILE", "Decrypt TLS with this key log. SSLKEYLOGFILE and secrets in pcapng files are used too",
                 reading, "a file name"},
@@ -223,6 +232,8 @@ void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, cons
     add_capture_filters(app, options);
     add_reading_options(app, options);
     add_interface_options(app, options);
+  } else if (takes & Takes::topic_ids) {
+    add_topic_id_options(app, options, output);
   }
   if (takes & (Takes::recording | Takes::captures)) add_recording_options(app, options);
   if (takes & Takes::split) add_split_options(app, options.split);

@@ -28,6 +28,7 @@ struct CommonOptions : PipelineOptions {
   CommonOptions() { threads = 0; }
 
   std::vector<std::string> captures;  ///< as given; "-" is standard input
+  std::vector<std::string> topic_id_files;  ///< TopicIdFiles adds their names to `topic_ids`.
   Format format = Format::text;
   std::string output_file;  ///< "" = standard output
   BytesAs bytes = BytesAs::text;
@@ -70,6 +71,7 @@ enum class Takes : std::uint16_t {
   recording = 512,     ///< -w, --ring, --duration; implied by `captures`
   schemas = 1024,      ///< --schemas, --registry, --value-schema, and with traffic --decode-values
   split = 2048,        ///< --shard, --captured-on, --captured-hosts
+  topic_ids = 4096,    ///< --topic-id, --topic-ids; implied by `captures`
   headers = register_file | drafts,
   values = bytes | limits,
 };

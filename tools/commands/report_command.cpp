@@ -96,7 +96,8 @@ class ReportCommand final : public Command {
   }
 
   int run_and_save(Context& context) {
-    if (is_own_input(save_, context.options.key_logs, context.diagnostics) || would_replace_capture(context))
+    if (is_own_input(save_, context.options.key_logs, context.diagnostics) ||
+        is_own_input(save_, context.options.topic_id_files, context.diagnostics) || would_replace_capture(context))
       return status_usage;
     FileOutput file(context.diagnostics);
     if (!file.open(save_)) return status_input;

@@ -11,6 +11,7 @@
 #include <rapidjson/document.h>
 #include <rapidjson/error/en.h>
 
+#include "kparse/convert.h"
 #include "kparse/json.h"
 #include "kparse/schema.h"
 #include "kparse/version.h"
@@ -116,6 +117,7 @@ std::string Baseline::read(const std::string& file) {
     if (!error_code) return "not a lint baseline: an 'errorCode' is not an integer";
     const FindingParts parts{text_of(f, "rule"),  text_of(f, "client"), text_of(f, "api"),  text_of(f, "topic"),
                              text_of(f, "group"), *error_code,          text_of(f, "cause")};
+    if (const auto id = uuid_from_text(parts.topic)) unnamed_.emplace(parts.topic, *id);
     if (*version == 1) {
       version_1_[version_1_key(parts)].insert(error_code_in(text_of(f, "message")));
     } else {
@@ -126,8 +128,29 @@ std::string Baseline::read(const std::string& file) {
   return {};
 }
 
+void Baseline::name_topics(const analysis::TopicNames& names) {
+  std::erase_if(unnamed_, [&](const auto& topic) {
+    const auto name = names.find(topic.second);
+    if (name != names.end()) ids_by_name_.emplace(name->second, topic.first);
+    return name != names.end();
+  });
+}
+
+void Baseline::name_topics(const Cluster& cluster) {
+  analysis::TopicNames names;
+  for (const auto& [text, id] : unnamed_)
+    if (const std::string_view name = cluster.topic_name(id.data()); !name.empty()) names.emplace(id, name);
+  name_topics(names);
+}
+
 bool Baseline::has(const Finding& f) const {
-  const FindingParts parts = analysis::parts_of(f);
+  const auto [first, last] = ids_by_name_.equal_range(f.topic);
+  return has_entry(f, f.topic) || std::any_of(first, last, [&](const auto& id) { return has_entry(f, id.second); });
+}
+
+bool Baseline::has_entry(const Finding& f, const std::string& topic) const {
+  FindingParts parts = analysis::parts_of(f);
+  parts.topic = topic;
   const std::string entry = entry_text(parts);
   if (known_.contains(entry) || (f.harmless && harmless_.contains(entry))) return true;
   const auto old = version_1_.find(version_1_key(parts));

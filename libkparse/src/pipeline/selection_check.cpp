@@ -168,7 +168,7 @@ void SelectionCheck::note_topic(const TopicRef& topic) {
 void SelectionCheck::name_topic_ids() {
   for (const auto& id : topic_ids_) {
     const std::string_view name = cluster_.topic_name(id.data());
-    const std::string nameless = fmt::format("id {} (--topic-id names it)", uuid_text(id.data()));
+    const std::string nameless = fmt::format("id {} (--topic-ids names it)", uuid_text(id.data()));
     topic_.note(name.empty() ? nameless : name, criteria_.topic({.name = {}, .id = id.data()}));
   }
 }

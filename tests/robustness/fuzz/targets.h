@@ -46,6 +46,8 @@ void encode(Bytes);
 void craft(Bytes);
 /// .kparse.toml, a baseline of lint, a register of headers.
 void settings(Bytes);
+/// The text of a --topic-ids file.
+void topic_list(Bytes);
 /// A serialised Summary: rendered, merged and serialised again.
 void summary(Bytes);
 /// The file of `report --save`, or the events in one: merged and rendered.

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 // Files that people write.
+#include "cli/topic_list.h"
 #include "craft/item.h"
 #include "craft/script.h"
 #include "craft/timeline.h"
 #include "input.h"
+#include "kparse/convert.h"
 #include "kparse/header_register.h"
 #include "lint/baseline.h"
 #include "lint/settings.h"
@@ -49,6 +51,19 @@ void settings(Bytes input) {
     findings::Baseline baseline;
     (void)baseline.read(file.name());
   }
+}
+
+void topic_list(Bytes input) {
+  const cli::TopicList list = cli::parse_topic_list(text_file_to_utf8(std::string(text(input))));
+  if (!list.error.empty()) return;
+  KPARSE_HOLDS(!list.names.empty());
+  std::string pairs, described;
+  for (const auto& [id, name] : list.names) {
+    pairs += uuid_text(id.data()) + "=" + name + "\n";
+    described += "Topic: " + name + "\tTopicId: " + uuid_text(id.data()) + "\tPartitionCount: 1\n";
+  }
+  KPARSE_HOLDS(cli::parse_topic_list(pairs).names == list.names);
+  KPARSE_HOLDS(cli::parse_topic_list(described).names == list.names);
 }
 
 }  // namespace kparse::fuzz

@@ -74,6 +74,8 @@ def _text(name: str, value: object) -> str:
 
 def _values(name: str, value: object) -> list[str]:
     if isinstance(value, Mapping):
+        if name == "topic_ids":
+            raise UsageError("topic_ids takes files; pass a mapping of ids to names as topic_id")
         return [f"{key}={_text(name, item)}" for key, item in value.items()]
     if isinstance(value, range) and value and value.step == 1 and name in ("offset", "partition", "port"):
         return [f"{value[0]}-{value[-1]}"]

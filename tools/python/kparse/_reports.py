@@ -73,7 +73,7 @@ def _expanded(names: list[str]) -> Iterator[str]:
             yield from [name] if os.path.exists(name) else sorted(glob.glob(name)) or [name]
 
 
-def merge(files: Paths, *, all: bool = False) -> Report:
+def merge(files: Paths, *, all: bool = False, topic_ids: Paths | None = None) -> Report:
     """Joins saved summaries into one report, as ``kparse merge`` does.
 
     Raises DataError if one is damaged or from a later release, and UsageError if they do not belong together.
@@ -88,5 +88,5 @@ def merge(files: Paths, *, all: bool = False) -> Report:
         except OSError as error:
             raise exception(Status.UNREADABLE_INPUT, f"{name}: {error.strerror}") from None
     summary = _native.Summary()
-    checked(summary.merge(parts, option_words({"all": all})))
+    checked(summary.merge(parts, option_words({"all": all, "topic_ids": topic_ids})))
     return Report(summary)

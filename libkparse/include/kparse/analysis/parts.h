@@ -55,6 +55,9 @@ Status load_part(std::string_view bytes, Part& part) noexcept;
 /// one is damaged; `summary` is unchanged then. When `stop` becomes true, the rest of the replay is skipped, and the
 /// result is that of parts without events.
 Status merge_parts(std::vector<Part> parts, Summary& summary, const std::atomic<bool>* stop = nullptr) noexcept;
+/// The same, with names for the topic ids that no part names.
+Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId>& topic_ids, Summary& summary,
+                         const std::atomic<bool>* stop = nullptr) noexcept;
 
 struct CapturingHost {
   std::string address;   ///< For Split::captured_on. Empty if no host stands out, as on a switch port or on loopback.

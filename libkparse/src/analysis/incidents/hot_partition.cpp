@@ -221,7 +221,7 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
       partition, topic.shown());
   if (topic.name.empty()) {
     incident.doubt =
-        "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-id ID=NAME would "
+        "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-ids FILE would "
         "settle it.";
   } else if (usual.repeats >= 2) {
     incident.doubt =

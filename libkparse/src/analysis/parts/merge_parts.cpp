@@ -97,14 +97,15 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, s
                                "be missed or misjudged.{}",
                                unreplayed, has_details ? " Findings and details are listed for each summary." : ""));
   }
-  if (summary.run.streams.paths.proxies.empty())
+  const bool several = logs.size() > 1;
+  if (several && summary.run.streams.paths.proxies.empty())
     caveats.emplace_back("If both legs of a proxy were captured, both count; only a single run would point that out.");
-  if (summary.observations)
+  if (several && summary.observations)
     caveats.emplace_back(
         "Some incidents are joined from the episodes of each summary, so their times and figures may differ a little.");
   if (has_details && !unreplayed.empty()) return {};
-  if (has_findings) {
-    whole.findings = fold_findings(summary, logs);
+  if (has_findings) whole.findings = fold_findings(summary, logs);
+  if (has_findings && several) {
     caveats.emplace_back(
         "Each summary made its own findings. Rules that follow a client, group or topic across hosts may have missed "
         "or "
@@ -115,9 +116,26 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, s
   return {};
 }
 
+/// Returns whether any name is new.
+bool add_topic_names(const std::vector<NamedTopicId>& topic_ids, Summary& summary) {
+  const std::size_t before = summary.topic_names.size();
+  for (const auto& [id, name] : topic_ids)
+    if (id != TopicNames::key_type{} && !name.empty()) summary.topic_names.emplace(id, name);
+  if (summary.topic_names.size() == before) return false;
+  summary.run.merged.caveats.emplace_back(
+      "Some topic ids were named only at the merge. Findings and incidents that depend on a topic's name may be "
+      "missing; give --topic-ids to each run to avoid that.");
+  return true;
+}
+
 }  // namespace
 
 Status merge_parts(std::vector<Part> parts, Summary& summary, const std::atomic<bool>* stop) noexcept {
+  return merge_parts_named(std::move(parts), {}, summary, stop);
+}
+
+Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId>& topic_ids, Summary& summary,
+                         const std::atomic<bool>* stop) noexcept {
   return guarded([&]() -> Status {
     if (parts.empty()) return {Failure::bad_argument, "there are no saved summaries to merge"};
     std::vector<parts::PartSet> sets;
@@ -147,7 +165,7 @@ Status merge_parts(std::vector<Part> parts, Summary& summary, const std::atomic<
     if (std::ranges::count(facts.missing, "missingHosts", &NotSeen::what) == 0)
       parts::judge_shared_traffic(all.run.shared, facts);
     all.run.merged = std::move(facts);
-    if (parts.size() > 1)
+    if (add_topic_names(topic_ids, all) || parts.size() > 1)
       if (Status status = join_shards(all, logs, std::move(unreplayed), stop); !status.ok()) return status;
     explain(all.run);
     summary = std::move(all);

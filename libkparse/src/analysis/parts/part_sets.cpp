@@ -200,7 +200,8 @@ MergeFacts judge_sets(const std::vector<PartSet>& sets) {
   }
   if (sets.front().front()->settings.contains("--topic") && lacks_topic_names(sets)) {
     facts.caveats.emplace_back(
-        "Some captures lack the names of topic ids, so --topic may have missed their traffic. --topic-id names them.");
+        "Some captures lack the names of topic ids, so --topic may have missed their traffic. --topic-ids names "
+        "them.");
   }
   facts.caveats.emplace_back(
       "Clocks of different captures were not corrected, and connection numbers differ from those of other commands.");

@@ -26,7 +26,7 @@ std::vector<std::string> of_the_streams(const Report& r) {
   if (s.unread_snapshot_bytes > 0) out.push_back(fmt::format("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
   std::uint64_t nameless = 0;
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
-  if (nameless > 0) out.push_back(fmt::format("{} known only by id", plural(nameless, "topic")));
+  if (nameless > 0) out.push_back(fmt::format("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
   if (s.roles_guessed > 0) out.push_back(fmt::format("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
   for (const TableLimit& t : r.full) out.push_back(not_seen(t));
   return out;

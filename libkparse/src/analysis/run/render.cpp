@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -221,6 +222,38 @@ void compose_rest(Page& page, const Summary& summary, const RenderOptions& optio
   if (options.view == View::report) compose_metrics(page, summary.metrics);
 }
 
+bool has_unnamed_topic(const TopicLabels& topics) {
+  return std::ranges::any_of(topics.entries, [](const TopicLabels::Entry& topic) {
+    const bool is_zero = topic.label.id.find_first_not_of('A') == std::string::npos;
+    return topic.label.name.empty() && !is_zero;
+  });
+}
+
+/// The report has its own note, and so has lint when it lists its infos.
+bool needs_topic_id_note(const Shard& shard, const RenderOptions& options) {
+  if (options.view == View::groups)
+    return !shard.groups.value().groups.empty() && has_unnamed_topic(shard.groups.value().topics);
+  if (options.view == View::transactions) {
+    const txns::TxnsSeen& seen = shard.transactions.value();
+    return !(seen.producers.empty() && seen.held.empty()) && has_unnamed_topic(seen.topics);
+  }
+  if (options.view == View::trace) return has_unnamed_topic(shard.trace.value().names);
+  if (options.view != View::findings || options.all || options.list_infos) return false;
+  const std::vector<Finding>& findings = shard.findings.value().findings;
+  std::set<std::string_view> ids;
+  for (const Finding& finding : findings)
+    if (finding.rule->id == "KP-TOPIC-ID-UNKNOWN") ids.insert(finding.topic);
+  return std::ranges::any_of(findings,
+                             [&](const Finding& f) { return f.severity() > Severity::info && ids.contains(f.topic); });
+}
+
+void compose_topic_id_note(Page& page, const Summary& summary, const RenderOptions& options) {
+  if (std::ranges::none_of(summary.shards, [&](const Shard& shard) { return needs_topic_id_note(shard, options); }))
+    return;
+  page.blank();
+  page.line(0, "Some topics are known only by id. --topic-ids FILE reads their names from kafka-topics --describe.");
+}
+
 void compose_view(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) {
   Page page(visitor);
   const bool report = options.view == View::report;
@@ -231,6 +264,7 @@ void compose_view(const Summary& summary, const RenderOptions& options, BlockVis
     compose_report(page, all, options);
   }
   compose_rest(page, summary, options);
+  compose_topic_id_note(page, summary, options);
 }
 
 // Formats

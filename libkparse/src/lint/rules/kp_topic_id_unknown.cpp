@@ -50,9 +50,9 @@ class TopicIdUnknown final : public Rule {
 
 KPARSE_RULE(TopicIdUnknown, .id = "KP-TOPIC-ID-UNKNOWN", .severity = Severity::info,
             .scope = RuleScope::topic,
-            .condition = "A topic id is used, but neither a message in the capture nor --topic-id gives its name.",
+            .condition = "A topic id is used, but neither a message in the capture nor --topic-ids gives its name.",
             .why = "From version 13 on, Produce and Fetch identify topics only by id.",
-            .fix = "Pass --topic-id ID=NAME, or start the capture before the clients connect.",
+            .fix = "Pass --topic-ids FILE with the output of kafka-topics --describe, or start the capture before the clients connect.",
             .example = "Topic id QK0VpgQ5RyGbxMXwWqPxbA has no name in this capture.", .sources = "KIP-516; OBI#431",
             .healthy = true);
 

@@ -113,7 +113,7 @@ typedef struct kparse_saved {
   size_t size;
 } kparse_saved;
 
-/* As `kparse merge`, whose only option here is --all. */
+/* As `kparse merge`, whose only options here are --all, --topic-id and --topic-ids. */
 KPARSE_C_API kparse_result* kparse_merge(const kparse_saved* saved, size_t count, const char* const* options,
                                          const kparse_callbacks* callbacks, kparse_summary** summary);
 /* Finds the captures in `paths`, and the host on which each was made, for --captured-on. The data has a line of JSON

@@ -16,7 +16,7 @@ from ._jobs import Inputs, export, report
 
 # The options of the kparse command that make sense here.
 _VALUES = (
-    "api topic group client host from to filter port topic-id names keylog max-batch max-ratio draft-headers "
+    "api topic group client host from to filter port topic-id topic-ids names keylog max-batch max-ratio draft-headers "
     "header-register schemas registry value-schema key-schema"
 )
 _FLAGS = "port-only decode-values"

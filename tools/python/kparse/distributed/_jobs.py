@@ -24,9 +24,9 @@ from ._worker import Outcome, is_url
 
 Inputs: TypeAlias = Paths | Mapping[str, Paths]
 
-_FILE_OPTIONS = ("keylog", "schemas", "config", "header_register")
+_FILE_OPTIONS = ("keylog", "schemas", "config", "header_register", "topic_ids")
 # What a pass needs that only looks for the names of topic ids.
-_READING_OPTIONS = ("port", "port_only", "keylog", "filter", "topic_id")
+_READING_OPTIONS = ("port", "port_only", "keylog", "filter", "topic_id", "topic_ids")
 # A task may rightly find nothing.
 _EMPTY_RESULT = re.compile(r"(^|: )No (Kafka traffic was read|\w+ match)")
 
