@@ -24,7 +24,7 @@ class GroupsCommand final : public Command {
   }
 
   void add_options(CLI::App& app) override {
-    app.add_flag("--all", all_, "List every event, member and partition, not only the most important")->group("Output");
+    app.add_flag("--all", all_, "List every group, event, member and partition, not only the most important")->group("Output");
   }
 
   int run(Context& context) override {

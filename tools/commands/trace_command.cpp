@@ -38,7 +38,7 @@ class TraceCommand final : public Command {
     app.add_option("--by", by_, "Group records by offset, key or trace id (default: offset)")
         ->type_name("offset|key|trace")
         ->group("Output");
-    app.add_flag("--list", list_, "List each record, not only the delays")->group("Output");
+    app.add_flag("--list", list_, "List every table row and each record")->group("Output");
     app.add_option("--limit", limit_, "List at most N records (default: 100000)")->type_name("N")->group("Output");
   }
 

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <functional>
+#include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
+#include "kparse/saturate.h"
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "render/human.h"
@@ -13,6 +17,8 @@ namespace kparse::analysis::groups {
 namespace {
 
 constexpr std::size_t events_shown = 60, rows_shown = 24;
+constexpr std::size_t groups_shown = 20;
+constexpr std::size_t groups_detailed = 3;  ///< If the overview does not show them all.
 
 /// Departures and errors explain a rebalance; the steps of joining only follow from it.
 int importance(const Event& e) noexcept {
@@ -256,7 +262,10 @@ struct Printer {
                       {"rejected", Align::right},
                       {"renewed", Align::right},
                       {"failed acks", Align::right}});
-    for (const auto& [key, d] : g.deliveries) {
+    const std::vector<std::pair<PartitionKey, Delivery>> rows(g.deliveries.begin(), g.deliveries.end());
+    const auto trouble = [](const auto& row) { return std::pair(row.second.failed, row.second.redelivered); };
+    for (const std::size_t i : most_important(rows, all ? rows.size() : rows_shown, trouble)) {
+      const auto& [key, d] = rows[i];
       const auto of = [&d = d](std::int8_t type) {
         const auto it = d.acknowledged.find(type);
         return it == d.acknowledged.end() ? std::string("–") : human_count(it->second);
@@ -266,6 +275,8 @@ struct Printer {
                  d.failed ? human_count(d.failed) : "–"});
     }
     page.table(table, 4);
+    if (table.size() < rows.size())
+      page.line(4, Style::dim, fmt::format("… {} more (see --all)", human_count(rows.size() - table.size())));
   }
 
   void print() const {
@@ -296,16 +307,85 @@ struct Printer {
   }
 };
 
+struct OverviewRow {
+  const Group* group = nullptr;
+  std::int64_t lag = -1;                      ///< -1: unknown for every partition
+  std::size_t partitions = 0, with_lag = 0;  ///< Those with offsets, and those of them whose lag is known.
+  std::uint64_t rebalances = 0, errors = 0;
+};
+
+OverviewRow overview_of(const Group& g, const GroupsSeen& seen) {
+  OverviewRow row{.group = &g, .rebalances = g.generations};
+  for (const Lag& l : lags(g, seen)) {
+    ++row.partitions;
+    row.errors += l.failed;
+    if (l.lag() < 0) continue;
+    ++row.with_lag;
+    row.lag = saturated_sum(std::max<std::int64_t>(row.lag, 0), l.lag());
+  }
+  for (const Event& e : g.events)
+    if (e.what == What::error || e.what == What::fenced) row.errors += e.count;
+  for (const auto& [key, delivery] : g.deliveries) row.errors += delivery.failed;
+  return row;
+}
+
+std::vector<OverviewRow> worst_groups(const GroupsSeen& seen, bool all) {
+  std::vector<OverviewRow> rows;
+  for (const Group& g : seen.groups) rows.push_back(overview_of(g, seen));
+  std::ranges::stable_sort(rows, std::greater(), [](const OverviewRow& row) {
+    return std::tuple(std::max<std::int64_t>(row.lag, 0), row.errors, row.rebalances);
+  });
+  if (all || rows.size() <= groups_shown) return rows;
+  // A group that keeps failing or rebalancing may commit nothing, and so have no known lag. Some rows are kept for those.
+  std::set<std::size_t> chosen;
+  for (const auto figure : {&OverviewRow::errors, &OverviewRow::rebalances})
+    for (const std::size_t i : most_important(rows, groups_shown / 4, std::mem_fn(figure))) chosen.insert(i);
+  for (std::size_t i = 0; chosen.size() < groups_shown; ++i) chosen.insert(i);
+  std::vector<OverviewRow> worst;
+  for (const std::size_t i : chosen) worst.push_back(rows[i]);
+  return worst;
+}
+
+void compose_overview(Page& page, const std::vector<OverviewRow>& rows, std::size_t total) {
+  page.section("overview");
+  page.heading(styled(Style::bold, plural(total, "group") + (total > 1 ? ", worst first" : "")));
+  Table table({{"group"},
+               {"kind"},
+               {"members", Align::right},
+               {"lag", Align::right},
+               related_column("partitions"),
+               {"errors", Align::right},
+               {"rebalances", Align::right},
+               related_column("paused")});
+  for (const OverviewRow& row : rows) {
+    const Group& g = *row.group;
+    const auto members = std::ranges::count_if(g.members, [](const Member& m) { return m.gone.empty(); });
+    std::string partitions = row.partitions == 0 ? "–" : human_count(row.with_lag);
+    if (row.with_lag < row.partitions) partitions += " of " + human_count(row.partitions);
+    table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
+               g.members.empty() ? "–" : human_count(static_cast<std::uint64_t>(members)),
+               row.lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(row.lag)), partitions,
+               row.errors == 0 ? "–" : human_count(row.errors), row.rebalances == 0 ? "–" : human_count(row.rebalances),
+               g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns)});
+  }
+  page.table(table, 2);
+  if (rows.size() == total) return;
+  page.line(2, Style::dim,
+            fmt::format("… {} more. Details follow for the first {} (--group NAME shows one group, --all every group)",
+                        human_count(total - rows.size()), groups_detailed));
+}
+
 }  // namespace
 
 void compose(Page& page, const GroupsSeen& seen, bool all) {
   page.section("nothing");
   if (seen.groups.empty()) page.line(0, "No groups were found.");
-  bool first = true;
-  for (const Group& g : seen.groups) {
-    if (!first) page.blank();
-    first = false;
-    Printer{page, seen, g, all}.print();
+  std::vector<OverviewRow> rows = worst_groups(seen, all);
+  if (!rows.empty()) compose_overview(page, rows, seen.groups.size());
+  if (rows.size() < seen.groups.size()) rows.resize(groups_detailed);
+  for (const OverviewRow& row : rows) {
+    page.blank();
+    Printer{page, seen, *row.group, all}.print();
   }
   compose_limits(page, seen.limits);
 }
