@@ -44,6 +44,16 @@ class Reports(PythonCase):
         self.assertEqual(kparse.merge(self.folder), self.merged(*files))
         self.assertRaisesRegex(kparse.DataError, "not a saved summary", kparse.merge, JAVA)
 
+    def test_topic_ids(self):
+        topic_id = next(topic["topicId"] for topic in kparse.report(JAVA)["topics"] if topic["topicId"])
+        names, saved = self.folder / "topics.txt", self.folder / "java.kps"
+        names.write_text(f"{topic_id}=renamed\n")
+        self.assertIn("renamed", kparse.report(JAVA, topic_ids=names).to_text())
+        self.assertRaisesRegex(kparse.UsageError, "takes files", kparse.report, JAVA, topic_ids={topic_id: "a"})
+        kparse.save(JAVA, saved)
+        names.write_text("-K0VpgQ5RyGbxMXwWq_xbA=other\n")
+        self.assertIn("named only at the merge", kparse.merge(saved, topic_ids=names).to_text())
+
     def test_errors_name_their_cause(self):
         for options, cause in (
             ({"topik": "a"}, "did you mean topic"),
