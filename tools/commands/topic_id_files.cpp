@@ -59,7 +59,8 @@ std::string TopicIdFiles::add(const std::string& file, const TopicNames& names) 
   for (const auto& [id, name] : names) {
     const auto [known, is_new] = names_.try_emplace(id, name);
     if (known->second != name)
-      return fmt::format("topic id {} is '{}' here, but '{}' in another file", uuid_text(id.data()), name, known->second);
+      return fmt::format("topic id {} is '{}' here, but '{}' in another file", uuid_text(id.data()), name,
+                         known->second);
     if (is_new) options_.topic_ids.push_back({id, name});
   }
   diagnostics_.detail(file, "names " + plural(names.size(), "topic id"));
@@ -84,7 +85,8 @@ std::string TopicIdFiles::read_list(const std::string& name) {
     return "";
   }
   read_beyond(input.bytes(), largest_topic_list, bytes);
-  if (bytes.size() > largest_topic_list) return "is not a capture, and has more than " + human_bytes(largest_topic_list);
+  if (bytes.size() > largest_topic_list)
+    return "is not a capture, and has more than " + human_bytes(largest_topic_list);
   if (const auto& damage = input.bytes().damage()) return damage->reason;
   const TopicList list = parse_topic_list(text_file_to_utf8(std::string(text(bytes))));
   if (!list.error.empty()) return list.error;
@@ -109,7 +111,10 @@ int TopicIdFiles::read_captures() {
     const RunStats run = read_events(options, files, cluster, nobody, {}, &status);
     if (const int wrong = exit_status(status)) return wrong;
     TopicNames names;
-    cluster.each_topic([&](const auto& id, const std::string& topic) { names.emplace(id, topic); });
+    const Cluster built_in;  // It knows the fixed id of __cluster_metadata.
+    cluster.each_topic([&](const auto& id, const std::string& topic) {
+      if (built_in.topic_name(id.data()).empty()) names.emplace(id, topic);
+    });
     if (names.empty()) {
       for (const NotSeen& entry : run.not_seen) diagnostics_.warning(name, "not seen: " + entry.message);
       return fail(name, "this capture names no topic id. It needs a Metadata response of version 10 or later");

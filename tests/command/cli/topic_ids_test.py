@@ -98,7 +98,8 @@ class TopicIds(KparseCase):
         self.assertEqual(self.names.read_text(), DESCRIBED)
 
     def test_reports_mention_the_option_once(self):
-        for command in ("report", "report --details", "report --format html", "groups", "trace", "lint", "lint --all"):
+        html = "report --format html --ignore KP-TOPIC-ID-UNKNOWN"  # The page also has the advice of every finding.
+        for command in ("report", "report --details", html, "groups", "trace", "lint", "lint --all"):
             with self.subTest(command):
                 self.assertEqual(self.run_kparse(*command.split(), self.capture).count("--topic-ids FILE"), 1)
                 named = self.run_kparse(*command.split(), "--topic-ids", self.names, self.capture)
@@ -107,7 +108,9 @@ class TopicIds(KparseCase):
                 self.assertNotIn("--topic-ids", named)
 
     def test_the_name_joins_commits_and_fetches(self):
-        self.assertRegex(self.run_kparse("groups", "--topic-ids", self.names, self.capture), r"clicks +0 +100 +600 +500")
+        self.assertRegex(
+            self.run_kparse("groups", "--topic-ids", self.names, self.capture), r"clicks +0 +100 +600 +500"
+        )
 
     def test_merge(self):
         for shards in (1, 2):

@@ -75,8 +75,8 @@ void renumber_stuck_fetches(Shard& shard, std::uint32_t first_file) {
 }
 
 /// Joins the shards into one, unless they have details and `unreplayed` says why there are no events for these.
-Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, std::string unreplayed,
-                   const std::atomic<bool>* stop) {
+Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, const TopicNames& given,
+                   std::string unreplayed, const std::atomic<bool>* stop) {
   const Shard& first = summary.shards.front();
   const bool has_details = first.details.has_value(), has_findings = first.findings.has_value();
   std::vector<std::string>& caveats = summary.run.merged.caveats;
@@ -84,7 +84,7 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, s
   for (const capture::FileInfo& file : summary.run.inputs) whole.captures.push_back(file.name);
   if (unreplayed.empty() && (summary.timeline || summary.observations || has_details)) {
     for (std::size_t i = 0; i < logs.size(); ++i) renumber_stuck_fetches(summary.shards[i], logs[i].first_file);
-    if (Status status = parts::replay(logs, summary, whole, stop); !status.ok()) return status;
+    if (Status status = parts::replay(logs, given, summary, whole, stop); !status.ok()) return status;
     if (stop != nullptr && *stop && (!has_details || !whole.details)) {
       unreplayed = "The merge was stopped";
       for (std::size_t i = 0; i < logs.size(); ++i) renumber_stuck_fetches(summary.shards[i], 0 - logs[i].first_file);
@@ -116,16 +116,17 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, s
   return {};
 }
 
-/// Returns whether any name is new.
-bool add_topic_names(const std::vector<NamedTopicId>& topic_ids, Summary& summary) {
-  const std::size_t before = summary.topic_names.size();
+/// Returns the names that are new.
+TopicNames add_topic_names(const std::vector<NamedTopicId>& topic_ids, Summary& summary) {
+  TopicNames added;
   for (const auto& [id, name] : topic_ids)
-    if (id != TopicNames::key_type{} && !name.empty()) summary.topic_names.emplace(id, name);
-  if (summary.topic_names.size() == before) return false;
+    if (id != TopicNames::key_type{} && !name.empty() && summary.topic_names.emplace(id, name).second)
+      added.emplace(id, name);
+  if (added.empty()) return added;
   summary.run.merged.caveats.emplace_back(
       "Some topic ids were named only at the merge. Findings and incidents that depend on a topic's name may be "
       "missing; give --topic-ids to each run to avoid that.");
-  return true;
+  return added;
 }
 
 }  // namespace
@@ -165,8 +166,9 @@ Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId
     if (std::ranges::count(facts.missing, "missingHosts", &NotSeen::what) == 0)
       parts::judge_shared_traffic(all.run.shared, facts);
     all.run.merged = std::move(facts);
-    if (add_topic_names(topic_ids, all) || parts.size() > 1)
-      if (Status status = join_shards(all, logs, std::move(unreplayed), stop); !status.ok()) return status;
+    const TopicNames given = add_topic_names(topic_ids, all);
+    if (parts.size() > 1 || !given.empty())
+      if (Status status = join_shards(all, logs, given, std::move(unreplayed), stop); !status.ok()) return status;
     explain(all.run);
     summary = std::move(all);
     return {};

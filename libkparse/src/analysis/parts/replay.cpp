@@ -122,7 +122,8 @@ Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations
   return status;
 }
 
-Status replay(const std::vector<EventLog>& logs, Summary& summary, Shard& whole, const std::atomic<bool>* stop) {
+Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard& whole,
+              const std::atomic<bool>* stop) {
   Analysis a;
   const auto details = summary.shards.front().details ? std::make_unique<Details>(a.context, a.events) : nullptr;
   timeline::Timeline timeline;
@@ -131,6 +132,7 @@ Status replay(const std::vector<EventLog>& logs, Summary& summary, Shard& whole,
   if (summary.observations) a.add_trackers(Scope::cluster);
   a.events.add(a.closer);
 
+  for (const auto& [id, name] : given) a.cluster.learn_topic(id.data(), name);
   Status status = play(logs, a.cluster, a.events, details ? &details->delays : nullptr, stop);
   if (!status.ok() || (stop != nullptr && *stop)) return status;
 
