@@ -114,13 +114,15 @@ Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations
   return status;
 }
 
-Status replay(const std::vector<EventLog>& logs, Summary& summary, Shard& whole, const std::atomic<bool>* stop) {
+Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard& whole,
+              const std::atomic<bool>* stop) {
   Analysis a;
   const auto details = summary.shards.front().details ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
   timeline::PartitionTracker partitions(a.model, timeline);
   if (summary.observations) a.add_trackers(Scope::cluster);
 
+  for (const auto& [id, name] : given) a.cluster.learn_topic(id.data(), name);
   Status status = play(logs, a.cluster, a.model.events(), details ? &details->delays : nullptr, stop);
   if (!status.ok() || (stop != nullptr && *stop)) return status;
 
