@@ -94,7 +94,7 @@ TEST(LintLimits, AFetchWithMorePartitionsThanItsEventLists) {
     const ConversationInfo c = t.connection("10.0.0.1:5000");
     t.request(c, 1, [&] { t.linter.on_fetch_asked({.whole = true, .left_out = 3}); });
     t.close(c);
-    EXPECT_EQ(t.finish(), rule + "/a Fetch request's partitions 65536 3\n");
+    EXPECT_EQ(t.finish(), "/a Fetch request's partitions 65536 3\n");
   }
 }
 
@@ -133,8 +133,8 @@ std::string produced(int topics) {
 }
 
 TEST(LintLimits, ATableThatRulesShare) {
-  EXPECT_EQ(produced(10'000), "");
-  EXPECT_EQ(produced(10'002), "/topics 10000 2\n");
+  EXPECT_EQ(produced(100'000), "");
+  EXPECT_EQ(produced(100'002), "/topics 100000 2\n");
 }
 
 /// A broker is told of to which only SYNs go.

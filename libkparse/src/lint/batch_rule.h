@@ -7,6 +7,7 @@
 
 #include "lint/rule.h"
 #include "lint/subject.h"
+#include "lint/tallies.h"
 #include "lint/telling.h"
 
 namespace kparse::lint {
@@ -41,9 +42,7 @@ class BatchRule : public Rule {
   [[nodiscard]] std::int16_t version() const noexcept {
     return frames().request ? frames().request->version : frames().response->request_version;
   }
-  [[nodiscard]] Spot spot(const RecordsSeen& r) { return desk_.spot(r.topic); }
-  [[nodiscard]] const ClientTopics::Topic& topic_at(std::uint32_t n) { return desk_.client_topics().topic(n); }
-  [[nodiscard]] const ClientTopics::Pair& pair_at(std::uint32_t n) { return desk_.client_topics().pair(n); }
+  [[nodiscard]] std::string topic_of(const Usage& usage) const { return topic(usage.topic->ref()); }
 
   /// Found in a records field. `message`: a function of Text& and const Partition&.
   template <class F>
@@ -56,17 +55,40 @@ class BatchRule : public Rule {
       message(t, Partition{name, r.partition});
     });
   }
+  /// Found in the whole of a topic: `message` is a function of Text& and the topic's name.
+  template <class F>
+  void found_in_topic(const Usage& it, F&& message, std::uint64_t count, std::string_view cause = {}) {
+    const std::string name = topic_of(it);
+    hit({.topic = name, .cause = cause, .witness = &it.first, .count = count, .any_client = true},
+        [&](Text& t) { message(t, Quoted{name}); });
+  }
+  /// Found in all that a client did with a topic. `at`: the first packet.
+  template <class F>
+  void found_of_pair(const Usage& it, const Stamp& at, F&& message, std::uint64_t count) {
+    const std::string name = topic_of(it);
+    hit({.topic = name, .at = &at, .witness = &it.first, .count = count},
+        [&](Text& t) { message(t, who(it.first), Quoted{name}); });
+  }
+};
+
+/// For a mistake of a producer that also shows in what consumers fetch.
+class ContentRule : public BatchRule {
+ public:
+  using BatchRule::BatchRule;
+
+ protected:
+  /// True if this field was fetched and a producer of its topic has been reported. Call it for each finding.
+  bool has_known_producer(const RecordsSeen& r) {
+    Blame* const blame = topics_.of_topic(r);
+    if (blame && produced(r)) blame->producer = true;
+    return blame && !produced(r) && blame->producer;
+  }
   /// Found in records, whoever brings them: of what was produced it is the client's, of what was fetched the topic's,
   /// and that only where no client was seen producing it.
   template <class F>
   void found_in_records(const RecordsSeen& r, F&& message, std::uint64_t count = 1) {
-    bool* const written = written_.get(spot(r).topic);
-    if (produced(r)) {
-      if (written) *written = true;
-      found(r, message, count);
-      return;
-    }
-    if (written && *written) return;
+    if (has_known_producer(r)) return;
+    if (produced(r)) return found(r, message, count);
     std::string made;
     std::string_view name = r.topic.name;
     if (name.empty()) name = made = topic(r.topic);
@@ -75,25 +97,13 @@ class BatchRule : public Rule {
           message(t, Partition{name, r.partition});
         });
   }
-  /// Found in the whole of a topic: `message` is a function of Text& and the topic's name.
-  template <class F>
-  void found_in_topic(std::uint32_t n, F&& message, std::uint64_t count, std::string_view cause = {}) {
-    const ClientTopics::Topic& it = topic_at(n);
-    const std::string name = topic(it.ref());
-    hit({.topic = name, .cause = cause, .witness = &it.first, .count = count, .any_client = true},
-        [&](Text& t) { message(t, Quoted{name}); });
-  }
-  /// Found in all that a client did with a topic. `at`: the first packet.
-  template <class F>
-  void found_of_pair(std::uint32_t n, const Stamp& at, F&& message, std::uint64_t count) {
-    const ClientTopics::Pair& it = pair_at(n);
-    const std::string name = topic(topic_at(it.topic).ref());
-    hit({.topic = name, .at = &at, .witness = &it.first, .count = count},
-        [&](Text& t) { message(t, who(it.first), Quoted{name}); });
-  }
 
  private:
-  BySpot<bool> written_;
+  struct Blame {
+    bool producer = false;
+    void merge(const Blame& other) noexcept { producer = producer || other.producer; }
+  };
+  Tallies<Blame> topics_{*this};
 };
 
 /// A thing that is counted, and where it was seen first.
@@ -103,6 +113,13 @@ struct Tally {
   void add(const Stamp& at, std::uint64_t n = 1) noexcept {
     if (count == 0) first = at;
     count += n;
+  }
+  [[nodiscard]] bool precedes(const Tally& other) const noexcept {
+    return count > 0 && (other.count == 0 || first.time_ns < other.first.time_ns);
+  }
+  void merge(const Tally& other) noexcept {
+    if (other.precedes(*this)) first = other.first;
+    count += other.count;
   }
 };
 

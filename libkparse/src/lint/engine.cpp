@@ -7,6 +7,7 @@
 #include "lint/engine.h"
 
 #include "kparse/api_key.h"
+#include "lint/tallies.h"
 
 namespace kparse::lint {
 
@@ -59,8 +60,6 @@ RecordListener* Engine::record_listener() noexcept {
 
 std::uint64_t Engine::findings_left_out() const noexcept { return findings_.left_out(); }
 
-std::uint64_t Engine::topics_in_two_parts() { return client_topics().with_two_numbers(cluster()); }
-
 std::vector<LintLimit> Engine::limits() const {
   std::vector<LintLimit> all;
   for (const Room* r : rooms())
@@ -80,6 +79,7 @@ std::vector<Finding> Engine::finish(Stamp end) try {
   end_ = end;
   finishing_ = true;
   leave();
+  model_.part<Usages>().finish();
   each(Hook::on_finish, &Rule::on_finish, end);
   if (!listener_ || options_.streams) findings_.name_topics(names_);  // who has heard of each must find it again
   return findings_.take();
@@ -178,7 +178,6 @@ void Engine::on_transactional_id(std::string_view t) {
 }
 
 void Engine::on_records(const RecordsSeen& r) {
-  spot_.reset();
   frames_.has_records = true;
   each(Hook::on_records, routine_of(r.via), &Rule::on_records, r);
   if (!rules_.any(record_hooks)) return;

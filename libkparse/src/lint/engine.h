@@ -56,7 +56,6 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] bool opens_records() const noexcept;
   [[nodiscard]] RecordListener* record_listener() noexcept;
   [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
-  [[nodiscard]] std::uint64_t topics_in_two_parts();
   [[nodiscard]] std::vector<LintLimit> limits() const;
   [[nodiscard]] Error error() const noexcept;
   [[nodiscard]] std::vector<Finding> finish(Stamp end);
@@ -231,7 +230,7 @@ struct Engine final : Observer, Desk {
   FindingListener* const listener_;
   Stamp found_at_;
   std::string unknown_api_;
-  mutable TopicNames names_{cluster()};
+  TopicNames names_{cluster()};
   FindingTable findings_;
   std::unique_ptr<FindingTable> overdue_;
   bool checks_overdue_ = false;

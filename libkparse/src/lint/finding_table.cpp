@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 #include <tuple>
 
 #include "kparse/convert.h"
@@ -29,6 +30,16 @@ void rename_topic(Finding& f, std::string_view name) {
   if (const std::size_t at = f.message.find(f.topic); at != f.message.npos)
     f.message.replace(at, f.topic.size(), std::move(shown).take());
   f.topic = name;
+}
+
+/// ContentRule reports fetched records only while it knows no producer, who may show later or under the topic's id.
+void drop_fetched_copies(std::vector<Finding>& all) {
+  std::set<std::pair<std::string_view, std::string>> of_client;
+  for (const Finding& f : all)
+    if (!f.folding.any_client && !f.topic.empty()) of_client.emplace(f.rule->id, f.topic);
+  std::erase_if(all, [&](const Finding& f) {
+    return f.folding.any_client && f.cause == "fetched" && of_client.contains({f.rule->id, f.topic});
+  });
 }
 
 bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() || b.empty() || a == b; }
@@ -244,6 +255,7 @@ std::vector<Finding> FindingTable::take() {
   rows_.clear();
   places_.clear();
   recent_ = {};
+  drop_fetched_copies(all);
   std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
     if (a.severity() != b.severity()) return a.severity() > b.severity();
     if (a.places.front() != b.places.front()) return before(a.places.front(), b.places.front());

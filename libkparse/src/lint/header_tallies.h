@@ -14,7 +14,7 @@ namespace kparse::lint {
 /// Bounded: the first names of a topic. Allocates for a new name only.
 class HeaderTallies {
  public:
-  explicit HeaderTallies(Rule& r) : room_(r, "a topic's headers", 64) {}
+  explicit HeaderTallies(Rule& r) : room_(r, "a topic's headers", 64), topics_(r) {}
 
   struct Name {
     std::string text;
@@ -23,9 +23,10 @@ class HeaderTallies {
     std::uint64_t produced = 0;  ///< The part of `tally` that was in Produce requests.
   };
 
-  Name* get(std::uint32_t topic, std::string_view name) {
-    std::vector<Name>* const names = topics_.get(topic);
-    if (!names) return nullptr;
+  Name* get(const RecordsSeen& field, std::string_view name) {
+    Names* const topic = topics_.of_topic(field);
+    if (!topic) return nullptr;
+    std::vector<Name>* const names = &topic->all;
     const auto there = std::ranges::find(*names, name, &Name::text);
     if (there != names->end()) return &*there;
     if (!room_.beside(names->size())) return nullptr;
@@ -35,14 +36,27 @@ class HeaderTallies {
   /// f(topic, Name&)
   template <class F>
   void each(F f) {
-    topics_.each([&](std::uint32_t n, std::vector<Name>& names) {
-      for (Name& name : names) f(n, name);
+    topics_.each([&](const Usage& n, Names& names) {
+      for (Name& name : names.all) f(n, name);
     });
   }
 
  private:
+  struct Names {
+    std::vector<Name> all;
+    void merge(const Names& other) {
+      for (const Name& name : other.all) {
+        const auto known = std::ranges::find(all, name.text, &Name::text);
+        Name& sum = known != all.end() ? *known : all.emplace_back();
+        sum.text = name.text;
+        sum.most = std::max(sum.most, name.most);
+        sum.tally.merge(name.tally);
+        sum.produced += name.produced;
+      }
+    }
+  };
   Room room_;
-  BySpot<std::vector<Name>> topics_;
+  Tallies<Names> topics_;
 };
 
 }  // namespace kparse::lint

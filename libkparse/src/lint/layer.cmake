@@ -11,7 +11,7 @@ file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc 
 kparse_layer(lint
   SOURCES body_pass.cpp compaction.cpp engine.cpp finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
           partitioners.cpp record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
-          ${lint_rule_files}
+          stuck_fetches.cpp tallies.cpp ${lint_rule_files}
   USES model headers
 )
 target_include_directories(kparse_lint PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated-lint)

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 // The public Linter: an Engine with a model of its own.
 #include "lint/engine.h"
+#include "lint/stuck_fetches.h"
 
 namespace kparse {
 
 struct Linter::Impl {
   Impl(const LintOptions& options, const Cluster& cluster, FindingListener* listener)
-      : model(cluster), engine(model, options, listener), wants(model.events().wants()) {}
+      : model(cluster), engine(model, options, listener), wants(model.events().wants()) {
+ if (lint::chosen(options, lint::StuckFetches::rule)) model.add_limit(lint::StuckFetches::limit_name, stuck.emplace(model, options).quota());
+}
 
   [[noreturn]] void run_out_of_memory() {
     model.events().stop();
@@ -16,7 +19,8 @@ struct Linter::Impl {
 
   model::Model model;
   lint::Engine engine;
-  const Wants wants;
+  std::optional<lint::StuckFetches> stuck;
+const Wants wants;
 };
 
 Linter::Linter(const LintOptions& options, const Cluster& cluster, FindingListener* listener)
@@ -29,9 +33,10 @@ std::vector<Finding> Linter::finish(Stamp end) { return impl_->engine.finish(end
 Error Linter::error() const noexcept { return impl_->engine.error(); }
 std::vector<Finding> Linter::findings_so_far() const { return impl_->engine.findings_so_far(); }
 std::uint64_t Linter::findings_left_out() const noexcept { return impl_->engine.findings_left_out(); }
-std::uint64_t Linter::topics_in_two_parts() const { return impl_->engine.topics_in_two_parts(); }
+std::uint64_t Linter::topics_in_two_parts() const { return 0; }  // NOLINT(*-to-static)
 std::vector<LintLimit> Linter::limits() const { return impl_->engine.limits(); }
-const std::vector<StuckFetch>& Linter::stuck_fetches() const noexcept { return impl_->engine.stuck_fetches(); }
+const std::vector<StuckFetch>& Linter::stuck_fetches() const noexcept { static const std::vector<StuckFetch> none;
+return impl_->stuck ? impl_->stuck->rows() : none; }
 bool Linter::opens_records() const noexcept { return impl_->engine.opens_records(); }
 Wants Linter::wants() const noexcept { return impl_->wants; }
 

@@ -19,17 +19,17 @@ class MarkedTopics : public BatchRule {
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen&) override { here_ = true; }
   void end_record(const RecordsSeen& r, const Batch&, const Record& record) override {
     if (!std::exchange(here_, false) || records_++ > 0) return;
-    if (Topic* const t = topics_.get(spot(r).topic); t && t->records.count == 0) remember(t->first, record);
+    if (Topic* const t = topics_.of_topic(r); t && t->records.count == 0) remember(t->first, record);
   }
   bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
   void on_alike(const RecordsSeen&, std::uint64_t records) override { records_ += records; }
   void end_batch(const RecordsSeen& r, const BatchFacts&, const Error&) override {
     const std::uint64_t records = std::exchange(records_, 0);
     if (records == 0) return;
-    if (Topic* const t = topics_.get(spot(r).topic)) t->records.add(frame().first, records);
+    if (Topic* const t = topics_.of_topic(r)) t->records.add(frame().first, records);
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t n, const Topic& it) {
+    topics_.each([&](const Usage& n, const Topic& it) {
       if (it.records.count == 0) return;
       found_in_topic(n, [&](Text& t, const Quoted& topic) { tell(t, topic, it.first); }, it.records.count);
     });
@@ -45,10 +45,14 @@ class MarkedTopics : public BatchRule {
   struct Topic {
     Tally records;
     First first;
+    void merge(const Topic& other) {
+      if (other.records.precedes(records)) first = other.first;
+      records.merge(other.records);
+    }
   };
   bool here_ = false;
   std::uint64_t records_ = 0;
-  BySpot<Topic> topics_;
+  Tallies<Topic> topics_{*this};
 };
 
 }  // namespace kparse::lint

@@ -17,7 +17,6 @@
 
 #include "kparse/decode.h"
 #include "kparse/lint.h"
-#include "lint/client_topics.h"
 #include "lint/connection.h"
 #include "lint/facts.h"
 #include "lint/room.h"
@@ -108,14 +107,8 @@ class Desk {
       if (of == &kind && options().short_cuts) return *static_cast<T*>(thing.get());
     return *static_cast<T*>(shared_.emplace_back(&kind, std::make_shared<T>()).second.get());
   }
-  /// Shared by all rules that count by client and topic. Events that have a connection only.
-  [[nodiscard]] ClientTopics& client_topics() noexcept { return client_topics_; }
-  /// KP-FETCH-STUCK fills this for Linter::stuck_fetches().
-  [[nodiscard]] std::vector<StuckFetch>& stuck_fetches() noexcept { return stuck_fetches_; }
   /// Of all tables, the rules' own too.
   [[nodiscard]] const std::vector<const Room*>& rooms() const noexcept { return rooms_; }
-  /// Of the records field at hand: looked up once for all rules.
-  [[nodiscard]] Spot spot(const TopicRef& t) { return spot_ ? *spot_ : find_spot(t); }
 
  protected:
   Frames frames_;
@@ -123,21 +116,13 @@ class Desk {
   const model::Connections& traffic_;
   PerConnection<Habits> habits_;
   bool finishing_ = false;
-  std::optional<Spot> spot_;
   Routine routine_ = Routine::no;  ///< of the frame at hand
   std::uint64_t responses_ = 0, epoch_ = 0;
 
  private:
   friend class Room;
-  [[gnu::noinline]] Spot find_spot(const TopicRef& t) {
-    const Frame& frame = frames_.request ? frames_.request->frame : frames_.response->frame;
-    return spot_.emplace(client_topics_.at(*conn(), t, frame.first));
-  }
-
   std::vector<const Room*> rooms_;
-  std::vector<StuckFetch> stuck_fetches_;
   std::vector<std::pair<const char*, std::shared_ptr<void>>> shared_;
-  ClientTopics client_topics_{*this, model_};
 };
 
 /// The events. Which of them a rule overrides is found out when it is compiled: a rule isn't called for the others.

@@ -122,12 +122,14 @@ void DetailObserver::finish(Summary& summary) {
   }
   seen_.leaders = std::move(leaders);
   seen_.limits = {{"rows of details", max_rows, left_out_}};
-  for (const StuckFetch& fetch : linter_.stuck_fetches()) {
-    TopicLabel topic = label_of(fetch.topic, summary.topic_names);
-    seen_.stuck.push_back({.fetch = fetch, .topic = std::move(topic)});
-  }
-  for (const LintLimit& l : linter_.limits()) {
-    if (!l.rule.empty()) seen_.stuck_limits.push_back({"stuck fetches: " + std::string(l.what), l.limit, l.left_out});
+  if (stuck_) {
+    for (const StuckFetch& fetch : stuck_->rows()) {
+      TopicLabel topic = label_of(fetch.topic, summary.topic_names);
+      seen_.stuck.push_back({.fetch = fetch, .topic = std::move(topic)});
+    }
+    seen_.stuck_limits = limits_of(model_);
+    if (stuck_->quota().left_out() > 0)
+      seen_.stuck_limits.push_back(analysis::limit_of("stuck fetches: stuck partitions", stuck_->quota()));
   }
   summary.shards.back().details = std::move(seen_);
 }

@@ -6,9 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
-#include "analysis/common/model.h"
+#include "lint/stuck_fetches.h"
 
 namespace kparse::analysis::details {
 
@@ -16,8 +17,8 @@ class DetailObserver final : public Analyzer {
  public:
   static constexpr std::size_t max_rows = 100'000;
 
-  /// `stuck_fetches` runs the rule KP-FETCH-STUCK on the same events.
-  DetailObserver(Model& model, const Linter& stuck_fetches) : model_(model), linter_(stuck_fetches) {}
+  /// `stuck_fetches` is null for saved events, whose parts have found theirs.
+  DetailObserver(Model& model, const lint::StuckFetches* stuck_fetches) : model_(model), stuck_(stuck_fetches) {}
 
   void snapshot(Summary& summary) const override { DetailObserver(*this).finish(summary); }
   void finish(Summary&) override;
@@ -38,7 +39,7 @@ class DetailObserver final : public Analyzer {
   Model& model_;
   TopicIndex topics_;
   const model::Connections& context_ = model_.part<model::Connections>();
-  const Linter& linter_;
+  const lint::StuckFetches* stuck_;
   std::map<std::string, std::uint32_t, std::less<>> numbers_;    ///< of client ids
   std::vector<std::string> names_;
   std::vector<Sessions> sessions_;  ///< by number

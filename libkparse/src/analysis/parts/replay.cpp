@@ -22,27 +22,16 @@ void add_new_limits(std::vector<TableLimit>& to, std::vector<TableLimit> from) {
   merge_limits(to, from);
 }
 
-LintOptions without_rules() {
-  LintOptions options;
-  options.ignore = {"*"};
-  return options;
-}
-
 /// The analyzers of AnalyzerOptions::details.
 struct Details {
   explicit Details(Model& model)
-      : no_linter(without_rules(), model.cluster()),
-        delays(model, {.delays_only = true}),
-        groups(model),
-        transactions(model),
-        details(model, no_linter) {
+      : delays(model, {.delays_only = true}), groups(model), transactions(model), details(model, nullptr) {
     model.events().add(delays);
     model.events().add(groups);
     model.events().add(transactions);
     model.events().add(details);
   }
 
-  Linter no_linter;  ///< Stuck fetches are on one connection, so the parts have found them.
   trace::TraceObserver delays;
   groups::GroupObserver groups;
   txns::TxnObserver transactions;

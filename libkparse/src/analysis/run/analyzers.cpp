@@ -36,13 +36,6 @@ trace::Options with_limits(trace::Options options, const RecordOptions& records)
   return options;
 }
 
-LintOptions stuck_fetches_only(const std::optional<LintOptions>& lint) {
-  LintOptions options;
-  options.select = {"KP-FETCH-STUCK"};
-  if (lint) options.set = lint->set;
-  return options;
-}
-
 bool selects_messages(const FilterOptions& filter) noexcept {
   return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
 }
@@ -61,14 +54,6 @@ Stamp last_packet(const RunStats& run) noexcept {
       end = {.time_ns = *file.last_time, .packet = file.packets, .file = static_cast<std::uint32_t>(i)};
   }
   return end;
-}
-
-void warn_of_late_names(lint::Engine& linter, DiagnosticHandler& diagnostics) {
-  const std::uint64_t n = linter.topics_in_two_parts();
-  if (n == 0) return;
-  diagnostics.warning(
-      "", fmt::format("{} known only by id at first, so rates in findings may be too low (--names all avoids this)",
-                      n == 1 ? "1 topic was" : fmt::format("{} topics were", n)));
 }
 
 }  // namespace
@@ -110,7 +95,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   // report passes on its batches.
   for (Analyzer* analyzer : options.custom) model_.events().add(*analyzer, model::Stage::caller);
   for (Observer* observer : options.observers) model_.events().add(*observer, model::Stage::caller);
-  if (options.details) model_.events().add(stuck_fetches_.emplace(stuck_fetches_only(options.lint), cluster));
+  if (options.details) stuck_fetches_.emplace(model_, options.lint.value_or(LintOptions()));
   if (options.lint) {
     LintOptions rules = *options.lint;
     rules.records = options.records;
@@ -130,7 +115,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     add<groups::GroupObserver>(model_,
                                options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
   if (options.transactions || options.details) add<txns::TxnObserver>(model_);
-  if (stuck_fetches_) add<details::DetailObserver>(model_, *stuck_fetches_);
+  if (stuck_fetches_) add<details::DetailObserver>(model_, &*stuck_fetches_);
   if (options.details || options.timeline) add<details::NetworkObserver>(model_);
   if (options.audit) add<audit::AuditObserver>(model_);
   if (options.incidents)
@@ -183,10 +168,7 @@ Summary Analyzers::snapshot(RunStats run) const {
 
 Summary Analyzers::finish(RunStats run) {
   Summary summary = begin_summary(std::move(run));
-  if (linter_) {
-    warn_of_late_names(*linter_, diagnostics_of(reading_));
-    summary.shards.back().findings = findings_of(*linter_, linter_->finish(last_packet(summary.run)));
-  }
+  if (linter_) summary.shards.back().findings = findings_of(*linter_, linter_->finish(last_packet(summary.run)));
   for (Analyzer* analyzer : all_) analyzer->finish(summary);
   return summary;
 }

@@ -10,6 +10,7 @@
 #include "analysis/common/model.h"
 #include "kparse/analysis/pipeline.h"
 #include "lint/engine.h"
+#include "lint/stuck_fetches.h"
 #include "pipeline/event_source.h"
 
 namespace kparse::analysis {
@@ -46,7 +47,7 @@ class Analyzers {
   Model model_;
   model::Connections* traffic_ = nullptr;  ///< Only for analyzers that follow the clock.
   std::optional<lint::Engine> linter_;
-  std::optional<Linter> stuck_fetches_;
+  std::optional<lint::StuckFetches> stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;
   const Analyzer* incidents_ = nullptr;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "lint/rule.h"
+#include "lint/tallies.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_acks0 {
@@ -17,8 +18,7 @@ class Acks0 final : public Rule {
   }
   void on_partition(const PartitionSeen& p) override {
     if (!silent_ || !frames().request) return;
-    const Spot spot = desk_.client_topics().at(conn(), p.topic, frames().request->frame.first);
-    Pair* const n = pairs_.get(spot.pair);
+    Pair* const n = pairs_.of_pair(p.topic);
     if (!n || n->request == request_) return;   // several partitions of one topic
     n->request = request_;
     ++n->requests;
@@ -26,11 +26,9 @@ class Acks0 final : public Rule {
   void end_request(const Conn&, const Request&, const Error&) override { silent_ = false; }
 
   void on_finish(const Stamp&) override {
-    pairs_.each([this](std::uint32_t number, const Pair& p) {
-      if (p.requests == 0) return;
-      const ClientTopics& known = desk_.client_topics();
-      const Witness& first = known.pair(number).first;
-      const std::string name = topic(known.topic(known.pair(number).topic).ref());
+    pairs_.each([this](const Usage& usage, const Pair& p) {
+      const Witness& first = usage.first;
+      const std::string name = topic(usage.topic->ref());
       hit({.topic = name, .api = "Produce", .witness = &first, .count = p.requests}, [&](Text& t) {
         t << who(first) << " produces to " << Quoted{name, 249} << " with acks=0 (" << p.requests
           << (p.requests == 1 ? " request" : " requests") << "): the broker sends no responses.";
@@ -41,10 +39,11 @@ class Acks0 final : public Rule {
  private:
   struct Pair {
     std::uint64_t requests = 0, request = 0;
+    void merge(const Pair& other) { requests += other.requests; }
   };
   bool silent_ = false;
   std::uint64_t request_ = 0;
-  BySpot<Pair> pairs_;
+  Tallies<Pair> pairs_{*this};
 };
 
 }  // namespace

@@ -18,7 +18,7 @@ class BatchMaxts final : public BatchRule {
         b.timestamp_type != TimestampType::CreateTime || !sound(b))
       return;
     if (produced(r)) {
-      Wrong* const w = pairs_.get(spot(r).pair);
+      Wrong* const w = pairs_.of_pair(r);
       if (!w) return;
       if (w->batches.count == 0) {
         w->actual = b.max_timestamp;
@@ -36,7 +36,7 @@ class BatchMaxts final : public BatchRule {
     }
   }
   void on_finish(const Stamp&) override {
-    pairs_.each([&](std::uint32_t n, const Wrong& w) {
+    pairs_.each([&](const Usage& n, const Wrong& w) {
       if (w.batches.count == 0) return;
       found_of_pair(
           n, w.batches.first,
@@ -52,8 +52,12 @@ class BatchMaxts final : public BatchRule {
   struct Wrong {
     Tally batches;
     std::int64_t actual = 0, expected = 0;
+    void merge(const Wrong& other) {
+      if (other.batches.precedes(batches)) std::tie(actual, expected) = std::tie(other.actual, other.expected);
+      batches.merge(other.batches);
+    }
   };
-  BySpot<Wrong> pairs_;
+  Tallies<Wrong> pairs_{*this};
 };
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "kparse/compress.h"
+#include "lint/tallies.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_compr_off {
@@ -28,22 +29,18 @@ class ComprOff final : public Rule {
     if (seen.via != Via::produce || !b.readable || b.control) return;
     if (b.codec == Codec::none && static_cast<double>(b.payload.size()) <= option(1)) return;
     const Conn& c = conn();
-    key_.assign(c.client_host());
-    (key_ += '\n') += c.client_id;
-    (key_ += '\n') += topic(seen.topic);
+    Row* const r = rows_.of_pair(seen);
+    if (!r) return;
     if (b.codec != Codec::none) {
-      if (Row* const r = rows_.get(key_, room_)) {
-        r->compressed = true;
-        r->batches = 0;
-      }
+      r->compressed = true;
+      r->batches = 0;
       return;
     }
-    Row* const r = option(0) != 0 ? rows_.get(key_, room_) : rows_.find(key_);
-    if (r && r->done && r->batches > 0) {  // the row goes on
+    if (r->done && r->batches > 0) {  // the row goes on
       if (r->later++ % try_every == 0) r->ratio = ratio_of(b.payload);
       if (r->ratio > option(2)) hit({.topic = topic(seen.topic)}, [](Text&) {});
     }
-    if (!r || r->done || (!r->compressed && option(0) == 0)) return;
+    if (r->done || (!r->compressed && option(0) == 0)) return;
     const double ratio = ratio_of(b.payload);
     if (ratio <= option(2)) {
       r->batches = 0;
@@ -80,11 +77,9 @@ class ComprOff final : public Rule {
     return static_cast<double>(part.size()) / static_cast<double>(packed_.size());
   }
 
-  Room room_{*this, "client and topic pairs"};
-  Bounded<std::string, Row> rows_;
+  Tallies<Row> rows_{*this};
   Scratch scratch_;
   Writer packed_;
-  std::string key_;   ///< client and topic
 };
 
 }  // namespace

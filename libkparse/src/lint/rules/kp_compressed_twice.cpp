@@ -25,9 +25,9 @@ Codec inner_codec(const Batch& batch) {
   return Codec::none;
 }
 
-class CompressedTwice final : public BatchRule {
+class CompressedTwice final : public ContentRule {
  public:
-  using BatchRule::BatchRule;
+  using ContentRule::ContentRule;
 
   void end_bad_batch(const RecordsSeen& field, const BatchFacts& facts, const Error& error) override {
     const Batch& batch = facts.batch;

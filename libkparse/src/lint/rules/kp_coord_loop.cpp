@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "lint/keys.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -45,8 +46,6 @@ class CoordLoop final : public Rule {
     if (Named* const n = named_.find(client_key(conn()) + key_of(CoordinatorTold::Of::group, asked.group))) *n = {};
   }
 
-  void on_close(const Conn& c, const Stamp&) override { states_.close(c); }
-
  private:
   struct State {
     std::uint64_t tries = 0;
@@ -71,7 +70,7 @@ class CoordLoop final : public Rule {
 
   Room room_for_asked_{*this, "a client's groups and transactional ids"};
   Room room_for_named_{*this, "clients with a coordinator"};
-  PerClient<Bounded<std::string, State>> states_{*this, "clients", Brokers::together};
+  PerClient<Bounded<std::string, State>> states_{*this, "clients", model::Scope::cluster};
   Bounded<std::string, Named> named_;
 };
 

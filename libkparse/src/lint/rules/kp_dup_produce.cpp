@@ -9,6 +9,7 @@
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/topics.h"
 
 namespace kparse::lint::kp_dup_produce {
 namespace {
@@ -33,8 +34,7 @@ class DupProduce final : public Rule {
   void on_batch(const BatchSeen& b) override {
     const Request* const r = frames().request;
     if (b.via != Via::produce || !r || b.batch.producer_id >= 0 || !r->answer_expected) return;
-    const Spot spot = desk_.spot(b.topic);
-    const Key key{.partition = key_of(spot, b.topic, b.partition),
+    const Key key{.partition = key_of( b.topic, b.partition),
                   .contents = b.batch.crc_valid ? b.batch.crc : mixed(crc32c(beginning(b.batch.payload)), b.batch.crc),
                   .size = b.batch.payload.size(),
                   .count = b.batch.count,
@@ -45,7 +45,7 @@ class DupProduce final : public Rule {
         say({.topic = topic(b.topic), .partition = b.partition}, who(conn()), key.count, d->code);
       if (later) doubts_.erase(key);
     }
-    sent_[conn()].add(r->serial, {.key = key, .at = r->frame.first, .topic = spot.topic, .partition = b.partition});
+    sent_[conn()].add(r->serial, {.key = key, .at = r->frame.first, .topic = topics_.of(b.topic), .partition = b.partition});
     Newest& n = newest_of(key);
     const std::uint64_t hash = Hash{}(key);
     if (n.hash == hash && n.at.time_ns > r->frame.first.time_ns) return;
@@ -54,8 +54,7 @@ class DupProduce final : public Rule {
 
   void on_produce_answered(const ProduceAnswered& a) override {
     if (!in_doubt(a.error)) return;
-    const Spot spot = desk_.client_topics().at(conn(), a.topic, frames().response->frame.first);
-    const PartitionKey partition = key_of(spot, a.topic, a.partition);
+    const PartitionKey partition = key_of( a.topic, a.partition);
     settle(conn(), a.request_serial, a.error, frames().response->request_first,
            [&](const Key& k) { return k.partition == partition; });
   }
@@ -94,7 +93,7 @@ class DupProduce final : public Rule {
   struct Sent {
     Key key;
     Stamp at;
-    std::uint32_t topic = Spot::none;
+    model::Ref<model::Topic> topic;
     std::int32_t partition = -1;
   };
   struct Doubt {
@@ -113,11 +112,9 @@ class DupProduce final : public Rule {
   static constexpr std::size_t max_newest = 1u << 13, max_gone = 1024;
 
   /// A retry may name its topic otherwise, or come after the id got its name: an id keeps its first number.
-  PartitionKey key_of(Spot s, const TopicRef& t, std::int32_t partition) {
-    if (s.topic == Spot::none) return partition_key(t, partition);
-    if (t.id && t.name.empty()) unnamed_.try_emplace(topic_key(t), s.topic);
-    const auto first = t.id && !unnamed_.empty() ? unnamed_.find(topic_key(t)) : unnamed_.end();
-    return {first != unnamed_.end() ? first->second : s.topic, partition};
+  PartitionKey key_of(const TopicRef& t, std::int32_t partition) {
+    const model::Topic* const known = topics_.of(t);
+    return known ? PartitionKey{known->index, partition} : partition_key(t, partition);
   }
   Newest& newest_of(const Key& k) {
     if (newest_.empty()) newest_.resize(max_newest);
@@ -165,8 +162,8 @@ class DupProduce final : public Rule {
     w.at = n.at;
     if (std::string_view(w.client).substr(0, w.client.rfind(':')) != c.client_host()) return;
     const bool given_up = seconds_between(s.at, n.at) >= least_patience && answered(n, open);
-    if (!(given_up || ended_before(c, n.at)) || s.topic == Spot::none) return;
-    const std::string name = topic(desk_.client_topics().topic(s.topic).ref());
+    if (!(given_up || ended_before(c, n.at)) || !s.topic) return;
+    const std::string name = topic(s.topic->ref());
     say({.topic = name, .partition = s.partition, .witness = &w}, who(w), s.key.count, code);
   }
 
@@ -197,7 +194,7 @@ class DupProduce final : public Rule {
     });
   }
 
-  std::unordered_map<std::uint64_t, std::uint32_t> unnamed_;  ///< ids; no more than ClientTopics has
+  model::Topics& topics_ = model().part<model::Topics>();
   PerConnection<RequestMap<Sent>> sent_{model()};
   Room room_{*this, "batches with an unknown outcome", 100'000};
   Bounded<Key, Doubt, Hash> doubts_;

@@ -6,6 +6,7 @@
 #include "kparse/api_key.h"
 #include "lint/concurrent_transactions.h"
 #include "lint/error_severity.h"
+#include "lint/keys.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
@@ -61,11 +62,6 @@ class ErrLoop final : public ConcurrentTransactionsRule {
     count(a.error, {}, asked.group, *r);
   }
 
-  void on_close(const Conn& c, const Stamp&) override {
-    seen_.close(c);
-    generations_.close(c);
-  }
-
  private:
   struct Seen {
     std::deque<Stamp> at;
@@ -117,7 +113,7 @@ class ErrLoop final : public ConcurrentTransactionsRule {
 
   Room room_for_errors_{*this, "a client's errors"};
   Room room_for_members_{*this, "a client's group members"};
-  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients", Brokers::together};
+  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients", model::Scope::cluster};
   PerClient<Bounded<std::string, std::int32_t>> generations_{*this, "clients with group members"};
 };
 

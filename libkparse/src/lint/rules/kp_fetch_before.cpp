@@ -1,31 +1,24 @@
 // SPDX-License-Identifier: MIT
-#include "lint/fetched_batches.h"
+#include "lint/change_rule.h"
 #include "lint/subject.h"
+#include "lint/telling.h"
+#include "model/readers.h"
 
 namespace kparse::lint::kp_fetch_before {
 namespace {
 
-class FetchBefore final : public Rule {
+class FetchBefore final : public ChangeRule<model::EarlierBatchFetched> {
  public:
-  using Rule::Rule;
+  using ChangeRule::ChangeRule;
 
-  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
-
-  void begin_response(const Conn&, const Response&) override { batches_.clear(); }
-  void on_batch(const BatchSeen& b) override { batches_.add(b); }
-
-  void on_partition_fetched(const PartitionFetched& p) override {
-    const FetchedBatches::Range* const range = batches_.of(p);
-    if (!range || p.asked_offset < 0 || range->first_ends >= p.asked_offset) return;
+  void on_change(const model::EarlierBatchFetched& batch) override {
+    const PartitionFetched& p = batch.result;
     const std::string name = topic(p.topic);
     hit({.topic = name, .partition = p.partition}, [&](Text& t) {
       t << Partition{name, p.partition} << ": the response to a fetch at offset " << p.asked_offset
-        << " starts with a batch that ends at offset " << range->first_ends << ".";
+        << " starts with a batch that ends at offset " << batch.last_offset << ".";
     });
   }
-
- private:
-  FetchedBatches batches_;
 };
 
 }  // namespace

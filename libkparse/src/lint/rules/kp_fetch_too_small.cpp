@@ -1,21 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include <algorithm>
-#include <map>
 #include <utility>
-#include <vector>
 
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
+#include "model/readers.h"
 
 namespace kparse::lint::kp_fetch_too_small {
 namespace {
-
-struct FetchLimit {
-  PartitionKey key;
-  std::int64_t offset = -1;
-  std::int32_t max_bytes = -1;
-};
 
 class FetchTooSmall final : public Rule {
  public:
@@ -24,22 +16,15 @@ class FetchTooSmall final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::end_records); }
 
   void on_fetch_asked(const FetchAsked& f) override {
-    room_in_request_.leave_out(f.left_out);
-    if (!f.whole || f.named.empty()) return;
-    const Conn& c = conn();
-    State& s = states_[c];
-    std::vector<FetchLimit> limits;
-    limits.reserve(f.named.size());
+    auto* const pending = f.whole ? small_.find(conn()) : nullptr;
+    if (!pending || pending->empty()) return;
     for (const FetchTarget& target : f.named) {
-      const FetchLimit& l =
-          limits.emplace_back(FetchLimit{partition_key(target.topic, target.partition), target.offset, target.max_bytes});
-      const Small* const small = s.small.find(l.key);
+      const PartitionKey key = partition_key(target.topic, target.partition);
+      const Small* const small = pending->find(key);
       if (!small || frames().request->frame.first.time_ns < small->at.time_ns) continue;
-      if (l.offset == small->limit.offset && l.max_bytes <= small->limit.max_bytes) say(c, *small);
-      s.small.erase(l.key);
+      if (target.offset == small->offset && target.max_bytes <= small->max_bytes) say(conn(), *small);
+      pending->erase(key);
     }
-    if (s.asked.size() >= 4096) s.asked.erase(s.asked.begin());
-    s.asked[f.serial] = {std::move(limits)};
   }
 
   void on_records(const RecordsSeen& seen) override {
@@ -57,60 +42,37 @@ class FetchTooSmall final : public Rule {
     const Response* const r = frames().response;
     if (seen.via != Via::fetch || batches != 0 || need == 0 || filler_ || !r || !r->matched) return;
     if (r->version >= 3 && data_before_) return;  // only the first is sure to come whole: KIP-74
-    State* const s = states_.find(conn());
-    const auto asked = s ? s->asked.find(r->serial) : decltype(s->asked.end()){};
-    if (!s || asked == s->asked.end()) return;
-    std::vector<FetchLimit>& partitions = asked->second.partitions;
-    if (!std::exchange(asked->second.sorted, true)) std::ranges::sort(partitions, before);
-    const FetchLimit wanted{.key = partition_key(seen.topic, seen.partition)};
-    const auto limit = std::ranges::lower_bound(partitions, wanted, before);
-    if (limit == partitions.end() || limit->key != wanted.key) return;
-    if (limit->max_bytes < 0 || need <= static_cast<std::uint64_t>(limit->max_bytes)) return;
-    if (Small* const small = s->small.get(wanted.key, room_))
-      *small = {
-          .limit = *limit, .partition = seen.partition, .need = need, .topic = topic(seen.topic), .at = r->frame.first};
-  }
-
-  void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (State* const s = states_.find(c)) s->asked.erase(r.serial);
+    const model::Reader* const reader = readers_.find(seen.topic, seen.partition);
+    if (!reader || reader->connection != conn().number || reader->serial != r->serial) return;
+    if (reader->max_bytes < 0 || need <= static_cast<std::uint64_t>(reader->max_bytes)) return;
+    if (Small* const small = small_[conn()].get(partition_key(seen.topic, seen.partition), room_))
+      *small = {reader->position, reader->max_bytes, seen.partition, need, topic(seen.topic), r->frame.first};
   }
 
   void on_close(const Conn& c, const Stamp&) override {
-    if (State* const s = states_.find(c))
-      for (const auto& [key, small] : s->small) say(c, small);
+    if (auto* const pending = small_.find(c))
+      for (const auto& [key, small] : *pending) say(c, small);
   }
 
  private:
   struct Small {
-    FetchLimit limit;
-    std::int32_t partition = -1;
+    std::int64_t offset = -1;
+    std::int32_t max_bytes = -1, partition = -1;
     std::uint64_t need = 0;
     std::string topic;
     Stamp at;
   };
-  struct Named {
-    std::vector<FetchLimit> partitions;
-    bool sorted = false;  ///< hardly any answer needs that
-  };
-  struct State {
-    std::map<std::uint64_t, Named> asked;  ///< by serial
-    Bounded<PartitionKey, Small, KeyHash> small;
-  };
-
-  static bool before(const FetchLimit& a, const FetchLimit& b) noexcept {
-    return std::tie(a.key.topic, a.key.partition) < std::tie(b.key.topic, b.key.partition);
-  }
 
   void say(const Conn& c, const Small& s) {
     hit({.topic = s.topic, .partition = s.partition, .api = "Fetch", .conn = &c, .at = &s.at}, [&](Text& t) {
-      t << Partition{s.topic, s.partition} << ": the record at offset " << s.limit.offset << " needs " << s.need
-        << " bytes, but the fetch allows only " << s.limit.max_bytes << ".";
+      t << Partition{s.topic, s.partition} << ": the record at offset " << s.offset << " needs " << s.need
+        << " bytes, but the fetch allows only " << s.max_bytes << ".";
     });
   }
 
-  Room room_in_request_{*this, "a Fetch request's partitions", FetchAsked::max_listed};
+  model::Readers& readers_ = model().part<model::Readers>();
   Room room_{*this, "a connection's partitions"};
-  PerConnection<State> states_{model()};
+  PerConnection<Bounded<PartitionKey, Small, KeyHash>> small_{model()};
   std::uint64_t need_ = 0;
   std::uint64_t with_data_ = 0;  ///< the newest response that had records
   bool filler_ = false, data_before_ = false;

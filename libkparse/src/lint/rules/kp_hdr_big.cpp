@@ -12,9 +12,9 @@ constexpr RuleOption options[] = {
     {"hdr-min-bytes", 2048, "bytes", "hdr-share applies only to headers of at least this size"},
 };
 
-class HdrBig final : public BatchRule {
+class HdrBig final : public ContentRule {
  public:
-  using BatchRule::BatchRule;
+  using ContentRule::ContentRule;
 
   Hooks skips(Routine) const noexcept override {
     return all_if(option(0) >= routine_headers && option(2) > routine_headers);

@@ -7,9 +7,9 @@
 namespace kparse::lint::kp_hdr_ce {
 namespace {
 
-class HdrCe final : public BatchRule {
+class HdrCe final : public ContentRule {
  public:
-  using BatchRule::BatchRule;
+  using ContentRule::ContentRule;
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 

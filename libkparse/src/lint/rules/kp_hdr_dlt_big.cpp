@@ -14,9 +14,9 @@ constexpr RuleOption options[] = {
     {"dlt-repeats", 10, "times", "how often one header may occur in a record"},
 };
 
-class HdrDltBig final : public BatchRule {
+class HdrDltBig final : public ContentRule {
  public:
-  using BatchRule::BatchRule;
+  using ContentRule::ContentRule;
 
   bool wants_header(std::string_view name) override { return is_dead_letter_header(name) || is_stack_trace(name); }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {

@@ -10,13 +10,13 @@ class HdrDupkey final : public BatchRule {
   using BatchRule::BatchRule;
 
   void on_repeated_header(const RecordsSeen& r, const Batch&, const HeaderSeen& h, std::int32_t times) override {
-    HeaderTallies::Name* const n = names_.get(spot(r).topic, h.header.name);
+    HeaderTallies::Name* const n = names_.get(r, h.header.name);
     if (!n) return;
     if (times == 2) n->tally.add(frame().first);
     if (times > n->most) n->most = times;
   }
   void on_finish(const Stamp&) override {
-    names_.each([&](std::uint32_t topic, const HeaderTallies::Name& n) {
+    names_.each([&](const Usage& topic, const HeaderTallies::Name& n) {
       found_in_topic(
           topic,
           [&](Text& t, const Quoted& name) {

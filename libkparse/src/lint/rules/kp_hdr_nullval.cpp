@@ -1,8 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include <map>
-#include <string>
-#include <utility>
-
 #include "lint/batch_rule.h"
 #include "lint/header_tallies.h"
 
@@ -14,35 +10,22 @@ class HdrNullval final : public BatchRule {
   using BatchRule::BatchRule;
 
   void on_null_header(const RecordsSeen& r, const Batch&, const HeaderSeen& h) override {
-    HeaderTallies::Name* const n = names_.get(spot(r).topic, h.header.name);
+    HeaderTallies::Name* const n = names_.get(r, h.header.name);
     if (!n) return;
     n->tally.add(frame().first);
     if (produced(r)) ++n->produced;
   }
   void on_finish(const Stamp&) override {
-    struct Sum {
-      std::uint32_t topic = 0;
-      std::uint64_t produced = 0, fetched = 0;
-    };
-    // By topic name and header name: a topic has two numbers if its id was seen before its name.
-    std::map<std::pair<std::string, std::string>, Sum> sums;
-    names_.each([&](std::uint32_t number, const HeaderTallies::Name& n) {
-      Sum& sum = sums.try_emplace({topic(topic_at(number).ref()), n.text}, Sum{.topic = number}).first->second;
-      sum.produced += n.produced;
-      sum.fetched += n.tally.count - n.produced;
-    });
-    for (const auto& entry : sums) {
-      const std::string& header = entry.first.second;
-      const Sum& sum = entry.second;
-      const std::uint64_t count = sum.produced > 0 ? sum.produced : sum.fetched;
+    names_.each([&](const Usage& usage, const HeaderTallies::Name& n) {
+      const std::uint64_t count = n.produced > 0 ? n.produced : n.tally.count;
       found_in_topic(
-          sum.topic,
+          usage,
           [&](Text& t, const Quoted& name) {
-            t << "Header \"" << Quoted{header} << "\" in " << name << " has null values (" << count
-              << (sum.produced > 0 ? " produced)." : " fetched, counting replication and repeated fetches).");
+            t << "Header \"" << Quoted{n.text} << "\" in " << name << " has null values (" << count
+              << (n.produced > 0 ? " produced)." : " fetched, counting replication and repeated fetches).");
           },
-          count, header);
-    }
+          count, n.text);
+    });
   }
 
  private:

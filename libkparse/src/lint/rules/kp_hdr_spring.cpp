@@ -26,13 +26,13 @@ class HdrSpring final : public BatchRule {
     const std::uint64_t records = std::exchange(records_, 0);
     const std::uint32_t here = std::exchange(here_, 0);
     if (records == 0) return;
-    Topic* const t = topics_.get(spot(r).topic);
+    Topic* const t = topics_.of_topic(r);
     if (!t) return;
     t->records.add(frame().first, records);
     t->names |= here;
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t n, const Topic& it) {
+    topics_.each([&](const Usage& n, const Topic& it) {
       if (it.records.count == 0) return;
       found_in_topic(
           n,
@@ -54,11 +54,15 @@ class HdrSpring final : public BatchRule {
   struct Topic {
     Tally records;
     std::uint32_t names = 0;
+    void merge(const Topic& other) {
+      records.merge(other.records);
+      names |= other.names;
+    }
   };
   bool any_ = false;
   std::uint32_t here_ = 0;
   std::uint64_t records_ = 0;
-  BySpot<Topic> topics_;
+  Tallies<Topic> topics_{*this};
 };
 
 }  // namespace

@@ -27,7 +27,7 @@ class HdrTrace final : public BatchRule {
   void on_alike(const RecordsSeen&, std::uint64_t records) override { count(records); }
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.records == 0 || f.batch.control) return;
-    Topic* const t = topics_.get(spot(r).topic);
+    Topic* const t = topics_.of_topic(r);
     if (t) t->records += static_cast<std::uint64_t>(f.records);
     for (; in_batch_ != 0; in_batch_ &= in_batch_ - 1) {
       const int n = std::countr_zero(in_batch_);
@@ -36,7 +36,7 @@ class HdrTrace final : public BatchRule {
     }
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t topic, const Topic& it) {
+    topics_.each([&](const Usage& topic, const Topic& it) {
       for (std::size_t n = 0; n < it.with.size(); ++n) {
         if (it.with[n].count == 0) continue;
         found_in_topic(
@@ -55,6 +55,10 @@ class HdrTrace final : public BatchRule {
   struct Topic {
     std::uint64_t records = 0;
     std::array<Tally, trace_headers.size()> with;
+    void merge(const Topic& other) {
+      records += other.records;
+      for (std::size_t n = 0; n < with.size(); ++n) with[n].merge(other.with[n]);
+    }
   };
   void count(std::uint64_t records) noexcept {
     for (std::uint32_t left = newest_; left != 0; left &= left - 1) batch_[std::countr_zero(left)] += records;
@@ -62,7 +66,7 @@ class HdrTrace final : public BatchRule {
 
   std::uint32_t here_ = 0, newest_ = 0, in_batch_ = 0;  ///< bits: of the record at hand, the one before, any
   std::array<std::uint64_t, trace_headers.size()> batch_{};
-  BySpot<Topic> topics_;
+  Tallies<Topic> topics_{*this};
 };
 
 }  // namespace

@@ -8,9 +8,9 @@
 namespace kparse::lint::kp_hdr_trace_bad {
 namespace {
 
-class HdrTraceBad final : public BatchRule {
+class HdrTraceBad final : public ContentRule {
  public:
-  using BatchRule::BatchRule;
+  using ContentRule::ContentRule;
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 

@@ -32,7 +32,7 @@ class HdrTraceLost final : public BatchRule {
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const std::uint64_t with = std::exchange(with_, 0);
     if (!produced(r) || f.records == 0 || f.batch.control || !sound(f.batch)) return;
-    Client* const c = pairs_.get(spot(r).pair);
+    Client* const c = pairs_.of_pair(r);
     if (!c) return;
     const auto records = static_cast<std::uint64_t>(f.records);
     c->with += with;
@@ -41,7 +41,7 @@ class HdrTraceLost final : public BatchRule {
     if (with < records && !consumed_.empty() && f.batch.magic == 2) c->copies += copies(f);
   }
   void on_finish(const Stamp&) override {
-    pairs_.each([&](std::uint32_t n, const Client& c) {
+    pairs_.each([&](const Usage& n, const Client& c) {
       const bool some = c.records >= 10 && c.with > 0 && c.without.count > 0;
       if (!some && c.copies == 0) return;
       found_of_pair(
@@ -68,6 +68,12 @@ class HdrTraceLost final : public BatchRule {
   struct Client {
     std::uint64_t records = 0, with = 0, copies = 0;
     Tally without;
+    void merge(const Client& other) {
+      records += other.records;
+      with += other.with;
+      copies += other.copies;
+      without.merge(other.without);
+    }
   };
 
   /// Of the client's host, key, and the beginning of the value.
@@ -102,7 +108,7 @@ class HdrTraceLost final : public BatchRule {
   std::uint64_t with_ = 0;
   Room room_{*this, "consumed records"};
   FlatTable<std::size_t, bool> consumed_;
-  BySpot<Client> pairs_;
+  Tallies<Client> pairs_{*this};
 };
 
 }  // namespace

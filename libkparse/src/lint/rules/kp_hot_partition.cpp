@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <map>
 #include <vector>
 
 #include "lint/batch_rule.h"
+#include "model/partitions.h"
 
 namespace kparse::lint::kp_hot_partition {
 namespace {
@@ -20,16 +22,21 @@ class HotPartition final : public BatchRule {
 
   void on_records(const RecordsSeen& r) override {
     if (!produced(r) || r.records.empty() || r.partition < 0) return;
-    auto* const t = topics_.get(spot(r).topic);
+    auto* const t = topics_.of_topic(r);
     if (!t) return;
-    if (std::uint64_t* const bytes = t->get(r.partition, room_)) *bytes += r.records.size();
+    const auto known = t->bytes.find(r.partition);
+    if (known != t->bytes.end()) {
+      known->second += r.records.size();
+    } else if (partitions_.of(r.topic, r.partition)) {  // The model's limit also bounds this table.
+      t->bytes[r.partition] = r.records.size();
+    }
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t n, Bounded<std::int32_t, std::uint64_t>& partitions) {
+    topics_.each([&](const Usage& n, const Topic& it) {
       std::vector<std::uint64_t> sizes;
       std::int32_t hottest = -1;
       std::uint64_t most = 0;
-      for (const auto& [partition, bytes] : partitions) {
+      for (const auto& [partition, bytes] : it.bytes) {
         sizes.push_back(bytes);
         if (bytes > most || (bytes == most && partition < hottest)) most = bytes, hottest = partition;
       }
@@ -49,8 +56,14 @@ class HotPartition final : public BatchRule {
   }
 
  private:
-  Room room_{*this, "a topic's partitions"};
-  BySpot<Bounded<std::int32_t, std::uint64_t>> topics_;
+  struct Topic {
+    std::map<std::int32_t, std::uint64_t> bytes;  ///< By partition.
+    void merge(const Topic& other) {
+      for (const auto& [partition, more] : other.bytes) bytes[partition] += more;
+    }
+  };
+  model::Partitions& partitions_ = model().part<model::Partitions>();
+  Tallies<Topic> topics_{*this};
 };
 
 }  // namespace

@@ -12,15 +12,15 @@ class KeyNull final : public BatchRule {
 
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!produced(r) || f.records == 0 || !sound(f.batch) || f.batch.control) return;
-    Keys* const k = pairs_.get(spot(r).pair);
+    Keys* const k = pairs_.of_pair(r);
     if (!k) return;
     if (f.null_keys > 0) k->without.add(frame().first, static_cast<std::uint64_t>(f.null_keys));
     k->with += static_cast<std::uint64_t>(f.records - f.null_keys);
   }
   void on_finish(const Stamp&) override {
-    pairs_.each([&](std::uint32_t n, const Keys& k) {
+    pairs_.each([&](const Usage& n, const Keys& k) {
       if (k.without.count == 0) return;
-      const bool compacted = desk_.compacted(topic(topic_at(pair_at(n).topic).ref()));
+      const bool compacted = desk_.compacted(topic_of(n));
       if (k.with == 0 && !compacted) return;
       found_of_pair(
           n, k.without.first,
@@ -36,8 +36,12 @@ class KeyNull final : public BatchRule {
   struct Keys {
     Tally without;
     std::uint64_t with = 0;
+    void merge(const Keys& other) {
+      without.merge(other.without);
+      with += other.with;
+    }
   };
-  BySpot<Keys> pairs_;
+  Tallies<Keys> pairs_{*this};
 };
 
 }  // namespace

@@ -5,7 +5,6 @@
 
 #include "kparse/compress.h"
 #include "lint/batch_rule.h"
-#include "lint/flat_table.h"
 #include "lint/partition_counts.h"
 #include "lint/partitioners.h"
 #include "lint/reread.h"
@@ -33,7 +32,9 @@ struct KeySink : RecordSink {
 
 class KeySplit final : public BatchRule {
  public:
-  using BatchRule::BatchRule;
+  KeySplit(Desk& desk, const RuleInfo& info, const double* values) : BatchRule(desk, info, values) {
+    model().listen(this, &KeySplit::join, &KeySplit::expire);
+  }
 
   [[nodiscard]] Hooks skips(Routine routine) const noexcept override { return all_if(routine == Routine::fetch); }
 
@@ -44,12 +45,11 @@ class KeySplit final : public BatchRule {
     if (sampled_bytes_ > all_batches_up_to && ++skipped_batches_ % then_one_batch_in != 0) return;
     if (!sound(facts.batch) || conn().info->proxy_leg) return;
     sampled_bytes_ += facts.batch.uncompressed;
-    const Spot where = spot(field);
-    Topic* const state = topics_.get(where.topic);
-    if (state == nullptr || where.pair == Spot::none) return;
-    const Sent sent{
-        .partition = field.partition, .count = counts_.of(conn(), field.topic.name), .producer = where.pair};
-    auto on_key = [&](Bytes key) { add(field, where.topic, *state, key, sent); };
+    const Usage* const producer = usages_.of_pair(field);
+    if (producer == nullptr) return;
+    const Usage& usage = *usages_.of_topic(field);
+    const Sent sent{.partition = field.partition, .count = counts_.of(conn(), field.topic.name), .producer = producer};
+    auto on_key = [&](Bytes key) { add(usage, key, sent); };
     KeySink<decltype(on_key)> sink{{}, on_key};
     RecordOptions reading = desk_.options().records;
     reading.verify_crc = false;
@@ -61,37 +61,67 @@ class KeySplit final : public BatchRule {
   struct Sent {
     std::int32_t partition = -1;
     std::int32_t count = 0;  ///< The topic's partitions as its producer knew them; 0 if unknown.
-    std::uint32_t producer = Spot::none;
+    model::Ref<Usage> producer;
     bool split = false;
   };
   struct Topic {
-    std::size_t keys = 0;
-    std::uint64_t split_keys = 0;
+    std::unordered_map<std::uint64_t, Sent> keys;  ///< By their hash.
+    std::uint64_t split_keys = 0, reported = 0;
     // The two producers of the first split key, and the partitioners that fit all keys they disagree on.
-    std::uint32_t producers[2] = {Spot::none, Spot::none};
+    model::Ref<Usage> producers[2];
     Partitioners partitioners[2] = {all_partitioners, all_partitioners};
     double odds = 1;
   };
 
-  void add(const RecordsSeen& field, std::uint32_t topic_number, Topic& state, Bytes key, const Sent& now) {
-    const std::uint64_t id = mixed(text_hash(text(key)), topic_number);
-    Sent* const before = keys_.find(id);
-    if (before == nullptr) {
-      if (state.keys >= keys_per_topic || keys_.size() >= keys_in_all) return;
-      ++state.keys;
-      *keys_.get(id, room_) = now;
-    } else if (before->partition != now.partition && !before->split) {
-      before->split = true;
-      narrow_partitioners(state, key, *before, now);
-      if (static_cast<double>(++state.split_keys) >= option(0)) report(field, state, *before, now);
+  void add(const Usage& usage, Bytes key, const Sent& now) {
+    Topic& state = topics_[usage];
+    const std::uint64_t hash = text_hash(text(key));
+    const auto before = state.keys.find(hash);
+    if (before == state.keys.end()) {
+      if (state.keys.size() >= keys_per_topic || keys_ >= keys_in_all) return;
+      ++keys_;
+      state.keys.emplace(hash, now);
+    } else if (count_split(state, before->second, now)) {
+      narrow_partitioners(state, key, before->second, now);
+      report(usage, before->second, now, nullptr);
     }
   }
 
-  static void narrow_partitioners(Topic& state, Bytes key, const Sent& before, const Sent& now) {
-    if (state.split_keys == 0) {
+  /// One producer may have used the topic's name, and another its id.
+  void join(const UsagesJoined& usages) {
+    const Topic* const merged = topics_.find(usages.merged);
+    if (merged == nullptr || usages.recreated) return;
+    Topic& state = topics_[usages.kept];
+    if (state.split_keys == 0) std::ranges::copy(merged->producers, state.producers);
+    state.split_keys += merged->split_keys;
+    state.reported += merged->reported;
+    for (const auto& [hash, sent] : merged->keys) {
+      const auto [before, is_new] = state.keys.emplace(hash, sent);
+      if (is_new) continue;
+      --keys_;
+      if (sent.split && std::exchange(before->second.split, true)) --state.split_keys;
+      if (count_split(state, before->second, sent)) report(usages.kept, before->second, sent, &sent.producer->first);
+    }
+    topics_.erase(usages.merged);
+  }
+
+  void expire(const UsagesExpire& /*idle*/) {
+    topics_.each([this](const Usage& usage, const Topic& state) {
+      if (usages_.is_complete(usage)) keys_ -= state.keys.size();
+    });
+  }
+
+  /// False unless this is the key's second partition.
+  static bool count_split(Topic& state, Sent& before, const Sent& now) {
+    if (before.partition == now.partition || std::exchange(before.split, true)) return false;
+    if (state.split_keys++ == 0) {
       state.producers[0] = before.producer;
       state.producers[1] = now.producer;
     }
+    return true;
+  }
+
+  static void narrow_partitioners(Topic& state, Bytes key, const Sent& before, const Sent& now) {
     for (const Sent* sent : {&before, &now})
       for (std::size_t i = 0; i < 2; ++i)
         if (sent->producer == state.producers[i])
@@ -102,13 +132,17 @@ class KeySplit final : public BatchRule {
       state.odds *= now.count;
   }
 
-  void report(const RecordsSeen& field, const Topic& state, const Sent& before, const Sent& now) {
-    const std::string name = topic(field.topic);
+  void report(const Usage& usage, const Sent& before, const Sent& now, const Witness* witness) {
+    Topic& state = topics_[usage];
     const auto keys = static_cast<double>(state.split_keys);
+    if (keys < option(0) || state.split_keys <= state.reported) return;
+    const std::string name = topic_of(usage);
     const bool resized = before.count > 0 && now.count > 0 && before.count != now.count;
     hit({.topic = name,
+         .api = "Produce",
          .cause = resized ? "resized" : "",
-         .count = keys - 1 < option(0) ? state.split_keys : 1,
+         .witness = witness,
+         .count = state.split_keys - std::exchange(state.reported, state.split_keys),
          .any_client = true,
          .peak = keys},
         [&](Text& t) {
@@ -120,7 +154,7 @@ class KeySplit final : public BatchRule {
           }
           const bool one_producer = state.producers[0] == state.producers[1];
           for (std::size_t i = 0; i < (one_producer ? 1U : 2U); ++i) {
-            t << (i == 0 ? " by " : " and ") << who(pair_at(state.producers[i]).first);
+            t << (i == 0 ? " by " : " and ") << who(state.producers[i]->first);
             const std::string_view partitioner = partitioner_name(state.partitioners[i]);
             if (state.odds >= min_odds && !partitioner.empty()) t << " with " << partitioner;
           }
@@ -129,9 +163,9 @@ class KeySplit final : public BatchRule {
   }
 
   PartitionCounts counts_{*this, desk_};
-  Room room_{*this, "sampled keys", keys_in_all};
-  FlatTable<std::uint64_t, Sent> keys_;
-  BySpot<Topic> topics_;
+  Usages& usages_ = model().part<Usages>();
+  model::Slot<Usage, Topic> topics_{model()};
+  std::size_t keys_ = 0;
   Scratch scratch_;
   std::uint64_t sampled_bytes_ = 0, skipped_batches_ = 0;
 };

@@ -7,6 +7,7 @@
 #include "kparse/api_key.h"
 #include "lint/broker_addresses.h"
 #include "lint/keys.h"
+#include "lint/per_client.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
 
@@ -21,7 +22,9 @@ constexpr double min_unresolved_s = 0.5;
 
 class LeaderDenies final : public Rule {
  public:
-  using Rule::Rule;
+  LeaderDenies(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &LeaderDenies::on_leader_seen, &LeaderDenies::on_fetched, &LeaderDenies::on_appended);
+  }
 
   void on_broker(const BrokerSeen& broker) override { brokers_.add(broker); }
 
@@ -30,7 +33,9 @@ class LeaderDenies final : public Rule {
     if (error.code != not_leader || error.partition < 0 || response == nullptr || !response->matched) return;
     // Only for these two is a success seen, which ends the run.
     if (response->api_key != api_key::fetch && response->api_key != api_key::produce) return;
-    Run* const run = runs_.get(key_of(error.topic, error.partition), room_);
+    const model::Partition* const partition = partitions_.of(error.topic, error.partition);
+    if (partition == nullptr || conn().from == nullptr) return;
+    Run* const run = runs_.get(*partition, conn().from->number);
     if (run == nullptr) return;
     if (run->first.server != conn().server()) {
       *run = {};
@@ -48,29 +53,29 @@ class LeaderDenies final : public Rule {
     if (run->seconds >= option(1)) report(*run);
   }
 
-  void on_leader(const LeaderTold& told) override {
-    if (runs_.empty() || told.source != LeaderTold::Source::metadata) return;
-    const PartitionKey key = key_of(told.topic, told.partition);
-    Run* const run = runs_.find(key);
+  void on_leader_seen(const model::LeaderSeen& told) {
+    if (told.client == nullptr || told.source != LeaderTold::Source::metadata) return;
+    Run* const run = runs_.find(told.partition, told.client->number);
     if (run == nullptr) return;
-    const bool changed = run->leader >= 0 && (told.leader != run->leader || told.leader_epoch != run->epoch);
-    if (told.leader < 0 || changed) return runs_.erase(key);
+    const bool changed = run->leader >= 0 && (told.leader != run->leader || told.epoch != run->epoch);
+    if (told.leader < 0 || changed) return runs_.erase(told.partition, told.client->number);
     run->leader = told.leader;
-    run->epoch = told.leader_epoch;
+    run->epoch = told.epoch;
     if (!std::exchange(run->named_again, true)) run->named_ns = frames().response->frame.first.time_ns;
   }
 
-  void on_partition_fetched(const PartitionFetched& p) override {
-    if (p.error == 0 && !runs_.empty()) runs_.erase(key_of(p.topic, p.partition));
+  void on_fetched(const model::Fetched& p) {
+    if (p.result.error == 0 && p.client != nullptr) runs_.erase(p.partition, p.client->number);
   }
-  void on_produce_answered(const ProduceAnswered& p) override {
-    if (p.error == 0 && !runs_.empty()) runs_.erase(key_of(p.topic, p.partition));
+  void on_appended(const model::Appended& p) {
+    if (p.error == 0 && p.client != nullptr) runs_.erase(p.partition, p.client->number);
   }
 
   void on_finish(const Stamp& /*end*/) override {
     std::vector<Run*> unresolved;
-    for (auto& [key, run] : runs_)
+    runs_.each([&](const model::Partition& /*partition*/, Run& run) {
       if (run.seconds >= min_unresolved_s) unresolved.push_back(&run);
+    });
     std::ranges::sort(unresolved, {}, [](const Run* run) { return std::pair(run->first.at.time_ns, run->partition); });
     for (Run* const run : unresolved) report(*run);
   }
@@ -86,10 +91,6 @@ class LeaderDenies final : public Rule {
     std::uint64_t refusals = 0, reported = 0;
     double seconds = 0;
   };
-
-  [[nodiscard]] PartitionKey key_of(const TopicRef& topic, std::int32_t partition) const noexcept {
-    return {mixed(named_key(topic, partition).topic, client_hash(conn())), partition};
-  }
 
   void report(Run& run) {
     if (static_cast<double>(run.refusals) < option(0) || run.reported == run.refusals) return;
@@ -114,8 +115,8 @@ class LeaderDenies final : public Rule {
   }
 
   BrokerAddresses brokers_{*this, desk_};
-  Room room_{*this, "clients' partitions"};
-  Bounded<PartitionKey, Run, KeyHash> runs_;
+  model::Partitions& partitions_ = model().part<model::Partitions>();
+  model::PartitionMap<Run> runs_{model(), room_for(*this, "clients' partitions")};
 };
 
 constexpr std::string_view instead[] = {"KP-NOTLEADER-LOOP"};

@@ -53,8 +53,6 @@ class MetaStorm final : public Rule {
     s.told = s.requests;
   }
 
-  void on_close(const Conn& c, const Stamp&) override { runs_.close(c); }
-
  private:
   struct Run {
     std::vector<std::int64_t> newest;                  ///< times: one more than a second may have
@@ -83,7 +81,7 @@ class MetaStorm final : public Rule {
     return seconds > option(1) ? static_cast<double>(s.requests - s.before - 1) / seconds : 0;
   }
 
-  PerClient<Run> runs_{*this, "clients", Brokers::together};
+  PerClient<Run> runs_{*this, "clients", model::Scope::cluster};
   std::string topics_;
   std::uint64_t more_ = 0;
 };

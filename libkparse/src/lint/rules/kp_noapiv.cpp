@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
+#include "lint/tallies.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_noapiv {
 namespace {
-
-std::string key_of(const Conn& c) { return std::string(c.client_host()) + '\n' + c.client_id; }
 
 class NoApiVersions final : public Rule {
  public:
@@ -14,38 +13,38 @@ class NoApiVersions final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (!r.header_whole) return;
+    if (!r.header_whole || c.info->proxy_leg) return;  // A proxy may answer ApiVersions itself.
     bool& asked = asked_[c];
     if (r.api_key == api_key::api_versions && !asked) {
       asked = true;
-      if (Client* const k = clients_.get(key_of(c), room_)) k->asked = true;
+      if (Client* const k = clients_.of_client()) k->asked = true;
     }
   }
 
   void on_close(const Conn& c, const Stamp&) override {
     const bool* const asked = asked_.find(c);
     if (asked && !*asked && c.from_syn && !c.inter_broker && !c.lost[0] && !c.lost[1]) {
-      if (Client* const k = clients_.get(key_of(c), room_); k && k->connections++ == 0) k->first = witness_of(c, c.opened);
+      if (Client* const k = clients_.of_client(); k && k->connections++ == 0)
+        k->first = std::make_unique<Witness>(witness_of(c, c.opened));
     }
   }
 
   void on_finish(const Stamp&) override {
-    for (auto& [key, k] : clients_) {
-      if (k.asked || k.connections == 0) continue;
-      hit({.witness = &k.first, .count = k.connections},
-          [&, &k = k](Text& t) { t << who(k.first) << " never sends ApiVersions."; });
-    }
+    clients_.each([&](const Usage&, const Client& k) {
+      if (k.asked || k.connections == 0) return;
+      hit({.witness = k.first.get(), .count = k.connections},
+          [&](Text& t) { t << who(*k.first) << " never sends ApiVersions."; });
+    });
   }
 
  private:
   struct Client {
     bool asked = false;
     std::uint64_t connections = 0;
-    Witness first;
+    std::unique_ptr<Witness> first;
   };
   PerConnection<bool> asked_{model()};
-  Room room_{*this, "clients"};
-  Bounded<std::string, Client> clients_;
+  Tallies<Client> clients_{*this};
 };
 
 }  // namespace

@@ -17,22 +17,22 @@ bool about_leader(std::int16_t code) noexcept { return code == 6 || code == 74 |
 
 class NotLeaderLoop final : public Rule {
  public:
-  using Rule::Rule;
+  NotLeaderLoop(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &NotLeaderLoop::on_leader_seen);
+  }
 
   void on_error(const ErrorSeen& e) override {
     const Response* const r = frames().response;
     if (!about_leader(e.code) || e.partition < 0 || !r || !r->matched) return;
-    const PartitionKey key = named_key(e.topic, e.partition);
-    Partitions* const partitions = told_.get(client_key(conn()), room_for_clients_);
-    Refusers* const refusers = partitions ? partitions->get(key, room_for_partitions_) : nullptr;
+    const model::Partition* const partition = partitions_.of(e.topic, e.partition);
+    Refusers* const refusers = partition && conn().from ? told_.get(*partition, conn().from->number) : nullptr;
     Told* const told = refusers ? refusers->get(std::string(conn().server()), room_for_refusers_) : nullptr;
     if (!told) return;
     if (!std::exchange(told->seen, true)) {
       // Another client may have been told of the new leader already.
-      const Cluster::Leader* const before = desk_.cluster().leader(e.topic, e.partition);
-      if (before && !brokers_.is_another_broker(before->node, conn().server())) {
-        told->leader = told->was = before->node;
-        told->epoch = before->epoch;
+      if (partition->leader >= 0 && !brokers_.is_another_broker(partition->leader, conn().server())) {
+        told->leader = told->was = partition->leader;
+        told->epoch = partition->leader_epoch;
       }
     }
     // What was sent before the news came is no loop.
@@ -40,7 +40,7 @@ class NotLeaderLoop final : public Rule {
     // The same leader in a newer epoch: only who still names the old one has to be told.
     const bool same_leader = told->only_epoch || brokers_.serves(told->leader, conn().server()) == Serves::yes;
     if (same_leader && e.code != fenced_leader_epoch) return;
-    Count* const n = counts_[conn()].get(key, room_for_partitions_);
+    Count* const n = counts_.get(*partition, instances_.of(conn()));
     if (!n) return;
     if (n->since != told->at) *n = {.since = told->at};
     if (n->serial == r->serial && n->times > 0) return;
@@ -62,23 +62,20 @@ class NotLeaderLoop final : public Rule {
     n->spoke = true;
   }
 
-  void on_leader(const LeaderTold& l) override {
-    if (l.leader < 0 || told_.empty()) return;
-    Partitions* const partitions = told_.find(client_key(conn()));
-    Refusers* const refusers = partitions ? partitions->find(named_key(l.topic, l.partition)) : nullptr;
+  void on_leader_seen(const model::LeaderSeen& l) {
+    Refusers* const refusers = l.leader >= 0 && l.client ? told_.find(l.partition, l.client->number) : nullptr;
     if (!refusers) return;
     for (auto& [server, told] : *refusers) {
-      if (l.leader == told.leader && l.leader_epoch <= told.epoch) continue;  // no news
+      if (l.leader == told.leader && l.epoch <= told.epoch) continue;  // no news
       told.only_epoch = l.leader == told.was;
       told.other = told.leader >= 0 || brokers_.serves(l.leader, server) == Serves::no;
       told.leader = l.leader;
-      told.epoch = l.leader_epoch;
+      told.epoch = l.epoch;
       told.at = frames().response->frame.first;
     }
   }
 
   void on_broker(const BrokerSeen& b) override { brokers_.add(b); }
-  void on_close(const Conn& c, const Stamp&) override { counts_.close(c); }
 
  private:
   struct Told {
@@ -93,15 +90,14 @@ class NotLeaderLoop final : public Rule {
     bool spoke = false;
   };
   using Refusers = Bounded<std::string, Told>;  ///< by server
-  using Partitions = Bounded<PartitionKey, Refusers, KeyHash>;
   using Serves = BrokerAddresses::Serves;
 
   BrokerAddresses brokers_{*this, desk_};
-  Room room_for_clients_{*this, "clients"};
-  Room room_for_partitions_{*this, "a client's partitions"};
+  model::Partitions& partitions_ = model().part<model::Partitions>();
   Room room_for_refusers_{*this, "brokers that reject a partition", 32};
-  Bounded<std::string, Partitions> told_;
-  PerClient<Bounded<PartitionKey, Count, KeyHash>> counts_{*this, "clients of a server"};
+  model::InstanceNumbers instances_{model(), model::Scope::server, room_for(*this, "clients of a server")};
+  model::PartitionMap<Refusers> told_{model(), room_for(*this, "clients' partitions")};
+  model::PartitionMap<Count> counts_{model(), room_for(*this, "partitions with an old leader")};
 };
 
 }  // namespace

@@ -9,7 +9,7 @@ class NullEmpty final : public EmptyValues {
   using EmptyValues::EmptyValues;
 
   void on_finish(const Stamp&) override {
-    each(false, [&](std::uint32_t n, const Tally& tally) {
+    each(false, [&](const Usage& n, const Tally& tally) {
       found_of_pair(
           n, tally.first,
           [&](Text& t, const Who& client, const Quoted& topic) {

@@ -15,7 +15,7 @@ class Ratio final : public BatchRule {
 
   void end_packed_batch(const RecordsSeen& r, const BatchFacts& f, const Error& e) override {
     if (!produced(r) || e || !sound(f.batch)) return;
-    Sum* const s = pairs_.get(spot(r).pair);
+    Sum* const s = pairs_.of_pair(r);
     if (!s) return;
     s->batches.add(frame().first);
     s->codec = f.batch.codec;
@@ -23,7 +23,7 @@ class Ratio final : public BatchRule {
     s->plain += static_cast<double>(f.batch.uncompressed);
   }
   void on_finish(const Stamp&) override {
-    pairs_.each([&](std::uint32_t n, const Sum& s) {
+    pairs_.each([&](const Usage& n, const Sum& s) {
       if (s.batches.count == 0 || static_cast<double>(s.batches.count) < option(1)) return;
       if (s.packed * 100 < option(0) * s.plain) return;
       found_of_pair(
@@ -46,8 +46,13 @@ class Ratio final : public BatchRule {
     Tally batches;
     double packed = 0, plain = 0;
     Codec codec = Codec::none;
+    void merge(const Sum& other) {
+      batches.merge(other.batches);
+      packed += other.packed;
+      plain += other.plain;
+    }
   };
-  BySpot<Sum> pairs_;
+  Tallies<Sum> pairs_{*this};
 };
 
 }  // namespace

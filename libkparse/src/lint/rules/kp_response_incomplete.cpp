@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
-#include <deque>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/flat_table.h"
 #include "lint/keys.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
-#include "session/cluster_state.h"
+#include "model/topics.h"
 
 namespace kparse::lint::kp_response_incomplete {
 namespace {
@@ -55,16 +54,19 @@ class ResponseIncomplete final : public Rule {
 
   // What was read of a malformed request is not what the broker read.
   void end_request(const Conn& connection, const Request& request, const Error& error) override {
-    std::deque<Pending>* const pending = error ? pending_.find(connection) : nullptr;
-    while (pending != nullptr && !pending->empty() && pending->back().serial == request.serial) pending->pop_back();
+    Queue* const queue = error ? pending_.find(connection) : nullptr;
+    while (queue != nullptr && queue->size() > 0 && queue->all.back().serial == request.serial) queue->all.pop_back();
   }
 
   void begin_response(const Conn& connection, const Response& response) override {
     expected_.clear();
     answered_.clear();
-    std::deque<Pending>* const pending = response.matched ? pending_.find(connection) : nullptr;
-    for (; pending != nullptr && !pending->empty() && pending->front().serial <= response.serial; pending->pop_front())
-      if (pending->front().serial == response.serial) expected_.push_back(pending->front().key);
+    Queue* const queue = response.matched ? pending_.find(connection) : nullptr;
+    if (queue == nullptr) return;
+    for (; queue->size() > 0 && queue->front().serial <= response.serial; ++queue->head)
+      if (queue->front().serial == response.serial) expected_.push_back(queue->front());
+    if (queue->head >= queue->size())
+      queue->all.erase(queue->all.begin(), queue->all.begin() + std::exchange(queue->head, 0));
   }
 
   // An error for the whole request, group or topic stands for its partitions.
@@ -77,42 +79,44 @@ class ResponseIncomplete final : public Rule {
   }
 
   void end_response(const Conn& /*connection*/, const Response& response, const Error& error) override {
-    if (expected_.empty() || expected_ == answered_) return;
+    if (expected_.empty() || std::ranges::equal(expected_, answered_, {}, &Pending::key)) return;
     if (error || !response.frame.whole() || !response.known) return;
     std::ranges::sort(answered_, precedes);
     const std::size_t requested = expected_.size();
     std::erase_if(expected_,
-                  [this](const PartitionKey& key) { return std::ranges::binary_search(answered_, key, precedes); });
+                  [this](const Pending& p) { return std::ranges::binary_search(answered_, p.key, precedes); });
     if (!expected_.empty()) report(requested);
   }
-
-  void on_close(const Conn& connection, const Stamp& /*at*/) override { pending_.erase(connection); }
 
  private:
   struct Pending {
     std::uint64_t serial = 0;
-    PartitionKey key;
+    PartitionKey key;  ///< As on the wire: a name may mean another Topic by the time of the response.
+    model::Ref<model::Topic> topic;
+  };
+  struct Queue {
+    std::vector<Pending> all;
+    std::uint32_t head = 0;
+
+    [[nodiscard]] std::size_t size() const noexcept { return all.size() - head; }
+    [[nodiscard]] const Pending& front() const noexcept { return all[head]; }
   };
 
   void expect(std::uint64_t serial, const TopicRef& topic, std::int32_t partition) {
-    const PartitionKey key = partition_key(topic, partition);
-    if (key.topic != last_topic_ && !topics_.contains(key.topic)) {
-      TopicKept* const name = topics_.get(key.topic, room_for_topics_);
-      if (name == nullptr) return;
-      *name = kept(topic);
-    }
-    last_topic_ = key.topic;
-    std::deque<Pending>& pending = pending_[conn()];
+    const model::Topic* const known = topics_.of(topic);
+    if (known == nullptr) return;
+    Queue& pending = pending_[conn()];
     // Without responses in the capture nothing leaves the queue, and nothing is missed.
-    if (conn().responses == 0 && !pending.empty() && serial - pending.front().serial > max_before_first_response)
-      pending.clear();
-    if (room_for_pending_.beside(pending.size(), conn().responses > 0)) pending.push_back({serial, key});
+    if (conn().responses == 0 && pending.size() > 0 && serial - pending.front().serial > max_before_first_response)
+      pending = {};
+    if (room_for_pending_.beside(pending.size(), conn().responses > 0))
+      pending.all.push_back({serial, partition_key(topic, partition), known});
   }
 
   /// `expected_` holds the missing partitions.
   void report(std::size_t requested) {
-    const PartitionKey first = expected_.front();
-    const std::string name = topic(TopicOrder::ref(*topics_.find(first.topic)));
+    const PartitionKey first = expected_.front().key;
+    const std::string name = topic(expected_.front().topic->ref());
     const Subject asked = subject(frames());
     hit({.topic = name, .partition = first.partition, .cause = asked.api->name}, [&](Text& t) {
       t << "The " << asked.text() << " response from " << conn().server() << " lacks "
@@ -123,11 +127,10 @@ class ResponseIncomplete final : public Rule {
 
   static constexpr std::uint64_t max_before_first_response = 64;
   Room room_for_pending_{*this, "a connection's requested partitions", 100'000};
-  Room room_for_topics_{*this, "topics", 200'000};
-  PerConnection<std::deque<Pending>> pending_{model()};
-  FlatTable<std::uint64_t, TopicKept> topics_;
-  std::uint64_t last_topic_ = 0;
-  std::vector<PartitionKey> expected_, answered_;  ///< Of the current response.
+  model::Topics& topics_ = model().part<model::Topics>();
+  PerConnection<Queue> pending_{model()};
+  std::vector<Pending> expected_;
+  std::vector<PartitionKey> answered_;  ///< Of the current response.
 };
 
 constexpr std::string_view instead[] = {"KP-RESPONSE-VERSION", "KP-TAGBUF", "KP-CORR"};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/rule.h"
+#include "lint/change_rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/readers.h"
 
 namespace kparse::lint::kp_session_churn {
 namespace {
@@ -9,28 +10,17 @@ namespace {
 constexpr RuleOption options[] = {{"session-churn-min", 3, "fetches",
                                    "consecutive fetches that each open a new session"}};
 
-class SessionChurn final : public Rule {
+class SessionChurn final : public ChangeRule<model::FetchSessionChanged> {
  public:
-  using Rule::Rule;
+  using ChangeRule::ChangeRule;
 
-  void on_fetch_answered(const FetchAnswered& a) override {
-    State& s = states_[conn()];
-    const bool opens = a.asked_known && a.asked_session_id == 0 && a.asked_session_epoch == 0 && a.error == 0 &&
-                       a.session_id != 0 && (s.row == 0 || a.session_id != s.session);
-    s.row = opens ? s.row + 1 : 0;
-    s.session = a.session_id;
-    if (static_cast<double>(s.row) < option(0)) return;
-    hit({.count = s.row == static_cast<std::uint64_t>(option(0)) ? s.row : 1, .peak = static_cast<double>(s.row)},
-        [&](Text& t) { t << who(conn()) << " opens a new fetch session with every Fetch (" << s.row
-                         << " in a row)."; });
+  void on_change(const model::FetchSessionChanged& session) override {
+    const auto opened = static_cast<double>(session.opened);
+    if (opened < option(0)) return;
+    hit({.count = opened - 1 < option(0) ? session.opened : 1, .peak = opened}, [&](Text& t) {
+      t << who(conn()) << " opens a new fetch session with every Fetch (" << session.opened << " in a row).";
+    });
   }
-
- private:
-  struct State {
-    std::uint64_t row = 0;
-    std::int32_t session = 0;
-  };
-  PerConnection<State> states_{model()};
 };
 
 }  // namespace

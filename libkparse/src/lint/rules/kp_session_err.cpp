@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/node.h"
+#include "lint/change_rule.h"
 #include "lint/error_severity.h"
-#include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/readers.h"
 
 namespace kparse::lint::kp_session_err {
 namespace {
 
-class SessionErr final : public Rule {
+class SessionErr final : public ChangeRule<model::FetchSessionChanged> {
  public:
-  using Rule::Rule;
+  using ChangeRule::ChangeRule;
 
-  void on_fetch_answered(const FetchAnswered& a) override {
+  void on_change(const model::FetchSessionChanged& session) override {
+    const FetchAnswered& a = session.result;
     if (a.error == 70 || a.error == 71 || a.error == 103 || a.error == 106) say(a.error, a.asked_session_id);
   }
 

@@ -18,18 +18,13 @@ class SrHeader final : public BatchRule {
   void on_header(const RecordsSeen& r, const Batch&, const HeaderSeen& h) override {
     const Bytes v = schema_id_of(h.header.value);
     if (v.empty()) return;
-    Topic* const t = topics_.get(spot(r).topic);
+    Topic* const t = topics_.of_topic(r);
     if (!t) return;
     t->headers.add(frame().first);
-    const auto same = [v](const Id& id) { return std::ranges::equal(v, std::span(id.bytes).first(id.size)); };
-    const auto used = std::span(t->ids).first(t->used);
-    if (t->used == t->ids.size() || std::ranges::any_of(used, same)) return;
-    Id& id = t->ids[t->used++];
-    id.size = v.size();
-    std::ranges::copy(v, id.bytes.begin());
+    t->add(v);
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t n, const Topic& it) {
+    topics_.each([&](const Usage& n, const Topic& it) {
       if (it.headers.count == 0) return;
       found_in_topic(
           n,
@@ -62,8 +57,18 @@ class SrHeader final : public BatchRule {
     Tally headers;
     std::size_t used = 0;
     std::array<Id, 8> ids;
+    void add(Bytes v) {
+      const auto same = [v](const Id& id) { return std::ranges::equal(v, std::span(id.bytes).first(id.size)); };
+      if (used == ids.size() || std::ranges::any_of(std::span(ids).first(used), same)) return;
+      ids[used].size = v.size();
+      std::ranges::copy(v, ids[used++].bytes.begin());
+    }
+    void merge(const Topic& other) {
+      headers.merge(other.headers);
+      for (std::size_t i = 0; i < other.used; ++i) add({other.ids[i].bytes.data(), other.ids[i].size});
+    }
   };
-  BySpot<Topic> topics_;
+  Tallies<Topic> topics_{*this};
 };
 
 }  // namespace

@@ -22,7 +22,7 @@ class SrHeaderMixed final : public BatchRule {
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const std::uint64_t with = std::exchange(with_, 0);
     if ((with == 0 && !f.value_ids) || f.batch.control || r.via == Via::snapshot) return;
-    Topic* const t = topics_.get(spot(r).topic);
+    Topic* const t = topics_.of_topic(r);
     if (!t) return;
     if (with > 0) t->headers.add(frame().first, with);
     // A value beside a header may begin with such bytes by chance.
@@ -32,8 +32,8 @@ class SrHeaderMixed final : public BatchRule {
     }
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t n, const Topic& it) {
-      if (it.headers.count == 0 || it.prefixes.count == 0 || topic(topic_at(n).ref()).starts_with("__")) return;
+    topics_.each([&](const Usage& n, const Topic& it) {
+      if (it.headers.count == 0 || it.prefixes.count == 0 || topic_of(n).starts_with("__")) return;
       found_in_topic(
           n,
           [&](Text& t, const Quoted& topic) {
@@ -47,6 +47,10 @@ class SrHeaderMixed final : public BatchRule {
  private:
   struct Topic {
     Tally headers, prefixes;
+    void merge(const Topic& other) {
+      headers.merge(other.headers);
+      prefixes.merge(other.prefixes);
+    }
   };
   /// Values with a prefix in records without the header.
   static std::uint64_t plain(const BatchFacts& f) noexcept {
@@ -70,7 +74,7 @@ class SrHeaderMixed final : public BatchRule {
 
   bool here_ = false;
   std::uint64_t with_ = 0;
-  BySpot<Topic> topics_;
+  Tallies<Topic> topics_{*this};
 };
 
 }  // namespace

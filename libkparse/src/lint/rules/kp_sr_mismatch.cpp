@@ -8,9 +8,9 @@
 namespace kparse::lint::kp_sr_mismatch {
 namespace {
 
-class SrMismatch final : public BatchRule {
+class SrMismatch final : public ContentRule {
  public:
-  using BatchRule::BatchRule;
+  using ContentRule::ContentRule;
 
   [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override {
     return all_if(desk_.options().records.values == nullptr);
@@ -41,9 +41,7 @@ class SrMismatch final : public BatchRule {
     if (value.id.form == SchemaId::Form::number && (part == RecordPart::key ? record.key : record.value).size() == 8)
       return;
     const std::string cause = std::string(name_of(part)) + " " + value.id.text();
-    bool* const blamed = blamed_.get(spot(field).topic);
-    if (blamed != nullptr && produced(field)) *blamed = true;
-    if (blamed != nullptr && !produced(field) && *blamed) return;
+    if (has_known_producer(field)) return;
     const std::string name = topic(field.topic);
     hit({.topic = name, .partition = field.partition, .cause = cause, .any_client = !produced(field)}, [&](Text& t) {
       t << Partition{name, field.partition} << ": a " << (produced(field) ? "produced " : "fetched ") << name_of(part)
@@ -52,7 +50,6 @@ class SrMismatch final : public BatchRule {
   }
 
   Scratch scratch_;
-  BySpot<bool> blamed_;  ///< Topics in which a producer was found, so that their consumers add no finding.
 };
 
 }  // namespace

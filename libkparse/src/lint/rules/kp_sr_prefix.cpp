@@ -9,7 +9,7 @@ class SrPrefix final : public SchemaTopics {
   using SchemaTopics::SchemaTopics;
 
   void on_finish(const Stamp&) override {
-    each([&](std::uint32_t topic, std::string_view what, const Part& part) {
+    each([&](const Usage& topic, std::string_view what, const Part& part) {
       if (part.ids.found() < 3 || part.share() < 0.9 || part.ids.others() > 0) return;
       found_in_topic(
           topic,

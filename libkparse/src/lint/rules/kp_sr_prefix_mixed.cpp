@@ -9,7 +9,7 @@ class SrPrefixMixed final : public SchemaTopics {
   using SchemaTopics::SchemaTopics;
 
   void on_finish(const Stamp&) override {
-    each([&](std::uint32_t topic, std::string_view what, const Part& part) {
+    each([&](const Usage& topic, std::string_view what, const Part& part) {
       if (part.all < 10 || part.share() < 0.1 || part.share() >= 0.9) return;
       bool often = false;
       for (std::size_t i = 0; i < part.ids.size(); ++i) often = often || part.ids[i].times >= 3;

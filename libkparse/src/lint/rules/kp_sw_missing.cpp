@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
+#include "lint/tallies.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sw_missing {
@@ -17,21 +18,21 @@ class SoftwareMissing final : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key != api_key::api_versions || !r.header_whole || c.inter_broker) return;
     if (r.version == 0 && r.correlation_id >= reserved_ids) return;
-    Client* const k = clients_.get(std::string(c.client_host()) + '\n' + std::string(kept_name(r.client_id)), room_);
+    Client* const k = clients_.of_client();
     if (!k || k->told) return;
     k->told = r.version >= 3;
     if (k->told || k->requests++ > 0) return;
     k->version = r.version;
-    k->first = witness_of(c, r.frame.first);
+    k->first = std::make_unique<Witness>(witness_of(c, r.frame.first));
   }
 
   void on_finish(const Stamp&) override {
-    for (auto& [key, k] : clients_) {
-      if (k.told) continue;
-      hit({.api = "ApiVersions", .witness = &k.first, .count = k.requests}, [&, &k = k](Text& t) {
-        t << who(k.first) << " does not send its software name and version (ApiVersions v" << k.version << ").";
+    clients_.each([&](const Usage&, const Client& k) {
+      if (k.told) return;
+      hit({.api = "ApiVersions", .witness = k.first.get(), .count = k.requests}, [&](Text& t) {
+        t << who(*k.first) << " does not send its software name and version (ApiVersions v" << k.version << ").";
       });
-    }
+    });
   }
 
  private:
@@ -39,10 +40,9 @@ class SoftwareMissing final : public Rule {
     bool told = false;
     int version = -1;
     std::uint64_t requests = 0;
-    Witness first;
+    std::unique_ptr<Witness> first;
   };
-  Room room_{*this, "clients"};
-  Bounded<std::string, Client> clients_;
+  Tallies<Client> clients_{*this};
 };
 
 }  // namespace

@@ -18,7 +18,7 @@ class TinyBatch final : public BatchRule {
 
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!produced(r) || f.batch.magic != 2 || f.batch.control || !sound(f.batch)) return;
-    Window* const w = pairs_.get(spot(r).pair);
+    Window* const w = pairs_.of_pair(r);
     if (!w) return;
     const Stamp& now = frame().first;
     if (w->batches > 0 && static_cast<double>(now.time_ns - w->begin.time_ns) >= option(2) * 1e9) {
@@ -54,7 +54,7 @@ class TinyBatch final : public BatchRule {
       << Decimal{static_cast<double>(w.records) / static_cast<double>(w.batches)} << ").";
   }
 
-  BySpot<Window> pairs_;
+  Tallies<Window> pairs_{*this};
 };
 
 }  // namespace

@@ -13,10 +13,10 @@ class TsLogappend final : public BatchRule {
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (f.batch.timestamp_type != TimestampType::LogAppendTime || !f.batch.readable || f.batch.draft || produced(r))
       return;
-    if (Tally* const t = topics_.get(spot(r).topic)) t->add(frame().first);
+    if (Tally* const t = topics_.of_topic(r)) t->add(frame().first);
   }
   void on_finish(const Stamp&) override {
-    topics_.each([&](std::uint32_t n, const Tally& tally) {
+    topics_.each([&](const Usage& n, const Tally& tally) {
       if (tally.count == 0) return;
       found_in_topic(
           n, [&](Text& t, const Quoted& topic) { t << topic
@@ -26,7 +26,7 @@ class TsLogappend final : public BatchRule {
   }
 
  private:
-  BySpot<Tally> topics_;
+  Tallies<Tally> topics_{*this};
 };
 
 }  // namespace

@@ -1,7 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include <map>
-#include <string>
-
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 
@@ -25,7 +22,7 @@ class TxnMarker final : public BatchRule {
     if (!detail::read_record(all.data(), all.data() + all.size(), record, time, delta)) return;
     const std::int16_t type = detail::control_type(record.key);
     if (type != 0 && type != 1) return;
-    Markers* const m = topics_.get(spot(r).topic);
+    Markers* const m = topics_.of_topic(r);
     if (!m) return;
     if (m->all.count == 0) m->partition = r.partition;
     m->one_partition = m->one_partition && m->partition == r.partition;
@@ -33,21 +30,9 @@ class TxnMarker final : public BatchRule {
     if (type == 1) ++m->commits;
   }
   void on_finish(const Stamp&) override {
-    // A topic has two numbers if its id was seen before its name.
-    std::map<std::string, std::pair<std::uint32_t, Markers>> by_name;
-    topics_.each([&](std::uint32_t n, const Markers& m) {
-      if (m.all.count == 0) return;
-      const auto [entry, is_new] = by_name.try_emplace(topic(topic_at(n).ref()), n, m);
-      if (is_new) return;
-      Markers& sum = entry->second.second;
-      sum.all.count += m.all.count;
-      sum.commits += m.commits;
-      sum.one_partition = sum.one_partition && m.one_partition && sum.partition == m.partition;
-    });
-    for (const auto& entry : by_name) {
-      const Markers& m = entry.second.second;
+    topics_.each([&](const Usage& n, const Markers& m) {
       found_in_topic(
-          entry.second.first,
+          n,
           [&](Text& t, const Quoted& topic) {
             t << topic;
             if (m.one_partition) t << "-" << m.partition;
@@ -55,7 +40,7 @@ class TxnMarker final : public BatchRule {
               << Counted{m.all.count - m.commits, "abort marker", "abort markers"} << " fetched, counting repeated fetches.";
           },
           m.all.count);
-    }
+    });
   }
 
  private:
@@ -64,8 +49,13 @@ class TxnMarker final : public BatchRule {
     std::uint64_t commits = 0;
     std::int32_t partition = -1;
     bool one_partition = true;
+    void merge(const Markers& other) {
+      all.merge(other.all);
+      commits += other.commits;
+      one_partition = one_partition && other.one_partition && partition == other.partition;
+    }
   };
-  BySpot<Markers> topics_;
+  Tallies<Markers> topics_{*this};
 };
 
 }  // namespace

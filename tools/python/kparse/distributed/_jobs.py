@@ -78,10 +78,8 @@ class _Job:
 
     def warn(self, messages: Iterable[str]) -> None:
         for message in messages:
-            # Each task has its own count of these.
-            kind = re.sub(r"^\d+ topics? \w+ (?=known only by id)", "", message)
-            if kind not in self._warned:
-                self._warned.add(kind)
+            if message not in self._warned:
+                self._warned.add(message)
                 warn(message)
 
     def note(self, outcomes: list[Outcome]) -> list[Outcome]:
