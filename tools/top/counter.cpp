@@ -135,8 +135,6 @@ void Counter::on_group(const GroupSeen& group) {
   if (message_.is_request) message_.groups[{.name = std::string(group.group)}].requests = 1;
 }
 
-void Counter::on_group_answer(const GroupCall& call, const GroupAnswer& answer) { members_.update(call, answer); }
-
 void Counter::on_offset_commit(const OffsetCommit& commit) {
   if (!commit.answered || commit.error != 0) return;
   message_.counts.commits = 1;

@@ -10,7 +10,6 @@
 #include "analysis/common/model.h"
 #include "kparse/compress.h"
 #include "kparse/events.h"
-#include "top/members.h"
 #include "top/window.h"
 
 namespace kparse::top {
@@ -25,14 +24,13 @@ class Counter final : public Observer {
         counted_(model),
         groups_(model) {}
 
-  [[nodiscard]] Members& members() noexcept { return members_; }
   /// Open connections that have had a message.
   [[nodiscard]] std::uint64_t connections() const noexcept { return open_; }
   [[nodiscard]] std::uint64_t unreadable_batches() const noexcept { return unreadable_batches_; }
   [[nodiscard]] std::uint64_t unreadable_messages() const noexcept { return unreadable_messages_; }
   [[nodiscard]] std::uint64_t unmatched_responses() const noexcept { return unmatched_responses_; }
 
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::groups | Wants::offsets; }
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets | Wants::share; }
   void begin_request(const ConversationInfo& c, const Request& request) override;
   void end_request(const ConversationInfo& c, const Request& request, const Error& error) override;
   void begin_response(const ConversationInfo& c, const Response& response) override;
@@ -41,7 +39,6 @@ class Counter final : public Observer {
   void on_produce_answered(const ProduceAnswered& answer) override;
   void on_error(const ErrorSeen& error) override;
   void on_group(const GroupSeen& group) override;
-  void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override;
   void on_offset_commit(const OffsetCommit& commit) override;
   void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override;
   void on_close(const ConversationInfo& c, Stamp at) override;
@@ -64,7 +61,6 @@ class Counter final : public Observer {
   Scratch scratch_;
   const model::Connections& traffic_;
   Message message_;
-  Members members_;
   model::PerConnection<bool> counted_;
   model::PerRequest<std::vector<std::string>> groups_;  ///< Few responses name their group.
   std::uint64_t open_ = 0, unreadable_batches_ = 0, unreadable_messages_ = 0, unmatched_responses_ = 0;

@@ -35,6 +35,21 @@ void name_brokers(std::vector<Row>& rows, const report::Traffic& traffic) {
 
 }  // namespace
 
+/// A row stands for the groups of its name in all clusters.
+void describe_groups(std::vector<Row>& rows, Model& model, std::int64_t time_ns) {
+  std::map<std::string_view, Row*> by_name;
+  for (Row& row : rows)
+    if (row.key.kind == RowKey::Kind::named && row.key.traffic == Traffic::application) by_name[row.key.name] = &row;
+  const model::Offsets& offsets = model.part<model::Offsets>();
+  model.part<model::Groups>().all().each([&](const model::Group& group) {
+    const auto found = by_name.find(group.name);
+    if (found == by_name.end()) return;
+    Row& row = *found->second;
+    if (const auto members = group.count_members(time_ns)) row.members = row.members.value_or(0) + *members;
+    if (const auto lag = offsets.lag_of(group)) row.lag = row.lag.value_or(0) + *lag;
+  });
+}
+
 /// The report is only needed for the names of brokers and controllers, and would decompress every batch.
 class WithoutRecords final : public ForwardingObserver {
  public:
@@ -124,15 +139,7 @@ Sample Monitor::sample(std::int64_t time_ns) {
   summary.run = run_;
   detectors_->snapshot(summary);
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
-  Members& members = counter_.members();
-  members.expire(time_ns);
-  for (Row& group : sample.tables[place(By::group)]) {
-    if (group.key.kind != RowKey::Kind::named || group.key.traffic != Traffic::application) continue;
-    group.members = members.count(group.key.name);
-    group.lag = detectors_->partitions.lag_of(group.key.name);
-  }
-  if (const std::uint64_t n = members.left_out(); n > 0)
-    sample.not_seen.push_back({"tableFull", n, "group members beyond " + human_count(Members::max_members)});
+  describe_groups(sample.tables[place(By::group)], model_, time_ns);
 
   sample.incidents = incidents::judge(summary);
   const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);

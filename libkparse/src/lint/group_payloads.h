@@ -8,11 +8,11 @@
 
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/groups.h"
 #include "session/consumer_protocol.h"
 
 namespace kparse::lint {
 
-/// A derived rule that overrides on_group_call() calls remember_protocol() there.
 class GroupPayloadRule : public Rule {
  public:
   using Rule::Rule;
@@ -21,17 +21,13 @@ class GroupPayloadRule : public Rule {
   using Payload = ConsumerProtocol::Payload;
   enum class ProtocolType : std::uint8_t { unknown, consumer, other };
 
-  void remember_protocol(const GroupCall& call) {
-    if (call.protocol_type.empty()) return;
-    if (ProtocolType* const type = types_.get(group_key(call), room_for_types_))
-      *type = call.protocol_type == "consumer" ? ProtocolType::consumer : ProtocolType::other;
-  }
   /// SyncGroup names the type only from version 5, so it is unknown if the capture begins after JoinGroup.
   [[nodiscard]] ProtocolType protocol_type(const GroupCall& call) {
-    const ProtocolType* const type = types_.find(group_key(call));
-    return type != nullptr ? *type : ProtocolType::unknown;
+    const model::Group* const group = groups_.find(call.group);
+    if (group == nullptr || group->protocol_type.empty()) return ProtocolType::unknown;
+    return group->protocol_type == "consumer" ? ProtocolType::consumer : ProtocolType::other;
   }
-  /// Two clusters may have groups of the same name.
+  /// Without Metadata, only the server tells the groups of two clusters apart.
   [[nodiscard]] std::string group_key(const GroupCall& call) const { return joined({conn().server(), call.group}); }
 
   [[nodiscard]] Error error_in(Payload payload, Bytes bytes) {
@@ -48,8 +44,7 @@ class GroupPayloadRule : public Rule {
 
  private:
   ConsumerProtocol protocol_;
-  Room room_for_types_{*this, "groups' protocol types"};
-  Bounded<std::string, ProtocolType> types_;
+  const model::Groups& groups_ = model().part<model::Groups>();
 };
 
 }  // namespace kparse::lint

@@ -203,7 +203,7 @@ TEST(Groups, WhoIsNotListedIsNoMember) {
   const Event* e = find(g, What::not_listed, 3);
   ASSERT_NE(e, nullptr);
   EXPECT_EQ(g.members[e->member - 1].member, "b");
-  for (const Member& m : g.members) EXPECT_EQ(m.gone, m.member == "b" ? "not listed" : "") << m.member;
+  for (const Member& m : g.members) EXPECT_EQ(m.gone, m.member == "b" ? "not listed" : m.member == "c" ? "not admitted" : "") << m.member;
 }
 
 /// A LeaveGroup whose member the capture's length per packet cut off.
@@ -338,7 +338,7 @@ TEST(Groups, MoreGroupsThanTheBound) {
   Talk talk(observer);
   talk.response(
       [&] {
-        for (std::size_t i = 0; i < GroupObserver::max_groups + 5; ++i) {
+        for (std::size_t i = 0; i < 10'000u + 5; ++i) {
           const std::string name = "g" + std::to_string(i);
           observer.on_offset_commit(
               {.group = name, .topic = {.name = "t", .id = nullptr}, .partition = 0, .offset = 1, .answered = true});
@@ -346,8 +346,8 @@ TEST(Groups, MoreGroupsThanTheBound) {
       },
       talk.request([] {}, 8), 8);
   const GroupsSeen seen = observer.finish(&Shard::groups);
-  EXPECT_EQ(seen.groups.size(), GroupObserver::max_groups);
-  EXPECT_EQ(seen.limits[0].left_out, 5u);
+  EXPECT_EQ(seen.groups.size(), 10'000u);
+  EXPECT_EQ(seen.limits.back().left_out, 5u);
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "analysis/common/members.h"
 #include "analysis/common/phrases.h"
 #include "analysis/details/everything.h"
 #include "analysis/trace/trace_out.h"
@@ -12,7 +13,8 @@ void describe_groups(Fields& f, const groups::GroupsSeen& seen) {
   f.rows("groups", seen.groups, [&](const groups::Group& g) {
     f.text("group", g.name);
     f.text("type", kparse::name_of(g.kind), g.kind_known);
-    f.count("members", g.members.size());
+    f.count("members", admitted_members(g).size());
+    f.count("currentMembers", count_current_members(g));
     f.count("generations", g.generations);
     f.count("joins", count_events(g, What::joined));
     f.count("leaves",

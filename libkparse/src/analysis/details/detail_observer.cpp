@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "analysis/common/leadership.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/same.h"
 
@@ -49,19 +48,13 @@ void DetailObserver::on_throttle(std::int32_t ms) {
   t.most_ms = std::max<std::int64_t>(t.most_ms, ms);
 }
 
-void DetailObserver::on_leader(const LeaderTold& l) {
+void DetailObserver::on_leader_seen(const model::LeaderSeen& l) {
   if (l.leader < 0 && l.error == 0) return;
-  const PartitionKey key{topics_.of(l.topic), l.partition};
-  const auto it = seen_.leaders.find(key);
-  if (it == seen_.leaders.end()) {
-    if (seen_.leaders.size() >= max_rows) {
-      ++left_out_;
-      return;
-    }
-    seen_.leaders[key] = {.leader = l.leader, .epoch = l.leader_epoch, .changes = 0, .errors = l.error != 0 ? 1u : 0u};
-    return;
-  }
-  update_leader(it->second, l);
+  Leadership& row = seen_.leaders[key_of(l.partition)];
+  row.leader = l.partition.leader;
+  row.epoch = l.partition.leader_epoch;
+  row.changes += l.moved;
+  row.errors += l.error != 0;
 }
 
 void DetailObserver::on_fetch_asked(const FetchAsked& f) {
@@ -104,7 +97,7 @@ void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
 }
 
 void DetailObserver::finish(Summary& summary) {
-  seen_.topics = topics_.resolved(model_.cluster());
+  seen_.topics = labels_of(model_.part<model::Topics>());
   for (std::size_t i = 0; i < names_.size(); ++i) {
     const Sessions& one = sessions_[i];
     if (one.full + one.incremental + one.sessionless > 0) seen_.sessions[names_[i]] = one;

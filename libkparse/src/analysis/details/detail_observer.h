@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/common/model.h"
+#include "analysis/common/topic_labels.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
 #include "lint/stuck_fetches.h"
@@ -18,7 +18,9 @@ class DetailObserver final : public Analyzer {
   static constexpr std::size_t max_rows = 100'000;
 
   /// `stuck_fetches` is null for saved events, whose parts have found theirs.
-  DetailObserver(Model& model, const lint::StuckFetches* stuck_fetches) : model_(model), stuck_(stuck_fetches) {}
+  DetailObserver(Model& model, const lint::StuckFetches* stuck_fetches) : model_(model), stuck_(stuck_fetches) {
+    model.listen(this, &DetailObserver::on_leader_seen);
+  }
 
   void snapshot(Summary& summary) const override { DetailObserver(*this).finish(summary); }
   void finish(Summary&) override;
@@ -27,7 +29,7 @@ class DetailObserver final : public Analyzer {
   void begin_request(const ConversationInfo&, const Request&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
   void on_throttle(std::int32_t ms) override;
-  void on_leader(const LeaderTold&) override;
+  void on_leader_seen(const model::LeaderSeen&);
   void on_fetch_asked(const FetchAsked&) override;
   void on_fetch_answered(const FetchAnswered&) override;
 
@@ -37,7 +39,6 @@ class DetailObserver final : public Analyzer {
 
   DetailsSeen seen_;
   Model& model_;
-  TopicIndex topics_;
   const model::Connections& context_ = model_.part<model::Connections>();
   const lint::StuckFetches* stuck_;
   std::map<std::string, std::uint32_t, std::less<>> numbers_;    ///< of client ids

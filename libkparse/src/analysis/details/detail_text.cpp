@@ -3,11 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "analysis/details/everything.h"
+#include "analysis/common/members.h"
 #include "analysis/common/phrases.h"
+#include "analysis/details/everything.h"
+#include "analysis/trace/trace_out.h"
 #include "kparse/convert.h"
 #include "render/human.h"
-#include "analysis/trace/trace_out.h"
 
 namespace kparse::analysis::details {
 namespace {
@@ -38,7 +39,7 @@ struct Printer {
     for (std::size_t i = 0; i < std::min(shown, rows.size()); ++i) {
       const groups::Group& g = rows[i];
       const std::int64_t lag = total_lag(g, all.groups);
-      table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–", number(g.members.size()),
+      table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–", number(admitted_members(g).size()),
                  number(count_events(g, groups::What::joined)), number(count_events(g, groups::What::fenced)),
                  g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns),
                  lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(lag))});

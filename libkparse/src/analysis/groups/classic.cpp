@@ -19,7 +19,7 @@ void GroupState::classic_answer(const GroupCall& c, const GroupAnswer& a, const 
   using Kind = GroupCall::Kind;
   if (c.kind == Kind::join && (a.error == 0 || a.error == member_id_required)) return joined(c, a, s);
   const std::uint32_t m = c.kind == Kind::leave ? 0 : member(c.member, c.instance, &s, s.at);
-  if (c.kind == Kind::leave) return left(c, a, s);
+  if (c.kind == Kind::leave) return refused_leave(c, a, s);
   if (a.error == rebalance_in_progress) {
     // Told with every heartbeat until the member joins again: once is enough.
     const auto& events = group_.events;
@@ -48,7 +48,6 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
     r->gone.clear();
     r->generation = a.generation;
   }
-  bool unlisted = false;
   if (a.generation > now_.number || (a.generation < now_.number && a.generation == 1)) {
     const bool anew = a.generation < now_.number;
     close_generation();
@@ -76,37 +75,12 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
       now_.members.clear();
       for (const GroupMember& listed : a.members)
         if (const std::uint32_t n = member(listed.member, listed.instance, nullptr, s.at)) now_.members.push_back(n);
-      unlisted = true;
     }
   }
   if (Event* e = add(What::joined, s, m, a.generation)) {
     e->reason = kept_text(c.reason);
     e->leader = clipped(a.leader);
     e->protocol = clipped(a.protocol, 128);
-  }
-  if (unlisted && s.whole) gone_unsaid(a, s);
-}
-
-// Who was halted or timed out says nothing: the list of the next generation is without it.
-void GroupState::gone_unsaid(const GroupAnswer& a, const Speaker& s) {
-  constexpr std::uint64_t most = 100'000'000;
-  compared_ += group_.members.size();
-  if (compared_ > most || a.members.size() >= (1u << 16)) return;  // longer lists are cut
-  std::set<std::string_view> ids;
-  for (const GroupMember& listed : a.members) ids.insert(listed.member);
-  if (ids.contains({})) return;  // not all of it was captured
-  for (std::uint32_t n = 1; n <= group_.members.size(); ++n) {
-    const Member& was = group_.members[n - 1];
-    // One that only has its id yet isn't a member; one heard in this generation or a later one is in it.
-    const bool known = was.generation >= 0 || was.assigned_known || was.heartbeats > 0;
-    if (!known || !was.gone.empty() || was.generation >= a.generation || !earlier(was.first, s.at) ||
-        ids.contains(was.member))
-      continue;
-    const bool again = std::any_of(now_.members.begin(), now_.members.end(),
-                                   [&](std::uint32_t other) { return same_member(n, other); });
-    const std::string_view why = again ? "its instance has another member id" : std::string_view{};
-    if (Event* e = add(What::not_listed, s, n, a.generation)) e->reason = why;
-    gone(n, "not listed", why, s.at);
   }
 }
 
@@ -120,10 +94,7 @@ void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker&
   if (!a.protocol_type.empty() && group_.protocol_type.empty())
     group_.protocol_type = clipped(a.protocol_type, 128);
   Assignment assignment = assignment_of(a, a.assigned.empty() && (a.protocol_type != "consumer" || undecodable(a)));
-  if (Member* r = row(m)) {
-    r->generation = c.generation;
-    r->gone.clear();
-  }
+  if (Member* r = row(m)) r->generation = c.generation;
   if (Event* e = add(What::assigned, s, m, c.generation)) {
     assign(m, assignment, e, s.at);
     e->assignment = assignment;
@@ -164,59 +135,25 @@ void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker&
                   std::all_of(members.begin(), members.end(), [&](std::uint32_t n) { return now_.synced.contains(n); });
 }
 
-std::uint32_t GroupState::only_member(const Speaker& s) {
-  const std::uint32_t speaker = person(s);
-  std::uint32_t found = 0;
-  for (std::uint32_t n = 1; n <= group_.members.size(); ++n) {
-    if (speaker == 0 || group_.members[n - 1].person != speaker || !group_.members[n - 1].gone.empty()) continue;
-    if (found) return 0;
-    found = n;
-  }
-  return found;
-}
-
-void GroupState::left(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {
-  std::size_t n = 0;
-  const GroupMember nobody[1]{};
-  const bool cut = c.members.empty() && !c.whole;
-  for (const GroupMember& who : cut ? std::span<const GroupMember>(nobody) : c.members) {
+void GroupState::refused_leave(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {
+  for (std::size_t n = 0; n < c.members.size(); ++n) {
     // Before version 3 there is one member and no list of results.
-    const std::int16_t error = a.error != 0 ? a.error : n < a.members.size() ? a.members[n].error : std::int16_t{0};
-    ++n;
-    std::uint32_t m = member(who.member, who.instance, nullptr, s.at);
-    // The id comes first: with neither, it wasn't captured. Then it is who speaks there, if that is one alone.
-    const bool unknown = who.member.empty() && who.instance.empty();
-    if (unknown) m = only_member(s);
-    const bool named = m != 0;
-    if (!m && !who.instance.empty())  // an admin names the instance only: most likely the newest with it
-      for (std::uint32_t i = static_cast<std::uint32_t>(group_.members.size()); i > 0 && !m; --i)
-        if (group_.members[i - 1].instance == who.instance && group_.members[i - 1].gone.empty()) m = i;
-    const Member* r = row(m);
-    // Members give their id when they leave; only an admin names the instance alone (KIP-345).
-    // Of nobody it can't be told whether he leaves himself.
-    const bool self =
-        unknown || (!who.member.empty() &&
-                    (!r || r->person == 0 || r->person == person(s) ||
-                     (group_.people[r->person - 1].client_id == s.person.client_id &&
-                      host_of(group_.people[r->person - 1].address) == host_of(s.person.address))));
-    Event* e = add(error != 0 ? What::error
-                   : self     ? What::leave
-                              : What::removed,
-                   s, named ? m : 0, named && r ? r->generation : -1);
-    if (e) {
+    const std::int16_t error = a.error == 0 && n < a.members.size() ? a.members[n].error : a.error;
+    if (error == 0) continue;
+    const GroupMember& who = c.members[n];
+    const std::uint32_t m = member(who.member, who.instance, nullptr, s.at);
+    if (Event* e = add(What::error, s, m, m ? row(m)->generation : -1)) {
       e->reason = kept_text(who.reason);
       e->instance = kept_text(who.instance);
       e->error = error;
       e->call = "leave";
     }
-    if (error == 0) gone(m, self ? "left" : "removed", who.reason, s.at);
   }
-  if (c.members.empty() && !cut && a.error != 0) fault(c, a, s, 0);
+  if (c.members.empty() && a.error != 0) fault(c, a, s, 0);
 }
 
 void GroupState::close_generation() {
   if (now_.number < 0) return;
-  ++group_.generations;
   if (now_.synced.empty()) {  // nobody got its part: the group goes on standing still
     Generation next;
     next.begin_again = now_.begin_again;

@@ -7,14 +7,9 @@
 namespace kparse::analysis::groups {
 namespace {
 
-constexpr std::int32_t joins = 0, leaves = -1, leaves_for_a_while = -2;
+constexpr std::int32_t joins = 0;
 
 }  // namespace
-
-bool GroupState::anybody() const noexcept {
-  return std::any_of(group_.members.begin(), group_.members.end(),
-                     [](const Member& m) { return m.gone.empty() && m.generation > 0; });
-}
 
 // A partition has no owner from when one member lost it until another has it. Back to the same member doesn't count: in
 // between it may have been with one that the capture doesn't show.
@@ -75,7 +70,7 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
   }
   if (r && c.owned_told && c.generation > joins && group_.kind != GroupKind::share) {
     Partitions owned;
-    for (const PartitionRef& p : c.owned) owned.insert({topics_.of(p.topic), p.partition});
+    for (const PartitionRef& p : c.owned) owned.insert({number_of(topics_.of(p.topic)), p.partition});
     // What it has given up is free for others now.
     Partitions free;
     for (const PartitionKey& p : r->held)
@@ -98,14 +93,11 @@ void GroupState::heartbeat_answer(const GroupCall& c, const GroupAnswer& a, cons
   const std::uint32_t m = member(a.member.empty() ? c.member : a.member, c.instance, &s, s.at);
   if (a.error != 0) return fault(c, a, s, m);
   Member* r = row(m);
-  if (c.whole && (c.generation == leaves || c.generation == leaves_for_a_while)) {
-    add(c.generation == leaves ? What::leave : What::static_leave, s, m, r ? r->generation : -1);
-    return gone(m, c.generation == leaves ? "left" : "left for a while", {}, s.at);
-  }
+  if (model::leaves(c)) return;
   const std::int32_t before = r ? r->generation : -1;
   if (r) {
-    if (!r->gone.empty() || (r->joined.packet == 0 && c.whole && c.generation == joins)) r->joined = s.at;
-    r->gone.clear();
+    if (c.whole && c.generation == joins && (!std::exchange(r->gone, {}).empty() || r->joined.packet == 0))
+      r->joined = s.at;
     r->generation = a.generation;
   }
   if (c.whole && c.generation == joins) add(What::joined, s, m, a.generation);

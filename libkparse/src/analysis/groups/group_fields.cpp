@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "analysis/common/members.h"
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
@@ -166,11 +167,12 @@ struct GroupFields {
     f.text_or_null("protocol", g.protocol);
     f.texts("coordinators", g.coordinators);
     f.rows("events", g.events, row);
-    f.rows("members", g.members, row);
+    f.rows("members", admitted_members(g), row);
     f.rows("commits", g.commits, row);
     f.rows("offsets", lags(g, seen), row);
     f.rows("deliveries", g.deliveries, row);
     f.duration_or_null("standstillMs", g.standstill_ns);
+    f.count("generations", g.generations);
   }
 };
 

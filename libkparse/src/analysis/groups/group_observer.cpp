@@ -3,145 +3,110 @@
 
 #include <algorithm>
 
+#include "analysis/common/members.h"
 #include "kparse/analysis/summary.h"
-#include "kparse/api_key.h"
-#include "kparse/saturate.h"
 
 namespace kparse::analysis::groups {
-
 namespace {
 
-/// A call that is kept while it is open: JoinGroup, LeaveGroup, SyncGroup.
-constexpr bool is_kept(std::int16_t key) noexcept {
-  return key == api_key::join_group || key == api_key::leave_group || key == api_key::sync_group;
+/// Gives a member the state that it has when the capture ends.
+void settle(Member& row, const model::Member* member, std::int64_t now_ns) {
+  using State = model::Member::State;
+  if (member && member->is_member(now_ns)) {
+    row.gone = row.gone_reason = "";
+  } else if (!member || member->state < State::departed) {
+    const State state = member ? member->state : State::candidate;
+    row.gone = state == State::candidate ? not_admitted : state == State::leaving ? "left" : "no heartbeat";
+    row.gone_reason.clear();
+    row.gone_at = row.last;
+  }
 }
 
 }  // namespace
 
 GroupObserver::GroupObserver(Model& model, std::vector<std::string> only, const Budget& budget)
-    : only_(std::move(only)), budget_(budget), model_(model) {}
+    : only_(std::move(only)), budget_(budget), model_(model) {
+  for (Quota* quota : {&budget_.events, &budget_.members, &budget_.people, &budget_.commits, &budget_.partitions,
+                       &budget_.rows, &budget_.bytes})
+    *quota = Quota(model.budget().rows(quota->limit()));
+  model.listen(this, &GroupObserver::on_request, &GroupObserver::on_response, &GroupObserver::on_departed,
+               &GroupObserver::on_committed);
+}
 
-GroupState* GroupObserver::group(std::string_view name) {
-  if (name.empty()) return nullptr;
-  if (!only_.empty() && std::find(only_.begin(), only_.end(), name) == only_.end()) return nullptr;
-  const auto it = groups_.find(name);
-  if (it != groups_.end()) return &it->second;
-  if (groups_.size() >= max_groups || name.size() > 1024) {
-    ++groups_out_;
-    return nullptr;
-  }
-  return &groups_.try_emplace(std::string(name), std::string(name), budget_, topics_).first->second;
+GroupState* GroupObserver::group(const model::Group* of) {
+  if (!of || (!only_.empty() && std::ranges::find(only_, of->name) == only_.end())) return nullptr;
+  std::optional<GroupState>& state = groups_[*of];
+  return state ? &*state : &state.emplace(of->name, budget_, model_.part<model::Topics>());
 }
 
 Speaker GroupObserver::speaker(const Stamp& first, const Stamp& at) const {
-  Speaker s;
-  if (context_.connection) s.person = person_of(*context_.connection);
-  s.first = first;
-  s.at = at;
-  s.whole = context_.whole;
-  return s;
+  return {.person = person_of(*context_.connection), .first = first, .at = at};
 }
 
-void GroupObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  if (r.matched && is_kept(r.api_key) && !open_.empty()) open_.take(c, r.serial);
-}
-
-void GroupObserver::on_group_call(const GroupCall& c) {
-  GroupState* g = group(c.group);
+void GroupObserver::on_request(const model::GroupRequest& r) {
+  GroupState* g = group(&r.group);
   if (!g) return;
+  const GroupCall& c = r.call;
   g->call(c, speaker());
-  if (c.group_kind != GroupKind::classic || c.kind == GroupCall::Kind::heartbeat || open_.size() >= 10'000) return;
-  open_.at(*context_.connection->info, c.serial) = {.group = std::string(c.group),
-                                              .member = std::string(c.member),
-                                              .call = c.kind == GroupCall::Kind::join   ? "JoinGroup"
-                                                      : c.kind == GroupCall::Kind::sync ? "SyncGroup"
-                                                                                        : "LeaveGroup",
-                                              .first = c.first,
-                                              .at = c.at};
+  if (c.kind == GroupCall::Kind::heartbeat || !context_.exchange) return;
+  open_[*context_.exchange] = {.group = &r.group,
+                               .member = std::string(c.member),
+                               .call = c.kind == GroupCall::Kind::join   ? "JoinGroup"
+                                       : c.kind == GroupCall::Kind::sync ? "SyncGroup"
+                                                                         : "LeaveGroup"};
 }
 
-void GroupObserver::on_group_answer(const GroupCall& c, const GroupAnswer& a) {
-  if (GroupState* g = group(c.group)) g->answer(c, a, speaker());
+void GroupObserver::on_response(const model::GroupResponse& r) {
+  if (GroupState* g = group(&r.group)) g->answer(r.call, r.answer, speaker());
 }
 
-void GroupObserver::on_offset_commit(const OffsetCommit& o) {
-  if (GroupState* g = group(o.group)) g->commit(o, speaker());
+void GroupObserver::on_departed(const model::Departed& d) {
+  if (GroupState* g = group(&d.group)) g->departed(d, speaker());
 }
 
-void GroupObserver::on_offset_fetched(const OffsetFetched& o) {
-  if (GroupState* g = group(o.group)) g->fetched(o, speaker().at);
-}
-
-namespace {
-constexpr auto always = [](const auto&) { return true; };
-}
-
-template <class Past>
-void GroupObserver::end_of(const TopicRef& topic, std::int32_t partition, std::int64_t offset, Past past) {
-  const PartitionKey key{topics_.of(topic), partition};
-  End* end = ends_.find(key);
-  if (!end) {
-    if (ends_.size() >= max_ends) {
-      ++ends_out_;
-      return;
-    }
-    ends_.add(key) = {offset, context_.at};
-  } else if (past(*end)) {
-    *end = {offset, context_.at};
-  }
-}
-
-void GroupObserver::on_offset_listed(const OffsetListed& o) {
-  constexpr std::int64_t latest = -1;
-  if (o.error == 0 && o.asked == latest && o.isolation == 0 && o.offset >= 0) end_of(o.topic, o.partition, o.offset, always);
-}
-
-void GroupObserver::on_partition_fetched(const PartitionFetched& p) {
-  if (p.error == 0 && p.high_watermark >= 0) end_of(p.topic, p.partition, p.high_watermark, always);
-}
-
-// How many records followed the first isn't said, but that one is there.
-void GroupObserver::on_produce_answered(const ProduceAnswered& p) {
-  if (p.error != 0 || p.base_offset < 0) return;
-  end_of(p.topic, p.partition, saturated_sum(p.base_offset, 1), [&](const End& known) { return known.offset <= p.base_offset; });
+void GroupObserver::on_committed(const model::Committed& c) {
+  if (GroupState* g = group(c.progress.group)) g->commit(c.commit, key_of(*c.progress.partition), speaker());
 }
 
 void GroupObserver::on_share_acquired(const ShareAcquired& a) {
-  if (GroupState* g = group(a.group)) g->acquired(a, speaker());
+  if (GroupState* g = group(known_.find(a.group))) g->acquired(a, speaker());
 }
 
 void GroupObserver::on_share_acknowledged(const ShareAcknowledged& a) {
-  if (GroupState* g = group(a.group)) g->acknowledged(a, speaker());
+  if (GroupState* g = group(known_.find(a.group))) g->acknowledged(a, speaker());
 }
 
-void GroupObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  const std::optional<Open> open = open_.take(c, serial);
-  if (GroupState* g = open ? group(open->group) : nullptr)
-    g->unanswered(std::string(open->call), open->member, speaker(open->first, open->at));
+void GroupObserver::on_unanswered(const ConversationInfo&, std::uint64_t) {
+  const model::Exchange* const request = context_.exchange;
+  if (const Open* open = request ? open_.find(*request) : nullptr)
+    group(open->group)->unanswered(std::string(open->call), open->member, speaker(request->first, request->completed));
 }
-
-void GroupObserver::on_close(const ConversationInfo& c, Stamp) { open_.close(c); }
 
 void GroupObserver::finish(Summary& summary) {
   GroupsSeen& out = summary.shards.back().groups.emplace();
-  for (auto& [name, state] : groups_) out.groups.push_back(state.finish(budget_));
-  groups_.clear();
-  out.topics = topics_.resolved(model_.cluster());
-  ends_.each([&](const PartitionKey& key, const End& end) {
-    End& mine = out.ends[out.topics.same(key)];
-    const bool together = !earlier(mine.at, end.at) && !earlier(end.at, mine.at);
-    if (mine.offset < 0 || earlier(mine.at, end.at) || (together && end.offset > mine.offset)) mine = end;
+  model_.part<model::Topics>().learn_names();
+  out.topics = labels_of(model_.part<model::Topics>());
+  model_.part<model::Partitions>().all().each([&out](const model::Partition& p) {
+    if (p.end.offset >= 0 && !p.topic->joined) out.ends[key_of(p)] = {p.end.offset, p.end.at};
   });
-  out.limits = {{"groups", max_groups, groups_out_},
-                limit_of("members of groups", budget_.members),
+  known_.all().each([this](const model::Group& of) { group(&of); });
+  const model::Offsets& offsets = model_.part<model::Offsets>();
+  offsets.all().each([&](const model::Progress& p) {
+    if (GroupState* g = group(p.group)) g->add_progress(p, offsets.is_current(p));
+  });
+  groups_.each([&](const model::Group& of, std::optional<GroupState>& state) {
+    Group& done = out.groups.emplace_back(state->finish(budget_));
+    done.generations = of.rebalances;
+    for (Member& m : done.members) settle(m, known_.find(of, m.member), context_.now.time_ns);
+  });
+  std::ranges::stable_sort(out.groups, {}, &Group::name);
+  out.limits = {limit_of("members of groups", budget_.members),
                 limit_of("clients of groups", budget_.people),
                 limit_of("events of groups", budget_.events),
                 limit_of("commits", budget_.commits),
                 limit_of("partitions in assignments", budget_.partitions),
-                limit_of("partitions of groups", budget_.rows),
-                limit_of("long texts of groups", budget_.bytes),
-                {"ends of partitions", max_ends, ends_out_},
-                {"topics", TopicIndex::limit, topics_.left_out()}};
+                limit_of("owners and deliveries of partitions", budget_.rows),
+                limit_of("long texts of groups", budget_.bytes)};
   add_model_limits(out.limits, model_);
 }
 

@@ -8,62 +8,48 @@
 
 #include "analysis/groups/group_state.h"
 #include "kparse/analysis/analyzer.h"
-#include "analysis/common/following_map.h"
 #include "analysis/common/model.h"
-#include "analysis/common/pending_requests.h"
+#include "model/offsets.h"
 
 namespace kparse::analysis::groups {
 
-/// Keeps at most `max_groups` groups (those whose first call came first), and Budget for all of them together.
+/// Keeps the history of the model's groups, within one Budget for all of them.
 class GroupObserver final : public Analyzer {
  public:
-  static constexpr std::size_t max_groups = 10'000;
-  static constexpr std::size_t max_ends = 200'000;
-
   /// `only`: these groups; empty: all. `budget`: for tests.
   explicit GroupObserver(Model&, std::vector<std::string> only = {}, const Budget& budget = {});
 
   void snapshot(Summary& summary) const override { GroupObserver(*this).finish(summary); }
   void finish(Summary&) override;
 
-  Wants wants() const noexcept override { return Wants::groups | Wants::offsets | Wants::share; }
-  void begin_response(const ConversationInfo&, const Response&) override;
-  void on_group_call(const GroupCall&) override;
-  void on_group_answer(const GroupCall&, const GroupAnswer&) override;
-  void on_offset_commit(const OffsetCommit&) override;
-  void on_offset_fetched(const OffsetFetched&) override;
-  void on_offset_listed(const OffsetListed&) override;
-  void on_partition_fetched(const PartitionFetched&) override;
-  void on_produce_answered(const ProduceAnswered&) override;
+  Wants wants() const noexcept override { return Wants::share; }
   void on_share_acquired(const ShareAcquired&) override;
   void on_share_acknowledged(const ShareAcknowledged&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
-  void on_close(const ConversationInfo&, Stamp) override;
 
  private:
-  GroupState* group(std::string_view name);
+  void on_request(const model::GroupRequest&);
+  void on_response(const model::GroupResponse&);
+  void on_departed(const model::Departed&);
+  void on_committed(const model::Committed&);
+  GroupState* group(const model::Group*);
   [[nodiscard]] Speaker speaker(const Stamp& first, const Stamp& at) const;
   [[nodiscard]] Speaker speaker() const { return speaker(context_.first, context_.at); }
-  /// `past(known end)`: the offset takes its place.
-  template <class Past>
-  void end_of(const TopicRef&, std::int32_t partition, std::int64_t offset, Past past);
 
   /// A call that is worth a word when it stays without an answer.
   struct Open {
-    std::string group, member;
+    model::Ref<model::Group> group;
+    std::string member;
     std::string_view call;
-    Stamp first, at;
   };
 
   const std::vector<std::string> only_;
   Budget budget_;
   Model& model_;
-  TopicIndex topics_;
   const model::Connections& context_ = model_.part<model::Connections>();
-  std::map<std::string, GroupState, std::less<>> groups_;
-  std::uint64_t groups_out_ = 0, ends_out_ = 0;
-  FollowingMap<PartitionKey, End> ends_;
-  PendingRequests<Open> open_;
+  model::Groups& known_ = model_.part<model::Groups>();
+  model::Slot<model::Group, std::optional<GroupState>> groups_{model_};
+  model::PerRequest<Open> open_{model_};
 };
 
 }  // namespace kparse::analysis::groups

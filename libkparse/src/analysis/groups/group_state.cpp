@@ -66,14 +66,9 @@ constexpr std::string_view call_name(GroupCall::Kind k) noexcept {
   return "";
 }
 
-/// FENCED_INSTANCE_ID, UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, FENCED_MEMBER_EPOCH: the member isn't one any more.
-constexpr bool is_fencing(std::int16_t error) noexcept {
-  return error == 82 || error == 25 || error == 22 || error == 110;
-}
-
 }  // namespace
 
-GroupState::GroupState(std::string name, Budget& budget, TopicIndex& topics) : budget_(&budget), topics_(topics) {
+GroupState::GroupState(std::string name, Budget& budget, model::Topics& topics) : budget_(&budget), topics_(topics) {
   group_.name = std::move(name);
 }
 
@@ -142,18 +137,36 @@ void GroupState::kind(GroupKind k) {
   group_.kinds.emplace(kparse::name_of(k));
 }
 
-void GroupState::gone(std::uint32_t number, std::string_view how, std::string_view reason, const Stamp& at) {
+void GroupState::departed(const model::Departed& d, const Speaker& s) {
+  using Why = model::Departed::Why;
+  static constexpr std::pair<What, std::string_view> by_why[] = {
+      {What::leave, "left"},    {What::static_leave, "left for a while"}, {What::removed, "removed"},
+      {What::fenced, "fenced"}, {What::not_listed, "not listed"},         {What::not_listed, "not listed"}};
+  const auto [what, how] = by_why[static_cast<std::size_t>(d.why)];
+  const std::string reason = d.why == Why::fenced     ? std::string(error_text(d.entry.error))
+                             : d.why == Why::replaced ? "its instance has another member id"
+                                                      : kept_text(d.entry.reason);
+  const std::uint32_t number = d.member ? member(d.member->id, d.member->instance, nullptr, s.at) : 0;
   Member* m = row(number);
+  const bool named = m && (d.entry.instance.empty() || !d.entry.member.empty());
+  const std::int32_t generation = what == What::not_listed ? d.group.generation : named ? m->generation : -1;
+  // The response that fences a member already has its event.
+  if (Event* e = what == What::fenced ? nullptr : add(what, s, named ? number : 0, generation)) {
+    e->reason = reason;
+    e->instance = kept_text(d.entry.instance);
+    if (what != What::not_listed && group_.kind == GroupKind::classic) e->call = "leave";
+  }
   if (!m) return;
   m->gone = how;
-  m->gone_reason = kept_text(reason);
-  m->gone_at = at;
-  const Partitions held = std::move(m->held);
-  for (const PartitionKey& p : held) owner(p, 0, at);
-  m->held.clear();
+  m->gone_reason = reason;
+  m->gone_at = s.at;
   m->assigned.clear();
   m->tasks.clear();
-  if (!anybody()) owners_.clear();  // without members nothing stands still
+  if (d.why == Why::replaced) return;  // Its partitions stay with its instance.
+  const Partitions held = std::move(m->held);
+  for (const PartitionKey& p : held) owner(p, 0, s.at);
+  m->held.clear();
+  if (d.group.members.empty()) owners_.clear();  // without members nothing stands still
 }
 
 Assignment GroupState::assignment_of(const GroupAnswer& a, bool raw) {
@@ -164,7 +177,7 @@ Assignment GroupState::assignment_of(const GroupAnswer& a, bool raw) {
     out.cut = true;
     return out;
   }
-  for (const PartitionRef& p : a.assigned) out.partitions.push_back({topics_.of(p.topic), p.partition});
+  for (const PartitionRef& p : a.assigned) out.partitions.push_back({number_of(topics_.of(p.topic)), p.partition});
   for (const StreamsTask& t : a.tasks) out.tasks.push_back({t.role, clipped(t.subtopology, 128), t.partition});
   if (raw) out.raw.assign(a.assignment.begin(), a.assignment.end());
   return out;
@@ -232,13 +245,12 @@ void GroupState::fault(const GroupCall& c, const GroupAnswer& a, const Speaker& 
       return;
     }
   }
-  Event* e = add(is_fencing(a.error) ? What::fenced : What::error, s, m, c.generation);
+  Event* e = add(model::is_fencing(a.error) ? What::fenced : What::error, s, m, c.generation);
   if (!e) return;
   e->error = a.error;
   e->call = call_name(c.kind);
   e->reason = kept_text(a.error_message);
   faults_[key] = group_.events.size() - 1;
-  if (is_fencing(a.error)) gone(m, "fenced", error_text(a.error), s.at);
 }
 
 void GroupState::unanswered(const std::string& call, const std::string& id, const Speaker& s) {
@@ -246,23 +258,9 @@ void GroupState::unanswered(const std::string& call, const std::string& id, cons
   if (Event* e = add(What::unanswered, s, it == by_id_.end() ? 0 : it->second, -1)) e->reason = call;
 }
 
-void GroupState::commit(const OffsetCommit& o, const Speaker& s) {
+void GroupState::commit(const OffsetCommit& o, const PartitionKey& key, const Speaker& s) {
   coordinator(s.person.server);
   const std::uint32_t m = member(o.member, o.instance, o.transactional ? nullptr : &s, s.at);
-  const PartitionKey key{topics_.of(o.topic), o.partition};
-  auto it = group_.progress.find(key);
-  if (it == group_.progress.end() && budget_->rows.take())
-    it = group_.progress.emplace(key, Progress{}).first;
-  if (it != group_.progress.end()) {
-    Progress& p = it->second;
-    ++p.commits;
-    if (o.answered && o.error == 0) {
-      p.committed = o.offset;
-      p.at = s.at;
-    } else if (o.error != 0) {
-      ++p.failed;
-    }
-  }
   if (!budget_->commits.take()) return;
   group_.commits.push_back({.first = o.first,
                             .at = o.at,
@@ -277,26 +275,20 @@ void GroupState::commit(const OffsetCommit& o, const Speaker& s) {
                             .error = o.error});
 }
 
-void GroupState::fetched(const OffsetFetched& o, const Stamp& at) {
-  if (o.error != 0) return;
-  const PartitionKey key{topics_.of(o.topic), o.partition};
-  auto it = group_.progress.find(key);
-  if (it == group_.progress.end()) {
-    if (!budget_->rows.take()) return;
-    it = group_.progress.emplace(key, Progress{}).first;
-  }
-  it->second.told_at = at;
-  if (o.offset >= 0) {
-    it->second.told = o.offset;
-  } else {
-    it->second.told_none = true;
-  }
+void GroupState::add_progress(const model::Progress& from, bool current) {
+  Progress& p = group_.progress[key_of(*from.partition)];
+  p.commits += from.commits;
+  p.failed += from.failed;
+  if (!current) return;
+  (from.by_commit ? p.committed : p.told) = from.committed.offset;
+  (from.by_commit ? p.at : p.told_at) = from.committed.at;
+  p.told_none = !from.by_commit && from.committed.offset < 0;
 }
 
 void GroupState::acquired(const ShareAcquired& a, const Speaker& s) {
   const auto records = offsets_in(a.first_offset, a.last_offset);
   if (Member* m = row(member(a.member, {}, &s, s.at))) m->acquired += records;
-  const PartitionKey key{topics_.of(a.topic), a.partition};
+  const PartitionKey key{number_of(topics_.of(a.topic)), a.partition};
   auto it = group_.deliveries.find(key);
   if (it == group_.deliveries.end()) {
     if (!budget_->rows.take()) return;
@@ -314,7 +306,7 @@ void GroupState::acknowledged(const ShareAcknowledged& a, const Speaker& s) {
   const std::int8_t type = a.type >= 0 && a.type <= 4 ? a.type : std::int8_t{-1};
   Member* m = row(member(a.member, {}, &s, s.at));
   if (m && done) m->acknowledged[type] += records;
-  const PartitionKey key{topics_.of(a.topic), a.partition};
+  const PartitionKey key{number_of(topics_.of(a.topic)), a.partition};
   auto it = group_.deliveries.find(key);
   if (it == group_.deliveries.end()) {
     if (!budget_->rows.take()) return;

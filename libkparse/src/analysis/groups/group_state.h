@@ -7,9 +7,10 @@
 #include <vector>
 
 #include "analysis/common/people.h"
-#include "analysis/common/topic_index.h"
+#include "analysis/common/topic_labels.h"
 #include "kparse/analysis/groups.h"
 #include "kparse/quota.h"
+#include "model/offsets.h"
 
 namespace kparse::analysis::groups {
 
@@ -23,18 +24,18 @@ struct Budget {
 struct Speaker {
   Person person;
   Stamp first, at;    ///< of the frame at hand
-  bool whole = true;  ///< false: the capture lacks part of it
 };
 
 class GroupState {
  public:
-  GroupState(std::string name, Budget& budget, TopicIndex& topics);
+  GroupState(std::string name, Budget& budget, model::Topics& topics);
 
   void call(const GroupCall&, const Speaker&);
   void answer(const GroupCall&, const GroupAnswer&, const Speaker&);
   void unanswered(const std::string& call, const std::string& member, const Speaker&);
-  void commit(const OffsetCommit&, const Speaker&);
-  void fetched(const OffsetFetched&, const Stamp& at);
+  void departed(const model::Departed&, const Speaker&);
+  void commit(const OffsetCommit&, const PartitionKey&, const Speaker&);
+  void add_progress(const model::Progress&, bool current);
   void acquired(const ShareAcquired&, const Speaker&);
   void acknowledged(const ShareAcknowledged&, const Speaker&);
   void coordinator(std::string_view server) {
@@ -72,17 +73,13 @@ class GroupState {
   Assignment assignment_of(const GroupAnswer&, bool raw);
   std::string kept_text(std::string_view);
   void kind(GroupKind);
-  void gone(std::uint32_t member, std::string_view how, std::string_view reason, const Stamp&);
   /// Gives a member what it is to do; fills what is new and what it lost.
   void assign(std::uint32_t member, const Assignment&, Event*, const Stamp& at);
 
   void classic_answer(const GroupCall&, const GroupAnswer&, const Speaker&);
   void joined(const GroupCall&, const GroupAnswer&, const Speaker&);
-  void gone_unsaid(const GroupAnswer&, const Speaker&);
   void synced(const GroupCall&, const GroupAnswer&, const Speaker&);
-  /// The member that speaks on this connection; 0 if there is none or are several.
-  std::uint32_t only_member(const Speaker&);
-  void left(const GroupCall&, const GroupAnswer&, const Speaker&);
+  void refused_leave(const GroupCall&, const GroupAnswer&, const Speaker&);
   void close_generation();
   /// Partitions that don't move go on being read all the while (KIP-429).
   [[nodiscard]] bool cooperative() const;
@@ -91,17 +88,15 @@ class GroupState {
 
   // Partitions without an owner (KIP-848, KIP-1071).
   void owner(const PartitionKey&, std::uint32_t member, const Stamp& at);
-  [[nodiscard]] bool anybody() const noexcept;
 
   Group group_;
   Budget* budget_;
-  TopicIndex& topics_;
+  model::Topics& topics_;
   std::map<std::string, std::uint32_t, std::less<>> by_id_;
   std::map<std::string, std::uint32_t> by_person_;
   Generation now_;
   std::map<PartitionKey, std::uint32_t> before_;  ///< owners in the generation before
   std::set<std::uint32_t> before_members_;
-  std::uint64_t compared_ = 0;  ///< members with lists, in all: only a made-up capture comes to its bound
   bool old_streams_ = false;    ///< a member of Kafka Streams from before 2.4
   bool before_known_ = false;
   struct Owner {

@@ -6,11 +6,12 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/members.h"
+#include "analysis/common/most_important.h"
+#include "analysis/common/phrases.h"
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
 #include "kparse/saturate.h"
-#include "analysis/common/most_important.h"
-#include "analysis/common/phrases.h"
 #include "render/human.h"
 
 namespace kparse::analysis::groups {
@@ -196,7 +197,8 @@ struct Printer {
   }
 
   void members() const {
-    if (g.members.empty()) return;
+    const std::size_t admitted = admitted_members(g).size();
+    if (admitted == 0) return;
     page.title("Members", 2);
     Table table({{"member"},
                       {"client id"},
@@ -206,6 +208,7 @@ struct Printer {
                       text_column("state")});
     std::size_t n = 0;
     for (const Member& m : g.members) {
+      if (m.gone == not_admitted) continue;
       if (!all && n++ >= rows_shown) break;
       const Person* p = m.person ? &g.people[m.person - 1] : nullptr;
       Assignment a;
@@ -221,8 +224,8 @@ struct Printer {
                  m.gone.empty() ? work(a) : "", state});
     }
     page.table(table, 4);
-    if (!all && g.members.size() > rows_shown)
-      page.line(4, Style::dim, fmt::format("… {} more (see --all)", g.members.size() - rows_shown));
+    if (!all && admitted > rows_shown)
+      page.line(4, Style::dim, fmt::format("… {} more (see --all)", admitted - rows_shown));
   }
 
   void offsets() const {
@@ -359,11 +362,10 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, std::siz
                related_column("paused")});
   for (const OverviewRow& row : rows) {
     const Group& g = *row.group;
-    const auto members = std::ranges::count_if(g.members, [](const Member& m) { return m.gone.empty(); });
     std::string partitions = row.partitions == 0 ? "–" : human_count(row.with_lag);
     if (row.with_lag < row.partitions) partitions += " of " + human_count(row.partitions);
     table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
-               g.members.empty() ? "–" : human_count(static_cast<std::uint64_t>(members)),
+               g.members.empty() ? "–" : human_count(count_current_members(g)),
                row.lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(row.lag)), partitions,
                row.errors == 0 ? "–" : human_count(row.errors), row.rebalances == 0 ? "–" : human_count(row.rebalances),
                g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns)});

@@ -9,10 +9,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/common/topic_table.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/api_key.h"
+#include "model/offsets.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -24,98 +24,96 @@ constexpr SignalType fetching{"fetching", 3 * second};
 /// The next three have the subject client_id, host, name (the group) and server.
 constexpr SignalType heartbeats{"heartbeats", 6 * second};
 constexpr SignalType leaving{"leaving", second};
-/// count: OffsetCommit requests that advance an offset.
+/// count: commit requests that advance an offset.
 constexpr SignalType committing{"committing", 6 * second};
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_no_response); }
-
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::groups | Wants::offsets; }
-  void end_request(const ConversationInfo& /*c*/, const Request& /*request*/, const Error& /*error*/) override {
-    if (Episode* const e = extend_fetching()) ++e->count;
-  }
-  void begin_response(const ConversationInfo& /*c*/, const Response& /*response*/) override {
-    counted_commit_ = false;
-    if (Episode* const e = extend_fetching()) e->value = 0;
-  }
-  void on_long_poll(std::int32_t max_wait_ms, bool /*data_came*/) override {
-    if (Episode* const e = extend_fetching()) raise_peak(*e, max_wait_ms * millisecond, seen_.now);
-  }
-  void on_error(const ErrorSeen& /*error*/) override {
-    if (Episode* const e = extend_fetching()) e->value = 1;
-  }
-  // A consumer whose Fetch is not answered has not stopped.
-  void on_no_response(const model::NoResponse& r) {
-    if (r.sure) extend_fetching();
-  }
-
-  void on_fetch_answered(const FetchAnswered& answer) override { read_committed_ = answer.isolation == 1; }
-  void on_partition_fetched(const PartitionFetched& fetched) override {
-    if (fetched.record_bytes == 0 || !is_consumer()) return;
-    auto* const readers = topics_.get(fetched.topic);
-    Slot* const slot = readers != nullptr ? bounded(readers->receiving, client()->index) : nullptr;
-    if (slot == nullptr) return;
-    if (!*slot)
-      *slot = log_.slot(signals::receiving,
-                        {.client_id = client()->id, .host = client()->host, .topic = keep_topic(fetched.topic)});
-    log_.extend(*slot, seen_.now, seen_.now).value = read_committed_ ? 1 : 0;
-  }
-  void on_group_call(const GroupCall& call) override {
-    if (client() == nullptr) return;
-    const bool leaves =
-        call.kind == GroupCall::Kind::leave || (call.group_kind != GroupKind::classic && call.generation < 0);
-    ++log_.extend(leaves ? leaving : heartbeats, member_of(call.group), seen_.now, seen_.now).count;
-  }
-  void on_offset_commit(const OffsetCommit& commit) override {
-    if (client() == nullptr || commit.transactional || !commit.answered) return;
-    auto* const readers = topics_.get(commit.topic);
-    std::int64_t* const offset =
-        readers != nullptr ? bounded(readers->committed, std::pair(client()->index, commit.partition)) : nullptr;
-    if (offset == nullptr || std::exchange(*offset, commit.offset) == commit.offset ||
-        std::exchange(counted_commit_, true))
-      return;
-    ++log_.extend(committing, member_of(commit.group), commit.at, seen_.now).count;
-  }
-  void add_unfinished(Log& copy) const override {
-    merge_limits(copy.observations.limits, {limit_of("consumers' partitions followed over time", quota_),
-                                            limit_of("topics followed over time", topics_.quota())});
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_fetched,
+                 &Watcher::on_group_request, &Watcher::on_committed);
   }
 
  private:
-  struct Readers {
-    std::map<std::size_t, Slot> receiving;                                   ///< By client.
-    std::map<std::pair<std::size_t, std::int32_t>, std::int64_t> committed;  ///< By client and partition.
+  /// The tracks of a connection's client.
+  struct Tracks {
+    model::Ref<Client> client;
+    Slot fetching;
+    std::vector<std::pair<model::Ref<model::Topic>, Slot>> receiving;  ///< A cache.
   };
 
-  template <class Map>
-  typename Map::mapped_type* bounded(Map& map, const typename Map::key_type& key) {
-    if (const auto known = map.find(key); known != map.end()) return &known->second;
-    return quota_.take() ? &map[key] : nullptr;
-  }
-  [[nodiscard]] Subject member_of(std::string_view group) const {
-    return {.server = server() != nullptr ? server()->address : "",
-            .client_id = client()->id,
-            .host = client()->host,
-            .name = std::string(group)};
-  }
-  [[nodiscard]] bool is_consumer() const noexcept {
-    const Exchange* const x = seen_.exchange;
-    return x != nullptr && (x->api_key == api_key::fetch || x->api_key == api_key::share_fetch) &&
-           x->purpose == Purpose::application && client() != nullptr && server() != nullptr;
-  }
-  Episode* extend_fetching() {
-    Slot* const slot = is_consumer() ? bounded(fetching_, std::pair(client()->index, server()->index)) : nullptr;
-    if (slot == nullptr) return nullptr;
-    if (!*slot)
-      *slot = log_.slot(fetching, {.server = server()->address, .client_id = client()->id, .host = client()->host});
-    return &log_.extend(*slot, seen_.exchange->first, seen_.now);
+  void on_request(const model::Requested& r) {
+    if (Episode* const e = extend_fetching(r, &r.exchange)) ++e->count;
   }
 
-  std::map<std::pair<std::size_t, std::size_t>, Slot> fetching_;
-  TopicTable<Readers> topics_;
-  Quota quota_{200'000};
-  bool read_committed_ = false;
+  void on_response(const model::Responded& r) {
+    counted_commit_ = false;
+    Episode* const e = extend_fetching(r, r.exchange);
+    if (e == nullptr) return;
+    e->value = r.error != 0 ? 1 : 0;
+    if (r.max_wait_ms >= 0) raise_peak(*e, r.max_wait_ms * millisecond, r.at);
+  }
+
+  // A consumer whose Fetch is not answered has not stopped.
+  void on_no_response(const model::NoResponse& r) {
+    if (r.sure) extend_fetching(r, &r.exchange);
+  }
+
+  void on_fetched(const model::Fetched& f) {
+    constexpr std::size_t max_cached = 64;
+    Tracks* const tracks = f.result.record_bytes > 0 ? of_consumer(f, f.exchange) : nullptr;
+    if (tracks == nullptr) return;
+    const model::Topic* const topic = f.partition.topic;
+    auto& cache = tracks->receiving;
+    auto found = std::ranges::find_if(cache, [topic](const auto& entry) { return entry.first == topic; });
+    if (found == cache.end()) {
+      if (cache.size() == max_cached) cache.clear();
+      found = cache.emplace(
+          cache.end(), topic,
+          log_.slot(signals::receiving, {.client_id = f.client->id, .host = f.client->host, .topic = topic->kept()}));
+    }
+    log_.extend(found->second, f.at, f.at).value = f.exchange->read_committed ? 1 : 0;
+  }
+
+  void on_group_request(const model::GroupRequest& r) {
+    if (r.client != nullptr)
+      ++log_.extend(model::leaves(r.call) ? leaving : heartbeats, member_of(r.group, *r.client, r), r.at, r.at).count;
+  }
+
+  void on_committed(const model::Committed& c) {
+    if (c.consumer == nullptr || !c.commit.answered || c.commit.offset == c.previous ||
+        std::exchange(counted_commit_, true))
+      return;
+    ++log_.extend(committing, member_of(*c.progress.group, *c.consumer, c), c.commit.at, c.at).count;
+  }
+
+  static Subject member_of(const model::Group& group, const Client& client, const model::Origin& origin) {
+    return {.server = origin.server != nullptr ? origin.server->address : "",
+            .client_id = client.id,
+            .host = client.host,
+            .name = group.name};
+  }
+
+  Tracks* of_consumer(const model::Origin& origin, const Exchange* x) {
+    if (x == nullptr || (x->api_key != api_key::fetch && x->api_key != api_key::share_fetch) ||
+        x->purpose != Purpose::application || origin.client == nullptr || origin.server == nullptr)
+      return nullptr;
+    Tracks& tracks = tracks_[origin.connection];
+    if (tracks.client != origin.client)
+      tracks = {
+          origin.client,
+          log_.slot(fetching,
+                    {.server = origin.server->address, .client_id = origin.client->id, .host = origin.client->host}),
+          {}};
+    return &tracks;
+  }
+
+  Episode* extend_fetching(const model::Origin& origin, const Exchange* x) {
+    Tracks* const tracks = of_consumer(origin, x);
+    return tracks != nullptr ? &log_.extend(tracks->fetching, x->first, origin.at) : nullptr;
+  }
+
+  model::PerConnection<Tracks> tracks_{model_};
   bool counted_commit_ = false;
 };
 

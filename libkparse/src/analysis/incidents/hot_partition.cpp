@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/common/topic_table.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/saturate.h"
+#include "model/partitions.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -24,42 +24,15 @@ constexpr std::int64_t least_records = 30;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
-
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::batches; }
-  void on_batch(const BatchSeen& b) override {
-    if (b.via != Via::produce || b.sequence == Sequence::repeated) return;
-    Topic* const topic = produced_.get(b.topic);
-    // Message formats before 2 have no count in their header.
-    if (Partition* const p = partition_of(topic, b.partition))
-      add(*topic, *p, b.topic, "produced", std::max(b.batch.count, 1));
-  }
-  // Followers and consumers see how far partitions grow, also those that are written to elsewhere.
-  void on_partition_fetched(const PartitionFetched& f) override {
-    if (f.error != 0 || f.high_watermark < 0 || seen_.exchange == nullptr ||
-        seen_.exchange->purpose == Purpose::controller)
-      return;
-    Topic* const topic = fetched_.get(f.topic);
-    Partition* const p = partition_of(topic, f.partition);
-    if (p == nullptr || f.high_watermark <= p->end) return;
-    // After a change of leader, the growth may be that of a long time.
-    const std::int64_t before = std::exchange(p->end, f.high_watermark);
-    if (std::exchange(p->server, server()) == server() && before >= 0)
-      add(*topic, *p, f.topic, "fetched", f.high_watermark - before);
-  }
-  void add_unfinished(Log& copy) const override {
-    merge_limits(copy.observations.limits, {limit_of("partitions followed over time", quota_),
-                                            limit_of("topics followed over time", produced_.quota()),
-                                            limit_of("topics followed over time", fetched_.quota())});
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_sent, &Watcher::on_fetched, &Watcher::on_joined);
   }
 
  private:
   struct Partition {
     std::int32_t number = 0;
-    std::int64_t records = 0;  ///< In the current window.
-    std::int64_t end = -1;
-    const Server* server = nullptr;
-    const Client* producer = nullptr;  ///< The one with most of the records, if any has (Boyer-Moore majority vote).
+    std::int64_t records = 0;          ///< In the current window.
+    model::Ref<Client> producer = {};  ///< The one with most of the records, if any has (Boyer-Moore majority vote).
     std::int64_t lead = 0;
   };
   struct Topic {
@@ -68,22 +41,38 @@ class Watcher final : public Tracker {
     Stamp window;
     std::int64_t records = 0;
     Slot written;
+    TopicKept name;
   };
 
-  Partition* partition_of(Topic* topic, std::int32_t number) {
-    if (topic == nullptr) return nullptr;
-    if (const auto known = topic->partitions.find(number); known != topic->partitions.end()) return &known->second;
-    return quota_.take() ? &topic->partitions.emplace(number, Partition{.number = number}).first->second : nullptr;
+  void on_sent(const model::BatchSent& b) {
+    if (b.sequence != Sequence::repeated)
+      add(produced_[*b.partition.topic], b.partition, "produced", b.records, b.client);
   }
 
-  void add(Topic& topic, Partition& p, const TopicRef& name, std::string_view source, std::int64_t records) {
-    if (!topic.written)
-      topic.written = log_.slot(signals::written, {.name = std::string(source), .topic = keep_topic(name)});
+  // Followers and consumers see how far partitions grow, also those that are written to elsewhere.
+  void on_fetched(const model::Fetched& f) {
+    if (f.result.error == 0 && f.exchange != nullptr && f.exchange->purpose != Purpose::controller)
+      add(fetched_[*f.partition.topic], f.partition, "fetched", f.growth, nullptr);
+  }
+
+  void on_joined(const model::TopicsJoined& joined) {
+    for (auto* topics : {&produced_, &fetched_})
+      if (topics->find(joined.kept) == nullptr) (*topics)[joined.kept] = std::move((*topics)[joined.merged]);
+  }
+
+  void add(Topic& topic, const model::Partition& partition, std::string_view source, std::int64_t records,
+           const Client* producer) {
+    Partition& p = topic.partitions.try_emplace(partition.number, Partition{.number = partition.number}).first->second;
+    if (records == 0) return;
+    if (!topic.written) {
+      topic.name = partition.topic->kept();
+      topic.written = log_.slot(signals::written, {.name = std::string(source), .topic = topic.name});
+    }
     Episode& written = log_.extend(topic.written, seen_.now, seen_.now);
     written.total = saturated_sum(written.total, records);
     const std::int64_t age = seen_.now.time_ns - topic.window.time_ns;
     if (topic.active.empty() || age > longest_window || (age >= least_window && topic.records >= least_records)) {
-      if (!topic.active.empty() && age <= longest_window) judge_window(topic, name, source);
+      if (!topic.active.empty() && age <= longest_window) judge_window(topic, source);
       for (Partition* active : topic.active) active->records = active->lead = 0;
       topic.active.clear();
       topic.records = 0;
@@ -92,15 +81,15 @@ class Watcher final : public Tracker {
     if (p.records == 0) topic.active.push_back(&p);
     p.records = saturated_sum(p.records, records);
     topic.records = saturated_sum(topic.records, records);
-    if (source != "produced") return;
-    p.lead += p.producer == client() ? records : -records;
+    if (producer == nullptr) return;
+    p.lead += p.producer == producer ? records : -records;
     if (p.lead >= 0) return;
-    p.producer = client();
+    p.producer = producer;
     p.lead = -p.lead;
   }
 
   /// Up to a quarter of the partitions can be hot together.
-  void judge_window(Topic& topic, const TopicRef& name, std::string_view source) {
+  void judge_window(Topic& topic, std::string_view source) {
     std::ranges::sort(topic.active, std::greater(),
                       [](const Partition* p) { return std::pair(p->records, p->number); });
     const std::size_t all = topic.partitions.size();
@@ -111,11 +100,11 @@ class Watcher final : public Tracker {
       rest -= records;
       if (2 * records >= least_records && records >= 4 * rest / static_cast<double>(all - n)) hot = n;
     }
-    for (std::size_t i = 0; i < hot; ++i) add_window(topic, *topic.active[i], name, source);
+    for (std::size_t i = 0; i < hot; ++i) add_window(topic, *topic.active[i], source);
   }
 
-  void add_window(const Topic& topic, const Partition& top, const TopicRef& name, std::string_view source) {
-    Episode& e = log_.extend(skewed, {.name = std::string(source), .topic = keep_topic(name), .number = top.number},
+  void add_window(const Topic& topic, const Partition& top, std::string_view source) {
+    Episode& e = log_.extend(skewed, {.name = std::string(source), .topic = topic.name, .number = top.number},
                              topic.window, seen_.now);
     e.total = saturated_sum(e.total, top.records);
     e.count += static_cast<std::uint64_t>(topic.records);
@@ -127,8 +116,7 @@ class Watcher final : public Tracker {
     e.clients.add(top.producer->id);
   }
 
-  TopicTable<Topic> produced_, fetched_;
-  Quota quota_{200'000};
+  model::Slot<model::Topic, Topic> produced_{model_}, fetched_{model_};
 };
 
 /// How the topic did at other times.

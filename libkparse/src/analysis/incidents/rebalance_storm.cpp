@@ -8,6 +8,8 @@
 
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
+#include "model/error_code.h"
+#include "model/groups.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -18,65 +20,46 @@ namespace {
 /// value: max.poll.interval.ms in ns, if that was the reason, or 0 if the coordinator removed it. note: the reason.
 /// clients: the client ids that it has had.
 constexpr SignalType flapping{"flapping", 600 * second, 2};
-constexpr std::int16_t unknown_member = 25, fenced_epoch = 110;
 /// A member that stays for longer, and for longer than three times its max.poll.interval.ms, has recovered.
 constexpr std::int64_t stable_time = 300 * second;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
-
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::groups; }
-  void begin_request(const ConversationInfo& c, const Request& /*request*/) override {
-    connection_ = {c.number, c.slot};
-  }
-  void begin_response(const ConversationInfo& c, const Response& /*response*/) override {
-    connection_ = {c.number, c.slot};
-  }
-
-  void on_group_call(const GroupCall& call) override {
-    if (client() == nullptr) return;
-    const bool classic = call.group_kind == GroupKind::classic;
-    const bool leaves = call.kind == GroupCall::Kind::leave || (!classic && call.generation < 0);
-    const bool joins = call.kind == GroupCall::Kind::join || (!classic && call.generation == 0);
-    if (leaves || joins || call.kind == GroupCall::Kind::sync) mark_rebalance(call, seen_.now, joins);
-    // A static member that leaves for a while causes no rebalance.
-    if (!leaves || (!classic && call.generation == -2)) return;
-    depart(call, call.member, call.reason, false);
-    for (const GroupMember& member : call.members) depart(call, member.member, member.reason, false);
-  }
-
-  void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override {
-    if (client() == nullptr) return;
-    const bool classic = call.group_kind == GroupKind::classic;
-    if (call.kind != GroupCall::Kind::heartbeat || answer.assignment_told) mark_rebalance(call, call.at, false);
-    if (answer.error == unknown_member || answer.error == fenced_epoch)
-      return depart(call, call.member, "the coordinator had removed it", true);
-    if (answer.error != 0 || call.kind == GroupCall::Kind::leave || (!classic && call.generation < 0)) return;
-    confirm(call, answer.member.empty() ? call.member : answer.member);
-  }
-  void add_unfinished(Log& copy) const override {
-    merge_limits(copy.observations.limits, {limit_of("group members followed over time", quota_)});
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_request, &Watcher::on_response);
   }
 
  private:
-  struct Connection {
-    std::uint64_t number = 0;
-    std::uint32_t slot = 0;
-  };
+  void on_request(const model::GroupRequest& r) {
+    if (r.client == nullptr) return;
+    const GroupCall& call = r.call;
+    const bool leaves = model::leaves(call), joins = model::joins(call);
+    if (leaves || joins || call.kind == GroupCall::Kind::sync) mark_rebalance(call, r.at, joins);
+    // A static member that leaves for a while causes no rebalance.
+    if (leaves && r.member != nullptr && call.generation != -2)
+      depart(call, *r.member, call.members.empty() ? call.reason : call.members.front().reason, false);
+  }
+
+  void on_response(const model::GroupResponse& r) {
+    if (r.client == nullptr) return;
+    if (r.call.kind != GroupCall::Kind::heartbeat || r.answer.assignment_told) mark_rebalance(r.call, r.call.at, false);
+    if (r.member == nullptr || r.connection.info->proxy_leg) return;
+    if (r.answer.error == error_code::unknown_member_id || r.answer.error == error_code::fenced_member_epoch)
+      depart(r.call, *r.member, "the coordinator had removed it", true);
+    if (r.answer.error == 0 && !model::leaves(r.call)) confirm(r.call, *r.member);
+  }
+
   /// One consumer, through all its member ids.
   struct Consumer {
-    std::string member;
-    const Client* client = nullptr;
-    const Client* first_client = nullptr;  ///< Some clients number their client ids, so a restart changes it.
-    Connection connection;
+    model::Ref<Client> client;
+    model::Ref<Client> first_client;  ///< Some clients number their client ids, so a restart changes it.
     Stamp joined, seen, first_departure;
     std::int64_t poll_interval = 0;
     std::int64_t departures = 0;
     std::int64_t value = -1;  ///< See `flapping`.
     bool gone = false;
   };
-  static constexpr std::size_t max_on_host = 256;
+  static constexpr std::size_t max_recent = 256;
 
   void mark_rebalance(const GroupCall& call, const Stamp& since, bool joins) {
     Episode& e = log_.extend(signals::rebalancing, {.name = std::string(call.group)}, since, seen_.now);
@@ -84,17 +67,9 @@ class Watcher final : public Tracker {
     e.clients.add(client()->name());
   }
 
-  std::vector<Consumer>* on_host(const GroupCall& call) {
-    std::pair<std::string, std::string> key(call.group, client()->host);
-    if (const auto known = consumers_.find(key); known != consumers_.end()) return &known->second;
-    return quota_.take() ? &consumers_[std::move(key)] : nullptr;
-  }
-
-  void depart(const GroupCall& call, std::string_view member, std::string_view reason, bool evicted) {
-    std::vector<Consumer>* const all = member.empty() ? nullptr : on_host(call);
-    if (all == nullptr) return;
-    const auto consumer = std::ranges::find(*all, member, &Consumer::member);
-    if (consumer == all->end() || consumer->gone) return;
+  void depart(const GroupCall& call, const model::Member& member, std::string_view reason, bool evicted) {
+    Consumer* const consumer = consumers_.find(member);
+    if (consumer == nullptr || consumer->gone) return;
     const std::int64_t stayed = seen_.now.time_ns - consumer->joined.time_ns, limit = consumer->poll_interval;
     if (limit > 0 && !evicted &&
         (reason.find("poll") != std::string_view::npos || (stayed >= limit && stayed <= limit + limit / 2))) {
@@ -123,7 +98,8 @@ class Watcher final : public Tracker {
 
   Episode& extend(const GroupCall& call, const Consumer& consumer, const Stamp& to) {
     Episode& e = log_.extend(
-        flapping, {.client_id = consumer.first_client->id, .host = client()->host, .name = std::string(call.group)},
+        flapping,
+        {.client_id = consumer.first_client->id, .host = consumer.client->host, .name = std::string(call.group)},
         consumer.first_departure, to);
     e.value = consumer.value;
     e.clients.add(consumer.first_client->name());
@@ -134,45 +110,59 @@ class Watcher final : public Tracker {
 
   /// The consumer that a new member continues: one that has left, or whose connection has closed since it was last
   /// seen.
-  Consumer* predecessor(std::vector<Consumer>& all, const GroupCall& call) const {
-    const auto rank = [&](const Consumer& c) {
-      const bool crashed = !c.gone && call.instance.empty() && seen_.find(c.connection.number) == nullptr &&
-                           c.seen.time_ns <= call.at.time_ns;
-      return std::tuple(c.gone || crashed, c.client == client(), c.gone, c.seen.time_ns);
-    };
-    const auto best = std::ranges::max_element(all, {}, rank);
-    return best != all.end() && std::get<0>(rank(*best)) ? &*best : nullptr;
-  }
-
-  void confirm(const GroupCall& call, std::string_view member) {
-    std::vector<Consumer>* const all = on_host(call);
-    if (all == nullptr) return;
-    const auto known = std::ranges::find(*all, member, &Consumer::member);
-    Consumer* consumer = known != all->end() ? &*known : nullptr;
-    const bool joins =
-        call.kind == GroupCall::Kind::join || (call.group_kind != GroupKind::classic && call.generation == 0);
-    if (consumer != nullptr && consumer->gone && !joins) return;  // a response from before it left
-    if (consumer == nullptr && joins) consumer = predecessor(*all, call);
-    if (consumer == nullptr) {
-      if (all->size() >= max_on_host || !quota_.take()) return;
-      consumer = &all->emplace_back();
-      consumer->joined = seen_.now;
-    } else if (consumer->gone || consumer->member != member) {
-      if (!consumer->gone) count_departure(call, *consumer, consumer->seen, "its connection closed");
-      if (consumer->departures >= 2) extend(call, *consumer, seen_.now);
-      consumer->joined = seen_.now;
+  const model::Member* predecessor(const model::Member& added, const GroupCall& call) {
+    const model::Member* best = nullptr;
+    std::tuple<bool, bool, std::int64_t> best_rank;
+    for (const std::string& id : recent_[*added.group]) {
+      const model::Member* const member = groups_.find(*added.group, id);
+      const Consumer* const c = member != nullptr ? consumers_.find(*member) : nullptr;
+      if (c == nullptr || c->client->host != client()->host) continue;
+      const bool crashed = call.instance.empty() && seen_.find(member->connection.value_or(0)) == nullptr &&
+                           c->seen.time_ns <= call.at.time_ns;
+      const std::tuple rank(c->client == client(), c->gone, c->seen.time_ns);
+      if ((!c->gone && !crashed) || (best != nullptr && rank <= best_rank)) continue;
+      best = member;
+      best_rank = rank;
     }
-    if (consumer->member != member) consumer->member = member;
-    if (call.rebalance_timeout_ms > 0) consumer->poll_interval = call.rebalance_timeout_ms * millisecond;
-    consumer->client = client();
-    consumer->connection = connection_;
-    consumer->seen = seen_.now;
-    consumer->gone = false;
+    return best;
   }
 
-  std::map<std::pair<std::string, std::string>, std::vector<Consumer>> consumers_;  ///< By group and host.
-  Quota quota_{50'000};
-  Connection connection_;
+  /// Returns whether it continues an earlier member.
+  bool add(const GroupCall& call, const model::Member& member) {
+    const model::Member* const before = model::joins(call) ? predecessor(member, call) : nullptr;
+    std::vector<std::string>& recent = recent_[*member.group];
+    if (before != nullptr) {
+      consumers_[member] = consumers_[*before];
+      consumers_.erase(*before);
+      std::erase(recent, before->id);
+    } else {
+      consumers_[member].joined = seen_.now;
+      if (recent.size() == max_recent) recent.erase(recent.begin());
+    }
+    recent.push_back(member.id);
+    return before != nullptr;
+  }
+
+  void confirm(const GroupCall& call, const model::Member& member) {
+    const bool restarted = consumers_.find(member) == nullptr && add(call, member);
+    Consumer& consumer = consumers_[member];
+    if (consumer.gone && !model::joins(call)) return;  // a response from before it left
+    if (consumer.gone || restarted) {
+      if (!consumer.gone) count_departure(call, consumer, consumer.seen, "its connection closed");
+      if (consumer.departures >= 2) extend(call, consumer, seen_.now);
+      consumer.joined = seen_.now;
+    }
+    if (call.rebalance_timeout_ms > 0) consumer.poll_interval = call.rebalance_timeout_ms * millisecond;
+    consumer.client = client();
+    consumer.seen = seen_.now;
+    consumer.gone = false;
+  }
+
+  [[nodiscard]] const Client* client() const noexcept { return seen_.connection->from; }
+
+  const model::Groups& groups_ = model_.part<model::Groups>();
+  model::Slot<model::Member, Consumer> consumers_{model_};
+  model::Slot<model::Group, std::vector<std::string>> recent_{model_};  ///< The ids of those that joined last.
 };
 
 Candidate describe(Facts& facts, const RowList& rows) {

@@ -117,9 +117,11 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
 
   for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
   throw_if_no_memory(a.cluster.take_error());
+  a.model.part<model::Topics>().learn_names();
   if (details) finish_details(*details, summary, whole);
   if (summary.timeline) {
     partitions.add_results(timeline);
+    timeline.limits = limits_of(a.model);
     replace_partitions(*summary.timeline, std::move(timeline));
   }
   if (summary.observations) a.replace_signals(*summary.observations);

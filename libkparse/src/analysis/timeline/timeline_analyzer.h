@@ -20,6 +20,7 @@ class TimelineAnalyzer final : public Analyzer {
       : model_(model), traffic_(model, seen, timeline_), partitions_(model, timeline_) {}
 
   void snapshot(Summary& summary) const override {
+    model_.part<model::Topics>().learn_names();
     Timeline copy = timeline_;
     // Silence at the end is part of the picture.
     if (copy.first != copy.end) cover(copy, model_.part<model::Connections>().now.time_ns);

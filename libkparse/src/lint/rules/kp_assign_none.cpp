@@ -23,7 +23,6 @@ class AssignNone final : public GroupPayloadRule {
   void on_leader(const LeaderTold& leader) override { counts_.add(leader); }
 
   void on_group_call(const GroupCall& call) override {
-    remember_protocol(call);
     if (call.kind != GroupCall::Kind::sync) return;
     Generation* const generation = generation_of(call);
     if (generation == nullptr || call.member != generation->leader || generation->topics.empty()) return;

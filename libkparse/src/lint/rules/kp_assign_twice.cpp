@@ -12,7 +12,6 @@ class AssignTwice final : public GroupPayloadRule {
   using GroupPayloadRule::GroupPayloadRule;
 
   void on_group_call(const GroupCall& call) override {
-    remember_protocol(call);
     if (call.kind != GroupCall::Kind::sync || call.members.empty() || !call.whole) return;
     Generation* const generation = generation_of(call);
     if (generation == nullptr) return;

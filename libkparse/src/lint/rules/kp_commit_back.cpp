@@ -1,32 +1,34 @@
 // SPDX-License-Identifier: MIT
-#include "lint/flat_table.h"
-#include "lint/keys.h"
+#include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/offsets.h"
 
 namespace kparse::lint::kp_commit_back {
 namespace {
 
 class CommitBack final : public Rule {
  public:
-  using Rule::Rule;
+  CommitBack(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &CommitBack::on_committed);
+  }
 
-  void on_offset_commit(const OffsetCommit& commit) override {
-    if (commit.error != 0 || !commit.answered) return;
-    PartitionKey key = named_key(commit.topic, commit.partition);
-    // Two clusters may have groups of the same name.
-    key.topic = mixed(key.topic, mixed(text_hash(commit.group), text_hash(conn().server())));
+  void on_committed(const model::Committed& c) {
+    const OffsetCommit& commit = c.commit;
+    if (commit.error != 0 || !commit.answered || c.connection.info->proxy_leg) return;
     // A transaction's offsets are void if it aborts.
-    if (commit.transactional || commit.offset < 0) return committed_.erase(key);
-    Committed* const last = committed_.get(key, room_);
-    if (last == nullptr) return;
+    if (commit.transactional || commit.offset < 0) return committed_.erase(c.progress);
+    Committed* const last = &committed_[c.progress];
     const bool same_connection = last->connection == conn().number;
     // Commits on two connections that overlap in time may have been applied in either order.
     const bool later = same_connection || commit.first.time_ns >= last->answered_ns;
     // Tools that reset offsets are not members, and open their own connection.
     const bool by_tool = commit.generation < 0 && !same_connection;
-    if (commit.offset < last->offset && later && !by_tool) report(commit, *last, same_connection);
+    // Without Metadata, another server may belong to another cluster.
+    if (commit.offset < last->offset && last->server == c.server && later && !by_tool)
+      report(commit, *last, same_connection);
     *last = {.offset = commit.offset,
+             .server = c.server,
              .connection = conn().number,
              .answered_ns = frames().response != nullptr ? frames().response->frame.last.time_ns : commit.at.time_ns};
   }
@@ -34,6 +36,7 @@ class CommitBack final : public Rule {
  private:
   struct Committed {
     std::int64_t offset = -1;
+    model::Ref<model::Server> server;
     std::uint64_t connection = 0;
     std::int64_t answered_ns = 0;
   };
@@ -47,8 +50,7 @@ class CommitBack final : public Rule {
     });
   }
 
-  Room room_{*this, "groups' partitions", 200'000};
-  FlatTable<PartitionKey, Committed, KeyHash> committed_;
+  model::Slot<model::Progress, Committed> committed_{model()};
 };
 
 }  // namespace

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
-#include <deque>
+#include <list>
 
-#include "kparse/saturate.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/offsets.h"
 
 namespace kparse::lint::kp_commit_rate {
 namespace {
@@ -18,18 +18,18 @@ constexpr std::size_t most_kept = 100'000;
 
 class CommitRate final : public Rule {
  public:
-  using Rule::Rule;
+  CommitRate(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &CommitRate::on_committed);
+  }
 
-  void on_offset_commit(const OffsetCommit& o) override {
+  void on_committed(const model::Committed& c) {
+    const OffsetCommit& o = c.commit;
     if (o.transactional) return;
-    Member* const m = members_[conn()].get(joined({o.group, o.member}), room_for_members_);
+    Member* const m = members_[conn()].get(std::uint64_t{c.progress.group->index} << 32 | (c.member ? c.member->index + 1 : 0),
+                                           room_for_members_);
     if (!m) return;
     if (m->commits == 0 || m->serial != o.serial) begin(*m, o);
-    std::int64_t* const there = m->offsets.get(partition_key(o.topic, o.partition), room_for_partitions_);
-    const std::int64_t kept = saturated_sum(o.offset, 1);
-    if (!there || *there != kept) m->changes = true;
-    // Only what the coordinator took is committed. Kept plus one: 0 is new.
-    if (there && o.answered && o.error == 0) *there = kept;
+    m->changes = m->changes || o.offset != c.previous;
   }
 
   void on_close(const Conn& c, const Stamp&) override {
@@ -50,10 +50,9 @@ class CommitRate final : public Rule {
     std::uint64_t serial = 0, commits = 0, same = 0;
     bool changes = true;
     Stamp first, last;
-    std::deque<std::int64_t> times;
-    Bounded<PartitionKey, std::int64_t, KeyHash> offsets;
+    std::list<std::int64_t> times;
   };
-  using Members = Bounded<std::string, Member>;
+  using Members = Bounded<std::uint64_t, Member>;
 
   void begin(Member& m, const OffsetCommit& o) {
     if (m.commits == 0) {
@@ -80,7 +79,6 @@ class CommitRate final : public Rule {
   }
 
   Room room_for_members_{*this, "a connection's group members"};
-  Room room_for_partitions_{*this, "a member's partitions"};
   PerConnection<Members> members_{model()};
 };
 

@@ -10,7 +10,6 @@ class GroupPayload final : public GroupPayloadRule {
   using GroupPayloadRule::GroupPayloadRule;
 
   void on_group_call(const GroupCall& call) override {
-    remember_protocol(call);
     if (!call.whole || call.group_kind != GroupKind::classic) return;
     if (call.kind == GroupCall::Kind::join) {
       for (const GroupProtocol& protocol : call.protocols) check(call, Payload::subscription, protocol.metadata, false);

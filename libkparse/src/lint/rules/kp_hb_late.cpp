@@ -3,62 +3,60 @@
 
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/error_code.h"
+#include "model/offsets.h"
 
 namespace kparse::lint::kp_hb_late {
 namespace {
 
 class HbLate final : public Rule {
  public:
-  using Rule::Rule;
+  HbLate(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &HbLate::on_request, &HbLate::on_response, &HbLate::on_committed);
+  }
 
-  void on_group_call(const GroupCall& g) override {
-    if (g.group_kind != GroupKind::classic) return;
-    if (g.kind == GroupCall::Kind::leave) {
-      members_.erase(joined({g.group, g.member}));
-      for (const GroupMember& m : g.members) members_.erase(joined({g.group, m.member}));
-      return;
-    }
-    Member* const m = members_.find(joined({g.group, g.member}));
+  void on_request(const model::GroupRequest& r) {
+    const GroupCall& g = r.call;
+    Member* const m = r.member ? members_.find(*r.member) : nullptr;
     if (!m) return;
+    if (model::leaves(g)) return members_.erase(*r.member);
     judge(*m, g.group, g.member, g.first);
     m->last = g.at;
     // The coordinator keeps a member whose answer is due.
     m->waits = g.kind != GroupCall::Kind::heartbeat;
   }
 
-  void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
-    if (asked.group_kind != GroupKind::classic) return;
+  void on_response(const model::GroupResponse& r) {
+    const GroupCall& asked = r.call;
+    const GroupAnswer& a = r.answer;
+    if (asked.group_kind != GroupKind::classic || !r.member) return;
     const Stamp& now = frames().response->frame.first;
     if (asked.kind == GroupCall::Kind::join) {
-      if (a.error != 0) return members_.erase(joined({asked.group, asked.member}));
-      Member* const m = asked.session_timeout_ms > 0 ? members_.get(joined({asked.group, a.member}), room_) : nullptr;
-      if (m) *m = {.last = now, .timeout_ms = asked.session_timeout_ms, .joined_on = conn().number};
+      if (a.error != 0 || asked.session_timeout_ms <= 0) return members_.erase(*r.member);
+      members_[*r.member] = {.last = now, .timeout_ms = asked.session_timeout_ms, .joined_on = conn().number};
       return;
     }
-    const std::string key = joined({asked.group, asked.member});
-    Member* const m = members_.find(key);
+    Member* const m = members_.find(*r.member);
     if (!m) return;
-    if (a.error >= coordinator_load_in_progress && a.error <= not_coordinator) {
+    if (a.error >= error_code::coordinator_load_in_progress && a.error <= error_code::not_coordinator) {
       m->waits = true;  // the next coordinator starts its clock anew
       return;
     }
-    if (a.error != 0 && a.error != rebalance_in_progress) return members_.erase(key);
+    if (a.error != 0 && a.error != error_code::rebalance_in_progress) return members_.erase(*r.member);
     if (asked.kind != GroupCall::Kind::sync) return;
     m->last = now;
     m->waits = false;
   }
 
-  void on_offset_commit(const OffsetCommit& o) override {
-    if (o.member.empty()) return;
-    Member* const m = members_.find(joined({o.group, o.member}));
+  void on_committed(const model::Committed& c) {
+    const OffsetCommit& o = c.commit;
+    Member* const m = c.member ? members_.find(*c.member) : nullptr;
     if (!m || o.at.time_ns <= m->last.time_ns) return;
     m->waits |= judge(*m, o.group, o.member, o.first);  // it is out: further commits are no news
     m->last = o.at;
   }
 
  private:
-  static constexpr std::int16_t coordinator_load_in_progress = 14, not_coordinator = 16, rebalance_in_progress = 27;
-
   struct Member {
     Stamp last;  ///< when the coordinator heard of it, or told it something it had to wait for
     std::int32_t timeout_ms = 0;
@@ -80,8 +78,7 @@ class HbLate final : public Rule {
     return false;
   }
 
-  Room room_{*this, "group members", 100'000};
-  Bounded<std::string, Member> members_;
+  model::Slot<model::Member, Member> members_{model()};
 };
 
 }  // namespace

@@ -6,65 +6,60 @@
 
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/error_code.h"
+#include "model/groups.h"
 
 namespace kparse::lint::kp_join_ghost {
 namespace {
 
 constexpr RuleOption options[] = {{"ghost-ms", 1000, "ms",
                                    "member ids issued within this time are attributed to one consumer"}};
-constexpr std::int16_t member_id_required = 79;
 
 class JoinGhost final : public Rule {
  public:
-  using Rule::Rule;
-
-  void on_group_call(const GroupCall& g) override {
-    if (g.group_kind != GroupKind::classic) return;
-    use(g.group, g.member);
-    if (g.kind == GroupCall::Kind::leave)
-      for (const GroupMember& m : g.members) use(g.group, m.member);
+  JoinGhost(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &JoinGhost::on_request, &JoinGhost::on_response);
   }
 
-  void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
-    if (asked.group_kind != GroupKind::classic || asked.kind != GroupCall::Kind::join) return;
+  void on_request(const model::GroupRequest& r) {
+    if (Handed* const h = r.member ? issued_.find(*r.member) : nullptr) h->used = true;
+  }
+
+  void on_response(const model::GroupResponse& r) {
+    if (r.call.kind != GroupCall::Kind::join || !r.member || !r.client) return;
     const Stamp& now = frames().response->frame.first;
-    if (a.error == member_id_required && asked.member.empty() && !a.member.empty()) {
-      if (find(asked.group, a.member)) return;  // a proxy's other leg
-      std::size_t* const place = by_id_.get(joined({asked.group, a.member}), room_);
-      if (!place) return;
-      *place = handed_.size();
-      handed_.push_back({.client = client_key(conn()),
-                         .group = std::string(asked.group),
-                         .member = std::string(a.member),
-                         .who = witness_of(conn(), now)});
-    } else if (a.error == 0 && !asked.member.empty()) {
-      if (Handed* const h = find(asked.group, asked.member); h && h->waited < 0)
-        h->waited = seconds_between(asked.at, now);
+    if (Handed* const h = issued_.find(*r.member)) {
+      if (r.answer.error == 0 && h->waited < 0) h->waited = seconds_between(r.call.at, now);
+    } else if (r.answer.error == error_code::member_id_required && r.call.member.empty()) {
+      issued_[*r.member] = {r.client->number, r.group.name, r.member->id, witness_of(conn(), now)};
+      issued_on_[conn()].emplace_back(r.member);
     }
   }
 
   void on_close(const Conn& c, const Stamp&) override {
-    for (Handed& h : handed_)
-      if (h.who.conversation == c.number) {
-        h.lost = c.lost[0] || c.lost[1];
-        h.closed = c.is_ended();
+    if (const auto* const members = issued_on_.find(c))
+      for (const model::Member* member : *members) {
+        issued_[*member].lost = c.lost[0] || c.lost[1];
+        issued_[*member].closed = c.is_ended();
       }
   }
 
   void on_finish(const Stamp&) override {
+    std::vector<Handed> handed;
+    issued_.each([&](const model::Member&, Handed& h) { handed.push_back(std::move(h)); });
     // Those of one client and group side by side, in order of time.
-    std::ranges::sort(handed_, [](const Handed& a, const Handed& b) {
+    std::ranges::sort(handed, [](const Handed& a, const Handed& b) {
       return std::tie(a.client, a.group, a.who.at.time_ns) < std::tie(b.client, b.group, b.who.at.time_ns);
     });
-    for (std::size_t i = 0; i < handed_.size(); ++i) {
-      if (handed_[i].used || handed_[i].lost) continue;
+    for (std::size_t i = 0; i < handed.size(); ++i) {
+      if (handed[i].used || handed[i].lost) continue;
       const Handed* other = nullptr;
       for (std::size_t step = 1; step <= nearest && !other; ++step) {
-        if (i + step < handed_.size() && twins(handed_[i], handed_[i + step])) other = &handed_[i + step];
-        if (step <= i && twins(handed_[i], handed_[i - step])) other = &handed_[i - step];
+        if (i + step < handed.size() && twins(handed[i], handed[i + step])) other = &handed[i + step];
+        if (step <= i && twins(handed[i], handed[i - step])) other = &handed[i - step];
       }
       if (!other) continue;
-      const Handed& ghost = handed_[i];
+      const Handed& ghost = handed[i];
       hit({.group = ghost.group, .api = "JoinGroup", .cause = ghost.member, .witness = &ghost.who,
            .stable_cause = ""}, [&](Text& t) {
         t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member} << " was issued but never used";
@@ -78,20 +73,13 @@ class JoinGhost final : public Rule {
   static constexpr std::size_t nearest = 16;
 
   struct Handed {
-    std::string client, group, member;
+    std::uint64_t client = 0;
+    std::string group, member;
     Witness who;
     double waited = -1;
     bool used = false, lost = false, closed = false;
   };
 
-  Handed* find(std::string_view group, std::string_view member) {
-    const std::size_t* const place = by_id_.find(joined({group, member}));
-    return place ? &handed_[*place] : nullptr;
-  }
-  void use(std::string_view group, std::string_view member) {
-    if (member.empty()) return;
-    if (Handed* const h = find(group, member)) h->used = true;
-  }
   /// Is `used` the id that the client went on with, when it forgot `ghost`?
   bool twins(const Handed& ghost, const Handed& used) const {
     if (!used.used || ghost.client != used.client || ghost.group != used.group) return false;
@@ -99,9 +87,8 @@ class JoinGhost final : public Rule {
     return ghost.who.conversation == used.who.conversation || ghost.closed || used.closed;
   }
 
-  Room room_{*this, "member ids"};
-  std::vector<Handed> handed_;
-  Bounded<std::string, std::size_t> by_id_;
+  model::Slot<model::Member, Handed> issued_{model()};
+  PerConnection<std::vector<model::Ref<model::Member>>> issued_on_{model()};
 };
 
 }  // namespace

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: MIT
+#include "model/offsets.h"
+
+#include <algorithm>
+
+#include "model/error_code.h"
+
+namespace kparse::model {
+namespace {
+
+/// No real lag is this large, and with it no sum over partitions overflows.
+constexpr std::int64_t max_lag = std::int64_t{1} << 40;
+/// A group that takes longer to reach its new coordinator may have committed elsewhere meanwhile.
+constexpr std::int64_t max_move_ns = 10'000'000'000;
+
+bool is_paired(const Topic& topic) noexcept { return topic.has_id && !topic.name.empty(); }
+
+}  // namespace
+
+Registry& Progress::registry(Model& model) { return model.part<Offsets>().progress_; }
+
+Offsets::Offsets(Model& model)
+    : traffic_(model.part<Connections>()),
+      groups_(model.part<Groups>()),
+      partitions_(model.part<Partitions>()),
+      progress_(model, "partitions of groups", 200'000),
+      by_group_(model),
+      by_partition_(model) {
+  model.listen(this, &Offsets::on_group_response, &Offsets::on_end_moved, &Offsets::on_partitions_joined);
+}
+
+std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {
+  const OfGroup* const sum = by_group_.find(group);
+  return sum != nullptr && sum->known > 0 && !sum->moved_ns ? std::optional(sum->lag) : std::nullopt;
+}
+
+bool Offsets::is_current(const Progress& progress) const noexcept {
+  return !progress.outdated && !by_group_.find(*progress.group)->moved_ns;
+}
+
+Progress* Offsets::get(std::string_view group, const TopicRef& topic, std::int32_t number) {
+  const Group* const owner = groups_.of(group);
+  const Partition* const partition = owner != nullptr ? partitions_.of(topic, number) : nullptr;
+  if (partition == nullptr) return nullptr;
+  auto& readers = by_partition_[*partition];
+  if (const auto known = readers.find(owner->index); known != readers.end()) return known->second;
+  Progress* const added = progress_.add();
+  if (added == nullptr) return nullptr;
+  added->group = owner;
+  added->partition = partition;
+  return readers[owner->index] = added;
+}
+
+void Offsets::measure(Progress& progress) {
+  OfGroup& sum = by_group_[*progress.group];
+  if (progress.lag >= 0) {
+    sum.lag -= std::exchange(progress.lag, -1);
+    --sum.known;
+  }
+  const std::int64_t end = progress.partition->end.offset;
+  if (progress.outdated || progress.committed.offset < 0 || end < 0) return;
+  progress.lag = std::clamp<std::int64_t>(end - progress.committed.offset, 0, max_lag);
+  sum.lag += progress.lag;
+  ++sum.known;
+  if (!sum.moved_ns) emit(LagMeasured{progress, progress.lag, sum.lag, traffic_.now});
+}
+
+void Offsets::set(Progress& progress, std::int64_t offset) {
+  if (offset != progress.committed.offset) progress.replaced = {progress.committed.offset, traffic_.at};
+  progress.committed.offset = offset;
+  if (std::exchange(progress.outdated, false)) by_group_[*progress.group].current.emplace(progress.index, &progress);
+  measure(progress);
+}
+
+void Offsets::outdate(Progress& progress) {
+  progress.outdated = true;
+  by_group_[*progress.group].current.erase(progress.index);
+  measure(progress);
+}
+
+void Offsets::set_producer(Progress& progress, std::int64_t producer_id) {
+  if (producer_id == progress.producer_id) return;
+  in_transactions_.erase({std::exchange(progress.producer_id, producer_id), progress.index});
+  if (producer_id >= 0) in_transactions_[{producer_id, progress.index}] = &progress;
+  progress.if_aborted = progress.committed.offset;
+}
+
+// A client may fetch offsets by topic name and commit them by id, or the reverse, with nothing to pair the two.
+void Offsets::doubt_unpaired(const Progress& committed) {
+  const Partition& partition = *committed.partition;
+  if (is_paired(*partition.topic)) return;
+  auto& unpaired = by_group_[*committed.group].unpaired;
+  const auto end = unpaired.lower_bound({!partition.topic->has_id, partition.number, UINT32_MAX});
+  for (auto next = unpaired.lower_bound({!partition.topic->has_id, partition.number, 0}); next != end;
+       next = unpaired.erase(next))
+    if (Progress& fetched = *next->second; !fetched.by_commit && !is_paired(*fetched.partition->topic))
+      outdate(fetched);
+}
+
+void Offsets::on_offset_commit(const OffsetCommit& commit) {
+  Progress* const progress = get(commit.group, commit.topic, commit.partition);
+  if (progress == nullptr) return;
+  const Member* const member = groups_.find(*progress->group, commit.member);
+  const bool for_member = commit.transactional && member != nullptr && member->client != nullptr;
+  const Client* const consumer = for_member ? member->client : traffic_.connection->from;
+  // A proxy's copy of this request may have been answered already.
+  const bool overtaken = progress->replaced.at.time_ns > commit.first.time_ns;
+  const std::int64_t previous = overtaken ? progress->replaced.offset : progress->committed.offset;
+  ++progress->commits;
+  if (commit.error != 0) ++progress->failed;
+  if (commit.answered && commit.error == 0) {
+    confirm_coordinator(*progress->group);
+    doubt_unpaired(*progress);
+    // A transaction's offset counts at once, because the capture may lack its coordinator, and so its end.
+    set_producer(*progress, commit.transactional ? commit.producer_id : -1);
+    progress->if_committed = commit.offset;
+    progress->client = consumer;
+    progress->by_commit = true;
+    progress->committed.at = traffic_.at;
+    set(*progress, commit.offset);
+  }
+  emit(Committed{traffic_.origin(), *progress, member, consumer, commit, previous});
+}
+
+void Offsets::on_offset_fetched(const OffsetFetched& fetched) {
+  Progress* const progress = groups_.of(fetched.group) != nullptr && fetched.error == 0
+                                 ? get(fetched.group, fetched.topic, fetched.partition)
+                                 : nullptr;
+  if (progress == nullptr) return;
+  confirm_coordinator(*progress->group);
+  // It may have been read before a commit whose response came first.
+  if (traffic_.exchange != nullptr && traffic_.exchange->first.time_ns < progress->committed.at.time_ns) return;
+  progress->by_commit = progress->by_commit && fetched.offset == progress->committed.offset;
+  if (!progress->by_commit) progress->committed.at = traffic_.at;
+  if (const Topic& topic = *progress->partition->topic; !is_paired(topic))
+    by_group_[*progress->group].unpaired[{topic.has_id, fetched.partition, progress->index}] = progress;
+  progress->if_aborted = fetched.offset;
+  set(*progress, fetched.offset);
+}
+
+void Offsets::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
+  const bool ends = call.kind == TxnCall::Kind::end || call.kind == TxnCall::Kind::write_markers;
+  if (!ends || !call.whole || answer.error != 0) return;
+  for (auto next = in_transactions_.lower_bound({call.producer_id, 0});
+       next != in_transactions_.end() && next->first.first == call.producer_id;) {
+    Progress& progress = *(next++)->second;
+    if (progress.group->cluster != traffic_.cluster() || progress.committed.at.time_ns > call.at.time_ns) continue;
+    set(progress, call.committed ? progress.if_committed : progress.if_aborted);
+    set_producer(progress, -1);
+  }
+}
+
+// The group's commits now go to another broker, which the capture may not have.
+void Offsets::on_error(const ErrorSeen& error) {
+  const Group* const group = error.code == error_code::not_coordinator ? groups_.find(error.group) : nullptr;
+  OfGroup* const sum = group != nullptr ? by_group_.find(*group) : nullptr;
+  if (sum != nullptr && sum->coordinator == traffic_.connection->to) sum->moved_ns = traffic_.now.time_ns;
+}
+
+void Offsets::confirm_coordinator(const Group& group) {
+  OfGroup& sum = by_group_[group];
+  sum.coordinator = traffic_.connection->to;
+  const std::optional<std::int64_t> moved_ns = std::exchange(sum.moved_ns, std::nullopt);
+  if (!moved_ns || traffic_.now.time_ns - *moved_ns <= max_move_ns) return;
+  while (!sum.current.empty()) outdate(*sum.current.begin()->second);
+}
+
+void Offsets::on_group_response(const GroupResponse& response) {
+  if (response.answer.error == 0) confirm_coordinator(response.group);
+}
+
+void Offsets::on_end_moved(const EndMoved& moved) {
+  if (const auto* const readers = by_partition_.find(moved.partition))
+    for (const auto& [group, progress] : *readers) measure(*progress);
+}
+
+// Of two, the older one stays as outdated, so that listeners keep its history.
+void Offsets::on_partitions_joined(const PartitionsJoined& joined) {
+  for (auto [group, other] : std::exchange(by_partition_[joined.merged], {})) {
+    other->partition = &joined.kept;
+    Progress*& kept = by_partition_[joined.kept].try_emplace(group, other).first->second;
+    if (kept == other) continue;
+    if (other->committed.at.time_ns > kept->committed.at.time_ns) std::swap(kept, other);
+    set_producer(*other, -1);
+    outdate(*other);
+  }
+  on_end_moved({joined.kept, joined.kept.end.offset});
+}
+
+void Offsets::unlink(Progress& progress) {
+  set_producer(progress, -1);
+  outdate(progress);
+  for (const bool by_id : {false, true})
+    by_group_[*progress.group].unpaired.erase({by_id, progress.partition->number, progress.index});
+  auto& readers = by_partition_[*progress.partition];
+  if (const auto found = readers.find(progress.group->index); found != readers.end() && found->second == &progress)
+    readers.erase(found);
+}
+
+// A consumer that is stuck commits nothing, and its lag must stay.
+void Offsets::expire(std::int64_t before_ns) {
+  progress_.each([](const Progress& progress) {
+    progress.seen_ns =
+        progress.lag > 0 ? progress.group->seen_ns : std::min(progress.group->seen_ns, progress.partition->seen_ns);
+  });
+  progress_.expire(before_ns, [this](Progress& progress) { unlink(progress); });
+}
+
+}  // namespace kparse::model

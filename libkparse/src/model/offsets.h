@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: MIT
+// The part of the model that knows committed offsets and lag, as docs/definitions.md defines them.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <tuple>
+
+#include "model/groups.h"
+#include "model/partitions.h"
+
+namespace kparse::model {
+
+class Offsets;
+
+/// How far a group has come in one partition.
+struct Progress : Entity {
+  static Registry& registry(Model& model);
+
+  Ref<Group> group;
+  Ref<Partition> partition;
+  Ref<Client> client;      ///< The consumer that committed last.
+  SeenOffset committed;    ///< Its offset is -1 if there is none.
+  SeenOffset replaced;     ///< The offset before that, and when it was replaced.
+  bool by_commit = false;  ///< `committed` is from a commit, and not only from OffsetFetch.
+  bool outdated = true;    ///< See Offsets::is_current().
+  std::int64_t lag = -1;   ///< -1 if it is not known.
+  std::uint64_t commits = 0, failed = 0;
+  // While a transaction that has committed an offset is open.
+  std::int64_t producer_id = -1;
+  std::int64_t if_committed = -1, if_aborted = -1;
+};
+
+/// A partition in an OffsetCommit or TxnOffsetCommit, whatever its outcome.
+struct Committed : Origin {
+  using Source = Offsets;
+  const Progress& progress;
+  const Member* member;
+  const Client* consumer;  ///< The member's client, if a producer commits for it.
+  const OffsetCommit& commit;
+  std::int64_t previous;  ///< The committed offset when the request was sent, or -1.
+};
+
+/// A commit or a new end has given a partition this lag.
+struct LagMeasured {
+  using Source = Offsets;
+  const Progress& progress;
+  std::int64_t lag, group_lag;
+  Stamp at;
+};
+
+class Offsets final : public Part, public Channels<Committed, LagMeasured> {
+ public:
+  explicit Offsets(Model& model);
+
+  /// Nothing if it is known for none of the group's partitions.
+  [[nodiscard]] std::optional<std::int64_t> lag_of(const Group& group) const noexcept;
+  /// False if the capture may lack later commits.
+  [[nodiscard]] bool is_current(const Progress& progress) const noexcept;
+  [[nodiscard]] const Pool<Progress>& all() const noexcept { return progress_; }
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets | Wants::transactions; }
+  void expire(std::int64_t before_ns) override;
+  void on_offset_commit(const OffsetCommit& commit) override;
+  void on_offset_fetched(const OffsetFetched& fetched) override;
+  void on_txn_answer(const TxnCall& call, const TxnAnswer& answer) override;
+  void on_error(const ErrorSeen& error) override;
+
+ private:
+  friend Progress;
+  /// Whether only the id of the topic is known, the number of the partition, and the index of the Progress.
+  using UnpairedKey = std::tuple<bool, std::int32_t, std::uint32_t>;
+
+  struct OfGroup {
+    std::map<std::uint32_t, Progress*> current;  ///< By index: those that are not outdated.
+    std::map<UnpairedKey, Progress*> unpaired;   ///< From OffsetFetch, of topics that lack a name or an id.
+    std::int64_t lag = 0;
+    std::size_t known = 0;  ///< The partitions in `lag`.
+    Ref<Server> coordinator;
+    std::optional<std::int64_t> moved_ns;  ///< When the coordinator last said that it no longer is one.
+  };
+
+  Progress* get(std::string_view group, const TopicRef& topic, std::int32_t number);
+  void set(Progress& progress, std::int64_t offset);
+  void outdate(Progress& progress);
+  void measure(Progress& progress);
+  void set_producer(Progress& progress, std::int64_t producer_id);
+  void doubt_unpaired(const Progress& committed);
+  void confirm_coordinator(const Group& group);
+  void unlink(Progress& progress);
+  void on_group_response(const GroupResponse& response);
+  void on_end_moved(const EndMoved& moved);
+  void on_partitions_joined(const PartitionsJoined& joined);
+
+  const Connections& traffic_;
+  Groups& groups_;
+  Partitions& partitions_;
+  Pool<Progress> progress_;
+  Slot<Group, OfGroup> by_group_;
+  Slot<Partition, std::map<std::uint32_t, Progress*>> by_partition_;             ///< By the group's index.
+  std::map<std::pair<std::int64_t, std::uint32_t>, Progress*> in_transactions_;  ///< By producer id and index.
+};
+
+}  // namespace kparse::model
