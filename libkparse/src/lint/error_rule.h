@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/concurrent_transactions.h"
 #include "lint/error_severity.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
+#include "model/producers.h"
 
 namespace kparse::lint {
 
@@ -47,17 +47,10 @@ inline constexpr ErrorAdvice unknown_error{0,
   return a.advice;
 }
 
-/// CONCURRENT_TRANSACTIONS is a notice, so only that rule needs to follow it.
 template <Severity severity>
-using ErrorRuleBase = std::conditional_t<severity == Severity::notice, ConcurrentTransactionsRule, Rule>;
-
-template <Severity severity>
-class ErrorRule : public ErrorRuleBase<severity> {
-  using Base = ErrorRuleBase<severity>;
-  using Base::conn, Base::frames, Base::hit, Base::topic;
-
+class ErrorRule : public Rule {
  public:
-  using Base::Base;
+  using Rule::Rule;
 
   void on_coordinator(const CoordinatorTold& c) override {
     if (c.error == 0 || !frames().response) return;
@@ -68,7 +61,6 @@ class ErrorRule : public ErrorRuleBase<severity> {
   }
 
   void on_txn_answer(const TxnCall& asked, const TxnAnswer& a) override {
-    Base::on_txn_answer(asked, a);
     if (a.error == 0 || asked.transactional_id.empty() || !frames().response) return;
     of_transaction_ = asked.transactional_id;
     txn_serial_ = frames().response->serial;
@@ -91,8 +83,7 @@ class ErrorRule : public ErrorRuleBase<severity> {
       key = {CoordinatorTold::Of::transaction, e.code, of_transaction_};
     const bool of_group = key.of == CoordinatorTold::Of::group && !key.key.empty();
     const std::string_view group = of_group ? std::string_view(key.key) : e.group;
-    bool harmless = false;
-    if constexpr (severity == Severity::notice) harmless = this->is_brief_wait(e.code);
+    const bool harmless = severity == Severity::notice && producers_.is_brief_wait(e.code);
     hit({.topic = name, .partition = e.partition, .group = group, .api = api, .cause = cause, .instead = &a.instead,
          .stable_cause = "", .error_code = e.code, .harmless = harmless},
         [&](Text& t) {
@@ -124,6 +115,7 @@ class ErrorRule : public ErrorRuleBase<severity> {
     return found;
   }
 
+  const model::Producers& producers_ = model().template part<model::Producers>();
   std::vector<LookedFor> looked_for_;
   std::uint64_t serial_ = 0, conn_ = 0;   ///< of the answer that they are in
   std::string of_transaction_;

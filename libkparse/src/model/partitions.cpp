@@ -4,17 +4,17 @@
 #include <algorithm>
 
 #include "kparse/saturate.h"
+#include "model/error_code.h"
 
 namespace kparse::model {
-namespace {
 
-/// A request and its response name a topic in the same form, while its Topic may change between them.
-std::pair<std::int32_t, std::size_t> write_key(const TopicRef& topic, std::int32_t partition) noexcept {
-  return {partition, std::hash<std::string_view>()(wire_form(topic))};
+bool may_be_written(std::int16_t error) noexcept {
+  return error == 0 || error == error_code::unknown_server_error || error == error_code::request_timed_out ||
+         error == error_code::network_exception || error == error_code::not_enough_replicas_after_append ||
+         error == error_code::duplicate_sequence_number || error == error_code::kafka_storage_error;
 }
 
-}  // namespace
-
+Registry& Write::registry(Model& model) { return model.part<Partitions>().in_flight_; }
 Registry& Partition::registry(Model& model) { return model.part<Partitions>().partitions_; }
 
 Partitions::Partitions(Model& model)
@@ -22,7 +22,9 @@ Partitions::Partitions(Model& model)
       topics_(model.part<Topics>()),
       partitions_(model, "partitions", 200'000),
       by_topic_(model),
+      write_quota_(model.budget().rows(200'000)),
       writes_(model) {
+  model.add_limit("batches that wait for their answer", write_quota_);
   model.listen(this, &Partitions::join);
 }
 
@@ -86,21 +88,63 @@ std::int64_t Partitions::set_high_watermark(Partition& partition, std::int64_t o
   return same_server && before >= 0 && !went_back ? offset - before : 0;
 }
 
+Partitions::Writes::~Writes() {
+  for (const Write* write : all) {
+    owner->in_flight_.remove(*write);
+    owner->write_quota_.give_back();
+  }
+}
+
+std::span<const Write* const> Partitions::writes_of(const Exchange& request) const noexcept {
+  const Writes* const writes = writes_.find(request);
+  return writes != nullptr ? std::span(writes->all) : std::span<const Write* const>();
+}
+
+const Write* Partitions::add_write(const Partition* partition) {
+  const Exchange* const request = traffic_.exchange;
+  if (partition == nullptr || request == nullptr || !request->answer_expected) return nullptr;
+  if (const auto known = writes_of(*request); !known.empty() && known.back()->partition == partition)
+    return known.back();
+  // Connections whose responses are not captured would fill the table, and nothing is missed without their writes.
+  if (!traffic_.connection->server_seen && write_quota_.remaining() < write_quota_.limit() / 2) return nullptr;
+  if (!write_quota_.take()) return nullptr;
+  Writes& writes = writes_[*request];
+  writes.owner = this;
+  Write* const added = in_flight_.add();
+  added->partition = partition;
+  return writes.all.emplace_back(added);
+}
+
+// A request and its response name a topic in the same form, while its Topic may change between them.
+const Write* Partitions::find_write(const ProduceAnswered& answer) {
+  Writes* const writes = traffic_.exchange != nullptr ? writes_.find(*traffic_.exchange) : nullptr;
+  if (writes == nullptr) return nullptr;
+  const auto key_of = [by_id = answer.topic.id != nullptr](const Write* write) {
+    const Topic& topic = *write->partition->topic;
+    return std::pair(write->partition->number, wire_form({topic.name, by_id ? topic.id.data() : nullptr}));
+  };
+  if (writes->all.size() > 1 && !std::exchange(writes->sorted, true)) std::ranges::sort(writes->all, {}, key_of);
+  const std::pair key(answer.partition, kept_name(wire_form(answer.topic)));
+  const auto found = std::ranges::lower_bound(writes->all, key, {}, key_of);
+  return found != writes->all.end() && key_of(*found) == key ? *found : nullptr;
+}
+
 void Partitions::on_batch(const BatchSeen& seen) {
   const Exchange* const request = traffic_.exchange;
   const Partition* const partition =
       seen.via == Via::produce && request != nullptr ? get(seen.topic, seen.partition) : nullptr;
   if (partition == nullptr) return;
   const std::int64_t records = std::max(seen.batch.count, 1);
-  if (request->answer_expected) writes_[*request][write_key(seen.topic, seen.partition)] += records;
-  emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence});
+  const Write* const sent = add_write(partition);
+  if (sent != nullptr) in_flight_.edit(*sent).records += records;
+  emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent});
 }
 
 void Partitions::on_produce_answered(const ProduceAnswered& answer) {
   Partition* const partition = get(answer.topic, answer.partition);
   if (partition == nullptr) return;
-  Writes* const writes = traffic_.exchange != nullptr ? writes_.find(*traffic_.exchange) : nullptr;
-  const std::int64_t records = writes != nullptr ? (*writes)[write_key(answer.topic, answer.partition)] : 0;
+  const Write* const sent = find_write(answer);
+  const std::int64_t records = sent != nullptr ? sent->records : 0;
   if (answer.error == 0 && answer.base_offset >= 0) {
     const std::int64_t end = saturated_sum(answer.base_offset, std::max<std::int64_t>(records, 1));
     // A resent batch gets its old offset, so only a write far before the end shows a new log.
@@ -108,7 +152,7 @@ void Partitions::on_produce_answered(const ProduceAnswered& answer) {
     if (went_back) partition->high_watermark = {};
     if (went_back || end > partition->end.offset) set_end(*partition, end);
   }
-  emit(Appended{traffic_.origin(), traffic_.exchange, *partition, answer.error, answer.base_offset, records});
+  emit(Appended{traffic_.origin(), traffic_.exchange, *partition, answer.error, answer.base_offset, records, sent});
 }
 
 void Partitions::on_partition_fetched(const PartitionFetched& fetched) {

@@ -34,6 +34,20 @@ struct PartitionsJoined {
   const Partition& merged;
 };
 
+/// The batches that a Produce request has for one partition. Since version 3, there is one. It ends with its Exchange.
+struct Write : Entity {
+  static Registry& registry(Model& model);
+
+  Ref<Partition> partition;  ///< It may since have been merged into another.
+  std::int64_t records = 0;
+};
+
+template <class T>
+using PerWrite = Slot<Write, T>;
+
+/// Whether a batch is or may be in the log after this error code, or 0, in a Produce response.
+[[nodiscard]] bool may_be_written(std::int16_t error) noexcept;
+
 /// A batch in a Produce request.
 struct BatchSent : Origin {
   using Source = Partitions;
@@ -42,6 +56,7 @@ struct BatchSent : Origin {
   const Batch& batch;
   std::int64_t records;  ///< At least 1. Before format 2, a compressed message counts as one.
   Sequence sequence;
+  const Write* write;  ///< See Partitions::write().
 };
 
 /// A partition in a Produce response.
@@ -52,6 +67,7 @@ struct Appended : Origin {
   std::int16_t error;
   std::int64_t base_offset;
   std::int64_t records;  ///< 0 if the batches of the request were not seen.
+  const Write* write;    ///< Null likewise.
 };
 
 /// A partition in a Fetch response.
@@ -87,6 +103,9 @@ class Partitions final : public Part,
   /// The partition that the current message refers to. Null beyond the limit.
   const Partition* of(const TopicRef& topic, std::int32_t number) { return get(topic, number); }
   [[nodiscard]] const Pool<Partition>& all() const noexcept { return partitions_; }
+  /// For the current records field of a Produce request. Null if no response is expected, and beyond the limit.
+  const Write* write(const TopicRef& topic, std::int32_t number) { return add_write(get(topic, number)); }
+  [[nodiscard]] std::span<const Write* const> writes_of(const Exchange& request) const noexcept;
 
   [[nodiscard]] Wants wants() const noexcept override;
   void expire(std::int64_t before_ns) override;
@@ -98,9 +117,20 @@ class Partitions final : public Part,
 
  private:
   friend Partition;
-  /// The records of a Produce request, by partition number and topic.
-  using Writes = std::map<std::pair<std::int32_t, std::size_t>, std::int64_t>;
+  friend Write;
+  struct Writes {
+    Writes() = default;
+    Writes(const Writes&) = delete;
+    Writes& operator=(const Writes&) = delete;
+    ~Writes();
 
+    Partitions* owner = nullptr;
+    std::vector<const Write*> all;
+    bool sorted = false;
+  };
+
+  const Write* add_write(const Partition* partition);
+  const Write* find_write(const ProduceAnswered& answer);
   Partition* get(const TopicRef& topic, std::int32_t number);
   void join(const TopicsJoined& topics);
   /// Returns Fetched::growth.
@@ -112,6 +142,8 @@ class Partitions final : public Part,
   Topics& topics_;
   Pool<Partition> partitions_;
   Slot<Topic, std::map<std::int32_t, Partition*>> by_topic_;
+  Pool<Write> in_flight_;
+  Quota write_quota_;
   PerRequest<Writes> writes_;
 };
 

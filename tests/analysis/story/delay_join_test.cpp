@@ -8,22 +8,21 @@
 namespace kparse::analysis::trace {
 namespace {
 
-constexpr std::array<std::uint8_t, 16> topic_id{1, 2, 3};
 constexpr std::array<std::uint32_t, 2> actors{0, 1};
 
 /// A topic that is produced to by name and fetched by id.
 struct Join {
-  analysis::TopicIndex topics;
-  PartitionKey by_name{topics.of({.name = "orders", .id = nullptr}), 0};
-  PartitionKey by_id{topics.of({.name = "", .id = topic_id.data()}), 0};
+  TopicLabels topics;
+  PartitionKey by_name{0, 0}, by_id{1, 0};
   DelayJoin join;
 
-  explicit Join(const DelayLimits& limits = {}) : join(limits) {}
+  explicit Join(const DelayLimits& limits = {}) : join(limits) {
+    topics.entries = {{{"orders", ""}, by_name.topic}, {{"", "id"}, by_id.topic}};
+  }
 
-  void learn_name() { topics.learn_name(by_id.topic, {.name = "orders", .id = topic_id.data()}); }
+  void learn_name() { topics.entries[by_name.topic].same = by_id.topic; }
   void make_room() {
     if (!join.full()) return;
-    topics.link();
     join.make_room(topics, actors);
     EXPECT_FALSE(join.full());
   }
@@ -36,9 +35,7 @@ struct Join {
     join.add_fetched(by_id, {.from = from, .to = to, .time_ns = time_ns}, reader);
   }
   std::vector<Delay> finish() {
-    Cluster cluster;
-    cluster.learn_topic(topic_id.data(), "orders");
-    topics.resolve(cluster);
+    learn_name();
     return join.finish(topics, actors);
   }
   [[nodiscard]] std::uint64_t left_out() const {

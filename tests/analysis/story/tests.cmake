@@ -4,6 +4,7 @@ if(KPARSE_TOOLS)
   kparse_test(story_test SOURCES observer_set_test.cpp pending_requests_test.cpp
     delay_join_test.cpp diff_test.cpp groups_test.cpp lookup_test.cpp network_test.cpp trace_test.cpp txns_test.cpp
     USES kparse_analysis_private)
+  kparse_test(producers_test SOURCES producers_test.cpp USES kparse_model)
   foreach(script truth damaged)
     kparse_script_test(story_${script} ${script}.py ${shared}/captures/real)
   endforeach()

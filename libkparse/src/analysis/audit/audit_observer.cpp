@@ -5,11 +5,19 @@
 #include <utility>
 
 #include "analysis/audit/verdict.h"
-#include "kparse/between_brokers.h"
+#include "kparse/api_key.h"
 #include "kparse/analysis/summary.h"
 #include "analysis/common/people.h"
 
 namespace kparse::analysis::audit {
+namespace {
+
+bool is_seen_from_start(const model::Connection& c) noexcept {
+  return c.info->syn_seen && !c.lost[static_cast<std::size_t>(Side::client)];
+}
+
+}  // namespace
+
 AuditObserver::Speaker* AuditObserver::speaker(Open& open, const Request& r) {
   const auto key = std::pair(!r.client_id_null, clipped(r.client_id));
   const auto at = open.speakers.find(key);
@@ -19,11 +27,9 @@ AuditObserver::Speaker* AuditObserver::speaker(Open& open, const Request& r) {
 }
 
 void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
-  Open& open = open_[c];
-  at_ = &open;
+  Open& open = open_[*context_.connection];
   says_ = nullptr;
   open.past_versions = open.past_versions || r.api_key != kparse::api_key::api_versions;
-  open.requests = true;
   if (!r.header_whole) {
     ++unseen_.other_requests;
     return;
@@ -33,7 +39,6 @@ void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
     ++unseen_.calls_left_out;
     return;
   }
-  if (between_brokers(r)) open.inter_broker = true;
   if (r.api_key == kparse::api_key::api_versions) says_->asked_versions = true;
   const Stamp at = time_of(r.frame);
   Stamp first = r.frame.first;
@@ -43,18 +48,11 @@ void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
             .count = 1,
             .first = first,
             .last = first,
-            .start_seen = c.syn_seen && !open.lost};
+            .start_seen = is_seen_from_start(*context_.connection)};
   // What the broker told by the time of the call: answers come before what they lead to.
   const Cluster::Advertised* range = model_.cluster().advertised(c.server, r.api_key);
   call.brokers_limit = range && r.version >= range->highest;
   add(says_->calls, call, unseen_.calls_left_out);
-}
-
-void AuditObserver::begin_response(const ConversationInfo& c, const Response&) {
-  Open& open = open_[c];
-  at_ = &open;
-  says_ = nullptr;
-  open.responses = true;
 }
 
 void AuditObserver::on_client_software(const ClientSoftwareSeen& s) {
@@ -63,42 +61,24 @@ void AuditObserver::on_client_software(const ClientSoftwareSeen& s) {
   says_->software_version = clipped(s.version);
 }
 
-void AuditObserver::on_error(const ErrorSeen&) {
-  if (at_) at_->failed = true;
-}
-
-void AuditObserver::on_principal(const PrincipalSeen& p) {
-  if (at_ && at_->principal.empty()) at_->principal = clipped(p.user);
-}
-
-void AuditObserver::on_fetch_asked(const FetchAsked& f) {
-  if (at_ && f.replica_id >= 0) at_->inter_broker = true;
-}
-
-void AuditObserver::on_sasl(const ConversationInfo& c, const SaslToken& t) {
-  at_ = &open_[c];
-  says_ = nullptr;
+void AuditObserver::on_sasl(const ConversationInfo&, const SaslToken& t) {
+  Open& open = open_[*context_.connection];
   const bool client = t.frame.from == Side::client;
-  (client ? at_->requests : at_->responses) = true;
-  if (client && !std::exchange(at_->past_versions, true) && c.syn_seen && !at_->lost && !t.frame.data.empty() &&
-      t.frame.data[0] == 0x60)
-    at_->raw_gssapi = t.frame.first;
+  (client ? open.client_tokens : open.server_tokens) = true;
+  if (client && !std::exchange(open.past_versions, true) && is_seen_from_start(*context_.connection) &&
+      !t.frame.data.empty() && t.frame.data[0] == 0x60)
+    open.raw_gssapi = t.frame.first;
 }
 
-void AuditObserver::on_gap(const ConversationInfo& c, const Gap& g) {
-  unseen_.lost_bytes += g.bytes;
-  if (g.from == Side::client) open_[c].lost = true;
-}
-
-void AuditObserver::merge(const ConversationInfo& c, Open& open) {
-  const std::string host(host_of(c.proxied.empty() ? c.client : c.proxied));
+void AuditObserver::merge(const model::Connection& c, Open& open) {
+  const std::string host(host_of(c.client()));
   if (const std::optional<Stamp>& at = open.raw_gssapi) {
     Speaker& s = open.speakers.empty() ? open.speakers[{}] : open.speakers.begin()->second;
     add(s.calls, {.api_key = key_raw_gssapi, .version = 0, .count = 1, .first = *at, .last = *at}, unseen_.calls_left_out);
   }
   for (auto& [id, s] : open.speakers) {
-    const Identity who{.inter_broker = open.inter_broker, .client_id = id.second, .client_id_null = !id.first,
-                       .software = s.software, .software_version = s.software_version, .principal = open.principal};
+    const Identity who{.inter_broker = c.inter_broker, .client_id = id.second, .client_id_null = !id.first,
+                       .software = s.software, .software_version = s.software_version, .principal = clipped(c.user)};
     auto at = clients_.find({who, host});
     if (at == clients_.end()) {
       if (clients_.size() >= max_clients) {
@@ -108,27 +88,25 @@ void AuditObserver::merge(const ConversationInfo& c, Open& open) {
       at = clients_.emplace(std::pair(who, host), Client{.who = who, .hosts = {host}, .negotiates = false, .calls = {}}).first;
     }
     at->second.negotiates = at->second.negotiates || s.asked_versions;
-    at->second.fell_back |= s.asked_versions && !open.past_versions && (open.failed || !open.responses);
+    at->second.fell_back |= s.asked_versions && !open.past_versions && (open.failed || c.responses == 0);
     for (const auto& [key, call] : s.calls) add(at->second.calls, call, unseen_.calls_left_out);
   }
 }
 
-void AuditObserver::on_close(const ConversationInfo& c, Stamp) {
-  at_ = nullptr;
+void AuditObserver::close(const model::Connection& c) {
   says_ = nullptr;
-  if (c.tls && !c.tls->opened()) ++unseen_.tls;
-  const std::unique_ptr<Open> closed = open_.take(c);
-  if (!closed) return;
-  Open& open = *closed;
-  if (open.responses && !open.requests) ++unseen_.answers_only;
-  if (open.requests && !open.responses) ++unseen_.requests_only;
-  if (open.requests && !c.syn_seen) ++unseen_.begun_before;
+  if (c.info->tls && !c.info->tls->opened()) ++unseen_.tls;
+  Open& open = open_[c];
+  const bool requests = c.requests > 0 || open.client_tokens, responses = c.responses > 0 || open.server_tokens;
+  if (responses && !requests) ++unseen_.answers_only;
+  if (requests && !responses) ++unseen_.requests_only;
+  if (requests && !c.info->syn_seen) ++unseen_.begun_before;
   merge(c, open);
 }
 
 void AuditObserver::snapshot(Summary& summary) const {
   AuditObserver copy(*this);
-  context_.open().each([&copy](const model::Connection& c) { copy.on_close(*c.info, {}); });
+  context_.open().each([&copy](const model::Connection& c) { copy.close(c); });
   copy.finish(summary);
 }
 

@@ -9,7 +9,6 @@
 #include "analysis/audit/clients.h"
 #include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
-#include "kparse/connection_map.h"
 
 namespace kparse::analysis::audit {
 
@@ -24,14 +23,11 @@ class AuditObserver final : public Analyzer {
 
   Wants wants() const noexcept override { return Wants::cluster | Wants::fetches; }
   void begin_request(const ConversationInfo&, const Request&) override;
-  void begin_response(const ConversationInfo&, const Response&) override;
   void on_client_software(const ClientSoftwareSeen&) override;
-  void on_error(const ErrorSeen&) override;
-  void on_principal(const PrincipalSeen&) override;
-  void on_fetch_asked(const FetchAsked&) override;
-  void on_gap(const ConversationInfo&, const Gap&) override;
+  void on_error(const ErrorSeen&) override { open_[*context_.connection].failed = true; }
+  void on_gap(const ConversationInfo&, const Gap& g) override { unseen_.lost_bytes += g.bytes; }
   void on_sasl(const ConversationInfo&, const SaslToken&) override;
-  void on_close(const ConversationInfo&, Stamp) override;
+  void on_close(const ConversationInfo&, Stamp) override { close(*context_.connection); }
 
  private:
   /// A client id on one connection.
@@ -42,22 +38,20 @@ class AuditObserver final : public Analyzer {
   };
   struct Open {
     std::map<std::pair<bool, std::string>, Speaker> speakers;   ///< by client id (null first)
-    std::string principal;
-    bool inter_broker = false, requests = false, responses = false, failed = false;
-    bool lost = false;           ///< bytes of the client
+    bool client_tokens = false, server_tokens = false, failed = false;
     bool past_versions = false;  ///< the client has sent anything but ApiVersions
     std::optional<Stamp> raw_gssapi;
   };
 
   Speaker* speaker(Open&, const Request&);
-  void merge(const ConversationInfo&, Open&);
+  void merge(const model::Connection&, Open&);
+  void close(const model::Connection&);
 
   Model& model_;
   const model::Connections& context_ = model_.part<model::Connections>();
-  ConnectionMap<Open> open_;
+  model::PerConnection<Open> open_{model_};
   ClientsByHost clients_;
   Unseen unseen_;
-  Open* at_ = nullptr;
   Speaker* says_ = nullptr;
 };
 

@@ -12,7 +12,7 @@
 
 namespace kparse::analysis::audit {
 
-inline constexpr std::size_t max_clients = 20'000, max_hosts = 1024, max_calls = 4096;
+inline constexpr std::size_t max_clients = 50'000, max_hosts = 1024, max_calls = 4096;
 
 /// Hosts are kept apart until the end, because a client may name its software on a later connection.
 using ClientsByHost = std::map<std::pair<Identity, std::string>, Client>;

@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "analysis/common/topic_table.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
-#include "kparse/api_key.h"
 #include "kparse/saturate.h"
+#include "model/holds.h"
+#include "model/producers.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -33,180 +33,143 @@ constexpr std::int64_t least_hold = 2 * second;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_writing, &Watcher::on_written, &Watcher::on_request, &Watcher::on_hold,
+                 &Watcher::on_hold_ended);
+  }
 
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions; }
-  void on_transactional_id(std::string_view id) override {
-    if (id.empty() || client() == nullptr || seen_.exchange == nullptr || seen_.exchange->api_key != api_key::produce)
-      return;
-    Producer* const producer = producer_of(id);
-    if (producer == nullptr) return;
-    producer->last_write = seen_.now;
-    writers_[seen_.connection->number] = producer;
-  }
-  void on_produce_answered(const ProduceAnswered& answer) override {
-    const auto writer = writers_.find(seen_.connection->number);
-    if (writer == writers_.end() || answer.base_offset < 0) return;
-    Producer& producer = *writer->second;
-    if (!same_topic(producer.subject.topic, answer.topic)) producer.subject.topic = keep_topic(answer.topic);
-    if (producer.last_write.packet != 0) producer.last_write = seen_.now;
-    if (recent_.size() == max_recent) {
-      writes_.erase(recent_.front());
-      recent_.pop_front();
-    }
-    recent_.push_back(writes_.emplace(Position(answer.partition, answer.base_offset),
-                                      Write{&producer, with_both_forms(answer.topic)}));
-  }
-  void on_txn_call(const TxnCall& call) override {
-    if (call.kind != TxnCall::Kind::end && call.kind != TxnCall::Kind::init) return;
-    Producer* const producer = call.transactional_id.empty() ? nullptr : producer_of(call.transactional_id);
-    if (producer == nullptr || producer->last_write.packet == 0) return;
-    add_idle(log_, *producer, false);
-    const Subject& who = producer->subject;
-    if (!producer->endings)
-      producer->endings = log_.slot(endings, {.client_id = who.client_id, .host = who.host, .name = who.name});
-    Episode& totals = log_.extend(producer->endings, seen_.now, seen_.now);
-    ++totals.count;
-    totals.total = saturated_sum(totals.total, seen_.now.time_ns - std::exchange(producer->last_write, {}).time_ns);
-  }
-  void on_partition_fetched(const PartitionFetched& f) override {
-    if (server() == nullptr || (f.error == 0 && (f.last_stable_offset < 0 || f.high_watermark < 0))) return;
-    const bool behind = f.error == 0 && f.last_stable_offset < f.high_watermark;
-    if (!behind && holding_ == 0) return;
-    Topic* const topic = topics_.get(f.topic);
-    if (topic == nullptr) return;
-    const std::pair key(server()->index, f.partition);
-    auto hold = topic->partitions.find(key);
-    if (hold != topic->partitions.end() && is_over(hold->second.episode, f)) {
-      end_hold(*topic, keep_topic(f.topic), f.partition, hold->second);
-      topic->partitions.erase(std::exchange(hold, topic->partitions.end()));
-      --holding_;
-    }
-    if (!behind) return;
-    if (hold == topic->partitions.end()) {
-      if (!hold_quota_.has_room(holding_)) return;
-      hold = topic->partitions.emplace(key, Hold()).first;
-      ++holding_;
-      hold->second.episode.first = seen_.now;
-      hold->second.episode.value = f.last_stable_offset;
-    }
-    Episode& e = hold->second.episode;
-    if (f.last_stable_offset != e.value) return;  // an older response on another connection
-    e.peak = std::max(e.peak, f.high_watermark - f.last_stable_offset);
-    e.peak_at = seen_.now;
-    if (hold->second.holder == nullptr && hold->second.topic.name.empty())
-      hold->second.topic = with_both_forms(f.topic);
-    find_holder(f.partition, hold->second);
-  }
-  void on_close(const ConversationInfo& c, Stamp /*at*/) override { writers_.erase(c.number); }
   void add_unfinished(Log& copy) const override {
-    for (const auto& [kept, topic] : topics_.all())
-      for (const auto& [key, hold] : topic.partitions) add_hold(copy, kept, key.second, hold, true);
-    for (const auto& [id, producer] : producers_)
-      if (producer.last_write.packet != 0) add_idle(copy, producer, true);
-    merge_limits(copy.observations.limits, {limit_of("held partitions followed over time", hold_quota_),
-                                            limit_of("transactional ids followed over time", producer_quota_),
-                                            limit_of("topics followed over time", topics_.quota())});
+    holders_.each([&](const model::Hold& hold, const Write& /*holder*/) {
+      if (hold.state != model::Hold::State::held)
+        count(copy, copy.slot(holds, {.topic = hold.partition->topic->kept()}), hold.since, hold.until);
+      add_hold(copy, hold);
+    });
+    producers_.each([&](const model::TransactionalId& id, const Producer& producer) {
+      if (producer.last_write.packet != 0) add_idle(copy, id, producer, true);
+    });
   }
 
  private:
   struct Producer {
-    Subject subject;
+    model::Ref<Client> client, ended_by;
+    model::Ref<model::Topic> topic;
     Stamp last_write;  ///< In the open transaction.
-    Slot endings;
+    Slot endings;      ///< Those of `ended_by`.
   };
   struct Write {
-    const Producer* producer = nullptr;
-    TopicKept topic;
-  };
-  struct Hold {
-    Episode episode;
-    TopicKept topic;
-    const Producer* holder = nullptr;
-  };
-  struct Topic {
-    std::map<std::pair<std::size_t, std::int32_t>, Hold> partitions;  ///< By server and partition.
-    Slot totals;
+    model::Ref<model::TransactionalId> id;
+    model::Ref<Client> client;
+    model::Ref<model::Topic> topic;
   };
   using Position = std::pair<std::int32_t, std::int64_t>;
-  static constexpr std::size_t max_recent = 16'384, max_examined = 64;
+  static constexpr std::size_t max_examined = 64;
 
-  Producer* producer_of(std::string_view id) {
-    if (client() == nullptr) return nullptr;
-    std::pair key(std::string(id), client()->index);
-    if (const auto known = producers_.find(key); known != producers_.end()) return &known->second;
-    if (!producer_quota_.has_room(producers_.size())) return nullptr;
-    const Subject subject{.client_id = client()->id, .host = client()->host, .name = key.first};
-    return &producers_.emplace(std::move(key), Producer{subject, {}, {}}).first->second;
+  static Subject subject_of(const model::TransactionalId& id, const Client& client) {
+    return {.client_id = client.id, .host = client.host, .name = id.name};
   }
-  /// After an error the partition has another leader. An offset that stays lower belongs to a recreated topic.
-  [[nodiscard]] bool is_over(const Episode& hold, const PartitionFetched& f) const noexcept {
-    return f.error != 0 || f.last_stable_offset > hold.value ||
-           (f.last_stable_offset < hold.value && seen_.now.time_ns - hold.peak_at.time_ns > second);
-  }
-  static TopicKept with_both_forms(const TopicRef& topic) {
-    TopicKept kept = keep_topic(topic);
-    kept.name = topic.name;
-    return kept;
-  }
-  /// A producer may name the topic and a consumer give its id, with nothing to pair the two.
-  static bool may_be_same(const TopicKept& a, const TopicKept& b) noexcept {
-    if (a.has_id && b.has_id) return a.id == b.id;
-    return a.name.empty() || b.name.empty() || a.name == b.name;
-  }
-  void find_holder(std::int32_t partition, Hold& hold) const {
-    if (hold.holder != nullptr) return;
-    const Write* found = nullptr;
-    std::size_t examined = 0;
-    for (auto [write, end] = writes_.equal_range({partition, hold.episode.value}); write != end; ++write) {
-      if (++examined > max_examined) return;
-      if (!may_be_same(write->second.topic, hold.topic)) continue;
-      if (found != nullptr && found->producer != write->second.producer) return;
-      found = &write->second;
-    }
-    if (found == nullptr) return;
-    hold.holder = found->producer;
-    hold.episode.note = found->topic.name;
-  }
-  void end_hold(Topic& topic, const TopicKept& kept, std::int32_t partition, const Hold& hold) {
-    if (!topic.totals) topic.totals = log_.slot(holds, {.topic = kept});
-    Episode& totals = log_.extend(topic.totals, seen_.now, seen_.now);
+  void count(Log& log, const Slot& slot, const Stamp& from, const Stamp& to) const {
+    Episode& totals = log.extend(slot, seen_.now, seen_.now);
     ++totals.count;
-    totals.total = saturated_sum(totals.total, seen_.now.time_ns - hold.episode.first.time_ns);
-    add_hold(log_, kept, partition, hold, false);
+    totals.total = saturated_sum(totals.total, std::max<std::int64_t>(0, to.time_ns - from.time_ns));
   }
-  void add_hold(Log& log, const TopicKept& topic, std::int32_t partition, const Hold& hold, bool open) const {
-    if (seen_.now.time_ns - hold.episode.first.time_ns < least_hold) return;
-    Hold done = hold;
-    find_holder(partition, done);
-    done.episode.last = seen_.now;
-    done.episode.total = seen_.now.time_ns - hold.episode.first.time_ns;
-    done.episode.count = 1;
-    done.episode.open = open;
-    Subject subject = done.holder != nullptr ? done.holder->subject : Subject();
 
-    subject.topic = topic;
-    subject.number = partition;
-    log.add(held, std::move(subject), done.episode);
+  // Another client is a proxy or has been fenced, unless the broker acknowledges its write.
+  void on_writing(const model::TxnWriting& request) {
+    if (request.client == nullptr) return;
+    Producer& producer = producers_[request.transactional_id];
+    if (producer.last_write.packet == 0) producer.client = request.client;
+    if (producer.client == request.client) producer.last_write = request.at;
+  }
+  void on_written(const model::TxnWritten& write) {
+    if (write.client == nullptr) return;
+    Producer& producer = producers_[write.transactional_id];
+    producer.client = write.client;
+    producer.topic = write.partition.topic;
+    if (producer.last_write.packet != 0) producer.last_write = write.at;
+    if (recent_.size() == max_recent_) {
+      writes_.erase(recent_.front());
+      recent_.pop_front();
+    }
+    recent_.push_back(writes_.emplace(Position(write.partition.number, write.offset),
+                                      Write{&write.transactional_id, write.client, producer.topic}));
+  }
+  void on_request(const model::TxnRequested& request) {
+    const bool restarts = request.call.kind == TxnCall::Kind::init;
+    if (request.transactional_id == nullptr || (!restarts && request.call.kind != TxnCall::Kind::end)) return;
+    const model::TransactionalId& id = *request.transactional_id;
+    Producer* const producer = producers_.find(id);
+    if (producer == nullptr || producer->last_write.packet == 0) return;
+    add_idle(log_, id, *producer, false);
+    if (std::exchange(producer->ended_by, producer->client) != producer->client)
+      producer->endings = log_.slot(endings, subject_of(id, *producer->client));
+    count(log_, producer->endings, std::exchange(producer->last_write, {}), request.at);
+  }
+  void on_hold(const model::HoldSeen& seen) { holders_[seen.hold] = holder_of(seen.hold); }
+  void on_hold_ended(const model::HoldEnded& ended) {
+    const model::Topic& topic = *ended.hold.partition->topic;
+    Slot& totals = totals_[topic];
+    if (!totals) totals = log_.slot(holds, {.topic = topic.kept()});
+    count(log_, totals, ended.hold.since, ended.hold.until);
+    add_hold(log_, ended.hold);
+  }
+
+  /// A producer may name the topic and a consumer give its id, with nothing to pair the two.
+  static bool may_be_same(const model::Topic& a, const model::Topic& b) noexcept {
+    if (a.has_id && b.has_id) return a.id == b.id;
+    return a.cluster == b.cluster && (a.name.empty() || b.name.empty() || a.name == b.name);
+  }
+  /// The write at the held offset. Its id is null if there is none, or if several producers have one.
+  [[nodiscard]] Write holder_of(const model::Hold& hold) const {
+    if (const Write* const known = holders_.find(hold); known != nullptr && known->id != nullptr) return *known;
+    Write found;
+    std::size_t examined = 0;
+    for (auto [write, end] = writes_.equal_range({hold.partition->number, hold.offset}); write != end; ++write) {
+      if (++examined > max_examined) return {};
+      if (!may_be_same(*write->second.topic, *hold.partition->topic)) continue;
+      if (found.id != nullptr && found.id != write->second.id) return {};
+      found = write->second;
+    }
+    return found;
+  }
+  void add_hold(Log& log, const model::Hold& hold) const {
+    Episode e;
+    e.open = hold.state == model::Hold::State::held;
+    e.first = hold.since;
+    e.last = e.open ? seen_.now : hold.until;
+    e.total = e.last.time_ns - e.first.time_ns;
+    if (e.total < least_hold) return;
+    e.count = 1;
+    e.value = hold.offset;
+    e.peak = hold.most;
+    e.peak_at = hold.shown;
+    Subject subject;
+    if (const Write holder = holder_of(hold); holder.id != nullptr) {
+      subject = subject_of(*holder.id, *holder.client);
+      e.note = holder.topic->name;
+    }
+    subject.topic = hold.partition->topic->kept();
+    subject.number = hold.partition->number;
+    log.add(held, std::move(subject), e);
   }
   // Without an earlier EndTxn, the capture may just lack the coordinator.
-  void add_idle(Log& log, const Producer& producer, bool open) const {
+  void add_idle(Log& log, const model::TransactionalId& id, const Producer& producer, bool open) const {
     Episode e;
     e.first = e.peak_at = producer.last_write;
     e.last = seen_.now;
     e.total = e.last.time_ns - e.first.time_ns;
     e.open = open;
     if ((open && !producer.endings) || e.total < least_hold) return;
-    log.add(idle, producer.subject, e);
+    Subject subject = subject_of(id, *producer.client);
+    if (producer.topic != nullptr) subject.topic = producer.topic->kept();
+    log.add(idle, std::move(subject), e);
   }
 
-  TopicTable<Topic> topics_;
-  std::map<std::pair<std::string, std::size_t>, Producer> producers_;  ///< By transactional id and client.
-  std::map<std::uint64_t, Producer*> writers_;                         ///< By connection number.
+  model::Slot<model::TransactionalId, Producer> producers_{model_};
+  model::Slot<model::Hold, Write> holders_{model_};
+  model::Slot<model::Topic, Slot> totals_{model_};
   std::multimap<Position, Write> writes_;
   std::deque<std::multimap<Position, Write>::iterator> recent_;
-  std::size_t holding_ = 0;
-  Quota hold_quota_{100'000}, producer_quota_{Signal::max_tracks};
+  std::size_t max_recent_ = model_.budget().rows(50'000);
 };
 
 constexpr double least_incident = 8;

@@ -26,8 +26,8 @@ std::uint64_t DelayJoin::Hull::overlap(const Hull& other) const noexcept {
 }
 
 DelayJoin::Partition* DelayJoin::partition_of(const PartitionKey& key) {
-  if (Partition* const known = partitions_.find(key)) return known;
-  return partitions_.size() < limits_.partitions ? &partitions_.add(key) : nullptr;
+  if (const auto known = partitions_.find(key); known != partitions_.end()) return &known->second;
+  return partitions_.size() < limits_.partitions ? &partitions_[key] : nullptr;
 }
 
 void DelayJoin::add_produced(const PartitionKey& key, const Range& r) {
@@ -52,14 +52,12 @@ void DelayJoin::add_fetched(const PartitionKey& key, const Range& r, std::uint32
 }
 
 // A topic is often produced to by name and fetched by id.
-void DelayJoin::merge_aliases(const TopicIndex& topics) {
-  std::map<PartitionKey, Partition> aliases;
-  partitions_.each([&](const PartitionKey& key, Partition& p) {
-    if (topics.same(key) != key) aliases.emplace(key, std::move(p));
-  });
-  partitions_.erase_if([&](const PartitionKey& key, const Partition&) { return topics.same(key) != key; });
-  for (auto& [key, alias] : aliases) {
-    Partition& p = *partition_of(topics.same(key));  // Erasing the alias made room for it.
+void DelayJoin::merge_aliases(const TopicLabels& topics) {
+  for (auto next = partitions_.begin(); next != partitions_.end();) {
+    const auto entry = next++;
+    const auto& [key, alias] = *entry;
+    if (topics.same(key) == key) continue;
+    Partition& p = partitions_[topics.same(key)];
     p.produced.insert(p.produced.end(), alias.produced.begin(), alias.produced.end());
     const auto middle = p.fetched.insert(p.fetched.end(), alias.fetched.begin(), alias.fetched.end());
     std::inplace_merge(p.fetched.begin(), middle, p.fetched.end(), [this](const Entry& a, const Entry& b) {
@@ -73,7 +71,7 @@ void DelayJoin::merge_aliases(const TopicIndex& topics) {
     p.forgotten.add(alias.forgotten);
     p.premature.add(alias.premature);
     p.premature_records += alias.premature_records;
-    alias = {};
+    partitions_.erase(entry);
   }
 }
 
@@ -128,30 +126,27 @@ void DelayJoin::join_fetched(TopicNumber topic, Partition& p, const Entry& fetch
   });
 }
 
-void DelayJoin::join(const TopicIndex& topics, std::span<const std::uint32_t> actors, std::size_t keep) {
+void DelayJoin::join(const TopicLabels& topics, std::span<const std::uint32_t> actors, std::size_t keep) {
   merge_aliases(topics);
-  // Hash order would make it vary from run to run which rows a full table leaves out.
-  std::map<PartitionKey, Partition*> ordered;
-  partitions_.each([&](const PartitionKey& key, Partition& p) {
-    if (!p.fetched.empty()) ordered.emplace(key, &p);
-  });
   const auto overlap = [](const Entry& a, const Entry& b) { return a.to >= b.from; };
-  for (const auto& [key, p] : ordered) {
-    if (!std::ranges::is_sorted(p->produced, {}, &Entry::from)) std::ranges::stable_sort(p->produced, {}, &Entry::from);
-    p->overlapping = std::ranges::adjacent_find(p->produced, overlap) != p->produced.end();
-    auto fetched = p->fetched.begin();
-    for (; fetched != p->fetched.end() && fetched_serial_ - fetched->serial > keep; ++fetched) {
-      join_fetched(key.topic, *p, *fetched, actors[fetched->reader]);
+  for (auto& [key, p] : partitions_) {
+    if (p.fetched.empty()) continue;
+    if (!std::ranges::is_sorted(p.produced, {}, &Entry::from)) std::ranges::stable_sort(p.produced, {}, &Entry::from);
+    p.overlapping = std::ranges::adjacent_find(p.produced, overlap) != p.produced.end();
+    auto fetched = p.fetched.begin();
+    for (; fetched != p.fetched.end() && fetched_serial_ - fetched->serial > keep; ++fetched) {
+      join_fetched(key.topic, p, *fetched, actors[fetched->reader]);
       --held_;
     }
-    p->fetched = std::vector<Entry>(fetched, p->fetched.end());
+    p.fetched = std::vector<Entry>(fetched, p.fetched.end());
   }
 }
 
 // Afterwards the window is at most five eighths full.
-void DelayJoin::make_room(const TopicIndex& topics, std::span<const std::uint32_t> actors) {
+void DelayJoin::make_room(const TopicLabels& topics, std::span<const std::uint32_t> actors) {
   join(topics, actors, limits_.window / 8);
-  partitions_.each([this](const PartitionKey&, Partition& p) {
+  for (auto& entry : partitions_) {
+    Partition& p = entry.second;
     held_ -= std::erase_if(p.produced, [&](const Entry& batch) {
       if (produced_serial_ - batch.serial <= limits_.window / 2) return false;
       p.forgotten.add({batch.from, batch.to});
@@ -159,15 +154,14 @@ void DelayJoin::make_room(const TopicIndex& topics, std::span<const std::uint32_
     });
     p.produced.shrink_to_fit();
     for (auto& [actor, offsets] : p.received) offsets.shrink_to(ranges_kept_per_consumer);
-  });
+  }
 }
 
-std::vector<Delay> DelayJoin::finish(const TopicIndex& topics, std::span<const std::uint32_t> actors) {
+std::vector<Delay> DelayJoin::finish(const TopicLabels& topics, std::span<const std::uint32_t> actors) {
   finishing_ = true;
   join(topics, actors, 0);
-  partitions_.each([this](const PartitionKey&, const Partition& p) {
+  for (const auto& [key, p] : partitions_)
     if (p.premature.overlap(p.all_produced) > 0) outside_window_ += p.premature_records;
-  });
   std::map<std::pair<TopicNumber, std::uint32_t>, Delay> merged;
   for (; !rows_.empty(); rows_.erase(rows_.begin())) {
     const auto& [key, part] = *rows_.begin();

@@ -11,8 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/common/following_map.h"
-#include "analysis/common/topic_index.h"
 #include "analysis/trace/offset_set.h"
 #include "kparse/analysis/trace.h"
 
@@ -38,10 +36,10 @@ class DelayJoin {
   void add_fetched(const PartitionKey&, const Range&, std::uint32_t reader);
 
   [[nodiscard]] bool full() const noexcept { return held_ >= limits_.window; }
-  /// `topics` must be linked or resolved. `actors` has the actor of each reader.
-  void make_room(const TopicIndex& topics, std::span<const std::uint32_t> actors);
+  /// `actors` has the actor of each reader.
+  void make_room(const TopicLabels& topics, std::span<const std::uint32_t> actors);
   /// Joins everything that is left, and returns one row for each topic and actor.
-  [[nodiscard]] std::vector<Delay> finish(const TopicIndex& topics, std::span<const std::uint32_t> actors);
+  [[nodiscard]] std::vector<Delay> finish(const TopicLabels& topics, std::span<const std::uint32_t> actors);
   /// The limits, each with the number of records that it kept from being measured. Complete after finish().
   [[nodiscard]] std::vector<TableLimit> limits() const;
 
@@ -74,15 +72,15 @@ class DelayJoin {
   };
 
   Partition* partition_of(const PartitionKey&);
-  void merge_aliases(const TopicIndex&);
+  void merge_aliases(const TopicLabels&);
   /// Joins all but the newest `keep` fetched ranges.
-  void join(const TopicIndex&, std::span<const std::uint32_t> actors, std::size_t keep);
+  void join(const TopicLabels&, std::span<const std::uint32_t> actors, std::size_t keep);
   void join_fetched(TopicNumber, Partition&, const Entry& fetched, std::uint32_t actor);
   void measure(Partition&, const Entry& fetched, Hull offsets, Delay&);
   void note_unmatched(Partition&, const Hull& offsets);
 
   DelayLimits limits_;
-  FollowingMap<PartitionKey, Partition> partitions_;
+  std::map<PartitionKey, Partition> partitions_;
   std::map<std::pair<TopicNumber, std::uint32_t>, Delay> rows_;
   std::size_t held_ = 0;
   std::size_t offset_sets_ = 0;

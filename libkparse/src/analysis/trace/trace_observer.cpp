@@ -8,7 +8,6 @@
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
-#include "analysis/common/produce_errors.h"
 #include "analysis/trace/context.h"
 
 namespace kparse::analysis::trace {
@@ -16,43 +15,28 @@ namespace kparse::analysis::trace {
 TraceObserver::TraceObserver(Model& model, const Options& options)
     : model_(model), options_(options), clients_(options.max_actors), join_(options.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
+  model.listen(this, &TraceObserver::on_appended);
 }
 
-void TraceObserver::begin_frame(const ConversationInfo& c, std::uint64_t serial) {
-  if (join_.full()) {
-    names_.link();
-    join_.make_room(names_, clients_.actors_of_readers());
-  }
-  names_.begin_frame();
-  connection_ = &connections_.get(c, c);
-  serial_ = serial;
+void TraceObserver::begin_frame() {
+  if (join_.full()) join_.make_room(labels_of(topics_), clients_.actors_of_readers());
+  connection_ = &connections_[*context_.connection];
+  if (connection_->broker == 0)
+    connection_->broker = static_cast<std::uint32_t>(std::hash<std::string_view>{}(context_.connection->server()));
   if (connection_->reader != none) clients_.note_activity(connection_->reader, context_.at);
 }
 
-void TraceObserver::begin_request(const ConversationInfo& c, const Request& r) {
-  begin_frame(c, r.serial);
+void TraceObserver::begin_request(const ConversationInfo&, const Request&) {
+  begin_frame();
   if (context_.new_client) connection_->actor = connection_->reader = none;
-  waiting_before_ = connection_->waiting.size();
 }
 
-void TraceObserver::end_request(const ConversationInfo&, const Request& r, const Error&) {
-  std::deque<Waiting>& waiting = connection_->waiting;
-  if (waiting.size() > waiting_before_ + 1) {
-    std::ranges::sort(waiting.begin() + static_cast<std::ptrdiff_t>(waiting_before_), waiting.end(), {},
-                      &Waiting::partition);
-  }
-  if (!r.answer_expected) stop_waiting(*connection_, r.serial);
-}
-
-void TraceObserver::begin_response(const ConversationInfo& c, const Response& r) {
-  begin_frame(c, r.serial);
+void TraceObserver::begin_response(const ConversationInfo&, const Response&) {
+  begin_frame();
   fetched_.clear();
   trimmed_ = 0;
   share_group_.clear();
 }
-
-// A replica fetcher's connection does nothing else.
-void TraceObserver::on_fetch_asked(const FetchAsked& f) { connection_->replica = f.replica_id >= 0; }
 
 std::uint32_t TraceObserver::actor() {
   if (connection_->actor == none) connection_->actor = clients_.actor(person_of(*context_.connection));
@@ -120,21 +104,18 @@ struct RecordTaker : OffsetSink {
 };
 
 void TraceObserver::on_records(const RecordsSeen& r) {
-  field_waits_ = false;
   const bool produced = r.via == Via::produce;
-  if (r.records.empty() || r.via == Via::snapshot || !connection_ || (!produced && connection_->replica)) return;
-  const PartitionKey key{names_.of_frame(r.topic), r.partition};
-  names_.learn_name(key.topic, r.topic);
+  if (r.records.empty() || r.via == Via::snapshot || (!produced && context_.connection->replica_id >= 0)) return;
+  const PartitionKey key = key_for(r.topic, r.partition);
   RecordTaker taker(*this, key, r.topic.name, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
   read_records(r.records, options_.records, *scratch_, taker);
-  produced ? add_produced(key, static_cast<std::uint32_t>(taker.index), taker.timestamp) : add_ranges(key, ranges_);
+  produced ? add_produced(r.topic, key, static_cast<std::uint32_t>(taker.index), taker.timestamp)
+           : add_ranges(key, ranges_);
 }
 
 void TraceObserver::on_offsets(const OffsetsSeen& seen) {
-  field_waits_ = false;
-  const PartitionKey key{names_.of_frame(seen.topic), seen.partition};
-  names_.learn_name(key.topic, seen.topic);
-  seen.produced ? add_produced(key, seen.count, -1) : add_ranges(key, seen.ranges);
+  const PartitionKey key = key_for(seen.topic, seen.partition);
+  seen.produced ? add_produced(seen.topic, key, seen.count, -1) : add_ranges(key, seen.ranges);
 }
 
 void TraceObserver::add_ranges(const PartitionKey& key, std::span<const OffsetRange> ranges) {
@@ -147,7 +128,8 @@ void TraceObserver::add_ranges(const PartitionKey& key, std::span<const OffsetRa
   }
 }
 
-void TraceObserver::add_produced(const PartitionKey& key, std::uint32_t count, std::int64_t timestamp) {
+void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key, std::uint32_t count,
+                                 std::int64_t timestamp) {
   std::uint32_t listed = none;
   if (!options_.delays_only && seen_.written.size() >= options_.max_written) {
     ++written_out_;
@@ -162,73 +144,31 @@ void TraceObserver::add_produced(const PartitionKey& key, std::uint32_t count, s
                              .timestamp = timestamp,
                              .whole = context_.whole});
   }
-  if (waiting_ >= max_waiting) {
-    ++waiting_out_;
-    return;
-  }
-  ++waiting_;
-  field_waits_ = true;
-  connection_->waiting.push_back({.serial = serial_,
-                                  .partition = key,
-                                  .count = count,
-                                  .listed = listed,
-                                  .sent_ns = context_.at.time_ns,
-                                  .whole = context_.whole,
-                                  .batch = {}});
+  if (const model::Write* const write = partitions_.write(topic, key.partition))
+    waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}};
 }
 
-// A consumer can receive a batch before its producer times out and resends it. The response to the resend gives the
-// offset, but the delay runs from the first attempt that the broker did not refuse.
-void TraceObserver::follow_resends(const BatchSeen& b) {
-  if (!std::exchange(field_waits_, false)) return;
-  if (unconfirmed_.size() >= max_unconfirmed) unconfirmed_out_ += std::exchange(unconfirmed_, {}).size();
-  Waiting& w = connection_->waiting.back();
-  w.batch = {b.batch.producer_id, b.batch.producer_epoch, b.batch.base_sequence, w.partition, actor()};
-  const auto [it, added] = unconfirmed_.insert({*w.batch, Sent()});
-  Sent& sent = it->second;
-  if (added || b.sequence != Sequence::repeated) {
-    sent = {.first = context_.first, .at = context_.at, .whole = context_.whole};
-    return;
+void TraceObserver::on_appended(const model::Appended& a) {
+  Waiting* const w = a.write ? waiting_.find(*a.write) : nullptr;
+  const std::uint32_t count = w ? std::exchange(w->count, 0) : 0;
+  if (count == 0) return;
+  if (a.error != 0) {
+    seen_.failed += count;
+    if (w->listed != none) seen_.written[w->listed].count = 0;
   }
-  w.sent_ns = sent.at.time_ns;
-  w.whole = sent.whole;
-  if (w.listed == none) return;
-  Written& listed = seen_.written[w.listed];
-  listed.first = sent.first;
-  listed.at = sent.at;
-  listed.whole = sent.whole;
-}
-
-void TraceObserver::on_produce_answered(const ProduceAnswered& p) {
-  std::deque<Waiting>& waiting = connection_->waiting;
-  const std::pair key{p.request_serial, PartitionKey{names_.of_frame(p.topic), p.partition}};
-  const auto key_of = [](const Waiting& w) { return std::pair{w.serial, w.partition}; };
-  for (auto w = std::ranges::lower_bound(waiting, key, {}, key_of); w != waiting.end() && key_of(*w) == key; ++w) {
-    const std::uint32_t count = std::exchange(w->count, 0);
-    if (count == 0) continue;
-    if (w->batch && (p.error == 0 || !may_be_written(p.error))) unconfirmed_.erase(*w->batch);
-    if (p.error != 0) {
-      seen_.failed += count;
-      if (w->listed != none) seen_.written[w->listed].count = 0;
-      continue;
-    }
-    if (p.base_offset < 0) continue;
-    const std::int64_t last = saturated_sum(p.base_offset, count - 1);
-    join_.add_produced(
-        w->partition,
-        {.from = p.base_offset, .to = last, .time_ns = w->sent_ns, .broker = connection_->broker, .timed = w->whole});
-    if (w->listed == none) continue;
-    seen_.written[w->listed].base = p.base_offset;
-    seen_.written[w->listed].answered_ns = context_.at.time_ns;
-  }
-}
-
-void TraceObserver::stop_waiting(Connection& c, std::uint64_t serial) {
-  if (c.waiting.empty()) return;
-  const auto first = std::ranges::lower_bound(c.waiting, serial, {}, &Waiting::serial);
-  const auto last = std::ranges::upper_bound(c.waiting, serial, {}, &Waiting::serial);
-  waiting_ -= static_cast<std::size_t>(last - first);
-  c.waiting.erase(first, last);
+  if (a.error != 0 || a.base_offset < 0) return;
+  // A consumer can receive a batch before its producer times out and resends it.
+  if (const model::Attempt* const first = sequences_.first_attempt(*a.write)) w->sent = *first;
+  const std::int64_t last = saturated_sum(a.base_offset, count - 1);
+  join_.add_produced(key_of(a.partition), {a.base_offset, last, w->sent.at.time_ns, connection_->broker, w->sent.whole});
+  if (w->listed == none) return;
+  Written& listed = seen_.written[w->listed];
+  listed.partition = key_of(a.partition);
+  listed.first = w->sent.first;
+  listed.at = w->sent.at;
+  listed.whole = w->sent.whole;
+  listed.base = a.base_offset;
+  listed.answered_ns = context_.at.time_ns;
 }
 
 void TraceObserver::on_group_call(const GroupCall& c) {
@@ -242,7 +182,7 @@ void TraceObserver::on_group_call(const GroupCall& c) {
 // of their records fields.
 void TraceObserver::on_partition_fetched(const PartitionFetched& p) {
   if (trimmed_ == fetched_.size()) return;
-  const PartitionKey key{names_.of_frame(p.topic), p.partition};
+  const PartitionKey key = key_for(p.topic, p.partition);
   for (; trimmed_ < fetched_.size() && fetched_[trimmed_].partition == key; ++trimmed_)
     fetched_[trimmed_].from = std::max(fetched_[trimmed_].from, p.asked_offset);
 }
@@ -251,8 +191,7 @@ void TraceObserver::on_share_acquired(const ShareAcquired& s) {
   if (share_group_.empty()) share_group_ = clipped(s.group);
 }
 
-void TraceObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
-  if (r.matched) stop_waiting(*connection_, r.serial);
+void TraceObserver::end_response(const ConversationInfo&, const Response&, const Error&) {
   if (!fetched_.empty()) add_fetched();
 }
 
@@ -281,17 +220,8 @@ void TraceObserver::add_fetched() {
   }
 }
 
-void TraceObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  if (Connection* const known = connections_.find(c)) stop_waiting(*known, serial);
-}
-
-void TraceObserver::on_close(const ConversationInfo& c, Stamp) {
-  connection_ = nullptr;
-  if (const auto closed = connections_.take(c)) waiting_ -= closed->waiting.size();
-}
-
 bool TraceObserver::wanted(TopicNumber n) const {
-  const TopicLabel& label = names_.label(n);
+  const TopicLabel& label = seen_.names.label(n);
   return options_.topics.empty() || std::any_of(options_.topics.begin(), options_.topics.end(),
                                                 [&](const std::string& t) { return t == label.name || t == label.id; });
 }
@@ -339,13 +269,13 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
 
 void TraceObserver::finish(Summary& summary) {
   TraceSeen& s = seen_;
-  names_.resolve(model_.cluster());
-  s.names = names_;
+  topics_.learn_names();
+  s.names = labels_of(topics_);
   s.grouped = options_.by != Options::By::offset;
   const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();
   s.actors = std::move(clients_.actors());
   finish_lists(actors_of_readers);
-  s.delays = join_.finish(names_, actors_of_readers);
+  s.delays = join_.finish(s.names, actors_of_readers);
   std::erase_if(s.delays, [&](const Delay& d) { return !wanted(d.topic); });
   std::ranges::stable_sort(s.delays, {}, [&](const Delay& d) {
     const Actor& a = s.actors[d.actor];
@@ -354,10 +284,7 @@ void TraceObserver::finish(Summary& summary) {
   s.limits = {{"written batches", options_.max_written, written_out_},
               {"stretches of read records", options_.max_read, read_out_},
               {"keys and trace ids", options_.max_marked, marked_out_},
-              {"clients", options_.max_actors, clients_.left_out()},
-              {"batches that wait for their offset", max_waiting, waiting_out_},
-              {"batches that may be resent", max_unconfirmed, unconfirmed_out_},
-              {"topics", TopicIndex::limit, names_.left_out()}};
+              {"clients", options_.max_actors, clients_.left_out()}};
   for (const TableLimit& limit : join_.limits()) s.limits.push_back(limit);
   add_model_limits(s.limits, model_);
   Shard& shard = summary.shards.back();

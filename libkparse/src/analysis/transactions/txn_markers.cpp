@@ -42,22 +42,17 @@ void merge(TxnPartition& into, const TxnPartition& from) {
 
 }  // namespace
 
-PartitionKey TxnObserver::key_of(const TopicRef& topic, std::int32_t partition) {
-  const TopicNumber number = topics_.of(topic);
-  topics_.learn_name(number, topic);
-  return {number, partition};
-}
-
 // A marker belongs to the newest transaction that began before it in that partition and has none yet.
 void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey& key,
                          std::int64_t offset, std::int64_t written_ns) {
   if (offset >= 0) {
     if (!budget_.markers.has_room(markers_.size())) return;
-    if (markers_.contains({id, topics_.alias(key), offset})) return;
+    if (markers_.contains({id, former(key), offset})) return;
     if (!markers_.emplace(std::tuple{id, key, offset}, true).second) return;
   }
   const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = context_.first};
-  Producer* p = known(id);
+  const model::Producer* const writer = identities_.of_marker(id);
+  Producer* p = writer && histories_.find(*writer) ? producer(writer) : nullptr;
   if (p) {
     std::size_t patience = 10'000;
     for (std::size_t i = p->transactions.size(); i > 0 && patience > 0; --i, --patience) {
@@ -85,36 +80,25 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
     }
   }
   if (offset < 0) return;
-  if (!p) p = producer({}, id);
+  if (!p) p = producer(writer);
   if (!p || !budget_.markers.take()) return;
   p->transactional = true;
   p->epochs.insert(epoch);
   p->markers.push_back(seen);
 }
 
-void TxnObserver::partition_fetched(const PartitionFetched& f) {
-  if (f.error != 0 || f.last_stable_offset < 0 || f.high_watermark < 0) return;
-  const bool behind = f.last_stable_offset < f.high_watermark;
-  const PartitionKey key = key_of(f.topic, f.partition);
-  const auto it = find_partition(holding_, key);
-  if (it != holding_.end()) {
-    if (behind && it->second.offset == f.last_stable_offset) {
-      it->second.until = context_.at;
-      it->second.most = std::max(it->second.most, f.high_watermark - f.last_stable_offset);
-      return;
-    }
-    if (f.last_stable_offset < it->second.offset) return;  // an older answer over another connection
-    it->second.until = context_.at;
-    if (held_quota_.has_room(held_.size())) held_.push_back(it->second);
-    holding_.erase(it);
-  }
-  if (!behind || !held_quota_.has_room(holding_.size())) return;
-  holding_[key] = {.partition = key,
-                   .offset = f.last_stable_offset,
-                   .since_first = context_.first,
-                   .since = context_.at,
-                   .until = context_.at,
-                   .most = f.high_watermark - f.last_stable_offset};
+// Those that have not been released matter most, and the model bounds them.
+void TxnObserver::on_hold(const model::HoldEnded& ended) {
+  const model::Hold& hold = ended.hold;
+  const bool released = hold.state == model::Hold::State::released;
+  if (released && !held_quota_.has_room(held_.size())) return;
+  held_.push_back({.partition = key_of(*hold.partition),
+                   .offset = hold.offset,
+                   .since_first = hold.first,
+                   .since = hold.since,
+                   .until = released ? hold.until : hold.shown,
+                   .most = hold.most,
+                   .at_end = !released});
 }
 
 Holder holder_of(const Held& h, const TxnsSeen& seen) {
@@ -172,14 +156,12 @@ void TxnObserver::match_remaining_markers(Producer& p, const TopicLabels& topics
 
 void TxnObserver::finish(Summary& summary) {
   TxnsSeen& out = summary.shards.back().transactions.emplace();
-  for (auto& [key, h] : holding_) {
-    h.at_end = true;
-    held_.push_back(h);
-  }
+  topics_.learn_names();
+  out.topics = labels_of(topics_);
+  model_.part<model::Holds>().all().each([this](const model::Hold& hold) { on_hold({hold}); });
   std::stable_sort(held_.begin(), held_.end(),
                    [](const Held& a, const Held& b) { return earlier(a.since, b.since); });
   out.held = std::move(held_);
-  out.topics = topics_.resolved(model_.cluster());
   for (Producer& p : producers_) {
     doubt(p);
     merge_partitions(p, out.topics);
@@ -202,9 +184,7 @@ void TxnObserver::finish(Summary& summary) {
                 limit_of("partitions and offsets of transactions", budget_.rows),
                 limit_of("errors of producers", budget_.faults),
                 limit_of("markers", budget_.markers),
-                limit_of("batches that wait for their answer", sent_quota_),
-                limit_of("held back partitions", held_quota_),
-                {"topics", TopicIndex::limit, topics_.left_out()}};
+                limit_of("held back partitions", held_quota_)};
   add_model_limits(out.limits, model_);
 }
 

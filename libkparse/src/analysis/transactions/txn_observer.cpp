@@ -5,17 +5,26 @@
 #include <limits>
 
 #include "kparse/saturate.h"
-#include "analysis/common/produce_errors.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis::txns {
 namespace {
 
-/// INVALID_PRODUCER_EPOCH, PRODUCER_FENCED: another one has taken over.
-constexpr bool is_fencing(std::int16_t error) noexcept { return error == 47 || error == 90; }
+/// Another producer has taken over.
+constexpr bool is_fencing(std::int16_t error) noexcept {
+  return error == error_code::invalid_producer_epoch || error == error_code::producer_fenced;
+}
 
 /// Refusals of an EndTxn that say that the transaction isn't open any more: INVALID_TXN_STATE; INVALID_PRODUCER_ID_MAPPING,
 /// since transactional ids expire only without one. (TransactionCoordinator.endTransaction)
-constexpr bool is_over(std::int16_t error) noexcept { return error == 48 || error == 49; }
+constexpr bool is_over(std::int16_t error) noexcept {
+  return error == error_code::invalid_txn_state || error == error_code::invalid_producer_id_mapping;
+}
+
+Budget budget_of(const model::Budget& memory) {
+  const auto rows = [&memory](std::size_t n) { return Quota(memory.rows(n)); };
+  return {rows(50'000), rows(100'000), rows(300'000), rows(50'000), rows(50'000)};
+}
 
 /// -1: none.
 constexpr std::int64_t nanoseconds(std::int64_t ms) noexcept {
@@ -40,49 +49,23 @@ std::string_view name_of(Outcome o) noexcept {
   return "";
 }
 
-void TxnObserver::begin_request(const ConversationInfo&, const Request& r) {
-  serial_ = r.serial;
-  if (earlier(last_, context_.at)) last_ = context_.at;
-  transactional_id_.clear();
+TxnObserver::TxnObserver(Model& model) : TxnObserver(model, budget_of(model.budget())) {}
+
+TxnObserver::TxnObserver(Model& model, const Budget& budget) : budget_(budget), model_(model) {
+  model.listen(this, &TxnObserver::on_request, &TxnObserver::on_response, &TxnObserver::on_sent,
+               &TxnObserver::on_appended, &TxnObserver::on_rejected, &TxnObserver::on_hold, &TxnObserver::on_joined);
 }
 
-void TxnObserver::begin_response(const ConversationInfo&, const Response& r) {
-  serial_ = r.serial;
-  if (earlier(last_, context_.at)) last_ = context_.at;
-}
-
-void TxnObserver::on_transactional_id(std::string_view id) { transactional_id_ = clipped(id); }
-
-Producer* TxnObserver::known(std::int64_t id) {
-  const auto it = by_id_.find(id);
-  return it == by_id_.end() ? nullptr : &producers_[it->second];
-}
-
-Producer* TxnObserver::producer(std::string_view name, std::int64_t id) {
-  if (last_producer_ && last_producer_->id == id && last_producer_->transactional_id == name) return last_producer_;
-  std::string kept = clipped(name);
-  auto it = by_key_.find({kept, id});
-  if (it == by_key_.end()) {
-    // Consumers may have met it before its own requests were seen.
-    Producer* nameless = kept.empty() ? nullptr : known(id);
-    if (nameless && nameless->transactional_id.empty() && !nameless->requests_seen) {
-      by_key_.erase({std::string(), id});
-      nameless->transactional_id = kept;
-      nameless->transactional = true;
-      it = by_key_.emplace(std::pair{kept, id}, by_id_[id]).first;
-    } else {
-      if (!budget_.producers.take()) return nullptr;
-      Producer& p = producers_.emplace_back();
-      p.transactional_id = kept;
-      p.transactional = !kept.empty();
-      p.id = id;
-      it = by_key_.emplace(std::pair{kept, id}, producers_.size() - 1).first;
-    }
+Producer* TxnObserver::producer(const model::Producer* of) {
+  if (!of || (!histories_.find(*of) && !budget_.producers.take())) return nullptr;
+  Producer*& p = histories_[*of];
+  if (!p) p = &producers_.emplace_back();
+  p->id = of->id;
+  if (of->transactional_id && p->transactional_id.empty()) {
+    p->transactional_id = of->transactional_id->name;
+    p->transactional = true;
   }
-  by_id_[id] = it->second;
-  if (!kept.empty()) by_name_[kept] = it->second;
-  last_producer_ = &producers_[it->second];
-  return last_producer_;
+  return p;
 }
 
 std::uint64_t TxnObserver::gaps_of(const Producer& p) const {
@@ -106,8 +89,7 @@ void TxnObserver::lost(const ConversationInfo& c, Side side, std::int64_t shown_
     mine.back().to = std::max(mine.back().to, shown_ns);
     return;
   }
-  Met met;
-  if (const auto it = met_at_.find(c.number); it != met_at_.end()) met = it->second;
+  const Met& met = met_at_[*context_.connection];
   mine.push_back({std::min(side == Side::client ? met.asked : met.answered, shown_ns), shown_ns});
   ++gap_count_;
 }
@@ -117,9 +99,7 @@ void TxnObserver::on_gap(const ConversationInfo& c, const Gap& g) { lost(c, g.fr
 void TxnObserver::on_resync(const ConversationInfo& c, Side side, std::uint64_t) { lost(c, side, last_.time_ns); }
 
 void TxnObserver::answered() {
-  if (!context_.connection) return;
-  if (const auto it = met_at_.find(context_.connection->number); it != met_at_.end())
-    it->second.answered = std::max(it->second.answered, context_.at.time_ns);
+  if (Met* const met = met_at_.find(*context_.connection)) met->answered = std::max(met->answered, context_.at.time_ns);
 }
 
 // Settled at the end, since what was lost on one connection may be told late. A transaction began with what was seen of
@@ -147,12 +127,9 @@ void TxnObserver::doubt(Producer& p) const {
 
 void TxnObserver::met(Producer& p) {
   p.requests_seen = true;
-  if (context_.connection && (met_at_.size() < max_gaps || met_at_.contains(context_.connection->number))) {
-    Met& met = met_at_[context_.connection->number];
-    met.asked = std::max(met.asked, context_.at.time_ns);
-  }
-  if (!context_.connection || p.conversations.size() >= max_people || !p.conversations.insert(context_.connection->number).second)
-    return;
+  Met& met = met_at_[*context_.connection];
+  met.asked = std::max(met.asked, context_.at.time_ns);
+  if (p.conversations.size() >= max_people || !p.conversations.insert(context_.connection->number).second) return;
   Person who = person_of(*context_.connection);
   std::pair key{who.address, who.client_id};
   p.people.insert_or_assign(std::move(key), std::move(who));
@@ -231,10 +208,9 @@ void TxnObserver::close(Producer& p, Txn& t, Outcome outcome) {
   ++counter(p, outcome);
 }
 
-void TxnObserver::on_txn_call(const TxnCall& c) {
-  if (c.verify_only || c.kind == TxnCall::Kind::write_markers) return;
-  if (c.producer_id < 0) return;
-  Producer* p = producer(c.transactional_id, c.producer_id);
+void TxnObserver::on_request(const model::TxnRequested& request) {
+  const TxnCall& c = request.call;
+  Producer* p = producer(request.producer);
   if (!p) return;
   const bool by_broker = c.kind == TxnCall::Kind::add_partitions && c.version >= 4 &&
                          context_.connection->client_id.starts_with("AddPartitionsManager-");
@@ -242,23 +218,18 @@ void TxnObserver::on_txn_call(const TxnCall& c) {
   if (c.producer_epoch >= 0) p->epochs.insert(c.producer_epoch);
   if (c.kind != TxnCall::Kind::end) return;
   if (Txn* t = current(*p); t && (c.producer_epoch < 0 || t->epoch == c.producer_epoch)) t->end_asked = true;
-  if (ends_.size() < sent_quota_.limit())
-    ends_.at(*context_.connection->info, c.serial) = static_cast<std::size_t>(by_id_[c.producer_id]);
+  if (context_.exchange) ends_[*context_.exchange] = p;
 }
 
-void TxnObserver::init(const TxnCall& c, const TxnAnswer& a) {
-  if (a.error != 0) {
-    if (const auto it = by_name_.find(c.transactional_id); it != by_name_.end())
-      fault(producers_[it->second], nullptr, name_of(c.kind), a.error);
-    return;
+void TxnObserver::init(const model::TxnResponded& response) {
+  const TxnCall& c = response.call;
+  const TxnAnswer& a = response.answer;
+  if (Producer* before = producer(response.producer)) {
+    if (a.error != 0) return fault(*before, nullptr, name_of(c.kind), a.error);
+    // Whoever had this transactional id before is fenced now, and the broker ends its transaction.
+    if (Txn* t = current(*before)) close(*before, *t, Outcome::fenced);
   }
-  // Whoever had this transactional id before is fenced now, and the broker ends its transaction.
-  if (!c.transactional_id.empty()) {
-    const auto it = by_name_.find(c.transactional_id);
-    if (it != by_name_.end())
-      if (Txn* t = current(producers_[it->second])) close(producers_[it->second], *t, Outcome::fenced);
-  }
-  Producer* p = producer(c.transactional_id, a.producer_id);
+  Producer* p = producer(response.granted);
   if (!p) return;
   met(*p);
   p->epochs.insert(a.producer_epoch);
@@ -266,8 +237,9 @@ void TxnObserver::init(const TxnCall& c, const TxnAnswer& a) {
   idle(*p);
 }
 
-void TxnObserver::end(Producer& p, const TxnCall& c, const TxnAnswer& a) {
-  ends_.take(*context_.connection->info, c.serial);
+void TxnObserver::end(Producer& p, const model::TxnResponded& response) {
+  const TxnCall& c = response.call;
+  const TxnAnswer& a = response.answer;
   Txn* t = nullptr;
   for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size() && !t; --i) {
     Txn& x = p.transactions[i - 1];
@@ -305,8 +277,8 @@ void TxnObserver::end(Producer& p, const TxnCall& c, const TxnAnswer& a) {
   close(p, *t, c.committed ? Outcome::committed : Outcome::aborted);
   idle(p);
   // KIP-890: the next transaction may have another producer id.
-  if (a.producer_id >= 0 && a.producer_id != p.id)
-    if (Producer* next = producer(p.transactional_id, a.producer_id)) {
+  if (response.granted != response.producer)
+    if (Producer* next = producer(response.granted)) {
       met(*next);
       next->timeout_ms = p.timeout_ms;
       idle(*next);
@@ -314,21 +286,21 @@ void TxnObserver::end(Producer& p, const TxnCall& c, const TxnAnswer& a) {
     }
 }
 
-void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
+void TxnObserver::on_response(const model::TxnResponded& response) {
+  const TxnCall& c = response.call;
+  const TxnAnswer& a = response.answer;
   answered();
-  if (c.verify_only) return;
-  if (c.kind == TxnCall::Kind::init) return init(c, a);
+  if (c.kind == TxnCall::Kind::init) return init(response);
   if (c.kind == TxnCall::Kind::write_markers) {
     for (const PartitionResult& r : a.partitions)
       if (r.error == 0)
-        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_of(r.topic, r.partition), -1,
+        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_for(r.topic, r.partition), -1,
                context_.at.time_ns);
     return;
   }
-  if (c.producer_id < 0) return;
-  Producer* p = producer(c.transactional_id, c.producer_id);
+  Producer* p = producer(response.producer);
   if (!p) return;
-  if (c.kind == TxnCall::Kind::end) return end(*p, c, a);
+  if (c.kind == TxnCall::Kind::end) return end(*p, response);
   // Brokers add on behalf of producers (KIP-890), and say so by their client id.
   const bool by_broker = c.version >= 4 && context_.connection->client_id.starts_with("AddPartitionsManager-");
   if (c.kind != TxnCall::Kind::commit_offsets && !by_broker) p->own_adds = true;
@@ -344,7 +316,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
   if (!c.group.empty() && t->groups.size() < 64) t->groups.insert(clipped(c.group));
   if (c.kind != TxnCall::Kind::add_partitions) return;
   for (const PartitionResult& r : a.partitions) {
-    const PartitionKey key{topics_.of(r.topic), r.partition};
+    const PartitionKey key = key_for(r.topic, r.partition);
     if (p->partitions.size() < max_partitions) p->partitions.insert(key);
     if (TxnPartition* row = part(*t, key)) {
       row->added = row->added || r.error == 0;
@@ -355,7 +327,7 @@ void TxnObserver::on_txn_answer(const TxnCall& c, const TxnAnswer& a) {
 
 void TxnObserver::on_offset_commit(const OffsetCommit& o) {
   if (!o.transactional || o.producer_id < 0) return;
-  Producer* p = producer(o.transactional_id, o.producer_id);
+  Producer* p = producer(identities_.of(o.transactional_id, o.producer_id));
   if (!p) return;
   if (!o.answered) {
     met(*p);
@@ -372,101 +344,71 @@ void TxnObserver::on_offset_commit(const OffsetCommit& o) {
   if (t->groups.size() < 64) t->groups.insert(clipped(o.group));
   if (!budget_.rows.take()) return;
   t->offsets.push_back({.group = clipped(o.group),
-                        .partition = {topics_.of(o.topic), o.partition},
+                        .partition = key_for(o.topic, o.partition),
                         .offset = o.offset,
                         .answered = o.answered,
                         .error = o.error});
 }
 
-void TxnObserver::batch(const BatchSeen& b) {
+void TxnObserver::on_batch(const BatchSeen& b) {
+  if (b.via != Via::fetch || !b.batch.control || (b.control_type != 0 && b.control_type != 1)) return;
+  marker(b.batch.producer_id, b.batch.producer_epoch, b.control_type, key_for(b.topic, b.partition),
+         b.batch.base_offset, nanoseconds(b.batch.max_timestamp));
+}
+
+void TxnObserver::on_sent(const model::ProducerSent& b) {
   const Batch& batch = b.batch;
-  const PartitionKey key = key_of(b.topic, b.partition);
-  if (b.via != Via::produce) {
-    if (b.via == Via::fetch && batch.control && (b.control_type == 0 || b.control_type == 1))
-      marker(batch.producer_id, batch.producer_epoch, b.control_type, key, batch.base_offset,
-             nanoseconds(batch.max_timestamp));
-    return;
-  }
-  Producer* p = producer(transactional_id_, batch.producer_id);
+  const PartitionKey key = key_of(b.partition);
+  Producer* p = producer(&b.producer);
   if (!p) return;
   met(*p);
   p->epochs.insert(batch.producer_epoch);
   const auto records = static_cast<std::uint64_t>(std::max(batch.count, 0));
   ++p->batches;
   p->records += records;
-  if (p->partitions.size() < max_partitions && last_partition_ != std::pair{p, key}) {
-    p->partitions.insert(key);
-    last_partition_ = {p, key};
-  }
+  if (p->partitions.size() < max_partitions) p->partitions.insert(key);
   if (b.sequence == Sequence::repeated) ++p->repeated;
   if (b.sequence == Sequence::gap) ++p->gaps;
   if (b.sequence == Sequence::old_epoch) ++p->old_epochs;
-  Sent sent{.producer = by_id_[batch.producer_id], .transaction = -1, .partition = key, .records = 0, .count = records,
-            .sequence = batch.base_sequence};
-  if (batch.transactional) {
-    p->transactional = true;
-    if (Txn* t = open(*p, batch.producer_epoch, context_.first, context_.at)) {
-      sent.transaction = t - p->transactions.data();
-      if (TxnPartition* row = part(*t, key)) {
-        if (!p->own_adds) p->implied_adds = true;
-        ++row->batches;
-        row->bytes += static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + 12;
-        auto& refused = row->refused;
-        const auto again = std::find(refused.begin(), refused.end(), batch.base_sequence);
-        const bool duplicate = b.sequence == Sequence::repeated || b.sequence == Sequence::changed;
-        if (!duplicate || again != refused.end()) {
-          if (again != refused.end()) refused.erase(again);
-          row->records += records;
-          sent.records = records;
-        }
-      }
-    }
-  }
-  if (!sent_quota_.has_room(sent_.size())) return;
-  sent_.at(*context_.connection->info, serial_).emplace(sent.partition, sent);
+  p->transactional = p->transactional || batch.transactional;
+  Txn* t = batch.transactional ? open(*p, batch.producer_epoch, context_.first, context_.at) : nullptr;
+  if (b.write) sent_[*b.write] = {p, t ? t - p->transactions.data() : -1};
+  TxnPartition* row = t ? part(*t, key) : nullptr;
+  if (!row) return;
+  if (!p->own_adds) p->implied_adds = true;
+  ++row->batches;
+  row->bytes += static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + 12;
+  if (!b.duplicate) row->records += records;
 }
 
-void TxnObserver::produce_answered(const ProduceAnswered& a) {
-  auto* const batches = sent_.find(*context_.connection->info, a.request_serial);
-  if (!batches) return;
-  const PartitionKey key{topics_.of(a.topic), a.partition};
-  const auto first = batches->lower_bound(key);
-  if (first == batches->end() || first->first != key) return;
-  const Sent* const s = &first->second;
-  Producer& p = producers_[s->producer];
+void TxnObserver::on_rejected(const model::BatchRejected& a) {
+  const Sent* const s = sent_.find(*a.write);
+  if (!s || s->transaction < 0) return;
+  if (TxnPartition* row = part(s->producer->transactions[static_cast<std::size_t>(s->transaction)], key_of(a.partition)))
+    row->records -= std::min(row->records, static_cast<std::uint64_t>(a.records));
+}
+
+void TxnObserver::on_appended(const model::Appended& a) {
+  const Sent* const s = a.write ? sent_.find(*a.write) : nullptr;
+  if (!s) return;
+  answered();
+  Producer& p = *s->producer;
   Txn* t = s->transaction >= 0 ? &p.transactions[static_cast<std::size_t>(s->transaction)] : nullptr;
   if (a.error != 0) fault(p, t, "produce", a.error);
-  if (t) {
-    if (TxnPartition* row = part(*t, key)) {
-      row->error = a.error;
-      if (!may_be_written(a.error) && s->records > 0) {
-        row->records -= std::min(row->records, s->records);
-        if (row->refused.size() < max_refused) row->refused.push_back(s->sequence);
-      }
-      if (a.error == 0 && a.base_offset >= 0) {
-        const std::int64_t last = saturated_sum(a.base_offset, static_cast<std::int64_t>(s->count) - 1);
-        if (row->first_offset < 0 || a.base_offset < row->first_offset) row->first_offset = a.base_offset;
-        row->last_offset = std::max(row->last_offset, last);
-      }
+  if (!t) return;
+  if (TxnPartition* row = part(*t, key_of(a.partition))) {
+    row->error = a.error;
+    if (a.error == 0 && a.base_offset >= 0) {
+      if (row->first_offset < 0 || a.base_offset < row->first_offset) row->first_offset = a.base_offset;
+      row->last_offset = std::max(row->last_offset, saturated_sum(a.base_offset, a.records - 1));
     }
-    if (t->outcome == Outcome::open && is_fencing(a.error)) close(p, *t, Outcome::fenced);
   }
-  batches->erase(first);
-  if (batches->empty()) sent_.take(*context_.connection->info, a.request_serial);
-  answered();
+  if (t->outcome == Outcome::open && is_fencing(a.error)) close(p, *t, Outcome::fenced);
 }
 
-void TxnObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  sent_.take(c, serial);
-  const std::optional<std::size_t> ending = ends_.take(c, serial);
-  if (!ending) return;
-  if (Txn* t = current(producers_[*ending])) close(producers_[*ending], *t, Outcome::unknown);
-}
-
-void TxnObserver::on_close(const ConversationInfo& c, Stamp) {
-  met_at_.erase(c.number);
-  sent_.close(c);
-  ends_.close(c);
+void TxnObserver::on_unanswered(const ConversationInfo&, std::uint64_t) {
+  Producer* const* const ending = context_.exchange ? ends_.find(*context_.exchange) : nullptr;
+  if (Txn* t = ending ? current(**ending) : nullptr) close(**ending, *t, Outcome::unknown);
 }
 
 }  // namespace kparse::analysis::txns

@@ -4,13 +4,13 @@
 #include <iterator>
 
 #include "kparse/api_key.h"
-#include "lint/concurrent_transactions.h"
 #include "lint/error_severity.h"
 #include "lint/keys.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/producers.h"
 
 namespace kparse::lint::kp_err_loop {
 namespace {
@@ -40,9 +40,9 @@ bool heals(const ErrorAdvice& a, std::string_view api) noexcept {
   return a.code != not_attempted && a.code != member_id_required && a.code != election_not_needed;
 }
 
-class ErrLoop final : public ConcurrentTransactionsRule {
+class ErrLoop final : public Rule {
  public:
-  using ConcurrentTransactionsRule::ConcurrentTransactionsRule;
+  using Rule::Rule;
 
   void on_error(const ErrorSeen& e) override {
     const Response* const r = frames().response;
@@ -63,6 +63,8 @@ class ErrLoop final : public ConcurrentTransactionsRule {
   }
 
  private:
+  const model::Producers& producers_ = model().part<model::Producers>();
+
   struct Seen {
     std::deque<Stamp> at;
     std::uint64_t conn = 0, serial = 0;
@@ -85,7 +87,7 @@ class ErrLoop final : public ConcurrentTransactionsRule {
     const Stamp& now = r.frame.first;
     s->at.push_back(now);
     while (s->at.size() > most_kept || seconds_between(s->at.front(), now) > option(1)) s->at.pop_front();
-    if (static_cast<double>(s->at.size()) < option(0) || is_brief_wait(code)) return;
+    if (static_cast<double>(s->at.size()) < option(0) || producers_.is_brief_wait(code)) return;
     const std::uint64_t times = s->spoke ? 1 : s->at.size();
     s->spoke = true;
     if (s->told == 0) {

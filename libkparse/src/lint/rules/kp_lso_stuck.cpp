@@ -3,6 +3,7 @@
 #include "lint/keys.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
+#include "model/holds.h"
 
 namespace kparse::lint::kp_lso_stuck {
 namespace {
@@ -13,37 +14,24 @@ constexpr std::uint64_t least_answers = 3;
 
 class LsoStuck final : public Rule {
  public:
-  using Rule::Rule;
+  LsoStuck(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &LsoStuck::on_hold);
+  }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void on_fetch_asked(const FetchAsked& f) override {
     Session* const s = sessions_.find(conn());
     if (!s) return;
-    for (const PartitionRef& p : f.forgotten) s->open.erase(key_of(p.topic, p.partition));
+    for (const PartitionRef& p : f.forgotten) forget(*s, p.topic, p.partition);
     if (f.kind != FetchAsked::Kind::incremental) sessions_.erase(conn());
   }
   void on_fetch_answered(const FetchAnswered& a) override {
     const bool in_session = a.session == FetchAnswered::Session::opened || a.session == FetchAnswered::Session::goes_on;
     if (in_session) of_session_ = desk_.responses();
   }
-  void on_partition_fetched(const PartitionFetched& p) override {
-    const bool stable = p.last_stable_offset < 0 || p.last_stable_offset >= p.high_watermark;
-    if (stable && stuck_.empty()) return;
-    const PartitionKey key = key_of(p.topic, p.partition);
-    if (stable || p.error != 0) {
-      if (Session* const s = sessions_.find(conn())) s->open.erase(key);
-      if (p.error == 0) stuck_.erase(key);
-      return;
-    }
-    State* const s = stuck_.get(key, room_);
-    if (!s) return;
-    if (s->answers == 0 || s->offset != p.last_stable_offset)
-      *s = {.topic = {}, .offset = p.last_stable_offset, .since = frames().response->frame.first};
-    if (s->topic.empty() || s->topic != p.topic.name) s->topic = topic(p.topic);
-    s->high_watermark = p.high_watermark;
-    if (of_session_ == desk_.responses()) sessions_[conn()].open.get(key, room_for_open_);
-    still_there(*s, p.partition);
+  void on_error(const ErrorSeen& e) override {
+    if (Session* const s = sessions_.find(conn()); s && e.partition >= 0) forget(*s, e.topic, e.partition);
   }
   // An incremental answer leaves out what hasn't changed (KIP-227).
   void end_response(const Conn& c, const Response& r, const Error& e) override {
@@ -54,42 +42,57 @@ class LsoStuck final : public Rule {
     if (16 * ++session->answers < session->open.size() || seconds_between(session->looked, r.frame.first) < 1) return;
     session->answers = 0;
     session->looked = r.frame.first;
-    for (const auto& [key, unused] : session->open)
-      if (State* const s = stuck_.find(key); s && s->response != desk_.responses()) still_there(*s, key.partition);
+    std::erase_if(session->open, [this](const auto& entry) {
+      const auto& [known, offset] = entry.second;
+      const model::Partition* const partition = partitions_.of(known->topic->ref(), known->number);
+      const model::Hold* const hold = partition ? holds_.find(*partition, offset) : nullptr;
+      if (!hold || hold->state == model::Hold::State::released) return true;
+      hold->seen_ns = desk_.traffic().now.time_ns;
+      still_there(*hold);
+      return false;
+    });
   }
 
  private:
-  struct State {
-    std::string topic;
-    std::int64_t offset = -1, high_watermark = -1;
-    std::uint64_t answers = 0, response = 0;  ///< how many, and the newest
-    Stamp since;
+  struct Responses {
+    std::uint64_t count = 0, newest = 0;
   };
   struct Session {
-    Bounded<PartitionKey, bool, KeyHash> open;  ///< its partitions with an open transaction
+    /// Its partitions with an open transaction and their last stable offsets, by index.
+    std::map<std::uint32_t, std::pair<model::Ref<model::Partition>, std::int64_t>> open;
     Stamp looked;
     std::size_t answers = 0;  ///< since
   };
 
-  [[nodiscard]] PartitionKey key_of(const TopicRef& t, std::int32_t partition) const noexcept {
-    return {mixed(topic_key(t), text_hash(conn().server())), partition};
+  void forget(Session& session, const TopicRef& t, std::int32_t number) {
+    if (const model::Partition* const partition = partitions_.of(t, number)) session.open.erase(partition->index);
   }
-  void still_there(State& s, std::int32_t partition) {
-    s.response = desk_.responses();
-    const double seconds = seconds_between(s.since, frames().response->frame.first);
-    if (++s.answers < least_answers || seconds < option(0)) return;
-    const std::string cause = std::to_string(partition);
-    hit({.topic = s.topic, .partition = partition, .cause = cause, .any_client = true, .peak = seconds}, [&](Text& t) {
-      t << Partition{s.topic, partition} << ": last stable offset stays at " << s.offset
-        << " while the high watermark is " << s.high_watermark << " (" << Decimal{seconds, 0} << " s).";
+  void on_hold(const model::HoldSeen& seen) {
+    still_there(seen.hold);
+    if (of_session_ != desk_.responses()) return;
+    auto& open = sessions_[conn()].open;
+    if (open.contains(seen.hold.partition->index) || room_for_open_.beside(open.size()))
+      open[seen.hold.partition->index] = {seen.hold.partition, seen.hold.offset};
+  }
+  void still_there(const model::Hold& hold) {
+    Responses& responses = responses_[hold];
+    if (std::exchange(responses.newest, desk_.responses()) == desk_.responses()) return;
+    const double seconds = seconds_between(hold.first, desk_.traffic().first);
+    if (++responses.count < least_answers || seconds < option(0)) return;
+    const std::int32_t partition = hold.partition->number;
+    const std::string name = topic(hold.partition->topic->ref()), cause = std::to_string(partition);
+    hit({.topic = name, .partition = partition, .cause = cause, .any_client = true, .peak = seconds}, [&](Text& t) {
+      t << Partition{name, partition} << ": last stable offset stays at " << hold.offset
+        << " while the high watermark is " << hold.high_watermark << " (" << Decimal{seconds, 0} << " s).";
     });
   }
 
-  Room room_for_open_{*this, "a fetch session's partitions with open transactions", 1000};
+  model::Partitions& partitions_ = model().part<model::Partitions>();
+  const model::Holds& holds_ = model().part<model::Holds>();
+  Room room_for_open_{*this, "a fetch session's partitions with open transactions", 50'000};
   PerConnection<Session> sessions_{model()};
   std::uint64_t of_session_ = 0;  ///< the newest answer that was, by Desk::responses()
-  Room room_{*this, "partitions with open transactions", 100'000};
-  Bounded<PartitionKey, State, KeyHash> stuck_;
+  model::Slot<model::Hold, Responses> responses_{model()};
 };
 
 }  // namespace
@@ -98,7 +101,7 @@ KPARSE_RULE(
     LsoStuck, .id = "KP-LSO-STUCK", .severity = Severity::warning, .scope = RuleScope::topic,
     .condition =
         "A partition's last stable offset is below its high watermark and stays unchanged for lso-seconds, across at "
-        "least 3 Fetch responses from one broker.",
+        "least 3 Fetch responses.",
     .why = "An open transaction blocks every read_committed consumer.",
     .fix = "Find the transaction (kafka-transactions.sh find-hanging) and end it; shorten transaction.timeout.ms.",
     .example = "orders-0: last stable offset stays at 5 while the high watermark is 9 (60 s).",

@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: MIT
-#include "lint/sequences.h"
+#include "lint/rule.h"
+#include "lint/subject.h"
+#include "model/sequences.h"
 
 namespace kparse::lint::kp_seq {
 namespace {
 
-class Seq final : public SequenceRule {
+class Seq final : public Rule {
  public:
-  using SequenceRule::SequenceRule;
+  Seq(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &Seq::report);
+  }
 
  private:
-  void wrong(const WrongSequence& w) override {
-    hit({.topic = w.topic, .partition = w.partition, .api = "Produce", .at = &w.at}, [&](Text& t) {
-      t << "Producer " << w.producer << " epoch " << w.epoch << " on " << Partition{w.topic, w.partition}
-        << ": sequence " << w.sequence << ", expected " << w.due << ".";
+  void report(const model::OutOfSequence& w) {
+    const std::string name = topic(w.partition->topic->ref());
+    hit({.topic = name, .partition = w.partition->number, .api = "Produce", .at = &w.at}, [&](Text& t) {
+      t << "Producer " << w.producer_id << " epoch " << w.epoch << " on " << Partition{name, w.partition->number}
+        << ": sequence " << w.sequence << ", expected " << w.expected << ".";
     });
   }
 };

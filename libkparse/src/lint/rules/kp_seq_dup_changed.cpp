@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: MIT
-#include "lint/sequences.h"
+#include "lint/rule.h"
+#include "lint/subject.h"
+#include "model/sequences.h"
 
 namespace kparse::lint::kp_seq_dup_changed {
 namespace {
 
-class SeqDupChanged final : public SequenceRule {
+class SeqDupChanged final : public Rule {
  public:
-  using SequenceRule::SequenceRule;
+  SeqDupChanged(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &SeqDupChanged::report);
+  }
 
  private:
-  void judged(const BatchSeen& b, const SequenceVerdict& v) override {
-    if (v.what != SequenceVerdict::What::changed) return;
-    const std::string name = topic(b.topic);
-    hit({.topic = name, .partition = b.partition}, [&](Text& t) {
+  void report(const model::BatchResent& b) {
+    if (b.sequence != Sequence::changed) return;
+    const std::string name = topic(b.partition.topic->ref());
+    hit({.topic = name, .partition = b.partition.number}, [&](Text& t) {
       t << "Producer " << b.batch.producer_id << " sent sequence " << b.batch.base_sequence << " to "
-        << Partition{name, b.partition} << " again with different records.";
+        << Partition{name, b.partition.number} << " again with different records.";
     });
   }
 };

@@ -11,7 +11,7 @@ class TooLarge final : public TooLargeRule {
 
  private:
   void too_large(const RefusedBatches& b) override {
-    hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .witness = &b.first, .count = b.times,
+    hit({.topic = b.topic, .partition = b.partition->number, .api = "Produce", .witness = &b.first, .count = b.times,
          .error_code = b.code},
         [&](Text& t) {
           t << who(b.first) << ": batch of " << b.bytes << " bytes (" << Records{b.records} << ", the largest "

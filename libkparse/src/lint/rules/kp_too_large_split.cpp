@@ -11,7 +11,7 @@ class TooLargeSplit final : public TooLargeRule {
 
  private:
   void splits(const RefusedBatches& b) override {
-    hit({.topic = b.topic, .partition = b.partition, .api = "Produce", .witness = &b.first}, [&](Text& t) {
+    hit({.topic = b.topic, .partition = b.partition->number, .api = "Produce", .witness = &b.first}, [&](Text& t) {
       t << who(b.first) << " splits a batch of " << b.bytes << " bytes for " << Quoted{b.topic, 249}
         << " that was too large.";
     });

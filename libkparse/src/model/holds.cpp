@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: MIT
+#include "model/holds.h"
+
+#include <algorithm>
+
+namespace kparse::model {
+namespace {
+
+/// Responses on different connections overtake each other by less. An offset that stays lower is in a new log.
+constexpr std::int64_t overtaking_ns = 1'000'000'000;
+
+bool is_held(const PartitionFetched& result) noexcept {
+  return result.error == 0 && result.last_stable_offset < result.high_watermark;
+}
+
+}  // namespace
+
+Registry& Hold::registry(Model& model) { return model.part<Holds>().holds_; }
+
+Holds::Holds(Model& model)
+    : traffic_(model.part<Connections>()),
+      holds_(model, "partitions with open transactions", 100'000),
+      by_partition_(model) {
+  model.add_limit("servers that hold back one partition", server_quota_);
+  model.listen(this, &Holds::on_fetched, &Holds::join);
+}
+
+const Hold* Holds::find(const Partition& partition, std::int64_t offset) const noexcept {
+  const OfPartition* const known = by_partition_.find(partition);
+  if (known == nullptr) return nullptr;
+  const auto found = std::ranges::find(known->holds, offset, &Hold::offset);
+  return found != known->holds.end() ? *found : nullptr;
+}
+
+void Holds::on_fetched(const Fetched& fetched) {
+  const PartitionFetched& result = fetched.result;
+  if (result.error == 0 && (result.last_stable_offset < 0 || result.high_watermark < 0)) return;
+  OfPartition* const known =
+      is_held(result) ? &by_partition_[fetched.partition] : by_partition_.find(fetched.partition);
+  if (known != nullptr && release(*known, fetched) && is_held(result)) show(*known, fetched);
+}
+
+bool Holds::release(OfPartition& known, const Fetched& fetched) {
+  const PartitionFetched& result = fetched.result;
+  const auto leave = [this](Hold& hold, Hold::State state) {
+    if (hold.state == Hold::State::held) hold.until = traffic_.at;
+    hold.state = std::max(hold.state, state);
+  };
+  Hold* own = nullptr;
+  for (Hold* hold : known.holds) {
+    if (hold->server == fetched.server) own = hold;
+    if (result.error == 0 && result.last_stable_offset > hold->offset) leave(*hold, Hold::State::released);
+  }
+  if (own == nullptr || (is_held(result) && result.last_stable_offset == own->offset)) return true;
+  if (result.error != 0) {
+    leave(*own, Hold::State::unknown);
+    return true;
+  }
+  if (result.last_stable_offset <= own->offset && traffic_.at.time_ns - own->shown.time_ns <= overtaking_ns)
+    return false;
+  leave(*own, Hold::State::released);
+  emit(HoldEnded{*own});
+  known.ended = {own->offset, traffic_.at};
+  std::erase(known.holds, own);
+  holds_.remove(*own);
+  return true;
+}
+
+void Holds::show(OfPartition& known, const Fetched& fetched) {
+  const std::int64_t offset = fetched.result.last_stable_offset;
+  const Hold* const found = find(fetched.partition, offset);
+  if (found == nullptr) {
+    const bool outdated = offset == known.ended.offset && traffic_.at.time_ns - known.ended.at.time_ns <= overtaking_ns;
+    if (outdated || !server_quota_.has_room(known.holds.size())) return;
+  }
+  Hold* const hold = found != nullptr ? &holds_.edit(*found) : holds_.add();
+  if (hold == nullptr) return;
+  if (found == nullptr) {
+    hold->partition = &fetched.partition;
+    hold->offset = offset;
+    hold->first = traffic_.first;
+    hold->since = traffic_.at;
+    known.holds.push_back(hold);
+  }
+  hold->server = fetched.server;
+  hold->state = Hold::State::held;
+  hold->high_watermark = fetched.result.high_watermark;
+  hold->most = std::max(hold->most, hold->high_watermark - offset);
+  hold->shown = traffic_.at;
+  hold->seen_ns = fetched.at.time_ns;
+  emit(HoldSeen{*hold});
+}
+
+void Holds::join(const PartitionsJoined& partitions) {
+  OfPartition* const merged = by_partition_.find(partitions.merged);
+  if (merged == nullptr) return;
+  std::vector<Hold*>& kept = by_partition_[partitions.kept].holds;
+  for (Hold* hold : std::exchange(merged->holds, {})) {
+    hold->partition = &partitions.kept;
+    const auto same = std::ranges::find(kept, hold->offset, &Hold::offset);
+    if (same == kept.end()) {
+      kept.push_back(hold);
+      continue;
+    }
+    if (hold->since.time_ns < (*same)->since.time_ns) std::swap(hold, *same);
+    if (hold->shown.time_ns > (*same)->shown.time_ns) (*same)->shown = hold->shown;
+    (*same)->most = std::max((*same)->most, hold->most);
+    holds_.remove(*hold);
+  }
+}
+
+void Holds::expire(std::int64_t before_ns) {
+  holds_.expire(before_ns, [this](const Hold& hold) { std::erase(by_partition_[*hold.partition].holds, &hold); });
+}
+
+}  // namespace kparse::model

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: MIT
+// The part of the model that knows where an open transaction keeps the last stable offset below the high watermark.
+#pragma once
+
+#include <vector>
+
+#include "model/partitions.h"
+
+namespace kparse::model {
+
+class Holds;
+
+/// One last stable offset of a partition, through all listeners and leaders that show it. Only the server that showed
+/// it last ends it for good: another may be ahead of a follower, or in a cluster that the capture does not tell apart.
+struct Hold : Entity {
+  static Registry& registry(Model& model);
+  enum class State : std::uint8_t {
+    held,
+    unknown,   ///< Its server has returned an error, so the partition may have moved out of the capture.
+    released,  ///< A response has shown another offset.
+  };
+
+  Ref<Partition> partition;
+  Ref<Server> server;
+  State state = State::held;
+  std::int64_t offset = -1, high_watermark = -1;
+  std::int64_t most = 0;  ///< Of the records behind it.
+  Stamp first, since;     ///< Where the first response that showed it begins and ends.
+  Stamp shown;            ///< The newest one.
+  Stamp until;            ///< When it left State::held.
+};
+
+/// A Fetch response has shown it.
+struct HoldSeen {
+  using Source = Holds;
+  const Hold& hold;
+};
+
+/// Its last record, whatever refers to it. Those that remain in Holds::all() may also have been released.
+struct HoldEnded {
+  using Source = Holds;
+  const Hold& hold;
+};
+
+class Holds final : public Part, public Channels<HoldSeen, HoldEnded> {
+ public:
+  explicit Holds(Model& model);
+
+  [[nodiscard]] const Pool<Hold>& all() const noexcept { return holds_; }
+  /// Null if there is none.
+  [[nodiscard]] const Hold* find(const Partition& partition, std::int64_t offset) const noexcept;
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::fetches; }
+  void expire(std::int64_t before_ns) override;
+
+ private:
+  friend Hold;
+  struct OfPartition {
+    std::vector<Hold*> holds;
+    SeenOffset ended;  ///< The newest hold that has ended.
+  };
+
+  void on_fetched(const Fetched& fetched);
+  /// Applies a response to the holds that it does not show. False if it is older than what is known.
+  bool release(OfPartition& known, const Fetched& fetched);
+  void show(OfPartition& known, const Fetched& fetched);
+  void join(const PartitionsJoined& partitions);
+
+  const Connections& traffic_;
+  Pool<Hold> holds_;
+  Slot<Partition, OfPartition> by_partition_;
+  Quota server_quota_{64};
+};
+
+}  // namespace kparse::model

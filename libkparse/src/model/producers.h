@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: MIT
+// The part of the model that knows idempotent producers, their transactional ids, and the steps of their transactions.
+#pragma once
+
+#include <map>
+#include <tuple>
+
+#include "model/partitions.h"
+
+namespace kparse::model {
+
+class Producers;
+struct Producer;
+
+struct TransactionalId : Entity {
+  static Registry& registry(Model& model);
+
+  std::string key;
+  std::string name;
+  const Producer* producer = nullptr;  ///< The one that used it last, if any.
+};
+
+/// A producer id. Clusters that the capture does not tell apart may have given it to several transactional ids, and
+/// those are different producers.
+struct Producer : Entity {
+  static Registry& registry(Model& model);
+
+  std::uint32_t cluster = 0;
+  std::int64_t id = -1;
+  Ref<TransactionalId> transactional_id;
+  bool only_markers = false;  ///< It is known only from fetched markers, so its transactional id is not.
+};
+
+/// A request about a transaction or a producer id, other than one that only verifies.
+struct TxnRequested : Origin {
+  using Source = Producers;
+  const TxnCall& call;
+  const TransactionalId* transactional_id;  ///< Null if it has none.
+  const Producer* producer;                 ///< Likewise, and for WriteTxnMarkers.
+};
+
+/// Its response. For InitProducerId, `producer` is the one that had the transactional id until now.
+struct TxnResponded : TxnRequested {
+  const TxnAnswer& answer;
+  const Producer* granted;  ///< The one that has got a new epoch from InitProducerId or EndTxn, or null.
+};
+
+/// A Produce request with a transactional id, whether or not its batches were captured.
+struct TxnWriting : Origin {
+  using Source = Producers;
+  const TransactionalId& transactional_id;
+};
+
+/// A partition of such a request has got its offset.
+struct TxnWritten : TxnWriting {
+  const Partition& partition;
+  std::int64_t offset;
+};
+
+class Producers final : public Part, public Channels<TxnRequested, TxnResponded, TxnWriting, TxnWritten> {
+ public:
+  explicit Producers(Model& model);
+
+  // The producer that the current message refers to. Null beyond the limit, and for a negative id.
+  const Producer* of(std::string_view transactional_id, std::int64_t id) { return get(named(transactional_id), id); }
+  const Producer* of(const BatchSent& sent) { return get(writer(), sent.batch.producer_id); }
+  const Producer* of_marker(std::int64_t id);
+
+  /// Whether this error code of the current response is a CONCURRENT_TRANSACTIONS that has lasted less than a second.
+  /// That is normal while the markers of the producer's previous transaction are being written.
+  [[nodiscard]] bool is_brief_wait(std::int16_t code) const noexcept;
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions; }
+  void expire(std::int64_t before_ns) override;
+  void on_transactional_id(std::string_view name) override;
+  void on_txn_call(const TxnCall& call) override;
+  void on_txn_answer(const TxnCall& call, const TxnAnswer& answer) override;
+
+ private:
+  friend TransactionalId;
+  friend Producer;
+
+  const TransactionalId* named(std::string_view name);
+  [[nodiscard]] const TransactionalId* writer() const noexcept;
+  Producer* get(const TransactionalId* name, std::int64_t id);
+  void on_appended(const Appended& appended);
+  void follow_wait(const Entity* subject, std::int16_t error);
+
+  const Connections& traffic_;
+  Table<TransactionalId> names_;
+  Pool<Producer> producers_;
+  std::map<std::tuple<std::int64_t, std::uint32_t, const TransactionalId*>, Producer*> by_key_;
+  std::map<std::pair<std::int64_t, std::uint32_t>, Producer*> newest_;  ///< By id and cluster.
+  PerRequest<Ref<TransactionalId>> writers_;
+  /// Since when each partition or transactional id has got CONCURRENT_TRANSACTIONS.
+  PerConnection<std::map<Ref<Entity>, std::int64_t>> waits_;
+  Quota wait_quota_{10'000};
+  std::pair<std::uint64_t, std::uint64_t> long_wait_;  ///< The newest response with one: its connection and count.
+};
+
+}  // namespace kparse::model
