@@ -12,6 +12,7 @@
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "capture/tcp/waits.h"
+#include "model/brokers.h"
 #include "pipeline/reading.h"
 #include "render/human.h"
 
@@ -93,6 +94,7 @@ Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>&
       selection_(reading, cluster, counter_) {
   without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
   detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts);
+  model_.part<model::Brokers>().set_given_ports(reading.ports.ranges());
   model_.events().add(clock_, model::Stage::caller);
   model_.events().add(selection_);
   events_.emplace(without_selection_, files, cluster, model_.events(),

@@ -25,7 +25,7 @@ class BlackHoles {
   /// Adds one direction of a connection that was followed until `end_ns`. `context()` is called only for a suspect.
   /// Returns false if there was no room for one.
   template <class F>
-  bool add(const Delivery::Flow& flow, std::string_view sender, std::string_view receiver, std::int64_t end_ns,
+  bool add(const Flow& flow, std::string_view sender, std::string_view receiver, std::int64_t end_ns,
            const F& context) {
     const Stall* const stall = flow.stall.get();
     const bool suspect = stall != nullptr && is_suspect(flow, *stall, end_ns);
@@ -44,7 +44,7 @@ class BlackHoles {
       return true;
     }
     path.first_stall_ns = std::min(path.first_stall_ns, stall->first.time_ns);
-    if (flow.progress) path.last_progress_ns = std::max(path.last_progress_ns, flow.progress_ns);
+    if (flow.progress) path.last_progress_ns = std::max(path.last_progress_ns, flow.acknowledged_ns);
     suspects_.push_back({*stall, std::move(hosts), context()});
     return true;
   }
@@ -93,13 +93,13 @@ class BlackHoles {
   }
   static bool is_size_related(const Stall& stall) noexcept {
     const bool small_ones_fail =
-        stall.reduced_size < Delivery::large && stall.reduced_retransmissions >= Delivery::least_retransmissions;
-    return stall.size >= Delivery::large && segment_size(stall) > stall.largest_delivered && !small_ones_fail;
+        stall.reduced_size < Flow::large && stall.reduced_retransmissions >= Stall::least_retransmissions;
+    return stall.size >= Flow::large && segment_size(stall) > stall.largest_delivered && !small_ones_fail;
   }
-  static bool is_suspect(const Delivery::Flow& flow, const Stall& stall, std::int64_t end_ns) noexcept {
+  static bool is_suspect(const Flow& flow, const Stall& stall, std::int64_t end_ns) noexcept {
     if (!is_size_related(stall) || !(flow.progress || stall.receiver_alive)) return false;
     if (stall.hole) return flow.acknowledged == stall.offset && end_ns - stall.since_ns >= 2 * second;
-    return stall.retransmissions >= Delivery::least_retransmissions &&
+    return stall.retransmissions >= Stall::least_retransmissions &&
            stall.last.time_ns - stall.first.time_ns >= second / 2;
   }
 

@@ -38,16 +38,6 @@ Routine classify(Habits& h, const Conn& c, const Response& r) noexcept {
                                                                                : Routine::no;
 }
 
-Routine classify(Habits& h, const Conn& c, const SegmentSeen& s) noexcept {
-  bool& started = h.started[static_cast<std::size_t>(s.direction)];
-  if (started && h.established && c.kafka && (s.flags & ~SegmentSeen::psh) == SegmentSeen::ack && !s.duplicate &&
-      !s.again && !s.keepalive && s.missing == 0 && s.window > 0 && c.quiet_ns < routine_quiet_s * 1'000'000'000)
-    return Routine::segment;
-  started = true;
-  h.established = h.established || s.length > 0;
-  return Routine::no;
-}
-
 }  // namespace
 
 bool Engine::opens_records() const noexcept { return rules_.any(record_hooks); }
@@ -256,8 +246,6 @@ void Engine::on_coordinator(const CoordinatorTold& c) { each(Hook::on_coordinato
 void Engine::on_versions(const VersionsTold& v) { each(Hook::on_versions, &Rule::on_versions, v); }
 
 void Engine::on_segment(const ConversationInfo&, const SegmentSeen& s) {
-  Habits& h = habits(current());
-  each_of(h, Next::segment, Hook::on_segment, classify(h, current(), s), &Rule::on_segment, s);
   if (s.at.time_ns >= next_check_ns_) [[unlikely]]
     advance(s.at.time_ns);
 }

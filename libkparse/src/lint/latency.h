@@ -3,12 +3,10 @@
 #pragma once
 
 #include <algorithm>
-#include <optional>
-#include <unordered_map>
 
 #include "kparse/api_key.h"
 #include "lint/family.h"
-#include "lint/waits.h"
+#include "model/error_code.h"
 
 namespace kparse::lint {
 
@@ -28,21 +26,14 @@ class LatencyRule : public Rule {
  public:
   using Rule::Rule;
 
-  Hooks skips(Routine) const noexcept override { return these(Hook::begin_request, Hook::on_produce_answered); }
+  Hooks skips(Routine) const noexcept override { return these(Hook::on_produce_answered); }
 
   virtual void answered(const Conn&, const Response&, const Latency&) = 0;
 
-  void begin_request(const Conn& c, const Request& r) override {
-    if (r.api_key != api_key::join_group && r.api_key != api_key::sync_group)
-      return;  // a Fetch's is told with its answer
-    State& s = state_[c];
-    if (r.api_key == api_key::join_group) s.rebalance_ms = std::max(s.rebalance_ms, waits_.of(r));
-  }
-  void on_long_poll(std::int32_t max_wait_ms, bool) override { wait_ms_ = std::max(0, max_wait_ms); }
   void on_throttle(std::int32_t ms) override { throttle_ms_ = std::max(throttle_ms_, ms); }
   void on_produce_answered(const ProduceAnswered& p) override {
-    constexpr std::int16_t request_timed_out = 7, not_enough_after_append = 20;
-    timed_out_ = timed_out_ || p.error == request_timed_out || p.error == not_enough_after_append;
+    timed_out_ = timed_out_ || p.error == error_code::request_timed_out ||
+                 p.error == error_code::not_enough_replicas_after_append;
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
@@ -56,15 +47,13 @@ class LatencyRule : public Rule {
       l.first_ms = static_cast<double>(r.first_byte_ns) / 1e6;
       if (before > r.request_completed.time_ns)
         l.behind_ms = static_cast<double>(before - r.request_completed.time_ns) / 1e6;
-      l.wait_ms = static_cast<double>(wait_ms_) + throttle_ms_;
-      if (r.api_key == api_key::join_group || r.api_key == api_key::sync_group)
-        l.wait_ms += static_cast<double>(s.rebalance_ms != 0 ? s.rebalance_ms : Waits::default_rebalance_ms);
+      l.wait_ms = static_cast<double>(c.allowed_wait_ms(*asked)) + throttle_ms_;
       // The request is gone; brokers time out at the producer's request.timeout.ms, by default 30 s.
       if (r.api_key == api_key::produce && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
       follow_queue(s, r, before, l);
       for (LatencyRule* rule : family_) rule->answered(c, r, l);
     }
-    wait_ms_ = throttle_ms_ = 0;
+    throttle_ms_ = 0;
     timed_out_ = false;
   }
 
@@ -72,7 +61,6 @@ class LatencyRule : public Rule {
   static constexpr double produce_timeout_ms = 30'000;
   struct State {
     std::int64_t completed_ns = 0;   ///< the newest answer
-    std::int64_t rebalance_ms = 0;
     std::int64_t waited_ns = 0;      ///< the newest response to a request that asked to wait
     std::int64_t slowest_ns = 0;     ///< the response with the longest net() of those that requests may still be behind
     double slowest_ms = 0;
@@ -89,9 +77,8 @@ class LatencyRule : public Rule {
   }
 
   Family<LatencyRule> family_{*this, desk_, ~these(Hook::on_finish)};
-  Waits waits_;
   PerConnection<State> state_{model()};
-  std::int32_t wait_ms_ = 0, throttle_ms_ = 0;
+  std::int32_t throttle_ms_ = 0;
   bool timed_out_ = false;
 };
 

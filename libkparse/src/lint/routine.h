@@ -17,8 +17,6 @@
 // - begin_batch: readable, of magic 2 and no draft; of Produce the first of its field, of Fetch after routine ones only.
 // - end_batch: see regular() in record_pass.cpp. Never for a rule that was shown a header of the batch.
 // - end_records: all its batches began as routine, none is partial, and of Produce there is one.
-// - on_segment: of a connection that is Kafka and has had data, within routine_quiet_s of the one before; ACK and
-//   perhaps PSH, an open window, all bytes captured, no duplicate, retransmission or keep-alive.
 #pragma once
 
 #include <array>
@@ -26,13 +24,12 @@
 
 namespace kparse::lint {
 
-enum class Routine : std::uint8_t { no, produce, fetch, segment, count_ };
+enum class Routine : std::uint8_t { no, produce, fetch, count_ };
 
 // A rule whose threshold is set below one of these skips nothing.
 inline constexpr std::uint32_t routine_frame = 16u << 20;
 inline constexpr std::int32_t routine_headers = 1024;   ///< bytes, of a record
 inline constexpr std::int64_t routine_ahead_hours = 1;  ///< a produced record's time, of its packet's
-inline constexpr std::int64_t routine_quiet_s = 1;
 
 enum class Hook : std::uint8_t {
 #define KPARSE_HOOK(name) name,
@@ -54,14 +51,12 @@ template <class... H>
 using RuleBits = std::uint64_t;
 
 /// What a rule may ask to be shown of a connection: Rule::attend().
-enum class Next : std::uint8_t { request, response, segment, count_ };
+enum class Next : std::uint8_t { request, response, count_ };
 
 /// What makes a connection's next events routine.
 struct Habits {
   std::uint32_t usual_request = 0, usual_response = 0;  ///< What they must be like. 0: they will not be routine.
   std::uint64_t epoch = 0;                              ///< Of Desk::look_anew().
-  bool established = false;                             ///< It has had data.
-  std::array<bool, 2> started{};                        ///< By direction: it has had a segment.
   std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};
 
   void break_routine() noexcept { usual_request = usual_response = 0; }

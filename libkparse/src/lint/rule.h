@@ -180,7 +180,6 @@ class Rule {
   virtual void on_leader(const LeaderTold&) {}
   virtual void on_coordinator(const CoordinatorTold&) {}
   virtual void on_versions(const VersionsTold&) {}
-  virtual void on_segment(const Conn&, const SegmentSeen&) {}
 
   virtual void on_header_tags(Bytes /*from their count on*/) {
   }  ///< of a frame's header, unless just a 0; before begin_*
@@ -223,7 +222,7 @@ class Rule {
     desk_.say(std::move(text));
     return true;
   }
-  /// The connection's next begin_request, begin_response or on_segment comes even if it is routine.
+  /// The connection's next begin_request or begin_response comes even if it is routine.
   void attend(const Conn& c, Next n) const { desk_.habits(c).attending[static_cast<std::size_t>(n)] |= bit(); }
   void attend_frames(const Conn& c) const {
     attend(c, Next::request);
@@ -231,6 +230,7 @@ class Rule {
   }
   [[nodiscard]] double option(std::size_t n) const noexcept { return options_[n]; }   ///< in the order of RuleInfo
   [[nodiscard]] std::string topic(const TopicRef& t) const { return desk_.name_of(t); }
+  [[nodiscard]] const model::Brokers& brokers() const noexcept { return desk_.traffic().brokers(); }
   [[nodiscard]] const Conn& conn() const noexcept { return *desk_.conn(); }
   /// The current request, or that of the current response. Null if it was not seen.
   [[nodiscard]] const Asked* exchange() const noexcept { return desk_.traffic().exchange; }

@@ -53,14 +53,7 @@ inline constexpr char header_text[] = "the header";
 }
 
 /// Who of the two ended the connection first, as far as its packets tell.
-[[nodiscard]] inline bool ended_first(const Conn& c, Side s) noexcept {
-  const auto d = static_cast<std::size_t>(c.direction_of(s));
-  if (c.end[d] == End::open) return false;
-  if (c.end[1 - d] == End::open) return true;
-  const Stamp &mine = c.ended[d], &other = c.ended[1 - d];
-  if (mine.time_ns != other.time_ns) return mine.time_ns < other.time_ns;
-  return mine.file != other.file ? mine.file < other.file : mine.packet < other.packet;
-}
+[[nodiscard]] inline bool ended_first(const Conn& c, Side s) noexcept { return c.closer == c.direction_of(s); }
 
 /// That something has no answer can be claimed: both directions were captured, and nothing of them is missing.
 [[nodiscard]] inline bool silence_counts(const Conn& c) noexcept {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "lint/telling.h"
+#include "model/brokers.h"
 
 namespace kparse::lint {
 namespace {
@@ -22,24 +23,8 @@ bool may_mean_missing_name(std::string_view alert) noexcept {
 
 }  // namespace
 
-void TlsHandshakeRule::on_segment(const Conn& c, const SegmentSeen& s) {
-  if (c.kafka || s.length == 0 || s.keepalive) return;
-  State& state = state_[c];
-  std::uint64_t& end = state.end[static_cast<std::size_t>(s.direction)];
-  if (s.offset + s.length <= end) return;
-  const std::uint64_t added = s.offset + s.length - end;
-  end += added;
-  // A client may send its ChangeCipherSpec in the middle of the server's flight.
-  if (added == change_cipher_spec && state.flight_count == 2 && state.sender != s.direction) return;
-  if (std::exchange(state.sender, s.direction) != s.direction) ++state.flight_count;
-  if (state.flight_count > state.flights.size()) return;
-  state.flights[state.flight_count - 1] += added;
-  if (state.flight_count == 3) state.last_of_third = s.length;
-  (state.flight_count <= 3 ? state.third_ns : state.fourth_ns) = s.at.time_ns;
-}
-
 void TlsHandshakeRule::on_other(const Conn& c, Side from, std::string_view what, const Stamp& at) {
-  if (what == "TLS" && from == Side::client) state_[c].begun = at;
+  if (what == "TLS" && from == Side::client) begun_[c] = at;
 }
 
 void TlsHandshakeRule::learn(const Conn& c, const TlsInfo& tls, const State& state) {
@@ -49,7 +34,6 @@ void TlsHandshakeRule::learn(const Conn& c, const TlsInfo& tls, const State& sta
   Address* const address = addresses_.get(std::string(c.server()), room_for_addresses_);
   if (address == nullptr) return;
   address->speaks_tls = true;
-  if (kafka_.likely(c.server())) kafka_.learn_port(c);
   if (tls.version != 0 && !tls.sni.empty()) address->accepts_name = true;
   if (tls.version != 0 && tls.sni.empty() && !tls.fingerprint.empty()) address->accepts_no_name = true;
 }
@@ -76,14 +60,15 @@ bool TlsHandshakeRule::find_encrypted_alert(const Conn& c, const State& state, F
 }
 
 void TlsHandshakeRule::on_close(const Conn& c, const Stamp& /*at*/) {
-  const auto* const state = state_.find(c);
+  const State& state = c.opening;
+  const Stamp* const begun = begun_.find(c);
   const TlsInfo* const tls = c.info->tls;
-  if (!state || tls == nullptr) return;
-  learn(c, *tls, *state);
+  if (tls == nullptr) return;
+  learn(c, *tls, state);
   // Once the server has sent application data, the handshake has succeeded.
-  if (state->begun.packet == 0 || tls->server.opened > 0) return;
+  if (begun == nullptr || tls->server.opened > 0) return;
   const int server = c.direction_of(Side::server);
-  const bool no_data = state->end[static_cast<std::size_t>(server)] == 0;
+  const bool no_data = state.end[static_cast<std::size_t>(server)] == 0;
   FailedHandshake h;
   h.server_hello = tls->version != 0;
   h.server_silent = !h.server_hello && (tls->alert.empty() ? no_data || tls->client.why == TlsSealed::noAnswer
@@ -96,13 +81,13 @@ void TlsHandshakeRule::on_close(const Conn& c, const Stamp& /*at*/) {
   } else if (!tls->alert.empty()) {
     h.alert = tls->alert;
     h.by_server = tls->alert_from_server;
-  } else if (find_encrypted_alert(c, *state, h)) {
+  } else if (find_encrypted_alert(c, state, h)) {
     h.encrypted_alert = true;
   } else {
     return;
   }
   if (!room_for_failures_.beside(failures_.size())) return;
-  h.witness = witness_of(c, state->begun);
+  h.witness = witness_of(c, *begun);
   h.server_name = tls->sni;
   h.lacks_name = tls->sni.empty() && !tls->fingerprint.empty();
   failures_.push_back(std::move(h));
@@ -113,9 +98,10 @@ TlsFault TlsHandshakeRule::fault_of(const FailedHandshake& h) {
   const Address* const known = addresses_.find(server);
   const Address address = known != nullptr ? *known : Address();
   const bool https_port = server.ends_with(":443");
-  if (h.server_silent && !address.speaks_tls && !(https_port && h.by_server && !kafka_.likely(server)))
-    return kafka_.likely(server) && room_for_addresses_.left_out() == 0 ? TlsFault::plaintext_server : TlsFault::none;
-  if (!kafka_.possible(server) || (h.server_silent && !h.by_server)) return TlsFault::none;
+  if (h.server_silent && !address.speaks_tls && !(https_port && h.by_server && !brokers().has_traffic(server)))
+    return brokers().is_kafka(server) && room_for_addresses_.left_out() == 0 ? TlsFault::plaintext_server
+                                                                             : TlsFault::none;
+  if (!brokers().may_be_kafka(server) || (h.server_silent && !h.by_server)) return TlsFault::none;
   if (h.lacks_name && h.by_server && !h.server_hello && !address.accepts_no_name) {
     if ((h.server_silent && (address.accepts_name || https_port)) || h.alert == "unrecognized_name" ||
         (address.accepts_name && may_mean_missing_name(h.alert)))

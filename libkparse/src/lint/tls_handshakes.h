@@ -2,12 +2,10 @@
 // Collects the TLS handshakes that failed. Why they failed often shows only in other connections to the same address.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
 namespace kparse::lint {
@@ -37,9 +35,6 @@ class TlsHandshakeRule : public Rule {
  public:
   using Rule::Rule;
 
-  [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override { return all_hooks; }
-  void on_conversation(const Conn& c) override { kafka_.learn(c); }
-  void on_segment(const Conn& c, const SegmentSeen& s) override;
   void on_other(const Conn& c, Side from, std::string_view what, const Stamp& at) override;
   void on_close(const Conn& c, const Stamp& at) override;
   void on_finish(const Stamp& end) override;
@@ -49,16 +44,7 @@ class TlsHandshakeRule : public Rule {
   virtual void judge(const FailedHandshake& handshake, TlsFault fault) = 0;
 
  private:
-  /// A flight is what one side sends before the other side sends again.
-  struct State {
-    Stamp begun;
-    std::array<std::uint64_t, 2> end{};      ///< By direction: how far the stream has come.
-    std::array<std::uint64_t, 4> flights{};  ///< The sizes of the first ones.
-    std::size_t flight_count = 0;
-    int sender = -1;
-    std::uint32_t last_of_third = 0;  ///< The size of the last segment of the third flight.
-    std::int64_t third_ns = 0, fourth_ns = 0;
-  };
+  using State = model::Opening;
   struct Address {
     bool speaks_tls = false;
     bool accepts_name = false, accepts_no_name = false;
@@ -68,10 +54,9 @@ class TlsHandshakeRule : public Rule {
   [[nodiscard]] static bool find_encrypted_alert(const Conn& c, const State& state, FailedHandshake& handshake);
   [[nodiscard]] TlsFault fault_of(const FailedHandshake& handshake);
 
-  KafkaServers kafka_{*this};
   Room room_for_failures_{*this, "failed TLS handshakes"};
   Room room_for_addresses_{*this, "TLS servers"};
-  PerConnection<State> state_{model()};
+  PerConnection<Stamp> begun_{model()};  ///< The client's first TLS record.
   Bounded<std::string, Address> addresses_;
   std::vector<FailedHandshake> failures_;
 };

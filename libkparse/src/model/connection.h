@@ -5,9 +5,10 @@
 #include <string>
 
 #include "kparse/convert.h"
-#include "model/delivery.h"
 #include "model/exchange.h"
+#include "model/flow.h"
 #include "model/identity.h"
+#include "model/sasl_login.h"
 
 namespace kparse::model {
 
@@ -23,17 +24,23 @@ struct Connection : Entity {
 
   const ConversationInfo* info = nullptr;
   std::uint64_t number = 0;
-  Ref<Client> from;       ///< Null before the first request, and beyond the limit.
-  Ref<Server> to;         ///< Null unless `followed`, and beyond the limit.
-  bool kafka = false;     ///< It has carried a Kafka message.
-  bool followed = false;  ///< It has carried one, or TLS on a Kafka port.
-  bool tls = false;       ///< It uses TLS, whether or not that is decrypted.
+  Ref<Client> from;                    ///< Null before the first request, and beyond the limit.
+  Ref<Server> to;                      ///< Null unless `followed`, and beyond the limit.
+  Ref<Server> listener;                ///< The same as `to`, unless several brokers share its address.
+  std::int32_t broker = -1;            ///< As far as Routing has found it.
+  std::uint32_t cluster = no_cluster;  ///< From a response on this connection.
+  std::uint32_t epoch = 0;             ///< Brokers::epoch() when `to` was chosen.
+  bool kafka = false;                  ///< It has carried a Kafka message.
+  bool followed = false;               ///< It has carried one, or TLS on a Kafka port.
+  bool tls = false;                    ///< It uses TLS, whether or not that is decrypted.
 
   // The client.
   bool client_id_null = true;
   std::string client_id;  ///< Of the newest request that had one.
   std::string software, software_version;
-  std::string mechanism, user;  ///< SASL.
+  std::string mechanism, user;       ///< SASL.
+  std::unique_ptr<SaslLogin> login;  ///< Null without SASL.
+  bool login_rejected = false;       ///< With an error code.
   bool sasl_seen = false;
   bool inter_broker = false;   ///< It has had a replica id, or a request that only brokers send.
   bool purpose_known = false;  ///< It has had a request other than for setup.
@@ -51,6 +58,7 @@ struct Connection : Entity {
   std::int64_t free_ns = never_ns;
   /// The newest time of at least least_pause_ns between a message and the next request.
   std::int64_t paused_ns = 0, resumed_ns = 0;
+  std::int32_t rebalance_ms = 0;  ///< The longest timeout in its JoinGroup requests.
   std::int64_t highest_correlation_id = INT64_MIN;
   bool highest_id = false;  ///< The newest request expects a response, and has raised highest_correlation_id.
   bool waits = false;       ///< The newest message expects a response, or is one and leaves requests outstanding.
@@ -62,22 +70,36 @@ struct Connection : Entity {
   std::uint64_t last_whole[2] = {0, 0};  ///< The packet in which the newest whole message begins, or 0.
   std::uint64_t next_serial = 0;
   std::uint64_t first_sure = 0;  ///< It may lack the responses to earlier requests.
-  std::uint64_t server_end = 0;  ///< How far it has the server's stream.
 
   // TCP. Arrays are by direction.
-  bool segments = false;  ///< The source has packets. Without them, the following members are not known.
-  bool from_syn = false;  ///< The capture has both streams from their first byte.
-  bool any_syn = false;   ///< It was opened during the capture.
+  bool segments = false;    ///< The source has packets. Without them, the following members are not known.
+  bool from_syn = false;    ///< The capture has both streams from their first byte.
+  bool any_syn = false;     ///< It was opened during the capture.
+  bool refused = false;     ///< A SYN has got a RST.
+  std::int8_t closer = -1;  ///< The direction of the first FIN or RST.
   End end[2] = {End::open, End::open};
   Stamp ended[2];
-  Stamp opened, last;                       ///< The first and the newest packet.
-  std::int64_t quiet_ns = 0;                ///< Between the two newest packets.
-  std::uint64_t data_segments[2] = {0, 0};  ///< Without duplicates and keep-alives.
-  Delivery delivery;
+  Stamp opened, last;                 ///< The first and the newest packet.
+  std::int64_t active_ns = never_ns;  ///< Of the newest data or SYN before either side closed it.
+  Wake wake;
+  Flow flows[2];
+  Opening opening;
 
   [[nodiscard]] int direction_of(Side side) const noexcept {
     const int of_client = std::max(info->client_direction, 0);
     return side == Side::client ? of_client : 1 - of_client;
+  }
+  [[nodiscard]] const Flow& flow(Side side) const noexcept { return flows[direction_of(side)]; }
+  /// Whether the server closed the connection instead of replying to a SASL token.
+  [[nodiscard]] bool login_dropped() const noexcept {
+    return login && !lost[0] && !lost[1] && closer == direction_of(Side::server) && login->failed(ended[closer]);
+  }
+  /// How long the broker may take on purpose: for data to arrive, or for the members of a group to join.
+  [[nodiscard]] std::int64_t allowed_wait_ms(const Exchange& request) const noexcept {
+    constexpr std::int32_t default_rebalance_ms = 300'000;  // max.poll.interval.ms
+    if (request.api_key != api_key::join_group && request.api_key != api_key::sync_group)
+      return request.wait_ns / 1'000'000;
+    return rebalance_ms > 0 ? rebalance_ms : default_rebalance_ms;
   }
   [[nodiscard]] End how_ended(Side side) const noexcept { return end[direction_of(side)]; }
   /// Whether either side has closed it.
@@ -102,8 +124,12 @@ struct Connection : Entity {
 template <class T>
 using PerConnection = Slot<Connection, T>;
 
-[[nodiscard]] inline bool from_server(const ConversationInfo& c, const SegmentSeen& segment) noexcept {
-  return segment.direction != std::max(c.client_direction, 0);
-}
+/// Where and when something happened. Records derive from it.
+struct Origin {
+  const Connection& connection;
+  const Client* client;  ///< Null if it is not known.
+  const Server* server;  ///< Likewise.
+  Stamp at;              ///< By the model's clock.
+};
 
 }  // namespace kparse::model

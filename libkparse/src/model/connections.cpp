@@ -6,6 +6,9 @@
 #include "kparse/node.h"
 #include "kparse/prefetch.h"
 #include "kparse/walker.h"
+#include "model/brokers.h"
+#include "model/error_code.h"
+#include "model/tcp.h"
 
 namespace kparse::model {
 namespace {
@@ -18,37 +21,30 @@ bool is_metadata_log(const TopicRef& topic) noexcept {
   return topic.id[15] == 1 && std::all_of(topic.id, topic.id + 15, [](std::uint8_t byte) { return byte == 0; });
 }
 
-struct ReplicaSink : Sink {
-  std::int64_t replica = -1;
-  void integer(NodeId /*node*/, std::int64_t value, Bytes /*bytes*/) noexcept { replica = std::max(replica, value); }
+struct LargestNumber : Sink {
+  std::int64_t number = -1;
+  void integer(NodeId /*node*/, std::int64_t value, Bytes /*bytes*/) noexcept { number = std::max(number, value); }
 };
 
-Interest replica_interest() {
+Interest number_interest() {
   Interest interest = Interest::nothing();
   interest.add(node::fetch_request::replica_id);
   interest.add(node::fetch_request::replica_state::replica_id);
+  interest.add(node::join_group_request::session_timeout_ms);
+  interest.add(node::join_group_request::rebalance_timeout_ms);
+  interest.add(node::share_fetch_request::max_wait_ms);
   return interest;
 }
 
-void follow_tcp(Connection& c, const SegmentSeen& s) {
-  const auto direction = static_cast<std::size_t>(s.direction);
-  c.last = s.at;
-  if (!std::exchange(c.segments, true)) c.opened = s.at;
-  if (s.reset_ignored) std::ranges::replace(c.end, End::rst, End::open);
-  const Delivery::Flow &one = c.delivery.flow(0), &other = c.delivery.flow(1);
-  if (!s.duplicate) {
-    c.quiet_ns = one.seen || other.seen ? s.at.time_ns - std::max(one.last_ns, other.last_ns) : 0;
-    if (s.length > 0 && !s.keepalive) ++c.data_segments[direction];
-  }
-  c.delivery.add(s);
-  if (s.has(SegmentSeen::syn)) {
-    c.from_syn = one.syn && other.syn;
-    c.any_syn = one.syn || other.syn;
-  }
-  if (c.end[direction] == End::open && (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst))) {
-    c.end[direction] = s.has(SegmentSeen::rst) ? End::rst : End::fin;
-    c.ended[direction] = s.at;
-  }
+SaslLogin& login_of(Connection& on) {
+  if (!on.login) on.login = std::make_unique<SaslLogin>();
+  return *on.login;
+}
+
+bool rejects_login(const Exchange& request, std::int16_t error) noexcept {
+  return (request.api_key == api_key::sasl_handshake || request.api_key == api_key::sasl_authenticate) &&
+         (error == error_code::unsupported_sasl_mechanism || error == error_code::illegal_sasl_state ||
+          error == error_code::sasl_authentication_failed);
 }
 
 void count_request(Connection& on, const Request& request) noexcept {
@@ -68,15 +64,15 @@ void count_request(Connection& on, const Request& request) noexcept {
 }  // namespace
 
 Registry& Client::registry(Model& model) { return model.part<Connections>().clients_; }
-Registry& Server::registry(Model& model) { return model.part<Connections>().servers_; }
 Registry& Connection::registry(Model& model) { return model.part<Connections>().connections_; }
 Registry& Exchange::registry(Model& model) { return model.part<Connections>().exchanges_; }
 
 Connections::Connections(Model& model)
     : events_(model.events()),
+      brokers_(model.part<Brokers>()),
+      tcp_(model.part<Tcp>()),
       clients_(model, "clients", 50'000),
-      servers_(model, "servers", 2'000),
-      replica_ids_(replica_interest()) {
+      numbers_(number_interest()) {
   model.add_limit("pending requests of a connection", outstanding_quota_);
   events_.add(closer_, Stage::release);
 }
@@ -92,10 +88,7 @@ void Connections::prefetch(const ConversationInfo& c, int step) const noexcept {
   if (step == 1 && recent != nullptr) prefetch_object(recent);
 }
 
-void Connections::expire(std::int64_t before_ns) {
-  clients_.expire(before_ns);
-  servers_.expire(before_ns);
-}
+void Connections::expire(std::int64_t before_ns) { clients_.expire(before_ns); }
 
 std::int64_t Connections::overdue_ns() const noexcept {
   if (exchange == nullptr) return 0;
@@ -135,7 +128,23 @@ Connection& Connections::look_up(const ConversationInfo& c) {
 
 void Connections::follow(Connection& on) {
   on.followed = true;
-  on.to = servers_.get(on.server(), now.time_ns, [](Server& added) { added.address = added.key; });
+  brokers_.attach(on, now.time_ns);
+}
+
+void Connections::set_cluster(std::string_view id) {
+  if (id.empty()) return;
+  Connection& on = connections_.edit(*connection);
+  brokers_.set_cluster(on, id, now.time_ns);
+  if (on.from == nullptr) return;
+  Client& client = clients_.edit(*on.from);
+  const std::uint32_t earlier = std::exchange(client.cluster, on.cluster);
+  if (earlier != no_cluster && earlier != on.cluster) client.several_clusters = true;
+}
+
+void Connections::set_broker(std::int32_t broker) { brokers_.set_broker(connections_.edit(*connection), broker); }
+
+void Connections::on_broker(const BrokerSeen& broker) {
+  if (connection != nullptr) brokers_.advertise(connections_.edit(*connection), broker, now.time_ns);
 }
 
 void Connections::on_conversation(const ConversationInfo& c) {
@@ -150,26 +159,14 @@ void Connections::on_other(const ConversationInfo& c, Side /*from*/, std::string
   Connection& on = enter(c);
   if (what != "TLS") return;
   on.tls = true;
-  if (!on.followed && has_kafka_port(c.server)) follow(on);
+  if (!on.followed && brokers_.is_kafka(c.server)) follow(on);
 }
 
 void Connections::on_segment(const ConversationInfo& c, const SegmentSeen& segment) {
   // Messages may be reported late, so only a packet can show that the clock was set back.
   if (now.time_ns - segment.at.time_ns > 1'000 * ns_per_ms) now = segment.at;
   advance(segment.at);
-  Connection& on = enter(c);
-  follow_tcp(on, segment);
-  // A duplicate without flags only carries the time of another shard's packet.
-  if (!on.followed || (segment.duplicate && segment.flags == 0)) return;
-  on.seen_ns = now.time_ns;
-  // Sequence numbers show a lost response long before on_gap(), which waits for a retransmission.
-  const bool server = from_server(c, segment);
-  const std::uint64_t reached =
-      server ? (segment.placed ? segment.offset : 0) : (segment.acknowledges ? segment.acknowledged : 0);
-  if (on.server_seen && reached > on.server_end + 1) on.first_sure = on.next_serial;
-  if (!server) return;
-  on.server_seen = true;
-  if (segment.placed) on.server_end = std::max(on.server_end, segment.offset + segment.length);
+  tcp_.add(enter(c), segment, now, brokers_.servers_);
 }
 
 void Connections::release_exchange() noexcept {
@@ -186,6 +183,7 @@ Connection& Connections::begin_message(const ConversationInfo& c, const Frame& f
   advance(at);
   Connection& on = enter(c);
   if (!on.followed) follow(on);
+  if (frame.offset_exact) on.flows[on.direction_of(frame.from)].message_end = frame.offset + 4 + frame.size;
   on.tls = on.tls || c.tls != nullptr;
   return on;
 }
@@ -216,13 +214,24 @@ void Connections::classify(Connection& on, Exchange& sent, const Request& reques
   if (sent.purpose != Purpose::application) on.inter_broker = on.inter_broker || between_brokers(request);
   // Rules must know a follower before the events of its first Fetch, and on_fetch_asked() comes after them.
   if (request.api_key == api_key::fetch && request.known && !on.fetched && !on.inter_broker) {
-    ReplicaSink sink;
-    on.fetched = !walk(replica_ids_.require(*request.api->request, request.version), request.body, sink);
-    on.inter_broker = sink.replica >= 0;
+    LargestNumber sink;
+    on.fetched = !walk(numbers_.require(*request.api->request, request.version), request.body, sink);
+    on.inter_broker = sink.number >= 0;
   }
   // An admin client may send a broker's request later on, so the first request decides what a connection is for.
   if (!std::exchange(on.purpose_known, true)) on.purpose = sent.purpose;
   if (sent.purpose == Purpose::application) sent.purpose = on.purpose;
+}
+
+void Connections::read_wait(Connection& on, Exchange& sent, const Request& request) {
+  if (!request.known || !request.header_whole) return;
+  LargestNumber ms;
+  (void)walk(numbers_.require(*request.api->request, request.version), request.body, ms);
+  if (request.api_key == api_key::join_group) {
+    on.rebalance_ms = std::max(on.rebalance_ms, static_cast<std::int32_t>(ms.number));
+  } else if (ms.number >= 0) {
+    sent.wait_ns = ms.number * ns_per_ms;
+  }
 }
 
 void Connections::begin_request(const ConversationInfo& c, const Request& request) {
@@ -231,10 +240,13 @@ void Connections::begin_request(const ConversationInfo& c, const Request& reques
   if (whole) on.last_whole[static_cast<std::size_t>(Side::client)] = first.packet;
   count_request(on, request);
   identify_client(on, request);
+  if (on.epoch != brokers_.epoch()) brokers_.route(on, now.time_ns);
+  if (on.login || SaslLogin::begins_with(request)) login_of(on).request(request);
   Exchange& sent = *exchanges_.add();
   describe(sent, request);
   sent.sent_ns = now.time_ns;
   classify(on, sent, request);
+  if (request.api_key == api_key::join_group || request.api_key == api_key::share_fetch) read_wait(on, sent, request);
   exchange = &sent;
   purpose = sent.purpose;
   exchange_ends_ = !request.answer_expected;
@@ -307,6 +319,12 @@ void Connections::take(Connection& from, std::uint64_t serial, bool answered) {
 
 void Connections::begin_response(const ConversationInfo& c, const Response& response) {
   Connection& on = begin_message(c, response.frame);
+  tcp_.server_sent(on, now, brokers_.servers_);
+  if (on.login) on.login->reply();
+  if (response.api_key == api_key::metadata || response.api_key == api_key::describe_cluster) {
+    if (on.from != nullptr) clients_.edit(*on.from).metadata_ns = now.time_ns;
+    set_cluster(brokers_.reader_.read(response));
+  }
   purpose = on.purpose;
   if (response.matched) take(on, response.serial, true);
   // When a response with missing bytes ended is not known, and one that is reported late did not end now.
@@ -322,6 +340,9 @@ void Connections::begin_response(const ConversationInfo& c, const Response& resp
 
 void Connections::on_error(const ErrorSeen& error) {
   if (outcome.error == 0) outcome.error = error.code;
+  if (exchange == nullptr || !rejects_login(*exchange, error.code)) return;
+  connections_.edit(*connection).login_rejected = true;
+  emit(LoginRejected{origin(), error.code});
 }
 
 void Connections::on_long_poll(std::int32_t max_wait_ms, bool data_came) {
@@ -354,6 +375,18 @@ void Connections::on_gap(const ConversationInfo& c, const Gap& gap) {
   // A snapshot length leaves the first message of each packet, but may hide further responses in it.
   on.lossy = on.lossy || !gap.cut;
   on.first_sure = on.next_serial;
+  emit(BytesMissed{origin(), gap});
+}
+
+void Connections::on_sasl(const ConversationInfo& c, const SaslToken& token) {
+  Connection& on = enter(c);
+  on.sasl_seen = true;
+  login_of(on).token(token);
+}
+
+void Connections::on_not_a_frame(const ConversationInfo& c, const NotAFrame& bytes) {
+  const Connection& on = enter(c);
+  if (on.login && bytes.from == Side::server) on.login->reply();
 }
 
 void Connections::on_limit(const LimitReached& reached) {
@@ -374,7 +407,7 @@ void Connections::remove_current() {
   emit(Closed{origin()});
   const Connection& closed = *std::exchange(connection, nullptr);
   if (closed.from != nullptr) closed.from->seen_ns = now.time_ns;
-  if (closed.to != nullptr) closed.to->seen_ns = now.time_ns;
+  if (closed.to != nullptr) closed.listener->seen_ns = closed.to->seen_ns = now.time_ns;
   for (const Exchange* request : closed.outstanding.all()) exchanges_.remove(*request);
   recent_[closed.number % recent_.size()] = nullptr;
   by_number_.erase(closed.number);

@@ -11,15 +11,9 @@
 
 namespace kparse::model {
 
+class Brokers;
 class Connections;
-
-/// Where and when something happened. Records derive from it.
-struct Origin {
-  const Connection& connection;
-  const Client* client;  ///< Null if it is not known.
-  const Server* server;  ///< Likewise.
-  Stamp at;              ///< By the model's clock.
-};
+class Tcp;
 
 /// A request has been read.
 struct Requested : Origin {
@@ -54,6 +48,18 @@ struct NoResponse : Origin {
   bool sure;  ///< The capture would have the response, if there had been one.
 };
 
+/// The capture lacks bytes of a connection.
+struct BytesMissed : Origin {
+  using Source = Connections;
+  const Gap& gap;
+};
+
+/// A broker has rejected a SASL mechanism or a login with an error code.
+struct LoginRejected : Origin {
+  using Source = Connections;
+  std::int16_t error;
+};
+
 /// The last record of a connection, whether or not it carried Kafka.
 struct Closed : Origin {
   using Source = Connections;
@@ -62,7 +68,8 @@ struct Closed : Origin {
 /// When a message was complete. For one that lacks bytes, when the last of its captured bytes arrived.
 [[nodiscard]] inline Stamp time_of(const Frame& frame) noexcept { return frame.whole() ? frame.completed : frame.last; }
 
-class Connections final : public Part, public Channels<Requested, Responded, NoResponse, Closed> {
+class Connections final : public Part,
+                          public Channels<Requested, Responded, NoResponse, BytesMissed, LoginRejected, Closed> {
  public:
   explicit Connections(Model& model);
 
@@ -91,9 +98,14 @@ class Connections final : public Part, public Channels<Requested, Responded, NoR
   /// Null if the connection is closed.
   [[nodiscard]] const Connection* find(std::uint64_t number) const noexcept;
   [[nodiscard]] const Pool<Connection>& open() const noexcept { return connections_; }
-  [[nodiscard]] bool is_server(std::string_view address) const { return servers_.find(address) != nullptr; }
+  [[nodiscard]] const Brokers& brokers() const noexcept { return brokers_; }
   /// The limits that have kept events from being emitted, by name.
   [[nodiscard]] const std::map<std::string, Quota>& event_limits() const noexcept { return event_limits_; }
+
+  /// The current response has this cluster id. Saved events call it, since they have no bodies.
+  void set_cluster(std::string_view id);
+  /// The current connection leads to this broker.
+  void set_broker(std::int32_t broker);
 
   void advance(const Stamp& to) noexcept;
   /// Time has passed without a packet.
@@ -118,17 +130,17 @@ class Connections final : public Part, public Channels<Requested, Responded, NoR
   void on_throttle(std::int32_t ms) override;
   void end_response(const ConversationInfo& c, const Response& response, const Error& error) override;
   void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override;
-  void on_sasl(const ConversationInfo& c, const SaslToken& /*token*/) override { enter(c).sasl_seen = true; }
+  void on_sasl(const ConversationInfo& c, const SaslToken& token) override;
+  void on_broker(const BrokerSeen& broker) override;
   void on_gap(const ConversationInfo& c, const Gap& gap) override;
   void on_resync(const ConversationInfo& c, Side /*from*/, std::uint64_t /*skipped*/) override { enter(c); }
-  void on_not_a_frame(const ConversationInfo& c, const NotAFrame& /*bytes*/) override { enter(c); }
+  void on_not_a_frame(const ConversationInfo& c, const NotAFrame& bytes) override;
   void on_limit(const LimitReached& reached) override;
   void on_close(const ConversationInfo& c, Stamp stamp) override;
   void on_failure(const ConversationInfo& /*c*/, const Error& /*error*/) override { events_.stop(); }
 
  private:
   friend Client;
-  friend Server;
   friend Connection;
   friend Exchange;
 
@@ -147,21 +159,23 @@ class Connections final : public Part, public Channels<Requested, Responded, NoR
   void follow(Connection& on);
   void identify_client(Connection& on, const Request& request);
   void classify(Connection& on, Exchange& sent, const Request& request);
+  void read_wait(Connection& on, Exchange& sent, const Request& request);
   void take(Connection& from, std::uint64_t serial, bool answered);
   void release_exchange() noexcept;
   void remove_current();
 
   ObserverSet& events_;
+  Brokers& brokers_;
+  Tcp& tcp_;
   Closer closer_{*this};
   Table<Client> clients_;
-  Table<Server> servers_;
   Pool<Exchange> exchanges_;
   Pool<Connection> connections_;
   std::unordered_map<std::uint64_t, Connection*> by_number_;
   std::array<Connection*, 4'096> recent_{};  ///< By number. It saves two cache misses.
   Quota outstanding_quota_{Connection::max_outstanding};
   std::map<std::string, Quota> event_limits_;
-  ProgramSet replica_ids_;
+  ProgramSet numbers_;
   std::uint64_t clients_added_ = 0;
   bool exchange_ends_ = false;  ///< `exchange` is not outstanding, and is freed before the next message.
   std::int64_t begun_ns_ = 0;   ///< When the broker could begin to work on `exchange`.

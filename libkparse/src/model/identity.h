@@ -13,6 +13,8 @@ namespace kparse::model {
   return text.size() <= most ? std::string(text) : std::string(text.substr(0, most)) + "...";
 }
 
+inline constexpr std::uint32_t no_cluster = UINT32_MAX;
+
 /// A client id on one host. Several processes may share both.
 struct Client : Entity {
   static Registry& registry(Model& model);
@@ -22,19 +24,35 @@ struct Client : Entity {
   std::uint64_t number = 0;                ///< Unlike `index`, it is never reused.
   std::string software, software_version;  ///< From the newest ApiVersions request on any of its connections.
 
+  std::uint32_t cluster = no_cluster;  ///< That of its newest Metadata response.
+  bool several_clusters = false;
+  std::int64_t metadata_ns = 0;  ///< The time of that response.
+
   [[nodiscard]] const std::string& name() const noexcept { return id.empty() ? host : id; }
 };
 
-/// An address that serves Kafka.
+/// An address that serves Kafka. If the traffic shows several brokers or clusters behind it, the connections that can
+/// be told apart move to further Servers with the same address. See Connection::listener.
 struct Server : Entity {
   static Registry& registry(Model& model);
 
   std::string key;
-  std::string address;        ///< "ip:port"
-  std::uint32_t cluster = 0;  ///< Topics, groups and producers of different clusters stay apart.
-};
+  std::string address;               ///< "ip:port"
+  std::uint32_t cluster = 0;         ///< Topics, groups and producers of different clusters stay apart.
+  std::int32_t broker = -1;          ///< Its id within the cluster. -1 if it is not known, or if `shared`.
+  bool cluster_known = false;        ///< Otherwise `cluster` is a guess.
+  bool cluster_stated = false;       ///< A response of this server has had the cluster's id.
+  bool advertised = false;           ///< Metadata has this very address.
+  bool shared = false;               ///< Its connections lead to several brokers.
+  bool kafka = false;                ///< It has had a readable Kafka message.
+  std::uint32_t newest_cluster = 0;  ///< Another than `cluster`, if several have used this address.
 
-/// Whether the address has one of the ports that Kafka listeners conventionally use.
-[[nodiscard]] bool has_kafka_port(std::string_view address) noexcept;
+  Stamp last_data;                  ///< Its newest packet with data, a FIN or a RST.
+  std::int64_t doubt_until_ns = 0;  ///< See ServerReached.
+  bool in_doubt = true;
+
+  /// The broker id that tells it from the other Servers of its address, or -1.
+  [[nodiscard]] std::int32_t route() const noexcept { return key.size() > address.size() ? broker : -1; }
+};
 
 }  // namespace kparse::model

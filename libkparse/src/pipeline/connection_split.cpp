@@ -10,6 +10,7 @@
 #include "capture/net/decoder.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
+#include "model/ports.h"
 #include "render/guard.h"
 #include "render/text.h"
 
@@ -39,7 +40,10 @@ bool is_loopback_address(const Endpoint& endpoint) noexcept {
 /// The client and the server.
 std::pair<const Endpoint&, const Endpoint&> guess_roles(const Endpoint& a, const Endpoint& b,
                                                         const PortSet& ports) noexcept {
-  const auto rank = [&](const Endpoint& e) { return std::tuple(!ports.has(e.port), !is_usual_port(e.port), e.port); };
+  const auto rank = [&](const Endpoint& e) {
+    const bool ephemeral = e.port >= 32'768;
+    return std::tuple(!ports.has(e.port), ephemeral || !model::is_usual_port(e.port), e.port);
+  };
   if (rank(a) < rank(b) || (a.port == b.port && a < b)) return {b, a};
   return {a, b};
 }

@@ -16,11 +16,6 @@
 
 namespace kparse::analysis {
 
-/// The default listener, and the ports that Kafka's own examples and container set-ups use beside it.
-[[nodiscard]] constexpr bool is_usual_port(std::uint16_t port) noexcept {
-  return (port >= 9092 && port <= 9094) || (port < 32768 && port % 10000 == 9092);
-}
-
 /// Why the split is invalid, or "".
 [[nodiscard]] std::string wrong_with(const Split& split);
 

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "model/ports.h"
 #include "pipeline/dialog.h"
 #include "pipeline/stream_tap.h"
 
@@ -152,8 +153,8 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   void mark_kafka_port(const capture::Conn& c, Dialog& d) const {
     const int client = c.syn_from();
     for (const capture::Endpoint* server : {&c.address(1 - client), c.translated_address(1 - client)}) {
-      if (server != nullptr &&
-          (is_usual_port(server->port) || ports_.has(server->port) || shared_.listeners.contains(server->text())))
+      if (server != nullptr && (model::is_usual_port(server->port) || ports_.has(server->port) ||
+                                shared_.listeners.contains(server->text())))
         d.set_kafka_port(client);
     }
   }

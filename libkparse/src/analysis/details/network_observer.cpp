@@ -5,6 +5,7 @@
 
 #include "kparse/analysis/summary.h"
 #include "kparse/saturate.h"
+#include "model/brokers.h"
 
 namespace kparse::analysis::details {
 
@@ -24,130 +25,49 @@ void add_bounded(std::map<std::string, NetworkRow, std::less<>>& rows, std::uint
   }
 }
 
+NetworkSide side_of(const model::Flow& flow) noexcept {
+  NetworkSide side;
+  side.segments = flow.segments;
+  if (!flow.troubles) return side;
+  side.again = flow.troubles->retransmissions;
+  side.full = flow.troubles->zero_windows;
+  side.full_ns = flow.troubles->zero_window_ns;
+  side.longest_full_ns = flow.troubles->longest_zero_window_ns;
+  return side;
+}
+
 }  // namespace
 
-NetworkObserver::Rare& NetworkObserver::State::rare_of(int direction) {
-  if (!rare) rare = std::make_unique<std::array<Rare, 2>>();
-  return (*rare)[static_cast<std::size_t>(direction)];
-}
-
-void NetworkObserver::on_conversation(const ConversationInfo& c) {
-  states_[c].kafka = true;
-  if (network_.kafka_ports.size() < Network::max_rows) network_.kafka_ports.emplace(port_of(c.server));
-}
-
-void NetworkObserver::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
-  if (s.duplicate) return;
-  State& st = states_[c];
-  const int me = s.direction, peer = 1 - s.direction;
-  const auto my_bit = static_cast<std::uint8_t>(1 << me), peer_bit = static_cast<std::uint8_t>(1 << peer);
-  Flow& flow = st.flows[static_cast<std::size_t>(me)];
-  const bool syn = s.has(SegmentSeen::syn), fin = s.has(SegmentSeen::fin), rst = s.has(SegmentSeen::rst);
-  if (s.reset_ignored) [[unlikely]] {
-    st.reset = 0;
-    st.ended = st.vanished = false;
-  }
-  const std::int64_t now = s.at.time_ns;
-  const std::int64_t silence = st.last_ns < 0 ? 0 : now - st.last_ns;
-
-  // Nearly all.
-  if (!(syn || fin || rst) && s.window != 0 && !s.again && !s.keepalive && !st.rare && st.woken_by < 0 && silence < idle) {
-    st.heard |= my_bit;
-    if (s.length == 0) return;
-    ++flow.segments;
-    st.last_ns = now;
-    return;
-  }
-  if (rst) {
-    if (!(st.heard & my_bit) && (st.syn & peer_bit) && !st.flows[static_cast<std::size_t>(peer)].segments) {
-      st.refused = true;
-    } else if (!st.ended) {
-      st.reset |= my_bit;
-      if (st.woken_by == peer) {
-        st.vanished = true;
-      } else if (silence >= idle) {
-        st.rare_of(me).ended_after_ns = silence;
-      }
-    }
-    st.ended = true;
-    return;
-  }
-  st.heard |= my_bit;
-  if (syn) {
-    st.syn |= my_bit;
-    if (!s.has(SegmentSeen::ack)) st.syn_from = static_cast<std::int8_t>(me);
-  }
-  if (fin && !s.again) {
-    if (!st.ended && silence >= idle && s.length == 0) st.rare_of(me).ended_after_ns = silence;
-    st.ended = true;
-  }
-  if (st.woken_by == peer) st.woken_by = -1;
-  if (s.length > 0 && !s.keepalive) {
-    ++flow.segments;
-    if (s.again) {
-      ++flow.again;
-      if (st.woken_by == me && st.woken_again < 2) ++st.woken_again;
-    } else if (silence >= idle) {
-      st.woken_by = static_cast<std::int8_t>(me);
-      st.woken_again = 0;
-    }
-  }
-  if (s.has(SegmentSeen::ack) && !syn && !fin) {
-    if (s.window == 0) {
-      Rare& rare = st.rare_of(me);
-      if (rare.full_since < 0) {
-        rare.full_since = now;
-        ++rare.full;
-      }
-    } else if (st.rare) {
-      Rare& rare = st.rare_of(me);
-      if (rare.full_since >= 0) {
-        const std::int64_t lasted = std::max<std::int64_t>(0, now - rare.full_since);
-        rare.full_ns = saturated_sum(rare.full_ns, lasted);
-        rare.longest_full_ns = std::max(rare.longest_full_ns, lasted);
-        rare.full_since = -1;
-      }
-    }
-  }
-  if (syn || fin || (s.length > 0 && !s.keepalive)) st.last_ns = now;
-}
-
-void NetworkObserver::on_close(const ConversationInfo& c, Stamp) {
-  if (const auto state = states_.take(c)) add(c, *state, network_);
-}
-
-void NetworkObserver::add(const ConversationInfo& c, const State& st, Network& network) {
+void NetworkObserver::add(const model::Connection& c, Network& network) const {
+  if (!c.kafka && !c.flows[0].seen && !c.flows[1].seen) return;
+  const model::Flow& client = c.flow(Side::client);
   NetworkRow r;
   r.connections = 1;
-  r.kafka = st.kafka;
-  const int client = c.client_direction >= 0 ? c.client_direction : std::max<int>(st.syn_from, 0);
-  for (const int d : {0, 1}) {
-    const Flow& f = st.flows[static_cast<std::size_t>(d)];
-    NetworkSide& side = d == client ? r.client : r.server;
-    side.segments += f.segments;
-    side.again += f.again;
-    side.resets += st.reset >> d & 1;
-    if (!st.rare) continue;
-    const Rare& rare = (*st.rare)[static_cast<std::size_t>(d)];
-    side.full = rare.full;
-    side.full_ns = rare.full_ns;
-    side.longest_full_ns = rare.longest_full_ns;
-    if (rare.ended_after_ns < 0) continue;
-    side.shortest_idle_ns = side.longest_idle_ns = rare.ended_after_ns;
-    side.idle_ends = 1;
+  r.kafka = c.kafka;
+  r.client = side_of(client);
+  r.server = side_of(c.flow(Side::server));
+  r.refused = c.refused;
+  r.vanished = c.wake.direction >= 0 && c.wake.idle_ns >= idle && (c.wake.reset || c.wake.retransmissions >= 2);
+  r.unheard = client.syn && client.segments == 0 && !c.flow(Side::server).seen;
+  if (c.closer >= 0 && !c.refused) {
+    NetworkSide& side = c.closer == c.direction_of(Side::client) ? r.client : r.server;
+    side.resets = c.end[c.closer] == model::End::rst;
+    const std::int64_t silence = c.active_ns == model::never_ns ? 0 : c.ended[c.closer].time_ns - c.active_ns;
+    if (silence >= idle && r.vanished == 0) {
+      side.shortest_idle_ns = side.longest_idle_ns = silence;
+      side.idle_ends = 1;
+    }
   }
-  r.refused = st.refused;
-  r.vanished = st.vanished || (st.woken_by >= 0 && st.woken_again >= 2);
-  r.unheard += (st.syn >> client & 1) && st.flows[static_cast<std::size_t>(client)].segments == 0 &&
-               !(st.heard >> (1 - client) & 1) && !st.refused;
-  network.add(c.server, r);
-  if (r.kafka) network.add_client(host_of(c.client), r);
+  if ((c.kafka || traffic_.brokers().is_kafka(c.server())) && network.kafka_ports.size() < Network::max_rows)
+    network.kafka_ports.emplace(port_of(c.server()));
+  network.add(c.server(), r);
+  if (r.kafka) network.add_client(host_of(c.info->client), r);
 }
 
 void NetworkObserver::snapshot(Summary& summary) const {
   Network& network = summary.network.emplace(network_);
-  context_.open().each([&](const model::Connection& c) {
-    if (const State* const state = states_.find(*c.info); state && (c.kafka || c.tls)) add(*c.info, *state, network);
+  traffic_.open().each([&](const model::Connection& c) {
+    if (c.kafka || c.tls) add(c, network);
   });
 }
 

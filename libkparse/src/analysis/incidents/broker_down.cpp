@@ -8,7 +8,8 @@
 
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
-#include "kparse/connection_map.h"
+#include "model/brokers.h"
+#include "model/tcp.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -26,17 +27,10 @@ constexpr std::size_t max_unknown = 1'000;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
-
-  void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
-    if (s.duplicate) return;
-    if (const model::Connection* const link = followed()) {
-      if (link->to != nullptr) on_established(*link, c, s);
-    } else if (s.has(SegmentSeen::syn) || s.has(SegmentSeen::rst)) {
-      on_handshake(c, s);
-    }
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_retransmitted, &Watcher::on_reached, &Watcher::on_side_closed, &Watcher::on_reply);
   }
-  void on_close(const ConversationInfo& c, Stamp /*at*/) override { attempts_.erase(c); }
+
   void add_unfinished(Log& copy) const override {
     for (const auto& [address, state] : states_) {
       if (state.refusals.count > 0) copy.add(refusing, {.server = address}, until_now(state.refusals, true));
@@ -63,44 +57,39 @@ class Watcher final : public Tracker {
   Entry* state_of(std::string_view address, bool add) {
     if (const auto known = states_.find(address); known != states_.end()) return &*known;
     if (!add) return nullptr;
-    const std::size_t room = has_kafka_port(address) ? 2 * max_unknown : max_unknown;
-    if (!seen_.is_server(address) && states_.size() >= room) return nullptr;
+    const std::size_t room = seen_.brokers().is_kafka(address) ? 2 * max_unknown : max_unknown;
+    if (!seen_.brokers().has_traffic(address) && states_.size() >= room) return nullptr;
     return &*states_.emplace(address, State()).first;
   }
 
-  void on_established(const model::Connection& link, const ConversationInfo& c, const SegmentSeen& s) {
-    Entry*& entry = by_server_[*link.to];
-    if (entry == nullptr) entry = state_of(link.to->address, true);
-    if (!from_server(c, s)) {
-      if (s.again && s.length > 0 && link.server_seen) count_timeout(entry->second, c);
-      if (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst)) attempts_[c] = -1;
-      return;
-    }
-    end_timeouts(*entry);
-    if (s.length > 0 && !s.again && !s.keepalive) end_refusals(*entry);
-    if (!s.has(SegmentSeen::fin) && !s.has(SegmentSeen::rst)) return;
-    // Only the side that closes first has decided to.
-    if (std::exchange(attempts_[c], -1) == -1) return;
-    Episode& closes = entry->second.closes;
-    if (closes.count++ == 0) closes.first = seen_.now;
-    if (link.from != nullptr && link.purpose == Purpose::application) closes.clients.add(link.from->name());
+  void on_retransmitted(const model::Retransmitted& r) {
+    if (r.side != Side::client || !(r.syn || (r.server != nullptr && r.connection.server_seen))) return;
+    if (Entry* const entry = state_of(r.connection.server(), true)) count_timeout(entry->second, *r.connection.info);
   }
 
-  void on_handshake(const ConversationInfo& c, const SegmentSeen& s) {
-    const bool by_client = !from_server(c, s);
-    if (s.has(SegmentSeen::syn) && !s.has(SegmentSeen::ack)) {
-      if (!by_client) return;
-      attempts_[c] = 1;
-      if (Entry* const entry = s.again ? state_of(c.server, true) : nullptr) count_timeout(entry->second, c);
-      return;
-    }
-    int* const attempt = attempts_.find(c);
-    if (by_client || attempt == nullptr || std::exchange(*attempt, 0) != 1) return;
-    const bool refused = s.has(SegmentSeen::rst);
-    Entry* const entry = state_of(c.server, refused);
+  void on_reached(const model::ServerReached& r) {
+    Entry* const entry = state_of(r.connection.server(), false);
     if (entry == nullptr) return;
     end_timeouts(*entry);
-    if (!refused) return end_refusals(*entry);
+    if (r.data) end_refusals(*entry);
+    if (entry->second.closes.count + entry->second.refusals.count == 0) states_.erase(states_.find(entry->first));
+  }
+
+  // Only the side that closes first has decided to.
+  void on_side_closed(const model::SideClosed& r) {
+    Entry* const entry =
+        r.side == Side::server && r.first && r.server != nullptr ? state_of(r.connection.server(), true) : nullptr;
+    if (entry == nullptr) return;
+    Episode& closes = entry->second.closes;
+    if (closes.count++ == 0) closes.first = r.at;
+    if (r.client != nullptr && r.connection.purpose == Purpose::application) closes.clients.add(r.client->name());
+  }
+
+  void on_reply(const model::ConnectReplied& r) {
+    Entry* const entry = r.side == Side::server ? state_of(r.connection.server(), r.refused) : nullptr;
+    if (entry == nullptr) return;
+    end_timeouts(*entry);
+    if (!r.refused) return end_refusals(*entry);
     State& state = entry->second;
     if (state.refusals.count == 0) {
       state.refusals.first = state.closes.count > 0 ? state.closes.first : seen_.now;
@@ -144,17 +133,7 @@ class Watcher final : public Tracker {
   }
 
   std::map<std::string, State, std::less<>> states_;
-  model::Slot<Server, Entry*> by_server_{model_};
-  ConnectionMap<int> attempts_;  ///< 1: a SYN waits for its reply. -1: one side has closed the connection.
 };
-
-/// The listeners of one node. On loopback, only the broker id tells nodes apart.
-bool same_node(const Facts& facts, const Row& a, const Row& b) {
-  const Culprit x = facts.server(a.subject->server), y = facts.server(b.subject->server);
-  if (x.address == y.address) return true;
-  if (host_of(x.address) != host_of(y.address)) return false;
-  return x.broker && y.broker ? x.broker == y.broker : !is_loopback(host_of(x.address));
-}
 
 /// A client that resolves "localhost" tries ::1 and 127.0.0.1 in turn, and only one of them needs to work.
 bool is_other_address_of_localhost(Facts& facts, const Row& outage) {
@@ -168,7 +147,7 @@ bool is_other_address_of_localhost(Facts& facts, const Row& outage) {
 /// The fetches of the broker behind this listener.
 RowList fetches_of(Facts& facts, const Culprit& server) {
   return facts.rows(signals::following, [&](const Row& row) {
-    return row.subject->host == host_of(server.address) &&
+    return row.subject->host == host_of(server.address) && facts.same_cluster(row.subject->server, server.address) &&
            (server.broker ? row.subject->number == server.broker : !is_loopback(row.subject->host));
   });
 }
@@ -309,11 +288,11 @@ bool is_black_hole(Facts& facts, const Row& timeouts) {
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
-  const auto related = [&](const Row& a, const Row& b) { return same_node(facts, a, b); };
+  const auto related = [&](const Row& a, const Row& b) {
+    return facts.same_broker(facts.server(*a.subject), facts.server(*b.subject));
+  };
   const auto outages_of = [&](const SignalType& type) {
-    RowList rows = facts.suspects(type, [&](const Row& row) {
-      return facts.is_kafka(row.subject->server) || has_kafka_port(row.subject->server);
-    });
+    RowList rows = facts.suspects(type, [&](const Row& row) { return facts.counts_as_kafka(row.subject->server); });
     std::erase_if(rows, [&](const Row* row) { return is_other_address_of_localhost(facts, *row); });
     return bursts(rows, second, related);
   };

@@ -17,8 +17,6 @@ namespace kparse::analysis::incidents {
 
 using model::Client;
 using model::Exchange;
-using model::from_server;
-using model::has_kafka_port;
 using model::Needs;
 using model::Server;
 

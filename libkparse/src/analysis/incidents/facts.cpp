@@ -61,6 +61,7 @@ void Facts::name_servers() {
     }
   }
   for (const Row* row : rows(signals::responding)) brokers_.try_emplace(row->subject->server);
+  read_identities();
   // Without Metadata, a broker that is alone on its host still gives its id when it fetches as a follower.
   std::map<std::string_view, std::set<std::int32_t>> followers;
   for (const Row* row : rows(signals::following)) followers[row->subject->host].insert(row->subject->number);
@@ -69,6 +70,38 @@ void Facts::name_servers() {
     if (!id && on_host != followers.end() && on_host->second.size() == 1 && !is_loopback(host_of(address)))
       id = *on_host->second.begin();
   }
+}
+
+void Facts::read_identities() {
+  std::map<std::string_view, std::set<std::int32_t>> ids;
+  for (const Row* row : rows(signals::identity)) {
+    const Subject& known = *row->subject;
+    if (known.number >= 0) ids[known.server].insert(known.number);
+    if (known.name.empty()) continue;
+    for (const std::string_view place : {std::string_view(known.server), host_of(known.server)})
+      if (std::string_view& cluster = clusters_.try_emplace(place, known.name).first->second; cluster != known.name)
+        cluster = {};
+  }
+  for (auto& [address, id] : brokers_) {
+    if (!id && ids[address].size() == 1) id = *ids[address].begin();
+    ports_.add_broker(address);
+  }
+  for (const auto& [first, last] : given_ports(observations_)) ports_.add(first, last);
+}
+
+std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observations& observations) {
+  std::vector<std::pair<std::uint16_t, std::uint16_t>> ranges;
+  const auto signal = observations.signals.find(signals::given_ports.name);
+  if (signal == observations.signals.end()) return ranges;
+  std::int64_t next = 0;  // The ranges are sorted, and may overlap.
+  for (const auto& [subject, track] : signal->second.tracks) {
+    const std::int64_t first = std::max<std::int64_t>(subject.number, next);
+    const std::int64_t last = track.episodes.empty() ? -1 : track.episodes.back().value;
+    if (last < first || last > UINT16_MAX) continue;
+    ranges.emplace_back(static_cast<std::uint16_t>(first), static_cast<std::uint16_t>(last));
+    next = last + 1;
+  }
+  return ranges;
 }
 
 const RowList& Facts::rows(const SignalType& type) {
@@ -117,6 +150,31 @@ bool Facts::near_end(std::int64_t time_ns, std::int64_t slack_ns) const {
 Culprit Facts::server(const std::string& address) const {
   const auto known = brokers_.find(address);
   return {.broker = known != brokers_.end() ? known->second : std::nullopt, .address = address};
+}
+
+Culprit Facts::server(const Subject& subject) const {
+  return subject.number >= 0 ? Culprit{.broker = subject.number, .address = subject.server} : server(subject.server);
+}
+
+std::string_view Facts::cluster_of(std::string_view address) const {
+  auto known = clusters_.find(address);
+  if (known == clusters_.end()) known = clusters_.find(host_of(address));
+  return known != clusters_.end() ? known->second : std::string_view();
+}
+
+bool Facts::same_cluster(const std::string& a, const std::string& b) const {
+  const std::string_view one = cluster_of(a), other = cluster_of(b);
+  return one == other || one.empty() || other.empty();
+}
+
+bool Facts::same_broker(const Culprit& a, const Culprit& b) const {
+  const bool both_known = a.broker && b.broker;
+  if ((both_known && a.broker != b.broker) || !same_cluster(a.address, b.address)) return false;
+  if (a.address == b.address) return true;
+  // On loopback, only the broker id tells nodes apart.
+  const std::string_view host = host_of(a.address);
+  if (host == host_of(b.address) || host == b.address) return both_known || !is_loopback(host);
+  return both_known && !cluster_of(a.address).empty() && !cluster_of(b.address).empty();
 }
 
 Culprit Facts::broker(std::int32_t id, const std::string& host) const {
@@ -222,7 +280,8 @@ double time_waiting(Facts& facts, const std::string& client, const Period& perio
 void add_waiting_clients(Facts& facts, Candidate& to) {
   for (const SignalType& type : {signals::late, signals::late_replicated})
     for (const Row* row : facts.rows(type))
-      if (row->period().overlap(to.period()) > 0) add_affected(to, row->clients);
+      if (row->period().overlap(to.period()) > 0 && facts.same_cluster(row->subject->server, to.culprit.address))
+        add_affected(to, row->clients);
 }
 
 std::string client_name(const std::string& client_id, const std::string& host) {

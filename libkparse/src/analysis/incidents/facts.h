@@ -13,6 +13,7 @@
 #include "analysis/incidents/log.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
+#include "model/ports.h"
 
 namespace kparse::analysis::incidents {
 
@@ -95,6 +96,12 @@ class Facts {
 
   /// The server with its broker id, if that is known.
   [[nodiscard]] Culprit server(const std::string& address) const;
+  /// Likewise, for a subject that has Server::route() as its number.
+  [[nodiscard]] Culprit server(const Subject& subject) const;
+  /// Whether two listeners, or a listener and a host, belong to one process.
+  [[nodiscard]] bool same_broker(const Culprit& a, const Culprit& b) const;
+  /// False only if both addresses or hosts are known to be in different clusters.
+  [[nodiscard]] bool same_cluster(const std::string& a, const std::string& b) const;
   /// A broker with its address for clients, or else with its host.
   [[nodiscard]] Culprit broker(std::int32_t id, const std::string& host) const;
   /// The only broker on this host, or else the host's first server. Empty if the host has none.
@@ -103,6 +110,10 @@ class Facts {
   [[nodiscard]] std::string name_of(const Culprit& server, bool capital) const;
   /// Whether the address has spoken Kafka, or was advertised as a broker.
   [[nodiscard]] bool is_kafka(const std::string& address) const { return brokers_.contains(address); }
+  /// Whether it is, or its port makes it a Kafka server.
+  [[nodiscard]] bool counts_as_kafka(const std::string& address) const {
+    return is_kafka(address) || ports_.has(address);
+  }
   [[nodiscard]] TopicLabel topic(const Subject& subject) const;
   /// The highest of the wanted peaks of lag that were reached during `period`, or soon after it. Null if there is none.
   template <class Predicate>
@@ -128,6 +139,8 @@ class Facts {
   };
   void find_captured();
   void name_servers();
+  void read_identities();
+  [[nodiscard]] std::string_view cluster_of(std::string_view address) const;
 
   const Summary& summary_;
   const Observations& observations_;
@@ -135,8 +148,13 @@ class Facts {
   std::map<std::string_view, Loaded> loaded_;
   std::map<std::string, std::optional<std::int32_t>> brokers_;  ///< By address.
   std::set<std::string, std::less<>> controllers_;
+  std::map<std::string_view, std::string_view> clusters_;  ///< By address and by host. Empty if it has several.
+  model::KafkaPorts ports_;
   std::uint64_t not_judged_ = 0;
 };
+
+/// The ranges of ports that `--port` named.
+[[nodiscard]] std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observations& observations);
 
 /// Splits episodes into sets that are `related(a, b)` to the first of their set, and follow each other within `gap_ns`.
 template <class Related>

@@ -41,7 +41,7 @@ Incidents judge(const Summary& summary) {
                       "ones would settle it."
                     : "Only the selected messages were analysed. A report without that selection would settle it.";
   }
-  absorb_symptoms(all, summary.run);
+  absorb_symptoms(facts, all, summary.run);
   std::ranges::stable_sort(all, std::greater(), &Candidate::high_confidence);
   Incidents incidents;
   for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))));

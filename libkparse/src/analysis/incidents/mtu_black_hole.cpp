@@ -63,7 +63,7 @@ class Watcher final : public Tracker {
                        last,
                        open};
       };
-      if (!holes.add(connection.delivery.flow(direction), client ? c.client : c.server, client ? c.server : c.client,
+      if (!holes.add(connection.flows[direction], client ? c.client : c.server, client ? c.server : c.client,
                      last.time_ns, context))
         ++left_out;
     }
@@ -75,9 +75,7 @@ class Watcher final : public Tracker {
 };
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
-  const auto is_kafka = [&](const Row& row) {
-    return facts.is_kafka(row.subject->server) || has_kafka_port(row.subject->server);
-  };
+  const auto is_kafka = [&](const Row& row) { return facts.counts_as_kafka(row.subject->server); };
   for (const Row* row : facts.suspects(signals::black_hole, is_kafka)) {
     const Subject& path = *row->subject;
     Candidate incident = candidate("mtu-black-hole", *row);

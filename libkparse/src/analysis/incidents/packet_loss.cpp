@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/incidents/detector.h"
-#include "kparse/connection_map.h"
+#include "model/tcp.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -20,65 +20,16 @@ constexpr SignalType sending{"sending", 5 * second};
 /// The same subject. count, total: losses. value: the segments meanwhile. clients: those of the connections. peak_at:
 /// the longest wait for a retransmission, and peak: its length in ns.
 constexpr SignalType losing{"losing", 8 * second, 8};
-/// A sender's timer waits at least 200 ms. Earlier retransmissions are mostly tail loss probes, which a delayed
-/// acknowledgement is enough to cause.
-constexpr std::int64_t least_timeout = 150 * millisecond;
-/// A network card may reorder packets by less.
-constexpr std::int64_t least_hole = millisecond;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_data, &Watcher::on_loss); }
 
-  void on_segment(const ConversationInfo& c, const SegmentSeen& s) override {
-    const model::Connection* const link = followed();
-    if (link == nullptr || s.duplicate || s.has(SegmentSeen::rst)) return;
-    State& state = states_[c];
-    if (state.path == nullptr) state.path = path_of(c);
-    if (state.path == nullptr) return;
-    Flow &mine = state.flows[s.direction & 1], &theirs = state.flows[~s.direction & 1];
-    // Retransmissions to a dead peer are no packet loss, so a loss counts only once the peer is heard again.
-    if (theirs.retransmitted_after >= 0)
-      count_loss(*state.path, *link, std::exchange(theirs.retransmitted_after, -1), theirs.retransmission);
-    if (s.acknowledges) acknowledge(theirs, s);
-    if (s.length == 0 || s.keepalive || !s.placed) return;
-    ++log_.extend(state.path->sending, seen_.now, seen_.now).count;
-    ++state.path->segments;
-    const std::int64_t now = seen_.now.time_ns;
-    if (s.offset < mine.hole_end && s.offset >= mine.hole_begin) {
-      // It was lost before the capture point. What only the capture lost is never sent again.
-      if (now - mine.hole_ns >= least_hole) count_loss(*state.path, *link, now - mine.hole_ns, seen_.now);
-      mine.hole_begin = mine.hole_end = 0;
-    } else if (s.again) {
-      if ((now - mine.progress_ns >= least_timeout || mine.duplicate_acks >= 2) && s.offset + s.length <= mine.next) {
-        mine.retransmitted_after = now - mine.progress_ns;
-        mine.retransmission = seen_.now;
-        mine.duplicate_acks = 0;
-      }
-    } else if (mine.next > 0 && s.offset > mine.next) {
-      mine.hole_begin = mine.next;
-      mine.hole_end = s.offset;
-      mine.hole_ns = now;
-    }
-    if (s.offset + s.length <= mine.next) return;
-    if (mine.acknowledged >= mine.next) mine.progress_ns = now;
-    mine.next = s.offset + s.length;
-  }
-  void on_close(const ConversationInfo& c, Stamp /*at*/) override { states_.erase(c); }
   void add_unfinished(Log& copy) const override {
     merge_limits(copy.observations.limits, {limit_of("pairs of hosts", quota_)});
   }
 
  private:
-  struct Flow {
-    std::uint64_t next = 0, acknowledged = 0;  ///< Offsets in the stream.
-    std::uint64_t hole_begin = 0, hole_end = 0;
-    std::int64_t hole_ns = 0;
-    std::int64_t progress_ns = 0;  ///< When the sender last restarted its retransmission timer.
-    std::int64_t retransmitted_after = -1;
-    Stamp retransmission;
-    int duplicate_acks = 0;
-  };
   /// All connections between two hosts.
   struct Path {
     Slot sending, losing;
@@ -86,10 +37,18 @@ class Watcher final : public Tracker {
     std::uint64_t episode_start = 0;        ///< `segments` when the newest episode began.
     std::array<std::uint64_t, 8> recent{};  ///< `segments` at the newest losses.
   };
-  struct State {
-    std::array<Flow, 2> flows;
-    Path* path = nullptr;
-  };
+
+  void on_data(const model::DataSent& r) {
+    Path*& path = by_connection_[r.connection];
+    if (path == nullptr) path = path_of(*r.connection.info);
+    if (path == nullptr) return;
+    ++log_.extend(path->sending, r.at, r.at).count;
+    ++path->segments;
+  }
+
+  void on_loss(const model::SegmentLost& r) {
+    if (Path* const path = by_connection_[r.connection]) count_loss(*path, r.connection, r.delay_ns, r.at);
+  }
 
   Path* path_of(const ConversationInfo& c) {
     const std::string_view a = host_of(c.client), b = host_of(c.server);
@@ -98,17 +57,6 @@ class Watcher final : public Tracker {
     if (!quota_.has_room(paths_.size())) return nullptr;
     return &paths_.emplace(hosts, Path{.sending = log_.slot(sending, hosts), .losing = log_.slot(losing, hosts)})
                 .first->second;
-  }
-
-  void acknowledge(Flow& flow, const SegmentSeen& s) const noexcept {
-    if (s.acknowledged > flow.acknowledged) {
-      flow.acknowledged = s.acknowledged;
-      flow.duplicate_acks = 0;
-      // With nothing left in flight the timer stops, unless this acknowledgement is lost behind the capture point.
-      if (flow.acknowledged < flow.next) flow.progress_ns = seen_.now.time_ns;
-    } else if (s.length == 0 && s.acknowledged < flow.next && flow.duplicate_acks < 2) {
-      ++flow.duplicate_acks;
-    }
   }
 
   /// A burst must not be averaged with a steady background of losses.
@@ -132,7 +80,7 @@ class Watcher final : public Tracker {
     if (link.from != nullptr && link.purpose == Purpose::application) e.clients.add(link.from->name());
   }
 
-  ConnectionMap<State> states_;
+  model::PerConnection<Path*> by_connection_{model_};
   std::map<Subject, Path> paths_;
   Quota quota_{Signal::max_tracks};
 };

@@ -16,14 +16,18 @@ bool is_unexplained(const Candidate& c) {
   return c.cause == "slow-requests" || (c.cause == "slow-replication" && c.hosts.empty());
 }
 
-bool same_node(const Candidate& root, const Candidate& other) {
-  if (root.servers.contains(other.culprit.address)) return true;
-  const bool on_host = std::ranges::any_of(root.servers, [&](const std::string& server) {
-    return host_of(server) == other.culprit.address || host_of(server) == host_of(other.culprit.address);
+bool same_node(const Facts& facts, const Candidate& root, const Candidate& other) {
+  return std::ranges::any_of(root.servers, [&](const std::string& server) {
+    return facts.same_broker({.broker = root.culprit.broker, .address = server}, other.culprit);
   });
-  const bool both_known = root.culprit.broker && other.culprit.broker;
-  return on_host &&
-         (both_known ? root.culprit.broker == other.culprit.broker : !is_loopback(host_of(root.culprit.address)));
+}
+
+/// Whether all the servers of `other` are in another cluster than the broker that `root` blames.
+bool in_other_cluster(const Facts& facts, const Candidate& root, const Candidate& other) {
+  return (is_outage(root) || root.cause == "slow-replication" || root.cause == "controller-failover") &&
+         !other.servers.empty() && std::ranges::none_of(other.servers, [&](const std::string& server) {
+           return facts.same_cluster(root.culprit.address, server);
+         });
 }
 
 bool same_client(const Candidate& root, const Candidate& other) {
@@ -56,14 +60,14 @@ bool was_hit_by(const Candidate& outage, const Candidate& other) {
 }
 
 /// Whether `root` can cause `other`, if their times fit.
-bool can_cause(const Candidate& root, const Candidate& other) {
+bool can_cause(const Facts& facts, const Candidate& root, const Candidate& other) {
   const bool client_side =
       other.cause == "consumer-stopped" || other.cause == "open-transaction" || other.cause == "rebalance-storm";
   if (other.cause == "consumer-stopped" && (is_outage(root) || root.cause == "slow-replication"))
     return held_up_by(root, other);
   if (is_outage(root)) {
-    if (other.cause == "broker-stall") return root.cause == "broker-down" && same_node(root, other);
-    if (other.cause == "slow-replication" || other.cause == "packet-loss") return same_node(root, other);
+    if (other.cause == "broker-stall") return root.cause == "broker-down" && same_node(facts, root, other);
+    if (other.cause == "slow-replication" || other.cause == "packet-loss") return same_node(facts, root, other);
     return client_side && was_hit_by(root, other);
   }
   if (root.cause == "packet-loss")
@@ -100,10 +104,12 @@ bool is_behind(const Candidate& black_hole, const Candidate& other) {
       other.affected, [&](const std::string& name) { return std::ranges::count(black_hole.affected, name) > 0; });
 }
 
-bool explains(const Candidate& root, const Candidate& other) {
+bool explains(const Facts& facts, const Candidate& root, const Candidate& other) {
   if (&root == &other || is_unexplained(root) || !root.causes_others) return false;
   if (root.cause == "mtu-black-hole") return is_behind(root, other);
   if (other.cause == "mtu-black-hole") return false;
+  // A client may use both clusters, so only it can carry a fault from one to the other.
+  if (other.culprit.client_id.empty() && in_other_cluster(facts, root, other)) return false;
   if (is_unexplained(other)) {
     const bool delays = is_outage(root) || root.cause == "slow-replication" || root.cause == "packet-loss" ||
                         root.cause == "controller-failover";
@@ -111,13 +117,14 @@ bool explains(const Candidate& root, const Candidate& other) {
   }
   if (other.cause == "not-enough-replicas" && !other.high_confidence())
     return is_outage(root) && root.period().widened(3 * second, 10 * second).touches(other.period());
-  return can_cause(root, other) && happens_during(root, other);
+  return can_cause(facts, root, other) && happens_during(root, other);
 }
 
 /// These effects have their own remedy, so they stay in the list.
-bool leads_to(const Candidate& root, const Candidate& other) {
-  if (!root.period().widened(3 * second, 5 * second).touches(other.period())) return false;
-  if (other.cause == "controller-failover") return is_outage(root) && same_node(root, other);
+bool leads_to(const Facts& facts, const Candidate& root, const Candidate& other) {
+  if (in_other_cluster(facts, root, other) || !root.period().widened(3 * second, 5 * second).touches(other.period()))
+    return false;
+  if (other.cause == "controller-failover") return is_outage(root) && same_node(facts, root, other);
   return other.cause == "not-enough-replicas" && root.high_confidence() &&
          (is_outage(root) || root.cause == "slow-replication");
 }
@@ -139,15 +146,15 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
 
 }  // namespace
 
-void absorb_symptoms(std::vector<Candidate>& candidates, const RunStats& run) {
+void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run) {
   std::vector<bool> absorbed(candidates.size());
   // Packet loss and an outage can each explain the other. The one with high confidence, or else the longer one, wins.
   const auto strength = [](const Candidate& c) { return std::pair(c.high_confidence(), c.period().length()); };
   for (std::size_t s = candidates.size(); s-- > 0;) {
     for (std::size_t r = 0; r < candidates.size() && !absorbed[s]; ++r) {
       Candidate &root = candidates[r], &symptom = candidates[s];
-      if (absorbed[r] || !explains(root, symptom)) continue;
-      if (explains(symptom, root) && strength(symptom) > strength(root)) continue;
+      if (absorbed[r] || !explains(facts, root, symptom)) continue;
+      if (explains(facts, symptom, root) && strength(symptom) > strength(root)) continue;
       if (!root.high_confidence() && symptom.high_confidence() && !is_outage(root)) {
         symptom.doubt = "It may be an effect of the " + root.cause + " at the same time. " + root.doubt;
         continue;
@@ -160,7 +167,7 @@ void absorb_symptoms(std::vector<Candidate>& candidates, const RunStats& run) {
   for (std::size_t i = 0; i < candidates.size(); ++i)
     if (!absorbed[i]) roots.push_back(std::move(candidates[i]));
   for (Candidate& effect : roots) {
-    const auto root = std::ranges::find_if(roots, [&](const Candidate& c) { return leads_to(c, effect); });
+    const auto root = std::ranges::find_if(roots, [&](const Candidate& c) { return leads_to(facts, c, effect); });
     if (root != roots.end()) effect.caused_by = root->cause;
   }
   candidates = std::move(roots);

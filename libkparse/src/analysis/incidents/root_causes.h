@@ -9,6 +9,6 @@
 namespace kparse::analysis::incidents {
 
 /// Removes the candidates that another one explains, and adds them to its symptoms. Keeps the order of the rest.
-void absorb_symptoms(std::vector<Candidate>& candidates, const RunStats& run);
+void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run);
 
 }  // namespace kparse::analysis::incidents

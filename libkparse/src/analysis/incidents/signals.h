@@ -6,7 +6,13 @@
 
 namespace kparse::analysis::incidents::signals {
 
-/// A server responds. Subject: server. count: responses in time. total: how long these took beyond their wait, in ns.
+/// What is behind an address. Subject: server, the cluster id as name, and the broker id as number. Either may be
+/// unknown.
+inline constexpr SignalType identity{"identity", 3'600 * second};
+/// The ports of `--port`. Subject: the first of a range as number. value: the last.
+inline constexpr SignalType given_ports{"given-ports", 3'600 * second};
+/// A server responds. Subject: server, and as number Server::route(). count: responses in time. total: how long these
+/// took beyond their wait, in ns.
 inline constexpr SignalType responding{"responding", second};
 /// Responses came late or never. Subject: server. count: requests. total, peak: time overdue in ns. note: an API.
 inline constexpr SignalType late{"late", 3 * second, 2 * second};

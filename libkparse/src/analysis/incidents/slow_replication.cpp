@@ -2,7 +2,6 @@
 // slow-replication: a follower pauses between a response and its next Fetch, which delays every write with acks=all.
 #include <algorithm>
 #include <map>
-#include <tuple>
 
 #include <fmt/format.h>
 
@@ -10,6 +9,7 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/api_key.h"
 #include "kparse/saturate.h"
+#include "model/tcp.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -22,63 +22,70 @@ constexpr std::int64_t least_pause = 150 * millisecond;
 
 class Watcher final : public Tracker {
  public:
-  using Tracker::Tracker;
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed);
+  }
 
-  void on_fetch_asked(const FetchAsked& /*fetch*/) override {
-    Fetcher* const fetcher = current();
-    if (fetcher == nullptr) return;
-    const Stamp response = std::exchange(fetcher->response, {});
-    Episode& activity = log_.extend(fetcher->following, seen_.now, seen_.now);
-    if (response.packet == 0 || fetcher->link != seen_.connection->number || seen_.connection->lossy) return;
-    const std::int64_t pause = seen_.now.time_ns - response.time_ns;
-    if (pause >= least_pause) return add_pause(log_, fetcher->subject, response, false);
-    ++activity.count;
-    activity.total += pause;
-  }
-  void begin_response(const ConversationInfo& /*c*/, const Response& response) override {
-    Fetcher* const fetcher = response.api_key == api_key::fetch ? current() : nullptr;
-    if (fetcher == nullptr) return;
-    fetcher->response = response.timed() && seen_.connection->outstanding.awaited().size() == 0 ? seen_.now : Stamp();
-    fetcher->link = seen_.connection->number;
-  }
-  // A follower backs off on purpose after an error, and has other requests to send after a change of leader.
-  void on_error(const ErrorSeen& /*error*/) override { excuse(current()); }
-  void begin_request(const ConversationInfo& /*c*/, const Request& request) override {
-    if (request.api_key != api_key::fetch) excuse(current());
-  }
-  // A follower closes the connection when it has nothing left to fetch from this leader.
-  void on_segment(const ConversationInfo& /*c*/, const SegmentSeen& s) override {
-    if (s.has(SegmentSeen::fin) || s.has(SegmentSeen::rst)) excuse(find(followed()));
-  }
   void add_unfinished(Log& copy) const override {
-    for (const auto& [key, fetcher] : fetchers_)
-      if (fetcher.response.packet != 0 && seen_.now.time_ns - fetcher.response.time_ns >= least_pause)
-        add_pause(copy, fetcher.subject, fetcher.response, true);
-    merge_limits(copy.observations.limits, {limit_of("replica fetchers", quota_)});
+    fetchers_.each([&](const Client& /*client*/, const Fetchers& fetchers) {
+      for (const auto& [key, fetcher] : fetchers)
+        if (fetcher.response.packet != 0 && seen_.now.time_ns - fetcher.response.time_ns >= least_pause)
+          add_pause(copy, fetcher.subject, fetcher.response, true);
+    });
   }
 
  private:
   struct Fetcher {
+    model::Ref<Server> leader;
     Subject subject;
     Slot following;
     Stamp response;  ///< The last one, until the next Fetch.
     std::uint64_t link = 0;
   };
+  using Fetchers = std::map<std::pair<std::uint32_t, std::int32_t>, Fetcher>;  ///< By leader and replica id.
 
-  static void excuse(Fetcher* fetcher) noexcept {
-    if (fetcher != nullptr) fetcher->response = {};
+  void on_request(const model::Requested& r) {
+    Fetcher* const fetcher = find(r);
+    if (fetcher == nullptr) return;
+    const Stamp response = std::exchange(fetcher->response, {});
+    // A follower has other requests to send after a change of leader.
+    if (r.exchange.api_key != api_key::fetch) return;
+    Episode& activity = log_.extend(fetcher->following, r.at, r.at);
+    if (response.packet == 0 || fetcher->link != r.connection.number || r.connection.lossy) return;
+    const std::int64_t pause = r.at.time_ns - response.time_ns;
+    if (pause >= least_pause) return add_pause(log_, fetcher->subject, response, false);
+    ++activity.count;
+    activity.total += pause;
   }
 
-  Fetcher* current() { return find(seen_.connection); }
-  Fetcher* find(const model::Connection* link) {
-    if (link == nullptr || link->purpose != Purpose::replication || link->from == nullptr || link->to == nullptr)
+  void on_response(const model::Responded& r) {
+    Fetcher* const fetcher = r.api_key == api_key::fetch ? find(r) : nullptr;
+    if (fetcher == nullptr) return;
+    // A follower backs off on purpose after an error.
+    fetcher->response = r.timed && r.error == 0 && r.connection.outstanding.awaited().empty() ? r.at : Stamp();
+    fetcher->link = r.connection.number;
+    if (r.connection.is_ended()) fetcher->response = {};
+  }
+
+  // A follower closes the connection when it has nothing left to fetch from this leader.
+  void on_side_closed(const model::SideClosed& r) {
+    if (Fetcher* const fetcher = find(r)) fetcher->response = {};
+  }
+
+  Fetcher* find(const model::Origin& r) {
+    const std::int32_t replica = r.connection.replica_id;
+    if (r.connection.purpose != Purpose::replication || replica < 0 || r.client == nullptr || r.server == nullptr)
       return nullptr;
-    const std::tuple key(link->from->index, link->to->index, link->replica_id);
-    if (const auto known = fetchers_.find(key); known != fetchers_.end()) return &known->second;
-    if (!quota_.has_room(fetchers_.size())) return nullptr;
+    Fetchers& fetchers = fetchers_[*r.client];
+    const std::pair key(r.server->index, replica);
+    if (const auto known = fetchers.find(key); known != fetchers.end()) return &known->second;
     const Subject subject{
-        .server = link->to->address, .client_id = link->from->id, .host = link->from->host, .number = link->replica_id};
-    return &fetchers_.emplace(key, Fetcher{subject, log_.slot(signals::following, subject), {}, 0}).first->second;
+        .server = r.server->address, .client_id = r.client->id, .host = r.client->host, .number = replica};
+    const Slot following = log_.slot(signals::following, subject);
+    if (following.track != nullptr)
+      return &fetchers.emplace(key, Fetcher{r.server, subject, following, {}, 0}).first->second;
+    log_.extend(following, r.at, r.at);  // The signal is full, and counts this as left out.
+    return nullptr;
   }
 
   void add_pause(Log& log, const Subject& subject, const Stamp& response, bool open) const {
@@ -90,8 +97,7 @@ class Watcher final : public Tracker {
     raise_peak(e, pause, open ? response : seen_.now);
   }
 
-  std::map<std::tuple<std::size_t, std::size_t, std::int32_t>, Fetcher> fetchers_;
-  Quota quota_{Signal::max_tracks};
+  model::Slot<Client, Fetchers> fetchers_{model_};
 };
 
 bool same_follower(const Row& a, const Row& b) {

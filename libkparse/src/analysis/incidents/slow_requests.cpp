@@ -26,7 +26,7 @@ class Watcher final : public Tracker {
   void on_response(const model::Responded& r) {
     if (r.server == nullptr) return;
     Slot& slot = responding_[*r.server];
-    if (!slot) slot = log_.slot(signals::responding, {.server = r.server->address});
+    if (!slot) slot = log_.slot(signals::responding, {.server = r.server->address, .number = r.server->route()});
     Episode& activity = log_.extend(slot, r.at, r.at);
     if (r.exchange == nullptr || r.exchange->needs == Needs::other) return;
     if (r.overdue_ns >= least_overdue) return add_late(log_, r.connection, *r.exchange, r.overdue_ns, false);
@@ -54,7 +54,7 @@ class Watcher final : public Tracker {
     Stamp due = request.first;
     due.time_ns = seen_.now.time_ns - overdue;
     Episode& e = log.extend(request.needs == Needs::replicas ? signals::late_replicated : signals::late,
-                            {.server = link.to->address}, due, seen_.now);
+                            {.server = link.to->address, .number = link.to->route()}, due, seen_.now);
     ++e.count;
     e.total = saturated_sum(e.total, overdue);
     e.open = open;
@@ -78,12 +78,18 @@ Candidate describe(Facts& facts, const RowList& waits, bool only_replicated) {
   Candidate incident = candidate(only_replicated ? "slow-replication" : "slow-requests", all);
   incident.ongoing = all.open && facts.near_end(all.last.time_ns, second);
   for (const Row* row : waits) incident.servers.insert(row->subject->server);
-  const bool one = incident.servers.size() == 1;
-  const Culprit server = facts.server(all.subject->server);
+  const Culprit server = facts.server(*all.subject);
+  std::vector<Culprit> brokers;
+  for (const Row* row : waits) {
+    const Culprit listener = facts.server(*row->subject);
+    if (std::ranges::none_of(brokers, [&](const Culprit& known) { return facts.same_broker(known, listener); }))
+      brokers.push_back(listener);
+  }
+  const bool one = brokers.size() == 1;
   if (one && !only_replicated) incident.culprit = server;
   incident.summary = fmt::format(
       "{} to {} {} overdue by up to {}.{}", plural(all.count, "request"),
-      one ? facts.name_of(server, false) : plural(incident.servers.size(), "server"), all.count == 1 ? "was" : "were",
+      one ? facts.name_of(server, false) : plural(brokers.size(), "server"), all.count == 1 ? "was" : "were",
       duration_text(seconds(all.peak)),
       only_replicated ? " Only acks=all, commits or heartbeats were late, which wait for replication." : "");
   const Row& worst = **std::ranges::max_element(waits, {}, &Row::peak);
@@ -112,7 +118,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   const RowList alone = facts.suspects(signals::late, any);
   RowList all = facts.suspects(signals::late_replicated, any);
   all.insert(all.end(), alone.begin(), alone.end());
-  for (const RowList& waits : bursts(all, 10 * second, [](const Row& /*a*/, const Row& /*b*/) { return true; })) {
+  const auto related = [&](const Row& a, const Row& b) {
+    return facts.same_cluster(a.subject->server, b.subject->server);
+  };
+  for (const RowList& waits : bursts(all, 10 * second, related)) {
     const Row sum = joined(waits);
     if (seconds(sum.peak) < (sum.count < 3 ? 2 : 1) * threshold && seconds(sum.total) < 10 * threshold) continue;
     const bool only_replicated = std::ranges::find_first_of(waits, alone) == waits.end();

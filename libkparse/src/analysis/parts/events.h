@@ -109,13 +109,27 @@ struct BatchHeader {
   std::uint32_t payload_crc = 0;  ///< Of a produced batch with sequence numbers. It tells a resend from a change.
 };
 
+// Since version 2.
+/// Follows ResponseBegan.
+struct ClusterId {
+  std::string_view id;
+};
+/// Follows SpeaksKafka, for a connection with SNI.
+struct ServerName {
+  std::string_view name;
+};
+/// Comes before the FetchRequest of a consumer that names its rack.
+struct Rack {
+  std::string_view name;
+};
+
 /// An event is saved as its index here, followed by its members.
-using Event =
-    std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing,
-                 BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode,
-                 ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange, OffsetCommit,
-                 OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched, ShareAcquired,
-                 ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen>;
+using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse,
+                           BytesMissing, BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle,
+                           ErrorCode, ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange,
+                           OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
+                           ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
+                           trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold>;
 
 template <class T>
 struct Members;
@@ -179,6 +193,11 @@ KPARSE_MEMBERS(BatchHeader, via, topic, partition, records_before, control_type,
                base_offset, max_timestamp, producer_id, producer_epoch, batch_length, base_sequence, count,
                last_offset_delta, payload_crc);
 KPARSE_MEMBERS(LeaderTold, source, topic, partition, leader, leader_epoch, error);
+KPARSE_MEMBERS(ClusterId, id);
+KPARSE_MEMBERS(ServerName, name);
+KPARSE_MEMBERS(Rack, name);
+KPARSE_MEMBERS(BrokerSeen, id, host, port);
+KPARSE_MEMBERS(CoordinatorTold, of, key, node, host, port, error);
 KPARSE_MEMBERS(trace::OffsetRange, from, to);
 KPARSE_MEMBERS(trace::OffsetsSeen, produced, topic, partition, count, ranges);
 
@@ -199,6 +218,7 @@ constexpr StreamsTask::Role highest(StreamsTask::Role /*of*/) { return StreamsTa
 constexpr TxnCall::Kind highest(TxnCall::Kind /*of*/) { return TxnCall::Kind::write_markers; }
 constexpr FetchAsked::Kind highest(FetchAsked::Kind /*of*/) { return FetchAsked::Kind::closing; }
 constexpr FetchAnswered::Session highest(FetchAnswered::Session /*of*/) { return FetchAnswered::Session::closed; }
+constexpr CoordinatorTold::Of highest(CoordinatorTold::Of /*of*/) { return CoordinatorTold::Of::share; }
 constexpr LeaderTold::Source highest(LeaderTold::Source /*of*/) { return LeaderTold::Source::share; }
 
 }  // namespace kparse::analysis::parts

@@ -20,6 +20,7 @@ namespace {
 struct Stage {
   Cluster& cluster;
   Observer& observer;
+  model::Connections& traffic;
   trace::TraceObserver* delays;
   Producers producers = {};
   std::uint32_t slots = 0;
@@ -75,6 +76,14 @@ class Player {
   }
   void operator()(const SpeaksKafka& /*e*/) {
     if (begin(State::other)) to_.on_conversation(*info_);
+  }
+  void operator()(const ServerName& e) {
+    const auto found = step_ ? open_.find(step_->connection) : open_.end();
+    if (!expect(found != open_.end())) return;
+    Open& c = *found->second;
+    c.tls = std::make_unique<TlsInfo>();
+    c.tls->sni = kept_name(e.name);
+    c.info.tls = c.tls.get();
   }
   void operator()(const SpeaksTls& /*e*/) {
     if (begin(State::other)) to_.on_other(*info_, Side::client, "TLS", step_->at);
@@ -135,6 +144,7 @@ class Player {
   struct Open {
     ConversationInfo info;
     std::string client, server, proxied;
+    std::unique_ptr<TlsInfo> tls;
   };
 
   bool expect(bool condition) noexcept { return valid_ = valid_ && condition; }
@@ -175,6 +185,10 @@ class Player {
   void emit(const TxnCall& e) { to_.on_txn_call(e); }
   void emit(const TxnExchange& e) { to_.on_txn_answer(e.call, e.answer); }
   void emit(const LeaderTold& e) { to_.on_leader(e); }
+  void emit(const ClusterId& e) { stage_.traffic.set_cluster(kept_name(e.id)); }
+  void emit(const BrokerSeen& e) { to_.on_broker(e); }
+  void emit(const CoordinatorTold& e) { to_.on_coordinator(e); }
+  void emit(const Rack& e) { rack_ = e.name; }
   void emit(const FetchRequest& e) {
     const FetchTarget only{.topic = e.only_topic};
     FetchAsked fetch;
@@ -183,7 +197,9 @@ class Player {
     fetch.replica_id = e.replica_id;
     fetch.max_wait_ms = e.max_wait_ms;
     fetch.named = {&only, wire_form(only.topic).empty() ? 0U : 1U};
+    fetch.rack = rack_;
     to_.on_fetch_asked(fetch);
+    rack_.clear();
   }
   void emit(const BatchHeader& e) {
     Batch b;
@@ -228,13 +244,14 @@ class Player {
   const ConversationInfo* info_ = nullptr;
   Request request_;
   Response response_;
+  std::string rack_;
 };
 
 }  // namespace
 
-Status play(const std::vector<EventLog>& logs, Cluster& cluster, Observer& observer, trace::TraceObserver* delays,
+Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
             const std::atomic<bool>* stop) {
-  Stage stage{cluster, observer, delays};
+  Stage stage{cluster, model.events(), model.part<model::Connections>(), delays};
   std::deque<Player> players;
   using Turn = std::pair<Stamp, std::size_t>;
   const auto later = [](const Turn& a, const Turn& b) {

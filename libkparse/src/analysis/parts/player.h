@@ -21,9 +21,9 @@ struct EventLog {
   std::uint64_t first_connection = 0;
 };
 
-/// `delays` may be null. It must be among the receivers of `observer`'s events, and also gets the offsets of records.
+/// `delays` may be null. It must be among the receivers of the model's events, and also gets the offsets of records.
 /// Returns bad_summary if a log is damaged. Ends early when `stop` becomes true. Throws std::bad_alloc.
-Status play(const std::vector<EventLog>& logs, Cluster& cluster, Observer& observer, trace::TraceObserver* delays,
+Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
             const std::atomic<bool>* stop);
 
 }  // namespace kparse::analysis::parts

@@ -65,7 +65,10 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
   now_ = segment.at;
   if (!segments_ || segment.duplicate) return;
   const Logged* const known = logged_.find(c);
-  if ((known == nullptr || !known->followed) && !segment.has(SegmentSeen::syn) && !segment.has(SegmentSeen::rst))
+  // The first segment with data comes before it is known whether the connection carries Kafka.
+  const bool opening = segment.length > 0 && segment.placed && segment.offset == 0;
+  if ((known == nullptr || !known->followed) && !opening && !segment.has(SegmentSeen::syn) &&
+      !segment.has(SegmentSeen::rst))
     return;
   SegmentSeen kept = segment;
   kept.captured = kept.missing = kept.stored = 0;  // The replay does not need them.
@@ -74,6 +77,7 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
 
 void Recorder::on_conversation(const ConversationInfo& c) {
   step(c, SpeaksKafka{});
+  if (c.tls != nullptr && !c.tls->sni.empty()) add(ServerName{c.tls->sni});
   if (in_step_) current_->followed = true;
 }
 
@@ -92,6 +96,7 @@ void Recorder::begin_request(const ConversationInfo& c, const Request& request) 
 void Recorder::begin_response(const ConversationInfo& c, const Response& response) {
   now_ = response.frame.completed;
   step(c, ResponseBegan{framed(response.api_key, response.serial, response.frame), response.matched, response.timed()});
+  if (const std::string_view id = cluster_ids_.read(response); !id.empty()) add(ClusterId{id});
 }
 
 void Recorder::on_close(const ConversationInfo& c, Stamp at) {
@@ -122,6 +127,7 @@ void Recorder::on_records(const RecordsSeen& records) {
 void Recorder::on_fetch_asked(const FetchAsked& fetch) {
   if (!in_step_) return;
   current_->replica = fetch.replica_id >= 0;
+  if (!fetch.rack.empty()) add(Rack{fetch.rack});
   add(FetchRequest{fetch.kind, fetch.replica_id, fetch.max_wait_ms,
                    fetch.named.size() == 1 ? fetch.named.front().topic : TopicRef()});
 }

@@ -11,6 +11,7 @@
 #include "analysis/parts/block_writer.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/connection_map.h"
+#include "model/cluster_id.h"
 
 namespace kparse::analysis::parts {
 
@@ -57,6 +58,8 @@ class Recorder final : public Observer {
   void on_txn_call(const TxnCall& call) override { add(call); }
   void on_txn_answer(const TxnCall& call, const TxnAnswer& answer) override { add(TxnExchange{call, answer}); }
   void on_batch(const BatchSeen& seen) override;
+  void on_broker(const BrokerSeen& broker) override { add(broker); }
+  void on_coordinator(const CoordinatorTold& coordinator) override { add(coordinator); }
   void on_leader(const LeaderTold& leader) override { add(leader); }
 
  private:
@@ -91,6 +94,7 @@ class Recorder final : public Observer {
   std::set<std::array<std::uint8_t, 16>> named_;
   std::vector<trace::OffsetRange> ranges_;
   Scratch scratch_;
+  model::ClusterIdReader cluster_ids_;
 };
 
 }  // namespace kparse::analysis::parts

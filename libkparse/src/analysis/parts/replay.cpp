@@ -12,6 +12,7 @@
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/transactions/txn_observer.h"
+#include "model/brokers.h"
 
 namespace kparse::analysis::parts {
 namespace {
@@ -97,8 +98,9 @@ struct Analysis {
 Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations& observations,
                       const std::atomic<bool>* stop) {
   Analysis a;
+  a.model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
   a.add_trackers(Scope::server);
-  Status status = play(logs, a.cluster, a.model.events(), nullptr, stop);
+  Status status = play(logs, a.cluster, a.model, nullptr, stop);
   if (status.ok() && (stop == nullptr || !*stop)) a.replace_signals(observations);
   return status;
 }
@@ -112,7 +114,7 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   if (summary.observations) a.add_trackers(Scope::cluster);
 
   for (const auto& [id, name] : given) a.cluster.learn_topic(id.data(), name);
-  Status status = play(logs, a.cluster, a.model.events(), details ? &details->delays : nullptr, stop);
+  Status status = play(logs, a.cluster, a.model, details ? &details->delays : nullptr, stop);
   if (!status.ok() || (stop != nullptr && *stop)) return status;
 
   for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);

@@ -17,6 +17,7 @@
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
+#include "model/brokers.h"
 #include "pipeline/reading.h"
 
 namespace kparse::analysis {
@@ -102,6 +103,8 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     linter_.emplace(model_, rules, options.finding_listener);
   }
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
+  if (options.lint || options.incidents || options.timeline || options.details)
+    model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
   if (options.trace) {
     // A consumer's group is in messages that name no topic, so the filter must not drop those.
     trace::Options what = with_limits(*options.trace, options.records);

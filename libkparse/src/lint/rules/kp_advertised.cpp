@@ -50,25 +50,17 @@ class Advertised final : public Rule {
     }
   }
 
-  void on_segment(const Conn& c, const SegmentSeen& s) override {
-    if (s.length > 0 || (s.has(SegmentSeen::syn) && s.has(SegmentSeen::ack))) {
-      return reached(c);
-    }
-    if (!s.has(SegmentSeen::syn)) return;
-    Try& t = trying_[c];
-    if (!t.syn) t.begun = s.at;
-    t.syn = true;
-    ++t.syns;
-  }
-
   void on_close(const Conn& c, const Stamp& at) override {
-    const Try* const t = trying_.find(c);
-    const bool refused = c.end[0] == End::rst || c.end[1] == End::rst;
-    if (t && t->syn && !t->reached && (refused || t->syns >= 3 || seconds_between(t->begun, at) >= patience)) {
-      if (Tries* const n = failed_.get(std::string(c.server()), room_for_failed_)) {
-        if (n->count++ == 0) n->refused = refused;
-      }
+    const int attempts = c.flows[0].attempts + c.flows[1].attempts;
+    if (std::ranges::any_of(c.flows, [](const Flow& f) { return f.segments > 0 || (f.syn && f.attempts == 0); })) {
+      remember(c.server());
+      if (!c.kafka && attempts == 0) remember(c.client());  // Either end may be the server.
+      return;
     }
+    // The capture may have each SYN twice, so two prove nothing.
+    if (attempts == 0 || (!c.refused && attempts < 3 && seconds_between(c.opened, at) < patience)) return;
+    if (Tries* const n = failed_.get(std::string(c.server()), room_for_failed_); n && n->count++ == 0)
+      n->refused = c.refused;
   }
 
   void on_finish(const Stamp&) override {
@@ -85,11 +77,6 @@ class Advertised final : public Rule {
   }
 
  private:
-  struct Try {
-    bool syn = false, reached = false;
-    std::uint32_t syns = 0;   ///< copies that the network or the capture made too: so three, not two
-    Stamp begun;
-  };
   struct Tries {
     std::uint64_t count = 0;
     bool refused = false;
@@ -100,13 +87,6 @@ class Advertised final : public Rule {
     std::int32_t port = -1;
   };
 
-  void reached(const Conn& c) {
-    Try& t = trying_[c];
-    if (t.reached) return;
-    t.reached = true;
-    remember(c.server());
-    if (!c.kafka && !t.syn) remember(c.client());   // who of the two is the server may not be clear yet
-  }
   void remember(std::string_view where) {
     if (!reached_.contains(where) && room_for_reached_.beside(reached_.size())) reached_.emplace(where);
   }
@@ -122,7 +102,6 @@ class Advertised final : public Rule {
   Room room_for_failed_{*this, "unreachable servers"};
   Room room_for_told_{*this, "broker addresses"};
   Room room_for_reached_{*this, "reachable servers"};
-  PerConnection<Try> trying_{model()};
   Bounded<std::string, Tries> failed_;
   Bounded<std::string, Told> told_;
   std::set<std::string, std::less<>> reached_;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_frame_desync {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
+#include "model/brokers.h"
 
 namespace kparse::lint::kp_frame_http {
 namespace {
@@ -13,11 +13,6 @@ constexpr std::string_view words[] = {"GET ", "POST", "HEAD", "PUT ", "HTTP", "O
 class Http final : public Rule {
  public:
   using Rule::Rule;
-
-  void on_conversation(const Conn& c) override {
-    servers_.learn(c);
-    brokers_.get(std::string(c.server()), room_for_brokers_);
-  }
 
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     const std::string_view first = text(n.bytes).substr(0, 4);
@@ -41,9 +36,9 @@ class Http final : public Rule {
     for (const Found& f : waiting_) ++sides[f.witness.conversation];
     for (const Found& f : waiting_) {
       // Others have these ports too: Alertmanager 9093.
-      const bool at_home =
-          sides[f.witness.conversation] > 1 && !f.witness.server.ends_with(":9092") && !brokers_.find(f.witness.server);
-      if (!at_home && servers_.likely(f.witness.server)) say(f);
+      const bool at_home = sides[f.witness.conversation] > 1 && !f.witness.server.ends_with(":9092") &&
+                           !brokers().has_traffic(f.witness.server);
+      if (!at_home && brokers().is_kafka(f.witness.server)) say(f);
     }
   }
 
@@ -65,11 +60,8 @@ class Http final : public Rule {
     });
   }
 
-  KafkaServers servers_{*this};
   Room room_{*this, "possible Kafka connections"};
   std::vector<Found> waiting_;
-  Room room_for_brokers_{*this, "servers"};
-  Bounded<std::string, bool> brokers_;
 };
 
 }  // namespace
@@ -78,8 +70,8 @@ KPARSE_RULE(
     Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
     .condition =
         "The first word of another protocol appears where a Kafka message should start: GET, POST, HEAD, PUT, HTTP, "
-        "OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only Kafka ports are checked: those with Kafka traffic "
-        "in the capture, 9092 to 9096, and 9098 (also 19092 and so on). If both sides use the other protocol, it is "
+        "OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only Kafka ports are checked; the manual's page on "
+        "capturing lists them. If both sides use the other protocol, it is "
         "reported only on port 9092 or for a server that also has Kafka traffic.",
     .why =
         "Another protocol reached a Kafka port, or a Kafka client reached an HTTP or SSH endpoint. Read as a message "

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
+#include "model/brokers.h"
 
 namespace kparse::lint::kp_frame_short {
 namespace {
@@ -13,7 +13,6 @@ class Short final : public Rule {
  public:
   using Rule::Rule;
 
-  void on_conversation(const Conn& c) override { servers_.learn(c); }
   void on_resync(const Conn& c, Side s, std::uint64_t) override {
     const auto side = static_cast<std::size_t>(s);
     lost_[c][side] = c.last_whole[side];
@@ -33,7 +32,7 @@ class Short final : public Rule {
   // Where nobody speaks Kafka, such bytes are anybody's.
   void on_finish(const Stamp&) override {
     for (const Found& f : waiting_)
-      if (servers_.likely(f.witness.server)) say(f);
+      if (brokers().is_kafka(f.witness.server)) say(f);
   }
 
  private:
@@ -51,7 +50,6 @@ class Short final : public Rule {
     });
   }
 
-  KafkaServers servers_{*this};
   Room room_{*this, "possible Kafka connections"};
   PerConnection<std::array<std::optional<std::uint64_t>, 2>> lost_{model()};  ///< Conn::last_whole when the place was found again
   std::vector<Found> waiting_;

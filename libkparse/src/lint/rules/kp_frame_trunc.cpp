@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_frame_trunc {

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_gap {
@@ -27,7 +26,7 @@ class Missed final : public Rule {
     std::uint64_t count = 0;
   };
 
-  static bool captured(const Conn& c, Side side) { return !c.segments || c.delivery.flow(c.direction_of(side)).seen; }
+  static bool captured(const Conn& c, Side side) { return !c.segments || c.flow(side).seen; }
 
   void report(const Conn& c, const Gap& g, std::uint64_t count) {
     hit({.cause = name_of_side(g.from), .at = &g.at, .count = count}, [&](Text& t) {

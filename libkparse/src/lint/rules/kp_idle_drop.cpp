@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/tcp.h"
 
 namespace kparse::lint::kp_idle_drop {
 namespace {
@@ -10,56 +11,28 @@ constexpr RuleOption options[] = {{"idle-seconds", 200, "s", "time without any s
 
 class IdleDrop final : public Rule {
  public:
-  using Rule::Rule;
+  IdleDrop(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
+    model().listen(this, &IdleDrop::on_side_closed);
+  }
 
-  Hooks skips(Routine) const noexcept override { return all_if(option(0) >= routine_quiet_s); }
-
-  void on_segment(const Conn& c, const SegmentSeen& s) override {
-    if (!c.kafka) return;
-    State& st = state_[c];
-    if (st.waiting) attend(c, Next::segment);
-    if (s.duplicate) return;
-    const double idle = static_cast<double>(c.quiet_ns) / 1e9;
-    if (s.direction == c.direction_of(Side::server)) {
-      if (st.waiting && s.has(SegmentSeen::rst)) say(c, st, "a reset");
-      // A proxy takes the request before it finds its other connection gone.
-      st.waiting = st.waiting && c.waits && s.length == 0 && s.flags == SegmentSeen::ack;
-      st.again = 0;
-      return;
-    }
-    if (s.has(SegmentSeen::rst)) return;
-    if (idle >= option(0) && s.length > 0 && !s.keepalive) {
-      st.waiting = true;
-      attend(c, Next::segment);
-      st.idle = idle;
-      st.at = s.at;
-      st.again = 0;
-    } else if (st.waiting && s.again) {
-      ++st.again;
-    }
+  void on_side_closed(const model::SideClosed& closed) {
+    if (closed.side == Side::server && closed.connection.wake.reset) judge(closed.connection, "a reset");
   }
 
   void on_close(const Conn& c, const Stamp&) override {
-    if (const State* const st = state_.find(c); st && st->waiting && st->again > 0 && st->again >= option(1))
-      say(c, *st, "no response (retransmissions: " + std::to_string(st->again) + ")");
+    if (const std::uint32_t n = c.wake.retransmissions; n > 0 && n >= option(1))
+      judge(c, "no response (retransmissions: " + std::to_string(n) + ")");
   }
 
  private:
-  struct State {
-    bool waiting = false;   ///< the first request after the silence has heard nothing
-    Stamp at;
-    double idle = 0;
-    std::uint32_t again = 0;
-  };
-
-  void say(const Conn& c, const State& st, std::string_view what) {
-    hit({.cause = c.server(), .at = &st.at, .stable_cause = ""}, [&](Text& t) {
-      t << "After " << Decimal{st.idle, 0} << " s idle, the next request from " << c.client() << " to " << c.server()
+  void judge(const Conn& c, std::string_view what) {
+    const double idle = static_cast<double>(c.wake.quiet_ns) / 1e9;
+    if (!c.kafka || c.wake.direction != c.direction_of(Side::client) || idle < option(0)) return;
+    hit({.cause = c.server(), .at = &c.wake.at, .stable_cause = ""}, [&](Text& t) {
+      t << "After " << Decimal{idle, 0} << " s idle, the next request from " << c.client() << " to " << c.server()
         << " got " << what << ".";
     });
   }
-
-  PerConnection<State> state_{model()};
 };
 
 }  // namespace

@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/broker_addresses.h"
 #include "lint/keys.h"
 #include "lint/per_client.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/brokers.h"
 
 namespace kparse::lint::kp_leader_denies {
 namespace {
@@ -25,8 +25,6 @@ class LeaderDenies final : public Rule {
   LeaderDenies(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
     model().listen(this, &LeaderDenies::on_leader_seen, &LeaderDenies::on_fetched, &LeaderDenies::on_appended);
   }
-
-  void on_broker(const BrokerSeen& broker) override { brokers_.add(broker); }
 
   void on_error(const ErrorSeen& error) override {
     const Response* const response = frames().response;
@@ -47,7 +45,7 @@ class LeaderDenies final : public Rule {
     // A request that was sent before the leader was named again proves nothing.
     if (!run->named_again || response->request_first.time_ns < run->named_ns) return;
     run->named_again = false;
-    if (brokers_.is_another_broker(run->leader, conn().server())) return;
+    if (brokers().is_another_broker(run->leader, conn().server())) return;
     ++run->refusals;
     run->seconds = seconds_between(run->first.at, response->frame.first);
     if (run->seconds >= option(1)) report(*run);
@@ -108,13 +106,12 @@ class LeaderDenies final : public Rule {
           t << "Metadata named broker " << run.leader << " as the leader of " << Partition{run.topic, run.partition}
             << " " << run.refusals << " times in " << Decimal{run.seconds} << " s, and each time " << run.first.server
             << " returned NOT_LEADER_OR_FOLLOWER (6): "
-            << (brokers_.serves(run.leader, run.first.server) == BrokerAddresses::Serves::yes
+            << (brokers().serves(run.leader, run.first.server) == model::Brokers::Serves::yes
                     ? "that address is probably routed to another broker."
                     : "that address is routed to another broker, or the client still uses the old leader.");
         });
   }
 
-  BrokerAddresses brokers_{*this, desk_};
   model::Partitions& partitions_ = model().part<model::Partitions>();
   model::PartitionMap<Run> runs_{model(), room_for(*this, "clients' partitions")};
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/black_holes.h"
-#include "lint/kafka_servers.h"
 #include "lint/rule.h"
+#include "model/brokers.h"
 
 namespace kparse::lint::kp_mtu {
 namespace {
@@ -10,11 +10,9 @@ class Mtu final : public Rule {
  public:
   using Rule::Rule;
 
-  void on_conversation(const Conn& c) override { servers_.learn(c); }
-
   void on_close(const Conn& c, const Stamp& at) override {
     for (const Side side : {Side::client, Side::server}) {
-      const Delivery::Flow& flow = c.delivery.flow(c.direction_of(side));
+      const Flow& flow = c.flow(side);
       const bool client = side == Side::client;
       const auto context = [&] { return Context{witness_of(c, flow.stall->first), side, c.kafka, c.tls}; };
       if (!holes_.add(flow, client ? c.info->client : c.server(), client ? c.server() : c.info->client, at.time_ns,
@@ -26,7 +24,7 @@ class Mtu final : public Rule {
   void on_finish(const Stamp& /*end*/) override {
     holes_.each([this](const Stall& stall, const Context& context, bool certain) {
       const std::string& server = context.witness.server;
-      if (context.kafka || servers_.likely(server) || (context.tls && servers_.possible(server)))
+      if (context.kafka || brokers().is_kafka(server) || (context.tls && brokers().may_be_kafka(server)))
         report(stall, context, certain);
     });
   }
@@ -62,7 +60,6 @@ class Mtu final : public Rule {
     });
   }
 
-  KafkaServers servers_{*this};
   Room room_{*this, "stalled connections", BlackHoles<Context>::max_suspects};
   BlackHoles<Context> holes_;
 };

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "lint/kafka_servers.h"
 #include "lint/keys.h"
 #include "lint/send_rule.h"
 
@@ -13,9 +12,10 @@ class Nagle final : public SendRule {
  public:
   using SendRule::SendRule;
 
-  double pause_of(const Sending& me, const SegmentSeen& s) const override {
-    if (s.length >= (me.mss == 0 ? 536u : me.mss) || !me.acked_known || me.acked < s.offset) return 0;
-    const double wait = seconds_between(me.last, me.acked_at) * 1e3, after = seconds_between(me.acked_at, s.at) * 1e3;
+  double pause_of(const model::SenderPaused& s) const override {
+    if (s.length >= (s.mss == 0 ? 536u : s.mss)) return 0;
+    const double wait = static_cast<double>(s.acknowledged_ns - s.before.time_ns) / 1e6;
+    const double after = static_cast<double>(s.packet.time_ns - s.acknowledged_ns) / 1e6;
     // RFC 1122: an ACK is delayed by less than 500 ms. What leaves long after it waited for something else.
     return wait >= option(0) && wait <= 500 && after <= std::max(5.0, wait / 4) ? wait : 0;
   }

@@ -4,7 +4,6 @@
 #include "kparse/api_key.h"
 #include "lint/keys.h"
 #include "lint/telling.h"
-#include "lint/waits.h"
 
 namespace kparse::lint::kp_no_response {
 namespace {
@@ -24,30 +23,27 @@ bool expects_response(const Asked& a) noexcept {
 
 /// Offsets inside TLS are not those of the TCP stream.
 bool never_arrived(const Conn& c, const Asked& a) noexcept {
-  const Stall* const stall = c.delivery.flow(c.direction_of(Side::client)).stall.get();
+  const Stall* const stall = c.flow(Side::client).stall.get();
   return !c.tls && stall && !stall->recovered && stall->retransmissions >= 2 && stall->offset < a.offset + 4 + a.size;
 }
 
 class NoResponse final : public Rule {
  public:
-  using Rule::Rule;
-
-  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce) | these(Hook::begin_response); }
-
-  void begin_request(const Conn& c, const Request& r) override {
-    const std::int64_t wait = waits_.of(r);
-    if (wait == 0) return;
-    State& s = state_[c];
-    std::int64_t& longest = of_group(r.api_key) ? s.group_ms : s.fetch_ms;
-    longest = std::max(longest, wait);
+  NoResponse(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
+    model().listen(this, &NoResponse::on_no_response);
   }
+
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_response(const Conn& c, const Response& r) override {
     if (r.matched && of_group(r.api_key)) state_[c].joined = r.frame.completed;
   }
-  void on_unanswered(const Conn& c, const Asked& a) override {
-    if (!expects_response(a)) return;
-    State& s = state_[c];
+  // How the connection ends decides what to report, and the model has freed the request by then.
+  void on_no_response(const model::NoResponse& r) {
+    const Asked& a = r.exchange;
+    // A request that is still outstanding may have had its response after the end of a time filter.
+    if (!expects_response(a) || &a != exchange()) return;
+    State& s = state_[r.connection];
     if (room_.beside(s.open.size(), false)) {
       s.open.push_back(a);
     } else {
@@ -57,14 +53,14 @@ class NoResponse final : public Rule {
 
   void on_waiting(const Conn& c, const Stamp& now) override {
     const Asked& oldest = c.outstanding.front();
-    if (expects_response(oldest) && silence_counts(c)) judge(c, state_[c].wait_ms(oldest), oldest, now);
+    if (expects_response(oldest) && silence_counts(c)) judge(c, c.allowed_wait_ms(oldest), oldest, now);
   }
 
   void on_close(const Conn& c, const Stamp& at) override {
     if (const State* const s = state_.find(c); s && silence_counts(c)) {
       std::int64_t wait_ms = 0;  // answers come in order: who stands behind one that may wait waits too
       for (const Asked& a : s->open) {
-        wait_ms = std::max(wait_ms, s->wait_ms(a));
+        wait_ms = std::max(wait_ms, c.allowed_wait_ms(a));
         judge(c, wait_ms, a, at);
       }
       room_.leave_out(s->more);
@@ -73,15 +69,9 @@ class NoResponse final : public Rule {
 
  private:
   struct State {
-    std::int64_t group_ms = 0, fetch_ms = 0;  ///< the longest waits that were asked for
-    Stamp joined;                             ///< the broker reads on only once it has answered that
+    Stamp joined;  ///< the broker reads on only once it has answered that
     std::vector<Asked> open;
     std::uint64_t more = 0;
-
-    [[nodiscard]] std::int64_t wait_ms(const Asked& a) const noexcept {
-      if (a.api_key == api_key::fetch || a.api_key == api_key::share_fetch) return fetch_ms;
-      return of_group(a.api_key) ? group_ms : 0;
-    }
   };
 
   void judge(const Conn& c, std::int64_t wait_ms, const Asked& a, const Stamp& at) {
@@ -108,7 +98,6 @@ class NoResponse final : public Rule {
     });
   }
 
-  Waits waits_;
   Room room_{*this, "a connection's requests without a response", 4096};
   PerConnection<State> state_{model()};
 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/broker_addresses.h"
 #include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/brokers.h"
 
 namespace kparse::lint::kp_notleader_loop {
 namespace {
@@ -30,7 +30,7 @@ class NotLeaderLoop final : public Rule {
     if (!told) return;
     if (!std::exchange(told->seen, true)) {
       // Another client may have been told of the new leader already.
-      if (partition->leader >= 0 && !brokers_.is_another_broker(partition->leader, conn().server())) {
+      if (partition->leader >= 0 && !brokers().is_another_broker(partition->leader, conn().server())) {
         told->leader = told->was = partition->leader;
         told->epoch = partition->leader_epoch;
       }
@@ -38,7 +38,7 @@ class NotLeaderLoop final : public Rule {
     // What was sent before the news came is no loop.
     if (!told->other || r->request_first.time_ns <= told->at.time_ns) return;
     // The same leader in a newer epoch: only who still names the old one has to be told.
-    const bool same_leader = told->only_epoch || brokers_.serves(told->leader, conn().server()) == Serves::yes;
+    const bool same_leader = told->only_epoch || brokers().serves(told->leader, conn().server()) == Serves::yes;
     if (same_leader && e.code != fenced_leader_epoch) return;
     Count* const n = counts_.get(*partition, instances_.of(conn()));
     if (!n) return;
@@ -68,14 +68,12 @@ class NotLeaderLoop final : public Rule {
     for (auto& [server, told] : *refusers) {
       if (l.leader == told.leader && l.epoch <= told.epoch) continue;  // no news
       told.only_epoch = l.leader == told.was;
-      told.other = told.leader >= 0 || brokers_.serves(l.leader, server) == Serves::no;
+      told.other = told.leader >= 0 || brokers().serves(l.leader, server) == Serves::no;
       told.leader = l.leader;
       told.epoch = l.epoch;
       told.at = frames().response->frame.first;
     }
   }
-
-  void on_broker(const BrokerSeen& b) override { brokers_.add(b); }
 
  private:
   struct Told {
@@ -90,9 +88,8 @@ class NotLeaderLoop final : public Rule {
     bool spoke = false;
   };
   using Refusers = Bounded<std::string, Told>;  ///< by server
-  using Serves = BrokerAddresses::Serves;
+  using Serves = model::Brokers::Serves;
 
-  BrokerAddresses brokers_{*this, desk_};
   model::Partitions& partitions_ = model().part<model::Partitions>();
   Room room_for_refusers_{*this, "brokers that reject a partition", 32};
   model::InstanceNumbers instances_{model(), model::Scope::server, room_for(*this, "clients of a server")};

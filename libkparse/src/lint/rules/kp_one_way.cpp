@@ -1,36 +1,34 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "lint/kafka_servers.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/brokers.h"
 
 namespace kparse::lint::kp_one_way {
 namespace {
 
 /// Whether the packets of one side prove that the other side has sent some during the capture.
 bool peer_was_active(const Conn& c, int captured) {
-  const Delivery::Flow &mine = c.delivery.flow(captured), &theirs = c.delivery.flow(1 - captured);
-  if (theirs.acknowledgements >= 2 || (mine.syn && c.data_segments[captured] > 0)) return true;
+  const Flow &mine = c.flows[captured], &theirs = c.flows[1 - captured];
+  if (theirs.acknowledgements >= 2 || (mine.syn && c.flows[captured].segments > 0)) return true;
   // Without acknowledgements it would have retransmitted by now.
-  return c.data_segments[captured] >= 2 && !mine.retransmitted && seconds_between(c.opened, c.last) >= 2;
+  return c.flows[captured].segments >= 2 && !mine.retransmitted && seconds_between(c.opened, c.last) >= 2;
 }
 
 class OneWay final : public Rule {
  public:
   using Rule::Rule;
 
-  void on_conversation(const Conn& c) override { servers_.learn(c); }
-
   void on_close(const Conn& c, const Stamp& /*at*/) override {
     // Direction 0 is that of the first packet.
-    if (!c.segments || c.delivery.flow(1).seen) return;
+    if (!c.segments || c.flows[1].seen) return;
     const Side missing = c.direction_of(Side::client) == 0 ? Side::server : Side::client;
     if (!c.lost[static_cast<std::size_t>(missing)] && !peer_was_active(c, 0)) return;
     Witness witness = witness_of(c, c.opened);
     if (c.kafka) return report(witness, missing, 1);
     // Responses without their requests, and encrypted traffic, cannot be recognised as Kafka.
-    if (c.data_segments[0] == 0 || (!c.tls && !servers_.likely(c.server()))) return;
+    if (c.flows[0].segments == 0 || (!c.tls && !brokers().is_kafka(c.server()))) return;
     if (Unsure* const u = unsure_.get(joined({c.server(), name_of_side(missing)}), room_); u && u->count++ == 0) {
       u->witness = std::move(witness);
       u->missing = missing;
@@ -39,7 +37,7 @@ class OneWay final : public Rule {
 
   void on_finish(const Stamp& /*end*/) override {
     for (const auto& [key, u] : unsure_)
-      if (servers_.possible(u.witness.server)) report(u.witness, u.missing, u.count);
+      if (brokers().may_be_kafka(u.witness.server)) report(u.witness, u.missing, u.count);
   }
 
  private:
@@ -58,7 +56,6 @@ class OneWay final : public Rule {
     });
   }
 
-  KafkaServers servers_{*this};
   Room room_{*this, "servers captured in one direction"};
   Bounded<std::string, Unsure> unsure_;
 };

@@ -2,7 +2,6 @@
 #include <string>
 
 #include "kparse/payload.h"
-#include "lint/sasl_login.h"
 #include "lint/sasl_tokens.h"
 #include "lint/telling.h"
 
@@ -16,31 +15,20 @@ class Closed final : public Rule {
  public:
   using Rule::Rule;
 
-  [[nodiscard]] Hooks skips(Routine /*routine*/) const noexcept override { return all_hooks; }
-
-  void begin_request(const Conn& c, const Request& r) override {
-    if (State* const s = SaslLogin::begins_with(r) ? &state_[c] : state_.find(c)) s->login.request(r);
-  }
-  void begin_response(const Conn& c, const Response& /*response*/) override { replied(c); }
-  void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
-    if (n.from == Side::server) replied(c);
-  }
   void on_sasl(const Conn& c, const SaslToken& token) override {
     State& s = state_[c];
-    s.login.token(token);
     if (token.frame.from != Side::client || !s.mechanism.empty()) return;
     s.mechanism = mechanism_of(token);
     s.user = sasl_user(s.mechanism, token.frame.data).substr(0, max_user);
   }
 
   void on_close(const Conn& c, const Stamp& /*at*/) override {
-    const auto* const s = state_.find(c);
-    if (!s || !ended_first(c, Side::server) || c.lost[0] || c.lost[1]) return;
-    if (!s->login.failed(c.ended[static_cast<std::size_t>(c.direction_of(Side::server))])) return;
-    const std::string& mechanism = s->login.bare() ? s->mechanism : c.mechanism;
-    const std::string& user = s->login.bare() ? s->user : c.user;
+    if (!c.login_dropped()) return;
+    const State& s = state_[c];
+    const std::string& mechanism = c.login->bare() ? s.mechanism : c.mechanism;
+    const std::string& user = c.login->bare() ? s.user : c.user;
     const std::string cause = mechanism + ' ' + user;
-    hit({.api = s->login.bare() ? "" : "SaslAuthenticate", .cause = cause, .at = &s->login.token_at()}, [&](Text& t) {
+    hit({.api = c.login->bare() ? "" : "SaslAuthenticate", .cause = cause, .at = &c.login->token_at()}, [&](Text& t) {
       t << c.server() << (c.how_ended(Side::server) == End::rst ? " reset" : " closed")
         << " the connection without replying to the SASL ";
       if (!mechanism.empty()) t << Quoted{mechanism} << " ";
@@ -57,13 +45,8 @@ class Closed final : public Rule {
  private:
   static constexpr std::size_t max_user = 256;
   struct State {
-    SaslLogin login;
     std::string mechanism, user;  ///< From the first bare token.
   };
-
-  void replied(const Conn& c) {
-    if (State* const s = state_.find(c)) s->login.reply();
-  }
 
   PerConnection<State> state_{model()};
 };

@@ -27,7 +27,7 @@ class RawToken final : public Rule {
     }
     if (std::exchange(state.had_token, true) || !token.mechanism.empty() || state.handshake_version == 0) return;
     // The capture may lack the handshake.
-    const bool from_start = c.delivery.flow(c.direction_of(Side::client)).syn;
+    const bool from_start = c.flow(Side::client).syn;
     if (c.lost[static_cast<std::size_t>(Side::client)] || (state.handshake_version < 0 && !from_start)) return;
     state.mechanism = mechanism_of(token);
     state.at = token.frame.first;

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "lint/kafka_servers.h"
 #include "lint/keys.h"
 #include "lint/send_rule.h"
 
@@ -12,12 +11,10 @@ class Stall final : public SendRule {
  public:
   using SendRule::SendRule;
 
-  double pause_of(const Sending& me, const SegmentSeen& s) const override {
-    if (!me.acked_known || me.acked < s.offset || !me.window_known || me.window == 0) return 0;
-    Stamp from = me.last;
-    for (const Stamp& later : {me.acked_at, me.opened_at})
-      if (later.time_ns > from.time_ns) from = later;
-    const double ms = seconds_between(from, s.at) * 1e3;
+  double pause_of(const model::SenderPaused& s) const override {
+    if (s.window == 0) return 0;
+    const std::int64_t from_ns = std::max({s.before.time_ns, s.acknowledged_ns, s.window_opened_ns});
+    const double ms = static_cast<double>(s.packet.time_ns - from_ns) / 1e6;
     return ms > option(0) ? ms : 0;
   }
 

@@ -10,30 +10,26 @@ class Snaplen final : public Rule {
  public:
   using Rule::Rule;
 
-  Hooks skips(Routine) const noexcept override { return all_hooks; }
-
-  void on_segment(const Conn& c, const SegmentSeen& s) override {
-    if (s.missing == 0) return;
-    Cut& cut = cut_[c];
-    if (cut.packets++ == 0) cut.first = s.at;
-    cut.stored = std::max(cut.stored, s.stored);
-  }
-
   void on_gap(const Conn& c, const Gap& g) override {
-    if (g.cut) cut_[c].gap = true;
+    if (g.cut) has_gap_[c] = true;
   }
   // Before its end it may not be clear whether a connection is Kafka.
   void on_close(const Conn& c, const Stamp&) override {
-    if (const Cut* const cut = cut_.find(c); cut && (c.kafka || c.tls || cut->gap)) {
-      if (packets_ == 0) first_ = witness_of(c, cut->first);
-      packets_ += cut->packets;
-      stored_ = std::max(stored_, cut->stored);
+    if (!c.kafka && !c.tls && !has_gap_.find(c)) return;
+    const bool first_connection = packets_ == 0;
+    for (const Flow& flow : c.flows) {
+      const model::Troubles* const cut = flow.troubles.get();
+      if (!cut || cut->truncated == 0) continue;
+      if (packets_ == 0 || (first_connection && cut->first_truncated.time_ns < first_.time_ns))
+        first_ = cut->first_truncated;
+      packets_ += cut->truncated;
+      stored_ = std::max(stored_, cut->truncated_to);
     }
   }
 
   void on_finish(const Stamp&) override {
     if (packets_ == 0) return;
-    hit({.at = &first_.at, .count = packets_, .any_client = true}, [&](Text& t) {
+    hit({.at = &first_, .count = packets_, .any_client = true}, [&](Text& t) {
       t << packets_ << (packets_ == 1 ? " packet is truncated" : " packets are truncated");
       if (stored_ != 0) t << " to " << stored_ << " bytes";
       t << "; the missing bytes cannot be decoded.";
@@ -41,16 +37,10 @@ class Snaplen final : public Rule {
   }
 
  private:
-  struct Cut {
-    std::uint64_t packets = 0;
-    std::uint32_t stored = 0;
-    Stamp first;
-    bool gap = false;  ///< it may be Kafka of which no frame is whole
-  };
-  PerConnection<Cut> cut_{model()};
+  PerConnection<bool> has_gap_{model()};  ///< It may be Kafka of which no message is whole.
   std::uint64_t packets_ = 0;
   std::uint32_t stored_ = 0;
-  Witness first_;
+  Stamp first_;
 };
 
 }  // namespace

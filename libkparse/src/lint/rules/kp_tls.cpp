@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include <array>
-
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_tls {
@@ -14,22 +12,17 @@ class Sealed final : public Rule {
  public:
   using Rule::Rule;
 
-  Hooks skips(Routine) const noexcept override { return all_hooks; }
-
-  void on_segment(const Conn& c, const SegmentSeen& s) override {
-    if (!c.kafka && s.length > 0) state_[c].data[static_cast<std::size_t>(s.direction)] = true;
-  }
   void on_other(const Conn& c, Side, std::string_view what, const Stamp& at) override {
-    if (what == "TLS") state_[c].begun = at;
+    if (what == "TLS") begun_[c] = at;
   }
 
   void on_close(const Conn& c, const Stamp&) override {
-    const State* const s = state_.find(c);
-    const bool both = s && s->begun.packet != 0 && s->data[0] && s->data[1];
+    const Stamp* const begun = begun_.find(c);
+    const bool both = begun && c.flows[0].segments > 0 && c.flows[1].segments > 0;
     const TlsInfo* const tls = c.info->tls;
     const bool hellos = tls && tls->why() == TlsSealed::no && tls->version != 0 && tls->alert.empty();
     if (both && tls && !tls->opened() && (hellos || closed(tls->why()))) {
-      hit({.cause = c.server(), .at = &s->begun, .stable_cause = ""}, [&](Text& t) {
+      hit({.cause = c.server(), .at = begun, .stable_cause = ""}, [&](Text& t) {
         t << "Connection from " << c.client() << " to " << c.server() << " uses ";
         const std::string version = tls_version_text(tls->version);
         t << (version.empty() ? std::string_view("TLS") : std::string_view(version));
@@ -46,11 +39,7 @@ class Sealed final : public Rule {
   }
 
  private:
-  struct State {
-    Stamp begun;
-    std::array<bool, 2> data{};
-  };
-  PerConnection<State> state_{model()};
+  PerConnection<Stamp> begun_{model()};
 };
 
 }  // namespace

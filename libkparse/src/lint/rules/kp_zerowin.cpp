@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/kafka_servers.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/tcp.h"
 
 namespace kparse::lint::kp_zerowin {
 namespace {
@@ -13,25 +13,20 @@ constexpr RuleOption options[] = {{"zerowin-min", 3, "", "zero windows needed fo
 
 class ZeroWindow final : public Rule {
  public:
-  using Rule::Rule;
+  ZeroWindow(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
+    model().listen(this, &ZeroWindow::on_window);
+  }
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
-  void on_segment(const Conn& c, const SegmentSeen& s) override {
-    auto* const both = readers_.find(c);
-    if (both && ((*both)[0].closed || (*both)[1].closed)) attend(c, Next::segment);
-    if (s.duplicate || !s.has(SegmentSeen::ack)) return;
-    const bool zero = s.window == 0 && (s.flags & (SegmentSeen::syn | SegmentSeen::rst)) == 0;
-    Reader* r = both ? &(*both)[static_cast<std::size_t>(s.direction)] : nullptr;
-    if (zero) {
-      if (!r) r = &readers_[c][static_cast<std::size_t>(s.direction)];
-      if (!r->closed && room_.beside(r->times.size(), c.kafka)) r->times.push_back({s.at, {}});
-      r->closed = true;
-      attend(c, Next::segment);
+  void on_window(const model::WindowChanged& w) {
+    const Conn& c = w.connection;
+    std::vector<Closed>& times = readers_[c][static_cast<std::size_t>(c.direction_of(w.side))].times;
+    if (w.closed) {
+      if (room_.beside(times.size(), c.kafka)) times.push_back({w.packet, {}});
       attend_frames(c);
-    } else if (r && r->closed) {
-      r->closed = false;
-      if (!r->times.empty()) r->times.back().to = s.at;
+    } else if (!times.empty()) {
+      times.back().to = w.packet;
     }
   }
 
@@ -58,7 +53,6 @@ class ZeroWindow final : public Rule {
     Stamp from, to;
   };
   struct Reader {
-    bool closed = false;
     std::vector<Closed> times;   ///< not yet known to be inside a frame
     std::uint64_t count = 0;
     double ms = 0, longest_ms = 0;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Follows a SASL exchange, to tell whether the server closed the connection instead of replying to a token.
-// The lint rule and the incident detector share it, so that they agree.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +7,7 @@
 #include "kparse/api_key.h"
 #include "kparse/connection.h"
 
-namespace kparse::lint {
+namespace kparse::model {
 
 class SaslLogin {
  public:
@@ -60,4 +59,4 @@ class SaslLogin {
   bool waiting_ = false, bare_ = false, gssapi_ = false;
 };
 
-}  // namespace kparse::lint
+}  // namespace kparse::model

@@ -1,0 +1,152 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Incidents name brokers and not addresses: with several listeners, one address, two clusters and unusual ports."""
+
+from cluster import START, duration
+from support import Run, brief, instant
+
+from packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
+
+run = Run()
+LENGTH = 20
+FROZEN = (8, 14)
+
+
+def metadata(cluster, addresses):
+    """Broker n has the nth address, and leads partition n - 1."""
+    endpoints = [address.split(":") for address in addresses]
+    brokers = [{"nodeId": n, "host": host, "port": int(port)} for n, (host, port) in enumerate(endpoints, 1)]
+    partitions = [{"partitionIndex": p, "leaderId": p + 1} for p in range(len(addresses))]
+    answer = {"clusterId": cluster, "brokers": brokers, "topics": [{"name": "orders", "partitions": partitions}]}
+    return {"request": "Metadata", "version": 5, "body": {"topics": [{"name": "orders"}]}, "answer": answer}
+
+
+def fetch(partition, end=10, rack=""):
+    answer = {"responses": [{"topic": "orders", "partitions": [{"partitionIndex": partition, "highWatermark": end}]}]}
+    body = {"replicaId": -1, "maxWaitMs": 0, "rackId": rack}
+    return {"request": "Fetch", "version": 11, "body": body, "answer": answer}
+
+
+def readers(server, first, repeated, frozen=False, count=3):
+    """Connections that each have one request waiting while the server is frozen."""
+    steps, time = [*first], 0.25
+    while time < LENGTH:
+        took = FROZEN[1] - time if frozen and FROZEN[0] <= time < FROZEN[1] else 0.01
+        steps.append({**repeated, "at": duration(time), "took": duration(took)})
+        time += took + 0.3
+    return [{"server": server, "clientId": f"reader-{n}", "steps": steps} for n in range(count)]
+
+
+def reports(name, connections, *options):
+    """The report of one run, and that of three merged shards."""
+    if isinstance(connections, list):
+        common = {"begin": "0us", "close": "open"}
+        numbered = [{**c, **common, "client": f"10.9.0.{n + 1}:{41000 + n}"} for n, c in enumerate(connections)]
+        connections = run.craft(name, {"start": START, "connections": numbered})
+    parts = [run.folder / f"{name}-{n}.kps" for n in range(3)]
+    for n, part in enumerate(parts):
+        run.run("report", *options, "--shard", f"{n}/3", "--save", part, connections)
+    return {name: run.json("report", *options, connections), f"{name}, merged": run.json("merge", *parts)}
+
+
+def expect_stalls(name, connections, culprits, waited):
+    for what, report in reports(name, connections).items():
+        found = sorted(report["incidents"], key=lambda incident: incident["culprit"].get("address", ""))
+        run.equal(what, brief(found), [("broker-stall", "high", culprit) for culprit in culprits])
+        run.expect(f"{what}: who waited", all(f"{waited} requests waited" in i["summary"] for i in found), found)
+
+
+def check_listeners():
+    layouts = {
+        "ports": lambda broker, listener: f"10.0.0.{broker}:{9092 + listener}",
+        "networks": lambda broker, listener: f"10.0.{listener}.{broker}:9092",
+        "loopback": lambda broker, listener: f"127.0.0.1:{7000 + 10 * broker + listener}",
+    }
+    for name, address in layouts.items():
+        connections = []
+        for listener, count in enumerate((1, 3, 2)):
+            first = [metadata("a", [address(1, listener), address(2, listener)])]
+            for broker in (1, 2):
+                connections += readers(address(broker, listener), first, fetch(broker - 1), broker == 2, count)
+        expect_stalls(f"three listeners by {name}", connections, [{"broker": 2, "address": address(2, 1)}], 6)
+    unnamed = [c for n in (1, 2, 3) for c in readers(f"10.0.0.2:{9091 + n}", [], fetch(1), True, n)]
+    expect_stalls("three listeners without Metadata", unnamed, [{"address": "10.0.0.2:9094"}], 6)
+
+
+def check_one_address():
+    first = [metadata("a", [f"b{broker}.example:443" for broker in (1, 2, 3)])]
+    connections = [c for p in range(3) for c in readers("10.0.0.9:443", first, fetch(p), p == 1)]
+    culprit = {"broker": 2, "address": "10.0.0.9:443"}
+    expect_stalls("one address", connections, [culprit], 3)
+
+    answer = {"nodeId": 2, "host": "b2.example", "port": 443}
+    find = {"request": "FindCoordinator", "version": 2, "body": {"key": "g"}, "answer": answer}
+    heartbeat = {"request": "Heartbeat", "version": 2, "body": {"groupId": "g", "memberId": "m"}, "answer": {}}
+    members = readers("10.0.0.9:443", [find, heartbeat], first[0], True)
+    expect_stalls("a coordinator behind one address", connections[:3] + members, [culprit], 3)
+
+    connections = [c for p in range(3) for c in readers("10.0.0.9:443", first, fetch(p, rack="r"), p == 1)]
+    for what, report in reports("a follower may serve a rack", connections).items():
+        run.equal(what, [i["culprit"].get("broker") for i in report["incidents"]], [None])
+
+
+def check_two_clusters():
+    connections = []
+    for cluster, port in (("a", 7000), ("b", 8000)):
+        addresses = [f"10.0.0.{broker}:{port}" for broker in (1, 2)]
+        connections += readers(addresses[0], [metadata(cluster, addresses)], fetch(0))
+        connections += readers(addresses[1], [], fetch(1), True)
+    culprits = [{"broker": 2, "address": f"10.0.0.2:{port}"} for port in (7000, 8000)]
+    expect_stalls("equal broker ids", connections, culprits, 3)
+
+    def group(cluster, server, committed, end):
+        partitions = [{"partitionIndex": 0, "committedOffset": committed}]
+        body = {"groupId": cluster, "topics": [{"name": "orders", "partitions": partitions}]}
+        answer = {"topics": [{"name": "orders", "partitions": [{"partitionIndex": 0}]}]}
+        commit = {"request": "OffsetCommit", "version": 6, "body": body, "answer": answer}
+        first = [metadata(cluster, [f"{cluster}.example:9092"]), fetch(0, end), commit]
+        return readers(server, first, fetch(0, end), count=1)
+
+    for name, second in (("equal topics", "10.0.0.2:9092"), ("equal topics at one address", "10.0.0.1:9092")):
+        for what, report in reports(
+            name, group("a", "10.0.0.1:9092", 90, 100) + group("b", second, 5000, 5007)
+        ).items():
+            run.equal(what, {row["group"]: row["peak"] for row in report["peakLag"]}, {"a": 10, "b": 7})
+
+
+def check_ports():
+    client, server = 0x0A090001, 0x0A000001
+    for port, options, is_kafka in (
+        (19092, [], True),
+        (9198, [], True),
+        (7777, ["--port", 7777], True),
+        (7777, [], False),
+    ):
+        packets = []
+        for n in range(30):
+            syn = ethernet(client, server, 50000 + n, port, 1000 * n, 0, SYN)
+            reset = ethernet(server, client, port, 50000 + n, 0, 1000 * n + 1, RST | ACK)
+            ns = round((instant(START) + n) * 1e9)
+            packets += [Packet(ns, syn, len(syn)), Packet(ns + 100_000, reset, len(reset))]
+        capture = run.folder / "refused.pcap"
+        write_pcap(capture, ETHERNET, packets)
+        for what, report in reports(f"refused on {port} with {len(options)} options", capture, *options).items():
+            found = [(i["cause"], i["culprit"]["address"], "30 attempts" in i["summary"]) for i in report["incidents"]]
+            run.equal(what, found, [("broker-down", f"10.0.0.1:{port}", True)] if is_kafka else [])
+
+
+def check_many_connections():
+    step = {"request": "ApiVersions", "version": 0, "body": {}, "answer": {}}
+    steps = [step, {**step, "at": "1s", "took": "6s"}]
+    common = {"server": "10.0.0.1:9092", "begin": "0us", "close": "open", "steps": steps}
+    connections = [{**common, "client": f"10.9.0.1:{41000 + n}"} for n in range(1500)]
+    found = run.incidents(run.craft("many", {"start": START, "connections": connections}))
+    run.equal("all waiting requests count", ["1,500 requests waited" in i["summary"] for i in found], [True])
+
+
+check_listeners()
+check_one_address()
+check_two_clusters()
+check_ports()
+check_many_connections()
+run.finish()
