@@ -69,7 +69,7 @@ class LateNames(unittest.TestCase):
 
     def test_a_recreated_topic_is_one_finding(self):
         before = {**METADATA, "answer": {"topics": [{"name": "orders", "topicId": "B" + TOPIC_ID[1:]}]}}
-        empty = produce([{"value": ""}], by_id=False)
+        empty = produce([{"key": "k", "value": ""}], by_id=False)
         self.assertIn("2 empty values", self.only_finding("KP-NULL-EMPTY", before, empty, METADATA, empty))
 
     def test_a_fetched_copy_is_no_second_finding(self):

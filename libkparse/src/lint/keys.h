@@ -53,11 +53,6 @@ struct PartitionKey {
   return {topic_key(t), partition};
 }
 
-/// Where messages that name topics differently are to meet, and a topic that was made anew is still the same.
-[[nodiscard]] inline PartitionKey named_key(const TopicRef& t, std::int32_t partition) noexcept {
-  return t.name.empty() ? partition_key(t, partition) : partition_key({t.name, nullptr}, partition);
-}
-
 [[nodiscard]] constexpr std::uint64_t mixed(std::uint64_t a, std::uint64_t b) noexcept {
   return (a ^ (b + 0x9e3779b97f4a7c15u + (a << 6) + (a >> 2))) * 0xff51afd7ed558ccdu;
 }

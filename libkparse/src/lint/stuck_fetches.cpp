@@ -9,7 +9,7 @@ namespace kparse::lint {
 StuckFetches::StuckFetches(model::Model& model, const LintOptions& options)
     : min_times_(values_of(options, *find_rule(rule)).front()),
       quota_(model.budget().rows(50'000)),
-      places_(model, [this](std::size_t /*size*/) { return quota_.has_room(rows_.size()); }) {
+      places_(model, "stuck readers") {
   model.listen(this, &StuckFetches::on_repeated);
 }
 
@@ -18,6 +18,7 @@ void StuckFetches::on_repeated(const model::FetchRepeated& repeat) {
   std::size_t* const place = places_.get(*repeat.reader.partition, repeat.client->number);
   if (place == nullptr) return;
   if (*place == 0) {
+    if (!quota_.has_room(rows_.size())) return;
     StuckFetch& added = rows_.emplace_back();
     added.client_id = repeat.connection.client_id;
     added.host = repeat.connection.client_host();

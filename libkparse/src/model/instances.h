@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
@@ -11,9 +10,6 @@
 #include "model/connections.h"
 
 namespace kparse::model {
-
-/// Whether a table of this size may grow. It counts what it refuses.
-using HasRoom = std::function<bool(std::size_t)>;
 
 enum class Scope : std::uint8_t {
   server,   ///< An instance for each server.
@@ -28,12 +24,15 @@ enum class Scope : std::uint8_t {
 template <class T>
 class PerInstance {
  public:
-  PerInstance(Model& model, Scope scope, HasRoom has_room)
+  /// See Model::add_limit() for `name`.
+  PerInstance(Model& model, Scope scope, std::string_view name)
       : traffic_(model.part<Connections>()),
         scope_(scope),
-        has_room_(std::move(has_room)),
+        quota_(model.budget().rows(200'000)),
         open_(model),
-        clients_(model) {}
+        clients_(model) {
+    model.add_limit(name, quota_);
+  }
 
   T& operator[](const Connection& connection) {
     Shared& instance = open_[connection];
@@ -51,12 +50,14 @@ class PerInstance {
   static constexpr std::size_t max_namesakes = 16;
 
   struct Instance {
-    explicit Instance(std::size_t& total) : count(++total) {}
+    explicit Instance(Quota* taken_from) : quota(taken_from) {}
     Instance(const Instance&) = delete;
     Instance& operator=(const Instance&) = delete;
-    ~Instance() { --count; }
+    ~Instance() {
+      if (quota != nullptr) quota->give_back();
+    }
 
-    std::size_t& count;
+    Quota* quota;
     T value{};
     std::uint32_t server = 0;                            ///< The index of the newest connection's Server.
     std::map<std::uint32_t, std::uint64_t> connections;  ///< The number of the newest one to each Server.
@@ -70,10 +71,10 @@ class PerInstance {
   }
 
   [[gnu::noinline]] Shared attach(const Connection& connection) {
-    const bool known = connection.from != nullptr && connection.to != nullptr;
-    Shared instance = known ? choose(*connection.from, connection.to->index) : nullptr;
-    if (!instance) return std::make_shared<Instance>(count_);
-    instance->server = connection.to->index;
+    const bool known = connection.from != nullptr && connection.listener != nullptr;
+    Shared instance = known ? choose(*connection.from, connection.listener->index) : nullptr;
+    if (!instance) return std::make_shared<Instance>(nullptr);
+    instance->server = connection.listener->index;
     instance->connections[instance->server] = connection.number;
     return instance;
   }
@@ -87,15 +88,14 @@ class PerInstance {
       return (namesakes == 1 || entry.second->server == server) && !is_connected(*entry.second, server);
     });
     if (idle != last) return idle->second;
-    if (!has_room_(count_)) return nullptr;
+    if (!quota_.take()) return nullptr;
     if (namesakes == max_namesakes) instances.erase(first);
-    return instances.emplace(key, std::make_shared<Instance>(count_))->second;
+    return instances.emplace(key, std::make_shared<Instance>(&quota_))->second;
   }
 
   const Connections& traffic_;
   Scope scope_;
-  HasRoom has_room_;
-  std::size_t count_ = 0;
+  Quota quota_;
   PerConnection<Shared> open_;
   Slot<Client, std::multimap<std::uint32_t, Shared>> clients_;
 };
@@ -103,7 +103,7 @@ class PerInstance {
 /// Gives each instance a number, for use as a key. Numbers start at 1 and are never reused.
 class InstanceNumbers {
  public:
-  InstanceNumbers(Model& model, Scope scope, HasRoom has_room) : numbers_(model, scope, std::move(has_room)) {}
+  InstanceNumbers(Model& model, Scope scope, std::string_view name) : numbers_(model, scope, name) {}
 
   std::uint64_t of(const Connection& connection) {
     std::uint64_t& number = numbers_[connection];

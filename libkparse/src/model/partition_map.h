@@ -4,7 +4,6 @@
 
 #include <map>
 
-#include "model/instances.h"
 #include "model/partitions.h"
 
 namespace kparse::model {
@@ -27,8 +26,10 @@ class IdlePairs final : public Part, public Channels<PairsExpire> {
 template <class T>
 class PartitionMap {
  public:
-  PartitionMap(Model& model, HasRoom has_room)
-      : traffic_(model.part<Connections>()), has_room_(std::move(has_room)), rows_(model) {
+  /// `rows` is the limit under the default budget. See Model::add_limit() for `name`.
+  PartitionMap(Model& model, std::string_view name, std::size_t rows = 100'000)
+      : traffic_(model.part<Connections>()), quota_(model.budget().rows(rows)), rows_(model) {
+    model.add_limit(name, quota_);
     model.listen(this, &PartitionMap::join, &PartitionMap::expire);
   }
   PartitionMap(const PartitionMap&) = delete;
@@ -39,9 +40,8 @@ class PartitionMap {
     Row& row = rows_[partition];
     auto found = row.find(key);
     if (found == row.end()) {
-      if (!has_room_(size_)) return nullptr;
+      if (!quota_.take()) return nullptr;
       found = row.try_emplace(key).first;
-      ++size_;
     }
     found->second.seen_ns = partition.seen_ns = traffic_.now.time_ns;
     return &found->second.value;
@@ -53,13 +53,14 @@ class PartitionMap {
     return found != row->end() ? &found->second.value : nullptr;
   }
   void erase(const Partition& partition, std::uint64_t key) noexcept {
-    if (Row* const row = rows_.find(partition)) size_ -= row->erase(key);
+    if (Row* const row = rows_.find(partition)) quota_.give_back(row->erase(key));
   }
   template <class F>
   void erase_if(const F& is_obsolete) {
     erase_entries([&](const Entry& entry) { return is_obsolete(entry.value); });
   }
-  [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
+  [[nodiscard]] bool empty() const noexcept { return quota_.remaining() == limit(); }
+  [[nodiscard]] std::size_t limit() const noexcept { return quota_.limit(); }
 
   /// Calls f(partition, value).
   template <class F>
@@ -86,7 +87,7 @@ class PartitionMap {
     if (merged == nullptr) return;
     rows_[partitions.kept].merge(*merged);
     partitions.kept.seen_ns = traffic_.now.time_ns;
-    size_ -= merged->size();
+    quota_.give_back(merged->size());
     rows_.erase(partitions.merged);
   }
   void expire(const PairsExpire& idle) {
@@ -94,16 +95,15 @@ class PartitionMap {
   }
   template <class F>
   void erase_entries(const F& is_obsolete) {
-    size_ = 0;
+    quota_.give_back(limit());  // Count again, because the values of an expired partition go with it.
     rows_.each([&](const Partition& /*partition*/, Row& row) {
       std::erase_if(row, [&](const auto& entry) { return is_obsolete(entry.second); });
-      size_ += row.size();
+      (void)quota_.take(row.size());
     });
   }
 
   const Connections& traffic_;
-  HasRoom has_room_;
-  std::size_t size_ = 0;
+  Quota quota_;
   Slot<Partition, Row> rows_;
 };
 

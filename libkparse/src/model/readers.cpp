@@ -9,13 +9,6 @@
 #include "model/error_code.h"
 
 namespace kparse::model {
-namespace {
-
-HasRoom room_in(Quota& quota) {
-  return [&quota](std::size_t size) { return quota.has_room(size); };
-}
-
-}  // namespace
 
 Registry& Reader::registry(Model& model) { return model.part<Readers>().readers_; }
 
@@ -23,14 +16,12 @@ Readers::Readers(Model& model)
     : traffic_(model.part<Connections>()),
       topics_(model.part<Topics>()),
       partitions_(model.part<Partitions>()),
-      quota_(model.budget().rows(300'000)),
-      at_server_(model, Scope::server, room_in(quota_)),
-      in_cluster_(model, Scope::cluster, room_in(quota_)),
+      at_server_(model, Scope::server, "clients that fetch from a server"),
+      in_cluster_(model, Scope::cluster, "consumers"),
       fetchers_(model),
       lookups_(model),
-      progress_(model, room_in(quota_)),
-      out_of_range_(model, room_in(quota_)) {
-  model.add_limit("readers of partitions", quota_);
+      progress_(model, "readers of partitions", 300'000),
+      out_of_range_(model, "offsets out of range") {
   model.add_limit("a Fetch request's partitions", listed_quota_);
   model.listen(this, &Readers::on_fetched, &Readers::join);
 }
@@ -85,7 +76,7 @@ void Readers::begin_request(const ConversationInfo& /*c*/, const Request& reques
 }
 
 void Readers::on_fetch_asked(const FetchAsked& fetch) {
-  if (added_ > quota_.limit() / 4) remove_disconnected();
+  if (added_ > progress_.limit() / 4) remove_disconnected();
   listed_quota_.leave_out(fetch.left_out);
   Fetcher& from = fetcher();
   from.consumer = fetch.replica_id < 0;

@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "model/instances.h"
 #include "model/partition_map.h"
 
 namespace kparse::model {
@@ -169,7 +170,7 @@ class Readers final : public Part,
   const Connections& traffic_;
   Topics& topics_;
   Partitions& partitions_;
-  Quota quota_, listed_quota_{FetchAsked::max_listed};
+  Quota listed_quota_{FetchAsked::max_listed};
   Pool<Reader> readers_;
   InstanceNumbers at_server_, in_cluster_;
   PerConnection<Fetcher> fetchers_;

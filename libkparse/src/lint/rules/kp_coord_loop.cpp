@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "lint/keys.h"
-#include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
+#include "model/instances.h"
 
 namespace kparse::lint::kp_coord_loop {
 namespace {
@@ -70,7 +70,8 @@ class CoordLoop final : public Rule {
 
   Room room_for_asked_{*this, "a client's groups and transactional ids"};
   Room room_for_named_{*this, "clients with a coordinator"};
-  PerClient<Bounded<std::string, State>> states_{*this, "clients", model::Scope::cluster};
+  model::PerInstance<Bounded<std::string, State>> states_{
+      model(), model::Scope::cluster, "clients that look for a coordinator"};
   Bounded<std::string, Named> named_;
 };
 

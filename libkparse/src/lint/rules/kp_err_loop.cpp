@@ -6,10 +6,10 @@
 #include "kparse/api_key.h"
 #include "lint/error_severity.h"
 #include "lint/keys.h"
-#include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/instances.h"
 #include "model/producers.h"
 
 namespace kparse::lint::kp_err_loop {
@@ -115,8 +115,10 @@ class ErrLoop final : public Rule {
 
   Room room_for_errors_{*this, "a client's errors"};
   Room room_for_members_{*this, "a client's group members"};
-  PerClient<Bounded<std::string, Seen>> seen_{*this, "clients", model::Scope::cluster};
-  PerClient<Bounded<std::string, std::int32_t>> generations_{*this, "clients with group members"};
+  model::PerInstance<Bounded<std::string, Seen>> seen_{
+      model(), model::Scope::cluster, "clients with errors"};
+  model::PerInstance<Bounded<std::string, std::int32_t>> generations_{
+      model(), model::Scope::server, "clients with group members"};
 };
 
 }  // namespace

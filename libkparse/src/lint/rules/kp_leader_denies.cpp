@@ -6,10 +6,10 @@
 
 #include "kparse/api_key.h"
 #include "lint/keys.h"
-#include "lint/per_client.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
 #include "model/brokers.h"
+#include "model/partition_map.h"
 
 namespace kparse::lint::kp_leader_denies {
 namespace {
@@ -113,7 +113,7 @@ class LeaderDenies final : public Rule {
   }
 
   model::Partitions& partitions_ = model().part<model::Partitions>();
-  model::PartitionMap<Run> runs_{model(), room_for(*this, "clients' partitions")};
+  model::PartitionMap<Run> runs_{model(), "partitions that a leader denies"};
 };
 
 constexpr std::string_view instead[] = {"KP-NOTLEADER-LOOP"};

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/instances.h"
 
 namespace kparse::lint::kp_meta_storm {
 namespace {
@@ -81,7 +81,8 @@ class MetaStorm final : public Rule {
     return seconds > option(1) ? static_cast<double>(s.requests - s.before - 1) / seconds : 0;
   }
 
-  PerClient<Run> runs_{*this, "clients", model::Scope::cluster};
+  model::PerInstance<Run> runs_{
+      model(), model::Scope::cluster, "clients that request Metadata"};
   std::string topics_;
   std::uint64_t more_ = 0;
 };

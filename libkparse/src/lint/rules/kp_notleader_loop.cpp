@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "lint/per_client.h"
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
 #include "model/brokers.h"
+#include "model/instances.h"
+#include "model/partition_map.h"
 
 namespace kparse::lint::kp_notleader_loop {
 namespace {
@@ -92,9 +93,9 @@ class NotLeaderLoop final : public Rule {
 
   model::Partitions& partitions_ = model().part<model::Partitions>();
   Room room_for_refusers_{*this, "brokers that reject a partition", 32};
-  model::InstanceNumbers instances_{model(), model::Scope::server, room_for(*this, "clients of a server")};
-  model::PartitionMap<Refusers> told_{model(), room_for(*this, "clients' partitions")};
-  model::PartitionMap<Count> counts_{model(), room_for(*this, "partitions with an old leader")};
+  model::InstanceNumbers instances_{model(), model::Scope::server, "clients of a server"};
+  model::PartitionMap<Refusers> told_{model(), "partitions with a leader error"};
+  model::PartitionMap<Count> counts_{model(), "partitions with an old leader"};
 };
 
 }  // namespace
