@@ -79,13 +79,13 @@ std::string throttled(int clients) {
     t.close(c);
   }
   const std::string limits = t.finish();
-  EXPECT_EQ(t.findings.size(), 10'000u);
+  EXPECT_EQ(t.findings.size(), LintOptions().max_findings);
   return limits;
 }
 
 TEST(LintLimits, ATableOfARule) {
-  EXPECT_EQ(throttled(10'000), "");
-  EXPECT_EQ(throttled(10'003), "KP-THROTTLE/clients of an API 10000 3\n");
+  EXPECT_EQ(throttled(50'000), "");
+  EXPECT_EQ(throttled(50'003), "KP-THROTTLE/clients of an API 50000 3\n");
 }
 
 TEST(LintLimits, AFetchWithMorePartitionsThanItsEventLists) {
@@ -114,8 +114,8 @@ std::string joined(int groups, int connections) {
 
 // What a rule keeps of a connection goes with it; what was left out stays counted.
 TEST(LintLimits, TablesOfConnections) {
-  EXPECT_EQ(joined(10'000, 2), "");
-  EXPECT_EQ(joined(10'001, 2), "KP-JOIN-LOOP/a connection's groups 10000 4\n");
+  EXPECT_EQ(joined(50'000, 2), "");
+  EXPECT_EQ(joined(50'001, 2), "KP-JOIN-LOOP/a connection's groups 50000 4\n");
 }
 
 std::string produced(int topics) {
@@ -181,14 +181,14 @@ std::string unreachable(int others, std::size_t findings) {
 
 // "None succeeds" can't be said where those that did may have found no place.
 TEST(LintLimits, WhatATableLimitLacksIsNoProof) {
-  EXPECT_EQ(unreachable(9'999, 1), "");   // and their server
-  EXPECT_EQ(unreachable(10'001, 0), "KP-ADVERTISED/reachable servers 10000 2\n");
+  EXPECT_EQ(unreachable(49'999, 1), "");   // and their server
+  EXPECT_EQ(unreachable(50'001, 0), "KP-ADVERTISED/reachable servers 50000 2\n");
 }
 
 // Whose connections have only begun is known: a client's port is no server.
 TEST(LintLimits, ClientsAreNoServers) {
   Told t("KP-ADVERTISED");
-  for (int i = 0; i < 20'000; ++i) {
+  for (int i = 0; i < 60'000; ++i) {
     const std::string client = std::to_string(i) + ":5000";
     const ConversationInfo c = t.connection(client);
     t.segment(c, 0, SegmentSeen::syn, 0);

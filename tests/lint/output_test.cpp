@@ -142,9 +142,7 @@ Findings with_limits() {
 
 TEST(Limits, AreTheLastLinesOfText) {
   const std::string text = rendered(with_limits(), Format::text);
-  EXPECT_TRUE(text.ends_with("\n\nSeveral rules: their table of topics reached its limit of 10,000, so 1 occurrence was not "
-                             "checked.\nKP-SLOWLY: its table of clients of an API reached its limit of 10,000, so 12,345 "
-                             "occurrences were not checked.\n"))
+  EXPECT_TRUE(text.ends_with("\n\nTables were full (topics, KP-SLOWLY), so some results are missing; raise --memory-budget.\n"))
       << text;
 }
 
@@ -152,14 +150,14 @@ TEST(Limits, AreNoFindings) {
   const Findings found{.findings = {finding()}};
   const auto ndjson = [](const Findings& f) { return rendered(f, Format::ndjson); };
   EXPECT_EQ(ndjson(with_limits()), ndjson(found));
-  EXPECT_EQ(unsaid(with_limits()).size(), 2u);
+  EXPECT_EQ(unsaid(with_limits()).size(), 1u);
   EXPECT_EQ(unsaid(found).size(), 0u);
 }
 
 TEST(Limits, AreNotificationsInSarif) {
   const std::string text = rendered(with_limits(), Format::sarif);
   EXPECT_NE(text.find("\"invocations\":[{\"executionSuccessful\":true,\"toolExecutionNotifications\":[{\"level\":\"warning\","
-                      "\"message\":{\"text\":\"Several rules: their table of topics reached its limit"),
+                      "\"message\":{\"text\":\"Tables were full (topics, KP-SLOWLY)"),
             std::string::npos)
       << text;
   const Findings found{.findings = {finding()}};

@@ -47,6 +47,47 @@ TEST(LintTables, AFlatTableLosesNothingWhereKeysFallTogether) {
   EXPECT_GT(room.left_out(), 0u);
 }
 
+/// Each step has a new key, and key 0 stays in use.
+template <class Table>
+void expect_idle_keys_to_expire() {
+  const Cluster cluster;
+  model::Model model(cluster);
+  model.expiry().idle_ns = 20;
+  EmptyDesk desk(model);
+  ExpiringRoom room(desk, "things", 60);
+  Table table;
+  for (int n = 1; n <= 1000; ++n) {
+    ASSERT_TRUE(model.expiry().advance(n));
+    ASSERT_NE(table.get(n, room), nullptr);
+    ASSERT_EQ(++*table.get(0, room), n);
+  }
+  for (int n = 980; n <= 1000; ++n) EXPECT_NE(table.find(n), nullptr);
+  EXPECT_EQ(model.expiry().dropped + table.size(), 1001u);
+}
+
+TEST(LintTables, IdleEntriesExpire) {
+  expect_idle_keys_to_expire<Bounded<int, int>>();
+  expect_idle_keys_to_expire<FlatTable<int, int>>();
+}
+
+TEST(LintTables, TheMostSevereFindingsStay) {
+  FindingTable table(100);
+  const auto add = [&](int cause, bool harmless) {
+    table.add(*find_rule("KP-CRC"), rule_number("KP-CRC"),
+              {.cause = std::to_string(cause), .any_client = true, .harmless = harmless}, nullptr, {}, {});
+  };
+  for (int again = 0; again < 2; ++again)
+    for (int n = 0; n < 1000; ++n) add(n, n % 20 != 0);
+  std::uint64_t errors = 0, occurrences = table.left_out();
+  for (const Finding& finding : table.take()) {
+    EXPECT_EQ(finding.count, 2u);
+    occurrences += finding.count;
+    errors += finding.harmless ? 0 : 1;
+  }
+  EXPECT_EQ(errors, 50u);
+  EXPECT_EQ(occurrences, 2000u);
+}
+
 TEST(LintTables, FindingsThatDifferInOneThingStayApart) {
   const ConversationInfo infos[] = {
       {.number = 0, .client = "a:1"}, {.number = 4096, .client = "b:1"}, {.number = 1, .client = "a:2"}};

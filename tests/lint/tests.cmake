@@ -9,6 +9,7 @@ if(KPARSE_TOOLS)
     ${CMAKE_CURRENT_LIST_DIR}/variants/*.yaml)
   set_property(TARGET lint_fixtures_test APPEND PROPERTY LINK_DEPENDS ${fixtures})
 
+  kparse_test(lint_expiry_test SOURCES expiry_test.cpp support.cpp USES kparse_tool_craft kparse_analysis_private kparse_serde)
   kparse_test(lint_output_test SOURCES baseline_test.cpp output_test.cpp settings_test.cpp USES kparse_tool_lint)
   kparse_test(audit_test SOURCES audit_test.cpp USES kparse_analysis_private)
 

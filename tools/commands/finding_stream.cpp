@@ -18,20 +18,22 @@ FindingStream::FindingStream(Context& context, findings::Baseline& known, const 
 void FindingStream::on_finding(const Finding& finding, const Stamp& /*at*/) noexcept {
   if (finding.order < next_order_) return;
   next_order_ = finding.order + 1;
-  seen_.emplace(finding.rule->id, finding.conversation);
-  if (overdue_.empty() || !overdue_.contains(fingerprint(finding))) add(finding);
+  if (seen_.size() >= max_remembered) seen_.erase(seen_.begin());
+  seen_.emplace(finding.conversation, finding.rule->id);
+  add(finding, overdue_.empty() || !overdue_.contains(fingerprint(finding)), true);
 }
 
 void FindingStream::on_overdue(const Finding& finding) noexcept {
+  if (overdue_.size() >= max_remembered) overdue_.clear();
   overdue_.insert(fingerprint(finding));
-  add(finding);
+  add(finding, true, false);
 }
 
-void FindingStream::add(const Finding& finding) {
+void FindingStream::add(const Finding& finding, bool prints, bool counts) {
   constexpr std::int64_t recent_ns = 60'000'000'000;
   if (std::exchange(named_topics_, cluster_.topics()) != cluster_.topics()) known_.name_topics(cluster_);
   if (finding.severity() < least_ || known_.has(finding)) return;
-  held_.push_back(finding);
+  held_.push_back({finding, prints, counts});
   live_ = live_ || std::abs(wall_clock_ns() - finding.places.front().time_ns) < recent_ns;
 }
 
@@ -43,9 +45,12 @@ void FindingStream::on_wait(std::int64_t waited_ns) {
 
 void FindingStream::release() {
   if (!live_) return;
-  for (const Finding& finding : held_) {
-    const auto explains = [&](std::string_view rule) { return seen_.contains({rule, finding.conversation}); };
+  for (const Held& held : held_) {
+    const Finding& finding = held.finding;
+    const auto explains = [&](std::string_view rule) { return seen_.contains({finding.conversation, rule}); };
     if (std::ranges::any_of(finding.rule->instead, explains)) continue;
+    if (held.counts && worst_ < finding.severity()) worst_ = finding.severity();
+    if (!held.prints) continue;
     print(finding);
     printed_ = true;
   }

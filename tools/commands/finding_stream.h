@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -30,9 +31,17 @@ class FindingStream final : public FindingListener {
   void release();
   /// Whether anything was printed.
   [[nodiscard]] bool printed() const noexcept { return printed_; }
+  /// The highest severity among the released findings, apart from requests that were only overdue.
+  [[nodiscard]] std::optional<Severity> worst() const noexcept { return worst_; }
 
  private:
-  void add(const Finding& finding);
+  static constexpr std::size_t max_remembered = 100'000;
+  struct Held {
+    Finding finding;
+    bool prints, counts;
+  };
+
+  void add(const Finding& finding, bool prints, bool counts);
   void print(const Finding& finding);
 
   Context& context_;
@@ -43,8 +52,9 @@ class FindingStream final : public FindingListener {
   bool live_, printed_ = false;
   std::size_t next_order_ = 0;
   std::set<std::string> overdue_;                              ///< Fingerprints.
-  std::set<std::pair<std::string_view, std::uint64_t>> seen_;  ///< Rules and their connections.
-  std::vector<Finding> held_;
+  std::set<std::pair<std::uint64_t, std::string_view>> seen_;  ///< The newest connections, and their rules.
+  std::vector<Held> held_;
+  std::optional<Severity> worst_;
 };
 
 }  // namespace kparse::cli

@@ -93,37 +93,35 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     context.diagnostics.warning("", "KP-SR-MISMATCH checks nothing without --decode-values, --schemas or --registry");
   AnalyzerOptions analyzers{.report = false, .lint = options_, .records = records};
   analyzers.lint->streams = streams;
-  if (live && streams && write_baseline_.empty()) analyzers.ends_when_full_ns = live_renewal_ns;
+  if (live && streams && write_baseline_.empty()) analyzers.expires_after_ns = live_expiry_ns;
   Summary summary;
-  int status = status_done;
-  bool failed = false;
-  do {
-    const bool with_infos = all_ || lists_infos() || format == Format::ndjson;
-    Cluster cluster;
-    FindingStream stream(context, known_, cluster, with_infos ? Severity::info : Severity::notice);
-    PipelineOptions options = context.options;
-    if (streams) {
-      analyzers.finding_listener = &stream;
-      options.on_wait = [&stream](std::int64_t waited_ns) { stream.on_wait(waited_ns); };
-      options.cluster = &cluster;
-      options.output = &context.out;
-    }
-    status = exit_status(analyze(options, analyzers, summary));
-    if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
-    stream.release();
-    if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
-    known_.name_topics(summary.topic_names);
-    show(context, summary);
-    failed = failed || fails(summary.shards.front().findings.value());
-  } while (analyzers.ends_when_full_ns != 0 && status == status_done && starts_anew(context));
+  const bool with_infos = all_ || lists_infos() || format == Format::ndjson;
+  Cluster cluster;
+  FindingStream stream(context, known_, cluster, with_infos ? Severity::info : Severity::notice);
+  PipelineOptions options = context.options;
+  if (streams) {
+    analyzers.finding_listener = &stream;
+    options.on_wait = [&stream](std::int64_t waited_ns) { stream.on_wait(waited_ns); };
+    options.cluster = &cluster;
+    options.output = &context.out;
+  }
+  const int status = exit_status(analyze(options, analyzers, summary));
+  if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
+  stream.release();
+  if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
+  known_.name_topics(summary.topic_names);
+  show(context, summary);
+  const Findings& found = summary.shards.front().findings.value();
+  // A finding that was printed counts even if it has expired since.
+  const bool failed = fails(found) || (found.left_out > 0 && stream.worst() >= fail_on_.at_least);
 
   if (!write_baseline_.empty()) {
     if (!live && !baseline.open(write_baseline_)) return status_input;
-    baseline.write(findings::baseline_text(summary.shards.front().findings.value().findings));
+    baseline.write(findings::baseline_text(found.findings));
     if (!baseline.commit()) return status_input;
   }
   if (status != status_done) return status;
-  if (live) summary.run.drops = context.feed->drops();  // Also those before the analysis last started anew.
+  if (live) summary.run.drops = context.feed->drops();
   return fail_on_.at_least ? fail_on_status(context, summary.run, failed) : status_done;
 }
 

@@ -140,11 +140,4 @@ int LiveInput::finish() {
   return complete ? status_done : status_input;
 }
 
-bool starts_anew(Context& context) {
-  if (context.feed == nullptr || context.feed->ended() || !context.out.wanted()) return false;
-  context.out.flush();
-  context.diagnostics.warning("", "a table is full, so the analysis starts anew");
-  return true;
-}
-
 }  // namespace kparse::cli

@@ -15,8 +15,8 @@ namespace kparse::cli {
 
 /// Brokers close idle connections after 10 minutes by default.
 inline constexpr std::int64_t live_idle_timeout_ns = 15LL * 60 * 1'000'000'000;
-/// For AnalyzerOptions::ends_when_full_ns.
-inline constexpr std::int64_t live_renewal_ns = 60LL * 60 * 1'000'000'000;
+/// For AnalyzerOptions::expires_after_ns.
+inline constexpr std::int64_t live_expiry_ns = live_idle_timeout_ns;
 
 /// -i, --buffer and --user.
 void add_interface_options(CLI::App& app, CommonOptions& options);
@@ -42,9 +42,5 @@ class LiveInput {
   std::optional<LiveFeed> feed_;
   std::optional<MemoryFile> copy_;
 };
-
-/// Call it after a Pipeline with AnalyzerOptions::ends_when_full_ns. If live traffic goes on, it says that the analysis
-/// starts anew, and returns true.
-[[nodiscard]] bool starts_anew(Context& context);
 
 }  // namespace kparse::cli

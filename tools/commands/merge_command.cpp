@@ -27,7 +27,7 @@ class MergeCommand final : public Command {
                 "kparse merge a.kps b.kps\n"
                 "kparse merge --format html -o report.html summaries/\n",
             .formats = {Format::text, Format::json, Format::html},
-            .takes = Takes::topic_ids,
+            .takes = Takes::topic_ids | Takes::budget,
             .arguments = "FILE..."};
   }
 
@@ -56,6 +56,8 @@ class MergeCommand final : public Command {
     if (!all_read) return fail(context);
     for (Part& part : parts)
       if (const std::string wrong = trim(part); !wrong.empty()) return usage_error(context, "merge", wrong);
+    if (app_->count("--memory-budget") > 0)
+      for (Part& part : parts) part.summary.run.memory_budget = context.options.memory_budget;
     const RenderOptions how{.all = all_,
                             .without_findings = parts.front().summary.timeline ? "" : brief_report_note,
                             .selection = parts.front().selection};

@@ -193,6 +193,16 @@ void add_limit_options(CLI::App& app, CommonOptions& o) {
             });
 }
 
+void add_budget_option(CLI::App& app, CommonOptions& o) {
+  add_value(app,
+            {"--memory-budget", "SIZE", "Memory for the tables of clients, topics, groups and findings (default: 1G)",
+             limits, "a size of at least 1M, such as 256M or 4G"},
+            [&o](const std::string& text) {
+              o.memory_budget = parse_size(text).value_or(0);
+              return o.memory_budget >= 1'000'000;
+            });
+}
+
 void add_header_options(CLI::App& app, CommonOptions& o, Takes takes) {
   if (takes & Takes::drafts) {
     std::vector<Choice<std::string>> profiles;
@@ -240,6 +250,7 @@ void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, cons
   if (takes & Takes::separate)
     app.add_flag("--separate", options.separate, "Write one report for each capture")->group(reading);
   if (takes & (Takes::limits | Takes::captures)) add_limit_options(app, options);
+  if (takes & (Takes::budget | Takes::captures | Takes::recording)) add_budget_option(app, options);
 }
 
 }  // namespace kparse::cli

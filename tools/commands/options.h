@@ -72,6 +72,7 @@ enum class Takes : std::uint16_t {
   schemas = 1024,      ///< --schemas, --registry, --value-schema, and with traffic --decode-values
   split = 2048,        ///< --shard, --captured-on, --captured-hosts
   topic_ids = 4096,    ///< --topic-id, --topic-ids; implied by `captures`
+  budget = 8192,       ///< --memory-budget; implied by `captures` and `recording`
   headers = register_file | drafts,
   values = bytes | limits,
 };

@@ -93,7 +93,7 @@ class TopCommand final : public Command {
     if (streams) reading.idle_timeout_ns = live_idle_timeout_ns;
     const top::Monitor::Options counting{.interval_ns = interval_ns_,
                                          .intervals = intervals(on_screen),
-                                         .renewal_ns = live_renewal_ns,
+                                         .expiry_ns = live_expiry_ns,
                                          .records = options.record_options()};
     std::unique_ptr<top::Display> display;
     if (on_screen) {

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/phrases.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/report_observer.h"
@@ -51,17 +52,21 @@ void describe_groups(std::vector<Row>& rows, Model& model, std::int64_t time_ns)
   });
 }
 
-/// The report is only needed for the names of brokers and controllers, and would decompress every batch.
+/// The report is only needed for the names of brokers and controllers. It would decompress every batch, and keep a
+/// row for every topic and group.
 class WithoutRecords final : public ForwardingObserver {
  public:
   explicit WithoutRecords(Observer& next) : ForwardingObserver(next) {}
   void on_records(const RecordsSeen& /*records*/) override {}
+  void on_partition(const PartitionSeen& /*partition*/) override {}
+  void on_group(const GroupSeen& /*group*/) override {}
+  void on_error(const ErrorSeen& /*error*/) override {}
 };
 
 struct Monitor::Detectors {
   Detectors(Model& model, bool short_cuts)
       : cluster(model.cluster()),
-        report({}, report::no_register(), short_cuts),
+        report({}, report::no_register(), short_cuts, model.budget()),
         partitions(model, history),
         incidents(model, false) {
     model.events().add(to_report);
@@ -88,11 +93,12 @@ Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>&
     : as_given_(reading),
       without_selection_(reading),
       options_(options),
-      model_(cluster),
+      model_(cluster, model::Budget::of_bytes(reading.memory_budget)),
       window_(options.intervals, options.interval_ns),
       counter_(model_, window_, options.records),
       selection_(reading, cluster, counter_) {
   without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
+  model_.expiry().idle_ns = options.expiry_ns;
   detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts);
   model_.part<model::Brokers>().set_given_ports(reading.ports.ranges());
   model_.events().add(clock_, model::Stage::caller);
@@ -111,9 +117,26 @@ void Monitor::drain() { advance(std::min(last_packet_ns_ + 2 * capture::Waits::l
 
 void Monitor::refresh() {
   run_ = events_->snapshot();
-  if (!std::exchange(renewal_is_due_, false)) return;
-  detectors_since_ns_ = model_.part<model::Connections>().now.time_ns;
+  model::Expiry& expiry = model_.expiry();
+  if (!expiry.advance(model_.part<model::Connections>().now.time_ns)) return;
+  const std::uint64_t dropped = expiry.dropped;
+  events_->expire(expiry);
+  detectors_->report.forget_past();
+  detectors_->incidents.expire();
+  if (expiry.dropped == dropped) return;
   ++renewals_;
+  renewed_ns_ = expiry.before_ns();
+  left_out_at_renewal_ = left_out_;
+}
+
+void Monitor::add_limits(const std::vector<TableLimit>& limits, Sample& sample) {
+  for (const TableLimit& limit : limits) {
+    left_out_[limit.name] = limit.left_out;
+    if (limit.left_out == 0 || limit.left_out == left_out_at_renewal_[limit.name]) continue;
+    sample.not_seen.push_back({"tableFull", limit.left_out,
+                               fmt::format("incidents or lag beyond {} {}{}", human_count(limit.limit), limit.name,
+                                           follows_budget(limit) ? " (raise --memory-budget)" : "")});
+  }
 }
 
 std::vector<NotSeen> Monitor::not_counted() const {
@@ -148,19 +171,11 @@ Sample Monitor::sample(std::int64_t time_ns) {
   std::erase_if(sample.incidents.list,
                 [&](const Incident& incident) { return !incident.ongoing && time_ns - incident.end_ns > linger_ns; });
 
-  std::vector<TableLimit> limits = sample.incidents.limits;
-  if (summary.timeline) limits.insert(limits.end(), summary.timeline->limits.begin(), summary.timeline->limits.end());
-  std::erase_if(limits, [](const TableLimit& limit) { return limit.left_out == 0; });
-  for (const TableLimit& limit : limits) {
-    sample.not_seen.push_back({"tableFull", limit.left_out,
-                               fmt::format("incidents or lag beyond {} {}", human_count(limit.limit), limit.name)});
-  }
-  if (!detectors_since_ns_) detectors_since_ns_ = time_ns;
-  renewal_is_due_ = !limits.empty() && options_.renewal_ns > 0 && time_ns - *detectors_since_ns_ >= options_.renewal_ns;
+  add_limits(sample.incidents.limits, sample);
   if (renewals_ > 0) {
-    sample.not_seen.push_back({"renewed", renewals_,
-                               fmt::format("incidents and lag from before {}, when a full table was emptied",
-                                           human_time(*detectors_since_ns_))});
+    sample.not_seen.push_back(
+        {"renewed", renewals_,
+         fmt::format("incidents and lag from before {}, which were dropped to make room", human_time(renewed_ns_))});
   }
   return sample;
 }

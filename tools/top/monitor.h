@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,15 +19,15 @@
 
 namespace kparse::top {
 
-/// This is not a Pipeline, for three reasons. A Pipeline cannot both tick and take TLS secrets from its source. It can
-/// only be renewed together with its TCP and TLS state. And its filter would hide a follower's requests while letting
-/// the responses through, so that replication would look like a consumer.
+/// This is not a Pipeline, for two reasons. A Pipeline cannot both tick and take TLS secrets from its source. And its
+/// filter would hide a follower's requests while letting the responses through, so that replication would look like a
+/// consumer.
 class Monitor {
  public:
   struct Options {
     std::int64_t interval_ns = second_ns;
-    std::int64_t intervals = 1;   ///< In the window.
-    std::int64_t renewal_ns = 0;  ///< The detectors start anew if a table is full, but at most once in this time.
+    std::int64_t intervals = 1;  ///< In the window.
+    std::int64_t expiry_ns = 0;  ///< See model::Expiry.
     RecordOptions records = {};
   };
 
@@ -46,7 +47,7 @@ class Monitor {
   }
   /// Time has passed without a packet. This emits the events that have been held back for too long.
   void advance(std::int64_t time_ns);
-  /// Brings what samples say of the input up to date, and renews the detectors if that is due. Call it between packets.
+  /// Brings what samples say of the input up to date, and drops what is idle if that is due. Call it between packets.
   void refresh();
   /// Emits all events that are held back.
   void drain();
@@ -78,6 +79,7 @@ class Monitor {
   };
 
   [[nodiscard]] std::vector<NotSeen> not_counted() const;
+  void add_limits(const std::vector<TableLimit>& limits, Sample& sample);
 
   const PipelineOptions& as_given_;
   PipelineOptions without_selection_;
@@ -87,10 +89,11 @@ class Monitor {
   Counter counter_;
   Filter selection_;
   std::unique_ptr<Detectors> detectors_;
-  std::optional<std::int64_t> detectors_since_ns_;
   std::int64_t last_packet_ns_ = -capture::max_time_ns;
   std::uint64_t renewals_ = 0;
-  bool renewal_is_due_ = false;
+  std::int64_t renewed_ns_ = 0;  ///< What was idle since then has been dropped.
+  /// What each full table had left out at the last sample, and when there was last room again.
+  std::map<std::string, std::uint64_t> left_out_, left_out_at_renewal_;
   RunStats run_;
   EventClock clock_{*this};
   std::optional<EventSource> events_;

@@ -66,7 +66,7 @@ struct LintOptions {
   std::map<std::string, double, std::less<>> set;   ///< "KP-SLOW.ms" to 500
   RecordOptions records;                            ///< how batches are opened
   std::vector<std::string> compacted;               ///< topics that are known to be compacted
-  std::size_t max_findings = 10'000;                ///< different ones; what comes later is counted
+  std::size_t max_findings = 30'000;                ///< Distinct ones. Beyond it, the least severe are only counted.
   bool short_cuts = true;                           ///< false, for tests: rules are shown routine traffic too. Finds the same
   /// For a listener that prints findings as they come. It also gets on_overdue(), and finish() replaces topic ids with
   /// names that came later, as it does without a listener.

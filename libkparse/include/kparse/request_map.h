@@ -141,7 +141,7 @@ class RequestMap {
       while (used_ > 0 && !at(0).live);
       return;
     }
-    std::vector<Item> larger(capacity_ == 0 ? 8 : 2 * std::size_t{capacity_});
+    std::vector<Item> larger(capacity_ == 0 ? 2 : 2 * std::size_t{capacity_});
     for (std::uint32_t n = 0; n < used_; ++n) larger[n] = std::move(at(n));
     ring_ = std::move(larger);
     capacity_ = static_cast<std::uint32_t>(ring_.size());

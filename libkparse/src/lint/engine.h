@@ -29,7 +29,7 @@ struct Engine final : Observer, Desk {
       : Desk(m),
         options_(o),
         listener_(listener),
-        findings_(o.max_findings),
+        findings_(max_findings()),
         compaction_(*this),
         body_pass_(body_rules_),
         record_pass_(rules_, o, *this) {
@@ -163,12 +163,20 @@ struct Engine final : Observer, Desk {
     constexpr std::int64_t interval_ns = 1'000'000'000;
     if (time_ns < next_check_ns_ || failed_) return;
     next_check_ns_ = time_ns + interval_ns;
-    if (!overdue_) overdue_ = std::make_unique<FindingTable>(options_.max_findings);
+    if (!overdue_) overdue_ = std::make_unique<FindingTable>(max_findings());
     checks_overdue_ = true;
     traffic_.open().each([&](const Conn& c) {
       if (!c.outstanding.empty()) each(Hook::on_waiting, &Rule::on_waiting, c, Stamp{.time_ns = time_ns});
     });
     checks_overdue_ = false;
+  }
+
+  [[nodiscard]] std::size_t max_findings() const noexcept {
+    return model_.budget().rows(std::min<std::size_t>(options_.max_findings, INT32_MAX));
+  }
+  void expire() {
+    findings_.expire(model_.expiry());
+    if (overdue_) overdue_->expire(model_.expiry());
   }
 
   // Desk.

@@ -46,11 +46,55 @@ bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() |
 
 }  // namespace
 
+template <class F>
+std::size_t FindingTable::drop(std::size_t most, const F& is_dropped) {
+  constexpr std::size_t gone = SIZE_MAX;
+  std::vector<std::size_t> moved(rows_.size());
+  std::size_t dropped = 0, kept = 0;
+  for (std::size_t i = rows_.size(); i-- > 0 && dropped < most;) {
+    if (!is_dropped(rows_[i])) continue;
+    moved[i] = gone;
+    left_out_ += rows_[i].finding.count;
+    ++dropped;
+  }
+  for (std::size_t i = 0; i < rows_.size(); ++i) {
+    if (moved[i] == gone) continue;
+    if (kept != i) rows_[kept] = std::move(rows_[i]);
+    moved[i] = kept++;
+  }
+  rows_.resize(kept);
+  std::erase_if(places_, [&](const auto& place) { return moved[place.second] == gone; });
+  for (auto& [key, row] : places_) row = moved[row];
+  recent_ = {};
+  last_ = rows_.size();
+  return dropped;
+}
+
+bool FindingTable::make_room(Severity severity) {
+  while (!displaced_ || severity > *displaced_) {
+    if (rows_.size() < limit_) return true;
+    // Many rows go at once, because that takes a pass over the table.
+    if (!displaced_)
+      displaced_ = Severity::info;
+    else if (drop(limit_ / 16 + 1, [this](const Row& r) { return r.finding.severity() == displaced_; }) == 0)
+      displaced_ = static_cast<Severity>(static_cast<int>(*displaced_) + 1);
+  }
+  return false;
+}
+
+void FindingTable::expire(model::Expiry& expiry) {
+  if (!model::Expiry::is_filling(rows_.size(), limit_)) return;
+  const std::size_t dropped = drop(SIZE_MAX, [&](const Row& r) { return r.last_ns < expiry.before_ns(); });
+  if (dropped > 0) displaced_.reset();
+  expiry.dropped += dropped;
+}
+
 inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at) {
   Finding& f = rows_[row].finding;
   f.count += p.count;
   if (f.places.size() < Finding::max_places && f.places.back() != at) f.places.push_back(at);
   last_ = row;
+  rows_[row].last_ns = at.time_ns;
   if (p.peak <= rows_[row].peak && !p.renewed) return false;
   rows_[row].peak = std::max(rows_[row].peak, p.peak);
   f.error_code = p.error_code;
@@ -93,7 +137,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   part(p.cause);
   if (p.harmless) key_ += 'h';
   if (const auto known = places_.find(key_); known != places_.end()) return again(known->second, p, at);
-  if (rows_.size() >= limit_) {
+  if (!make_room(p.harmless ? Severity::info : rule.severity)) {
     left_out_ += p.count;
     last_ = rows_.size();
     return false;
@@ -103,13 +147,14 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   Row& r = rows_.emplace_back();
   r.number = number;
   r.peak = p.peak;
+  r.last_ns = at.time_ns;
   r.any_client = p.any_client;
   r.renewed = p.renewed;
   r.cause = p.cause;
   r.instead = p.instead ? p.instead : &rule.instead;
   Finding& f = r.finding;
   f.rule = &rule;
-  f.order = last_;
+  f.order = added_++;
   f.count = p.count;
   f.places.push_back(at);
   f.api = p.api.empty() ? api : p.api;

@@ -32,12 +32,15 @@ class FindingTable {
   /// Without those that a more exact finding stands for. Ordered. Once.
   [[nodiscard]] std::vector<Finding> take();
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
+  /// If the table is filling up, drops the findings that have stopped occurring. They count as left out.
+  void expire(model::Expiry& expiry);
 
  private:
   struct Row {
     Finding finding;
     int number = 0;
     double peak = 0;
+    std::int64_t last_ns = 0;
     bool any_client = false, renewed = false;
     std::string host;                            ///< of the client
     std::string cause;
@@ -45,6 +48,11 @@ class FindingTable {
   };
   bool look_up(const RuleInfo&, int number, const Place&, const Conn*, std::string_view api, const Stamp& at);
   bool again(std::size_t row, const Place&, const Stamp& at);
+  /// Whether a new finding can be added. In a full table it displaces less severe ones.
+  bool make_room(Severity severity);
+  /// Removes the newest `most` rows for which `is_dropped(row)` holds, and returns their number.
+  template <class F>
+  std::size_t drop(std::size_t most, const F& is_dropped);
   /// Adds the row, or folds it into an equal one that was added this way.
   void fold(Row&&);
   /// By row: a finding of a rule that is to be told instead holds for it.
@@ -52,7 +60,8 @@ class FindingTable {
 
   std::size_t limit_;
   std::uint64_t left_out_ = 0;
-  std::size_t last_ = 0;
+  std::size_t last_ = 0, added_ = 0;
+  std::optional<Severity> displaced_;  ///< Once the table is full, only more severe findings are added.
   std::vector<Row> rows_;
   std::unordered_map<std::string, std::size_t> places_;
   std::string key_;

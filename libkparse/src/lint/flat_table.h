@@ -22,30 +22,42 @@ class FlatTable {
     slots_ = std::exchange(o.slots_, {});
     mask_ = std::exchange(o.mask_, 0);
     size_ = std::exchange(o.size_, 0);
+    idle_ = std::move(o.idle_);
     return *this;
   }
 
-  [[nodiscard]] T* find(const Key& k) noexcept {
+  [[nodiscard]] T* find(const Key& k) {
     if (slots_.empty()) return nullptr;
     Slot& s = slots_[place_of(k)];
-    return s ? &s.value : nullptr;
+    if (!s) return nullptr;
+    idle_.use(k);
+    return &s.value;
   }
   [[nodiscard]] bool contains(const Key& k) const noexcept { return !slots_.empty() && slots_[place_of(k)]; }
   T* get(const Key& k, Room& room) {
-    if (3 * size_ >= 2 * mask_) grow();
+    if (T* const there = find(k)) return there;
+    idle_.expire(room, size_, [this](const auto& used) {
+      for (Slot& s : slots_) {
+        if (!s || used.contains(s.key)) continue;
+        s = Slot{};
+        --size_;
+      }
+      rebuild(slots_.size());
+    });
+    if (!room.beside(size_)) return nullptr;
+    if (3 * size_ >= 2 * mask_) rebuild(2 * (mask_ + 1));
+    idle_.use(k);
     Slot& s = slots_[place_of(k)];
-    if (!s) {
-      if (!room.beside(size_)) return nullptr;
-      s.key = k;
-      s.used = true;
-      ++size_;
-    }
+    s.key = k;
+    s.used = true;
+    ++size_;
     return &s.value;
   }
   void erase(const Key& k) noexcept {
     if (slots_.empty()) return;
     std::size_t hole = place_of(k);
     if (!slots_[hole]) return;
+    idle_.erase(k);
     // Those behind it move up where the hole would end the search for them.
     for (std::size_t at = (hole + 1) & mask_; slots_[at]; at = (at + 1) & mask_) {
       if (((at - home_of(slots_[at].key)) & mask_) < ((at - hole) & mask_)) continue;
@@ -75,8 +87,8 @@ class FlatTable {
     while (slots_[at] && slots_[at].key != k) at = (at + 1) & mask_;
     return at;
   }
-  [[gnu::noinline]] void grow() {
-    std::vector<Slot> old = std::exchange(slots_, std::vector<Slot>(2 * (mask_ + 1)));
+  [[gnu::noinline]] void rebuild(std::size_t slots) {
+    std::vector<Slot> old = std::exchange(slots_, std::vector<Slot>(slots));
     mask_ = slots_.size() - 1;
     for (Slot& s : old) {
       if (!s) continue;
@@ -87,6 +99,7 @@ class FlatTable {
 
   std::vector<Slot> slots_;
   std::size_t mask_ = 0, size_ = 0;
+  IdleKeys<Key, Hash> idle_;
 };
 
 }  // namespace kparse::lint

@@ -59,7 +59,7 @@ class OldCallRule : public Rule {
     std::uint64_t count = 0;
     Witness who;
   };
-  Room room_{*this, "clients' old versions"};
+  ExpiringRoom room_{*this, "clients' old versions"};
   Room room_for_calls_{*this, "a connection's old versions", 256};
   PerConnection<std::vector<Call>> calls_{model()};
   Bounded<std::string, Total> totals_;

@@ -64,7 +64,7 @@ class PartitionCounts {
   };
 
   const Desk& desk_;
-  Room room_;
+  ExpiringRoom room_;
   FlatTable<std::uint64_t, Count> counts_;
 };
 

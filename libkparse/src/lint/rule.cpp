@@ -3,10 +3,12 @@
 
 namespace kparse::lint {
 
-Room::Room(Rule& r, std::string_view what, std::size_t most) : rule_(r.info_.id), what_(what), quota_(most) {
-  r.desk_.rooms_.push_back(this);
+Room::Room(Rule& r, std::string_view what, std::size_t most) : Room(r.desk_, what, most) { rule_ = r.info_.id; }
+
+Room::Room(Desk& d, std::string_view what, std::size_t most)
+    : what_(what), quota_(d.model().budget().rows(most)), expiry_(d.model().expiry()) {
+  d.rooms_.push_back(this);
 }
-Room::Room(Desk& d, std::string_view what, std::size_t most) : what_(what), quota_(most) { d.rooms_.push_back(this); }
 
 Witness witness_of(const Conn& c, const Stamp& at) {
   return {.conversation = c.number,

@@ -256,20 +256,31 @@ class Bounded {
   [[nodiscard]] T* find(const Key& k) {
     if (table_.empty()) return nullptr;
     const auto at = table_.find(k);
-    return at == table_.end() ? nullptr : &at->second;
+    if (at == table_.end()) return nullptr;
+    idle_.use(k);
+    return &at->second;
   }
   [[nodiscard]] bool empty() const noexcept { return table_.empty(); }
   [[nodiscard]] std::size_t size() const noexcept { return table_.size(); }
   T* get(const Key& k, Room& room) {
     if (T* const there = find(k)) return there;
-    return room.beside(table_.size()) ? &table_[k] : nullptr;
+    idle_.expire(room, table_.size(), [this](const auto& used) {
+      std::erase_if(table_, [&used](const auto& entry) { return !used.contains(entry.first); });
+    });
+    if (!room.beside(table_.size())) return nullptr;
+    idle_.use(k);
+    return &table_[k];
   }
-  void erase(const Key& k) { table_.erase(k); }
+  void erase(const Key& k) {
+    idle_.erase(k);
+    table_.erase(k);
+  }
   auto begin() { return table_.begin(); }
   auto end() { return table_.end(); }
 
  private:
   std::unordered_map<Key, T, Hash> table_;
+  IdleKeys<Key, Hash> idle_;
 };
 
 // How a rule gets into the catalogue: KPARSE_RULE at the end of its file, in a namespace of the file's name.

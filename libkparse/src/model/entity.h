@@ -146,7 +146,8 @@ class Pool : public Registry {
 
   /// Null if the pool is full.
   E* add() {
-    if (free_.empty() && !grow()) return nullptr;
+    if (!quota_.take()) return nullptr;
+    if (free_.empty()) grow();
     const std::uint32_t index = free_.back();
     E& entity = places_[index]->emplace();
     entity.index = index;
@@ -156,6 +157,7 @@ class Pool : public Registry {
   void remove(const E& entity) noexcept {
     if (entity.slots != 0) clear_slots(entity);
     free_.push_back(entity.index);
+    quota_.give_back();
     places_[entity.index]->reset();
   }
   /// Removes the entities that nothing holds and that were last seen before this time, each after `unlink(entity)`.
@@ -176,12 +178,10 @@ class Pool : public Registry {
   [[nodiscard]] E& edit(const E& entity) noexcept { return const_cast<E&>(entity); }
 
  private:
-  [[gnu::noinline]] bool grow() {
-    if (!quota_.has_room(places_.size())) return false;
+  [[gnu::noinline]] void grow() {
     if (free_.capacity() <= places_.size()) free_.reserve(2 * places_.size() + 8);  // So that remove() cannot fail.
     places_.push_back(std::make_unique<std::optional<E>>());
     free_.push_back(static_cast<std::uint32_t>(places_.size() - 1));
-    return true;
   }
 
   std::vector<std::unique_ptr<std::optional<E>>> places_;

@@ -85,16 +85,31 @@ class Model {
   [[nodiscard]] const Cluster& cluster() const noexcept { return cluster_; }
   [[nodiscard]] const Budget& budget() const noexcept { return budget_; }
 
-  /// For parts. `name` completes "too many ...", and both arguments must live as long as the model.
+  /// For parts. `name` says what the table holds, and both arguments must live as long as the model.
   void add_limit(std::string_view name, const Quota& quota) { limits_.push_back({name, &quota}); }
   [[nodiscard]] const std::vector<Limit>& limits() const noexcept { return limits_; }
 
   /// For live traffic, between two packets. See Part::expire().
   void expire(std::int64_t before_ns) {
+    const std::size_t had = free_rows();
     for (std::size_t n = parts_.size(); n > 0; --n) parts_[n - 1]->expire(before_ns);
+    expiry_.dropped += std::max(free_rows(), had) - had;
   }
+  /// Whether any table is filling up, or has been full. Entities hold each other, so all kinds expire together.
+  [[nodiscard]] bool is_filling() const noexcept {
+    return std::ranges::any_of(limits_, [](const Limit& table) {
+      return table.quota->left_out() > 0 ||
+             Expiry::is_filling(table.quota->limit() - table.quota->remaining(), table.quota->limit());
+    });
+  }
+  [[nodiscard]] Expiry& expiry() noexcept { return expiry_; }
 
  private:
+  [[nodiscard]] std::size_t free_rows() const noexcept {
+    std::size_t rows = 0;
+    for (const Limit& table : limits_) rows += table.quota->remaining();
+    return rows;
+  }
   template <class Listener, class Record>
   void connect(Listener* listener, void (Listener::*function)(const Record&)) {
     Channel<Record>& channel = part<typename Record::Source>();
@@ -103,6 +118,7 @@ class Model {
 
   const Cluster& cluster_;
   Budget budget_;
+  Expiry expiry_;
   ObserverSet events_;
   std::vector<Limit> limits_;
   std::vector<std::unique_ptr<Part>> parts_;

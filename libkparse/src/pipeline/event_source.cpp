@@ -12,6 +12,7 @@
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
 #include "pipeline/secret_store.h"
+#include "session/cluster_state.h"
 
 namespace kparse::analysis {
 
@@ -55,6 +56,13 @@ EventSource::EventSource(const PipelineOptions& options, const std::vector<std::
       secrets_(std::make_unique<SecretStore>(options, files)) {
   for (const NamedTopicId& topic : options.topic_ids) cluster.learn_topic(topic.id.data(), topic.name);
   throw_if_no_memory(cluster.take_error());
+  static_assert(model::Budget::of_bytes(default_memory_budget).mib == model::Budget::default_mib);
+  const auto budget = model::Budget::of_bytes(options.memory_budget);
+  ClusterState& shared = cluster.state();
+  shared.sessions.session_limit = budget.rows(FetchSessions::max_sessions);
+  shared.sessions.partition_limit = budget.rows(FetchSessions::max_partitions);
+  shared.producers.entry_limit = budget.rows(Producers::limit);
+  shared.leader_limit = budget.rows(Leaders::limit);
   pass_ = std::make_unique<Pass>(*this, observer, true);
   if (more.source != nullptr) pass_->tls.met = [source = more.source] { return source->secrets(); };
   pass_->reading.on_tick = more.on_tick;
@@ -105,7 +113,13 @@ void EventSource::pause() { pass_->reading.pause(); }
 
 void EventSource::advance(std::int64_t time_ns) { pass_->reading.advance(time_ns); }
 
+void EventSource::expire(const model::Expiry& expiry) {
+  cluster_.state().sessions.expire(expiry.now_ns, expiry.before_ns());
+  cluster_.state().producers.expire(expiry.now_ns, expiry.before_ns());
+}
+
 void EventSource::complete(RunStats& stats) const {
+  stats.memory_budget = options_.memory_budget;
   stats.streams = pass_->facts;
   if (pass_->split) pass_->split->add_to(stats);
   stats.topic_ids.limit = cluster_.limit();

@@ -15,6 +15,7 @@
 #include "kparse/analysis/status.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
+#include "model/budget.h"
 
 namespace kparse::analysis {
 
@@ -47,6 +48,8 @@ class EventSource {
   /// The pipe that feed() is given packets from has paused: see pipe_pause_ns.
   void pause();
   void advance(std::int64_t time_ns);
+  /// For the tables of fetch sessions and producers. Call it between packets.
+  void expire(const model::Expiry& expiry);
   /// Afterwards the observer has had all events so far, and no other thread uses it until the reading goes on.
   [[nodiscard]] RunStats snapshot() const;
   /// Whether events of the packets so far may still come. See capture::Waits.

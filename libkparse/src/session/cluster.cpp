@@ -90,7 +90,7 @@ const Cluster::Leader* Cluster::leader(const TopicRef& topic, std::int32_t parti
 
 void Cluster::learn_leader(const TopicRef& topic, std::int32_t partition, const Leader& told) noexcept {
   try {
-    const std::size_t most = std::min(limit_, Leaders::limit);
+    const std::size_t most = std::min(limit_, state_->leader_limit);
     if (topic.id && !state_->by_id_.learn(topic, partition, told, most)) ++left_out_;
     const TopicRef named{.name = topic.name, .id = nullptr};
     if (!topic.name.empty() && !state_->by_name_.learn(named, partition, told, most)) ++left_out_;

@@ -69,46 +69,44 @@ std::int64_t FetchSession::offset(const TopicRef& t, std::int32_t partition) con
   return it == topic->second.end() ? -1 : it->second.offset;
 }
 
-void FetchSessions::drop(std::map<std::string, OfServer, std::less<>>::iterator server, OfServer::iterator entry) {
-  partitions_ -= entry->second.session.size();
-  --count_;
-  server->second.erase(entry);
-  if (server->second.empty()) servers_.erase(server);
+const FetchSessions::Entries::iterator* FetchSessions::look_up(std::string_view server, std::int32_t id) const {
+  const auto s = servers_.find(server);
+  if (s == servers_.end()) return nullptr;
+  const auto e = s->second.find(id);
+  return e == s->second.end() ? nullptr : &e->second;
 }
 
-void FetchSessions::drop_oldest() {
-  auto oldest_server = servers_.end();
-  OfServer::iterator oldest;
-  for (auto s = servers_.begin(); s != servers_.end(); ++s)
-    for (auto e = s->second.begin(); e != s->second.end(); ++e)
-      if (oldest_server == servers_.end() || e->second.used < oldest->second.used) {
-        oldest_server = s;
-        oldest = e;
-      }
-  if (oldest_server == servers_.end()) return;
-  drop(oldest_server, oldest);
-  ++left_out_;
+void FetchSessions::drop(Entries::iterator entry) {
+  partitions_ -= entry->session.size();
+  entry->server->second.erase(entry->id);
+  if (entry->server->second.empty()) servers_.erase(entry->server);
+  by_use_.erase(entry);
+}
+
+void FetchSessions::expire(std::int64_t now_ns, std::int64_t before_ns) {
+  now_ns_ = now_ns;
+  if (size() <= session_limit / 2 && partitions_ <= partition_limit / 2) return;
+  while (!by_use_.empty() && by_use_.front().used_ns < before_ns) drop(by_use_.begin());
 }
 
 const FetchSession* FetchSessions::follow(std::string_view server, const FetchAsked& asked) {
-  const auto s = servers_.find(server);
-  if (s == servers_.end()) return nullptr;
-  const auto e = s->second.find(asked.session_id);
-  if (e == s->second.end()) return nullptr;
-  Entry& entry = e->second;
+  const auto* const found = look_up(server, asked.session_id);
+  if (found == nullptr) return nullptr;
+  Entry& entry = **found;
   if (entry.next_epoch != asked.session_epoch) {
-    drop(s, e);
+    drop(*found);
     return nullptr;
   }
   entry.next_epoch = asked.session_epoch == std::numeric_limits<std::int32_t>::max() ? 1 : asked.session_epoch + 1;
-  entry.used = ++uses_;
+  entry.used_ns = now_ns_;
+  by_use_.splice(by_use_.end(), by_use_, *found);
   partitions_ -= entry.session.size();
   for (const FetchTarget& t : asked.named) entry.session.put(t);
   for (const PartitionRef& p : asked.forgotten) entry.session.forget(p.topic, p.partition);
   partitions_ += entry.session.size();
-  if (partitions_ > max_partitions) {
+  if (partitions_ > partition_limit) {
     ++left_out_;
-    drop(s, e);
+    drop(*found);
     return nullptr;
   }
   return &entry.session;
@@ -116,32 +114,33 @@ const FetchSession* FetchSessions::follow(std::string_view server, const FetchAs
 
 void FetchSessions::open(std::string_view server, std::int32_t id, std::span<const FetchTarget> targets) {
   close(server, id);
-  if (targets.size() > max_partitions) {
+  if (targets.size() > partition_limit) {
     ++left_out_;
     return;
   }
-  while (count_ >= max_sessions || (count_ > 0 && partitions_ + targets.size() > max_partitions)) drop_oldest();
-  auto s = servers_.find(server);
-  if (s == servers_.end()) s = servers_.emplace(std::string(server), OfServer{}).first;
-  Entry& entry = s->second[id];
-  ++count_;
-  entry.used = ++uses_;
+  while (!by_use_.empty() && (size() >= session_limit || partitions_ + targets.size() > partition_limit)) {
+    drop(by_use_.begin());
+    ++left_out_;
+  }
+  // It joins the list only when nothing can fail any more.
+  Entries added(1);
+  Entry& entry = added.front();
   for (const FetchTarget& t : targets) entry.session.put(t);
+  entry.id = id;
+  entry.used_ns = now_ns_;
+  entry.server = servers_.try_emplace(std::string(server)).first;
+  entry.server->second.emplace(id, added.begin());
   partitions_ += entry.session.size();
+  by_use_.splice(by_use_.end(), added);
 }
 
 void FetchSessions::close(std::string_view server, std::int32_t id) {
-  const auto s = servers_.find(server);
-  if (s == servers_.end()) return;
-  const auto e = s->second.find(id);
-  if (e != s->second.end()) drop(s, e);
+  if (const auto* const found = look_up(server, id)) drop(*found);
 }
 
 const FetchSession* FetchSessions::find(std::string_view server, std::int32_t id) const {
-  const auto s = servers_.find(server);
-  if (s == servers_.end()) return nullptr;
-  const auto e = s->second.find(id);
-  return e == s->second.end() ? nullptr : &e->second.session;
+  const auto* const found = look_up(server, id);
+  return found == nullptr ? nullptr : &(*found)->session;
 }
 
 }  // namespace kparse

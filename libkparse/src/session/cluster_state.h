@@ -3,6 +3,7 @@
 // bounded; what finds them full is counted.
 #pragma once
 
+#include <list>
 #include <map>
 #include <string>
 #include <string_view>
@@ -20,8 +21,10 @@ namespace kparse {
 /// Sessions by broker and id: a client goes on with one over a new connection.
 class FetchSessions {
  public:
-  static constexpr std::size_t max_sessions = 4096;
-  static constexpr std::size_t max_partitions = 200'000;  ///< of all sessions together
+  static constexpr std::size_t max_sessions = 50'000;
+  static constexpr std::size_t max_partitions = 500'000;  ///< of all sessions together
+
+  std::size_t session_limit = max_sessions, partition_limit = max_partitions;  ///< At least 1.
 
   /// After the changes that the request asks for. nullptr: not known, or something is missing between this request and
   /// the one before.
@@ -30,21 +33,28 @@ class FetchSessions {
   void close(std::string_view server, std::int32_t id);
   [[nodiscard]] const FetchSession* find(std::string_view server, std::int32_t id) const;
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
-  [[nodiscard]] std::size_t size() const noexcept { return count_; }
+  [[nodiscard]] std::size_t size() const noexcept { return by_use_.size(); }
+  /// Sets the clock. If the table is more than half full, drops the sessions that were last used before `before_ns`.
+  void expire(std::int64_t now_ns, std::int64_t before_ns);
 
  private:
+  struct Entry;
+  using Entries = std::list<Entry>;
+  using Servers = std::map<std::string, std::map<std::int32_t, Entries::iterator>, std::less<>>;
   struct Entry {
     FetchSession session;
-    std::int32_t next_epoch = 1;
-    std::uint64_t used = 0;
+    Servers::iterator server;
+    std::int32_t id = 0, next_epoch = 1;
+    std::int64_t used_ns = 0;
   };
-  using OfServer = std::map<std::int32_t, Entry>;
-  void drop(std::map<std::string, OfServer, std::less<>>::iterator, OfServer::iterator);
-  void drop_oldest();
+  [[nodiscard]] const Entries::iterator* look_up(std::string_view server, std::int32_t id) const;
+  void drop(Entries::iterator entry);
 
-  std::map<std::string, OfServer, std::less<>> servers_;
-  std::size_t count_ = 0, partitions_ = 0;
-  std::uint64_t uses_ = 0, left_out_ = 0;
+  Entries by_use_;  ///< The least recently used first.
+  Servers servers_;
+  std::size_t partitions_ = 0;
+  std::uint64_t left_out_ = 0;
+  std::int64_t now_ns_ = 0;
 };
 
 /// Leaders by topic and partition. A topic that comes with many partitions is looked for once.
@@ -70,6 +80,7 @@ class ClusterState {
  public:
   FetchSessions sessions;
   Producers producers;
+  std::size_t leader_limit = Leaders::limit;
   std::uint64_t told_sessions = 0, told_producers = 0;  ///< of what they left out
 
  private:

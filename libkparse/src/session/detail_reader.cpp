@@ -153,8 +153,8 @@ void DetailReader::tell_limits() {
   ClusterState& shared = cluster_.state();
   tell("requests kept for their answer", KeptRequests::max_requests, requests_.left_out(), nothing_told);
   tell("list of one message", 1u << 16, p_.left_out(), p_.told);
-  tell("fetch sessions", FetchSessions::max_sessions, shared.sessions.left_out(), shared.told_sessions);
-  tell("producers by partition", Producers::limit, shared.producers.left_out(), shared.told_producers);
+  tell("fetch sessions", shared.sessions.session_limit, shared.sessions.left_out(), shared.told_sessions);
+  tell("producers by partition", shared.producers.entry_limit, shared.producers.left_out(), shared.told_producers);
 }
 
 }  // namespace kparse

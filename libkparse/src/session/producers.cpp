@@ -55,11 +55,17 @@ Producers::Entry* Producers::entry_of(const TopicRef& topic, Key key) {
       return &entries_.insert(std::move(node)).position->second;
     }
   }
-  if (entries_.size() >= limit) {
+  if (entries_.size() >= entry_limit) {
     ++left_out_;
     return nullptr;
   }
   return &entries_[key];
+}
+
+void Producers::expire(std::int64_t now_ns, std::int64_t before_ns) {
+  now_ns_ = now_ns;
+  if (entries_.size() <= entry_limit / 2) return;
+  std::erase_if(entries_, [before_ns](const auto& entry) { return entry.second.used_ns < before_ns; });
 }
 
 Sequence Producers::follow(const TopicRef& topic, std::int32_t partition, const Batch& b, std::uint64_t client) {
@@ -75,6 +81,7 @@ Sequence Producers::follow(const TopicRef& topic, std::int32_t partition, const 
   } else if (b.base_sequence != e->after_highest && b.base_sequence != e->after_latest) {
     result = sequence_precedes(b.base_sequence, e->after_highest) ? Sequence::behind : Sequence::gap;
   }
+  e->used_ns = now_ns_;
   e->after_latest = sequence_after(b);
   if (sequence_precedes(e->after_highest, e->after_latest)) e->after_highest = e->after_latest;
 

@@ -17,6 +17,8 @@ class Producers {
  public:
   static constexpr std::size_t limit = 100'000;
 
+  std::size_t entry_limit = limit;
+
   /// Identifies a client by its host and client id. Two clusters can hand out the same producer id, and a proxy
   /// forwards the same batch from another host: neither is a resend.
   [[nodiscard]] static std::uint64_t client_of(const ConversationInfo&, const Request&) noexcept;
@@ -24,6 +26,8 @@ class Producers {
   /// Classifies a produced batch and remembers it. Throws std::bad_alloc without memory.
   Sequence follow(const TopicRef&, std::int32_t partition, const Batch&, std::uint64_t client = 0);
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
+  /// As FetchSessions::expire().
+  void expire(std::int64_t now_ns, std::int64_t before_ns);
 
  private:
   /// Clients keep at most five batches in flight for a partition.
@@ -53,6 +57,7 @@ class Producers {
     std::int32_t after_highest = 0;  ///< The sequence number that follows the highest one seen.
     std::int32_t after_latest = 0;   ///< The one that follows the latest batch.
     std::array<SentBatch, remembered> sent{};
+    std::int64_t used_ns = 0;
   };
 
   /// Returns nullptr if the table is full.
@@ -60,6 +65,7 @@ class Producers {
 
   std::unordered_map<Key, Entry, KeyHash> entries_;
   std::uint64_t left_out_ = 0;
+  std::int64_t now_ns_ = 0;
 };
 
 }  // namespace kparse

@@ -31,7 +31,7 @@ void RequestMemory::forget(std::uint64_t serial) noexcept {
 
 bool RequestMemory::grow() {
   if (ring_.size() >= max_requests) return false;
-  std::vector<RequestFacts> larger(ring_.empty() ? 8 : ring_.size() * 2);
+  std::vector<RequestFacts> larger(ring_.empty() ? 2 : ring_.size() * 2);
   for (RequestFacts& facts : ring_)
     if (facts.live) larger[facts.serial & (larger.size() - 1)] = std::move(facts);
   ring_ = std::move(larger);

@@ -184,6 +184,12 @@ TEST(Storage, Version8OpensWhole) {
   EXPECT_NE(rendered(summary, {}).find("does not match Avro schema 1"), std::string::npos);
 }
 
+// The file is the summary of `kparse report --memory-budget 2G --save FILE captures/errors-unknown-topic.pcap`.
+TEST(Storage, Version9HasTheMemoryBudget) {
+  const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v9.json"));
+  EXPECT_EQ(summary.run.memory_budget, std::uint64_t{2} << 30);
+}
+
 TEST(Storage, TheCurrentVersionHasAFixture) {
   const std::string version = std::to_string(Summary::format_version);
   const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v" + version + ".json");

@@ -115,7 +115,7 @@ TEST(ShortCut, ATableLimitLeavesOutTheSame) {
   const auto left_out = [](bool short_cut) {
     Producer p(short_cut);
     const Octets sets[] = {batch({{}}), {}};
-    for (int n = 0; n < 10'500; ++n) n % 3 == 0 ? p.fetch(n, sets[n % 2]) : p.produce(9, n, sets[n % 2]);
+    for (int n = 0; n < 15'600; ++n) n % 3 == 0 ? p.fetch(n, sets[n % 2]) : p.produce(9, n, sets[n % 2]);
     const Traffic data = finish(p.observer);
     EXPECT_EQ(data.seen.undecoded, 0u);
     return data.topics.left_out;

@@ -135,16 +135,28 @@ class Figures(KparseCase):
         self.assertFalse(any("early" in interval for interval in found))
         self.assertIn("late", found[-1])
 
-    def test_full_detectors_start_anew(self):
-        crowd = [
-            connection("c", [produce(0.1, "t")], server=f"10.0.0.9:{10_000 + n}", close="fin") for n in range(1001)
-        ]
+    def test_idle_servers_make_room(self):
+        crowd = [connection("c", [produce(0.1, "t")], server=f"10.0.0.9:{10_000 + n}", close="fin") for n in range(100)]
         steps = [produce(0.5, "t"), produce(3700, "t"), *(produce(3710 + at, "t", error=19) for at in range(5))]
-        found = self.intervals([*crowd, connection("last", steps)])
-        self.assertEqual([entry["what"] for entry in found[0][""]["notSeen"]], ["tableFull"])
+        found = self.intervals([*crowd, connection("last", steps)], "--memory-budget", "1M")
+        self.assertEqual({entry["what"] for entry in found[0][""]["notSeen"]}, {"tableFull"})
         self.assertEqual([entry["what"] for entry in found[-1][""]["notSeen"]], ["renewed"])
         self.has(found[-1][""], requests=1, connections=1)
         self.has(found[-1][""]["incidents"][0], cause="not-enough-replicas")
+
+    def test_ever_new_clients_topics_and_groups_find_room(self):
+        def visitor(n):
+            at, topic, group = 60 * n, f"t{n}", f"g{n}"
+            steps = [produce(at + 1, topic), heartbeat(at + 2, group, "m"), fetch(at + 3, topic, 1, end=100)]
+            return connection(f"c{n}", [*steps, commit(at + 4, group, topic, 60)], begin=f"{at}s", close="fin")
+
+        steady = [fetch(1, "orders", 1, end=100), *(commit(2 + 60 * n, "steady", "orders", 7) for n in range(300))]
+        script = [connection("steady", steady), *map(visitor, range(300))]
+        found = self.intervals(script, "--by", "group", "--interval", "60s", "--memory-budget", "1M")
+        self.assertEqual({entry["what"] for interval in found for entry in interval[""]["notSeen"]}, {"renewed"})
+        for n, interval in enumerate(found):
+            self.has(interval[f"g{n}"], lag=40)
+            self.has(interval["steady"], lag=93)
 
     def test_a_pipe_gives_the_same_as_a_file(self):
         capture = self.craft("shop.pcapng", shop())

@@ -315,13 +315,13 @@ def many_large_batches(n):
 KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
          (bursts, 30, 28, 100, None),
          (refused_connections, 70_000, 80, 200_000, "closed connections"),
-         (connections, 12_000, 128, 100_000, "clients"),
+         (connections, 52_000, 256, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 440, 1_000_000, "connections without data"),  # with threads, 10 MiB are DelayedInfo
          (topics, 40_000, 128, 2**20, "topics"),
          (topic_ids, 40_000, 64, 2**20, None),
          (header_names, 40_000, 64, 1_000_000, "header names by topic"),
-         (endless_api_versions, 20_000, 64, 500_000, "clients"),
+         (endless_api_versions, 52_000, 160, 500_000, "clients"),
          (clock_back, 8_000, 64, 200_000, None),
          (long_client_id, 3_000, 80, 10_000, "names"),
          (long_topic, 3_000, 64, 10_000, "names"),

@@ -45,8 +45,8 @@ class SmallSet {
   std::set<T> items_;
 };
 
-/// A table of at most Row::max_rows rows. Past that, it keeps those whose keys have the smallest hashes, and each row
-/// that it keeps is complete.
+/// A table of at most Row::max_rows rows under the default memory budget. Past its limit, it keeps those whose keys
+/// have the smallest hashes, and each row that it keeps is complete.
 template <class Row>
 struct Rows {
   std::map<std::string, Row> by_key;  ///< The key is opaque bytes that identify and order the row.

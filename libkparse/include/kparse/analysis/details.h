@@ -76,7 +76,7 @@ struct NetworkRow {
 
 /// TCP's troubles, by server and by client host.
 struct Network {
-  static constexpr std::size_t max_rows = 10'000;
+  static constexpr std::size_t max_rows = 30'000;
   std::map<std::string, NetworkRow, std::less<>> servers;  ///< By "ip:port", Kafka or not.
   std::set<std::string, std::less<>> kafka_ports;          ///< The ports on which some server speaks Kafka.
   std::uint64_t left_out = 0;                              ///< Connections to servers beyond max_rows.

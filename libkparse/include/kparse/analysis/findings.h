@@ -14,7 +14,7 @@ namespace kparse::analysis {
 struct Findings {
   std::vector<Finding> findings;   ///< The worst first. Finding::rule points into the static rule catalogue.
   std::uint64_t known = 0;         ///< How many the caller has removed because a baseline lists them.
-  std::uint64_t left_out = 0;      ///< Beyond LintOptions::max_findings.
+  std::uint64_t left_out = 0;      ///< Occurrences beyond LintOptions::max_findings, and of expired findings.
   std::vector<TableLimit> limits;  ///< Tables of rules that were full, named as in "KP-THROTTLE: clients of an API".
 };
 

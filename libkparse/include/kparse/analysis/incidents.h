@@ -104,7 +104,7 @@ struct Track {
 };
 
 struct Signal {
-  static constexpr std::size_t max_tracks = 20'000;
+  static constexpr std::size_t max_tracks = 100'000;
   std::map<Subject, Track> tracks;
   std::uint64_t left_out = 0;  ///< Events of subjects beyond max_tracks.
   std::uint64_t dropped = 0;   ///< Notable episodes beyond Track::max_episodes.
@@ -117,7 +117,7 @@ struct Observations {
   std::vector<TableLimit> limits;                      ///< Of the detectors' own tables.
 
   /// Adds the observations of other connections. Throws std::bad_alloc.
-  void merge(Observations&& other);
+  void merge(Observations&& other, std::uint64_t memory_budget = default_memory_budget);
 };
 
 }  // namespace incidents

@@ -15,6 +15,7 @@
 #include "kparse/analysis/live_source.h"
 #include "kparse/analysis/memory_hint.h"
 #include "kparse/analysis/output.h"
+#include "kparse/analysis/table_limit.h"
 #include "kparse/cluster.h"
 #include "kparse/compress.h"
 #include "kparse/stream_listener.h"
@@ -136,6 +137,9 @@ struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): d
   /// all of them before the first event. With a pipe, a live source or feed(), it gets them as they come.
   StreamListener* streams = nullptr;
   Split split = {};
+  /// In bytes. The limits of the tables, and LintOptions::max_findings, grow and shrink in proportion to it. It does
+  /// not bound the memory for open connections. See docs/limits.md.
+  std::uint64_t memory_budget = default_memory_budget;
 };
 
 }  // namespace kparse::analysis

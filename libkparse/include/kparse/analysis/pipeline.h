@@ -41,10 +41,13 @@ struct AnalyzerOptions {
   std::vector<Analyzer*> custom = {};
   std::vector<Observer*> observers = {};        ///< They get the events, and add nothing to the Summary.
   FindingListener* finding_listener = nullptr;  ///< Called for each finding of `lint` as it occurs.
-  /// Tables never drop an entry, so an endless run would stop to notice new clients. If this is not 0, run() checks at
-  /// this interval of a live source's clock whether a table of `lint` or `incidents` is full, and if so finishes as if
-  /// the source had ended. Start a new Pipeline on the same source then.
+  /// If this is not 0, run() checks at this interval of a live source's clock whether a table of `lint` or `incidents`
+  /// is full, and if so finishes as if the source had ended. Start a new Pipeline on the same source then.
   std::int64_t ends_when_full_ns = 0;
+  /// Keeps an endless run from missing new clients. If this is not 0 and a table is filling up, advance() and a live
+  /// source drop what has been idle for this long, with one warning. Of the built-in analyzers, only `lint` and
+  /// `incidents` can run then.
+  std::int64_t expires_after_ns = 0;
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

@@ -100,6 +100,8 @@ struct RunStats {
   Drops drops;
   SharedTraffic shared;
   MergeFacts merged;
+  /// PipelineOptions::memory_budget. Merging uses and keeps the larger one.
+  std::uint64_t memory_budget = default_memory_budget;
 
   /// No Kafka message reached the command, so an empty result proves nothing.
   [[nodiscard]] bool analysed_nothing() const noexcept { return connections.kafka == 0 || !unmatched.empty(); }

@@ -43,7 +43,7 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 8;
+  static constexpr int format_version = 9;
 
   RunStats run;
   TopicNames topic_names;

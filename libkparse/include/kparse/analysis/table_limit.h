@@ -7,6 +7,9 @@
 
 namespace kparse::analysis {
 
+/// In bytes. Constants such as Row::max_rows are the limits under this budget. See PipelineOptions::memory_budget.
+inline constexpr std::uint64_t default_memory_budget = std::uint64_t{1} << 30;
+
 struct TableLimit {
   enum class Why : std::uint8_t {
     rows,       ///< The table had `limit` rows, and `left_out` events found no row.

@@ -93,7 +93,8 @@ struct Unanswered {
 struct Timeline {
   static constexpr std::int64_t least_step_ns = 125'000'000;
   static constexpr std::int64_t max_buckets = 128;
-  static constexpr std::size_t max_rows = 500;  ///< Of brokers, of APIs, of topics and of groups.
+  /// Of brokers and of APIs. Topics and groups have the limits of the report, and so many of their series are rendered.
+  static constexpr std::size_t max_rows = 500;
   static constexpr std::size_t max_lags = 1'000, max_unanswered = 20;
   /// The upper bounds of the heat map's classes. The last class has none.
   static constexpr std::array<std::int64_t, 11> latency_bounds = {
@@ -105,10 +106,10 @@ struct Timeline {
 
   Row total;
   std::map<Role, Row> roles;
-  // Beyond max_rows, traffic counts in a row with the key "", -1 or an empty topic.
+  // Beyond the limit, traffic counts in a row with the key "", -1 or an empty topic.
   std::map<std::string, Row> brokers;  ///< By "ip:port".
   std::map<std::int16_t, Row> apis;    ///< Responses without their request have the key -1.
-  std::map<TopicKept, Row> topics;     ///< As messages name them. Summary::topic_names has the names of ids.
+  std::map<TopicKept, Row> topics;     ///< By id if messages used it. Summary::topic_names has the names of ids.
   std::array<Buckets<Sample>, latency_bounds.size() + 1> heat_map;
   Buckets<Sample> rebalances, leader_changes;
   std::map<std::string, GroupLag> groups;
@@ -134,7 +135,7 @@ struct Timeline {
     f(timeline.leader_changes);
   }
   /// Adds the timeline of other connections. Lag is not added: the higher one is kept. Throws std::bad_alloc.
-  void merge(Timeline&& other);
+  void merge(Timeline&& other, std::uint64_t memory_budget = default_memory_budget);
 };
 
 }  // namespace kparse::analysis::timeline

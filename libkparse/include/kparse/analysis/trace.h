@@ -28,7 +28,7 @@ struct Options {
   By by = By::offset;               ///< what records are marked by
   std::string only = {};                 ///< this key or trace id; "" all
   std::vector<std::string> topics = {};  ///< these only, by name; empty: all
-  std::size_t max_written = 500'000, max_read = 500'000, max_marked = 200'000, max_actors = 20'000;
+  std::size_t max_written = 500'000, max_read = 500'000, max_marked = 200'000, max_actors = 50'000;
   DelayLimits delays = {};
   /// Computes the same delays without the lists of records, mostly from batch headers alone. It is how
   /// AnalyzerOptions::details fills Shard::delays, and is refused in AnalyzerOptions::trace.

@@ -84,7 +84,7 @@ struct TopicFlow {
 };
 
 struct TopicRow {
-  static constexpr std::size_t max_rows = 10'000;
+  static constexpr std::size_t max_rows = 15'000;
   TopicKept topic;  ///< By name or by id. Summary::topic_names has the names of ids.
   std::uint64_t mentions = 0;
   TopicFlow produced, fetched;
@@ -105,7 +105,7 @@ struct TopicRow {
 
 /// One header name in one topic.
 struct HeaderRow {
-  static constexpr std::size_t max_rows = 20'000;
+  static constexpr std::size_t max_rows = 30'000;
   std::uint64_t count = 0;    ///< Occurrences.
   std::uint64_t repeats = 0;  ///< Occurrences that were not the first in their record.
   std::uint64_t bytes = 0;    ///< Of names and values.
@@ -160,7 +160,7 @@ struct ClientIdentity {
 };
 
 struct ClientRow {
-  static constexpr std::size_t max_rows = 10'000;
+  static constexpr std::size_t max_rows = 50'000;
   ClientIdentity identity;
   std::uint64_t connections = 0;
   Calls calls;
@@ -248,7 +248,7 @@ struct TlsRow {
 
 /// The keys or values of one schema that one producer wrote to one topic, or that were fetched from it.
 struct SchemaRow {
-  static constexpr std::size_t max_rows = 10'000;
+  static constexpr std::size_t max_rows = 50'000;
   TopicKept topic;
   bool produced = false;  ///< Otherwise fetched, by any client.
   ClientName client;      ///< Of the producer.
@@ -295,7 +295,7 @@ struct Traffic {
   Rows<SchemaRow> schemas;                                      ///< Empty without RecordOptions::values.
 
   /// Adds the traffic of other connections. Throws std::bad_alloc.
-  void merge(Traffic&& other);
+  void merge(Traffic&& other, std::uint64_t memory_budget = default_memory_budget);
 };
 
 struct NamedTopic {

@@ -13,6 +13,7 @@
 
 #include "capture/hash_table.h"
 #include "kparse/analysis/bounded.h"
+#include "model/budget.h"
 
 namespace kparse::analysis {
 
@@ -25,6 +26,9 @@ inline constexpr std::size_t max_key = 4096;
 /// Adds the rows of `from`, and keeps those that one BoundedTable would have kept.
 template <class Row>
 void merge_rows(Rows<Row>& to, Rows<Row>&& from, std::size_t limit = Row::max_rows) {
+  // A full table lacks the events of all keys that rank higher, so even a larger limit cannot make their rows whole.
+  for (const Rows<Row>* rows : {&to, &from})
+    if (rows->left_out > 0 && !rows->by_key.empty()) limit = std::min(limit, rows->by_key.size());
   to.left_out += from.left_out;
   to.too_long += from.too_long;
   to.by_key.merge(from.by_key);
@@ -51,6 +55,7 @@ class BoundedTable {
   };
 
   explicit BoundedTable(std::size_t limit = Row::max_rows) : limit_(limit) {}
+  explicit BoundedTable(const model::Budget& budget) : limit_(budget.rows(Row::max_rows)) {}
 
   /// nullptr: the key is left out; `weight` events go with it. The pointer stays; it holds the same key until
   /// evictions() changes.
@@ -67,6 +72,7 @@ class BoundedTable {
   }
 
   [[nodiscard]] std::size_t size() const noexcept { return by_key_.size(); }
+  [[nodiscard]] bool is_filling() const noexcept { return model::Expiry::is_filling(size(), limit_); }
   /// How often a slot was given to another key.
   [[nodiscard]] std::uint64_t evictions() const noexcept { return evictions_; }
   /// A copy, without what Row adds to `Plain`.

@@ -24,9 +24,10 @@ void Histogram::add_exact(std::int64_t value) {
 }
 
 void Histogram::leave_exact() {
+  buckets_.reserve(bucket_of(static_cast<std::uint64_t>(std::max<std::int64_t>(max_, 0))) + 1);
   buckets_.resize(1);
   for (const std::int64_t value : exact_) add_bucket(value, 1);
-  exact_ = {};
+  exact_ = std::vector<std::int64_t>();
 }
 
 void Histogram::merge(const Histogram& other) {

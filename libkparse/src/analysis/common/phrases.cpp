@@ -2,12 +2,14 @@
 #include "analysis/common/phrases.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
 #include "kparse/schema.h"
 #include "render/human.h"
+#include "render/text.h"
 
 namespace kparse::analysis {
 
@@ -51,10 +53,54 @@ std::string time_of_day(std::int64_t time_ns, const RunStats& run) {
   return several_days ? text.substr(0, 21) : text.substr(11, 10);
 }
 
+bool follows_budget(const TableLimit& limit) {
+  // Saved summaries identify a limit only by its name. These are the ends of names.
+  static constexpr std::string_view fixed[] = {"live connections",
+                                               "connections without data",
+                                               "translations and proxies",
+                                               "requests kept for their answer",
+                                               "list of one message",
+                                               " of a connection",
+                                               "servers that hold back one partition",
+                                               "a Fetch request's partitions",
+                                               "rows of details",
+                                               "records listed",
+                                               "stalled connections",
+                                               "episodes of an incident signal",
+                                               "incidents of one cause",
+                                               "client hosts",
+                                               "clusters",
+                                               "brokers of the network section",
+                                               "APIs of the timeline"};
+  return limit.why == TableLimit::Why::rows &&
+         std::ranges::none_of(fixed, [&](std::string_view name) { return limit.name.ends_with(name); });
+}
+
+std::string beyond_budget(const std::vector<TableLimit>& limits) {
+  constexpr std::size_t most_named = 6;
+  constexpr std::string_view shared = "several rules: ";
+  std::set<std::string_view> names;
+  std::string list;
+  for (const TableLimit& limit : limits) {
+    if (limit.left_out == 0 || !follows_budget(limit)) continue;
+    std::string_view name = limit.name;
+    name = name.starts_with(shared) ? name.substr(shared.size()) : name.substr(0, name.find(": "));
+    if (names.insert(name).second && names.size() <= most_named) list += (list.empty() ? "" : ", ") + printable(name);
+  }
+  if (names.empty()) return {};
+  if (names.size() > most_named) list += fmt::format(" and {} more", names.size() - most_named);
+  return fmt::format("{} full ({}), so some results are missing; raise --memory-budget.",
+                     names.size() == 1 ? "A table was" : "Tables were", list);
+}
+
 void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::string_view lead) {
   page.section("limits");
+  if (const std::string full = beyond_budget(limits); !full.empty()) {
+    page.blank();
+    page.line(0, Style::yellow, full);
+  }
   for (const TableLimit& limit : limits) {
-    if (limit.left_out == 0) continue;
+    if (limit.left_out == 0 || follows_budget(limit)) continue;
     page.blank();
     page.line(0, Style::yellow,
               fmt::format("{}: too many {} (limit {}), {} omitted.", lead, limit.name, human_count(limit.limit),

@@ -28,7 +28,12 @@ namespace kparse::analysis {
 /// "08:02:17.2", in UTC. It begins with the date if the captures span more than a day.
 [[nodiscard]] std::string time_of_day(std::int64_t time_ns, const RunStats& run);
 
-/// A warning for each limit that was reached.
+/// Whether a larger memory budget raises this limit.
+[[nodiscard]] bool follows_budget(const TableLimit& limit);
+/// One sentence for all such limits that were reached, or "".
+[[nodiscard]] std::string beyond_budget(const std::vector<TableLimit>& limits);
+
+/// That sentence, and a warning for each other limit that was reached.
 void compose_limits(Page& page, const std::vector<TableLimit>& limits,
                     std::string_view lead = "The results are incomplete");
 

@@ -40,7 +40,7 @@ template <class L>
 [[nodiscard]] bool has_own_advice(const RuleInfo&);
 /// The first packets of a finding, each once: several frames may be in one.
 [[nodiscard]] std::vector<Stamp> packets_of(const Finding&);
-/// What is missing, a sentence each: findings that were too many, tables that were full.
+/// Sentences on the tables that were full.
 [[nodiscard]] std::vector<std::string> unsaid(const Findings&);
 
 void describe(Fields&, const Finding&, bool every_member = false);

@@ -26,7 +26,7 @@ std::string counts(const Found& found) {
     text += fmt::format("{}{} {}{}", text.empty() ? "" : ", ", human_count(static_cast<std::uint64_t>(n)), name_of(s),
                         n > 1 && s != Severity::info ? "s" : "");
   }
-  return text;
+  return found.all.left_out > 0 ? "At least " + text : text;
 }
 
 /// "packet 12", "first in packets 12, 40, 53", with the file's name where there are several.
@@ -76,10 +76,11 @@ bool has_own_advice(const RuleInfo& rule) {
 
 std::vector<std::string> unsaid(const Findings& found) {
   std::vector<std::string> all;
-  if (found.left_out > 0)
-    all.push_back(fmt::format("The limit on distinct findings was reached, so {} not listed. Use --select to run fewer rules.",
-                              plural(found.left_out, "occurrence is", "occurrences are")));
+  std::vector<TableLimit> limits = found.limits;
+  limits.insert(limits.begin(), {"findings", 0, found.left_out});
+  if (std::string full = beyond_budget(limits); !full.empty()) all.push_back(std::move(full));
   for (const TableLimit& l : found.limits) {
+    if (follows_budget(l)) continue;
     const std::string rule = l.name.substr(0, l.name.find(": "));
     all.push_back(fmt::format("{} table of {} reached its limit of {}, so {} not checked.",
                               rule.starts_with("KP-") ? rule + ": its" : "Several rules: their",
@@ -92,7 +93,8 @@ std::vector<std::string> unsaid(const Findings& found) {
 void compose(Page& page, const Found& found, bool all, bool list_infos) {
   page.section("findings");
   const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
-  page.line(0, "{}{}.", found.all.findings.empty() ? "Nothing found" : counts(found), of_baseline);
+  const char* const none = found.all.left_out > 0 ? "No findings were kept" : "Nothing found";
+  page.line(0, "{}{}.", found.all.findings.empty() ? none : counts(found), of_baseline);
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
     for (const Finding& f : found.all.findings) {

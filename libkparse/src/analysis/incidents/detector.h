@@ -27,6 +27,8 @@ class Tracker : public Observer {
 
   /// Adds the episodes that have not ended, and the limits of its own tables, to a copy of the log.
   virtual void add_unfinished(Log& /*copy*/) const {}
+  /// For a table of its own. See model::Part::expire().
+  virtual void expire(std::int64_t /*before_ns*/) {}
 
  protected:
   /// The sender or receiver of the current message. Null if it is not known.

@@ -214,8 +214,9 @@ std::string Facts::partition_of(const timeline::PartitionLag& lag) const {
 std::vector<TableLimit> Facts::limits() const {
   std::vector<TableLimit> reached;
   merge_limits(reached, observations_.limits);
+  const std::size_t max_tracks = model::Budget::of_bytes(summary_.run.memory_budget).rows(Signal::max_tracks);
   for (const auto& [name, signal] : observations_.signals) {
-    merge_limits(reached, {{"subjects of an incident signal", Signal::max_tracks, signal.left_out},
+    merge_limits(reached, {{"subjects of an incident signal", max_tracks, signal.left_out},
                            {"episodes of an incident signal", Track::max_episodes, signal.dropped}});
   }
   merge_limits(reached, {{"incidents of one cause", max_judged, not_judged_}});

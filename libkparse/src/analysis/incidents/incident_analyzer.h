@@ -14,9 +14,17 @@ namespace kparse::analysis::incidents {
 class IncidentAnalyzer final : public Analyzer {
  public:
   /// `filtered`: see Observations.
-  IncidentAnalyzer(Model& model, bool filtered) : model_(model) {
+  IncidentAnalyzer(Model& model, bool filtered) : model_(model), log_(model.budget(), model.expiry().idle_ns > 0) {
     log_.observations.filtered = filtered;
     for (const Detector* detector : detectors) trackers_.push_back(detector->start(model, log_));
+  }
+
+  /// Expires the model too, because its entities hold tracks.
+  void expire() {
+    if (!model_.is_filling() && !log_.is_filling()) return;
+    model_.expire(model_.expiry().before_ns());
+    for (const auto& tracker : trackers_) tracker->expire(model_.expiry().before_ns());
+    log_.expire(model_.expiry());
   }
 
   void snapshot(Summary& summary) const override {

@@ -67,22 +67,54 @@ Slot Log::slot(const SignalType& type, Subject subject) {
   Signal& signal = named->second;
   auto found = signal.tracks.find(subject);
   if (found == signal.tracks.end()) {
-    if (signal.tracks.size() >= Signal::max_tracks) return {&signal, nullptr};
+    if (signal.tracks.size() >= track_limit_) return {&signal, nullptr};
     found = signal.tracks.emplace(std::move(subject), Track{type.join_ns, type.notable, {}}).first;
   }
-  return {&signal, &found->second};
+  if (!expires_) return {&signal, &found->second};
+  std::shared_ptr<const void>& hold = holds_[&found->second];
+  if (hold == nullptr) hold = std::make_shared<char>();
+  return {&signal, &found->second, hold};
+}
+
+bool Log::is_filling() const noexcept {
+  return model::Expiry::is_filling(episodes_, episode_limit_) ||
+         std::ranges::any_of(observations.signals, [this](const auto& named) {
+           return model::Expiry::is_filling(named.second.tracks.size(), track_limit_);
+         });
+}
+
+// Judges compare signals, and would take what one of them has forgotten for silence. So all expire together.
+void Log::expire(model::Expiry& expiry) {
+  std::erase_if(holds_, [](const auto& hold) { return hold.second.use_count() == 1; });
+  const auto is_recent = [&expiry](const Episode& e) { return e.last.time_ns >= expiry.before_ns(); };
+  for (auto& [name, signal] : observations.signals) {
+    if (left_out_ns_ < expiry.before_ns()) signal.left_out = 0;
+    for (auto entry = signal.tracks.begin(); entry != signal.tracks.end();) {
+      std::vector<Episode>& all = entry->second.episodes;
+      auto first_kept = std::ranges::find_if(all, is_recent);
+      const bool stays = first_kept != all.end() || holds_.contains(&entry->second);
+      if (stays && first_kept != all.begin()) --first_kept;  // It shows when a pause began.
+      const auto dropped = static_cast<std::size_t>(first_kept - all.begin());
+      episodes_ -= std::min(episodes_, dropped);
+      expiry.dropped += dropped;
+      all.erase(all.begin(), first_kept);
+      entry = stays ? std::next(entry) : signal.tracks.erase(entry);
+    }
+  }
 }
 
 Episode& Log::begin(const Slot& slot, const Stamp& from, const Stamp& to) {
   if (slot.track == nullptr) {
     ++slot.signal->left_out;
+    left_out_ns_ = to.time_ns;
     return discarded_ = Episode();
   }
   std::vector<Episode>& all = slot.track->episodes;
+  all.reserve(all.size() + 1);  // Tracks are many and short, so doubling would waste much.
   Episode& added = all.emplace_back();
   added.first = from;
   added.last = to.time_ns >= from.time_ns ? to : from;
-  if (all.size() > Track::max_episodes || (episodes_ >= max_episodes && all.size() > 2)) {
+  if (all.size() > Track::max_episodes || (episodes_ >= episode_limit_ && all.size() > 2)) {
     shrink(*slot.signal, *slot.track);
   } else {
     ++episodes_;
@@ -112,7 +144,8 @@ void Log::add(const SignalType& type, Subject subject, const Episode& episode) {
   join(extend(type, std::move(subject), episode.first, episode.last), episode);
 }
 
-void Observations::merge(Observations&& other) {
+void Observations::merge(Observations&& other, std::uint64_t memory_budget) {
+  const std::size_t limit = model::Budget::of_bytes(memory_budget).rows(Signal::max_tracks);
   for (auto& [name, from] : other.signals) {
     Signal& to = signals[name];
     to.left_out += from.left_out;
@@ -120,7 +153,7 @@ void Observations::merge(Observations&& other) {
     for (auto& [subject, track] : from.tracks) {
       if (const auto known = to.tracks.find(subject); known != to.tracks.end()) {
         merge_track(to, known->second, track);
-      } else if (to.tracks.size() < Signal::max_tracks) {
+      } else if (to.tracks.size() < limit) {
         to.tracks.emplace(subject, std::move(track));
       } else {
         ++to.left_out;

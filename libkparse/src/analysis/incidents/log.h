@@ -4,9 +4,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string_view>
+#include <unordered_map>
 
 #include "kparse/analysis/incidents.h"
+#include "model/budget.h"
 
 namespace kparse::analysis::incidents {
 
@@ -20,18 +23,24 @@ struct SignalType {
   std::int64_t notable = -1;
 };
 
-/// A track of a Log, for callers that record often. It lives as long as the Log.
+/// A track of a Log, for callers that record often. The track does not expire while a Slot refers to it.
 struct Slot {
   Signal* signal = nullptr;  ///< Null: not looked up yet.
   Track* track = nullptr;    ///< Null: the signal had no room for it.
+  std::shared_ptr<const void> hold = nullptr;
 
-  explicit operator bool() const noexcept { return signal != nullptr; }
+  /// False if it should be looked up, also again, since there may be room by now.
+  explicit operator bool() const noexcept { return track != nullptr; }
 };
 
 class Log {
  public:
   /// Beyond this many episodes in all, no track grows any more.
-  static constexpr std::size_t max_episodes = 200'000;
+  static constexpr std::size_t max_episodes = 400'000;
+
+  /// `expires`: expire() will be called.
+  explicit Log(const model::Budget& budget = {}, bool expires = false)
+      : track_limit_(budget.rows(Signal::max_tracks)), episode_limit_(budget.rows(max_episodes)), expires_(expires) {}
 
   [[nodiscard]] Slot slot(const SignalType& type, Subject subject);
   /// Extends the track's newest episode to `to` if it is close enough to `from`, and else begins one. The caller then
@@ -45,9 +54,17 @@ class Log {
   /// Joins a finished episode to the track.
   void add(const SignalType& type, Subject subject, const Episode& episode);
 
+  [[nodiscard]] bool is_filling() const noexcept;
+  /// Drops old episodes, and the tracks that have no others.
+  void expire(model::Expiry& expiry);
+
   Observations observations;
 
  private:
+  std::size_t track_limit_, episode_limit_;
+  bool expires_;
+  std::unordered_map<const Track*, std::shared_ptr<const void>> holds_;
+  std::int64_t left_out_ns_ = 0;  ///< When a signal last had no room.
   std::size_t episodes_ = 0;
   Episode discarded_;
 };

@@ -25,13 +25,12 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_data, &Watcher::on_loss); }
 
-  void add_unfinished(Log& copy) const override {
-    merge_limits(copy.observations.limits, {limit_of("pairs of hosts", quota_)});
-  }
+  void expire(std::int64_t before_ns) override { paths_.expire(before_ns); }
 
  private:
   /// All connections between two hosts.
-  struct Path {
+  struct Path : model::Entity {
+    std::string key;
     Slot sending, losing;
     std::uint64_t segments = 0, losses = 0;
     std::uint64_t episode_start = 0;        ///< `segments` when the newest episode began.
@@ -39,24 +38,26 @@ class Watcher final : public Tracker {
   };
 
   void on_data(const model::DataSent& r) {
-    Path*& path = by_connection_[r.connection];
-    if (path == nullptr) path = path_of(*r.connection.info);
+    model::Ref<Path>& path = by_connection_[r.connection];
+    if (path == nullptr) path = path_of(*r.connection.info, r.at);
     if (path == nullptr) return;
     ++log_.extend(path->sending, r.at, r.at).count;
-    ++path->segments;
+    ++paths_.edit(*path).segments;
+    path->seen_ns = r.at.time_ns;
   }
 
   void on_loss(const model::SegmentLost& r) {
-    if (Path* const path = by_connection_[r.connection]) count_loss(*path, r.connection, r.delay_ns, r.at);
+    if (const Path* const path = by_connection_[r.connection])
+      count_loss(paths_.edit(*path), r.connection, r.delay_ns, r.at);
   }
 
-  Path* path_of(const ConversationInfo& c) {
+  Path* path_of(const ConversationInfo& c, const Stamp& at) {
     const std::string_view a = host_of(c.client), b = host_of(c.server);
     const Subject hosts{.server = std::string(std::max(a, b)), .host = std::string(std::min(a, b))};
-    if (const auto known = paths_.find(hosts); known != paths_.end()) return &known->second;
-    if (!quota_.has_room(paths_.size())) return nullptr;
-    return &paths_.emplace(hosts, Path{.sending = log_.slot(sending, hosts), .losing = log_.slot(losing, hosts)})
-                .first->second;
+    Path* const path = paths_.get(hosts.server + ' ' + hosts.host, at.time_ns, [](Path& /*added*/) {});
+    if (path != nullptr && !path->sending) path->sending = log_.slot(sending, hosts);
+    if (path != nullptr && !path->losing) path->losing = log_.slot(losing, hosts);
+    return path;
   }
 
   /// A burst must not be averaged with a steady background of losses.
@@ -80,9 +81,8 @@ class Watcher final : public Tracker {
     if (link.from != nullptr && link.purpose == Purpose::application) e.clients.add(link.from->name());
   }
 
-  model::PerConnection<Path*> by_connection_{model_};
-  std::map<Subject, Path> paths_;
-  Quota quota_{Signal::max_tracks};
+  model::Table<Path> paths_{model_, "pairs of hosts", Signal::max_tracks};
+  model::PerConnection<model::Ref<Path>> by_connection_{model_};
 };
 
 bool involves(const Row& row, const std::string& host) {

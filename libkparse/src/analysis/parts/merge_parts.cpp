@@ -41,7 +41,7 @@ Status merge_shards(const parts::PartSet& set, Summary& to) {
 Status complete_servers(const parts::PartSet& set, const std::vector<parts::EventLog>& logs, Summary& summary,
                         const std::atomic<bool>* stop) {
   if (set.size() == 1 || !summary.observations || !std::ranges::all_of(set, &Part::events_complete)) return {};
-  Status status = parts::replay_servers(logs, *summary.observations, stop);
+  Status status = parts::replay_servers(logs, summary, stop);
   const auto given = [&](const char* option) { return set.front()->settings.contains(option); };
   if (set.size() == set.front()->split.shards && (stop == nullptr || !*stop))
     summary.observations->filtered = given("--api") || given("--topic") || given("--group") || given("--client");

@@ -56,18 +56,20 @@ void finish_details(Details& analyzers, const Summary& summary, Shard& whole) {
   whole = std::move(shard);
 }
 
-void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replayed) {
+void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replayed, std::uint64_t memory_budget) {
   add_new_limits(timeline.limits, std::exchange(replayed.limits, {}));
   timeline.groups.clear();
   timeline.lags.clear();
   timeline.rebalances = timeline.leader_changes = {};
-  timeline.merge(std::move(replayed));
+  timeline.merge(std::move(replayed), memory_budget);
 }
 
 using Scope = incidents::Detector::Scope;
 
 /// What every replay needs, and the trackers of one scope.
 struct Analysis {
+  explicit Analysis(const RunStats& run) : model(cluster, model::Budget::of_bytes(run.memory_budget)) {}
+
   void add_trackers(Scope wanted) {
     scope = wanted;
     for (const incidents::Detector* detector : incidents::detectors) {
@@ -83,21 +85,22 @@ struct Analysis {
         for (const std::string_view name : detector->signals) observations.signals.erase(std::string(name));
     observations.signals.merge(log.observations.signals);
     add_new_limits(observations.limits, std::move(log.observations.limits));
+    add_new_limits(observations.limits, limits_of(model));
   }
 
   Cluster cluster;
-  Model model{cluster};
+  Model model;
   model::Connections& traffic = model.part<model::Connections>();
   Scope scope = Scope::connection;
-  incidents::Log log;
+  incidents::Log log{model.budget()};
   std::vector<std::unique_ptr<incidents::Tracker>> trackers;
 };
 
 }  // namespace
 
-Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations& observations,
-                      const std::atomic<bool>* stop) {
-  Analysis a;
+Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop) {
+  Analysis a(summary.run);
+  incidents::Observations& observations = summary.observations.value();
   a.model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
   a.add_trackers(Scope::server);
   Status status = play(logs, a.cluster, a.model, nullptr, stop);
@@ -107,7 +110,7 @@ Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations
 
 Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard& whole,
               const std::atomic<bool>* stop) {
-  Analysis a;
+  Analysis a(summary.run);
   const auto details = summary.shards.front().details ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
   timeline::PartitionTracker partitions(a.model, timeline);
@@ -124,7 +127,7 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   if (summary.timeline) {
     partitions.add_results(timeline);
     timeline.limits = limits_of(a.model);
-    replace_partitions(*summary.timeline, std::move(timeline));
+    replace_partitions(*summary.timeline, std::move(timeline), summary.run.memory_budget);
   }
   if (summary.observations) a.replace_signals(*summary.observations);
   return {};

@@ -8,8 +8,7 @@
 namespace kparse::analysis::parts {
 
 /// For the shards of the same files. Replaces the signals of Detector::Scope::server in their added observations.
-Status replay_servers(const std::vector<EventLog>& logs, incidents::Observations& observations,
-                      const std::atomic<bool>* stop);
+Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop);
 
 /// `summary` has the added results and the shards of all parts. Replaces its lag, rebalances, leader changes and the
 /// signals of Detector::Scope::cluster, and gives `whole` the details if the shards have them. After an error, or if

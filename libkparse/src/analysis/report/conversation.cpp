@@ -55,6 +55,8 @@ bool ConversationState::first_meeting(std::uint64_t uid, bool way, Client& clien
     return true;
   }
   client.met_last = n;
+  for (std::uint64_t& met : client.met_first)
+    if (met == n || met == 0) return std::exchange(met, n) == 0;
   return met_.insert({n, &client}).second;
 }
 

@@ -38,6 +38,7 @@ class ConversationState {
     std::uint64_t last_times = 0;
     std::uint64_t met_early = 0;  ///< bits: the first rows of a table, both ways
     std::uint64_t met_last = 0;   ///< of the others
+    std::array<std::uint64_t, 4> met_first{};  ///< Of those too. Most clients need no hash table for more.
     /// False: first_meeting() tells.
     [[nodiscard]] bool has_met(std::uint64_t uid, bool way) const noexcept {
       const std::uint64_t n = uid << 1 | way;

@@ -68,7 +68,7 @@ std::vector<TableLimit> limits_reached(const Report& r) {
     visit("kinds of TLS", d.tls);
     visit("schemas by topic and producer", d.schemas);
   };
-  each_table([&out]<class Row>(const char* name, const Rows<Row>& t) { out.push_back({name, Row::max_rows, t.left_out}); });
+  each_table([&out](const char* name, const auto& t) { out.push_back({name, t.by_key.size(), t.left_out}); });
   each_table([&out](const char* name, const auto& t) { out.push_back({name, max_key, t.too_long, Why::long_key}); });
   for (const auto& [name, t] : d.event_limits) out.push_back(t);
   out.push_back(r.summary.topic_ids);

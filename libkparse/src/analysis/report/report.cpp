@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "analysis/common/merge_limits.h"
+#include "model/budget.h"
 
 namespace kparse::analysis::report {
 
@@ -23,7 +24,8 @@ Report::Report(const Summary& s)
   for (const Shard& shard : s.shards) {
     if (!shard.findings) continue;
     const Findings& found = *shard.findings;
-    if (found.left_out > 0) full.push_back({"findings", LintOptions{}.max_findings, found.left_out});
+    const std::size_t limit = model::Budget::of_bytes(s.run.memory_budget).rows(LintOptions{}.max_findings);
+    if (found.left_out > 0) full.push_back({"findings", limit, found.left_out});
     full.insert(full.end(), found.limits.begin(), found.limits.end());
   }
 }

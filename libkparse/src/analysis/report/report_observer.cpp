@@ -26,19 +26,27 @@ const HeaderRegister& no_register() {
   return empty;
 }
 
-ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names, bool short_cuts)
-    : counter_(options, names, short_cuts) {}
+ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegister& names, bool short_cuts,
+                               const model::Budget& budget)
+    : data_(budget), counter_(options, names, short_cuts) {}
 ReportObserver::~ReportObserver() = default;
 
 // Clients, servers and TLS are counted when a connection closes, so a snapshot closes copies of the open ones.
 void ReportObserver::snapshot(Summary& summary) const {
   Traffic& traffic = summary.traffic.emplace(data_.copy());
-  ReportData open;
+  ReportData open(data_.budget);
   KeyBuilder key;
   conversations_.each([&](std::uint64_t, ConversationState c) { close(c, c.connection->proxied, open, key); });
   tls_.each([&](std::uint64_t, const ConversationInfo* c) { add_tls(open.tls, key, c->server, *c->tls); });
-  traffic.merge(open.take());
+  traffic.merge(open.take(), data_.budget.mib << 20);
   traffic.seen.conversations = summary.run.connections.all;  // Open ones without Kafka messages have no state here.
+}
+
+void ReportObserver::forget_past() {
+  if (data_.clients.is_filling()) data_.clients = ClientTable(data_.budget);
+  if (data_.servers.is_filling()) data_.servers = ServerTable(data_.budget);
+  if (data_.endpoints.is_filling()) data_.endpoints = EndpointTable(data_.budget);
+  brokers_ = {};
 }
 
 void ReportObserver::finish(Summary& summary) {

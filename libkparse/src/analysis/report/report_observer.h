@@ -24,7 +24,8 @@ namespace kparse::analysis::report {
 class ReportObserver final : public Analyzer, RoutineObserver {
  public:
   /// `names` must outlive the observer. `short_cuts`: see RecordCounter.
-  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true);
+  explicit ReportObserver(const RecordOptions&, const HeaderRegister& names = no_register(), bool short_cuts = true,
+                          const model::Budget& budget = {});
   ~ReportObserver() override;
 
   /// Before the first event: `listener` receives all records that are opened.
@@ -32,6 +33,10 @@ class ReportObserver final : public Analyzer, RoutineObserver {
 
   /// The totals so far.
   [[nodiscard]] const Seen& seen() const noexcept { return data_.seen; }
+
+  /// For a run that needs only the present brokers. Empties those tables of closed connections and of advertised
+  /// addresses that are filling up.
+  void forget_past();
 
   void snapshot(Summary&) const override;
   void finish(Summary&) override;

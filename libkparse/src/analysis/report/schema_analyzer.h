@@ -14,7 +14,7 @@ namespace kparse::analysis::report {
 class SchemaAnalyzer final : public Analyzer {
  public:
   /// `options.values` must not be null.
-  explicit SchemaAnalyzer(const RecordOptions& options) : options_(options) {}
+  SchemaAnalyzer(const RecordOptions& options, const model::Budget& budget) : options_(options), rows_(budget) {}
 
   void begin_request(const ConversationInfo& connection, const Request& request) override;
   void on_records(const RecordsSeen& seen) override;

@@ -43,7 +43,7 @@ void text_brokers(Page& page, const Report& r) {
   }
   page.blank();
   page.table(table, 0);
-  and_more(page, most, r.brokers.size(), "brokers");
+  and_more(page, most, r.brokers.size(), "brokers", r.data.servers.left_out > 0);
 }
 
 }  // namespace kparse::analysis::report

@@ -105,7 +105,7 @@ void text_client_table(Page& page, const Report& r, const char* title, std::span
   }
   page.blank();
   page.table(table, 0);
-  and_more(page, most, rows.size(), "clients");
+  and_more(page, most, rows.size(), "clients", r.data.clients.left_out > 0);
 }
 
 }  // namespace

@@ -104,7 +104,7 @@ void text_errors(Page& page, const Report& r) {
                               fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
     page.items(2, label, words);
   }
-  and_more(page, most, rows.size(), "error codes");
+  and_more(page, most, rows.size(), "error codes", r.data.errors.left_out > 0);
 }
 
 }  // namespace kparse::analysis::report

@@ -61,7 +61,7 @@ void text_groups(Page& page, const Report& r) {
   }
   page.blank();
   page.table(table, 0);
-  and_more(page, most, rows.size(), "groups");
+  and_more(page, most, rows.size(), "groups", r.data.groups.left_out > 0);
   if (all > rows.size()) page.line(2, Style::dim, fmt::format("{} named only in responses", plural(all - rows.size(), "more group")));
 }
 

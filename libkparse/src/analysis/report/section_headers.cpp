@@ -112,7 +112,7 @@ void text_headers(Page& page, const Report& r) {
     topic.append(width - width_of(topic) + 2, ' ');
     page.items(2, topic, line);
   }
-  and_more(page, n, rows.size(), "topics with headers");
+  and_more(page, n, rows.size(), "topics with headers", r.data.headers.left_out > 0);
 }
 
 }  // namespace kparse::analysis::report

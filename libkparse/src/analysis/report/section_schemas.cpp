@@ -99,7 +99,7 @@ void text_schemas(Page& page, const Report& report) {
   }
   page.blank();
   page.table(table, 0);
-  and_more(page, most, lines.size(), "schemas");
+  and_more(page, most, lines.size(), "schemas", report.data.schemas.left_out > 0);
 }
 
 }  // namespace kparse::analysis::report

@@ -177,7 +177,8 @@ void text_inputs(Page& page, const Report& r) {
   if (s.kafka_conversations == 0) {
     line = without_kafka(r);
   } else {
-    line += fmt::format(", {}, {}", plural(clients, "client"), brokers_shown(r));
+    line += fmt::format(", {}{}, {}{}", r.data.clients.left_out > 0 ? "at least " : "", plural(clients, "client"),
+                        r.data.servers.left_out > 0 ? "at least " : "", brokers_shown(r));
     line += fmt::format(", {}, {}", plural(s.requests, "request"), plural(s.responses, "response"));
     if (s.records > 0) line += fmt::format(", {}", plural(s.records, "record"));
   }

@@ -77,7 +77,7 @@ void text_tls(Page& page, const Report& r) {
   page.table(table, 0);
   for (std::size_t i = 0; i < of_row.size(); ++i)
     if (!of_row[i].empty()) page.items(2, shown(rows[i]->server) + "  ", of_row[i]);
-  and_more(page, most, rows.size(), "TLS configurations");
+  and_more(page, most, rows.size(), "TLS configurations", r.data.tls.left_out > 0);
 }
 
 }  // namespace kparse::analysis::report

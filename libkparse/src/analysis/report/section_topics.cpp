@@ -195,7 +195,7 @@ void text_topics(Page& page, const Report& r) {
     people.emplace_back(label, std::move(words));
   }
   page.table(table, 0);
-  and_more(page, most, rows.size(), "topics");
+  and_more(page, most, rows.size(), "topics", r.data.topics.left_out > 0);
   for (auto& [label, words] : people) {
     label.append(width - width_of(label) + 2, ' ');
     page.items(2, label, words);

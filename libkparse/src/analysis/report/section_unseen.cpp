@@ -5,9 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "render/human.h"
+#include "analysis/common/phrases.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/human.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -28,7 +29,8 @@ std::vector<std::string> of_the_streams(const Report& r) {
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
   if (nameless > 0) out.push_back(fmt::format("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
   if (s.roles_guessed > 0) out.push_back(fmt::format("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
-  for (const TableLimit& t : r.full) out.push_back(not_seen(t));
+  for (const TableLimit& t : r.full)
+    if (!follows_budget(t)) out.push_back(not_seen(t));
   return out;
 }
 
@@ -86,7 +88,9 @@ void text_seen(Page& page, const Report& r) {
   const std::vector<std::string> incomplete = of_the_streams(r);
   if (!missing.empty()) page.items(0, styled(Style::yellow, "Not seen:") + " ", missing);
   if (!incomplete.empty()) page.items(0, styled(Style::yellow, "Incomplete:") + " ", incomplete);
-  if (missing.empty() && incomplete.empty() && r.data.seen.kafka_conversations > 0) {
+  const std::string full = beyond_budget(r.full);
+  if (!full.empty()) page.paragraph(full, 2, styled(Style::yellow, "Incomplete:") + " ");
+  if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
     page.line(0, Style::green, "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
   }
 }

@@ -34,19 +34,22 @@ Traffic ReportData::take() {
   return traffic_of(*this, []<class Row>(auto& table, Rows<Row>& rows) { rows = table.template take<Row>(); });
 }
 
-void Traffic::merge(Traffic&& other) {
+void Traffic::merge(Traffic&& other, std::uint64_t memory_budget) {
+  const auto add = [memory_budget]<class Row>(Rows<Row>& to, Rows<Row>& from) {
+    merge_rows(to, std::move(from), model::Budget::of_bytes(memory_budget).rows(Row::max_rows));
+  };
   seen.merge(other.seen);
   apis.merge(other.apis);
   for (auto& [key, row] : other.apis) apis.at(key).merge(std::move(row));
-  merge_rows(topics, std::move(other.topics));
-  merge_rows(headers, std::move(other.headers));
-  merge_rows(clients, std::move(other.clients));
-  merge_rows(groups, std::move(other.groups));
-  merge_rows(servers, std::move(other.servers));
-  merge_rows(endpoints, std::move(other.endpoints));
-  merge_rows(errors, std::move(other.errors));
-  merge_rows(tls, std::move(other.tls));
-  merge_rows(schemas, std::move(other.schemas));
+  add(topics, other.topics);
+  add(headers, other.headers);
+  add(clients, other.clients);
+  add(groups, other.groups);
+  add(servers, other.servers);
+  add(endpoints, other.endpoints);
+  add(errors, other.errors);
+  add(tls, other.tls);
+  add(schemas, other.schemas);
   Slowest both;
   for (SlowExchange& exchange : slowest) both.add(std::move(exchange));
   for (SlowExchange& exchange : other.slowest) both.add(std::move(exchange));

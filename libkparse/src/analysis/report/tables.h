@@ -80,17 +80,20 @@ using TlsTable = BoundedTable<TlsRow>;
 void add_tls(TlsTable& table, KeyBuilder& key, std::string_view server, const TlsInfo& tls);
 
 struct ReportData {
+  explicit ReportData(const model::Budget& of = {}) : budget(of) {}
+
+  model::Budget budget;
   Seen seen;
   Apis apis;
-  TopicTable topics;
-  HeaderTable headers;
-  ClientTable clients;
-  GroupTable groups;
-  ServerTable servers;
-  EndpointTable endpoints;
-  ErrorTable errors;
+  TopicTable topics{budget};
+  HeaderTable headers{budget};
+  ClientTable clients{budget};
+  GroupTable groups{budget};
+  ServerTable servers{budget};
+  EndpointTable endpoints{budget};
+  ErrorTable errors{budget};
   Slowest slowest;
-  TlsTable tls;
+  TlsTable tls{budget};
   std::map<std::string, TableLimit, std::less<>> event_limits;
 
   [[nodiscard]] Traffic copy() const;

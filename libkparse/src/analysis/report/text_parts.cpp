@@ -49,9 +49,9 @@ void title(Page& page, std::string_view name, std::string_view remark) {
   page.heading(styled(Style::bold, name) + (remark.empty() ? "" : "   " + styled(Style::dim, remark)));
 }
 
-void and_more(Page& page, std::size_t shown, std::size_t all, std::string_view what) {
+void and_more(Page& page, std::size_t shown, std::size_t all, std::string_view what, bool at_least) {
   if (shown >= all) return;
-  page.line(2, Style::dim, fmt::format("… {} more {} (see --all)", human_count(all - shown), what));
+  page.line(2, Style::dim, fmt::format("… {}{} more {} (see --all)", at_least ? "at least " : "", human_count(all - shown), what));
 }
 
 std::string brief_duration(std::int64_t ns) {

@@ -43,7 +43,7 @@ template <class Row>
 void title(Page&, std::string_view name, std::string_view remark = {});
 
 /// "… 12 more topics (see --all)" when some rows aren't shown.
-void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what);
+void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what, bool at_least = false);
 
 /// Short, for columns: "850ns", "1.25ms", "2.4s".
 [[nodiscard]] std::string brief_duration(std::int64_t ns);

@@ -31,6 +31,11 @@ int count_analyzers(const AnalyzerOptions& o) {
   return count;
 }
 
+/// Whether results refer to the model's entities until the end.
+bool keeps_history(const AnalyzerOptions& o) {
+  return o.report || o.groups || o.transactions || o.details || o.audit || o.trace;
+}
+
 /// Trace reads no drafts.
 trace::Options with_limits(trace::Options options, const RecordOptions& records) {
   options.records = {.max_batch = records.max_batch, .max_ratio = records.max_ratio, .values = records.values};
@@ -64,6 +69,10 @@ std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filt
     return "an analyzer or observer is null";
   if (options.trace && options.trace->delays_only) return "trace::Options::delays_only is for AnalyzerOptions::details";
   if (options.timeline && !options.report) return "`timeline` needs `report`";
+  if (options.expires_after_ns < 0 || options.expires_after_ns > capture::max_time_ns)
+    return "`expires_after_ns` is out of range";
+  if (options.expires_after_ns > 0 && keeps_history(options))
+    return "`expires_after_ns` is only for `lint` and `incidents`: set `report` to false";
   // These two apply the filter themselves, because they need messages that it would drop.
   if (count_analyzers(options) > 1) {
     if (options.groups && !filter.groups.empty())
@@ -86,7 +95,8 @@ T& Analyzers::add(Arguments&&... arguments) {
 
 Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
                      bool threads)
-    : reading_(pipeline), model_(cluster) {
+    : reading_(pipeline), model_(cluster, model::Budget::of_bytes(pipeline.memory_budget)) {
+  model_.expiry().idle_ns = options.expires_after_ns;
   event_options_.as_given = &pipeline;
   event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
   event_options_.reads_drafts = options.records.draft != nullptr;
@@ -130,10 +140,11 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
 }
 
 void Analyzers::add_report(const AnalyzerOptions& options) {
-  auto& report = add<report::ReportObserver>(
-      options.records, options.headers != nullptr ? *options.headers : report::no_register(), reading_.short_cuts);
+  auto& report = add<report::ReportObserver>(options.records,
+                                             options.headers != nullptr ? *options.headers : report::no_register(),
+                                             reading_.short_cuts, model_.budget());
   if (RecordListener* const listener = linter_ ? linter_->record_listener() : nullptr) report.share_records(*listener);
-  if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records);
+  if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records, model_.budget());
   if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
 }
 
@@ -141,6 +152,20 @@ void Analyzers::tick(std::int64_t time_ns) {
   if (traffic_ != nullptr) traffic_->tick(time_ns);
   if (linter_) linter_->advance(time_ns);
   for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
+}
+
+void Analyzers::expire(std::int64_t time_ns, EventSource& events) {
+  model::Expiry& expiry = model_.expiry();
+  if (!expiry.advance(time_ns)) return;
+  events.expire(expiry);
+  if (linter_) linter_->expire();
+  if (incidents_ != nullptr) incidents_->expire();
+  // Most of the rules' state goes with the model's entities.
+  if (linter_ && (model_.is_filling() || !linter_->limits().empty())) model_.expire(expiry.before_ns());
+  if (expiry.dropped == 0 || std::exchange(warned_of_expiry_, true)) return;
+  diagnostics_of(reading_).warning("",
+                                   "a table is filling up, so idle clients, topics, groups and findings are "
+                                   "dropped, and the final totals lack them (--memory-budget raises the limits)");
 }
 
 bool Analyzers::has_full_table() const {

@@ -15,6 +15,10 @@
 
 namespace kparse::analysis {
 
+namespace incidents {
+class IncidentAnalyzer;
+}
+
 /// Why these analyzers cannot run with this filter. Empty if they can.
 [[nodiscard]] std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter);
 
@@ -31,6 +35,8 @@ class Analyzers {
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
 
   void tick(std::int64_t time_ns);
+  /// Drops what is idle, if that is due. See AnalyzerOptions::expires_after_ns.
+  void expire(std::int64_t time_ns, EventSource& events);
   /// Whether lint or the incident detectors have had no room for something.
   [[nodiscard]] bool has_full_table() const;
   [[nodiscard]] Summary snapshot(RunStats run) const;
@@ -50,7 +56,8 @@ class Analyzers {
   std::optional<lint::StuckFetches> stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;
-  const Analyzer* incidents_ = nullptr;
+  incidents::IncidentAnalyzer* incidents_ = nullptr;
+  bool warned_of_expiry_ = false;
 };
 
 }  // namespace kparse::analysis

@@ -112,6 +112,7 @@ class Pipeline::Impl {
     ticking_ = true;
     analyzers_->tick(time_ns);
     ticking_ = false;
+    analyzers_->expire(time_ns, *events_);
   }
 
   /// See AnalyzerOptions::ends_when_full_ns.

@@ -61,6 +61,7 @@ void merge_run(RunStats& to, RunStats& from) {
   add_up(to.drops, from.drops);
   add_up(to.connections, from.connections);
   add_up(to.shared, from.shared);
+  to.memory_budget = std::max(to.memory_budget, from.memory_budget);
   to.merged.parts += from.merged.parts;
   append(to.merged.caveats, from.merged.caveats);
   append(to.merged.missing, from.merged.missing);
@@ -122,10 +123,10 @@ void merge_results(Summary& to, Summary& from) {
   renumber(from, static_cast<std::uint32_t>(to.run.inputs.size()), to.run.tcp.conversations);
   merge_run(to.run, from.run);
   to.topic_names.merge(from.topic_names);
-  if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic));
+  if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic), to.run.memory_budget);
   if (to.network && from.network) to.network->merge(*from.network);
-  if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline));
-  if (to.observations && from.observations) to.observations->merge(std::move(*from.observations));
+  if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline), to.run.memory_budget);
+  if (to.observations && from.observations) to.observations->merge(std::move(*from.observations), to.run.memory_budget);
   if (to.audit && from.audit) to.audit->merge(*from.audit);
   for (const auto& [name, metric] : from.metrics)
     for (const auto& [key, values] : metric) to.metrics[name][key].merge(values);

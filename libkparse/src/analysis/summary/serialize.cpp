@@ -16,7 +16,8 @@ namespace {
 
 class Saver {
  public:
-  explicit Saver(FieldVisitor& to) noexcept : to_(to) {}
+  /// `sparse` leaves out the zeros of a timeline's buckets, which would be most of a large cluster's summary.
+  Saver(FieldVisitor& to, bool sparse) noexcept : to_(to), sparse_(sparse) {}
 
   void save(std::string_view name, const std::string& text) {
     if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
@@ -27,6 +28,13 @@ class Saver {
   }
   void save(std::string_view name, const RuleInfo* rule) {
     to_.field({name, FieldType::text, rule != nullptr ? rule->id : std::string_view()});
+  }
+  void save(std::string_view name, const timeline::Counts& counts) {
+    to_.begin(name, Nesting::object);
+    each_member(counts, [this](std::string_view member_name, auto number) {
+      if (number != 0 || !sparse_) this->save(member_name, number);
+    });
+    to_.end(Nesting::object);
   }
   template <class T>
   void save(std::string_view name, const std::optional<T>& value) {
@@ -64,6 +72,7 @@ class Saver {
 
  private:
   FieldVisitor& to_;
+  bool sparse_;
 };
 
 }  // namespace
@@ -74,7 +83,7 @@ Status Summary::serialize(Output& out) const noexcept {
     json.begin({}, Nesting::object);
     json.field({"kparseSummary", FieldType::integer, std::int64_t{format_version}});
     json.field({"kparse", FieldType::text, std::string_view(KPARSE_VERSION_STRING)});
-    Saver(json).save("summary", *this);
+    Saver(json, timeline && timeline->topics.size() > 100).save("summary", *this);
     json.end(Nesting::object);
     out.flush();
     return Status();

@@ -37,7 +37,7 @@ KPARSE_STORED(Person, client_id, client_id_null, address, server, software, soft
 
 KPARSE_STORED(RunStats, inputs, tcp, streams, clocks, packets, not_tcp, undecodable, stopped, unreadable, bad_filter,
               unread, incomplete_datagrams, topic_ids, names_cut, connections, not_seen, notes, unmatched,
-              unmatched_names, drops, shared, merged);
+              unmatched_names, drops, shared, merged, memory_budget);
 KPARSE_STORED(SharedTraffic, left, kept, foreign, left_out);
 KPARSE_STORED(MergeFacts, parts, caveats, missing);
 KPARSE_STORED(Drops, by_kernel, by_analysis);

@@ -38,23 +38,27 @@ int include(Timeline& timeline, std::int64_t first, std::int64_t last) {
 }
 
 template <class Key>
-void add_rows(Timeline& timeline, std::map<Key, Row>& to, const std::map<Key, Row>& from, const Key& other,
-              const char* table) {
-  for (const auto& [key, row] : from) add_row(row_of(timeline, to, key, other, table), row);
+Row& row_of(Timeline& timeline, std::map<Key, Row>& rows, const Key& key, const Key& other, const char* table,
+            std::size_t limit) {
+  if (rows.size() < limit || rows.contains(key)) return rows[key];
+  merge_limits(timeline.limits, {{table, limit, 1}});
+  return rows[other];
 }
 
-void add_groups(Timeline& to, const Timeline& from) {
+void add_groups(Timeline& to, const Timeline& from, std::size_t limit) {
   for (const auto& [name, lag] : from.groups) {
-    if (to.groups.size() >= Timeline::max_rows && !to.groups.contains(name)) {
-      merge_limits(to.limits, {{"groups of the timeline", Timeline::max_rows, 1}});
-      continue;
-    }
     GroupLag& group = to.groups[name];
     add_buckets(group.buckets, lag.buckets);
     if (group.at.packet != 0 && lag.peak <= group.peak) continue;
     group.peak = lag.peak;
     group.at = lag.at;
   }
+  if (to.groups.size() <= limit) return;
+  std::vector<std::pair<std::int64_t, std::string>> peaks;
+  for (const auto& [name, lag] : to.groups) peaks.emplace_back(lag.peak, name);
+  std::ranges::sort(peaks, std::greater());
+  for (std::size_t i = limit; i < peaks.size(); ++i) to.groups.erase(peaks[i].second);
+  merge_limits(to.limits, {{"groups of the timeline", limit, peaks.size() - limit}});
 }
 
 }  // namespace
@@ -86,6 +90,14 @@ std::int64_t cover(Timeline& timeline, std::int64_t time_ns) {
   return number >> include(timeline, number, number);
 }
 
+Row& broker_row(Timeline& timeline, const std::string& address, const model::Budget& budget) {
+  return row_of(timeline, timeline.brokers, address, {}, "brokers of the timeline", budget.rows(Timeline::max_rows));
+}
+
+Row& api_row(Timeline& timeline, std::int16_t key) {
+  return row_of(timeline, timeline.apis, key, std::int16_t{-1}, "APIs of the timeline", Timeline::max_rows);
+}
+
 void keep_worst(Timeline& timeline) {
   std::ranges::stable_sort(timeline.lags, std::greater(), &PartitionLag::peak);
   std::set<std::tuple<std::string, TopicKept, std::int32_t>> seen;
@@ -96,19 +108,22 @@ void keep_worst(Timeline& timeline) {
   if (timeline.unanswered.size() > Timeline::max_unanswered) timeline.unanswered.resize(Timeline::max_unanswered);
 }
 
-void Timeline::merge(Timeline&& other) {
+void Timeline::merge(Timeline&& other, std::uint64_t memory_budget) {
+  const auto budget = model::Budget::of_bytes(memory_budget);
   widen(*this, other.doublings - doublings);
   widen(other, doublings - other.doublings);
   if (other.first != other.end) widen(other, include(*this, other.first, other.end - 1));
   add_row(total, other.total);
   for (const auto& [role, row] : other.roles) add_row(roles[role], row);
-  add_rows(*this, brokers, other.brokers, {}, "brokers of the timeline");
-  add_rows(*this, apis, other.apis, std::int16_t{-1}, "APIs of the timeline");
-  add_rows(*this, topics, other.topics, {}, "topics of the timeline");
+  for (const auto& [address, row] : other.brokers) add_row(broker_row(*this, address, budget), row);
+  for (const auto& [key, row] : other.apis) add_row(api_row(*this, key), row);
+  const std::size_t max_topics = budget.rows(report::TopicRow::max_rows);
+  for (auto& [topic, row] : other.topics)
+    add_row(row_of(*this, topics, topic, {}, "topics of the timeline", max_topics), std::exchange(row, {}));
   for (std::size_t i = 0; i < heat_map.size(); ++i) add_buckets(heat_map[i], other.heat_map[i]);
   add_buckets(rebalances, other.rebalances);
   add_buckets(leader_changes, other.leader_changes);
-  add_groups(*this, other);
+  add_groups(*this, other, budget.rows(report::GroupRow::max_rows));
   std::ranges::move(other.lags, std::back_inserter(lags));
   std::ranges::move(other.unanswered, std::back_inserter(unanswered));
   keep_worst(*this);

@@ -7,6 +7,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "kparse/analysis/timeline.h"
+#include "model/budget.h"
 
 namespace kparse::analysis::timeline {
 
@@ -27,6 +28,7 @@ Bucket& bucket_at(Buckets<Bucket>& buckets, std::int64_t number) {
 /// Adds `from`, whose buckets are narrower by a factor of 2 to the power of `doublings`.
 template <class Bucket>
 void add_buckets(Buckets<Bucket>& to, const Buckets<Bucket>& from, int doublings = 0) {
+  if (doublings == 0) to.values.reserve(from.values.size());
   std::int64_t number = from.first;
   for (const Bucket& bucket : from.values) bucket_at(to, number++ >> doublings).merge(bucket);
 }
@@ -46,13 +48,9 @@ template <class Bucket>
 /// Extends the timeline to this time, widening its buckets if necessary. Returns the number of the time's bucket.
 std::int64_t cover(Timeline& timeline, std::int64_t time_ns);
 
-/// The row with this key, or the one with the key `other` if the table is full.
-template <class Key>
-Row& row_of(Timeline& timeline, std::map<Key, Row>& rows, const Key& key, const Key& other, const char* table) {
-  if (rows.size() < Timeline::max_rows || rows.contains(key)) return rows[key];
-  merge_limits(timeline.limits, {{table, Timeline::max_rows, 1}});
-  return rows[other];
-}
+/// Each returns the row with this key, or the shared one if the table is full.
+Row& broker_row(Timeline& timeline, const std::string& address, const model::Budget& budget);
+Row& api_row(Timeline& timeline, std::int16_t key);
 
 /// Sorts Timeline::lags and Timeline::unanswered, and applies their limits.
 void keep_worst(Timeline& timeline);

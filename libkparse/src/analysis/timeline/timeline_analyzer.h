@@ -25,6 +25,7 @@ class TimelineAnalyzer final : public Analyzer {
     // Silence at the end is part of the picture.
     if (copy.first != copy.end) cover(copy, model_.part<model::Connections>().now.time_ns);
     partitions_.add_results(copy);
+    traffic_.add_results(copy);
     merge_limits(copy.limits, limits_of(model_));
     keep_worst(copy);
     summary.timeline = std::move(copy);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "analysis/common/topic_index.h"
 #include "analysis/timeline/buckets.h"
@@ -51,6 +52,26 @@ void describe_row(Fields& f, const View& view, const Row& row, const Labels& lab
     describe_series(f, counter.name, counter.unit, labels, view.counts(row, counter.member));
   describe_series(f, "meanLatency", "ms", labels, view.mean_latency_ms(row));
   describe_series(f, "maxLatency", "ms", labels, view.max_latency_ms(row));
+}
+
+/// The busiest topics have their own series, and the others share those without a label.
+void describe_topic_series(Fields& f, const View& view) {
+  std::vector<std::uint64_t> bytes;
+  for (const TopicRow& topic : view.topics) {
+    const Counts sum = sum_of(topic.row.buckets);
+    bytes.push_back(sum.request_bytes + sum.response_bytes);
+  }
+  const auto busiest = most_important(bytes, view.report.rows_shown(Timeline::max_rows), std::identity());
+  Row others;
+  for (std::size_t i = 0; i < view.topics.size(); ++i) {
+    const TopicRow& topic = view.topics[i];
+    if (topic.label.shown().empty() || !std::ranges::binary_search(busiest, i)) {
+      add_buckets(others.buckets, topic.row.buckets);
+    } else {
+      describe_row(f, view, topic.row, [&] { f.topic(topic.label); });
+    }
+  }
+  describe_row(f, view, others, [&] { f.topic(TopicLabel()); });
 }
 
 void describe_broker(Fields& f, const BrokerRow& broker) {
@@ -107,6 +128,7 @@ void describe_lag(Fields& f, const View& view) {
     f.integer("peak", group.lag->peak);
     f.place(group.lag->at, group.lag->at);
     f.nest("partitions", Nesting::list, [&] {
+      if (group.worst == nullptr) return;
       for (const PartitionLag& lag : view.timeline.lags) {
         if (lag.group != group.name) continue;
         f.object({}, [&] {
@@ -131,7 +153,7 @@ void describe_all_series(Fields& f, const View& view) {
   for (const BrokerRow& broker : view.brokers) describe_row(f, view, *broker.row, [&] { describe_broker(f, broker); });
   for (const auto& entry : t.apis)
     describe_row(f, view, entry.second, [&] { f.text("api", name_or_key(entry.first), entry.first != -1); });
-  for (const TopicRow& topic : view.topics) describe_row(f, view, topic.row, [&] { f.topic(topic.label); });
+  describe_topic_series(f, view);
   for (const GroupRow& group : view.groups)
     describe_series(
         f, "lag", "records", [&] { f.text("group", group.name); }, view.lag(*group.lag));

@@ -81,25 +81,25 @@ void compose_brokers(Page& page, const View& view) {
 }
 
 void compose_topics(Page& page, const View& view) {
-  std::vector<const TopicRow*> rows;
+  std::vector<std::pair<std::int64_t, const TopicRow*>> rows;
   for (const TopicRow& topic : view.topics)
-    if (topic.row.latency.count() > 0) rows.push_back(&topic);
+    if (topic.row.latency.count() > 0) rows.emplace_back(topic.row.latency.percentile(99), &topic);
   if (rows.empty()) return;
-  std::ranges::stable_sort(rows, std::greater(), [](const TopicRow* t) { return t->row.latency.percentile(99); });
+  std::ranges::stable_sort(rows, std::greater(), [](const auto& entry) { return entry.first; });
   const std::size_t most = view.report.rows_shown(10);
   Table table =
       table_with_sparklines(view, latency_columns("Produce latency by topic"), {"max over time", "records over time"});
   const double top = highest(view.max_latency_ms(view.timeline.total));
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
-    const Row& row = rows[i]->row;
-    table.row({rows[i]->label.shown().empty() ? "(others)" : report::shown(rows[i]->label.shown()),
-               brief_percentile(row.latency, 50), brief_percentile(row.latency, 99), brief_percentile(row.latency, 100),
+    const auto& [label, row] = *rows[i].second;
+    table.row({label.shown().empty() ? "(others)" : report::shown(label.shown()), brief_percentile(row.latency, 50),
+               brief_percentile(row.latency, 99), brief_percentile(row.latency, 100),
                spark(view.max_latency_ms(row), top), spark(view.counts(row, &Counts::produced))});
   }
   page.section("topic-latency");
   page.blank();
   page.table(table, 0);
-  report::and_more(page, most, rows.size(), "topics");
+  report::and_more(page, most, rows.size(), "topics", view.timeline.topics.contains({}));
 }
 
 void compose_lag(Page& page, const View& view) {
@@ -120,7 +120,7 @@ void compose_lag(Page& page, const View& view) {
   page.section("lag");
   page.blank();
   page.table(table, 0);
-  report::and_more(page, most, view.groups.size(), "groups");
+  report::and_more(page, most, view.groups.size(), "groups", view.report.data.groups.left_out > 0);
 }
 
 }  // namespace

@@ -25,19 +25,23 @@ View::View(const Summary& of, const report::Report& names) : summary(of), report
     brokers.push_back({address, ids[address], report.controllers.contains(address), &row});
   std::ranges::stable_sort(brokers, {}, [](const BrokerRow& b) { return std::tuple(b.controller, !b.id, b.id); });
 
-  std::map<std::string, TopicRow> by_name;
+  std::map<std::string, std::pair<TopicLabel, std::vector<const Row*>>> by_name;
   for (const auto& [kept, row] : timeline.topics) {
     const TopicLabel label = label_of(kept, summary.topic_names);
-    TopicRow& named = by_name[label.shown()];
-    if (named.label.id.empty()) named.label = label;
-    add_row(named.row, row);
+    auto& [best, rows] = by_name[label.shown()];
+    if (best.id.empty()) best = label;
+    rows.push_back(&row);
   }
-  for (auto& [name, row] : by_name) topics.push_back(std::move(row));
+  for (const auto& [name, topic] : by_name) {
+    const auto& [label, rows] = topic;
+    topics.push_back({label, rows.size() == 1 ? *rows.front() : sums.emplace_back()});
+    if (rows.size() == 1) continue;
+    for (const Row* row : rows) add_row(sums.back(), *row);
+  }
 
-  for (const auto& [name, lag] : timeline.groups) {
-    const auto worst = std::ranges::find(timeline.lags, name, &PartitionLag::group);
-    groups.push_back({name, &lag, worst != timeline.lags.end() ? &*worst : nullptr});
-  }
+  std::map<std::string_view, const PartitionLag*> worst;
+  for (const PartitionLag& lag : timeline.lags) worst.try_emplace(lag.group, &lag);
+  for (const auto& [name, lag] : timeline.groups) groups.push_back({name, &lag, worst[name]});
   std::ranges::stable_sort(groups, std::greater(), [](const GroupRow& group) { return group.lag->peak; });
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,7 +31,7 @@ struct BrokerRow {
 
 struct TopicRow {
   TopicLabel label;  ///< Empty for the row of those beyond the limit.
-  Row row;
+  const Row& row;
 };
 
 struct GroupRow {
@@ -42,6 +43,7 @@ struct GroupRow {
 /// The summary must have a timeline, and outlive the view.
 struct View {
   View(const Summary& of, const report::Report& names);
+  View(const View&) = delete;
 
   const Summary& summary;
   const report::Report& report;
@@ -49,6 +51,7 @@ struct View {
   std::vector<BrokerRow> brokers;  ///< By id, controllers last.
   std::vector<TopicRow> topics;    ///< By name.
   std::vector<GroupRow> groups;    ///< The highest peak first.
+  std::list<Row> sums;             ///< For topics that have several rows in the timeline.
 
   [[nodiscard]] std::size_t size() const noexcept { return static_cast<std::size_t>(timeline.end - timeline.first); }
   [[nodiscard]] std::int64_t start_ns() const noexcept { return timeline.first * timeline.step_ns(); }

@@ -7,169 +7,204 @@
 #include "analysis/common/broker_speed.h"
 #include "analysis/report/latency.h"
 #include "analysis/timeline/buckets.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::timeline {
 namespace {
 
 constexpr std::uint64_t size_field = 4;
-
-void add_to(Row& row, std::int64_t bucket, const Counts& counts) {
-  bucket_at(row.buckets, bucket).merge(counts);
-  if (counts.timed > 0) row.latency.add(counts.latency_max);
-}
+constexpr std::size_t role_count = 4;
 
 }  // namespace
 
-void TrafficCounter::begin_message(Purpose purpose) {
-  role_ = static_cast<Role>(purpose);
-  bucket_ = cover(timeline_, exchanges_.now.time_ns);
-  message_ = {};
-  produced_to_.clear();
+TrafficCounter::TrafficCounter(Model& model, const report::Seen& seen, Timeline& timeline)
+    : budget_(model.budget()),
+      traffic_(model.part<model::Connections>()),
+      known_topics_(model.part<model::Topics>()),
+      seen_(seen),
+      timeline_(timeline),
+      brokers_(model),
+      topics_(model),
+      topic_quota_(budget_.rows(report::TopicRow::max_rows)),
+      internal_(model) {
+  model.events().add(*this);
+  model.listen(this, &TrafficCounter::on_no_response);
 }
 
-Row& TrafficCounter::topic_row(const TopicRef& topic) {
-  Row** const known = topics_.get(topic);
-  if (known != nullptr && *known != nullptr) return **known;
-  Row& row = row_of(timeline_, timeline_.topics, keep_topic(topic), {}, "topics of the timeline");
-  if (known != nullptr) *known = &row;
-  return row;
+inline const Moment& TrafficCounter::now() {
+  if (const std::int64_t time_ns = traffic_.now.time_ns; time_ns < from_ns_ || time_ns >= to_ns_) [[unlikely]] {
+    const std::int64_t number = cover(timeline_, time_ns);
+    moment_ = {number << timeline_.doublings, timeline_.doublings};
+    from_ns_ = number * timeline_.step_ns();
+    to_ns_ = from_ns_ + timeline_.step_ns();
+  }
+  return moment_;
 }
 
-report::ApiRow& TrafficCounter::api_row(std::int16_t key) {
-  report::ApiRow& row = timeline_.apis_by_role[{role_, key}];
-  row.key = key;
-  return row;
+TrafficCounter::Kind& TrafficCounter::kind_of(std::int16_t api_key, Purpose purpose) {
+  const std::size_t number = static_cast<std::uint16_t>(api_key) * role_count + static_cast<std::size_t>(purpose);
+  if (number >= usual_kinds_.size()) return kinds_[number];
+  if (usual_kinds_[number] == nullptr) usual_kinds_[number] = &kinds_[number];
+  return *usual_kinds_[number];
 }
 
-void TrafficCounter::add_message(std::int16_t api_key) {
-  const model::Server* const server = exchanges_.connection->to;
-  Row* broker = server != nullptr ? brokers_[*server] : &timeline_.brokers[""];
-  if (broker == nullptr)
-    broker = brokers_[*server] = &row_of(timeline_, timeline_.brokers, server->address, {}, "brokers of the timeline");
-  Row& api = row_of(timeline_, timeline_.apis, api_key, std::int16_t{-1}, "APIs of the timeline");
-  for (Row* row : {&timeline_.total, &timeline_.roles[role_], broker, &api}) add_to(*row, bucket_, message_.counts);
+PackedRow& TrafficCounter::row_of(const TopicRef& topic) {
+  const model::Topic* const known = known_topics_.of(topic);
+  if (known == nullptr || (topics_.find(*known) == nullptr && !topic_quota_.take())) return other_topics_;
+  TopicCounts& counts = topics_[*known];
+  if (topic.id != nullptr && known->has_id) counts.by_id = true;
+  return counts.row;
 }
 
-void TrafficCounter::add_latency(std::int64_t latency_ns) {
-  message_.counts.timed = 1;
-  message_.counts.latency_sum = message_.counts.latency_max = latency_ns;
+inline Counts& TrafficCounter::add_records(PackedRow& row) {
+  Counts& counts = row.at(now());
+  counts.produced += records_.produced;
+  counts.fetched += records_.fetched;
+  counts.replicated += records_.replicated;
+  return counts;
+}
+
+void TrafficCounter::add_latency(PackedRow& row, std::int64_t latency_ns) {
+  Counts& counts = row.at(now());
+  ++counts.timed;
+  counts.latency_sum = saturated_sum(counts.latency_sum, latency_ns);
+  counts.latency_max = std::max(counts.latency_max, latency_ns);
+  row.latency.add(latency_ns);
+}
+
+void TrafficCounter::add_to_heat_map(std::int64_t latency_ns) {
   const auto& bounds = Timeline::latency_bounds;
   const auto level = static_cast<std::size_t>(std::ranges::lower_bound(bounds, latency_ns) - bounds.begin());
-  bucket_at(timeline_.heat_map[level], bucket_).merge({1, latency_ns});
+  const std::int64_t step = now().step;
+  bucket_at(timeline_.heat_map[level], step >> timeline_.doublings).merge({1, latency_ns});
 }
 
-void TrafficCounter::note_internal_client() {
-  const model::Client* const client = exchanges_.connection->from;
-  if (client == nullptr || exchanges_.connection->purpose == Purpose::application ||
-      std::exchange(internal_[*client], 1) != 0)
-    return;
-  timeline_.internal_clients.emplace(client->id, client->host);
-}
-
-void TrafficCounter::begin_request(const ConversationInfo& /*c*/, const Request& /*request*/) {
-  begin_message(exchanges_.purpose);
+inline void TrafficCounter::end_message() {
+  records_ = {};
+  produced_to_.clear();
+  if (!errors_.empty()) errors_.clear();
+  failed_topic_ = nullptr;
 }
 
 void TrafficCounter::end_request(const ConversationInfo& /*c*/, const Request& request, const Error& /*error*/) {
-  role_ = static_cast<Role>(exchanges_.purpose);  // The body of a Fetch may have changed it.
-  message_.counts.requests = 1;
-  message_.counts.request_bytes = request.frame.size + size_field;
-  add_message(request.api_key);
-  note_internal_client();
-  report::ApiRow& api = api_row(request.api_key);
-  ++api.requests;
-  ++api.versions[request.version];
-  api.request_bytes += message_.counts.request_bytes;
-  if (!request.answer_expected) ++api.no_answer_due;
-}
-
-void TrafficCounter::begin_response(const ConversationInfo& /*c*/, const Response& response) {
-  begin_message(exchanges_.purpose);
-  message_.api_key = response.matched ? std::optional(response.api_key) : std::nullopt;
+  const model::Connection& on = *traffic_.connection;
+  const std::uint64_t bytes = request.frame.size + size_field;
+  Kind& kind = kind_of(request.api_key, traffic_.purpose);
+  for (PackedRow* row : {&kind.row, &row_of(on.to)}) {
+    Counts& counts = add_records(*row);
+    ++counts.requests;
+    counts.request_bytes += bytes;
+  }
+  ++kind.api.requests;
+  ++kind.api.versions[request.version];
+  kind.api.request_bytes += bytes;
+  if (!request.answer_expected) ++kind.api.no_answer_due;
+  if (on.purpose != Purpose::application && on.from != nullptr && std::exchange(internal_[*on.from], 1) == 0)
+    timeline_.internal_clients.emplace(on.from->id, on.from->host);
+  end_message();
 }
 
 void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response& response, const Error& /*error*/) {
-  Counts& counts = message_.counts;
-  counts.responses = 1;
-  counts.response_bytes = response.frame.size + size_field;
-  if (!response.matched) return add_message(-1);
-  if (shows_broker_speed(response, message_.max_wait_ms)) add_latency(response.latency_ns);
-  add_message(response.api_key);
-  for (Row* topic : produced_to_)
-    add_to(*topic, bucket_,
-           {.responses = 1,
-            .throttle_ms = counts.throttle_ms,
-            .timed = counts.timed,
-            .latency_sum = counts.latency_sum,
-            .latency_max = counts.latency_max});
-  report::ApiRow& api = api_row(response.api_key);
-  ++api.responses;
-  api.response_bytes += counts.response_bytes;
-  api.failed += counts.errors;
-  if (!response.expected && api.no_answer_due > 0) --api.no_answer_due;
-  report::count_latency(api, response, message_.max_wait_ms, message_.data_came);
+  const model::Outcome& outcome = traffic_.outcome;
+  const std::uint64_t bytes = response.frame.size + size_field, failed = errors_.empty() ? 0 : 1;
+  const bool timed = response.matched && shows_broker_speed(response, outcome.max_wait_ms);
+  const auto count = [&](PackedRow& row, Counts& counts) {
+    ++counts.responses;
+    counts.throttle_ms += static_cast<std::uint64_t>(outcome.throttle_ms);
+    if (timed) add_latency(row, response.latency_ns);
+  };
+  Kind& kind = kind_of(response.matched ? response.api_key : std::int16_t{-1}, traffic_.purpose);
+  for (PackedRow* row : {&kind.row, &row_of(traffic_.connection->to)}) {
+    Counts& counts = add_records(*row);
+    counts.response_bytes += bytes;
+    counts.errors += failed;
+    count(*row, counts);
+  }
+  if (!response.matched) return end_message();
+  for (PackedRow* topic : produced_to_) count(*topic, topic->at(moment_));
+  if (timed) add_to_heat_map(response.latency_ns);
+  ++kind.api.responses;
+  kind.api.response_bytes += bytes;
+  kind.api.failed += failed;
+  for (const auto& [code, times] : errors_) kind.api.errors[code] += times;
+  if (!response.expected && kind.api.no_answer_due > 0) --kind.api.no_answer_due;
+  report::count_latency(kind.api, response, outcome.max_wait_ms, outcome.has_records);
+  end_message();
 }
 
 void TrafficCounter::on_records(const RecordsSeen& records) {
-  Counts counts;
-  counts.produced = seen_.records_produced - std::exchange(produced_, seen_.records_produced);
-  counts.fetched = seen_.records_fetched - std::exchange(fetched_, seen_.records_fetched);
-  const std::uint64_t control = seen_.control_records - std::exchange(control_, seen_.control_records);
   if (records.records.empty()) return;
-  if (role_ != Role::application) counts.replicated = counts.fetched;
-  message_.counts.merge(counts);
+  const std::uint64_t produced = seen_.records_produced - std::exchange(produced_, seen_.records_produced);
+  const std::uint64_t fetched = seen_.records_fetched - std::exchange(fetched_, seen_.records_fetched);
+  const std::uint64_t control = seen_.control_records - std::exchange(control_, seen_.control_records);
+  const std::uint64_t replicated = traffic_.purpose != Purpose::application ? fetched : 0;
+  records_.produced += produced;
+  records_.fetched += fetched;
+  records_.replicated += replicated;
   if (records.via == Via::snapshot) return;
+  PackedRow& topic = row_of(records.topic);
+  Counts& counts = topic.at(now());
   // As in the report, the totals include control records and a topic's counts do not.
-  for (std::uint64_t* count : {&counts.produced, &counts.fetched, &counts.replicated})
-    *count -= std::min(*count, control);
-  Row& topic = topic_row(records.topic);
-  if (records.via == Via::produce) {
-    counts.request_bytes = records.records.size();
-    counts.requests = produced_to_.empty() || produced_to_.back() != &topic ? 1 : 0;
-    if (counts.requests > 0) produced_to_.push_back(&topic);
-  } else {
-    counts.response_bytes = records.records.size();
-  }
-  add_to(topic, bucket_, counts);
+  counts.produced += produced - std::min(produced, control);
+  counts.fetched += fetched - std::min(fetched, control);
+  counts.replicated += replicated - std::min(replicated, control);
+  (records.via == Via::produce ? counts.request_bytes : counts.response_bytes) += records.records.size();
+  if (records.via != Via::produce || (!produced_to_.empty() && produced_to_.back() == &topic)) return;
+  ++counts.requests;
+  produced_to_.push_back(&topic);
 }
 
 void TrafficCounter::on_produce_answered(const ProduceAnswered& answer) {
-  Row* const topic = &topic_row(answer.topic);
+  PackedRow* const topic = &row_of(answer.topic);
   if (produced_to_.empty() || produced_to_.back() != topic) produced_to_.push_back(topic);
 }
 
 void TrafficCounter::on_error(const ErrorSeen& error) {
-  message_.counts.errors = 1;
-  if (message_.api_key) ++api_row(*message_.api_key).errors[error.code];
+  ++errors_[error.code];
   if (error.topic.id == nullptr && error.topic.name.empty()) return;
-  Row& topic = topic_row(error.topic);
-  if (std::exchange(message_.failed_topic, &topic) != &topic) add_to(topic, bucket_, {.errors = 1});
-}
-
-void TrafficCounter::on_long_poll(std::int32_t max_wait_ms, bool data_came) {
-  message_.max_wait_ms = std::max(max_wait_ms, 0);
-  message_.data_came = data_came;
-}
-
-void TrafficCounter::on_throttle(std::int32_t ms) {
-  if (ms > 0) message_.counts.throttle_ms += static_cast<std::uint64_t>(ms);
+  PackedRow& topic = row_of(error.topic);
+  if (std::exchange(failed_topic_, &topic) != &topic) ++topic.at(now()).errors;
 }
 
 void TrafficCounter::on_no_response(const model::NoResponse& r) {
   if (!waited_in_vain(r)) return;
-  const model::Exchange* const request = &r.exchange;
-  begin_message(request->purpose);
-  const std::int64_t waited_ns = exchanges_.now.time_ns - request->sent_ns;
-  add_latency(waited_ns);
-  add_message(request->api_key);
-  timeline_.unanswered.push_back({.api_key = request->api_key,
-                                  .version = request->version,
+  const model::Exchange& request = r.exchange;
+  const std::int64_t waited_ns = r.at.time_ns - request.sent_ns;
+  add_latency(kind_of(request.api_key, request.purpose).row, waited_ns);
+  add_latency(row_of(r.server), waited_ns);
+  add_to_heat_map(waited_ns);
+  timeline_.unanswered.push_back({.api_key = request.api_key,
+                                  .version = request.version,
                                   .waited_ns = waited_ns,
-                                  .request = request->first,
+                                  .request = request.first,
                                   .conversation = r.connection.number,
                                   .client_id = r.connection.client_id,
                                   .server = std::string(r.connection.server())});
   if (timeline_.unanswered.size() > 2 * Timeline::max_unanswered) keep_worst(timeline_);
+}
+
+void TrafficCounter::add_results(Timeline& copy) const {
+  for (const auto& [number, kind] : kinds_) {
+    const auto key = static_cast<std::int16_t>(number / role_count);
+    const auto role = static_cast<Role>(number % role_count);
+    Row row;
+    kind.row.add_to(row, copy.doublings);
+    for (Row* sum : {&copy.total, &copy.roles[role], &api_row(copy, key)}) add_row(*sum, row);
+    if (kind.api.requests + kind.api.responses > 0) (copy.apis_by_role[{role, key}] = kind.api).key = key;
+  }
+  brokers_.each([&](const model::Server& server, const PackedRow& row) {
+    row.add_to(broker_row(copy, server.address, budget_), copy.doublings);
+  });
+  topics_.each([&](const model::Topic& topic, const TopicCounts& counts) {
+    const model::Topic& same = topic.joined != nullptr ? *topic.joined : topic;
+    const TopicCounts* const kept = topics_.find(same);
+    const bool by_id = kept != nullptr && kept->by_id;
+    counts.row.add_to(copy.topics[by_id ? TopicKept{true, same.id, {}} : TopicKept{false, {}, same.name}],
+                      copy.doublings);
+  });
+  if (!other_brokers_.empty()) other_brokers_.add_to(copy.brokers[{}], copy.doublings);
+  if (!other_topics_.empty()) other_topics_.add_to(copy.topics[{}], copy.doublings);
+  merge_limits(copy.limits, {limit_of("topics of the timeline", topic_quota_)});
 }
 
 }  // namespace kparse::analysis::timeline

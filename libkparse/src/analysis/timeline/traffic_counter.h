@@ -1,70 +1,80 @@
 // SPDX-License-Identifier: MIT
-// Counts messages and records into the timeline.
+// Counts messages and records for the timeline.
 #pragma once
 
+#include <array>
 #include <cstdint>
-#include <optional>
+#include <map>
 #include <vector>
 
 #include "analysis/common/model.h"
-#include "analysis/common/topic_table.h"
-#include "kparse/analysis/timeline.h"
+#include "analysis/timeline/packed_row.h"
+#include "model/topics.h"
 
 namespace kparse::analysis::timeline {
 
-/// It must get each event after the analyzer that counts records into `seen`.
+/// It must get each event after the analyzer that counts records into `seen`. The model must not expire anything.
 class TrafficCounter final : public Observer {
  public:
-  TrafficCounter(Model& model, const report::Seen& seen, Timeline& timeline)
-      : exchanges_(model.part<model::Connections>()),
-        seen_(seen),
-        timeline_(timeline),
-        brokers_(model),
-        internal_(model) {
-    model.events().add(*this);
-    model.listen(this, &TrafficCounter::on_no_response);
-  }
+  TrafficCounter(Model& model, const report::Seen& seen, Timeline& timeline);
 
-  void begin_request(const ConversationInfo& c, const Request& request) override;
+  /// Adds all rows to a copy of the timeline.
+  void add_results(Timeline& copy) const;
+
+  // The model's records have neither sizes nor the form in which a message names its topics.
   void end_request(const ConversationInfo& c, const Request& request, const Error& error) override;
-  void begin_response(const ConversationInfo& c, const Response& response) override;
   void end_response(const ConversationInfo& c, const Response& response, const Error& error) override;
   void on_records(const RecordsSeen& records) override;
   void on_produce_answered(const ProduceAnswered& answer) override;
   void on_error(const ErrorSeen& error) override;
-  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
-  void on_throttle(std::int32_t ms) override;
-  void on_no_response(const model::NoResponse& r);
 
  private:
-  /// The message that is being read.
-  struct Message {
-    Counts counts;
-    std::optional<std::int16_t> api_key;  ///< Of a response whose request was seen.
-    std::int32_t max_wait_ms = -1;
-    bool data_came = false;
-    const Row* failed_topic = nullptr;
+  /// The messages of one API and role. The rows of APIs, of roles and of all traffic are sums of these.
+  struct Kind {
+    PackedRow row;
+    report::ApiRow api;
+  };
+  struct TopicCounts {
+    PackedRow row;
+    bool by_id = false;
+  };
+  struct Records {
+    std::uint64_t produced = 0, fetched = 0, replicated = 0;
   };
 
-  void begin_message(Purpose purpose);
-  Row& topic_row(const TopicRef& topic);
-  report::ApiRow& api_row(std::int16_t key);
-  /// Adds the message to the rows for all traffic, its role, its broker and its API.
-  void add_message(std::int16_t api_key);
-  void add_latency(std::int64_t latency_ns);
-  void note_internal_client();
+  void on_no_response(const model::NoResponse& r);
+  const Moment& now();
+  Kind& kind_of(std::int16_t api_key, Purpose purpose);
+  PackedRow& row_of(const model::Server* server) { return server != nullptr ? brokers_[*server] : other_brokers_; }
+  PackedRow& row_of(const TopicRef& topic);
+  /// Returns the row's current bucket, after adding the records of the message.
+  Counts& add_records(PackedRow& row);
+  void add_latency(PackedRow& row, std::int64_t latency_ns);
+  void add_to_heat_map(std::int64_t latency_ns);
+  void end_message();
 
-  const model::Connections& exchanges_;
+  const model::Budget budget_;
+  const model::Connections& traffic_;
+  model::Topics& known_topics_;
   const report::Seen& seen_;
   Timeline& timeline_;
-  std::int64_t bucket_ = 0;
-  Role role_ = Role::application;
-  Message message_;
-  std::vector<Row*> produced_to_;                           ///< The topics of the current Produce response.
+  Moment moment_;
+  std::int64_t from_ns_ = 0, to_ns_ = 0;                    ///< Of `moment_`.
   std::uint64_t produced_ = 0, fetched_ = 0, control_ = 0;  ///< The totals of `seen_` that have been counted.
-  model::Slot<model::Server, Row*> brokers_;
+
+  // The message that is being read.
+  Records records_;
+  std::vector<PackedRow*> produced_to_;
+  std::map<std::int16_t, std::uint64_t> errors_;
+  const PackedRow* failed_topic_ = nullptr;
+
+  std::map<std::size_t, Kind> kinds_;
+  std::array<Kind*, 512> usual_kinds_{};
+  model::Slot<model::Server, PackedRow> brokers_;
+  model::Slot<model::Topic, TopicCounts> topics_;
+  Quota topic_quota_;
+  PackedRow other_brokers_, other_topics_;
   model::Slot<model::Client, char> internal_;  ///< Whether a client is in Timeline::internal_clients.
-  TopicTable<Row*> topics_;
 };
 
 }  // namespace kparse::analysis::timeline

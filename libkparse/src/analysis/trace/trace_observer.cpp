@@ -12,8 +12,22 @@
 
 namespace kparse::analysis::trace {
 
+namespace {
+
+Options within_budget(Options o, const model::Budget& budget) {
+  for (std::size_t* limit : {&o.max_written, &o.max_read, &o.max_marked, &o.max_actors, &o.delays.window,
+                             &o.delays.partitions, &o.delays.rows})
+    *limit = budget.rows(std::min<std::size_t>(*limit, INT32_MAX));
+  return o;
+}
+
+}  // namespace
+
 TraceObserver::TraceObserver(Model& model, const Options& options)
-    : model_(model), options_(options), clients_(options.max_actors), join_(options.delays) {
+    : model_(model),
+      options_(within_budget(options, model.budget())),
+      clients_(options_.max_actors),
+      join_(options_.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
   model.listen(this, &TraceObserver::on_appended);
 }

@@ -118,7 +118,7 @@ class AssignNone final : public GroupPayloadRule {
   }
 
   PartitionCounts counts_{*this, desk_};
-  Room room_{*this, "groups"};
+  ExpiringRoom room_{*this, "groups"};
   Bounded<std::string, Generation> generations_;
 };
 

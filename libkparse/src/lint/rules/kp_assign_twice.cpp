@@ -57,7 +57,7 @@ class AssignTwice final : public GroupPayloadRule {
     });
   }
 
-  Room room_for_groups_{*this, "groups"};
+  ExpiringRoom room_for_groups_{*this, "groups"};
   Room room_for_partitions_{*this, "a group's partitions", 100'000};
   Bounded<std::string, Generation> generations_;
 };

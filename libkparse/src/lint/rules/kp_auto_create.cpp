@@ -134,7 +134,7 @@ class AutoCreate final : public Rule {
   ProgramSet programs_{flag_field()};
   PerConnection<std::vector<std::uint64_t>> allowing_{
       model()};  ///< Serials of the latest requests that allow creation.
-  Room room_{*this, "topics"};
+  ExpiringRoom room_{*this, "topics"};
   Bounded<std::string, Topic> topics_;
 };
 

@@ -62,7 +62,7 @@ class Churn final : public Rule {
     std::vector<Once> at;
     Witness first;
   };
-  Room room_for_clients_{*this, "clients of a server"};
+  ExpiringRoom room_for_clients_{*this, "clients of a server"};
   Room room_for_connections_{*this, "a client's connections", 4096};
   Bounded<std::string, Opened> opened_;
 };

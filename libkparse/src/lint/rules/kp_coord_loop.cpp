@@ -68,8 +68,8 @@ class CoordLoop final : public Rule {
     s.spoke = true;
   }
 
-  Room room_for_asked_{*this, "a client's groups and transactional ids"};
-  Room room_for_named_{*this, "clients with a coordinator"};
+  ExpiringRoom room_for_asked_{*this, "a client's groups and transactional ids"};
+  ExpiringRoom room_for_named_{*this, "clients with a coordinator"};
   model::PerInstance<Bounded<std::string, State>> states_{
       model(), model::Scope::cluster, "clients that look for a coordinator"};
   Bounded<std::string, Named> named_;

@@ -148,7 +148,7 @@ class DupProduce final : public Rule {
   model::Slot<model::Topic, std::uint32_t> former_{model()};
   model::PerWrite<std::vector<Sent>> sent_{model()};
   PerConnection<std::shared_ptr<const Witness>> senders_{model()};
-  Room room_{*this, "batches with an unknown outcome", 100'000};
+  ExpiringRoom room_{*this, "batches with an unknown outcome", 100'000};
   Bounded<std::uint64_t, Doubt> doubts_;
   std::vector<Newest> newest_;  ///< by their hash; a later one takes the place
 };

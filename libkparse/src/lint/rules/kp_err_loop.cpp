@@ -113,8 +113,8 @@ class ErrLoop final : public Rule {
     if (told) s->told = s->at.size();
   }
 
-  Room room_for_errors_{*this, "a client's errors"};
-  Room room_for_members_{*this, "a client's group members"};
+  ExpiringRoom room_for_errors_{*this, "a client's errors"};
+  ExpiringRoom room_for_members_{*this, "a client's group members"};
   model::PerInstance<Bounded<std::string, Seen>> seen_{
       model(), model::Scope::cluster, "clients with errors"};
   model::PerInstance<Bounded<std::string, std::int32_t>> generations_{

@@ -52,7 +52,7 @@ class GroupPayload final : public GroupPayloadRule {
     });
   }
 
-  Room room_{*this, "groups"};
+  ExpiringRoom room_{*this, "groups"};
   Bounded<std::string, bool> reported_;  ///< Groups whose leader was seen to send such an assignment.
 };
 

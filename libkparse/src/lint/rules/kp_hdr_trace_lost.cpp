@@ -106,7 +106,7 @@ class HdrTraceLost final : public BatchRule {
 
   bool here_ = false;
   std::uint64_t with_ = 0;
-  Room room_{*this, "consumed records"};
+  Room room_{*this, "consumed records", 150'000};
   FlatTable<std::size_t, bool> consumed_;
   Tallies<Client> pairs_{*this};
 };

@@ -43,7 +43,7 @@ class JoinLoop final : public Rule {
     std::uint64_t again = 0;
     bool given = false, spoke = false;
   };
-  Room room_{*this, "a connection's groups"};
+  ExpiringRoom room_{*this, "a connection's groups"};
   PerConnection<Bounded<std::string, State>> states_{model()};
 };
 

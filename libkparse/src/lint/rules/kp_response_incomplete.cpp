@@ -67,6 +67,8 @@ class ResponseIncomplete final : public Rule {
       if (queue->front().serial == response.serial) expected_.push_back(queue->front());
     if (queue->head >= queue->size())
       queue->all.erase(queue->all.begin(), queue->all.begin() + std::exchange(queue->head, 0));
+    // Only the first request of a fetch session lists all its partitions.
+    if (response.api_key == api_key::fetch && queue->all.empty()) *queue = {};
   }
 
   // An error for the whole request, group or topic stands for its partitions.

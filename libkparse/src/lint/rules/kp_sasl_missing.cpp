@@ -41,19 +41,19 @@ class SaslMissing final : public AdvertisedRule {
   void on_unanswered(const Conn& c, const Asked& a) override {
     if (before_login(a.api_key) || c.sasl_seen) return;
     State& s = state_[c];
-    if (s.asked.api_key < 0) s.asked = a;
+    if (!s.asked && !s.answered) s.asked = std::make_unique<Asked>(a);
   }
 
   void on_close(const Conn& c, const Stamp&) override {
     const State* const s = state_.find(c);
-    if (s && s->asked.api && !s->answered && !s->unreadable && !c.sasl_seen && c.from_syn && !c.lost[0] && !c.lost[1] &&
-        ended_first(c, Side::server) && !refusals_.likely(c.server(), s->asked)) {
+    if (s && s->asked && s->asked->api && !s->answered && !s->unreadable && !c.sasl_seen && c.from_syn && !c.lost[0] && !c.lost[1] &&
+        ended_first(c, Side::server) && !refusals_.likely(c.server(), *s->asked)) {
       std::string key(c.server());
       (key += '\n') += c.client_host();
       (key += '\n') += c.client_id;
       if (Suspect* const k = suspects_.get(key, room_for_suspects_); k && k->connections++ == 0) {
-        k->api = s->asked.api->name;
-        k->witness = witness_of(c, s->asked.first);
+        k->api = s->asked->api->name;
+        k->witness = witness_of(c, s->asked->first);
       }
     }
   }
@@ -74,7 +74,7 @@ class SaslMissing final : public AdvertisedRule {
 
  private:
   struct State {
-    Asked asked;   ///< the first that has no answer
+    std::unique_ptr<Asked> asked;  ///< the first that has no answer
     bool answered = false, unreadable = false;
   };
   struct Suspect {
@@ -84,7 +84,7 @@ class SaslMissing final : public AdvertisedRule {
   };
   Refusals refusals_{*this};
   Room room_for_open_{*this, "servers without SASL"};
-  Room room_for_suspects_{*this, "rejected clients"};
+  ExpiringRoom room_for_suspects_{*this, "rejected clients"};
   Bounded<std::string, bool> open_;  ///< servers that answer without SASL; false: it may have been before the capture
   PerConnection<State> state_{model()};
   Bounded<std::string, Suspect> suspects_;

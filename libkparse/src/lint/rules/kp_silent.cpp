@@ -42,7 +42,7 @@ class Silent final : public Rule {
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (const Listed& l = listed_[c]; c.requests == 1 || l.client_id != c.client_id) list(c);
+    if (listed_[c].who != c.from) list(c);
     State* const s = steady(r.api_key) ? &state_[c] : state_.find(c);
     if (!s) return;
     if (s->requests + 1 == c.requests && s->idle) judge(c, *s, s->asked, r.frame.first);
@@ -87,14 +87,14 @@ class Silent final : public Rule {
   };
 
   struct Listed {
-    std::string client_id;
+    model::Ref<model::Client> who;
     Client* client = nullptr;
   };
 
   void list(const Conn& c) {
     Listed& l = listed_[c];
     if (l.client) l.client->open.erase(c.number);
-    l = {c.client_id, clients_.get(client_key(c), room_for_clients_)};
+    l = {c.from, c.from != nullptr ? &clients_[*c.from] : nullptr};
     if (l.client) l.client->open.insert(c.number);
   }
 
@@ -134,11 +134,10 @@ class Silent final : public Rule {
     return gaps.back() <= 3 * median + 1 ? gaps.back() : -1;
   }
 
-  Room room_for_clients_{*this, "clients"};
   Room room_for_connections_{*this, "a silent client's connections", 1000};
   PerConnection<State> state_{model()};
   PerConnection<Listed> listed_{model()};
-  Bounded<std::string, Client> clients_;
+  model::Slot<model::Client, Client> clients_{model()};
 };
 
 }  // namespace

@@ -43,7 +43,7 @@ class Throttle final : public Rule {
     Witness who;
     bool others = false;
   };
-  Room room_{*this, "clients of an API"};
+  ExpiringRoom room_{*this, "clients of an API"};
   Bounded<std::string, Sum> sums_;
 };
 

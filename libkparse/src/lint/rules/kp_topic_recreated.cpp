@@ -66,8 +66,8 @@ class TopicRecreated final : public Rule {
   }
 
  private:
-  Room room_for_servers_{*this, "servers"};
-  Room room_for_topics_{*this, "topics", 200'000};
+  ExpiringRoom room_for_servers_{*this, "servers"};
+  ExpiringRoom room_for_topics_{*this, "topics", 200'000};
   Room room_for_ids_{*this, "a topic's ids", 1000};
   TextFields cluster_id_{node::metadata_response::cluster_id};
   Bounded<std::string, std::string> clusters_;        ///< of servers

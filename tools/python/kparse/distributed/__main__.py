@@ -21,7 +21,7 @@ _VALUES = (
 )
 _FLAGS = "port-only decode-values"
 _OWN_VALUES = {
-    "report": "select ignore set compacted config max-events",
+    "report": "select ignore set compacted config max-events memory-budget",
     "export": "key value header partition offset bytes secrets slower-than",
 }
 _OWN_FLAGS = {"report": "brief details all lint no-lint no-config", "export": "recognise errors"}
