@@ -96,17 +96,11 @@ Wants Engine::wanted_events() const noexcept {
   add(Hook::on_offset_commit, Wants::offsets);
   add(Hook::on_fetch_asked, Wants::fetches);
   add(Hook::on_fetch_answered, Wants::fetches);
-  add(Hook::on_partition_fetched, Wants::fetches);
   add(Hook::on_txn_answer, Wants::transactions);
-  add(Hook::on_batch, Wants::batches);
   add(Hook::on_leader, Wants::cluster);
   add(Hook::on_coordinator, Wants::cluster);
   add(Hook::on_versions, Wants::cluster);
   return w;
-}
-
-void Engine::on_conversation(const ConversationInfo&) {
-  each(Hook::on_conversation, &Rule::on_conversation, current());
 }
 
 void Engine::begin_request(const ConversationInfo&, const Request& r) {
@@ -162,10 +156,7 @@ void Engine::on_acks(std::int16_t acks) {
   each(Hook::on_acks, routine_, &Rule::on_acks, acks);
 }
 
-void Engine::on_transactional_id(std::string_view t) {
-  frames_.transactional = !t.empty();
-  each(Hook::on_transactional_id, &Rule::on_transactional_id, t);
-}
+void Engine::on_transactional_id(std::string_view t) { frames_.transactional = !t.empty(); }
 
 void Engine::on_records(const RecordsSeen& r) {
   frames_.has_records = true;
@@ -189,7 +180,6 @@ void Engine::on_broker(const BrokerSeen& b) { each(Hook::on_broker, &Rule::on_br
 
 void Engine::on_principal(const PrincipalSeen& p) { each(Hook::on_principal, &Rule::on_principal, p); }
 
-void Engine::on_long_poll(std::int32_t ms, bool data) { each(Hook::on_long_poll, &Rule::on_long_poll, ms, data); }
 void Engine::on_throttle(std::int32_t ms) { throttle_ms_ = ms; }
 
 void Engine::on_routine_body(std::span<const PartitionData> partitions) {
@@ -234,13 +224,9 @@ void Engine::on_group_answer(const GroupCall& g, const GroupAnswer& a) {
 void Engine::on_offset_commit(const OffsetCommit& o) { each(Hook::on_offset_commit, &Rule::on_offset_commit, o); }
 void Engine::on_fetch_asked(const FetchAsked& f) { each(Hook::on_fetch_asked, &Rule::on_fetch_asked, f); }
 void Engine::on_fetch_answered(const FetchAnswered& f) { each(Hook::on_fetch_answered, &Rule::on_fetch_answered, f); }
-void Engine::on_partition_fetched(const PartitionFetched& p) {
-  each(Hook::on_partition_fetched, &Rule::on_partition_fetched, p);
-}
 void Engine::on_txn_answer(const TxnCall& t, const TxnAnswer& a) {
   each(Hook::on_txn_answer, &Rule::on_txn_answer, t, a);
 }
-void Engine::on_batch(const BatchSeen& b) { each(Hook::on_batch, routine_of(b.via), &Rule::on_batch, b); }
 void Engine::on_leader(const LeaderTold& l) { each(Hook::on_leader, &Rule::on_leader, l); }
 void Engine::on_coordinator(const CoordinatorTold& c) { each(Hook::on_coordinator, &Rule::on_coordinator, c); }
 void Engine::on_versions(const VersionsTold& v) { each(Hook::on_versions, &Rule::on_versions, v); }

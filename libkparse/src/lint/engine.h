@@ -62,7 +62,6 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] std::vector<Finding> findings_so_far() const;
 
   Wants wants() const noexcept override;
-  void on_conversation(const ConversationInfo&) override;
   void begin_request(const ConversationInfo&, const Request&) override;
   void end_request(const ConversationInfo&, const Request&, const Error&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
@@ -76,7 +75,6 @@ struct Engine final : Observer, Desk {
   void on_topic_id(const TopicIdSeen&) override;
   void on_broker(const BrokerSeen&) override;
   void on_principal(const PrincipalSeen&) override;
-  void on_long_poll(std::int32_t max_wait_ms, bool data_came) override;
   void on_throttle(std::int32_t ms) override;
   void on_routine_body(std::span<const PartitionData>) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
@@ -92,9 +90,7 @@ struct Engine final : Observer, Desk {
   void on_offset_commit(const OffsetCommit&) override;
   void on_fetch_asked(const FetchAsked&) override;
   void on_fetch_answered(const FetchAnswered&) override;
-  void on_partition_fetched(const PartitionFetched&) override;
   void on_txn_answer(const TxnCall&, const TxnAnswer&) override;
-  void on_batch(const BatchSeen&) override;
   void on_leader(const LeaderTold&) override;
   void on_coordinator(const CoordinatorTold&) override;
   void on_versions(const VersionsTold&) override;

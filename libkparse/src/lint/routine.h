@@ -13,7 +13,7 @@
 //   acks other than 1 and -1, a Produce request's partition without records, or a rule calls Desk::not_routine().
 //   on_partition only where the topic has a name.
 // - on_produce_answered: without an error.
-// - on_records, on_batch: all of Produce and Fetch.
+// - on_records: all of Produce and Fetch.
 // - begin_batch: readable, of magic 2 and no draft; of Produce the first of its field, of Fetch after routine ones only.
 // - end_batch: see regular() in record_pass.cpp. Never for a rule that was shown a header of the batch.
 // - end_records: all its batches began as routine, none is partial, and of Produce there is one.

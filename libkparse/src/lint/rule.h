@@ -146,21 +146,18 @@ class Rule {
   [[nodiscard]] RuleBits bit() const noexcept { return RuleBits{1} << (number_ & 63); }
 
   // As in Observer (kparse/events.h).
-  virtual void on_conversation(const Conn&) {}
   virtual void begin_request(const Conn&, const Request&) {}
   virtual void end_request(const Conn&, const Request&, const Error&) {}
   virtual void begin_response(const Conn&, const Response&) {}
   virtual void end_response(const Conn&, const Response&, const Error&) {}
   virtual void on_error(const ErrorSeen&) {}
   virtual void on_acks(std::int16_t) {}
-  virtual void on_transactional_id(std::string_view) {}
   virtual void on_records(const RecordsSeen&) {}
   virtual void on_produce_answered(const ProduceAnswered&) {}
   virtual void on_partition(const PartitionSeen&) {}
   virtual void on_topic_id(const TopicIdSeen&) {}
   virtual void on_broker(const BrokerSeen&) {}
   virtual void on_principal(const PrincipalSeen&) {}
-  virtual void on_long_poll(std::int32_t /*max_wait_ms*/, bool /*data came*/) {}
   virtual void on_throttle(std::int32_t /*ms*/) {}
   virtual void on_unanswered(const Conn&, const Asked&) {}
   virtual void on_sasl(const Conn&, const SaslToken&) {}
@@ -174,9 +171,7 @@ class Rule {
   virtual void on_offset_commit(const OffsetCommit&) {}
   virtual void on_fetch_asked(const FetchAsked&) {}
   virtual void on_fetch_answered(const FetchAnswered&) {}
-  virtual void on_partition_fetched(const PartitionFetched&) {}
   virtual void on_txn_answer(const TxnCall&, const TxnAnswer&) {}
-  virtual void on_batch(const BatchSeen&) {}
   virtual void on_leader(const LeaderTold&) {}
   virtual void on_coordinator(const CoordinatorTold&) {}
   virtual void on_versions(const VersionsTold&) {}

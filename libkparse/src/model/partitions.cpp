@@ -136,7 +136,11 @@ void Partitions::on_batch(const BatchSeen& seen) {
   if (partition == nullptr) return;
   const std::int64_t records = std::max(seen.batch.count, 1);
   const Write* const sent = add_write(partition);
-  if (sent != nullptr) in_flight_.edit(*sent).records += records;
+  if (sent != nullptr) {
+    in_flight_.edit(*sent).records += records;
+    in_flight_.edit(*sent).may_be_resent =
+        seen.sequence == Sequence::repeated || seen.sequence == Sequence::changed || seen.sequence == Sequence::behind;
+  }
   emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent});
 }
 
@@ -147,8 +151,9 @@ void Partitions::on_produce_answered(const ProduceAnswered& answer) {
   const std::int64_t records = sent != nullptr ? sent->records : 0;
   if (answer.error == 0 && answer.base_offset >= 0) {
     const std::int64_t end = saturated_sum(answer.base_offset, std::max<std::int64_t>(records, 1));
-    // A resent batch gets its old offset, so only a write far before the end shows a new log.
-    const bool went_back = end < partition->end.offset / 2 && records > 0 && is_newer_than(partition->end);
+    // Its first attempt may precede the capture, so only a write far before the end shows a new log.
+    const bool went_back =
+        end < partition->end.offset / 2 && records > 0 && !sent->may_be_resent && is_newer_than(partition->end);
     if (went_back) partition->high_watermark = {};
     if (went_back || end > partition->end.offset) set_end(*partition, end);
   }

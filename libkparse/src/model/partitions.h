@@ -40,6 +40,7 @@ struct Write : Entity {
 
   Ref<Partition> partition;  ///< It may since have been merged into another.
   std::int64_t records = 0;
+  bool may_be_resent = false;  ///< The broker may know it, and then responds with its old offset.
 };
 
 template <class T>

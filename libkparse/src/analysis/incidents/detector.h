@@ -20,10 +20,13 @@ using model::Exchange;
 using model::Needs;
 using model::Server;
 
-/// Derive a final class, and listen to the model's records in its constructor.
-class Tracker : public Observer {
+/// Derive a class, and listen to the model's records in its constructor.
+class Tracker {
  public:
   Tracker(Model& model, Log& log) : model_(model), seen_(model.part<model::Connections>()), log_(log) {}
+  Tracker(const Tracker&) = delete;
+  Tracker& operator=(const Tracker&) = delete;
+  virtual ~Tracker() = default;
 
   /// Adds the episodes that have not ended, and the limits of its own tables, to a copy of the log.
   virtual void add_unfinished(Log& /*copy*/) const {}
@@ -31,14 +34,6 @@ class Tracker : public Observer {
   virtual void expire(std::int64_t /*before_ns*/) {}
 
  protected:
-  /// The sender or receiver of the current message. Null if it is not known.
-  [[nodiscard]] const Client* client() const noexcept { return seen_.connection->from; }
-  [[nodiscard]] const Server* server() const noexcept { return seen_.connection->to; }
-
-  [[nodiscard]] const model::Connection* followed() const noexcept {
-    return seen_.connection->followed ? seen_.connection : nullptr;
-  }
-
   Model& model_;
   const model::Connections& seen_;
   Log& log_;
@@ -60,9 +55,7 @@ struct Detector {
 
 template <class T>
 std::unique_ptr<Tracker> start(Model& model, Log& log) {
-  auto tracker = std::make_unique<T>(model, log);
-  model.events().add(*tracker);
-  return tracker;
+  return std::make_unique<T>(model, log);
 }
 
 #define KPARSE_DETECTOR(name) extern const Detector name;
