@@ -8,8 +8,9 @@ namespace kparse {
 struct Linter::Impl {
   Impl(const LintOptions& options, const Cluster& cluster, FindingListener* listener)
       : model(cluster), engine(model, options, listener), wants(model.events().wants()) {
- if (lint::chosen(options, lint::StuckFetches::rule)) model.add_limit(lint::StuckFetches::limit_name, stuck.emplace(model, options).quota());
-}
+    if (lint::chosen(options, lint::StuckFetches::rule))
+      model.add_limit(lint::StuckFetches::limit_name, stuck.emplace(model, options).quota());
+  }
 
   [[noreturn]] void run_out_of_memory() {
     model.events().stop();
@@ -20,7 +21,7 @@ struct Linter::Impl {
   model::Model model;
   lint::Engine engine;
   std::optional<lint::StuckFetches> stuck;
-const Wants wants;
+  const Wants wants;
 };
 
 Linter::Linter(const LintOptions& options, const Cluster& cluster, FindingListener* listener)
@@ -35,8 +36,10 @@ std::vector<Finding> Linter::findings_so_far() const { return impl_->engine.find
 std::uint64_t Linter::findings_left_out() const noexcept { return impl_->engine.findings_left_out(); }
 std::uint64_t Linter::topics_in_two_parts() const { return 0; }  // NOLINT(*-to-static)
 std::vector<LintLimit> Linter::limits() const { return impl_->engine.limits(); }
-const std::vector<StuckFetch>& Linter::stuck_fetches() const noexcept { static const std::vector<StuckFetch> none;
-return impl_->stuck ? impl_->stuck->rows() : none; }
+const std::vector<StuckFetch>& Linter::stuck_fetches() const noexcept {
+  static const std::vector<StuckFetch> none;
+  return impl_->stuck ? impl_->stuck->rows() : none;
+}
 bool Linter::opens_records() const noexcept { return impl_->engine.opens_records(); }
 Wants Linter::wants() const noexcept { return impl_->wants; }
 
@@ -44,11 +47,9 @@ void Linter::prefetch(const ConversationInfo& connection, int step) const noexce
   impl_->engine.traffic().prefetch(connection, step);
 }
 
-#define KPARSE_EVENT(name, parameters, arguments) \
-  void Linter::name parameters try {              \
-    impl_->model.events().name arguments;         \
-  } catch (const std::bad_alloc&) {               \
-    impl_->run_out_of_memory();                   \
+#define KPARSE_EVENT(name, parameters, arguments)                                                            \
+  void Linter::name parameters try { impl_->model.events().name arguments; } catch (const std::bad_alloc&) { \
+    impl_->run_out_of_memory();                                                                              \
   }
 #include "kparse/events.def"
 

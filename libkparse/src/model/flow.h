@@ -28,7 +28,7 @@ struct Stall {
   bool recovered = false;       ///< The segments of reduced size were acknowledged.
 };
 
-/// What most flows never have. docs/incidents.md defines retransmissions and losses.
+/// What most flows never have. docs/definitions.md defines retransmissions and losses.
 struct Troubles {
   std::uint64_t retransmissions = 0, spurious = 0;
   Stamp first_retransmission;

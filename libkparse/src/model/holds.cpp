@@ -110,6 +110,11 @@ void Holds::join(const PartitionsJoined& partitions) {
 }
 
 void Holds::expire(std::int64_t before_ns) {
+  // A fetch session leaves out a partition in which nothing changes.
+  holds_.each([](const Hold& hold) {
+    if (hold.state == Hold::State::held && hold.server != nullptr)
+      hold.seen_ns = std::max(hold.seen_ns, hold.server->last_data.time_ns);
+  });
   holds_.expire(before_ns, [this](const Hold& hold) { std::erase(by_partition_[*hold.partition].holds, &hold); });
 }
 

@@ -38,13 +38,13 @@ bool Offsets::is_current(const Progress& progress) const noexcept {
   return !progress.outdated && !by_group_.find(*progress.group)->moved_ns;
 }
 
-Progress* Offsets::get(std::string_view group, const TopicRef& topic, std::int32_t number) {
+Progress* Offsets::get(std::string_view group, const TopicRef& topic, std::int32_t number, bool has_offset) {
   const Group* const owner = groups_.of(group);
   const Partition* const partition = owner != nullptr ? partitions_.of(topic, number) : nullptr;
   if (partition == nullptr) return nullptr;
   auto& readers = by_partition_[*partition];
   if (const auto known = readers.find(owner->index); known != readers.end()) return known->second;
-  Progress* const added = progress_.add();
+  Progress* const added = has_offset || without_offset_.take() ? progress_.add() : nullptr;
   if (added == nullptr) return nullptr;
   added->group = owner;
   added->partition = partition;
@@ -124,7 +124,7 @@ void Offsets::on_offset_commit(const OffsetCommit& commit) {
 
 void Offsets::on_offset_fetched(const OffsetFetched& fetched) {
   Progress* const progress = groups_.of(fetched.group) != nullptr && fetched.error == 0
-                                 ? get(fetched.group, fetched.topic, fetched.partition)
+                                 ? get(fetched.group, fetched.topic, fetched.partition, fetched.offset >= 0)
                                  : nullptr;
   if (progress == nullptr) return;
   confirm_coordinator(*progress->group);
@@ -139,10 +139,12 @@ void Offsets::on_offset_fetched(const OffsetFetched& fetched) {
 }
 
 void Offsets::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
-  const bool ends = call.kind == TxnCall::Kind::end || call.kind == TxnCall::Kind::write_markers;
+  // A producer that restarts aborts its open transaction.
+  const bool restarts = call.kind == TxnCall::Kind::init;
+  const std::int64_t id = restarts ? answer.producer_id : call.producer_id;
+  const bool ends = restarts || call.kind == TxnCall::Kind::end || call.kind == TxnCall::Kind::write_markers;
   if (!ends || !call.whole || answer.error != 0) return;
-  for (auto next = in_transactions_.lower_bound({call.producer_id, 0});
-       next != in_transactions_.end() && next->first.first == call.producer_id;) {
+  for (auto next = in_transactions_.lower_bound({id, 0}); next != in_transactions_.end() && next->first.first == id;) {
     Progress& progress = *(next++)->second;
     if (progress.group->cluster != traffic_.cluster() || progress.committed.at.time_ns > call.at.time_ns) continue;
     set(progress, call.committed ? progress.if_committed : progress.if_aborted);

@@ -80,7 +80,7 @@ class Offsets final : public Part, public Channels<Committed, LagMeasured> {
     std::optional<std::int64_t> moved_ns;  ///< When the coordinator last said that it no longer is one.
   };
 
-  Progress* get(std::string_view group, const TopicRef& topic, std::int32_t number);
+  Progress* get(std::string_view group, const TopicRef& topic, std::int32_t number, bool has_offset = true);
   void set(Progress& progress, std::int64_t offset);
   void outdate(Progress& progress);
   void measure(Progress& progress);
@@ -96,6 +96,8 @@ class Offsets final : public Part, public Channels<Committed, LagMeasured> {
   Groups& groups_;
   Partitions& partitions_;
   Pool<Progress> progress_;
+  /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
+  Quota without_offset_{10'000};
   Slot<Group, OfGroup> by_group_;
   Slot<Partition, std::map<std::uint32_t, Progress*>> by_partition_;             ///< By the group's index.
   std::map<std::pair<std::int64_t, std::uint32_t>, Progress*> in_transactions_;  ///< By producer id and index.

@@ -141,6 +141,8 @@ void Readers::check_skip(const Progress& progress) {
   if (progress.empty && reader.position - 1 == progress.next) return;
   // The response to an earlier request may have the records.
   const auto earlier = traffic_.connection->outstanding.all();
+  constexpr std::size_t max_searched = 256;
+  if (earlier.size() > max_searched) return;
   const auto oldest = std::ranges::find(earlier, api_key::fetch, &Exchange::api_key);
   if (oldest != earlier.end() && *oldest != traffic_.exchange) return;
   const Origin origin = traffic_.origin();

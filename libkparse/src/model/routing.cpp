@@ -15,7 +15,11 @@ bool needs_route(const Connection& on) noexcept {
 }  // namespace
 
 Routing::Routing(Model& model)
-    : traffic_(model.part<Connections>()), leader_seen_ns_(model), coordinators_(model), has_rack_(model) {
+    : traffic_(model.part<Connections>()),
+      leader_seen_ns_(model),
+      coordinators_(model),
+      moved_(model),
+      has_rack_(model) {
   model.listen(this, &Routing::on_leader_seen, &Routing::on_appended, &Routing::on_fetched);
 }
 
@@ -24,6 +28,7 @@ void Routing::on_fetch_asked(const FetchAsked& fetch) {
 }
 
 void Routing::on_leader_seen(const LeaderSeen& seen) {
+  if (seen.moved) moved_[seen.partition] = true;
   if (seen.leader >= 0 && seen.leader == seen.partition.leader) leader_seen_ns_[seen.partition] = seen.at.time_ns;
 }
 
@@ -32,7 +37,8 @@ void Routing::on_appended(const Appended& appended) {
 }
 
 void Routing::on_fetched(const Fetched& fetched) {
-  if (needs_route(fetched.connection) && fetched.result.error == 0 && has_rack_.find(fetched.connection) == nullptr)
+  if (needs_route(fetched.connection) && fetched.result.error == 0 && has_rack_.find(fetched.connection) == nullptr &&
+      moved_.find(fetched.partition) == nullptr)
     served(fetched, fetched.partition);
 }
 

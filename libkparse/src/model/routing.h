@@ -33,6 +33,7 @@ class Routing final : public Part {
   Connections& traffic_;
   Slot<Partition, std::int64_t> leader_seen_ns_;
   Slot<Client, Coordinator> coordinators_;  ///< The newest one that it has looked up.
+  Slot<Partition, bool> moved_;             ///< Its former leader may still serve consumers (KIP-392).
   PerConnection<bool> has_rack_;            ///< It may fetch from a follower.
 };
 

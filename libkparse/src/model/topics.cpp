@@ -23,7 +23,9 @@ Topic* Topics::find_name(std::string_view name, std::uint32_t cluster) {
 
 void Topics::give_name(Topic& topic, std::string_view name) {
   Topic* const earlier = find_name(name, topic.cluster);
-  topic.name = kept_name(name);
+  if (topic.name.empty()) topic.name = kept_name(name);
+  // A name that the user gave may be that of a topic in another cluster.
+  if (earlier != nullptr && earlier->has_id && !topic.stated) return;
   topic.owns_name = true;
   Index& names = names_[topic.cluster];
   names.erase(topic.name);
@@ -75,7 +77,16 @@ void Topics::learn_names() {
   });
 }
 
-void Topics::on_topic_id(const TopicIdSeen& seen) { of({seen.name, seen.id}); }
+void Topics::on_topic_id(const TopicIdSeen& seen) {
+  const Topic* const found = of({seen.name, seen.id});
+  if (found == nullptr || found->stated || !found->has_id || found->name.empty()) return;
+  Topic& topic = topics_.edit(*found);
+  topic.stated = true;
+  if (topic.owns_name && topic.cluster == traffic_.cluster()) return;
+  if (topic.owns_name) names_[topic.cluster].erase(topic.name);
+  topic.cluster = traffic_.cluster();
+  give_name(topic, topic.name);
+}
 
 void Topics::on_error(const ErrorSeen& error) {
   if (!Channel<Failed>::has_listeners()) return;

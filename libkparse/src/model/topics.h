@@ -21,6 +21,7 @@ struct Topic : Entity {
   bool has_id = false;
   bool first_by_id = false;
   bool owns_name = false;
+  bool stated = false;  ///< A message has paired its name and its id, and so shown its cluster.
   std::uint32_t cluster = 0;
   const Topic* joined = nullptr;  ///< See TopicsJoined. It stays as long as this one.
 

@@ -89,6 +89,17 @@ class Definitions(unittest.TestCase):
         for committed, lag in ((True, 20), (False, 50)):
             self.expect(*steps, step("EndTxn", 3, "4s", {**producer, "committed": committed}, {}), lag=lag)
 
+    def test_a_restart_aborts_the_open_transaction(self):
+        producer = {"transactionalId": "t", "producerId": 7}
+        self.expect(
+            commit("1s", 100),
+            list_end("2s", 500),
+            step("TxnOffsetCommit", 3, "3s", {**producer, "groupId": "g", **orders(committedOffset=500)}, orders()),
+            step("InitProducerId", 4, "4s", {"transactionalId": "t"}, {"producerId": 7, "producerEpoch": 1}),
+            step("EndTxn", 3, "5s", {**producer, "producerEpoch": 1, "committed": True}, {}),
+            lag=400,
+        )
+
     def test_a_coordinator_that_moves(self):
         steps = (commit("1s", 100), list_end("2s", 110), commit("3s", 110, NOT_COORDINATOR), list_end("5s", 900))
         self.expect(*steps, lag=None, peak=10)

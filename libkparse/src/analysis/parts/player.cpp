@@ -252,6 +252,7 @@ class Player {
 Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
             const std::atomic<bool>* stop) {
   Stage stage{cluster, model.events(), model.part<model::Connections>(), delays};
+  stage.producers.entry_limit = model.budget().rows(Producers::limit);
   std::deque<Player> players;
   using Turn = std::pair<Stamp, std::size_t>;
   const auto later = [](const Turn& a, const Turn& b) {

@@ -47,7 +47,6 @@ class LsoStuck final : public Rule {
       const model::Partition* const partition = partitions_.of(known->topic->ref(), known->number);
       const model::Hold* const hold = partition ? holds_.find(*partition, offset) : nullptr;
       if (!hold || hold->state == model::Hold::State::released) return true;
-      hold->seen_ns = desk_.traffic().now.time_ns;
       still_there(*hold);
       return false;
     });

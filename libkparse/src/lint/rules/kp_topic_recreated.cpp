@@ -34,12 +34,7 @@ class TopicRecreated final : public Rule {
     response_ = desk_.responses();
     if (const std::uint64_t* const dry = dry_run_.find(c); !tells || (dry && *dry == r.serial)) return;
     // Topics of the same name in two clusters aren't one. Whose this is the server's Metadata answers tell.
-    cluster_ = c.server();
-    if (std::string* const of = clusters_.get(cluster_, room_for_servers_)) {
-      if (of->empty() && r.api_key == api_key::metadata && r.known && r.header_whole)
-        *of = cluster_id_.read(*r.api->response, r.version, r.body, 64);
-      if (!of->empty()) cluster_ = *of;
-    }
+    cluster_ = c.to && c.to->cluster_stated ? std::to_string(c.to->cluster) : std::string(c.server());
   }
 
   void on_topic_id(const TopicIdSeen& t) override {
@@ -66,11 +61,8 @@ class TopicRecreated final : public Rule {
   }
 
  private:
-  ExpiringRoom room_for_servers_{*this, "servers"};
   ExpiringRoom room_for_topics_{*this, "topics", 200'000};
   Room room_for_ids_{*this, "a topic's ids", 1000};
-  TextFields cluster_id_{node::metadata_response::cluster_id};
-  Bounded<std::string, std::string> clusters_;        ///< of servers
   Bounded<std::string, std::vector<Id>> topics_;
   PerConnection<std::uint64_t> dry_run_{model()};  ///< its serial
   std::string cluster_, key_;
