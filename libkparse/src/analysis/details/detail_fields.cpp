@@ -59,7 +59,12 @@ void describe_delays(Fields& f, const Everything& all) {
 }
 
 void describe_fetches(Fields& f, const DetailsSeen& seen) {
-  f.rows("leaders", seen.leaders, [&](const auto& row) {
+  std::vector<std::pair<PartitionKey, Leadership>> leaders(seen.leaders.begin(), seen.leaders.end());
+  std::ranges::sort(leaders, {}, [&seen](const auto& row) {
+    const TopicLabel& topic = seen.topics.label(row.first.topic);
+    return std::tie(topic.shown(), topic.id, row.first);
+  });
+  f.rows("leaders", leaders, [&](const auto& row) {
     f.partition(row.first, seen.topics);
     f.integer_or_null("leader", row.second.leader);
     f.integer_or_null("epoch", row.second.epoch);
