@@ -71,6 +71,7 @@ struct KeyHash {
 }
 
 [[nodiscard]] inline std::uint64_t client_hash(const Conn& c) noexcept {
+  if (c.from) return mixed(c.from->number, 0);
   return mixed(text_hash(c.client_host()) + c.info->proxy_leg, text_hash(c.client_id));
 }
 

@@ -15,6 +15,9 @@ namespace kparse::model {
 
 /// Each kind of entity has `static Registry& registry(Model&)`, which Slot uses.
 struct Entity {
+  /// Such entities come with every request, so their slots keep the memory for the next one.
+  static constexpr bool short_lived = false;
+
   std::uint32_t index = 0;            ///< Dense. It is reused after the entity has been removed.
   mutable std::uint32_t holders = 0;  ///< See Ref.
   mutable std::uint64_t slots = 0;    ///< The bits of the Slots that may have a value for it.
@@ -96,7 +99,7 @@ class Slot final : SlotBase {
   }
   [[nodiscard]] T* find(const E& entity) noexcept {
     Cell* const cell = entity.index < cells_.size() ? cells_[entity.index].get() : nullptr;
-    return cell != nullptr ? &cell->value : nullptr;
+    return cell != nullptr && (!E::short_lived || cell->entity != nullptr) ? &cell->value : nullptr;
   }
   [[nodiscard]] const T* find(const E& entity) const noexcept { return const_cast<Slot*>(this)->find(entity); }
   void erase(const E& entity) noexcept { clear(entity.index); }
@@ -105,29 +108,47 @@ class Slot final : SlotBase {
   template <class F>
   void each(const F& f) {
     for (const auto& cell : cells_)
-      if (cell) f(*cell->entity, cell->value);
+      if (cell && cell->entity != nullptr) f(*cell->entity, cell->value);
   }
   template <class F>
   void each(const F& f) const {
     for (const auto& cell : cells_)
-      if (cell) f(*cell->entity, std::as_const(cell->value));
+      if (cell && cell->entity != nullptr) f(*cell->entity, std::as_const(cell->value));
   }
 
  private:
   struct Cell {
     const E* entity = nullptr;
     T value{};
+
+    void recycle() noexcept {
+      entity = nullptr;
+      if constexpr (requires {
+                      value.clear();
+                      value.capacity();
+                    }) {
+        if (value.capacity() <= 16) return value.clear();
+      }
+      std::destroy_at(&value);
+      ::new (static_cast<void*>(&value)) T{};
+    }
   };
 
   [[gnu::noinline]] T& add(const E& entity) {
     if (entity.index >= cells_.size()) cells_.resize(std::size_t{entity.index} + 1);
-    const auto& cell = cells_[entity.index] = std::make_unique<Cell>();
+    auto& cell = cells_[entity.index];
+    if (!cell) cell = std::make_unique<Cell>();
     cell->entity = &entity;
     mark(entity);
     return cell->value;
   }
   void clear(std::uint32_t index) noexcept override {
-    if (index < cells_.size()) cells_[index].reset();
+    constexpr std::uint32_t max_kept = 4'096;
+    if (index >= cells_.size() || !cells_[index]) return;
+    if constexpr (E::short_lived) {
+      if (index < max_kept) return cells_[index]->recycle();
+    }
+    cells_[index].reset();
   }
 
   std::vector<std::unique_ptr<Cell>> cells_;

@@ -36,6 +36,7 @@ struct SentRequest {
 
 struct Exchange : Entity, SentRequest {
   static Registry& registry(Model& model);
+  static constexpr bool short_lived = true;
 
   std::int64_t sent_ns = 0;  ///< When it was complete, by the model's clock.
   std::int64_t wait_ns = 0;  ///< How long it allows the broker to wait for data.

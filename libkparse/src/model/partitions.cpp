@@ -35,16 +35,22 @@ Wants Partitions::wants() const noexcept {
 Partition* Partitions::get(const TopicRef& topic, std::int32_t number) {
   const Topic* const owner = topics_.of(topic);
   if (owner == nullptr) return nullptr;
-  auto& partitions = by_topic_[*owner];
+  Partition*& recent = recent_[(owner->index * 61 + static_cast<std::uint32_t>(number)) % recent_.size()];
+  if (recent == nullptr || recent->topic != owner || recent->number != number) recent = look_up(*owner, number);
+  if (recent != nullptr) recent->seen_ns = traffic_.now.time_ns;
+  return recent;
+}
+
+Partition* Partitions::look_up(const Topic& topic, std::int32_t number) {
+  auto& partitions = by_topic_[topic];
   auto found = partitions.find(number);
   if (found == partitions.end()) {
     Partition* const added = partitions_.add();
     if (added == nullptr) return nullptr;
-    added->topic = owner;
+    added->topic = &topic;
     added->number = number;
     found = partitions.emplace(number, added).first;
   }
-  found->second->seen_ns = traffic_.now.time_ns;
   return found->second;
 }
 
@@ -63,6 +69,7 @@ void Partitions::join(const TopicsJoined& topics) {
 }
 
 void Partitions::expire(std::int64_t before_ns) {
+  recent_ = {};
   partitions_.expire(before_ns,
                      [this](const Partition& partition) { by_topic_[*partition.topic].erase(partition.number); });
 }
@@ -88,11 +95,13 @@ std::int64_t Partitions::set_high_watermark(Partition& partition, std::int64_t o
   return same_server && before >= 0 && !went_back ? offset - before : 0;
 }
 
-Partitions::Writes::~Writes() {
+void Partitions::Writes::clear() noexcept {
   for (const Write* write : all) {
     owner->in_flight_.remove(*write);
     owner->write_quota_.give_back();
   }
+  all.clear();
+  sorted = false;
 }
 
 std::span<const Write* const> Partitions::writes_of(const Exchange& request) const noexcept {

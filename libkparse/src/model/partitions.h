@@ -37,6 +37,7 @@ struct PartitionsJoined {
 /// The batches that a Produce request has for one partition. Since version 3, there is one. It ends with its Exchange.
 struct Write : Entity {
   static Registry& registry(Model& model);
+  static constexpr bool short_lived = true;
 
   Ref<Partition> partition;  ///< It may since have been merged into another.
   std::int64_t records = 0;
@@ -123,7 +124,9 @@ class Partitions final : public Part,
     Writes() = default;
     Writes(const Writes&) = delete;
     Writes& operator=(const Writes&) = delete;
-    ~Writes();
+    ~Writes() { clear(); }
+    void clear() noexcept;
+    [[nodiscard]] std::size_t capacity() const noexcept { return all.capacity(); }
 
     Partitions* owner = nullptr;
     std::vector<const Write*> all;
@@ -133,6 +136,7 @@ class Partitions final : public Part,
   const Write* add_write(const Partition* partition);
   const Write* find_write(const ProduceAnswered& answer);
   Partition* get(const TopicRef& topic, std::int32_t number);
+  Partition* look_up(const Topic& topic, std::int32_t number);
   void join(const TopicsJoined& topics);
   /// Returns Fetched::growth.
   std::int64_t set_high_watermark(Partition& partition, std::int64_t offset);
@@ -142,6 +146,7 @@ class Partitions final : public Part,
   const Connections& traffic_;
   Topics& topics_;
   Pool<Partition> partitions_;
+  std::array<Partition*, 1'024> recent_{};
   Slot<Topic, std::map<std::int32_t, Partition*>> by_topic_;
   Pool<Write> in_flight_;
   Quota write_quota_;

@@ -35,6 +35,7 @@ void Topics::give_name(Topic& topic, std::string_view name) {
   if (earlier->has_id) return;
   earlier->joined = &topic;
   ++topic.holders;
+  topic.merged_index = earlier->index;
   emit(TopicsJoined{topic, *earlier});
 }
 

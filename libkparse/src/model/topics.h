@@ -23,7 +23,8 @@ struct Topic : Entity {
   bool owns_name = false;
   bool stated = false;  ///< A message has paired its name and its id, and so shown its cluster.
   std::uint32_t cluster = 0;
-  const Topic* joined = nullptr;  ///< See TopicsJoined. It stays as long as this one.
+  std::optional<std::uint32_t> merged_index;  ///< Of the Topic that had its name before they were joined.
+  const Topic* joined = nullptr;              ///< See TopicsJoined. It stays as long as this one.
 
   /// With both its name and its id, as far as they are known.
   [[nodiscard]] TopicRef ref() const noexcept { return {name, has_id ? id.data() : nullptr}; }

@@ -130,6 +130,13 @@ class Agreement(unittest.TestCase):
         counts = self.details(client("writer", *steps))["transactions"]
         self.assertEqual((counts["repeatedBatches"], counts["sequenceGaps"]), (0, 0))
 
+    def test_a_topic_filter_makes_no_response_incomplete(self):
+        asked = {"topics": [{"topic": name, "partitions": [{"partition": 0}]} for name in "ab"]}
+        answer = {"responses": [{"topic": name, "partitions": [{"partitionIndex": 0}]} for name in "ab"]}
+        capture = self.craft(client("reader", {"request": "Fetch", "version": 11, "body": asked, "answer": answer}))
+        found = document(self.kparse, "lint", capture, "--topic", "a", "--select", "KP-RESPONSE-INCOMPLETE")
+        self.assertEqual(found["findings"], [])
+
     def test_stuck_fetch(self):
         [row] = self.details(client("reader", *(fetch(f"{s}s", 5, 2) for s in (1, 2, 3, 4))))["stuck"]
         self.assertAlmostEqual(row.pop("ms"), 3000, delta=0.3)

@@ -10,6 +10,12 @@ namespace kparse::analysis {
 [[nodiscard]] inline TopicNumber number_of(const model::Topic* topic) noexcept {
   return topic != nullptr ? topic->index : no_topic;
 }
+/// The number of a name or an id. It stays the same when topics are joined, so keys from before and after compare
+/// equal.
+[[nodiscard]] inline TopicNumber number_of(model::Topics& topics, const TopicRef& ref) {
+  const model::Topic* const topic = topics.of(ref);
+  return topic != nullptr && ref.id == nullptr ? topic->merged_index.value_or(topic->index) : number_of(topic);
+}
 [[nodiscard]] inline PartitionKey key_of(const model::Partition& partition) noexcept {
   return {partition.topic->index, partition.number};
 }

@@ -70,7 +70,7 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
   }
   if (r && c.owned_told && c.generation > joins && group_.kind != GroupKind::share) {
     Partitions owned;
-    for (const PartitionRef& p : c.owned) owned.insert({number_of(topics_.of(p.topic)), p.partition});
+    for (const PartitionRef& p : c.owned) owned.insert({number_of(topics_, p.topic), p.partition});
     // What it has given up is free for others now.
     Partitions free;
     for (const PartitionKey& p : r->held)

@@ -177,7 +177,7 @@ Assignment GroupState::assignment_of(const GroupAnswer& a, bool raw) {
     out.cut = true;
     return out;
   }
-  for (const PartitionRef& p : a.assigned) out.partitions.push_back({number_of(topics_.of(p.topic)), p.partition});
+  for (const PartitionRef& p : a.assigned) out.partitions.push_back({number_of(topics_, p.topic), p.partition});
   for (const StreamsTask& t : a.tasks) out.tasks.push_back({t.role, clipped(t.subtopology, 128), t.partition});
   if (raw) out.raw.assign(a.assignment.begin(), a.assignment.end());
   return out;
@@ -288,7 +288,7 @@ void GroupState::add_progress(const model::Progress& from, bool current) {
 void GroupState::acquired(const ShareAcquired& a, const Speaker& s) {
   const auto records = offsets_in(a.first_offset, a.last_offset);
   if (Member* m = row(member(a.member, {}, &s, s.at))) m->acquired += records;
-  const PartitionKey key{number_of(topics_.of(a.topic)), a.partition};
+  const PartitionKey key{number_of(topics_, a.topic), a.partition};
   auto it = group_.deliveries.find(key);
   if (it == group_.deliveries.end()) {
     if (!budget_->rows.take()) return;
@@ -306,7 +306,7 @@ void GroupState::acknowledged(const ShareAcknowledged& a, const Speaker& s) {
   const std::int8_t type = a.type >= 0 && a.type <= 4 ? a.type : std::int8_t{-1};
   Member* m = row(member(a.member, {}, &s, s.at));
   if (m && done) m->acknowledged[type] += records;
-  const PartitionKey key{number_of(topics_.of(a.topic)), a.partition};
+  const PartitionKey key{number_of(topics_, a.topic), a.partition};
   auto it = group_.deliveries.find(key);
   if (it == group_.deliveries.end()) {
     if (!budget_->rows.take()) return;

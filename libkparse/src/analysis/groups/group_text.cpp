@@ -302,7 +302,7 @@ struct Printer {
     } else if (g.kind == GroupKind::consumer && g.standstill_ns > 0) {
       page.line(2, "partitions had no owner for {} in total", human_duration(g.standstill_ns));
     }
-    if (!g.kind_known) page.line(2, Style::dim, "The capture has no join or heartbeat requests of this group.");
+    if (!g.kind_known) page.line(2, Style::dim, "No join or heartbeat of this group was captured and selected.");
     events();
     members();
     offsets();
@@ -349,13 +349,18 @@ std::vector<OverviewRow> worst_groups(const GroupsSeen& seen, bool all) {
   return worst;
 }
 
-void compose_overview(Page& page, const std::vector<OverviewRow>& rows, std::size_t total) {
+void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const GroupsSeen& seen) {
+  const std::size_t total = seen.groups.size();
+  const bool capped = !beyond_budget(seen.limits).empty();
+  std::map<std::string_view, int> namesakes;
+  for (const Group& g : seen.groups) ++namesakes[g.name];
   page.section("overview");
-  page.heading(styled(Style::bold, plural(total, "group") + (total > 1 ? ", worst first" : "")));
+  page.heading(styled(Style::bold, (capped ? "At least " : "") + plural(total, "group") +
+                                       (total > 1 ? ", worst first" : "")));
   Table table({{"group"},
                {"kind"},
                {"members", Align::right},
-               {"lag", Align::right},
+               {capped ? "lag at least" : "lag", Align::right},
                related_column("partitions"),
                {"errors", Align::right},
                {"rebalances", Align::right},
@@ -364,7 +369,9 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, std::siz
     const Group& g = *row.group;
     std::string partitions = row.partitions == 0 ? "–" : human_count(row.with_lag);
     if (row.with_lag < row.partitions) partitions += " of " + human_count(row.partitions);
-    table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
+    const bool ambiguous = namesakes[g.name] > 1 && !g.coordinators.empty();
+    table.row({printable(ambiguous ? g.name + " at " + *g.coordinators.begin() : g.name),
+               g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
                g.members.empty() ? "–" : human_count(count_current_members(g)),
                row.lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(row.lag)), partitions,
                row.errors == 0 ? "–" : human_count(row.errors), row.rebalances == 0 ? "–" : human_count(row.rebalances),
@@ -381,9 +388,9 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, std::siz
 
 void compose(Page& page, const GroupsSeen& seen, bool all) {
   page.section("nothing");
-  if (seen.groups.empty()) page.line(0, "No groups were found.");
+  if (seen.groups.empty() && beyond_budget(seen.limits).empty()) page.line(0, "No groups were found.");
   std::vector<OverviewRow> rows = worst_groups(seen, all);
-  if (!rows.empty()) compose_overview(page, rows, seen.groups.size());
+  if (!rows.empty()) compose_overview(page, rows, seen);
   if (rows.size() < seen.groups.size()) rows.resize(groups_detailed);
   for (const OverviewRow& row : rows) {
     page.blank();

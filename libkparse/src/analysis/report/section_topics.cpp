@@ -196,6 +196,8 @@ void text_topics(Page& page, const Report& r) {
   }
   page.table(table, 0);
   and_more(page, most, rows.size(), "topics", r.data.topics.left_out > 0);
+  if (r.data.topics.left_out > 0 || (r.timeline != nullptr && !r.timeline->limits.empty()))
+    page.line(2, Style::yellow, "A table was full, so a topic had at least these records, and fetched ones may include replicated ones.");
   for (auto& [label, words] : people) {
     label.append(width - width_of(label) + 2, ' ');
     page.items(2, label, words);

@@ -18,7 +18,7 @@ constexpr std::size_t ranked_rows_shown = 20, records_shown_of_mark = 10;
 
 std::string name(const Actor& a) {
   std::string text = a.who.client_id_null ? "(no client id)" : printable(a.who.client_id);
-  return fmt::format("{} at {}", text, printable(a.who.address));
+  return a.who.address.empty() ? text : fmt::format("{} at {}", text, printable(a.who.address));
 }
 
 std::string duration(const Histogram& h, unsigned percent) {
@@ -224,8 +224,9 @@ void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list
   }
   if (seen.without_offset > 0) {
     page.blank();
-    page.line(0, "{} without an offset: the response is not in the capture, or acks=0 was used.",
-              plural(seen.without_offset, "produced record"));
+    page.line(0, "{} without an offset: {}the response is not in the capture, or acks=0 was used.",
+              plural(seen.without_offset, "produced record"),
+              beyond_budget(seen.limits).empty() ? "" : "a table was full, ");
   }
   compose_limits(page, seen.limits);
 }

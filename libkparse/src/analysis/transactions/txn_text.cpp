@@ -57,7 +57,9 @@ struct Printer {
   bool all;
 
   void more(std::size_t shown, std::size_t of) const {
-    if (shown < of) page.line(4, Style::dim, fmt::format("… {} more (see --all)", human_count(of - shown)));
+    if (shown >= of) return;
+    const char* const capped = beyond_budget(seen.limits).empty() ? "" : "at least ";
+    page.line(4, Style::dim, fmt::format("… {}{} more (see --all)", capped, human_count(of - shown)));
   }
 
   void producer(const Producer& p) const {

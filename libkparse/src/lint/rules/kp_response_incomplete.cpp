@@ -39,6 +39,8 @@ class ResponseIncomplete final : public Rule {
 
   void on_fetch_asked(const FetchAsked& fetch) override {
     if (fetch.kind == FetchAsked::Kind::incremental) return;
+    // A topic filter hides the same partitions of the response.
+    if (frames().partitions < fetch.named.size()) return;
     for (const FetchTarget& target : fetch.named) expect(fetch.serial, target.topic, target.partition);
   }
 
