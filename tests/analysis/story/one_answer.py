@@ -64,7 +64,9 @@ def agreed_groups(test, kparse, capture):
         for outcome in ("committed", "aborted", "open"):
             test.assertEqual(details["transactions"][outcome], outcomes.count(outcome), f"{outcome} in {name}")
     for group in groups:
-        group["peak"] = max((n for name, n in peaks.items() if name.split(" (cluster ")[0] == group["group"]), default=0)
+        group["peak"] = max(
+            (n for name, n in peaks.items() if name.split(" (cluster ")[0] == group["group"]), default=0
+        )
         test.assertGreaterEqual(group["peak"], group["lag"] or 0)
     check_top(test, kparse, capture, groups)
     return groups
@@ -75,7 +77,9 @@ class RealCaptures(unittest.TestCase):
 
     def test_all(self):
         lags = 0
-        for capture in sorted(p for p in Path(self.folder).rglob("*") if p.suffix in (".pcap", ".pcapng", ".gz", ".zst")):
+        for capture in sorted(
+            p for p in Path(self.folder).rglob("*") if p.suffix in (".pcap", ".pcapng", ".gz", ".zst")
+        ):
             with self.subTest(capture.name):
                 lags += sum(group["lag"] is not None for group in agreed_groups(self, self.kparse, capture))
         self.assertGreater(lags, 3)
