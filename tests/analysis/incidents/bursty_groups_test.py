@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Ten healthy minutes of 2,000 bursty groups, with brokers at different distances, have no incident of high confidence."""
+"""Ten minutes of 2,000 bursty groups, with brokers at different distances, have no incident of high confidence."""
 
 import random
 

@@ -131,6 +131,8 @@ Candidate describe(Facts& facts, const RowList& rows, const std::string& host) {
     incident.evidence.push_back({*back, "Packets arrive again."});
   }
   explain(facts, rows, host, incident);
+  if (incident.doubt.empty() && all.count < 6)
+    incident.doubt = "A lossy link can also drop a few packets in a row. A longer capture would settle it.";
   incident.tolerable = std::ranges::all_of(rows, [](const Row* row) { return row->note == "connect"; });
   return incident;
 }

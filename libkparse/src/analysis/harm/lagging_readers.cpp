@@ -255,7 +255,7 @@ Candidate describe_windows(Facts& facts, const Row& row) {
                   plural(row.count, "time"));
   incident.evidence = {{row.first, "The first zero window ends."}};
   incident.next = "Find what keeps that application from reading: slow processing, a lack of CPU, or pauses.";
-  incident.doubt = "The capture does not show that its lag grows. One on its group's coordinator would settle it.";
+  incident.doubt = "Its lag was not seen to grow steadily. A longer capture, with its commits, would settle it.";
   return incident;
 }
 
