@@ -42,8 +42,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const Row all = joined(rows);
     Candidate incident = candidate("not-enough-replicas", all);
     incident.ongoing = facts.near_end(all.last.time_ns, second);
-    incident.errors = {error_code::not_enough_replicas, error_code::not_enough_replicas_after_append};
-    std::set<std::string>& topics = incident.topics;
+    std::set<std::string> topics;
     for (const Row* row : rows) topics.insert(facts.topic(*row->subject).shown());
     incident.culprit.topic = facts.topic(*(*std::ranges::max_element(rows, {}, &Row::count))->subject).shown();
     incident.summary =
@@ -72,7 +71,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace not_enough_replicas_detail
 
-const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge, 0,
-                                   harm::load | harm::lag};
+const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge};
 
 }  // namespace kparse::analysis::incidents

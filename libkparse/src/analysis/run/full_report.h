@@ -4,7 +4,6 @@
 
 #include <optional>
 
-#include "analysis/incidents/verdict.h"
 #include "analysis/report/report.h"
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/summary.h"
@@ -19,7 +18,7 @@ struct FullReport {
 
   const Summary& summary;
   report::Report report;
-  std::optional<analysis::incidents::Verdict> incidents;
+  std::optional<Incidents> incidents;
   std::optional<timeline::View> timeline;
 };
 
