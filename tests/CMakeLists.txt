@@ -94,7 +94,7 @@ if(KPARSE_FUZZ AND TARGET kparse_fuzz_targets)
 endif()
 
 # tests/run.sh leaves these to --full: each takes over ten seconds, or needs Java.
-foreach(test craft_round_trip extract_real hostile_limits incidents_browser incidents_real_captures
+foreach(test craft_round_trip extract_real hostile_limits incidents_browser incidents_bursty_groups incidents_real_captures
              interop_kafka_clients networks_copies wireshark_big_batches
              wireshark_comparison_can_fail wireshark_damaged_copies wireshark_expert_list wireshark_lint wireshark_odd_captures)
   if(TEST ${test})

@@ -11,6 +11,7 @@
 
 #include "commands/byte_input.h"
 #include "commands/has_result.h"
+#include "commands/incident_gate.h"
 #include "commands/own_input.h"
 #include "commands/report_setup.h"
 
@@ -41,12 +42,13 @@ class MergeCommand final : public Command {
     app.add_flag("--all", all_, "List every table row and header name, not only the first few")->group("Output");
     app.add_flag("--lint,!--no-lint", lint_, "Include lint findings (default: if they were saved, except with --brief)")
         ->group("Output");
+    gate_.add_option(app);
   }
 
   std::string check_arguments(CommonOptions& options) override {
     if (std::ranges::count(files_, "-") > 0 && std::ranges::count(options.topic_id_files, "-") > 0)
       return "- (standard input) can be given only once";
-    return files_.empty() ? "missing saved summaries; kparse report --save FILE writes them" : "";
+    return files_.empty() ? "missing saved summaries; kparse report --save FILE writes them" : gate_.check(files_);
   }
 
   int run(Context& context) override {
@@ -72,7 +74,7 @@ class MergeCommand final : public Command {
     for (const NotSeen& entry : summary.run.merged.missing)
       context.diagnostics.warning("", "not seen: " + entry.message);
     context.show(summary, how);
-    return status_done;
+    return gate_.status_for(context, summary, status_done);
   }
 
  private:
@@ -152,6 +154,7 @@ class MergeCommand final : public Command {
   }
 
   const CLI::App* app_ = nullptr;
+  IncidentGate gate_;
   std::vector<std::string> files_;
   bool brief_ = false, details_ = false, all_ = false, lint_ = false;
 };

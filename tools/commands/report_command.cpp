@@ -13,6 +13,7 @@
 
 #include "commands/command.h"
 #include "commands/has_result.h"
+#include "commands/incident_gate.h"
 #include "commands/option_kinds.h"
 #include "commands/own_input.h"
 #include "commands/report_setup.h"
@@ -42,9 +43,11 @@ class ReportCommand final : public Command {
                option_group::split, "a file name"},
               [this](const std::string& text) { return !(save_ = text).empty(); });
     setup_.add_options(app);
+    gate_.add_option(app);
   }
 
   std::string check_arguments(CommonOptions& options) override {
+    if (std::string wrong = gate_.check(options.captures); !wrong.empty()) return wrong;
     if (save_.empty()) return app_->count("--max-events") > 0 ? "--max-events needs --save" : "";
     if (options.separate) return "--save and --separate cannot be used together";
     if (save_ == "-" && !options.output_file.empty()) return "--save - writes no report for -o";
@@ -74,6 +77,7 @@ class ReportCommand final : public Command {
 
  private:
   ReportSetup setup_;
+  IncidentGate gate_;
   std::string save_;
   const CLI::App* app_ = nullptr;
 
@@ -82,7 +86,7 @@ class ReportCommand final : public Command {
   int analyze(Context& context, const std::vector<std::string>& captures, Summary& summary) const {
     const int status = setup_.analyze(context, captures, summary);
     warn_of_unmatched(context, summary);
-    return status;
+    return gate_.status_for(context, summary, status);
   }
 
   /// `--save a.pcap b.pcap` is an easy slip.
@@ -102,7 +106,8 @@ class ReportCommand final : public Command {
     FileOutput file(context.diagnostics);
     if (!file.open(save_)) return status_input;
     Part part;
-    const int status = setup_.analyze(context, part);
+    const int of_input = setup_.analyze(context, part);
+    const int status = gate_.status_for(context, part.summary, of_input);
     if (status == status_usage) return status;
     if (!read_nothing(part.summary.run)) {
       (void)exit_status(save_part(part, file));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "lint/rule.h"
+#include "model/tls_handshake.h"
 
 namespace kparse::lint {
 
@@ -18,16 +19,10 @@ enum class TlsFault : std::uint8_t {
   closed,  ///< The address speaks TLS, but closed this connection without an alert.
 };
 
-struct FailedHandshake {
+struct FailedHandshake : model::HandshakeFailure {
   Witness witness;
   std::string server_name;
-  std::string alert;  ///< Empty if there was none, or if it is encrypted.
-  bool encrypted_alert = false;
-  bool by_server = false;   ///< The server sent the alert, or else closed first.
-  bool reset = false;       ///< The server closed with a RST.
   bool lacks_name = false;  ///< The whole ClientHello was captured, and has no server name.
-  bool server_hello = false;
-  bool server_silent = false;  ///< It sent no TLS at all.
 };
 
 /// A base class for the rules that report one TlsFault each.
@@ -51,7 +46,6 @@ class TlsHandshakeRule : public Rule {
   };
 
   void learn(const Conn& c, const TlsInfo& tls, const State& state);
-  [[nodiscard]] static bool find_encrypted_alert(const Conn& c, const State& state, FailedHandshake& handshake);
   [[nodiscard]] TlsFault fault_of(const FailedHandshake& handshake);
 
   Room room_for_failures_{*this, "failed TLS handshakes"};

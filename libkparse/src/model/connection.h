@@ -50,6 +50,7 @@ struct Connection : Entity {
 
   // Messages.
   std::uint64_t requests = 0, responses = 0;
+  bool served = false;  ///< It has had a response other than for setup.
   Outstanding outstanding;
   Stamp last_request;  ///< Where the newest one begins.
   std::int64_t last_response_ns = 0;
@@ -75,6 +76,7 @@ struct Connection : Entity {
   bool segments = false;    ///< The source has packets. Without them, the following members are not known.
   bool from_syn = false;    ///< The capture has both streams from their first byte.
   bool any_syn = false;     ///< It was opened during the capture.
+  bool bare_acks = false;   ///< The capture has an acknowledgement of data that has no data itself.
   bool refused = false;     ///< A SYN has got a RST.
   std::int8_t closer = -1;  ///< The direction of the first FIN or RST.
   End end[2] = {End::open, End::open};
@@ -100,6 +102,12 @@ struct Connection : Entity {
     if (request.api_key != api_key::join_group && request.api_key != api_key::sync_group)
       return request.wait_ns / 1'000'000;
     return rebalance_ms > 0 ? rebalance_ms : default_rebalance_ms;
+  }
+  /// Whether the client has advertised a zero window since this time, so that responses had to wait for it.
+  [[nodiscard]] bool client_stopped_reading(std::int64_t since_ns) const noexcept {
+    const Flow& own = flow(Side::client);
+    return own.troubles && own.troubles->zero_windows > 0 &&
+           (own.window_closed || own.troubles->window_closed_ns >= since_ns);
   }
   [[nodiscard]] End how_ended(Side side) const noexcept { return end[direction_of(side)]; }
   /// Whether either side has closed it.

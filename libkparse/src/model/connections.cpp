@@ -8,6 +8,7 @@
 #include "kparse/walker.h"
 #include "model/brokers.h"
 #include "model/error_code.h"
+#include "model/largest_number.h"
 #include "model/tcp.h"
 
 namespace kparse::model {
@@ -20,11 +21,6 @@ bool is_metadata_log(const TopicRef& topic) noexcept {
   if (topic.id == nullptr) return topic.name == "__cluster_metadata";
   return topic.id[15] == 1 && std::all_of(topic.id, topic.id + 15, [](std::uint8_t byte) { return byte == 0; });
 }
-
-struct LargestNumber : Sink {
-  std::int64_t number = -1;
-  void integer(NodeId /*node*/, std::int64_t value, Bytes /*bytes*/) noexcept { number = std::max(number, value); }
-};
 
 Interest number_interest() {
   Interest interest = Interest::nothing();
@@ -331,6 +327,7 @@ void Connections::begin_response(const ConversationInfo& c, const Response& resp
   if (!response.timed() || now.time_ns - at.time_ns > 100 * ns_per_ms) begun_ns_ = now.time_ns;
   if (whole) on.last_whole[static_cast<std::size_t>(Side::server)] = first.packet;
   ++on.responses;
+  on.served = on.served || purpose != Purpose::setup;
   on.last_response_ns = first.time_ns;
   on.waits = !on.outstanding.empty();
   on.server_seen = true;

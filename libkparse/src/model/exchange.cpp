@@ -73,6 +73,8 @@ void describe(Exchange& exchange, const Request& request) noexcept {
                                          .completed = request.frame.completed};
   exchange.wait_ns = is_fetch(request.api_key) ? unknown_wait_ns : 0;
   exchange.needs = needs_of(request.api_key);
+  // Since version 10, it may wait for remote storage (KIP-1075).
+  if (request.api_key == api_key::list_offsets && request.version >= 10) exchange.needs = Needs::other;
   exchange.purpose = purpose_of(request);
 }
 

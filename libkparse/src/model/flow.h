@@ -43,6 +43,9 @@ struct Troubles {
   std::int64_t hole_ns = 0;
   Stamp unconfirmed_loss;  ///< A retransmission after which the receiver has sent nothing yet.
   std::int64_t unconfirmed_delay_ns = -1;
+  // The newest series of retransmissions between which nothing new was sent or acknowledged.
+  Stamp series_first;
+  std::uint64_t series = 0, series_segments = 0;
 };
 
 /// One direction of a connection.
@@ -53,13 +56,16 @@ struct Flow {
   std::uint64_t next = 0, acknowledged = 0;      ///< Offsets in the stream.
   std::uint64_t message_end = 0;                 ///< The offset after the newest Kafka message.
   std::uint64_t probe_begin = 0, probe_end = 0;  ///< The oldest unacknowledged segment above largest_delivered.
-  std::uint64_t segments = 0;                    ///< With data. Duplicates and keep-alives do not count.
-  Stamp sent;                                    ///< The packet with the newest bytes.
-  std::int64_t last_ns = 0;                      ///< Of its newest packet.
-  std::int64_t acknowledged_ns = 0;              ///< When the receiver last acknowledged something new.
-  std::int64_t timer_ns = 0;                     ///< When the sender last restarted its retransmission timer.
-  std::int64_t window_opened_ns = 0;             ///< Since when a full segment fits `window` again.
-  std::uint32_t window = UINT32_MAX;             ///< As its sender advertises it.
+  std::uint64_t timed_end = 0;                   ///< Of the segment whose round trip is being timed, or 0.
+  std::int64_t timed_ns = 0;                     ///< When it, or the SYN, was sent.
+  std::int64_t round_trip_ns = 0;     ///< The newest one, from the capture point to the receiver. 0 if it is not known.
+  std::uint64_t segments = 0;         ///< With data. Duplicates and keep-alives do not count.
+  Stamp sent;                         ///< The packet with the newest bytes.
+  std::int64_t last_ns = 0;           ///< Of its newest packet.
+  std::int64_t acknowledged_ns = 0;   ///< When the receiver last acknowledged something new.
+  std::int64_t timer_ns = 0;          ///< When the sender last restarted its retransmission timer.
+  std::int64_t window_opened_ns = 0;  ///< Since when a full segment fits `window` again.
+  std::uint32_t window = UINT32_MAX;  ///< As its sender advertises it.
   std::uint32_t largest_sent = 0, largest_delivered = 0;  ///< Only large segments count.
   std::uint16_t mss = 0;                                  ///< As its sender advertises it. 0 if it is not known.
   bool seen = false;                                      ///< The capture has a packet of it.

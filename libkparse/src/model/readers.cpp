@@ -223,7 +223,13 @@ void Readers::on_fetched(const Fetched& fetched) {
     progress->reader->end =
         read_committed_ && result.last_stable_offset >= 0 ? result.last_stable_offset : result.high_watermark;
   const bool served = result.error == 0 && result.asked_offset >= 0;
-  if (served && batches != nullptr && batches->last >= result.asked_offset) {
+  const bool has_records = served && batches != nullptr && batches->last >= result.asked_offset;
+  if (served) {
+    const std::int64_t pause_ns = progress->empty || progress->next < 0 ? 0 : requested_ns_ - progress->answered_ns;
+    emit(ReaderServed{fetched, *progress->reader, result, pause_ns,
+                      has_records && result.asked_offset < progress->next && continues(*progress, fetched, from)});
+  }
+  if (has_records) {
     count_repeats(*progress, fetched, from);
   } else {
     progress->times = 0;
@@ -239,12 +245,15 @@ void Readers::on_fetched(const Fetched& fetched) {
   progress->empty = result.record_bytes == 0;
 }
 
-void Readers::count_repeats(Progress& progress, const Fetched& fetched, const Fetcher& from) {
-  const std::int64_t offset = fetched.result.asked_offset;
-  // A program that runs several times starts at 0 each time, or looks up where to start.
-  const bool continues = progress.connection == fetched.connection.number || (offset > 0 && !from.starts_anew);
+bool Readers::continues(const Progress& progress, const Fetched& fetched, const Fetcher& from) const noexcept {
   // A request that was sent before the previous response cannot have asked for anything else.
-  if (progress.offset != offset || !continues || requested_ns_ < progress.answered_ns) progress.times = 0;
+  if (requested_ns_ < progress.answered_ns) return false;
+  // A program that runs several times starts at 0 each time, or looks up where to start.
+  return progress.connection == fetched.connection.number || (fetched.result.asked_offset > 0 && !from.starts_anew);
+}
+
+void Readers::count_repeats(Progress& progress, const Fetched& fetched, const Fetcher& from) {
+  if (progress.offset != fetched.result.asked_offset || !continues(progress, fetched, from)) progress.times = 0;
   if (++progress.times == 1) {
     progress.since = answered_;
     return;

@@ -35,6 +35,15 @@ struct Reader : Entity {
   [[nodiscard]] std::int64_t behind() const noexcept { return position >= 0 && end > position ? end - position : 0; }
 };
 
+/// A response has a reader's partition, without an error.
+struct ReaderServed : Origin {
+  using Source = Readers;
+  const Reader& reader;
+  const PartitionFetched& result;
+  std::int64_t pause_ns;  ///< From the previous response with records until this request, or 0.
+  bool rewound;           ///< It gets records that it was sent before.
+};
+
 /// A reader was sent records, and has then fetched the same offset and was sent records again.
 struct FetchRepeated : Origin {
   using Source = Readers;
@@ -91,7 +100,7 @@ struct FetchSessionChanged : Origin {
 };
 
 class Readers final : public Part,
-                      public Channels<FetchRepeated, OffsetsSkipped, PositionReset, EarlierBatchFetched,
+                      public Channels<ReaderServed, FetchRepeated, OffsetsSkipped, PositionReset, EarlierBatchFetched,
                                       MinBytesUnreachable, NothingFetched, FetchSessionChanged> {
  public:
   explicit Readers(Model& model);
@@ -163,6 +172,7 @@ class Readers final : public Part,
   void check_reset(const Reader& reader);
   const Batches* batches_of(const Partition& partition) noexcept;
   void on_fetched(const Fetched& fetched);
+  [[nodiscard]] bool continues(const Progress& progress, const Fetched& fetched, const Fetcher& from) const noexcept;
   void count_repeats(Progress& progress, const Fetched& fetched, const Fetcher& from);
   void lose_track() noexcept;
   void join(const PartitionsJoined& partitions);

@@ -146,6 +146,10 @@ void acknowledge(Flow& flow, const SegmentSeen& s) noexcept {
 void advance_flow(Flow& flow, const SegmentSeen& s) noexcept {
   if (s.offset + s.length > flow.next) {
     if (flow.acknowledged >= flow.next || flow.sent.packet == 0) flow.timer_ns = s.at.time_ns;
+    if (flow.timed_end == 0 && s.offset == flow.next && s.offset >= flow.acknowledged && !s.again) {
+      flow.timed_end = s.offset + 1;
+      flow.timed_ns = s.at.time_ns;
+    }
     flow.next = s.offset + s.length;
     flow.sent = s.at;
     flow.probed = s.again;
@@ -259,6 +263,7 @@ void Tcp::add(Connection& on, const SegmentSeen& segment, const Stamp& now, Tabl
     if (theirs.stall) follow_receiver(theirs, s);
     if (theirs.troubles) confirm_loss(step);
     if (s.acknowledges) acknowledge(theirs, s);
+    if (theirs.timed_end != 0 && theirs.acknowledged >= theirs.timed_end) end_round_trip(step);
     if (s.window != mine.window || s.window == 0) follow_window(step);
     if (!mine.placed || s.again || s.offset != mine.next) find_stall(mine, theirs, s);
     if (has_data(s)) follow_data(step);
@@ -276,10 +281,12 @@ void Tcp::follow_flags(const Step& step) const {
     on.any_syn = mine.syn || theirs.syn;
     if (!on.is_ended()) on.active_ns = s.at.time_ns;
     mine.mss = s.mss;
+    mine.timed_ns = s.at.time_ns;
+    if (theirs.connecting) theirs.round_trip_ns = s.at.time_ns - theirs.timed_ns;
     mine.connecting = attempt && mine.segments == 0;
     if (mine.connecting && s.again) {
       step.doubt_server();
-      emit(Retransmitted{step.change(), true});
+      report_retransmission(step, true);
     }
   }
   if (!s.duplicate && std::exchange(theirs.connecting, false) && (syn || rst) && theirs.segments == 0) {
@@ -365,10 +372,11 @@ inline void Tcp::follow_data(const Step& step) const {
 void Tcp::follow_disorder(const Step& step) const {
   const auto& [on, s, now, servers, mine, theirs, side] = step;
   Troubles& troubles = troubles_of(mine);
+  mine.timed_end = 0;  // An acknowledgement may now be for either copy (RFC 6298, section 3).
   if (s.again) {
     count_retransmission(mine, s, now);
     if (side == Side::client && on.followed) step.doubt_server();
-    emit(Retransmitted{step.change(), false});
+    report_retransmission(step, false);
   }
   if (!s.placed) return;
   if (s.offset >= troubles.hole_begin && s.offset < troubles.hole_end) {
@@ -382,6 +390,25 @@ void Tcp::follow_disorder(const Step& step) const {
     troubles.hole_end = s.offset;
     troubles.hole_ns = now.time_ns;
   }
+}
+
+void Tcp::report_retransmission(const Step& step, bool syn) const {
+  Troubles& troubles = troubles_of(step.mine);
+  const bool sent_more = step.mine.segments > std::exchange(troubles.series_segments, step.mine.segments) + 1;
+  if (sent_more || step.mine.acknowledged_ns > troubles.series_first.time_ns) troubles.series = 0;
+  if (++troubles.series == 1) troubles.series_first = step.now;
+  emit(Retransmitted{step.change(), syn, troubles.series, troubles.series_first});
+}
+
+void Tcp::end_round_trip(const Step& step) const {
+  step.theirs.timed_end = 0;
+  if (is_closing(step.s)) return;
+  if (step.s.length == 0) step.on.bare_acks = true;
+  const std::int64_t time_ns = std::max<std::int64_t>(0, step.s.at.time_ns - step.theirs.timed_ns);
+  // Some captures have only packets with data. The time is then the application's.
+  if (time_ns >= least_distant_ns && !step.on.bare_acks) return;
+  step.theirs.round_trip_ns = time_ns;
+  if (step.on.followed) emit(RoundTrip{step.change(), time_ns});
 }
 
 // Retransmissions to a dead peer are no packet loss, so a loss counts only once the peer sends again.

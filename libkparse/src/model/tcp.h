@@ -21,7 +21,14 @@ struct ConnectReplied : TcpChange {
 };
 
 struct Retransmitted : TcpChange {
-  bool syn;  ///< Otherwise it has data.
+  bool syn;             ///< Otherwise it has data.
+  std::uint64_t times;  ///< In a row, with nothing new sent or acknowledged in between.
+  Stamp first;          ///< The first of these.
+};
+
+/// A segment of a followed connection has been acknowledged. The time includes the delay of the acknowledgement.
+struct RoundTrip : TcpChange {
+  std::int64_t time_ns;
 };
 
 /// TCP had to recover a segment of a followed connection.
@@ -29,7 +36,7 @@ struct SegmentLost : TcpChange {
   std::int64_t delay_ns;
 };
 
-/// Data on a followed connection, for rates of loss. It is the only record of an ordinary segment.
+/// Data on a followed connection, for rates of loss.
 struct DataSent : TcpChange {};
 
 /// A zero window begins or ends.
@@ -66,10 +73,13 @@ struct SilenceEnded {
 };
 
 class Tcp final : public Part,
-                  public Channels<ConnectReplied, Retransmitted, SegmentLost, DataSent, WindowChanged, SenderPaused,
-                                  SideClosed, ServerReached, SilenceEnded> {
+                  public Channels<ConnectReplied, Retransmitted, RoundTrip, SegmentLost, DataSent, WindowChanged,
+                                  SenderPaused, SideClosed, ServerReached, SilenceEnded> {
  public:
   static constexpr std::int64_t least_silence_ns = 400'000'000;
+
+  /// Shorter round trips may be all due to a delayed acknowledgement, which takes about 40 ms on Linux.
+  static constexpr std::int64_t least_distant_ns = 75'000'000;
 
   explicit Tcp(Model& /*model*/) noexcept {}
 
@@ -96,6 +106,8 @@ class Tcp final : public Part,
   void follow_data(const Step& step) const;
   void follow_disorder(const Step& step) const;
   void confirm_loss(const Step& step) const;
+  void report_retransmission(const Step& step, bool syn) const;
+  void end_round_trip(const Step& step) const;
 
   std::int64_t least_pause_ns_ = INT64_MAX;
 };

@@ -92,7 +92,7 @@ void Topics::on_topic_id(const TopicIdSeen& seen) {
 void Topics::on_error(const ErrorSeen& error) {
   if (!Channel<Failed>::has_listeners()) return;
   const Topic* const topic = wire_form(error.topic).empty() ? nullptr : of(error.topic);
-  emit(Failed{traffic_.origin(), traffic_.exchange, error.code, topic, error.partition});
+  emit(Failed{traffic_.origin(), traffic_.exchange, error.code, topic, error.partition, error.group});
 }
 
 void Topics::expire(std::int64_t before_ns) {

@@ -47,6 +47,7 @@ struct Failed : Origin {
   std::int16_t code;
   const Topic* topic;      ///< Null if it is about none.
   std::int32_t partition;  ///< -1 likewise.
+  std::string_view group;  ///< Empty likewise.
 };
 
 class Topics final : public Part, public Channels<TopicsJoined, Failed> {

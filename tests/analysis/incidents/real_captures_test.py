@@ -25,7 +25,7 @@ OWN = {
 }
 NAMED_IN_REAL = {
     "brokers/k01001-sasl-plain.pcap": [("authentication-failed", {"clientId": "bad-password"})],
-    "kafka4/b-cluster-broker-restart.pcap": [("broker-down", {"broker": 3})],
+    "kafka4/b-cluster-broker-restart.pcap": [],  # a controlled shutdown
     "kafka4/b-cluster-controller-kill.pcap": [("broker-down", {"broker": 1}), ("controller-failover", {"broker": 1})],
     "kafka4/b-cluster-not-enough-replicas.pcap": [
         ("broker-down", {"broker": 3}),
@@ -131,6 +131,8 @@ if run.shared:
         found = run.incidents(run.shared / "real" / file)
         named = [(i["cause"], {k: i["culprit"].get(k) for k in c}) for i, (_, c) in zip(found, wanted, strict=False)]
         run.equal(file, (len(found), named), (len(wanted), wanted))
+        kinds = [o["kind"] for o in run.json("report", run.shared / "real" / file)["operations"]]
+        run.equal(f"{file}: a graceful restart", "graceful-restart" in kinds, not wanted)
 else:
     print("skipped: the additional real captures are not here")
     truths = [OWN]

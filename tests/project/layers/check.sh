@@ -79,7 +79,7 @@ while read -r hit; do fault "$hit: settings of the process belong to the command
   grep -rnE '\b(getenv|setenv|mallopt|malloc_trim|madvise|sigaction|signal|pthread_sigmask|sigprocmask|set_terminate|set_new_handler|setlocale|atexit) *\(' \
     --include='*.h' --include='*.cpp' libkparse/src libkparse/include)
 while read -r hit; do fault "$hit: rules and detectors use the model's PerConnection and PerRequest"; done < <(
-  grep -rnE '\b(Connection|Request)Map\b|(connection|request)_map\.h' libkparse/src/lint libkparse/src/analysis/incidents)
+  grep -rnE '\b(Connection|Request)Map\b|(connection|request)_map\.h' libkparse/src/lint libkparse/src/analysis/{incidents,harm})
 while read -r hit; do fault "$hit: nothing includes tests"; done < <(
   grep -rnE '^ *# *include +"(\.\./)*tests/' --include='*.h' --include='*.cpp' libkparse tools dissector samples)
 

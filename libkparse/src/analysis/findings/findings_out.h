@@ -2,6 +2,7 @@
 // Findings, written.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -55,7 +56,7 @@ void write_sarif(Output&, const std::vector<Found>&);
 void compose(Page&, const Found&, bool all, bool list_infos);
 /// One line with its line feed, for a finding that has just occurred.
 [[nodiscard]] std::string finding_line(const Finding&, bool color);
-/// For a report: the first warning or error of each rule, with its time of day.
-void compose_top(Page&, const Found&, const RunStats&);
+/// For a report: the first warning or error of each rule, with its time of day, except those in `explained`.
+void compose_top(Page&, const Found&, const RunStats&, const std::set<const Finding*>& explained = {});
 
 }  // namespace kparse::analysis

@@ -144,10 +144,10 @@ std::string finding_line(const Finding& f, bool color) {
                      printable(f.message), at.packet);
 }
 
-void compose_top(Page& page, const Found& found, const RunStats& run) {
+void compose_top(Page& page, const Found& found, const RunStats& run, const std::set<const Finding*>& explained) {
   std::vector<std::pair<const Finding*, std::uint64_t>> rules;  // the first finding of each, and the rule's count
   for (const Finding& f : found.all.findings) {
-    if (f.severity() < Severity::warning) continue;
+    if (f.severity() < Severity::warning || explained.contains(&f)) continue;
     auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first->rule == f.rule; });
     if (at == rules.end()) at = rules.insert(rules.end(), {&f, 0});
     if (f.places.front().time_ns < at->first->places.front().time_ns) at->first = &f;

@@ -57,7 +57,7 @@ std::string short_duration(double ms) {
 
 class Charts {
  public:
-  Charts(const timeline::View& view, const Incidents* incidents)
+  Charts(const timeline::View& view, const analysis::incidents::Verdict* incidents)
       : view_(view), incidents_(incidents), step_(static_cast<double>(view.timeline.step_ns()) / 1e9) {
     // Ticks fall on round times of day.
     constexpr std::array<double, 21> steps = {0.125, 0.25, 0.5, 1,     2,     5,     10,     15,     30,     60,    120,
@@ -75,13 +75,22 @@ class Charts {
   void events() {
     const Timeline& t = view_.timeline;
     const bool any_incident = incidents_ != nullptr && !incidents_->list.empty();
-    if (!any_incident && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
+    const bool any_operation = incidents_ != nullptr && !incidents_->operations.empty();
+    if (!any_incident && !any_operation && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
     out_ += R"(<figure><figcaption><b>Events</b>)";
     if (any_incident) out_ += R"(<span><i class="band"></i>incident</span>)";
+    if (any_operation) out_ += R"(<span><i class="c0"></i>operation</span>)";
     if (!t.rebalances.values.empty()) out_ += R"(<span><i class="rebalance"></i>rebalance</span>)";
     if (!t.leader_changes.values.empty()) out_ += R"(<span><i class="leader"></i>leader change</span>)";
     out_ += R"(</figcaption><svg class="plot" height="44" role="img" aria-label="Events over time">)";
     bands(44, true);
+    for (std::size_t i = 0; any_operation && i < std::min<std::size_t>(incidents_->operations.size(), 100); ++i) {
+      const incidents::Operation& o = incidents_->operations[i];
+      const double from = percent(static_cast<double>(o.first.time_ns) / 1e9);
+      out_ += fmt::format(
+          R"(<rect class="c0" fill="currentColor" x="{:.2f}%" y="14" width="{:.2f}%" height="5"><title>{}</title></rect>)",
+          from, std::max(percent(static_cast<double>(o.end_ns) / 1e9) - from, 0.3), html_text(o.summary));
+    }
     marks(t.rebalances, "rebalance", "rebalance", 24);
     marks(t.leader_changes, "leader", "leader change", 36);
     out_ += "</svg></figure>\n";
@@ -235,7 +244,7 @@ class Charts {
   }
 
   const timeline::View& view_;
-  const Incidents* incidents_;
+  const analysis::incidents::Verdict* incidents_;
   double step_;  ///< Times are in seconds here.
   std::vector<double> ticks_;
   bool tenths_ = false;
@@ -251,7 +260,7 @@ Values held_until_next(Values values) {
 
 }  // namespace
 
-std::string charts(const timeline::View& view, const Incidents* incidents) {
+std::string charts(const timeline::View& view, const analysis::incidents::Verdict* incidents) {
   if (view.size() < 2) return {};
   const auto by_broker = [&view](const auto& values_of) {
     std::vector<ChartLine> lines;

@@ -2,6 +2,7 @@
 // The report as one HTML file, which loads nothing and reads well without scripts.
 #pragma once
 
+#include "analysis/incidents/verdict.h"
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/document.h"
 #include "kparse/analysis/output.h"
@@ -12,7 +13,7 @@ namespace kparse::analysis::html {
 struct Content {
   const Summary& summary;
   const report::Report& report;
-  const Incidents* incidents;
+  const analysis::incidents::Verdict* incidents;
   const timeline::View* timeline;
   const std::vector<std::string>& selection;  ///< See RenderOptions.
   const Document& text;  ///< The text report, for the sections that have no layout of their own here.

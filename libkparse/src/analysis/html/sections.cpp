@@ -55,7 +55,8 @@ std::string wireshark_filter(const std::vector<Stamp>& packets, const std::vecto
                      fmt::join(numbers, ", "));
 }
 
-std::string card(const Incident& incident, std::size_t number, const Summary& summary, const report::Report& report) {
+std::string card(const Incident& incident, std::size_t number, const Summary& summary, const report::Report& report,
+                 const std::string& findings) {
   const bool high = incident.high_confidence();
   std::string html = fmt::format(
       "<article class=\"card{0}\" id=\"incident-{1}\"><h3><span class=\"number\">{1}</span> {2} <time>{3}</time> "
@@ -82,7 +83,7 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
   for (const Evidence& e : incident.evidence) packets.push_back(e.packet);
   for (const capture::FileInfo& file : summary.run.inputs) captures.push_back(file.name);
   if (!packets.empty()) html += wireshark_filter(packets, captures);
-  return html + "</dd></dl></article>\n";
+  return html + "</dd></dl>" + findings + "</article>\n";
 }
 
 /// A finding may need all captures, since a connection can span files.
@@ -91,6 +92,12 @@ std::string capture_words(std::vector<std::string> captures) {
   for (std::string& name : captures)
     if (name.starts_with('-')) name = name == "-" ? std::string("CAPTURE") : fmt::format("./{}", name);
   return shell_words(captures);
+}
+
+std::string table_of_findings(const std::string& rows) {
+  return "<div class=\"scroll\"><table><thead><tr><th>Severity</th><th>rule</th><th>first at</th><th "
+         "class=\"n\">times</th><th>client</th><th>finding</th></tr></thead><tbody>\n" +
+         rows + "</tbody></table></div>\n";
 }
 
 std::string finding_row(const Finding& f, const Found& found, const RunStats& run, const std::string& selection) {
@@ -114,15 +121,26 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
 
 }  // namespace
 
-std::string incident_cards(const Incidents& incidents, const Summary& summary, const report::Report& report) {
+std::string incident_cards(const analysis::incidents::Verdict& incidents, const Summary& summary,
+                           const report::Report& report, const std::vector<std::string>& selection) {
   if (incidents.list.empty()) {
     const bool looked = incidents::blind_spot(summary).empty();
     return fmt::format("<p class=\"card summary {}\">{}</p>\n", looked ? "fine" : "low",
-                       incidents::no_incident_text(summary));
+                       incidents::no_incident_text(summary) + (looked ? " " + incidents::coverage_text(summary) : ""));
   }
   std::string html;
-  for (std::size_t i = 0; i < std::min(incidents.list.size(), max_cards); ++i)
-    html += card(incidents.list[i], i + 1, summary, report);
+  for (std::size_t i = 0; i < std::min(incidents.list.size(), max_cards); ++i) {
+    std::string rows;
+    const std::vector<const Finding*>& explained = incidents.findings[i];
+    for (std::size_t n = 0; n < std::min(explained.size(), findings_of_a_rule); ++n) {
+      const Shard& shard = summary.shards.front();
+      rows += finding_row(*explained[n], {shard.findings.value(), shard.captures}, summary.run, shell_words(selection));
+    }
+    html += card(incidents.list[i], i + 1, summary, report,
+                 rows.empty() ? ""
+                              : "<details><summary>Findings that it explains</summary>" + table_of_findings(rows) +
+                                    omitted(findings_of_a_rule, explained.size(), "findings") + "</details>");
+  }
   return html + omitted(max_cards, incidents.list.size(), "incidents");
 }
 
@@ -171,13 +189,15 @@ std::string header_table(const report::Report& report) {
   return html + omitted(max_rows, report.headers.size(), "header names");
 }
 
-std::string findings_table(const Summary& summary, const std::vector<std::string>& selection) {
+std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
+                           const std::vector<std::string>& selection) {
   std::string serious, advice;
   std::size_t all = 0, shown = 0, advice_rows = 0;
   std::map<const RuleInfo*, std::size_t> of_rule;
   for (const Shard& shard : summary.shards) {
     if (!shard.findings) continue;
     for (const Finding& finding : shard.findings->findings) {
+      if (verdict != nullptr && verdict->explained.contains(&finding)) continue;
       ++all;
       if (shown >= 3 * max_rows || ++of_rule[finding.rule] > findings_of_a_rule) continue;
       ++shown;
@@ -187,16 +207,10 @@ std::string findings_table(const Summary& summary, const std::vector<std::string
           finding_row(finding, {*shard.findings, shard.captures}, summary.run, shell_words(selection));
     }
   }
-  const auto table = [](const std::string& rows) {
-    return "<div class=\"scroll\"><table><thead><tr><th>Severity</th><th>rule</th><th>first at</th><th "
-           "class=\"n\">times</th><th>client</th>"
-           "<th>finding</th></tr></thead><tbody>\n" +
-           rows + "</tbody></table></div>\n";
-  };
-  std::string html = serious.empty() ? "" : table(serious);
+  std::string html = serious.empty() ? "" : table_of_findings(serious);
   if (!advice.empty())
     html += fmt::format("<details><summary>{} more: repeats, notices and advice</summary>{}</details>\n", advice_rows,
-                        table(advice));
+                        table_of_findings(advice));
   return html + omitted(shown, all, "findings");
 }
 

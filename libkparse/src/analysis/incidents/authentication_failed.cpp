@@ -7,6 +7,7 @@
 
 #include "analysis/incidents/detector.h"
 #include "kparse/enums.h"
+#include "lint/error_severity.h"
 #include "model/error_code.h"
 #include "render/human.h"
 
@@ -51,11 +52,8 @@ class Watcher final : public Tracker {
 };
 
 std::string advice_for(std::int64_t code) {
-  if (code == error_code::unsupported_sasl_mechanism)
-    return "Compare the client's sasl.mechanism with the listener's sasl.enabled.mechanisms.";
-  if (code == error_code::illegal_sasl_state)
-    return "Compare the client's security.protocol with the listener's: it may not use SASL.";
-  return "Check the client's user name, password or token, and the broker's log.";
+  const lint::ErrorAdvice* const known = lint::error_advice(static_cast<std::int16_t>(code));
+  return std::string(known != nullptr ? known->advice : "");
 }
 
 Candidate describe_dropped(Facts& facts, const Row& row) {
@@ -90,6 +88,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     incident.affected = {who.client_id.empty() ? who.host : who.client_id};
     incident.evidence.push_back({row->first, "The first rejection."});
     if (row->count > 1) incident.evidence.push_back({row->last, "The last one."});
+    incident.errors = {static_cast<std::int16_t>(row->value)};
     incident.next = advice_for(row->value);
     found.push_back(std::move(incident));
   }
@@ -98,6 +97,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace authentication_failed_detail
 
-const Detector authentication_failed{start<authentication_failed_detail::Watcher>, authentication_failed_detail::judge};
+const Detector authentication_failed{start<authentication_failed_detail::Watcher>, authentication_failed_detail::judge,
+                                     0, harm::connections | harm::load | harm::lag};
 
 }  // namespace kparse::analysis::incidents

@@ -28,23 +28,19 @@ constexpr std::size_t max_unknown = 1'000;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_retransmitted, &Watcher::on_reached, &Watcher::on_side_closed, &Watcher::on_reply);
+    model.listen(this, &Watcher::on_reached, &Watcher::on_side_closed, &Watcher::on_reply);
   }
 
   void add_unfinished(Log& copy) const override {
     for (const auto& [address, state] : states_) {
       if (state.refusals.count > 0) copy.add(refusing, {.server = address}, until_now(state.refusals, true));
       add_absence(copy, address, state, true);
-      // After the last retransmission, nothing shows whether it is still unreachable.
-      Episode timeouts = state.timeouts;
-      timeouts.open = true;
-      if (timeouts.count > 1) copy.add(signals::unreachable, {.server = address}, timeouts);
     }
   }
 
  private:
   struct State {
-    Episode closes, refusals, timeouts;
+    Episode closes, refusals;
   };
   using Entry = std::pair<const std::string, State>;
 
@@ -62,15 +58,9 @@ class Watcher final : public Tracker {
     return &*states_.emplace(address, State()).first;
   }
 
-  void on_retransmitted(const model::Retransmitted& r) {
-    if (r.side != Side::client || !(r.syn || (r.server != nullptr && r.connection.server_seen))) return;
-    if (Entry* const entry = state_of(r.connection.server(), true)) count_timeout(entry->second, *r.connection.info);
-  }
-
   void on_reached(const model::ServerReached& r) {
     Entry* const entry = state_of(r.connection.server(), false);
     if (entry == nullptr) return;
-    end_timeouts(*entry);
     if (r.data) end_refusals(*entry);
     if (entry->second.closes.count + entry->second.refusals.count == 0) states_.erase(states_.find(entry->first));
   }
@@ -88,7 +78,6 @@ class Watcher final : public Tracker {
   void on_reply(const model::ConnectReplied& r) {
     Entry* const entry = r.side == Side::server ? state_of(r.connection.server(), r.refused) : nullptr;
     if (entry == nullptr) return;
-    end_timeouts(*entry);
     if (!r.refused) return end_refusals(*entry);
     State& state = entry->second;
     if (state.refusals.count == 0) {
@@ -99,21 +88,6 @@ class Watcher final : public Tracker {
     state.refusals.clients = state.closes.clients;
     state.refusals.peak = seen_.now.time_ns - state.refusals.peak_at.time_ns;
     state.refusals.total = static_cast<std::int64_t>(++state.refusals.count);
-  }
-
-  void count_timeout(State& state, const ConversationInfo& c) const {
-    Episode& e = state.timeouts;
-    if (e.count == 0) e.first = e.peak_at = seen_.now;
-    e.last = seen_.now;
-    e.total = static_cast<std::int64_t>(++e.count);
-    e.clients.add(std::string(host_of(c.client)));
-  }
-
-  void end_timeouts(Entry& entry) {
-    Episode& e = entry.second.timeouts;
-    if (e.count == 0) return;
-    if (e.count > 1) log_.add(signals::unreachable, {.server = entry.first}, until_now(e, false));
-    e = {};
   }
 
   void add_absence(Log& log, const std::string& address, const State& state, bool open) const {
@@ -212,6 +186,7 @@ Candidate describe_refusals(Facts& facts, const RowList& outages) {
       incident.ongoing || closed == 0 ? "at least " : "",
       duration_text(incident.ongoing ? tried : incident.period().length()),
       closed > 0 ? fmt::format("closed {} and then ", plural(closed, "connection")) : "", plural(all.count, "attempt"));
+  if (incident.ongoing) incident.summary += " It was not seen again.";
   if (closed > 0) incident.evidence.push_back({all.first, "It closes the first connection."});
   incident.evidence.push_back({outages.front()->peak_at, "It refuses a connection (RST in reply to SYN)."});
   add_affected(incident, all.clients);
@@ -255,68 +230,143 @@ void judge_absence(Facts& facts, const Row& absence, std::vector<Candidate>& fou
   found.push_back(std::move(incident));
 }
 
-Candidate describe_timeouts(Facts& facts, const RowList& outages) {
-  const Row all = joined(outages);
-  Candidate incident = begin(facts, outages);
-  incident.hosts = all.clients.items();
-  incident.summary = fmt::format("{} was unreachable for {}: it acknowledged none of {} from {}.",
-                                 facts.name_of(incident.culprit, true), duration_text(incident.period().length()),
-                                 plural(all.count, "retransmission"), plural(incident.hosts.size(), "host"));
-  incident.evidence.push_back({all.first, "The first retransmission that gets no acknowledgement."});
-  add_waiting_clients(facts, incident);
-  if (incident.affected.empty()) add_affected(incident, all.clients);
-  incident.next =
-      "Check whether its machine was running, the links and firewalls on the way to it, and the path MTU if only large "
-      "segments are lost.";
-  const bool ever_seen = std::ranges::any_of(
-      facts.rows(signals::responding), [&](const Row* row) { return incident.servers.contains(row->subject->server); });
-  if (incident.doubt.empty() && (incident.hosts.size() < 2 || !ever_seen)) {
-    incident.doubt =
-        "The broker, or the network on the way to it, may be at fault. A capture on the broker would settle it.";
-  }
-  return incident;
+std::string_view silent_host(const Row& timeouts) {
+  return timeouts.subject->name == "server" ? timeouts.subject->host : host_of(timeouts.subject->server);
 }
 
-/// Whether all these retransmissions came from hosts whose large segments do not fit the path to the server.
-bool is_black_hole(Facts& facts, const Row& timeouts) {
-  const RowList holes = facts.rows(signals::black_hole, [&](const Row& row) {
-    return row.subject->server == timeouts.subject->server && row.period().touches(timeouts.period());
+std::set<std::string> senders_of(const RowList& timeouts) {
+  std::set<std::string> hosts;
+  for (const Row* row : timeouts) {
+    if (row->subject->name == "server") {
+      hosts.emplace(host_of(row->subject->server));
+    } else {
+      hosts.insert(row->clients.items().begin(), row->clients.items().end());
+    }
+  }
+  return hosts;
+}
+
+/// Whether this is the only host that retransmits, and its own link or its MTU explains that.
+bool is_senders_fault(Facts& facts, const std::string& sender, const Row& timeouts, const RowList& all_timeouts) {
+  const auto meanwhile = [&](const Row* row) { return row->period().touches(timeouts.period()); };
+  return std::ranges::any_of(
+             facts.rows(signals::black_hole),
+             [&](const Row* row) { return meanwhile(row) && row->subject->server == timeouts.subject->server; }) ||
+         std::ranges::any_of(all_timeouts, [&](const Row* row) {
+           return meanwhile(row) && silent_host(*row) != silent_host(timeouts) && senders_of({row}).contains(sender);
+         });
+}
+
+/// A broker's host that worked before acknowledges nothing, from anybody.
+void judge_timeouts(Facts& facts, const RowList& timeouts, const RowList& all_timeouts, std::vector<Candidate>& found) {
+  const Row all = joined(timeouts);
+  const std::string host(silent_host(all));
+  const std::set<std::string> senders = senders_of(timeouts);
+  const RowList life = signs_of_life(facts, host);
+  Candidate incident = candidate("broker-down", all);
+  incident.culprit = all.subject->name == "server" ? facts.on_host(host) : facts.server(all.subject->server);
+  const bool was_up = std::ranges::any_of(life, [&](const Row* row) { return row->first.time_ns < all.first.time_ns; });
+  const bool sends = std::ranges::any_of(timeouts, [](const Row* row) { return row->value == 1; }) ||
+                     covered(life, all.period()) > all.period().length() / 4;
+  if (incident.culprit.address.empty() || all.count < 3 || !was_up || sends ||
+      is_senders_fault(facts, only(senders), all, all_timeouts))
+    return;
+  incident.servers = {incident.culprit.address};
+  for (const Row* row : timeouts)
+    if (row->subject->name != "server") incident.servers.insert(row->subject->server);
+  incident.hosts = senders;
+  incident.evidence.push_back({all.first, "The first retransmission that gets no acknowledgement."});
+  const Row* back = nullptr;
+  for (const Row* row : life)
+    if (row->last.time_ns > all.last.time_ns && (back == nullptr || earlier(row->first, back->first))) back = row;
+  incident.ongoing = back == nullptr;
+  if (back != nullptr) {
+    incident.end_ns = std::max(back->first.time_ns, incident.end_ns);
+    incident.evidence.push_back({back->first, "It is reachable again."});
+  }
+  incident.summary = fmt::format("{} was unreachable for {}{}: its host acknowledged none of {} from {}.",
+                                 facts.name_of(incident.culprit, true), incident.ongoing ? "at least " : "",
+                                 duration_text(incident.period().length()), plural(all.count, "retransmission"),
+                                 plural(senders.size(), "host"));
+  add_waiting_clients(facts, incident);
+  if (incident.affected.empty()) incident.affected.assign(senders.begin(), senders.end());
+  incident.next = "Check whether its machine was running, and the links and firewalls on the way to it.";
+  if (senders.size() < 2)
+    incident.doubt =
+        "The broker, or the network on the way to it, may be at fault. A capture on the broker would settle it.";
+  found.push_back(std::move(incident));
+}
+
+/// A TCP proxy accepts a connection before it finds that its broker is gone.
+void judge_proxied(Facts& facts, const RowList& closes, std::vector<Candidate>& found) {
+  const Row all = joined(closes);
+  const Culprit server = facts.server(all.subject->server);
+  const RowList responses = facts.rows(
+      signals::responding, [&](const Row& row) { return facts.same_broker(server, facts.server(*row.subject)); });
+  const auto during = [&](const Period& period) {
+    return std::ranges::any_of(responses, [&](const Row* row) { return row->period().touches(period); });
+  };
+  const bool known = std::ranges::any_of(found, [&](const Candidate& c) {
+    return facts.same_broker(c.culprit, server) && c.period().touches(all.period());
   });
-  return !holes.empty() && std::ranges::all_of(timeouts.clients.items(), [&](const std::string& host) {
-    return std::ranges::any_of(holes, [&](const Row* row) { return row->subject->host == host; });
-  });
+  if (known || all.count < 3 || all.period().length() < 3 || during(all.period().widened(-second, -second)) ||
+      !during(all.period().widened(10 * second, 0)))
+    return;
+  Candidate incident = about_clients("broker-down", closes);
+  incident.culprit = server;
+  incident.ongoing = facts.near_end(all.last.time_ns, 5 * second);
+  incident.summary = fmt::format(
+      "{} was down for at least {}: its address accepted {} and closed each without a response, as a proxy does "
+      "without its broker.",
+      facts.name_of(server, true), duration_text(all.period().length()), plural(all.count, "connection"));
+  incident.evidence = {{all.first, "The first of them is closed."}, {all.last, "The last one."}};
+  incident.next = why_it_ended;
+  if (incident.hosts.size() < 2)
+    incident.doubt = "The broker may be rejecting only this host. A capture on the broker would settle it.";
+  found.push_back(std::move(incident));
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   const auto related = [&](const Row& a, const Row& b) {
     return facts.same_broker(facts.server(*a.subject), facts.server(*b.subject));
   };
-  const auto outages_of = [&](const SignalType& type) {
-    RowList rows = facts.suspects(type, [&](const Row& row) { return facts.counts_as_kafka(row.subject->server); });
-    std::erase_if(rows, [&](const Row* row) { return is_other_address_of_localhost(facts, *row); });
-    return bursts(rows, second, related);
-  };
-  for (const RowList& outages : outages_of(refusing)) {
+  RowList refusals =
+      facts.suspects(refusing, [&](const Row& row) { return facts.counts_as_kafka(row.subject->server); });
+  std::erase_if(refusals, [&](const Row* row) {
+    const Period tried = Period{row->peak_at.time_ns, row->peak_at.time_ns}.widened(0, row->peak);
+    return is_other_address_of_localhost(facts, *row) ||
+           (row->count >= 3 && tried.length() >= 1 && is_wrong_address(facts, row->subject->server, tried));
+  });
+  for (const RowList& outages : bursts(refusals, second, related)) {
     const Row all = joined(outages);
     if (all.count >= 2 || all.value > 0) found.push_back(describe_refusals(facts, outages));
   }
-  for (const RowList& outages : outages_of(signals::unreachable)) {
-    const bool long_enough = std::ranges::any_of(outages, [&](const Row* row) {
-      return row->count >= 3 && row->period().length() >= 2.5 && !is_black_hole(facts, *row);
-    });
-    if (long_enough) found.push_back(describe_timeouts(facts, outages));
-  }
+  const RowList timeouts = facts.suspects(
+      signals::unreachable, [](const Row& row) { return row.count >= 2 && row.period().length() >= 2.5; });
+  for (const RowList& rows : bursts_by(timeouts, signals::unreachable.join_ns, silent_host))
+    judge_timeouts(facts, rows, timeouts, found);
   for (const Row* absence : facts.suspects(gone, [](const Row& /*row*/) { return true; }))
     judge_absence(facts, *absence, found);
+  const RowList closes = facts.suspects(signals::failed_connections,
+                                        [](const Row& row) { return row.subject->number == signals::closed_at_once; });
+  for (const RowList& rows : bursts_by(closes, 10 * second, [](const Row& row) { return row.subject->server; }))
+    judge_proxied(facts, rows, found);
+  // Clients can move only if another broker serves them.
+  for (Candidate& outage : found) {
+    outage.tolerable = std::ranges::any_of(facts.rows(signals::responding), [&](const Row* row) {
+      return row->period().touches(outage.period()) && !facts.same_broker(outage.culprit, facts.server(*row->subject));
+    });
+  }
 }
 
 }  // namespace
 }  // namespace broker_down_detail
 
-const Detector broker_down{
-    start<broker_down_detail::Watcher>,
-    broker_down_detail::judge,
-    Detector::Scope::server,
-    {broker_down_detail::refusing.name, broker_down_detail::gone.name, signals::unreachable.name}};
+const Detector broker_down{start<broker_down_detail::Watcher>,
+                           broker_down_detail::judge,
+                           0,
+                           harm::of_delay | harm::connections | harm::dead_path,
+                           Detector::Scope::server,
+                           {broker_down_detail::refusing.name, broker_down_detail::gone.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -299,7 +299,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   // Silence without acknowledgements is an outage or a network fault.
   RowList suspects = facts.suspects(silent, [](const Row& row) { return seconds(row.peak) >= 0.8; });
   std::erase_if(suspects, [&](const Row* row) {
-    const RowList outages = facts.rows(signals::unreachable, [&](const Row& o) { return same_server(o, *row); });
+    const RowList outages = facts.rows(signals::unreachable, [&](const Row& o) {
+      return o.subject->name == "server" ? o.subject->host == host_of(row->subject->server) : same_server(o, *row);
+    });
     return covered(outages, row->period()) >= row->period().length() / 2 || was_not_captured(facts, *row);
   });
   std::vector<ListenerStall> stalls;
@@ -325,6 +327,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector broker_stall{start<broker_stall_detail::Watcher>,
                             broker_stall_detail::judge,
+                            harm::stuck_broker,
+                            harm::of_delay | harm::connections,
                             Detector::Scope::server,
                             {broker_stall_detail::silent.name, signals::missing.name}};
 

@@ -19,13 +19,14 @@ namespace kparse::analysis::incidents {
 namespace consumer_stopped_detail {
 namespace {
 
-/// Subject: client_id, host, server. count: fetches. peak: the wait that they allow, in ns. value: 1 after an error.
+/// Subject: client_id, host, server. count: fetches. peak: the wait that they allow, in ns. value: 1 after an error, or
+/// after it was sent to another replica.
 constexpr SignalType fetching{"fetching", 3 * second};
-/// The next three have the subject client_id, host, name (the group) and server.
-constexpr SignalType heartbeats{"heartbeats", 6 * second};
-constexpr SignalType leaving{"leaving", second};
-/// count: commit requests that advance an offset.
-constexpr SignalType committing{"committing", 6 * second};
+/// Subject: client_id, host.
+constexpr SignalType acknowledging{"acknowledging", 6 * second};
+using signals::committing;
+using signals::heartbeats;
+using signals::leaving;
 
 class Watcher final : public Tracker {
  public:
@@ -40,6 +41,7 @@ class Watcher final : public Tracker {
     model::Ref<Client> client;
     Slot fetching;
     std::vector<std::pair<model::Ref<model::Topic>, Slot>> receiving;  ///< A cache.
+    bool redirected = false;  ///< To a follower (KIP-392), and it has got no records here since.
   };
 
   void on_request(const model::Requested& r) {
@@ -48,9 +50,14 @@ class Watcher final : public Tracker {
 
   void on_response(const model::Responded& r) {
     counted_commit_ = false;
+    // A share consumer has no offsets: it makes progress by acknowledging what it has acquired (KIP-932).
+    if (r.api_key == api_key::share_acknowledge && r.client != nullptr)
+      log_.extend(acknowledging, {.client_id = r.client->id, .host = r.client->host}, r.at, r.at);
+    if (r.api_key == api_key::share_fetch && r.has_records && r.client != nullptr)
+      log_.extend(signals::receiving, {.client_id = r.client->id, .host = r.client->host}, r.at, r.at);
     Episode* const e = extend_fetching(r, r.exchange);
     if (e == nullptr) return;
-    e->value = r.error != 0 ? 1 : 0;
+    e->value = r.error != 0 || tracks_[r.connection].redirected ? 1 : 0;
     if (r.max_wait_ms >= 0) raise_peak(*e, r.max_wait_ms * millisecond, r.at);
   }
 
@@ -61,8 +68,11 @@ class Watcher final : public Tracker {
 
   void on_fetched(const model::Fetched& f) {
     constexpr std::size_t max_cached = 64;
-    Tracks* const tracks = f.result.record_bytes > 0 ? of_consumer(f, f.exchange) : nullptr;
+    const bool redirected = f.result.preferred_read_replica >= 0;
+    Tracks* const tracks = f.result.record_bytes > 0 || redirected ? of_consumer(f, f.exchange) : nullptr;
     if (tracks == nullptr) return;
+    tracks->redirected = redirected;
+    if (redirected) return;
     const model::Topic* const topic = f.partition.topic;
     auto& cache = tracks->receiving;
     auto found = std::ranges::find_if(cache, [topic](const auto& entry) { return entry.first == topic; });
@@ -119,7 +129,7 @@ class Watcher final : public Tracker {
 
 /// Everything that one client did.
 struct Consumer {
-  RowList fetches, receipts, beats, leaves, commits;
+  RowList fetches, receipts, beats, leaves, commits, acknowledgements;
 
   /// Whether it sent heartbeats during most of the period, at whatever interval it uses.
   [[nodiscard]] bool is_alive(const Period& period) const {
@@ -220,7 +230,7 @@ bool is_unexplained(Facts& facts, Stop& stop, const std::string& group) {
   if (stop.fetches_go_on) return true;
   // It is working through what it has fetched, or fetches from brokers that the capture does not have.
   const Period later_half = gap.period().widened(-(gap.last.time_ns - gap.first.time_ns) / 2, -2 * second);
-  if (any_in(consumer.commits, later_half)) return false;
+  if (any_in(consumer.commits, later_half) || any_in(consumer.acknowledgements, later_half)) return false;
   // After an error such as NOT_LEADER_OR_FOLLOWER it has turned to another broker.
   return std::ranges::any_of(consumer.fetches,
                              [&](const Row* row) { return beginning.contains(row->last.time_ns) && row->value != 1; });
@@ -311,11 +321,9 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   std::map<std::pair<std::string_view, std::string_view>, Consumer> consumers;
-  const std::pair<const SignalType&, RowList Consumer::*> parts[] = {{fetching, &Consumer::fetches},
-                                                                     {signals::receiving, &Consumer::receipts},
-                                                                     {heartbeats, &Consumer::beats},
-                                                                     {leaving, &Consumer::leaves},
-                                                                     {committing, &Consumer::commits}};
+  const std::pair<const SignalType&, RowList Consumer::*> parts[] = {
+      {fetching, &Consumer::fetches}, {signals::receiving, &Consumer::receipts},    {heartbeats, &Consumer::beats},
+      {leaving, &Consumer::leaves},   {acknowledging, &Consumer::acknowledgements}, {committing, &Consumer::commits}};
   for (const auto& [type, list] : parts)
     for (const Row* row : facts.rows(type))
       (consumers[{row->subject->client_id, row->subject->host}].*list).push_back(row);
@@ -348,6 +356,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace consumer_stopped_detail
 
-const Detector consumer_stopped{start<consumer_stopped_detail::Watcher>, consumer_stopped_detail::judge};
+const Detector consumer_stopped{start<consumer_stopped_detail::Watcher>, consumer_stopped_detail::judge,
+                                harm::stuck_client, harm::lag | harm::waits};
 
 }  // namespace kparse::analysis::incidents

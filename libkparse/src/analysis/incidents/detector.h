@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// A detector finds one cause. Its tracker records episodes while the capture is read, and its judge turns them into
-// incidents afterwards. To add one, write its file and list it in detectors.def.
+// A detector finds one cause, or one kind of harm. Its tracker records episodes while the capture is read, and its
+// judge turns them into incidents afterwards. To add one, write its file and list it in detectors.def.
 #pragma once
 
 #include <array>
@@ -41,7 +41,9 @@ class Tracker {
 
 struct Detector {
   std::unique_ptr<Tracker> (*start)(Model&, Log&);
-  void (*judge)(Facts&, std::vector<Candidate>&);
+  void (*judge)(Facts&, std::vector<Candidate>&);  ///< Null if only other judges read its signals.
+  harm::Kinds kind = 0;                            ///< What its incidents are, if another can explain them.
+  harm::Kinds claims = 0;  ///< What they explain, if it happens at the same time and to the same parties.
   /// What the tracker must see at once. A merge of saved summaries joins the episodes of a tracker that needs only
   /// single connections, and runs the others again on the saved events.
   enum class Scope : std::uint8_t {

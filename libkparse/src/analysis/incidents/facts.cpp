@@ -211,6 +211,18 @@ std::string Facts::partition_of(const timeline::PartitionLag& lag) const {
   return fmt::format("{}-{}", label_of(lag.topic, summary_.topic_names).shown(), lag.partition);
 }
 
+std::string Facts::group_of(const Subject& client) {
+  if (groups_.empty()) {
+    for (const Row* row : rows(signals::heartbeats)) {
+      const Subject& member = *row->subject;
+      std::string_view& group = groups_.try_emplace({member.client_id, member.host}, member.name).first->second;
+      if (group != member.name) group = {};
+    }
+  }
+  const auto known = groups_.find({client.client_id, client.host});
+  return known != groups_.end() ? std::string(known->second) : std::string();
+}
+
 std::vector<TableLimit> Facts::limits() const {
   std::vector<TableLimit> reached;
   merge_limits(reached, observations_.limits);
@@ -222,6 +234,19 @@ std::vector<TableLimit> Facts::limits() const {
   merge_limits(reached, {{"incidents of one cause", max_judged, not_judged_}});
   return reached;
 }
+
+std::vector<RowList> bursts(const RowList& rows, std::int64_t gap_ns) {
+  return bursts_by(rows, gap_ns, [](const Row& /*row*/) { return 0; });
+}
+
+std::set<std::string> distinct(const RowList& rows, std::string Subject::*member) {
+  std::set<std::string> values;
+  for (const Row* row : rows) values.insert(row->subject->*member);
+  values.erase("");
+  return values;
+}
+
+std::string only(const std::set<std::string>& values) { return values.size() == 1 ? *values.begin() : std::string(); }
 
 Row joined(const RowList& rows) {
   Row all = *rows.front();
@@ -256,6 +281,61 @@ Candidate candidate(std::string_view cause, const Row& row) {
   made.end_ns = std::max(row.first.time_ns, row.last.time_ns);
   made.ongoing = row.open;
   return made;
+}
+
+Candidate about_clients(std::string_view cause, const RowList& rows) {
+  Candidate made = candidate(cause, joined(rows));
+  made.hosts = distinct(rows, &Subject::host);
+  made.servers = distinct(rows, &Subject::server);
+  made.culprit = {.address = only(made.hosts), .client_id = only(distinct(rows, &Subject::client_id))};
+  SmallSet<std::string> names(Episode::max_clients);
+  for (const Row* row : rows) {
+    const std::string& name = row->subject->client_id.empty() ? row->subject->host : row->subject->client_id;
+    if (!name.empty()) names.add(name);
+  }
+  add_affected(made, names);
+  return made;
+}
+
+std::string clients_text(const Candidate& about) {
+  const Culprit& who = about.culprit;
+  if (about.hosts.size() == 1 && about.affected.size() == 1) return client_name(who.client_id, only(about.hosts));
+  const std::string hosts = about.hosts.size() == 1 ? only(about.hosts) : plural(about.hosts.size(), "host");
+  if (about.affected.size() == 1) return fmt::format("{} on {}", about.affected.front(), hosts);
+  return fmt::format("{}{} on {}", about.more_affected ? "over " : "", plural(about.affected.size(), "client"), hosts);
+}
+
+std::string servers_text(const Facts& facts, const std::set<std::string>& servers) {
+  return servers.size() == 1 ? facts.name_of(facts.server(only(servers)), false) : plural(servers.size(), "server");
+}
+
+std::string names_text(const std::set<std::string>& names, std::string_view noun) {
+  if (names.size() <= 1) return only(names);
+  return fmt::format("{} and {}", *names.begin(),
+                     names.size() == 2 ? *names.rbegin() : plural(names.size() - 1, fmt::format("other {}", noun)));
+}
+
+RowList signs_of_life(Facts& facts, std::string_view host) {
+  RowList signs = facts.rows(signals::responding, [&](const Row& row) { return host_of(row.subject->server) == host; });
+  for (const SignalType& type : {signals::following, signals::quick_acks, signals::slow_acks})
+    for (const Row* row : facts.rows(type))
+      if (row->subject->host == host) signs.push_back(row);
+  return signs;
+}
+
+bool is_wrong_address(Facts& facts, const std::string& address, const Period& period) {
+  const Culprit target = facts.server(address);
+  const RowList& responses = facts.rows(signals::responding);
+  if (!target.broker || std::ranges::any_of(responses, [&](const Row* row) { return row->subject->server == address; }))
+    return false;
+  const bool local = is_loopback(host_of(address));
+  bool remote_works = false, local_works = false;
+  for (const Row* row : responses) {
+    const bool meanwhile = row->period().touches(period.widened(-second, -second)) && period.length() > 2;
+    if (meanwhile && facts.same_broker(target, facts.server(*row->subject))) return true;
+    (is_loopback(host_of(row->subject->server)) ? local_works : remote_works) = true;
+  }
+  return local && remote_works && !local_works;
 }
 
 void add_affected(Candidate& to, const SmallSet<std::string>& clients) {

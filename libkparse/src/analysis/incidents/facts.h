@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/incidents/harm.h"
 #include "analysis/incidents/log.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
@@ -49,10 +50,25 @@ struct Candidate : Incident {
   std::set<std::string> hosts = {};    ///< Of the clients that it is about.
 
   std::set<std::string> coordinators = {};  ///< Of a consumer.
+  harm::Kinds kind = 0, claims = 0;         ///< What it is and what it can explain. If 0, those of its Detector.
+  std::set<std::int16_t> errors = {};       ///< The codes that it is about.
+  std::set<std::string> topics = {};        ///< Likewise, by name or id.
+  harm::Kinds claimed = 0;                  ///< The kinds of its symptoms.
+  std::string detail = {};                  ///< A sentence for the summary of the incident that claims it.
+  bool tolerable = false;                   ///< It is no more than a planned restart causes.
   bool waited = false;                      ///< Its own requests were late for much of the time.
   bool causes_others = true;                ///< False for an address that is not known to be a broker.
 
   [[nodiscard]] Period period() const noexcept { return {start_ns, end_ns}; }
+};
+
+/// Something normal that happened to the cluster.
+struct Operation {
+  std::string_view kind;
+  Stamp first;
+  std::int64_t end_ns = 0;
+  std::string summary;
+  std::string group = {};  ///< An incident of this group at the same time shows that it was not normal.
 };
 
 class Facts {
@@ -130,7 +146,14 @@ class Facts {
   /// "orders-3"
   [[nodiscard]] std::string partition_of(const timeline::PartitionLag& lag) const;
 
+  /// The group that this client was seen in. Empty if there is none, or if there are several.
+  [[nodiscard]] std::string group_of(const Subject& client);
+  /// Whether the user has selected only some of the messages.
+  [[nodiscard]] bool is_selection() const noexcept { return observations_.filtered && summary_.run.merged.parts == 0; }
+
   [[nodiscard]] std::vector<TableLimit> limits() const;
+
+  std::vector<Operation> operations;  ///< Judges add what they find to be normal.
 
  private:
   struct Loaded {
@@ -149,6 +172,7 @@ class Facts {
   std::map<std::string, std::optional<std::int32_t>> brokers_;  ///< By address.
   std::set<std::string, std::less<>> controllers_;
   std::map<std::string_view, std::string_view> clusters_;  ///< By address and by host. Empty if it has several.
+  std::map<std::pair<std::string_view, std::string_view>, std::string_view> groups_;  ///< By client id and host.
   model::KafkaPorts ports_;
   std::uint64_t not_judged_ = 0;
 };
@@ -176,6 +200,32 @@ template <class Related>
   return sets;
 }
 
+/// The same for episodes with an equal `key(row)`, however many there are.
+template <class Key>
+[[nodiscard]] std::vector<RowList> bursts_by(const RowList& unsorted, std::int64_t gap_ns, const Key& key) {
+  RowList rows = unsorted;
+  std::ranges::stable_sort(rows, {}, [](const Row* row) { return row->first.time_ns; });
+  std::vector<RowList> sets;
+  std::map<std::invoke_result_t<Key, const Row&>, std::pair<std::size_t, std::int64_t>> newest;
+  for (const Row* row : rows) {
+    const auto [entry, added] = newest.try_emplace(key(*row));
+    auto& [index, end_ns] = entry->second;
+    if (added || row->first.time_ns - end_ns > gap_ns) {
+      entry->second = {sets.size(), row->last.time_ns};
+      sets.emplace_back();
+    }
+    sets[index].push_back(row);
+    end_ns = std::max(end_ns, row->last.time_ns);
+  }
+  return sets;
+}
+/// Splits episodes by time alone.
+[[nodiscard]] std::vector<RowList> bursts(const RowList& rows, std::int64_t gap_ns);
+/// The values of this member of the subjects, without the empty one.
+[[nodiscard]] std::set<std::string> distinct(const RowList& rows, std::string Subject::*member);
+/// Empty unless the set has exactly one value.
+[[nodiscard]] std::string only(const std::set<std::string>& values);
+
 /// All of them as one episode, with the subject of the first. `rows` must not be empty.
 [[nodiscard]] Row joined(const RowList& rows);
 /// The seconds of `period` that at least one of the episodes covers.
@@ -185,6 +235,18 @@ template <class Related>
 
 /// A candidate with the times of this episode.
 [[nodiscard]] Candidate candidate(std::string_view cause, const Row& row);
+/// A candidate about the clients in the subjects of these episodes. Its culprit is the host and the id that they share.
+[[nodiscard]] Candidate about_clients(std::string_view cause, const RowList& rows);
+/// For such a candidate: "checkout (10.0.0.7)", "checkout on 3 hosts" or "4 clients on 3 hosts".
+[[nodiscard]] std::string clients_text(const Candidate& about);
+/// The name of the only server, or "3 servers".
+[[nodiscard]] std::string servers_text(const Facts& facts, const std::set<std::string>& servers);
+/// "a", "a and b" or "a and 2 other topics".
+[[nodiscard]] std::string names_text(const std::set<std::string>& names, std::string_view noun);
+/// The episodes in which this host responded, fetched as a follower or acknowledged data.
+[[nodiscard]] RowList signs_of_life(Facts& facts, std::string_view host);
+/// Whether nothing ever responded at this address, while the capture shows that its broker was running.
+[[nodiscard]] bool is_wrong_address(Facts& facts, const std::string& address, const Period& period);
 void add_affected(Candidate& to, const SmallSet<std::string>& clients);
 /// Whether the capture may lack what this client sent and received during most of `period`.
 [[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);

@@ -157,8 +157,10 @@ bool same_partition(const Facts& facts, const Row& a, const Row& b) {
 }
 
 void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) {
+  const double longest = joined(rows).period().length();
   const Row& hot = **std::ranges::max_element(rows, {}, [&](const Row* row) {
-    return std::tuple(!facts.topic(*row->subject).name.empty(), row->value, !row->note.empty());
+    return std::tuple(!facts.topic(*row->subject).name.empty(), row->period().length() >= 0.9 * longest, row->value,
+                      !row->note.empty());
   });
   const TopicLabel topic = facts.topic(*hot.subject);
   const std::int32_t partition = hot.subject->number;
@@ -173,10 +175,14 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
   });
   // A consumer that keeps up still lags by its commit interval, which is 5 s by default.
   const bool lagging = lag != nullptr && lag->peak >= 100 && static_cast<double>(lag->peak) >= 8 * rate;
+  // Without a past, only its peers can show it: they have keys too, but a small part of the records.
+  const double share = static_cast<double>(hot.total) / static_cast<double>(std::max<std::uint64_t>(hot.count, 1));
+  const bool dominant =
+      !usual.known() && !topic.name.empty() && hot.value >= 4 && rate >= 20 && share >= 0.7 && share < 1;
   // A sticky partitioner fills one partition after the other, and some topics always have one key.
   const bool taking_turns = usual.rivals >= static_cast<double>(hot.total) / 2;
   if (topic.name.starts_with("__") || (taking_turns && (rise < 1.5 || usual.skewed > usual.seconds / 2)) ||
-      (rise < 1.5 && !shifted && !lagging))
+      (rise < 1.5 && !shifted && !lagging && !dominant))
     return;
 
   Candidate incident = candidate("hot-partition", hot);
@@ -187,13 +193,12 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
     incident.culprit.address = row->note;
     incident.culprit.client_id = *row->clients.items().begin();
   }
-  incident.summary = fmt::format(
-      "{}-{} was hot: it got {:.0f} % of the topic's records ({} partitions), {:.0f} per second{}.", topic.shown(),
-      partition, 100 * static_cast<double>(hot.total) / static_cast<double>(std::max<std::uint64_t>(hot.count, 1)),
-      hot.value, rate,
-      incident.culprit.address.empty()
-          ? ""
-          : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
+  incident.summary =
+      fmt::format("{}-{} was hot: it got {:.0f} % of the topic's records ({} partitions), {:.0f} per second{}.",
+                  topic.shown(), partition, 100 * share, hot.value, rate,
+                  incident.culprit.address.empty()
+                      ? ""
+                      : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
   if (rise >= 1.5) incident.summary += fmt::format(" The topic got {:.1f} times its usual rate.", rise);
   incident.evidence = {{hot.first, "The skew begins."},
                        {hot.last, incident.ongoing ? "The skew continues." : "The skew ends."}};
@@ -241,6 +246,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector hot_partition{start<hot_partition_detail::Watcher>,
                              hot_partition_detail::judge,
+                             0,
+                             harm::lag,
                              Detector::Scope::cluster,
                              {hot_partition_detail::skewed.name, signals::written.name}};
 

@@ -42,12 +42,10 @@ class Watcher final : public Tracker {
   model::Slot<Server, Identities> identities_{model_};
 };
 
-void judge(Facts& /*facts*/, std::vector<Candidate>& /*found*/) {}
-
 }  // namespace
 }  // namespace identities_detail
 
-const Detector identities{
-    start<identities_detail::Watcher>, identities_detail::judge, Detector::Scope::server, {signals::identity.name}};
+const Detector identities{start<identities_detail::Watcher>, nullptr, 0, 0, Detector::Scope::server,
+                          {signals::identity.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -6,13 +6,14 @@
 #include <fmt/format.h>
 
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/signals.h"
 #include "analysis/report/text_parts.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
 namespace {
 
-constexpr std::size_t shown_in_full = 5, shown_at_all = 20, shown_clients = 6, shown_symptoms = 3;
+constexpr std::size_t shown_at_all = 20, shown_operations = 5, shown_clients = 6, shown_symptoms = 3;
 
 void describe_culprit(Fields& f, const Culprit& c) {
   if (c.broker) f.integer("broker", *c.broker);
@@ -26,7 +27,30 @@ void describe_culprit(Fields& f, const Culprit& c) {
   if (c.partition) f.integer("partition", *c.partition);
 }
 
-void compose_details(Page& page, const Incident& incident, const report::Report& report) {
+void compose_operations(Page& page, const std::vector<Operation>& operations, const RunStats& run) {
+  page.section("operations");
+  for (std::size_t i = 0; i < std::min(operations.size(), shown_operations); ++i) {
+    const Operation& o = operations[i];
+    page.paragraph(fmt::format("{}  {}: {}", time_of_day(o.first.time_ns, run), o.kind, printable(o.summary)), 12,
+                   fmt::format("{:12}", i == 0 ? "Operations:" : ""));
+  }
+  if (operations.size() > shown_operations)
+    page.line(12, "{} more (see --format json)", human_count(operations.size() - shown_operations));
+}
+
+/// The first finding of each rule, and how often the rule occurred.
+std::vector<std::pair<const Finding*, std::uint64_t>> by_rule(const std::vector<const Finding*>& findings) {
+  std::vector<std::pair<const Finding*, std::uint64_t>> rules;
+  for (const Finding* finding : findings) {
+    auto known = std::ranges::find(rules, finding->rule, [](const auto& entry) { return entry.first->rule; });
+    if (known == rules.end()) known = rules.emplace(rules.end(), finding, 0);
+    known->second += finding->count;
+  }
+  return rules;
+}
+
+void compose_details(Page& page, const Verdict& verdict, std::size_t index, const report::Report& report) {
+  const Incident& incident = verdict.list[index];
   const auto entry = [&page](std::string_view label, const std::string& text) {
     page.paragraph(printable(text), 13, styled(Style::dim, fmt::format("  {:<11}", label)));
   };
@@ -41,6 +65,10 @@ void compose_details(Page& page, const Incident& incident, const report::Report&
   for (const Evidence& e : incident.evidence)
     entry(std::exchange(label, ""), fmt::format("{}: {}", packet_text(report, e.packet), e.sentence));
   entry("Next step", incident.next);
+  label = "Findings";
+  for (const auto& [finding, count] : by_rule(verdict.findings[index]))
+    entry(std::exchange(label, ""),
+          fmt::format("{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "", finding->message));
 }
 
 }  // namespace
@@ -54,9 +82,12 @@ std::string period_text(const Incident& incident, const RunStats& run) {
 std::string blind_spot(const Summary& summary) {
   const ConnectionCounts& connections = summary.run.connections;
   if (connections.kafka == 0 && !connections.encrypted.empty())
-    return "encrypted traffic shows only outages and packet loss";
+    return "encrypted traffic shows only outages, failed handshakes and faults of the network";
   if (summary.run.analysed_nothing() || connections.with_requests == 0) return "no Kafka request was read";
   if (summary.observations && summary.observations->filtered) return "only the selected messages were analysed";
+  if (summary.observations &&
+      coverage_count(summary, "summaries") < std::max<std::uint64_t>(summary.run.merged.parts, 1))
+    return "summaries saved by 0.2.0 show only the causes that it knew";
   if (!summary.traffic) return {};
   const report::Seen& seen = summary.traffic->seen;
   if (seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due))
@@ -80,34 +111,79 @@ std::string no_incident_text(const Summary& summary) {
                                        : "Nothing stood out: no incident was found.";
 }
 
+static const Signal* signal_of(const Summary& summary, const SignalType& type) {
+  if (!summary.observations) return nullptr;
+  const auto found = summary.observations->signals.find(type.name);
+  return found != summary.observations->signals.end() ? &found->second : nullptr;
+}
+
+std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
+  const Signal* const counts = signal_of(summary, signals::coverage);
+  if (counts == nullptr) return 0;
+  const auto found = counts->tracks.find({.name = name});
+  return found != counts->tracks.end() && !found->second.episodes.empty() ? found->second.episodes.front().count : 0;
+}
+
+std::string coverage_text(const Summary& summary) {
+  std::vector<std::string_view> measured = {"errors", "response times", "connections", "load"}, unseen;
+  const bool lag =
+      coverage_count(summary, "consumer positions") > 0 || (summary.timeline && !summary.timeline->groups.empty());
+  (signal_of(summary, signals::quick_acks) != nullptr || signal_of(summary, signals::slow_acks) != nullptr ? measured
+                                                                                                           : unseen)
+      .emplace_back("network delay");
+  (lag ? measured : unseen).emplace_back("lag");
+  (signal_of(summary, signals::following) != nullptr ? measured : unseen).emplace_back("followers");
+  if (!summary.run.connections.encrypted.empty()) unseen.emplace_back("encrypted requests");
+  if (lag) unseen.emplace_back("consumers that stopped earlier");
+  unseen.emplace_back("other hosts");
+  return fmt::format("Measured: {}. Cannot show: {}.", fmt::join(measured, ", "), fmt::join(unseen, ", "));
+}
+
 std::string packet_text(const report::Report& report, const Stamp& packet) {
   const std::string text = fmt::format("packet {}", packet.packet);
   return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", text, report::capture_shown(report, packet)) : text;
 }
 
+static void describe_incident(Fields& f, const Incident& incident) {
+  f.text("cause", incident.cause);
+  f.text("confidence", incident.high_confidence() ? "high" : "low");
+  f.time("start", incident.start_ns);
+  f.time("end", incident.end_ns, !incident.ongoing);
+  f.object("culprit", [&] { describe_culprit(f, incident.culprit); });
+  f.text("summary", incident.summary);
+  f.texts("affected", incident.affected);
+  f.flag("affectedCut", incident.more_affected);
+  f.rows("evidence", incident.evidence, [&](const Evidence& e) {
+    f.capture("capture", e.packet);
+    f.count("packet", e.packet.packet);
+    f.text("sentence", e.sentence);
+  });
+  f.texts("symptoms", incident.symptoms);
+  f.text_or_null("causedBy", incident.caused_by);
+  f.text("next", incident.next);
+  f.text_or_null("doubt", incident.doubt);
+}
+
 void describe(Fields& f, const Incidents& found) {
-  f.rows("incidents", found.list, [&](const Incident& incident) {
-    f.text("cause", incident.cause);
-    f.text("confidence", incident.high_confidence() ? "high" : "low");
-    f.time("start", incident.start_ns);
-    f.time("end", incident.end_ns, !incident.ongoing);
-    f.object("culprit", [&] { describe_culprit(f, incident.culprit); });
-    f.text("summary", incident.summary);
-    f.texts("affected", incident.affected);
-    f.flag("affectedCut", incident.more_affected);
-    f.rows("evidence", incident.evidence, [&](const Evidence& e) {
-      f.capture("capture", e.packet);
-      f.count("packet", e.packet.packet);
-      f.text("sentence", e.sentence);
-    });
-    f.texts("symptoms", incident.symptoms);
-    f.text_or_null("causedBy", incident.caused_by);
-    f.text("next", incident.next);
-    f.text_or_null("doubt", incident.doubt);
+  f.rows("incidents", found.list, [&](const Incident& incident) { describe_incident(f, incident); });
+}
+
+void describe(Fields& f, const Verdict& verdict) {
+  auto explained = verdict.findings.begin();
+  f.rows("incidents", verdict.list, [&](const Incident& incident) {
+    describe_incident(f, incident);
+    f.each("findings", Nesting::list, by_rule(*explained++),
+           [&](const auto& entry) { f.text({}, entry.first->rule->id); });
+  });
+  f.rows("operations", verdict.operations, [&](const Operation& o) {
+    f.text("kind", o.kind);
+    f.time("start", o.first.time_ns);
+    f.time("end", o.end_ns);
+    f.text("summary", o.summary);
   });
 }
 
-void compose(Page& page, const Incidents& found, const Summary& summary, const report::Report& report) {
+void compose(Page& page, const Verdict& found, const Summary& summary, const report::Report& report) {
   page.section("incidents");
   if (found.list.empty()) {
     if (summary.run.analysed_nothing() && summary.run.connections.encrypted.empty())
@@ -115,7 +191,8 @@ void compose(Page& page, const Incidents& found, const Summary& summary, const r
     page.blank();
     page.line(0, blind_spot(summary).empty() && !has_serious_findings(summary) ? Style::green : Style::yellow,
               no_incident_text(summary));
-    return;
+    if (blind_spot(summary).empty()) page.line(0, Style::plain, coverage_text(summary));
+    return compose_operations(page, found.operations, summary.run);
   }
   for (std::size_t i = 0; i < std::min(found.list.size(), shown_at_all); ++i) {
     const Incident& incident = found.list[i];
@@ -125,11 +202,12 @@ void compose(Page& page, const Incidents& found, const Summary& summary, const r
                              styled(high ? Style::red : Style::yellow, incident.cause), high ? "" : " (low confidence)",
                              incident.caused_by.empty() ? "" : ", caused by " + incident.caused_by));
     page.paragraph(printable(incident.summary), 2);
-    if (i < shown_in_full) compose_details(page, incident, report);
+    if (i < shown_in_full) compose_details(page, found, i, report);
   }
   page.blank();
   if (found.list.size() > shown_at_all)
     page.line(0, "{} (see --format json)", plural(found.list.size() - shown_at_all, "more incident"));
+  compose_operations(page, found.operations, summary.run);
 }
 
 }  // namespace kparse::analysis::incidents

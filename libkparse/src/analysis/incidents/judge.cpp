@@ -3,14 +3,65 @@
 #include <algorithm>
 #include <iterator>
 
+#include "analysis/incidents/claims.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/root_causes.h"
+#include "analysis/incidents/signals.h"
+#include "model/error_code.h"
 #include "render/guard.h"
 
 namespace kparse::analysis {
 namespace incidents {
 namespace {
+
+/// A controlled shutdown is an operation, and an incident only if clients suffered more than the usual retry.
+void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
+  for (const Row* request : facts.suspects(signals::shutting_down, [](const Row& /*row*/) { return true; })) {
+    const Culprit broker = facts.broker(request->subject->number, request->subject->host);
+    Operation restart{"graceful-restart", request->first, request->last.time_ns,
+                      facts.name_of(broker, true) + " asked for a controlled shutdown."};
+    Period soon = request->period().widened(2 * second, 30 * second);
+    const auto follows = [&](const Candidate& c) {
+      const bool same = c.culprit.broker
+                            ? c.culprit.broker == broker.broker && facts.same_cluster(c.culprit.address, broker.address)
+                            : facts.same_broker(c.culprit, broker);
+      return same && (c.cause == "broker-down" || c.cause == "controller-failover") && soon.contains(c.start_ns);
+    };
+    // A second outage needs a request of its own.
+    for (const Candidate& c : all)
+      if (follows(c) && c.cause == "broker-down" && !c.ongoing) soon.to = std::min(soon.to, c.end_ns);
+    bool harmless = true;
+    for (Candidate& c : all) {
+      if (!follows(c) || c.cause != "broker-down") continue;
+      harmless = harmless && c.tolerable;
+      c.summary += " It had asked for a controlled shutdown.";
+      c.next =
+          "Start the broker again. Before the next shutdown, check that its partitions have enough other in-sync "
+          "replicas.";
+      c.evidence.push_back({request->first, "It asks for a controlled shutdown."});
+      if (c.end_ns <= restart.end_ns) continue;
+      restart.end_ns = c.end_ns;
+      restart.summary = fmt::format("{} shut down in a controlled way, and was {} {}.", facts.name_of(c.culprit, true),
+                                    c.ongoing ? "not back after" : "back after", duration_text(c.period().length()));
+    }
+    if (!harmless) continue;
+    std::erase_if(all, follows);
+    facts.operations.push_back(std::move(restart));
+  }
+}
+
+void explain_findings(const Facts& facts, const std::vector<Candidate>& all, const Findings& found, Verdict& verdict) {
+  for (const Finding& finding : found.findings) {
+    if (finding.severity() < Severity::warning) continue;
+    for (std::size_t i = 0; i < std::min(all.size(), shown_in_full); ++i) {
+      if (!claims(facts, all[i], finding)) continue;
+      verdict.findings[i].push_back(&finding);
+      verdict.explained.insert(&finding);
+      break;
+    }
+  }
+}
 
 void tidy(Incident& incident) {
   std::vector<std::string>& affected = incident.affected;
@@ -22,19 +73,22 @@ void tidy(Incident& incident) {
 
 }  // namespace
 
-Incidents judge(const Summary& summary) {
+Verdict judge(const Summary& summary, const Detector* disabled) {
   Facts facts(summary);
   std::vector<Candidate> all;
   for (const Detector* detector : detectors) {
     std::vector<Candidate> found;
-    detector->judge(facts, found);
+    if (detector->judge != nullptr && detector != disabled) detector->judge(facts, found);
+    for (Candidate& c : found) {
+      if (c.kind == 0) c.kind = detector->kind;
+      if (c.claims == 0) c.claims = detector->claims;
+    }
     std::ranges::stable_sort(found, std::greater(), [](const Candidate& c) { return c.period().length(); });
     std::ranges::move(found, std::back_inserter(all));
   }
   for (Candidate& c : all) {
     // The other causes follow from error codes, and not from the absence of something.
-    const bool stated =
-        c.cause == "throttled" || c.cause == "authentication-failed" || c.cause == "not-enough-replicas";
+    const bool stated = c.cause == "throttled" || c.cause == "authentication-failed" || !c.errors.empty();
     if (summary.observations.value().filtered && !stated)
       c.doubt = summary.run.merged.parts > 0
                     ? "The saved summaries have only a selection of the messages, or lack shards or events. Complete "
@@ -42,8 +96,23 @@ Incidents judge(const Summary& summary) {
                     : "Only the selected messages were analysed. A report without that selection would settle it.";
   }
   absorb_symptoms(facts, all, summary.run);
-  std::ranges::stable_sort(all, std::greater(), &Candidate::high_confidence);
-  Incidents incidents;
+  excuse_restarts(facts, all);
+  std::erase_if(facts.operations, [&](const Operation& o) {
+    return std::ranges::any_of(all, [&](const Candidate& c) {
+      const bool stale = o.kind == "leader-election" && c.cause == "requests-refused" &&
+                         c.errors.contains(error_code::not_leader_or_follower);
+      return (stale || (!o.group.empty() && c.culprit.group == o.group)) &&
+             c.period().touches({o.first.time_ns, o.end_ns});
+    });
+  });
+  std::ranges::stable_sort(all, std::greater(),
+                           [](const Candidate& c) { return std::pair(c.high_confidence(), c.caused_by.empty()); });
+  Verdict incidents;
+  incidents.operations = std::move(facts.operations);
+  std::ranges::stable_sort(incidents.operations, earlier, &Operation::first);
+  incidents.findings.resize(all.size());
+  if (summary.shards.size() == 1)
+    if (const auto& found = summary.shards.front().findings) explain_findings(facts, all, *found, incidents);
   for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))));
   incidents.limits = facts.limits();
   return incidents;

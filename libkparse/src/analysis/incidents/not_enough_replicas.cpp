@@ -42,7 +42,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const Row all = joined(rows);
     Candidate incident = candidate("not-enough-replicas", all);
     incident.ongoing = facts.near_end(all.last.time_ns, second);
-    std::set<std::string> topics;
+    incident.errors = {error_code::not_enough_replicas, error_code::not_enough_replicas_after_append};
+    std::set<std::string>& topics = incident.topics;
     for (const Row* row : rows) topics.insert(facts.topic(*row->subject).shown());
     incident.culprit.topic = facts.topic(*(*std::ranges::max_element(rows, {}, &Row::count))->subject).shown();
     incident.summary =
@@ -71,6 +72,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace not_enough_replicas_detail
 
-const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge};
+const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge, 0,
+                                   harm::load | harm::lag};
 
 }  // namespace kparse::analysis::incidents

@@ -323,6 +323,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector open_transaction{start<open_transaction_detail::Watcher>,
                                 open_transaction_detail::judge,
+                                harm::stuck_client,
+                                harm::lag | harm::retries,
                                 Detector::Scope::cluster,
                                 {open_transaction_detail::held.name, open_transaction_detail::holds.name,
                                  open_transaction_detail::idle.name, open_transaction_detail::endings.name}};

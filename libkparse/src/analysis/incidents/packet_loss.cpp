@@ -172,7 +172,7 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row& all, const R
     incident.doubt =
         "Either end, or the path between them, may be at fault. A capture with both hosts' other connections would "
         "settle it.";
-  } else if (rate.share() < 0.02) {
+  } else if (rate.share() < 0.02 || all.count < 8) {
     incident.doubt = "So little loss may be normal for this network. A capture of a healthy period would settle it.";
   }
   return incident;
@@ -214,7 +214,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const Rate rate = rate_of(facts, all.period().widened(second, second), [&](const Row& row) {
       return involves(row, suspect.host) && suspect.peers.contains(peer_of(row, suspect.host));
     });
-    if (all.count >= 8 && rate.share() >= 0.005) add(found, describe(facts, suspect, all, rate));
+    if (all.count >= 5 && rate.share() >= (all.count >= 8 ? 0.005 : 0.05))
+      add(found, describe(facts, suspect, all, rate));
   }
 }
 
@@ -223,6 +224,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector packet_loss{start<packet_loss_detail::Watcher>,
                            packet_loss_detail::judge,
+                           harm::lost_packets,
+                           harm::of_delay | harm::connections | harm::dead_path | harm::slow_path,
                            Detector::Scope::server,
                            {packet_loss_detail::sending.name, packet_loss_detail::losing.name}};
 

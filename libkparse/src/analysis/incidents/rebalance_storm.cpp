@@ -181,6 +181,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
       "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
       "session.timeout.ms.";
   if (worst.value > 0) {
+    incident.claims = rebalance_storm.claims | harm::repeats;
     // The application had stopped polling that long before it first left.
     incident.start_ns =
         std::max(all.period().widened(worst.value, 0).from, facts.captured_around(all.first.time_ns).from);
@@ -189,9 +190,10 @@ Candidate describe(Facts& facts, const RowList& rows) {
                     duration_text(seconds(worst.value)));
     incident.next = "Find what takes that consumer so long. Lower max.poll.records, or raise max.poll.interval.ms.";
   }
-  incident.evidence = {
-      {worst.first, "The first time that it left the group."},
-      {worst.peak_at, worst.note.empty() ? "Its last departure." : fmt::format("Its last departure: {}.", worst.note)}};
+  incident.evidence = {{worst.first, "The first time that it left the group."},
+                       {worst.peak_at, worst.note.empty() ? "Its last departure."
+                                                          : fmt::format("Its last departure: {}{}", worst.note,
+                                                                        worst.note.ends_with('.') ? "" : ".")}};
   SmallSet<std::string> members(Episode::max_clients);
   for (const Row* row : facts.rows(signals::rebalancing))
     if (row->subject->name == who.name && row->period().touches(all.period())) members.merge(row->clients);
@@ -250,6 +252,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector rebalance_storm{start<rebalance_storm_detail::Watcher>,
                                rebalance_storm_detail::judge,
+                               harm::stuck_client,
+                               harm::of_delay,
                                Detector::Scope::cluster,
                                {rebalance_storm_detail::flapping.name, signals::rebalancing.name}};
 

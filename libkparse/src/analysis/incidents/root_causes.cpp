@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/claims.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis::incidents {
@@ -11,10 +12,7 @@ namespace {
 
 bool is_outage(const Candidate& c) { return c.cause == "broker-down" || c.cause == "broker-stall"; }
 
-/// From slow_requests: late responses, with nobody to blame.
-bool is_unexplained(const Candidate& c) {
-  return c.cause == "slow-requests" || (c.cause == "slow-replication" && c.hosts.empty());
-}
+bool is_measured(const Candidate& c) { return (c.kind & harm::measured) != 0; }
 
 bool same_node(const Facts& facts, const Candidate& root, const Candidate& other) {
   return std::ranges::any_of(root.servers, [&](const std::string& server) {
@@ -98,23 +96,19 @@ bool is_behind(const Candidate& black_hole, const Candidate& other) {
   if (!black_hole.period().widened(second, second).touches(other.period())) return false;
   if (other.cause == "packet-loss") return other.hosts == black_hole.hosts;
   if (other.cause == "consumer-stopped") return black_hole.hosts.contains(other.culprit.address);
-  if (!is_unexplained(other) && !(other.cause == "broker-stall" && black_hole.servers.contains(other.culprit.address)))
-    return false;
+  if (other.cause != "broker-stall" || !black_hole.servers.contains(other.culprit.address)) return false;
   return std::ranges::all_of(
       other.affected, [&](const std::string& name) { return std::ranges::count(black_hole.affected, name) > 0; });
 }
 
 bool explains(const Facts& facts, const Candidate& root, const Candidate& other) {
-  if (&root == &other || is_unexplained(root) || !root.causes_others) return false;
+  if (&root == &other) return false;
+  if (is_measured(root) || is_measured(other)) return claims(facts, root, other);
+  if (!root.causes_others) return false;
   if (root.cause == "mtu-black-hole") return is_behind(root, other);
   if (other.cause == "mtu-black-hole") return false;
   // A client may use both clusters, so only it can carry a fault from one to the other.
   if (other.culprit.client_id.empty() && in_other_cluster(facts, root, other)) return false;
-  if (is_unexplained(other)) {
-    const bool delays = is_outage(root) || root.cause == "slow-replication" || root.cause == "packet-loss" ||
-                        root.cause == "controller-failover";
-    return delays && root.period().widened(second, 5 * second).overlap(other.period()) >= other.period().length() / 4;
-  }
   if (other.cause == "not-enough-replicas" && !other.high_confidence())
     return is_outage(root) && root.period().widened(3 * second, 10 * second).touches(other.period());
   return can_cause(facts, root, other) && happens_during(root, other);
@@ -125,8 +119,9 @@ bool leads_to(const Facts& facts, const Candidate& root, const Candidate& other)
   if (in_other_cluster(facts, root, other) || !root.period().widened(3 * second, 5 * second).touches(other.period()))
     return false;
   if (other.cause == "controller-failover") return is_outage(root) && same_node(facts, root, other);
+  if (other.cause == "records-lost") return is_outage(root) && other.culprit.partition;
   return other.cause == "not-enough-replicas" && root.high_confidence() &&
-         (is_outage(root) || root.cause == "slow-replication");
+         (is_outage(root) || ((root.kind | root.claimed) & harm::stuck_broker) != 0);
 }
 
 std::string first_sentence(const std::string& text) {
@@ -138,9 +133,21 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
   root.affected.insert(root.affected.end(), symptom.affected.begin(), symptom.affected.end());
   root.more_affected = root.more_affected || symptom.more_affected;
   root.symptoms.insert(root.symptoms.end(), symptom.symptoms.begin(), symptom.symptoms.end());
-  // The root's own summary already covers late requests, and what else its server failed to do. Skew
-  // under a quota only comes from the larger batches.
-  if (!is_unexplained(symptom) && !symptom.culprit.broker && !is_outage(symptom) && symptom.cause != "hot-partition")
+  const bool same_error = !symptom.errors.empty() && root.errors.contains(*symptom.errors.begin());
+  root.errors.insert(symptom.errors.begin(), symptom.errors.end());
+  root.claimed |= symptom.kind | symptom.claimed;
+  root.tolerable = root.tolerable && (symptom.tolerable || symptom.kind == harm::stuck_broker);
+  if (root.detail.empty() && !symptom.detail.empty()) {
+    root.detail = symptom.detail;
+    root.summary += ' ' + root.detail;
+  }
+  // The root's own summary already covers late requests, failed connections, and what else its server failed to do.
+  // Skew under a quota only comes from the larger batches, and retransmissions on a slow or dead path are no loss.
+  const bool restates =
+      same_error || (symptom.kind & (harm::waits | harm::connections | harm::dead_path | harm::lost_packets)) != 0 ||
+      (symptom.kind == harm::lag && root.cause == "consumer-stopped");
+  if (!restates && (!symptom.culprit.broker || !symptom.errors.empty()) && !is_outage(symptom) &&
+      symptom.cause != "hot-partition")
     root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
 }
 
@@ -149,13 +156,17 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
 void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run) {
   std::vector<bool> absorbed(candidates.size());
   // Packet loss and an outage can each explain the other. The one with high confidence, or else the longer one, wins.
-  const auto strength = [](const Candidate& c) { return std::pair(c.high_confidence(), c.period().length()); };
+  // A slow or dead path causes retransmissions, so it comes first.
+  const auto strength = [](const Candidate& c) {
+    return std::tuple((c.claims & harm::lost_packets) != 0, c.high_confidence(), c.period().length());
+  };
   for (std::size_t s = candidates.size(); s-- > 0;) {
     for (std::size_t r = 0; r < candidates.size() && !absorbed[s]; ++r) {
       Candidate &root = candidates[r], &symptom = candidates[s];
       if (absorbed[r] || !explains(facts, root, symptom)) continue;
       if (explains(facts, symptom, root) && strength(symptom) > strength(root)) continue;
-      if (!root.high_confidence() && symptom.high_confidence() && !is_outage(root)) {
+      if (!root.high_confidence() && symptom.high_confidence() && !is_outage(root) && !is_measured(symptom) &&
+          (root.claims & harm::lost_packets) == 0) {
         symptom.doubt = "It may be an effect of the " + root.cause + " at the same time. " + root.doubt;
         continue;
       }
@@ -168,7 +179,9 @@ void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, con
     if (!absorbed[i]) roots.push_back(std::move(candidates[i]));
   for (Candidate& effect : roots) {
     const auto root = std::ranges::find_if(roots, [&](const Candidate& c) { return leads_to(facts, c, effect); });
-    if (root != roots.end()) effect.caused_by = root->cause;
+    if (root == roots.end()) continue;
+    effect.caused_by = root->cause;
+    root->tolerable = root->tolerable && effect.cause == "controller-failover";
   }
   candidates = std::move(roots);
 }

@@ -21,8 +21,29 @@ inline constexpr SignalType late_replicated{"late-replicated", 3 * second, 2 * s
 /// The capture lacks bytes of a connection, somewhere between its last response and now. What seems to be a silence may
 /// then be none. Subject: server, client_id, host. count: gaps.
 inline constexpr SignalType missing{"missing", 0, 60 * second};
-/// A server acknowledges nothing. Subject: server. count, total: retransmissions. clients: hosts.
-inline constexpr SignalType unreachable{"unreachable", 0, 3};
+/// Retransmissions get no acknowledgement. Subject: server, client_id, host, and as name the sender, "client" or
+/// "server". count, total: retransmissions. value: 1 if the receiver's own packets still arrive. note: "connect" for a
+/// SYN. clients: the client's host. Summaries of 0.2.0 have only the server as subject.
+inline constexpr SignalType unreachable{"unreachable", 15 * second, 3};
+/// A host acknowledges data, as a Gauge records it. Subject: host. note: its only peer, if any. clients: applications.
+inline constexpr SignalType quick_acks{"quick-acks", 3 * second};
+inline constexpr SignalType slow_acks{"slow-acks", 0, 10 * second};
+/// Connections end without useful work. Subject: server, client_id, host, and an Ending as number. count, total:
+/// connections. note: details.
+inline constexpr SignalType failed_connections{"failed-connections", 35 * second, 3};
+enum Ending : std::int32_t { refused, closed_at_once, handshake_failed, closed_in_setup, dropped, abandoned };
+/// A reader's lag shrinks. Subject: client_id, host, topic, number, and either the group as name or the server.
+/// total: by how many records. value: the broker id of a follower.
+inline constexpr SignalType catching_up{"catching-up", 0, INT64_MAX};
+/// A broker asks for a controlled shutdown. Subject: its host, and its id as number.
+inline constexpr SignalType shutting_down{"shutting-down", 10 * second, 0};
+/// These three have the subject client_id, host, name (the group) and server. count: requests.
+inline constexpr SignalType heartbeats{"heartbeats", 6 * second};
+inline constexpr SignalType leaving{"leaving", second};
+/// Only commits that advance an offset.
+inline constexpr SignalType committing{"committing", 6 * second};
+/// What the measures have had to work with. Subject: as name, what `count` counts. See harm/coverage.cpp.
+inline constexpr SignalType coverage{"coverage", INT64_MAX};
 /// Large segments are lost, and small ones are not. Subject: server, host of the client, and as name the sender,
 /// "client" or "server". count: connections. total: those that rule out an outage. peak: the bytes that got stuck.
 inline constexpr SignalType black_hole{"black-hole", 300 * second};
@@ -30,6 +51,7 @@ inline constexpr SignalType black_hole{"black-hole", 300 * second};
 /// the pauses before them in ns.
 inline constexpr SignalType following{"following", 5 * second};
 /// A follower pauses before its next Fetch. Subject: as above. count: pauses. total, peak: their length in ns.
+/// value: 0 if it was out of sync throughout.
 inline constexpr SignalType pausing{"follower-pausing", 2 * second, 4 * second};
 /// A server acts as the active controller. Subject: server. count: responses. clients: hosts.
 inline constexpr SignalType controlling{"controlling", 3 * second};

@@ -9,6 +9,7 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/api_key.h"
 #include "kparse/saturate.h"
+#include "model/partitions.h"
 #include "model/tcp.h"
 #include "render/human.h"
 
@@ -23,14 +24,14 @@ constexpr std::int64_t least_pause = 150 * millisecond;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed);
+    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed, &Watcher::on_fetched);
   }
 
   void add_unfinished(Log& copy) const override {
     fetchers_.each([&](const Client& /*client*/, const Fetchers& fetchers) {
       for (const auto& [key, fetcher] : fetchers)
         if (fetcher.response.packet != 0 && seen_.now.time_ns - fetcher.response.time_ns >= least_pause)
-          add_pause(copy, fetcher.subject, fetcher.response, true);
+          add_pause(copy, fetcher, fetcher.response, true);
     });
   }
 
@@ -41,6 +42,7 @@ class Watcher final : public Tracker {
     Slot following;
     Stamp response;  ///< The last one, until the next Fetch.
     std::uint64_t link = 0;
+    bool in_sync = true;
   };
   using Fetchers = std::map<std::pair<std::uint32_t, std::int32_t>, Fetcher>;  ///< By leader and replica id.
 
@@ -53,17 +55,25 @@ class Watcher final : public Tracker {
     Episode& activity = log_.extend(fetcher->following, r.at, r.at);
     if (response.packet == 0 || fetcher->link != r.connection.number || r.connection.lossy) return;
     const std::int64_t pause = r.at.time_ns - response.time_ns;
-    if (pause >= least_pause) return add_pause(log_, fetcher->subject, response, false);
+    if (pause >= least_pause) return add_pause(log_, *fetcher, response, false);
     ++activity.count;
     activity.total += pause;
   }
 
+  // The high watermark passes only replicas that are out of sync.
+  void on_fetched(const model::Fetched& f) {
+    in_sync_ =
+        in_sync_.value_or(false) || f.result.asked_offset < 0 || f.result.asked_offset >= f.result.high_watermark;
+  }
+
   void on_response(const model::Responded& r) {
+    const std::optional<bool> in_sync = std::exchange(in_sync_, std::nullopt);
     Fetcher* const fetcher = r.api_key == api_key::fetch ? find(r) : nullptr;
     if (fetcher == nullptr) return;
     // A follower backs off on purpose after an error.
     fetcher->response = r.timed && r.error == 0 && r.connection.outstanding.awaited().empty() ? r.at : Stamp();
     fetcher->link = r.connection.number;
+    fetcher->in_sync = in_sync.value_or(fetcher->in_sync);
     if (r.connection.is_ended()) fetcher->response = {};
   }
 
@@ -88,9 +98,10 @@ class Watcher final : public Tracker {
     return nullptr;
   }
 
-  void add_pause(Log& log, const Subject& subject, const Stamp& response, bool open) const {
+  void add_pause(Log& log, const Fetcher& fetcher, const Stamp& response, bool open) const {
     const std::int64_t pause = seen_.now.time_ns - response.time_ns;
-    Episode& e = log.extend(pausing, subject, response, seen_.now);
+    Episode& e = log.extend(pausing, fetcher.subject, response, seen_.now);
+    if (e.value != 1) e.value = fetcher.in_sync ? 1 : 0;
     ++e.count;
     e.total = saturated_sum(e.total, pause);
     e.open = open;
@@ -98,6 +109,7 @@ class Watcher final : public Tracker {
   }
 
   model::Slot<Client, Fetchers> fetchers_{model_};
+  std::optional<bool> in_sync_;  ///< For any partition of the current response.
 };
 
 bool same_follower(const Row& a, const Row& b) {
@@ -159,6 +171,7 @@ Candidate describe(Facts& facts, const RowList& pauses, const Row& worst, bool c
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
+  if (facts.is_selection()) return;  // Each Fetch that it hides would look like a pause.
   const RowList suspects = facts.suspects(pausing, [](const Row& row) {
     return seconds(row.total) >= 4 && seconds(row.total) >= row.period().length() / 2;
   });
@@ -169,6 +182,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const bool ever_prompt = !prompt.empty() && joined(prompt).count >= 10;
     if (!ever_prompt && seconds(worst.peak) < 0.8) continue;
     if (worst.count < 3 && lacks_traffic(facts, *worst.subject, worst.period())) continue;
+    // Nothing waits for a replica that is out of sync, as under a reassignment's quota. Its lag is measured apart.
+    if (seconds(worst.peak) < 15 && std::ranges::all_of(pauses, [](const Row* row) { return row->value == 0; }))
+      continue;
     const std::vector<double> others = pauses_of_others(facts, worst, worst.period());
     const auto as_slow = std::ranges::count_if(others, [&](double pause) { return pause >= seconds(worst.total) / 3; });
     // If most followers are slow, the fault is not this one's. slow_requests reports that.
@@ -180,6 +196,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace slow_replication_detail
 
-const Detector slow_replication{start<slow_replication_detail::Watcher>, slow_replication_detail::judge};
+const Detector slow_replication{start<slow_replication_detail::Watcher>, slow_replication_detail::judge,
+                                harm::stuck_broker, harm::of_delay};
 
 }  // namespace kparse::analysis::incidents

@@ -16,39 +16,49 @@ namespace kparse::analysis::incidents {
 namespace throttled_detail {
 namespace {
 
-/// Subject: client_id, host, and the topic of the response, if any. count: responses. total, peak: throttle time in ns.
+/// Subject: client_id, host, the user as name, and the topic of the response, if any. count: responses. total, peak:
+/// throttle time in ns. value: the bytes of those requests and of their fetched records.
 constexpr SignalType throttling{"throttling", 10 * second, second};
 
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_appended, &Watcher::on_response);
+    model.listen(this, &Watcher::on_appended, &Watcher::on_fetched, &Watcher::on_response);
   }
 
   void on_appended(const model::Appended& appended) { topic_ = appended.partition.topic; }
 
+  void on_fetched(const model::Fetched& fetched) { fetched_ += fetched.result.record_bytes; }
+
   void on_response(const model::Responded& r) {
+    const std::uint64_t fetched = std::exchange(fetched_, 0);
     const model::Topic* const topic = std::exchange(topic_, nullptr);
     if (r.throttle_ms <= 0 || r.client == nullptr) return;
     const std::int64_t time = r.throttle_ms * millisecond;
     Stamp until = r.at;
     until.time_ns = std::min(until.time_ns + time, capture::max_time_ns);
-    Episode& e = log_.extend(
-        throttling,
-        {.client_id = r.client->id, .host = r.client->host, .topic = topic != nullptr ? topic->kept() : TopicKept()},
-        r.at, until);
+    Episode& e = log_.extend(throttling,
+                             {.client_id = r.client->id,
+                              .host = r.client->host,
+                              .name = model::clipped(r.connection.user, 128),
+                              .topic = topic != nullptr ? topic->kept() : TopicKept()},
+                             r.at, until);
     ++e.count;
+    e.value =
+        saturated_sum(e.value, static_cast<std::int64_t>(fetched + (r.exchange != nullptr ? r.exchange->size : 0)));
     e.total = saturated_sum(e.total, time);
     e.note = name_or_key(r.api_key);
     raise_peak(e, time, r.first);
   }
 
  private:
+  std::uint64_t fetched_ = 0;
   const model::Topic* topic_ = nullptr;  ///< The last one in the current response.
 };
 
-/// A quota applies to a client id on all hosts together.
+/// A quota applies to a user, or to a client id, on all hosts together.
 bool same_client(const Row& a, const Row& b) {
+  if (!a.subject->name.empty() && a.subject->name == b.subject->name && a.note == b.note) return true;
   return a.subject->client_id == b.subject->client_id &&
          (!a.subject->client_id.empty() || a.subject->host == b.subject->host);
 }
@@ -58,17 +68,20 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
        bursts(facts.suspects(throttling, [](const Row& /*row*/) { return true; }), 10 * second, same_client)) {
     const Row all = joined(rows);
     if (seconds(all.total) < 0.2) continue;
-    const Subject& main = *(*std::ranges::max_element(rows, {}, &Row::total))->subject;
-    Candidate incident = candidate("throttled", all);
+    const Subject& main = *(*std::ranges::max_element(rows, {}, [](const Row* row) {
+                             return std::pair(row->value, row->total);
+                           }))->subject;
+    Candidate incident = about_clients("throttled", rows);
     incident.ongoing = facts.near_end(all.last.time_ns, second);
-    for (const Row* row : rows) incident.hosts.insert(row->subject->host);
     incident.culprit = {.address = main.host, .client_id = main.client_id, .topic = facts.topic(main).shown()};
     incident.summary =
         fmt::format("Brokers throttled {}{} for exceeding a quota: {} to {} told it to wait, for up to {} each.",
                     client_name(main.client_id, main.host),
                     incident.hosts.size() > 1 ? " and " + plural(incident.hosts.size() - 1, "other host") : "",
                     plural(all.count, "response"), all.note, duration_text(seconds(all.peak)));
-    incident.affected = {main.client_id.empty() ? main.host : main.client_id};
+    if (incident.affected.size() > 1)
+      incident.summary += fmt::format(" It moved the most bytes of {} of user {}, which may share one quota.",
+                                      plural(incident.affected.size(), "throttled client"), main.name);
     incident.evidence.push_back({all.first, "The first response with a throttle time."});
     if (all.count > 1) incident.evidence.push_back({all.peak_at, "The longest throttle time."});
     incident.next =
@@ -83,6 +96,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace throttled_detail
 
-const Detector throttled{start<throttled_detail::Watcher>, throttled_detail::judge};
+const Detector throttled{start<throttled_detail::Watcher>, throttled_detail::judge, 0,
+                         harm::of_delay | harm::connections};
 
 }  // namespace kparse::analysis::incidents

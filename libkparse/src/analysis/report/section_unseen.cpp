@@ -18,8 +18,10 @@ std::vector<std::string> of_the_streams(const Report& r) {
   std::vector<std::string> out;
   if (s.incomplete > 0) out.push_back(plural(s.incomplete, "truncated message"));
   if (s.resyncs > 0) out.push_back(fmt::format("resynchronized {}", s.resyncs == 1 ? "once" : human_count(s.resyncs) + " times"));
-  if (s.responses > s.matched) out.push_back(fmt::format("{} without a request", plural(s.responses - s.matched, "response")));
-  if (s.unanswered() > 0) out.push_back(fmt::format("{} without a response", plural(s.unanswered(), "request")));
+  if (s.responses > s.matched + r.responses_at_start)
+    out.push_back(plural(s.responses - s.matched - r.responses_at_start, "response") + " without a request");
+  if (s.unanswered() > r.requests_at_end)
+    out.push_back(plural(s.unanswered() - r.requests_at_end, "request") + " without a response");
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
   if (broken > 0) out.push_back(fmt::format("{} only partly decoded", plural(broken, "message")));
   if (s.unknown_frames > 0) out.push_back(fmt::format("{} with an API or version that kparse does not know", plural(s.unknown_frames, "message")));
@@ -91,7 +93,10 @@ void text_seen(Page& page, const Report& r) {
   const std::string full = beyond_budget(r.full);
   if (!full.empty()) page.paragraph(full, 2, styled(Style::yellow, "Incomplete:") + " ");
   if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
-    page.line(0, Style::green, "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
+    page.line(0, Style::green,
+              r.requests_at_end + r.responses_at_start > 0
+                  ? "Nothing is missing, apart from requests in flight at the start or the end of the capture."
+                  : "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
   }
 }
 

@@ -11,6 +11,8 @@ namespace kparse::analysis {
 FullReport::FullReport(const Summary& of) : summary(of), report(of) {
   if (summary.observations) {
     incidents = incidents::judge(summary);
+    report.requests_at_end = incidents::coverage_count(summary, "requests at the end");
+    report.responses_at_start = incidents::coverage_count(summary, "responses at the start");
     // Both parts report the tables that they share.
     for (const TableLimit& limit : incidents->limits)
       if (std::ranges::count(report.full, limit.name, &TableLimit::name) == 0) report.full.push_back(limit);

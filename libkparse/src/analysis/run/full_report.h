@@ -4,6 +4,7 @@
 
 #include <optional>
 
+#include "analysis/incidents/verdict.h"
 #include "analysis/report/report.h"
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/summary.h"
@@ -18,7 +19,7 @@ struct FullReport {
 
   const Summary& summary;
   report::Report report;
-  std::optional<Incidents> incidents;
+  std::optional<analysis::incidents::Verdict> incidents;
   std::optional<timeline::View> timeline;
 };
 

@@ -204,7 +204,8 @@ void compose_report(Page& page, const FullReport& all, const RenderOptions& opti
   compose_verdict(page, all, options.selection);
   const std::vector<Shard>& shards = all.summary.shards;
   if (shards.size() == 1 && shards.front().findings) {
-    compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run);
+    compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run,
+                all.incidents ? all.incidents->explained : std::set<const Finding*>());
   } else if (shards.size() == 1 && !options.without_findings.empty()) {
     page.section("findings");
     page.line(0, Style::plain, options.without_findings);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// slow-requests: responses came late, and no other detector knows why. The confidence is always low.
+// slow-requests: single responses came seconds late, or never. The confidence is always low.
 #include <algorithm>
 #include <set>
 
@@ -51,6 +51,7 @@ class Watcher final : public Tracker {
 
   void add_late(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue,
                 bool open) const {
+    if (link.client_stopped_reading(request.sent_ns)) return;
     Stamp due = request.first;
     due.time_ns = seen_.now.time_ns - overdue;
     Episode& e = log.extend(request.needs == Needs::replicas ? signals::late_replicated : signals::late,
@@ -95,6 +96,7 @@ Candidate describe(Facts& facts, const RowList& waits, bool only_replicated) {
   const Row& worst = **std::ranges::max_element(waits, {}, &Row::peak);
   incident.evidence.push_back({worst.peak_at, fmt::format("The {} request that was most overdue.", worst.note)});
   add_affected(incident, all.clients);
+  incident.tolerable = seconds(all.peak) < 5 || incident.affected.empty();
   if (only_replicated) {
     incident.next = "Compare the followers' lag, and look at the in-sync replicas of the partitions.";
     incident.doubt =
@@ -123,7 +125,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   };
   for (const RowList& waits : bursts(all, 10 * second, related)) {
     const Row sum = joined(waits);
-    if (seconds(sum.peak) < (sum.count < 3 ? 2 : 1) * threshold && seconds(sum.total) < 10 * threshold) continue;
+    const bool recurs =
+        sum.count >= 5 && sum.period().length() >= 15 && seconds(sum.total) >= sum.period().length() / 5;
+    if (!recurs && seconds(sum.peak) < (sum.count < 3 ? 2 : 1) * threshold && seconds(sum.total) < 10 * threshold)
+      continue;
     const bool only_replicated = std::ranges::find_first_of(waits, alone) == waits.end();
     found.push_back(describe(facts, waits, only_replicated));
   }
@@ -132,6 +137,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace slow_requests_detail
 
-const Detector slow_requests{start<slow_requests_detail::Watcher>, slow_requests_detail::judge};
+const Detector slow_requests{start<slow_requests_detail::Watcher>, slow_requests_detail::judge, harm::waits,
+                             harm::retries | harm::lag};
 
 }  // namespace kparse::analysis::incidents

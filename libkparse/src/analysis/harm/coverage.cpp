@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+// Counts what the measures had to work with, so that an all-clear can say what it rests on.
+#include <string>
+
+#include "analysis/common/broker_speed.h"
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
+#include "model/readers.h"
+
+namespace kparse::analysis::incidents {
+
+namespace coverage_detail {
+namespace {
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served);
+  }
+
+  void add_unfinished(Log& copy) const override {
+    const std::pair<const char*, std::uint64_t> counts[] = {{"summaries", 1},
+                                                            {"consumer positions", positions_},
+                                                            {"requests at the end", in_flight_},
+                                                            {"responses at the start", orphans_}};
+    for (const auto& [name, count] : counts)
+      copy.extend(signals::coverage, {.name = name}, seen_.now, seen_.now).count = count;
+  }
+
+ private:
+  void on_response(const model::Responded& r) {
+    // Clients keep only a few requests in flight, so further ones are missing for another reason.
+    constexpr std::uint64_t max_in_flight = 100;
+    const model::Connection& c = r.connection;
+    if (r.exchange == nullptr && !c.info->syn_seen && !c.lost[0] && !c.lost[1] && c.requests == c.outstanding.size() &&
+        c.responses <= max_in_flight && (c.responses == 1 || c.flow(Side::client).seen))
+      ++orphans_;
+  }
+
+  void on_no_response(const model::NoResponse& r) {
+    if (!r.connection.is_ended() && r.sure && !waited_in_vain(r)) ++in_flight_;
+  }
+
+  void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
+
+  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0;
+};
+
+}  // namespace
+}  // namespace coverage_detail
+
+const Detector coverage{start<coverage_detail::Watcher>, nullptr};
+
+}  // namespace kparse::analysis::incidents

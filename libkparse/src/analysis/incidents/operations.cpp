@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: MIT
+// Lists normal operations for the timeline. It finds no incident.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
+#include "model/error_code.h"
+#include "model/operations.h"
+#include "model/partitions.h"
+#include "render/human.h"
+
+namespace kparse::analysis::incidents {
+
+namespace operations_detail {
+namespace {
+
+constexpr SignalType reassigning{"reassigning", 30 * second, INT64_MAX};
+/// Responses name a new leader, or say that a broker no longer is one. Subject: topic.
+constexpr SignalType electing{"electing", 10 * second, INT64_MAX};
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_requested, &Watcher::on_leader, &Watcher::on_failed);
+  }
+
+ private:
+  void on_requested(const model::OperationRequested& r) {
+    using Kind = model::OperationRequested::Kind;
+    if (r.kind == Kind::shutdown) {
+      log_.extend(signals::shutting_down, {.host = std::string(host_of(r.connection.client())), .number = r.broker},
+                  r.at, r.at);
+    } else {
+      log_.extend(r.kind == Kind::election ? electing : reassigning, {}, r.at, r.at);
+    }
+  }
+
+  void on_leader(const model::LeaderSeen& r) {
+    if (r.moved) log_.extend(electing, {.topic = r.partition.topic->kept()}, r.at, r.at);
+  }
+
+  void on_failed(const model::Failed& f) {
+    if (f.topic == nullptr ||
+        (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
+      return;
+    // A new client of a new topic gets the same errors.
+    if (f.connection.responses > 10 || !f.connection.any_syn)
+      log_.extend(electing, {.topic = f.topic->kept()}, f.at, f.at);
+  }
+};
+
+void add(Facts& facts, std::string_view kind, const Row& row, std::string summary) {
+  facts.operations.push_back({kind, row.first, row.last.time_ns, std::move(summary)});
+}
+
+/// In a rolling deploy, members leave in good order and others join.
+void add_rebalances(Facts& facts) {
+  std::map<std::string_view, RowList> leaves;
+  for (const Row* row : facts.rows(signals::leaving)) leaves[row->subject->name].push_back(row);
+  for (const RowList& rows :
+       bursts_by(facts.rows(signals::rebalancing), 60 * second, [](const Row& row) { return row.subject; })) {
+    const Row all = joined(rows);
+    std::int64_t last_join_ns = all.first.time_ns;
+    for (const Row* row : rows)
+      if (row->count > 0) last_join_ns = std::max(last_join_ns, row->last.time_ns);
+    std::uint64_t replaced = 0;
+    for (const Row* row : leaves[all.subject->name])
+      if (row->first.time_ns >= all.first.time_ns && last_join_ns - row->first.time_ns > 100 * millisecond)
+        replaced += row->count;
+    if (replaced < 2) continue;
+    add(facts, "rolling-deploy", all,
+        fmt::format("{} left group {} in good order, and members joined again.", plural(replaced, "member"),
+                    all.subject->name));
+    facts.operations.back().group = all.subject->name;
+  }
+}
+
+void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
+  for (const Row* row : facts.rows(reassigning))
+    add(facts, "reassignment", *row, "A reassignment of partitions was requested.");
+  for (const RowList& rows : bursts(facts.rows(electing), electing.join_ns)) {
+    std::set<std::string> topics;
+    for (const Row* row : rows) topics.insert(facts.topic(*row->subject).name);
+    topics.erase("");
+    const bool only_requested = rows.size() == 1 && rows.front()->subject->topic == TopicKept();
+    add(facts, "leader-election", joined(rows),
+        only_requested
+            ? "A leader election was requested."
+            : fmt::format("Partitions{} got new leaders.", topics.empty() ? "" : " of " + names_text(topics, "topic")));
+  }
+  add_rebalances(facts);
+}
+
+}  // namespace
+}  // namespace operations_detail
+
+const Detector operations{start<operations_detail::Watcher>, operations_detail::judge};
+
+}  // namespace kparse::analysis::incidents

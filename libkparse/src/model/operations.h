@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: MIT
+// The part of the model that reads planned operations from the requests that announce them.
+#pragma once
+
+#include "model/connections.h"
+
+namespace kparse::model {
+
+class Operations;
+
+struct OperationRequested : Origin {
+  using Source = Operations;
+  enum class Kind : std::uint8_t { shutdown, reassignment, election };
+  Kind kind;
+  std::int32_t broker;  ///< The one that shuts down, or -1.
+};
+
+class Operations final : public Part, public Channels<OperationRequested> {
+ public:
+  explicit Operations(Model& model);
+
+  void end_request(const ConversationInfo& c, const Request& request, const Error& error) override;
+
+ private:
+  const Connections& traffic_;
+  ProgramSet programs_;
+};
+
+}  // namespace kparse::model

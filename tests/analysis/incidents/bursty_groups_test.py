@@ -1,0 +1,52 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Ten minutes of 2,000 bursty groups, with brokers at different distances, have no incident of high confidence."""
+
+import random
+
+from support import Run, brief
+from traffic import Traffic
+
+ROUND_TRIPS = {1: 0.0003, 2: 0.002, 3: 0.035, 4: 0.08, 5: 0.14, 6: 0.24}
+LENGTH = 600
+
+
+def add_group(traffic, number, keeps_up=True):
+    """Its topic gets bursts at up to three times the consumer's speed, and then leaves it time to catch up."""
+    dice, name = random.Random(number), f"group-{number}"
+    host = f"172.17.{number % 4}.{1 + number % 50}"
+    leader, coordinator = dice.randint(1, 6), dice.randint(1, 6)
+    writer, reader, member = (
+        traffic.link(f"{role}-{number}", host, broker, ROUND_TRIPS[broker], dice.random())
+        for role, broker in (("writer", leader), ("reader", leader), ("reader", coordinator))
+    )
+    speed, interval, commit_every = dice.choice((20, 200, 5000)), dice.uniform(3, 5), dice.choice((1, 2, 8))
+    position = end = dice.randrange(10**6)
+    at, burst, rate, step = 2 + dice.random(), (0, 0), 0, 0
+    while at < LENGTH:
+        if at > burst[1] and position == end:
+            begin = at + dice.expovariate(1 / 60)
+            burst, rate = (begin, begin + dice.uniform(1, 40)), speed * dice.uniform(0.2, 3)
+        if burst[0] <= at <= burst[1] or not keeps_up:
+            end += round((rate if keeps_up else 2 * speed) * interval)
+            writer.produce(at - 0.7, end - 1, topic=name, took=min(0.4, dice.lognormvariate(-5, 1.2)))
+        count = min(end - position, round(speed * interval))
+        reader.fetch(at, position, end, count, topic=name, wait=2500)
+        if step % commit_every == 0:
+            member.commit(at, name, position, topic=name)
+        if step % 3 == 0:
+            member.heartbeat(at + 0.5, name)
+        position, at, step = position + count, at + interval, step + 1
+
+
+run, traffic = Run(), Traffic()
+for number in range(2000):
+    add_group(traffic, number)
+found = run.incidents(traffic.write(run.folder / "bursty.pcap"))
+print(f"{len(found)} incidents of any confidence")
+run.equal("healthy groups", brief(i for i in found if i["confidence"] == "high"), [])
+add_group(traffic, 2000, keeps_up=False)
+found = run.incidents(traffic.write(run.folder / "bursty.pcap"))
+sure = [(i["cause"], i["culprit"].get("group")) for i in found if i["confidence"] == "high"]
+run.equal("one slow group among them", sure, [("consumer-lag", "group-2000")])
+run.finish()

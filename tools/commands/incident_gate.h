@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: MIT
+// --fail-on-incident, for report and merge.
+#pragma once
+
+#include <string>
+
+#include "commands/command.h"
+
+namespace kparse::cli {
+
+class IncidentGate {
+ public:
+  void add_option(CLI::App& app);
+  /// Returns why the level seems to be among the inputs, or "".
+  [[nodiscard]] std::string check(const std::vector<std::string>& inputs) const;
+  /// The exit status, given that of reading the input. It prints the reason for a status of its own.
+  [[nodiscard]] int status_for(Context& context, const Summary& summary, int status) const;
+
+ private:
+  std::string least_;  ///< "low" or "high". Empty without the option.
+};
+
+}  // namespace kparse::cli
