@@ -226,8 +226,10 @@ void Readers::on_fetched(const Fetched& fetched) {
   const bool has_records = served && batches != nullptr && batches->last >= result.asked_offset;
   if (served) {
     const std::int64_t pause_ns = progress->empty || progress->next < 0 ? 0 : requested_ns_ - progress->answered_ns;
-    emit(ReaderServed{fetched, *progress->reader, result, pause_ns,
-                      has_records && result.asked_offset < progress->next && continues(*progress, fetched, from)});
+    // Below the end of a log that has gone back, the same offsets hold other records.
+    const bool rewound = has_records && result.asked_offset < progress->next &&
+                         result.high_watermark >= progress->high_watermark && continues(*progress, fetched, from);
+    emit(ReaderServed{fetched, *progress->reader, result, pause_ns, rewound});
   }
   if (has_records) {
     count_repeats(*progress, fetched, from);

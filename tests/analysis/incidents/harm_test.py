@@ -71,6 +71,13 @@ def reset(first):
     return build
 
 
+def migration(traffic):
+    for broker, begin, base in ((1, 1, 9000), (2, 30, 50)):
+        link = traffic.link(broker=broker, at=begin)
+        for n, at in enumerate(every(0.5, begin + 1, begin + 25)):
+            link.produce(at, base + n)
+
+
 def crash_loop(traffic):
     for at in every(6):
         link = traffic.link(at=at)
@@ -175,8 +182,17 @@ case("long rebalance", join(40), "slow-requests", "low", {"group": "readers"})
 case("first rebalance", join(3))
 case("full disk", writer(error=lambda at: 56 * (at > 20)), "requests-refused", culprit={"broker": 1}, says="STORAGE")
 case("election", writer(error=lambda at: 6 * (20 < at < 23)), operations=["leader-election"])
+case(
+    "flapping leader",
+    writer(error=lambda at: 6 * (at % 8 < 1)),
+    "requests-refused",
+    "low",
+    says="on events-0 the error came back 6 times",
+)
+case("two elections", writer(error=lambda at: 6 * (at in (20, 21, 28, 29))), operations=["leader-election"])
 case("retries that succeed", writer(error=lambda at: 51 * (at % 2 > 0)))
 case("truncation", writer(offset=lambda at: round(at * 2) - 30 * (at > 40)), "records-lost", says="30 acknowledged")
+case("one topic in two clusters", migration, "records-lost", "low")
 case("retention", reset(100), "records-lost", culprit=APP, says="skipped 800 offsets")
 case("a start at offset 0", reset(0))
 case("slow consumer", reader(lambda at: 5000 + 40 * at), "consumer-lag", culprit={**APP, "group": "readers"})

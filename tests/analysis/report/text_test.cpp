@@ -68,7 +68,7 @@ TEST(ReportText, ASmallObservation) {
 Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B in 3 headers
 Not read as Kafka: 1 TLS (encrypted)
 Not seen: 17,059 bytes lost in 1 connection
-Incomplete: 1 request without a response
+Missing, or in flight at the start or the end: 1 request without a response
 
 Slowest      latency  client    broker         sent at       packets
 Produce  v9   3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 of node1-2.pcap
@@ -132,7 +132,7 @@ TEST(ReportText, ASideWithoutFramesIsSaid) {
   script.request(t, {.key = 3, .version = 12, .client_id = "x"}, at(0, 1), [](Observer&) {});
   script.close(t);
   const std::string text = text_of(finish(observer), two_files());
-  EXPECT_NE(text.find("Incomplete: 1 request without a response"), std::string::npos) << text;
+  EXPECT_NE(text.find("Missing, or in flight at the start or the end: 1 request without a response"), std::string::npos) << text;
   EXPECT_EQ(text.find("only packets from"), std::string::npos) << text;
 }
 

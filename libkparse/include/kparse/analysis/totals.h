@@ -35,6 +35,7 @@ struct Seen {
   std::uint64_t records_snapshot = 0;     ///< of the fetched ones, from snapshots
   std::uint64_t key_bytes = 0, value_bytes = 0, header_bytes = 0;
   std::uint64_t compressed_bytes = 0, uncompressed_bytes = 0;  ///< of batches with a codec
+  std::uint64_t resyncs_at_start = 0;  ///< The `resyncs` of streams that the capture joins in the middle of a message.
 
   void merge(const Seen&);
   /// Requests that should have had an answer and have none.

@@ -22,7 +22,8 @@ class Watcher final : public Tracker {
     const std::pair<const char*, std::uint64_t> counts[] = {{"summaries", 1},
                                                             {"consumer positions", positions_},
                                                             {"requests at the end", in_flight_},
-                                                            {"responses at the start", orphans_}};
+                                                            {"responses at the start", orphans_},
+                                                            {"messages cut by the end", cut_}};
     for (const auto& [name, count] : counts)
       copy.extend(signals::coverage, {.name = name}, seen_.now, seen_.now).count = count;
   }
@@ -35,15 +36,20 @@ class Watcher final : public Tracker {
     if (r.exchange == nullptr && !c.info->syn_seen && !c.lost[0] && !c.lost[1] && c.requests == c.outstanding.size() &&
         c.responses <= max_in_flight && (c.responses == 1 || c.flow(Side::client).seen))
       ++orphans_;
+    if (!seen_.whole && is_open_and_complete(c)) ++cut_;
   }
 
   void on_no_response(const model::NoResponse& r) {
     if (!r.connection.is_ended() && r.sure && !waited_in_vain(r)) ++in_flight_;
+    if (!r.exchange.whole && is_open_and_complete(r.connection)) ++cut_;
   }
+
+  /// Only the end of the capture can then have cut a message.
+  static bool is_open_and_complete(const model::Connection& c) { return !c.is_ended() && !c.lost[0] && !c.lost[1]; }
 
   void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
 
-  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0;
+  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0;
 };
 
 }  // namespace

@@ -144,10 +144,12 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   for (RowList& rest : bursts(dead, 15 * second)) {
     while (!rest.empty()) {
       const std::string host = common_host(rest);
-      const auto shared = std::ranges::stable_partition(
-          rest, [&](const Row* row) { return row->subject->host != host && server_host(*row) != host; });
-      const RowList rows(shared.begin(), shared.end());
-      rest.erase(shared.begin(), shared.end());
+      const auto involves_host = [&](const Row* row) {
+        return row->subject->host == host || server_host(*row) == host;
+      };
+      RowList rows;
+      std::ranges::copy_if(rest, std::back_inserter(rows), involves_host);
+      std::erase_if(rest, involves_host);
       if (joined(rows).count >= 3) found.push_back(describe(facts, rows, host));
     }
   }

@@ -25,6 +25,12 @@ constexpr SignalType rejected{"rejected", 35 * second, 3};
 /// partition.
 constexpr SignalType retried{"retried", 35 * second, 10};
 
+/// The same for a partition on which retries succeed, but the error keeps coming back. count, total: times. value: the
+/// partition.
+constexpr SignalType recurring{"recurring", 35 * second, 10};
+
+/// An election or a restart makes a partition fail once or twice.
+constexpr std::uint64_t least_recurrences = 6;
 /// The usual retry succeeds sooner.
 constexpr std::int64_t least_failing = 5 * second;
 constexpr std::uint64_t least_retries = 4;
@@ -51,6 +57,11 @@ class Watcher final : public Tracker {
   /// The API, the index of the topic plus one, and the partition.
   using Target = std::tuple<std::int16_t, std::uint32_t, std::int32_t>;
   using Failing = std::map<Target, Attempts>;
+  struct Recurrences {
+    Stamp first;
+    std::int64_t last_ns = 0;
+    std::uint64_t count = 0;
+  };
 
   void on_failed(const model::Failed& f) {
     if (f.client == nullptr || f.server == nullptr || f.exchange == nullptr) return;
@@ -73,14 +84,7 @@ class Watcher final : public Tracker {
         (!persists || (api.find("Describe") != std::string_view::npos && severity_of_error(f.code, "") > severity)))
       return;
     const auto [entry, added] = current_.try_emplace({f.code, f.topic});
-    if (added)
-      entry->second = log_.slot(severity == Severity::notice ? retried : rejected,
-                                {.server = f.server->address,
-                                 .client_id = f.client->id,
-                                 .host = f.client->host,
-                                 .name = model::clipped(f.group),
-                                 .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(),
-                                 .number = f.code});
+    if (added) entry->second = log_.slot(severity == Severity::notice ? retried : rejected, subject_of(f));
     Episode& e = log_.extend(entry->second, persists ? attempts->first : f.at, f.at);
     if (persists && !std::exchange(attempts->recorded, true) && e.count == 0) e.count = attempts->count - 1;
     if (added) e.total = static_cast<std::int64_t>(++e.count);
@@ -90,12 +94,46 @@ class Watcher final : public Tracker {
     e.value = f.partition;
   }
 
+  static Subject subject_of(const model::Failed& f) {
+    return {.server = f.server->address,
+            .client_id = f.client->id,
+            .host = f.client->host,
+            .name = model::clipped(f.group),
+            .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(),
+            .number = f.code};
+  }
+
+  /// Counts the first failure after a success.
+  void count_recurrence(const model::Failed& f, const Target& target) {
+    const std::int16_t key = f.exchange->api_key;
+    // Each new transaction may have to wait for the markers of the previous one.
+    if ((key != api_key::produce && key != api_key::fetch) || f.code == error_code::concurrent_transactions) return;
+    auto& of_client = recurrences_[*f.client];
+    if (!of_client.contains(target) && !quota_.take()) return;
+    Recurrences& seen = of_client[target];
+    const std::int64_t pause_ns = f.at.time_ns - seen.last_ns;
+    if (seen.count == 0 || pause_ns > recurring.join_ns) seen = {f.at};
+    // While a leader moves, the brokers' answers may alternate.
+    if (seen.count > 0 && pause_ns < 2 * second) return;
+    seen.last_ns = f.at.time_ns;
+    if (++seen.count < least_recurrences) return;
+    Episode& e = log_.extend(recurring, subject_of(f), seen.first, f.at);
+    e.note = name_of_api(key);
+    if (seen.count <= e.count) return;
+    e.count = seen.count;
+    e.total = static_cast<std::int64_t>(e.count);
+    e.value = f.partition;
+  }
+
   /// Null while they are no more than the usual retry.
   Attempts* count_attempt(const model::Failed& f, std::int32_t partition, std::uint64_t least) {
     if (quota_.remaining() == 0 && f.at.time_ns - removed_ns_ > retried.join_ns) remove_old();
     Failing& failing = failing_[*f.client];
     const Target target(f.exchange->api_key, f.topic != nullptr ? f.topic->index + 1 : 0, partition);
-    if (!failing.contains(target) && !quota_.take()) return nullptr;
+    if (!failing.contains(target)) {
+      if (!quota_.take()) return nullptr;
+      if (partition >= 0) count_recurrence(f, target);
+    }
     Attempts& attempts = failing[target];
     if (attempts.count == 0 || f.at.time_ns - attempts.last_ns > longest_pause) attempts = {f.at};
     if (std::exchange(attempts.last_ns, f.at.time_ns) != f.at.time_ns) ++attempts.count;
@@ -105,11 +143,13 @@ class Watcher final : public Tracker {
   void remove_old() {
     removed_ns_ = seen_.now.time_ns;
     quota_.give_back(quota_.limit());  // Count again, because the rows of an expired client go with it.
-    failing_.each([this](const Client& /*client*/, Failing& failing) {
-      std::erase_if(failing,
+    const auto remove = [this](const Client& /*client*/, auto& targets) {
+      std::erase_if(targets,
                     [this](const auto& entry) { return removed_ns_ - entry.second.last_ns > retried.join_ns; });
-      (void)quota_.take(failing.size());
-    });
+      (void)quota_.take(targets.size());
+    };
+    failing_.each(remove);
+    recurrences_.each(remove);
   }
 
   Failing* of(const model::Origin& origin) {
@@ -146,6 +186,7 @@ class Watcher final : public Tracker {
 
   Quota quota_{model_.budget().rows(100'000)};
   model::Slot<Client, Failing> failing_{model_};
+  model::Slot<Client, std::map<Target, Recurrences>> recurrences_{model_};
   std::map<std::pair<std::int16_t, const model::Topic*>, Slot> current_;  ///< The tracks of the current response.
   std::int64_t removed_ns_ = model::never_ns;
 };
@@ -226,6 +267,17 @@ Candidate describe(Facts& facts, const RowList& rows) {
   return incident;
 }
 
+Candidate describe_recurrence(Facts& facts, const RowList& rows) {
+  const Row& worst = **std::ranges::max_element(rows, {}, &Row::count);
+  Candidate incident = describe(facts, rows);
+  incident.summary = fmt::format(
+      "{} requests of {} kept failing with {}. Retries succeeded, but on {}-{} the error came back {} in {}.",
+      worst.note, clients_text(incident), error_text(code_of(rows)), facts.topic(*worst.subject).shown(), worst.value,
+      plural(worst.count - 1, "time"), duration_text(worst.period().length()));
+  incident.doubt = "The capture does not show why the error returns. The controller's log would settle it.";
+  return incident;
+}
+
 /// Clients that have only the error code in common are separate incidents, unless the cluster causes it.
 std::vector<RowList> split(const Facts& facts, const RowList& rows) {
   if (is_of_cluster(code_of(rows))) return bursts(rows, 70 * second);
@@ -250,6 +302,14 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   }
   facts.keep_largest(series, [](const RowList& rows) { return rows.size(); });
   for (const RowList& rows : series) found.push_back(describe(facts, rows));
+  const auto is_new = [&](const Row& row) {
+    return std::ranges::none_of(found, [&](const Candidate& c) {
+      return c.errors.contains(static_cast<std::int16_t>(row.subject->number)) && c.period().touches(row.period());
+    });
+  };
+  for (const RowList& rows : bursts_by(facts.suspects(recurring, is_new), recurring.join_ns,
+                                       [](const Row& row) { return row.subject->number; }))
+    found.push_back(describe_recurrence(facts, rows));
 }
 
 }  // namespace

@@ -29,8 +29,8 @@ class Watcher final : public Tracker {
   Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_response); }
 
   void add_unfinished(Log& copy) const override {
-    gauges_.each([&](const Server& server, Gauges gauges) {
-      for (auto& [key, gauge] : gauges) gauge.end_window(copy, scale, subject_of(server, key));
+    gauges_.each([&](const Server& server, const Gauges& gauges) {
+      for (const auto& [key, gauge] : gauges) Gauge(gauge).end_window(copy, scale, subject_of(server, key));
     });
   }
 

@@ -17,8 +17,9 @@ namespace {
 
 /// Subject: server, topic, number. first: the response with the lower offset. peak_at: the one with the old end. peak:
 /// that end. value: the lower offset. total: their difference. note: "acknowledged" or "committed".
-/// count: 1 if the producer uses acks=1.
+/// count: a Caveat.
 constexpr SignalType truncated{"truncated", 0, 1};
+enum Caveat : std::uint8_t { no_caveat, leader_acks_only, cluster_unknown };
 
 class Watcher final : public Tracker {
  public:
@@ -33,6 +34,7 @@ class Watcher final : public Tracker {
   };
   struct End {
     model::SeenOffset highest;
+    model::Ref<Server> server;  ///< The one that showed it.
     std::unique_ptr<Drop> drop;
     std::uint8_t rises = 0;  ///< Up to 2. Made-up offsets often do not rise.
     bool mixed = false;      ///< It went back and forth, as with two logs of one name.
@@ -58,6 +60,7 @@ class Watcher final : public Tracker {
       if (after > end.highest.offset && end.rises < 2) ++end.rises;
       if (end.drop && write && before > end.drop->newest) end.mixed = true;
       end.highest = {after, origin.at};
+      if (end.server != origin.server) end.server = origin.server;
       return end.drop.reset();
     }
     // Responses on different connections overtake each other.
@@ -76,12 +79,14 @@ class Watcher final : public Tracker {
         truncated, {.server = origin.server->address, .topic = partition.topic->kept(), .number = partition.number},
         to.at, origin.at);
     raise_peak(e, end.highest.offset, end.highest.at);
-    e.count = write && seen_.exchange->acks == 1 ? 1 : 0;
+    const bool one_cluster = end.server == origin.server ||
+                             (end.server != nullptr && end.server->cluster_known && origin.server->cluster_known);
+    e.count = !one_cluster ? cluster_unknown : write && seen_.exchange->acks == 1 ? leader_acks_only : no_caveat;
     e.value = to.offset;
     e.total = e.peak - e.value;
     e.note = write ? "acknowledged" : "committed";
     if (origin.client != nullptr) e.clients.add(origin.client->name());
-    end = {{after, origin.at}, nullptr};
+    end = {{after, origin.at}, origin.server, nullptr};
   }
 
   model::Slot<model::Partition, End> written_{model_}, committed_{model_};
@@ -106,9 +111,10 @@ Candidate describe(Facts& facts, const RowList& rows) {
   incident.next =
       "Look for an unclean leader election, a change of leader with acks=1, or a topic that was deleted and created "
       "again.";
-  if (worst.count > 0)
+  if (worst.count == leader_acks_only)
     incident.doubt = "The producer uses acks=1, so its application may accept such a loss. Its owner can settle that.";
-  if (worst.value == 0 || worst.note != "acknowledged" || !facts.server(worst.subject->server).broker)
+  if (worst.value == 0 || worst.note != "acknowledged" || worst.count == cluster_unknown ||
+      !facts.server(worst.subject->server).broker)
     incident.doubt =
         "The topic may have been recreated on purpose, or be in two clusters. The controller's log would settle it.";
   return incident;
@@ -118,8 +124,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   const auto without_gap = [&](const Row& row) {
     return facts.captured_around(row.first.time_ns).contains(row.peak_at.time_ns);
   };
-  for (const RowList& rows : bursts(facts.suspects(truncated, without_gap), 30 * second))
-    found.push_back(describe(facts, rows));
+  std::vector<RowList> series = bursts(facts.rows(truncated, without_gap), 30 * second);
+  facts.keep_largest(series, [](const RowList& rows) { return rows.size(); });
+  for (const RowList& rows : series) found.push_back(describe(facts, rows));
 }
 
 }  // namespace

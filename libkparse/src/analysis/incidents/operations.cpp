@@ -17,13 +17,15 @@ namespace operations_detail {
 namespace {
 
 constexpr SignalType reassigning{"reassigning", 30 * second, INT64_MAX};
-/// Responses name a new leader, or say that a broker no longer is one. Subject: topic.
+/// An election is requested, or responses say that a broker no longer is the leader. Subject: topic.
 constexpr SignalType electing{"electing", 10 * second, INT64_MAX};
+/// Responses name a new leader. Subject: topic.
+constexpr SignalType leader_moved{"leader-moved", electing.join_ns, INT64_MAX};
 
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_requested, &Watcher::on_leader, &Watcher::on_failed);
+    model.listen(this, &Watcher::on_requested, &Watcher::on_failed);
   }
 
  private:
@@ -37,10 +39,6 @@ class Watcher final : public Tracker {
     }
   }
 
-  void on_leader(const model::LeaderSeen& r) {
-    if (r.moved) log_.extend(electing, {.topic = r.partition.topic->kept()}, r.at, r.at);
-  }
-
   void on_failed(const model::Failed& f) {
     if (f.topic == nullptr ||
         (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
@@ -48,6 +46,16 @@ class Watcher final : public Tracker {
     // A new client of a new topic gets the same errors.
     if (f.connection.responses > 10 || !f.connection.any_syn)
       log_.extend(electing, {.topic = f.topic->kept()}, f.at, f.at);
+  }
+};
+
+class LeaderWatcher final : public Tracker {
+ public:
+  LeaderWatcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &LeaderWatcher::on_leader); }
+
+ private:
+  void on_leader(const model::LeaderSeen& r) {
+    if (r.moved) log_.extend(leader_moved, {.topic = r.partition.topic->kept()}, r.at, r.at);
   }
 };
 
@@ -80,7 +88,9 @@ void add_rebalances(Facts& facts) {
 void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
   for (const Row* row : facts.rows(reassigning))
     add(facts, "reassignment", *row, "A reassignment of partitions was requested.");
-  for (const RowList& rows : bursts(facts.rows(electing), electing.join_ns)) {
+  RowList elections = facts.rows(electing);
+  std::ranges::copy(facts.rows(leader_moved), std::back_inserter(elections));
+  for (const RowList& rows : bursts(elections, electing.join_ns)) {
     std::set<std::string> topics;
     for (const Row* row : rows) topics.insert(facts.topic(*row->subject).name);
     topics.erase("");
@@ -97,5 +107,9 @@ void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
 }  // namespace operations_detail
 
 const Detector operations{start<operations_detail::Watcher>, operations_detail::judge};
+const Detector leader_moves{.start = start<operations_detail::LeaderWatcher>,
+                            .judge = nullptr,
+                            .scope = Detector::Scope::cluster,
+                            .signals = {operations_detail::leader_moved.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -172,8 +172,10 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row& all, const R
     incident.doubt =
         "Either end, or the path between them, may be at fault. A capture with both hosts' other connections would "
         "settle it.";
-  } else if (rate.share() < 0.02 || all.count < 8) {
+  } else if (rate.share() < 0.02) {
     incident.doubt = "So little loss may be normal for this network. A capture of a healthy period would settle it.";
+  } else if (all.count < 8) {
+    incident.doubt = "So few segments may have been lost by chance. A longer capture would settle it.";
   }
   return incident;
 }

@@ -2,6 +2,7 @@
 #include "analysis/incidents/root_causes.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/claims.h"
@@ -151,6 +152,16 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
     root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
 }
 
+/// Their indexes. A group's own fault explains its lag better than a broker's at the same time.
+std::vector<std::size_t> possible_roots(const std::vector<Candidate>& candidates, const Candidate& symptom) {
+  std::vector<std::size_t> roots(candidates.size());
+  std::iota(roots.begin(), roots.end(), 0);
+  if (symptom.kind == harm::lag && !symptom.culprit.group.empty())
+    std::stable_partition(roots.begin(), roots.end(),
+                          [&](std::size_t r) { return candidates[r].culprit.group == symptom.culprit.group; });
+  return roots;
+}
+
 }  // namespace
 
 void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run) {
@@ -161,7 +172,7 @@ void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, con
     return std::tuple((c.claims & harm::lost_packets) != 0, c.high_confidence(), c.period().length());
   };
   for (std::size_t s = candidates.size(); s-- > 0;) {
-    for (std::size_t r = 0; r < candidates.size() && !absorbed[s]; ++r) {
+    for (const std::size_t r : possible_roots(candidates, candidates[s])) {
       Candidate &root = candidates[r], &symptom = candidates[s];
       if (absorbed[r] || !explains(facts, root, symptom)) continue;
       if (explains(facts, symptom, root) && strength(symptom) > strength(root)) continue;
@@ -172,6 +183,7 @@ void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, con
       }
       absorb(root, symptom, run);
       absorbed[s] = true;
+      break;
     }
   }
   std::vector<Candidate> roots;

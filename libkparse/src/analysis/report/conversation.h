@@ -80,7 +80,7 @@ class ConversationState {
   std::uint64_t requests = 0, responses = 0;
   std::uint64_t from_client = 0, from_server = 0;  ///< frames and tokens
   std::uint64_t request_bytes = 0, response_bytes = 0;
-  std::uint64_t tokens = 0, lost_bytes = 0, cut_bytes = 0, gaps = 0, resyncs = 0;
+  std::uint64_t tokens = 0, lost_bytes = 0, cut_bytes = 0, gaps = 0, resyncs = 0, resyncs_at_start = 0;
   const ConversationInfo* connection;  ///< valid while the connection is open
   std::string server;
   std::string host;  ///< of the client

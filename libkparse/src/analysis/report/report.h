@@ -69,7 +69,12 @@ struct Report {
   std::vector<TableLimit> full;  ///< The tables that left something out.
   std::size_t least_rows = 0;    ///< A table for people shows at least this many rows, if it has them.
   bool sparklines = true;
-  std::uint64_t requests_at_end = 0, responses_at_start = 0;  ///< Their other half lies outside the capture.
+  /// What the start and the end of the capture have cut. Only the incident analysis can tell.
+  struct Edges {
+    std::uint64_t requests = 0, responses = 0;  ///< Their other half lies outside the capture.
+    std::uint64_t truncated = 0;                ///< Messages in the middle of which it ends.
+  };
+  std::optional<Edges> edges;
 
   [[nodiscard]] std::size_t rows_shown(std::size_t usual) const noexcept { return std::max(usual, least_rows); }
   /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.

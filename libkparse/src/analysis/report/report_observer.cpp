@@ -377,7 +377,11 @@ void ReportObserver::on_not_a_frame(const ConversationInfo& info, const NotAFram
   if (n.malformed_request()) ++state_of(info).from_client;
 }
 
-void ReportObserver::on_resync(const ConversationInfo& info, Side, std::uint64_t) { ++state_of(info).resyncs; }
+void ReportObserver::on_resync(const ConversationInfo& info, Side from, std::uint64_t) {
+  ConversationState& c = state_of(info);
+  ++c.resyncs;
+  if (!info.syn_seen && c.gaps == 0 && (from == Side::client ? c.from_client : c.from_server) == 0) ++c.resyncs_at_start;
+}
 
 void ReportObserver::on_other(const ConversationInfo& c, Side, std::string_view what, Stamp) {
   if (c.tls != nullptr && what == "TLS") {
@@ -417,6 +421,7 @@ void ReportObserver::close(ConversationState& c, std::string_view proxied, Repor
   seen.cut_bytes += c.cut_bytes;
   if (c.gaps > 0) ++seen.lossy_conversations;
   seen.resyncs += c.resyncs;
+  seen.resyncs_at_start += c.resyncs_at_start;
   key.clear().text(c.server);
   if (ServerTable::Slot* slot = data.servers.find_or_add(key.view())) {
     ServerRow& row = slot->row;

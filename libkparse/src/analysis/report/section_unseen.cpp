@@ -13,15 +13,23 @@
 namespace kparse::analysis::report {
 namespace {
 
+/// The messages that lack bytes or their other half, apart from those that the edges of the capture have cut.
+std::vector<std::string> partial_messages(const Seen& s, const Report::Edges& edges) {
+  std::vector<std::string> out;
+  if (s.incomplete > edges.truncated) out.push_back(plural(s.incomplete - edges.truncated, "truncated message"));
+  if (s.responses > s.matched + edges.responses)
+    out.push_back(plural(s.responses - s.matched - edges.responses, "response") + " without a request");
+  if (s.unanswered() > edges.requests)
+    out.push_back(plural(s.unanswered() - edges.requests, "request") + " without a response");
+  return out;
+}
+
 std::vector<std::string> of_the_streams(const Report& r) {
   const Seen& s = r.data.seen;
   std::vector<std::string> out;
-  if (s.incomplete > 0) out.push_back(plural(s.incomplete, "truncated message"));
-  if (s.resyncs > 0) out.push_back(fmt::format("resynchronized {}", s.resyncs == 1 ? "once" : human_count(s.resyncs) + " times"));
-  if (s.responses > s.matched + r.responses_at_start)
-    out.push_back(plural(s.responses - s.matched - r.responses_at_start, "response") + " without a request");
-  if (s.unanswered() > r.requests_at_end)
-    out.push_back(plural(s.unanswered() - r.requests_at_end, "request") + " without a response");
+  if (r.edges) out = partial_messages(s, *r.edges);
+  if (const std::uint64_t resyncs = s.resyncs - std::min(s.resyncs, s.resyncs_at_start); resyncs > 0)
+    out.push_back(fmt::format("resynchronized {}", resyncs == 1 ? "once" : human_count(resyncs) + " times"));
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
   if (broken > 0) out.push_back(fmt::format("{} only partly decoded", plural(broken, "message")));
   if (s.unknown_frames > 0) out.push_back(fmt::format("{} with an API or version that kparse does not know", plural(s.unknown_frames, "message")));
@@ -92,9 +100,12 @@ void text_seen(Page& page, const Report& r) {
   if (!incomplete.empty()) page.items(0, styled(Style::yellow, "Incomplete:") + " ", incomplete);
   const std::string full = beyond_budget(r.full);
   if (!full.empty()) page.paragraph(full, 2, styled(Style::yellow, "Incomplete:") + " ");
-  if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
+  const std::vector<std::string> partial = partial_messages(r.data.seen, {});
+  if (!r.edges && !partial.empty()) {
+    page.items(0, "Missing, or in flight at the start or the end: ", partial);
+  } else if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
     page.line(0, Style::green,
-              r.requests_at_end + r.responses_at_start > 0
+              !partial.empty() || r.data.seen.resyncs > 0
                   ? "Nothing is missing, apart from requests in flight at the start or the end of the capture."
                   : "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
   }

@@ -11,8 +11,9 @@ namespace kparse::analysis {
 FullReport::FullReport(const Summary& of) : summary(of), report(of) {
   if (summary.observations) {
     incidents = incidents::judge(summary);
-    report.requests_at_end = incidents::coverage_count(summary, "requests at the end");
-    report.responses_at_start = incidents::coverage_count(summary, "responses at the start");
+    report.edges = {.requests = incidents::coverage_count(summary, "requests at the end"),
+                    .responses = incidents::coverage_count(summary, "responses at the start"),
+                    .truncated = incidents::coverage_count(summary, "messages cut by the end")};
     // Both parts report the tables that they share.
     for (const TableLimit& limit : incidents->limits)
       if (std::ranges::count(report.full, limit.name, &TableLimit::name) == 0) report.full.push_back(limit);

@@ -66,7 +66,8 @@ KPARSE_STORED(report::Seen, conversations, kafka_conversations, one_way, roles_g
               requests, responses, matched, no_answer_due, undecoded, incomplete, unknown, unknown_frames, sasl_tokens,
               lost_bytes, cut_bytes, lossy_conversations, resyncs, unread_snapshot_bytes, throttled, batches,
               batches_unread, crc_bad, records, records_produced, records_fetched, control_records, headers,
-              records_snapshot, key_bytes, value_bytes, header_bytes, compressed_bytes, uncompressed_bytes);
+              records_snapshot, key_bytes, value_bytes, header_bytes, compressed_bytes, uncompressed_bytes,
+              resyncs_at_start);
 KPARSE_STORED(report::ApiRow, key, requests, responses, no_answer_due, failed, request_bytes, response_bytes, versions,
               errors, own_latency, first_byte, other_latency, long_polls);
 KPARSE_STORED(report::TopicFlow, records, control_records, batches, bytes, clients);
