@@ -78,6 +78,27 @@ def migration(traffic):
             link.produce(at, base + n)
 
 
+def moving_leader(traffic):
+    links, leader = [traffic.link(broker=n) for n in (1, 2)], 0
+    for n, at in enumerate(every(0.5)):
+        links[leader].produce(at, n, error=6 * (at % 6 == 0))
+        leader ^= at % 6 == 0
+
+
+def two_groups(traffic):
+    broken, fine = traffic.link(), traffic.link(broker=2)
+    for at in every(1):
+        broken.heartbeat(at, "broken", 15)
+        fine.heartbeat(at + 0.5, "fine")
+
+
+def frozen_watermark(traffic):
+    producer, consumer = traffic.link("producer"), traffic.link()
+    for n, at in enumerate(every(1)):
+        producer.produce(at, n)
+        consumer.fetch(at + 0.1, min(n, 20), min(n + 1, 20))
+
+
 def crash_loop(traffic):
     for at in every(6):
         link = traffic.link(at=at)
@@ -187,7 +208,7 @@ case(
     writer(error=lambda at: 6 * (at % 8 < 1)),
     "requests-refused",
     "low",
-    says="on events-0 the error came back 6 times",
+    says="for events-0 the error came back 6 times",
 )
 case("two elections", writer(error=lambda at: 6 * (at in (20, 21, 28, 29))), operations=["leader-election"])
 case("retries that succeed", writer(error=lambda at: 51 * (at % 2 > 0)))
@@ -250,6 +271,19 @@ case(
     "requests-refused",
     "low",
 )
+case("moving leader", moving_leader, "requests-refused", "low", APP, "came back")
+case("a namesake in a working group", two_groups, "requests-refused", "low", {"group": "broken"})
+case(
+    "flapping coordinator",
+    loop(1, lambda link, at: link.heartbeat(at, "readers", 16 * (at % 4 > 0)), 60),
+    "requests-refused",
+    "low",
+    says="for readers the error came back",
+)
+case("frozen high watermark", frozen_watermark, "slow-replication", "low", says="events-0 at offset 20")
+case("empty responses", loop(1, lambda link, at: link.fetch(at, 1500, 9000, 0)), "consumer-stopped", "low", APP)
+case("resets between requests", short_connections(3, Link.produce, 1), "connections-rejected", "low", APP)
+case("rare errors", loop(250, lambda link, at: link.produce(at, error=10), 760), "requests-refused", "low")
 case("one slow producer", both(writer(took=lambda at: 0.4), bystander(1, 0.05, 0.003)), "slow-requests", "low", APP)
 case(
     "regular pauses",

@@ -15,7 +15,7 @@ namespace {
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served);
+    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served);
   }
 
   void add_unfinished(Log& copy) const override {
@@ -29,6 +29,10 @@ class Watcher final : public Tracker {
   }
 
  private:
+  void on_request(const model::Requested& r) {
+    if (!r.exchange.whole && is_open_and_complete(r.connection)) ++cut_;
+  }
+
   void on_response(const model::Responded& r) {
     // Clients keep only a few requests in flight, so further ones are missing for another reason.
     constexpr std::uint64_t max_in_flight = 100;
@@ -41,7 +45,6 @@ class Watcher final : public Tracker {
 
   void on_no_response(const model::NoResponse& r) {
     if (!r.connection.is_ended() && r.sure && !waited_in_vain(r)) ++in_flight_;
-    if (!r.exchange.whole && is_open_and_complete(r.connection)) ++cut_;
   }
 
   /// Only the end of the capture can then have cut a message.

@@ -51,7 +51,11 @@ class Watcher final : public Tracker {
     if (const auto failure = model::handshake_failure(c)) return add(c, Ending::handshake_failed, text_of(*failure));
     // Without the secrets, a short connection may well have done its work.
     if (young && by_server && (c.kafka || c.opening.flight_count <= 3)) return add(c, Ending::closed_in_setup, api);
-    if (request == nullptr) return;
+    if (request == nullptr) {
+      // An idle timeout takes longer.
+      if (by_server && c.served && end_ns - c.last_request.time_ns < 5 * second) add(c, Ending::cut_off, "");
+      return;
+    }
     if (by_server) return add(c, Ending::dropped, api);
     if (c.from_syn && !c.served && end_ns - request->due_ns >= second) add(c, Ending::abandoned, api);
   }
@@ -100,6 +104,9 @@ Explanation explanation_of(std::int32_t ending) {
     case Ending::dropped:
       return {"were closed from the server's side in the middle of their work",
               "See the broker's log, and look for a proxy or firewall that resets connections."};
+    case Ending::cut_off:
+      return {"were closed from the server's side between two requests",
+              "See the broker's log: with acks=0, this is how it refuses a write. Also look for a proxy or firewall."};
     default:
       return {"were given up by the client, because no response came",
               "Check that this port is a Kafka listener with the client's security.protocol, and any proxy in front of "
@@ -126,7 +133,9 @@ Candidate describe(Facts& facts, const RowList& rows) {
   const std::string server = only(incident.servers);
   if (!server.empty() && (ending == Ending::refused || incident.hosts.size() > 1))
     incident.culprit = facts.server(server);
-  if (ending != Ending::refused) {
+  if (ending == Ending::cut_off) {
+    incident.doubt = "No request was pending, so the clients may not have suffered. Their logs would settle it.";
+  } else if (ending != Ending::refused) {
     if (all.count < 5 || (ending != Ending::handshake_failed && distinct(rows, &Subject::client_id).empty()))
       incident.doubt =
           "They may be a scanner's or a health check's, or too few to matter. The client's log would settle it.";
@@ -141,7 +150,8 @@ Candidate describe(Facts& facts, const RowList& rows) {
 
 /// A broker that stops drops many connections at once, but each of them only once.
 bool keeps_failing(const RowList& rows) {
-  const bool established = rows.front()->subject->number == Ending::dropped;
+  const std::int32_t ending = rows.front()->subject->number;
+  const bool established = ending == Ending::dropped || ending == Ending::cut_off;
   std::map<std::string_view, RowList> by_host;
   for (const Row* row : rows) by_host[row->subject->host].push_back(row);
   return std::ranges::any_of(by_host,

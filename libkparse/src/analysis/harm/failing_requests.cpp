@@ -10,7 +10,7 @@
 #include "kparse/enums.h"
 #include "lint/error_severity.h"
 #include "model/error_code.h"
-#include "model/partitions.h"
+#include "model/offsets.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -25,8 +25,8 @@ constexpr SignalType rejected{"rejected", 35 * second, 3};
 /// partition.
 constexpr SignalType retried{"retried", 35 * second, 10};
 
-/// The same for a partition on which retries succeed, but the error keeps coming back. count, total: times. value: the
-/// partition.
+/// Retries succeed, but the error comes back. Subject: as above, with the partition as name if there is one. count,
+/// total: times. note: the API.
 constexpr SignalType recurring{"recurring", 35 * second, 10};
 
 /// An election or a restart makes a partition fail once or twice.
@@ -37,12 +37,19 @@ constexpr std::uint64_t least_retries = 4;
 /// Failures add up also for a job that runs every five minutes.
 constexpr std::int64_t longest_pause = 330 * second;
 
+/// Transactions wait for their predecessors, commits race with heartbeats, and brokers evict fetch sessions.
+bool recurs_by_design(std::int16_t code) {
+  return code == error_code::concurrent_transactions || code == error_code::unstable_offset_commit ||
+         code == error_code::stale_member_epoch || code == error_code::fetch_session_id_not_found ||
+         code == error_code::invalid_fetch_session_epoch || code == error_code::topic_already_exists;
+}
+
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("requests that are being retried", quota_);
     model.listen(this, &Watcher::on_failed, &Watcher::on_response, &Watcher::on_appended, &Watcher::on_fetched,
-                 &Watcher::on_leader);
+                 &Watcher::on_leader, &Watcher::on_group_response, &Watcher::on_committed);
   }
 
   void expire(std::int64_t /*before_ns*/) override { remove_old(); }
@@ -54,8 +61,8 @@ class Watcher final : public Tracker {
     std::uint64_t count = 0;
     bool recorded = false;
   };
-  /// The API, the index of the topic plus one, and the partition.
-  using Target = std::tuple<std::int16_t, std::uint32_t, std::int32_t>;
+  /// The API, group_key(), the index of the topic plus one, and the partition.
+  using Target = std::tuple<std::int16_t, std::size_t, std::uint32_t, std::int32_t>;
   using Failing = std::map<Target, Attempts>;
   struct Recurrences {
     Stamp first;
@@ -103,36 +110,42 @@ class Watcher final : public Tracker {
             .number = f.code};
   }
 
+  /// Consumers of several groups often share a host and a client id. 0 for the APIs that succeed without a group.
+  static std::size_t group_key(std::int16_t key, std::string_view group) {
+    const bool by_group =
+        key == api_key::heartbeat || key == api_key::consumer_group_heartbeat || key == api_key::offset_commit;
+    return by_group && !group.empty() ? std::hash<std::string_view>()(group) | 1 : 0;
+  }
+
   /// Counts the first failure after a success.
   void count_recurrence(const model::Failed& f, const Target& target) {
-    const std::int16_t key = f.exchange->api_key;
-    // Each new transaction may have to wait for the markers of the previous one.
-    if ((key != api_key::produce && key != api_key::fetch) || f.code == error_code::concurrent_transactions) return;
+    if (recurs_by_design(f.code)) return;
     auto& of_client = recurrences_[*f.client];
     if (!of_client.contains(target) && !quota_.take()) return;
     Recurrences& seen = of_client[target];
     const std::int64_t pause_ns = f.at.time_ns - seen.last_ns;
     if (seen.count == 0 || pause_ns > recurring.join_ns) seen = {f.at};
-    // While a leader moves, the brokers' answers may alternate.
+    // While a leader moves, the brokers' responses may alternate.
     if (seen.count > 0 && pause_ns < 2 * second) return;
     seen.last_ns = f.at.time_ns;
-    if (++seen.count < least_recurrences) return;
-    Episode& e = log_.extend(recurring, subject_of(f), seen.first, f.at);
-    e.note = name_of_api(key);
-    if (seen.count <= e.count) return;
-    e.count = seen.count;
+    if (++seen.count < 2) return;
+    Subject subject = subject_of(f);
+    if (f.partition >= 0) subject.name = std::to_string(f.partition);
+    Episode& e = log_.extend(recurring, std::move(subject), seen.count == 2 ? seen.first : f.at, f.at);
+    e.count += seen.count == 2 ? 2 : 1;
     e.total = static_cast<std::int64_t>(e.count);
-    e.value = f.partition;
+    e.note = name_of_api(f.exchange->api_key);
   }
 
   /// Null while they are no more than the usual retry.
   Attempts* count_attempt(const model::Failed& f, std::int32_t partition, std::uint64_t least) {
     if (quota_.remaining() == 0 && f.at.time_ns - removed_ns_ > retried.join_ns) remove_old();
     Failing& failing = failing_[*f.client];
-    const Target target(f.exchange->api_key, f.topic != nullptr ? f.topic->index + 1 : 0, partition);
+    const std::int16_t key = f.exchange->api_key;
+    const Target target(key, group_key(key, f.group), f.topic != nullptr ? f.topic->index + 1 : 0, partition);
     if (!failing.contains(target)) {
       if (!quota_.take()) return nullptr;
-      if (partition >= 0) count_recurrence(f, target);
+      if (partition == f.partition) count_recurrence(f, target);
     }
     Attempts& attempts = failing[target];
     if (attempts.count == 0 || f.at.time_ns - attempts.last_ns > longest_pause) attempts = {f.at};
@@ -159,7 +172,7 @@ class Watcher final : public Tracker {
   void succeed(const model::Origin& origin, std::int16_t key, const model::Partition& partition) {
     if (Failing* const failing = of(origin))
       for (const std::int32_t number : {partition.number, -1})
-        quota_.give_back(failing->erase({key, partition.topic->index + 1, number}));
+        quota_.give_back(failing->erase({key, 0, partition.topic->index + 1, number}));
   }
   void on_appended(const model::Appended& a) {
     if (a.error == 0) succeed(a, api_key::produce, a.partition);
@@ -171,17 +184,31 @@ class Watcher final : public Tracker {
     if (l.error == 0) succeed(l, api_key::metadata, l.partition);
   }
 
+  void on_group_response(const model::GroupResponse& r) {
+    if (r.answer.error == 0 && seen_.exchange != nullptr && of(r) != nullptr)
+      succeed(r, seen_.exchange->api_key, group_key(seen_.exchange->api_key, r.call.group), UINT32_MAX);
+  }
+  void on_committed(const model::Committed& c) {
+    if (c.commit.answered && seen_.outcome.error == 0 && of(c) != nullptr)
+      succeed(c, api_key::offset_commit, group_key(api_key::offset_commit, c.commit.group), UINT32_MAX);
+  }
+
   void on_response(const model::Responded& r) {
     if (r.error != 0) return current_.clear();
-    Failing* const failing = of(r);
-    if (failing == nullptr) return;
+    if (of(r) == nullptr) return;
     // These three succeed partition by partition.
     const bool partly = r.api_key == api_key::produce || r.api_key == api_key::fetch || r.api_key == api_key::metadata;
-    const std::size_t before = failing->size();
-    failing->erase(failing->lower_bound({r.api_key, 0, INT32_MIN}),
-                   failing->upper_bound({r.api_key, partly ? 0 : UINT32_MAX, INT32_MAX}));
-    quota_.give_back(before - failing->size());
-    if (failing->empty()) failing_.erase(*r.client);
+    succeed(r, r.api_key, 0, partly ? 0 : UINT32_MAX);
+  }
+
+  /// For all topics up to `last_topic`. The client must have failures.
+  void succeed(const model::Origin& origin, std::int16_t key, std::size_t group, std::uint32_t last_topic) {
+    Failing& failing = *of(origin);
+    const std::size_t before = failing.size();
+    failing.erase(failing.lower_bound({key, group, 0, INT32_MIN}),
+                  failing.upper_bound({key, group, last_topic, INT32_MAX}));
+    quota_.give_back(before - failing.size());
+    if (failing.empty()) failing_.erase(*origin.client);
   }
 
   Quota quota_{model_.budget().rows(100'000)};
@@ -259,6 +286,8 @@ Candidate describe(Facts& facts, const RowList& rows) {
   if (!persists(all)) {
     incident.tolerable = true;
     incident.doubt = "The error did not last: the client may have recovered or given up. Its log would settle it.";
+  } else if (all.peak == 0 && all.period().length() >= 120 * static_cast<double>(all.count - 1)) {
+    incident.doubt = "The error is rare, so the application may expect and handle it. Its log would settle it.";
   } else if (has_kind(code, {"conflict", "position"})) {
     incident.doubt = "Tools that poll for something may expect this error. The client's log would settle it.";
   } else if (is_of_cluster(code) && severity_of_error(code, worst.note) != Severity::error) {
@@ -267,15 +296,39 @@ Candidate describe(Facts& facts, const RowList& rows) {
   return incident;
 }
 
-Candidate describe_recurrence(Facts& facts, const RowList& rows) {
-  const Row& worst = **std::ranges::max_element(rows, {}, &Row::count);
+/// `series` have one error code. Each is about one client and one partition or group.
+Candidate describe_recurrence(Facts& facts, const std::vector<RowList>& series) {
+  RowList rows;
+  for (const RowList& one : series) rows.insert(rows.end(), one.begin(), one.end());
+  const Row worst = joined(*std::ranges::max_element(series, {}, [](const RowList& r) { return joined(r).count; }));
+  const std::string topic = facts.topic(*worst.subject).shown();
   Candidate incident = describe(facts, rows);
-  incident.summary = fmt::format(
-      "{} requests of {} kept failing with {}. Retries succeeded, but on {}-{} the error came back {} in {}.",
-      worst.note, clients_text(incident), error_text(code_of(rows)), facts.topic(*worst.subject).shown(), worst.value,
-      plural(worst.count - 1, "time"), duration_text(worst.period().length()));
+  if (!topic.empty()) incident.culprit.group.clear();
+  const std::string target =
+      topic.empty() || worst.subject->name.empty() ? topic + worst.subject->name : topic + '-' + worst.subject->name;
+  incident.summary =
+      fmt::format("{} requests of {} kept failing with {}. Retries succeeded, but{} the error came back {} in {}.",
+                  worst.note, clients_text(incident), error_text(code_of(rows)), target.empty() ? "" : " for " + target,
+                  plural(worst.count - 1, "time"), duration_text(worst.period().length()));
   incident.doubt = "The capture does not show why the error returns. The controller's log would settle it.";
   return incident;
+}
+
+void add_recurrences(Facts& facts, std::vector<Candidate>& found) {
+  std::vector<RowList> series = bursts_by(facts.rows(recurring), recurring.join_ns, [](const Row& row) {
+    Subject on_any_server = *row.subject;
+    on_any_server.server.clear();
+    return on_any_server;
+  });
+  std::erase_if(series, [](const RowList& rows) { return joined(rows).count < least_recurrences; });
+  std::map<std::int16_t, std::vector<RowList>> by_code;
+  for (RowList& rows : series) {
+    const auto is_known = [&, period = joined(rows).period()](const Candidate& c) {
+      return c.errors.contains(code_of(rows)) && c.period().touches(period);
+    };
+    if (std::ranges::none_of(found, is_known)) by_code[code_of(rows)].push_back(std::move(rows));
+  }
+  for (const auto& [code, of_code] : by_code) found.push_back(describe_recurrence(facts, of_code));
 }
 
 /// Clients that have only the error code in common are separate incidents, unless the cluster causes it.
@@ -302,14 +355,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   }
   facts.keep_largest(series, [](const RowList& rows) { return rows.size(); });
   for (const RowList& rows : series) found.push_back(describe(facts, rows));
-  const auto is_new = [&](const Row& row) {
-    return std::ranges::none_of(found, [&](const Candidate& c) {
-      return c.errors.contains(static_cast<std::int16_t>(row.subject->number)) && c.period().touches(row.period());
-    });
-  };
-  for (const RowList& rows : bursts_by(facts.suspects(recurring, is_new), recurring.join_ns,
-                                       [](const Row& row) { return row.subject->number; }))
-    found.push_back(describe_recurrence(facts, rows));
+  add_recurrences(facts, found);
 }
 
 }  // namespace
