@@ -69,7 +69,7 @@ struct Ignored {
   bool known = false;     ///< true: set, but this version lacks it, and the schema says that this doesn't matter
 };
 
-/// Not thread-safe; keeps nothing from call to call but the notes of the last one.
+/// Not thread-safe; keeps nothing from call to call but its setting and the notes of the last one.
 class Encoder {
  public:
   /// `source` must outlive it.
@@ -86,6 +86,10 @@ class Encoder {
   /// - "$tags": [{"tag","data"}], tagged fields that the schema lacks, tags ascending.
   /// After an error nothing has been appended. O(size of the value); allocates only in `out`.
   [[nodiscard]] EncodeError message(const Message&, int version, const Value& value, Writer& out) noexcept;
+
+  /// With true, message() gives an untagged field that is left out its default, as MessageBuilder does, instead of
+  /// failing with Code::missing. It is off at first.
+  void fill_defaults(bool on) noexcept;
 
   /// Of the last call, at most `max_ignored` of them; all_ignored() counts the rest too. Members NAME.decoded aren't
   /// among them.

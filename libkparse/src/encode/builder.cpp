@@ -10,7 +10,6 @@
 #include "encode/fields.h"
 #include "encode/scalar.h"
 #include "encode/text.h"
-#include "schema/defaults.h"
 
 namespace kparse {
 namespace {
@@ -115,25 +114,8 @@ struct StructBuilder::State final : ValueSource {
   }
 
   void set_default(Node& node) {
-    static constexpr std::array<std::uint8_t, 16> zero_uuid{};
-    const Field& f = field(node.id);
-    const bool may_be_null = f.nullable.has(version) || !f.versions.has(version);
-    if (may_be_null && (f.default_value == "null" || f.type == Type::records)) return;
-    if (f.array) {
-      node.value = {.kind = Value::Kind::array};
-    } else if (f.type == Type::structure) {
-      fill_struct(node);
-    } else if (f.type == Type::boolean) {
-      node.value = Value::of(default_boolean(f));
-    } else if (f.type == Type::float64) {
-      node.value = Value::of(default_float(f));
-    } else if (f.type == Type::string) {
-      node.value = Value::of(f.default_value == "null" ? "" : f.default_value);
-    } else if (is_integer(f.type)) {
-      node.value = Value::of(default_integer(f));
-    } else {
-      node.value = Value::of(f.type == Type::uuid ? Bytes(zero_uuid) : Bytes());
-    }
+    node.value = default_value_of(field(node.id), version);
+    if (node.value.kind == Value::Kind::object) fill_struct(node);
   }
 
   void assign(Node& node, const Value& value) {

@@ -53,7 +53,8 @@ bool Encoder::Impl::structure(NodeId n, const Value& v) noexcept {
     const bool here = f.versions.has(version_);
     if (here && f.tagged.has(version_)) continue;
     if (list.member[i] == FieldList::none) {
-      if (here) return fail(Code::missing, at);
+      if (here && !fills_defaults) return fail(Code::missing, at);
+      if (here && !field_of(at, default_value_of(f, version_), false)) return false;
       continue;
     }
     const Value given = source.member(v, list.member[i]).value;
@@ -211,6 +212,8 @@ bool Encoder::Impl::base64(NodeId n, std::string_view encoded, std::size_t size)
 Encoder::Encoder(const ValueSource& source) : impl_(std::make_unique<Impl>(source)) {}
 Encoder::~Encoder() = default;
 Encoder::Encoder(Encoder&&) noexcept = default;
+
+void Encoder::fill_defaults(bool on) noexcept { impl_->fills_defaults = on; }
 
 EncodeError Encoder::message(const Message& m, int version, const Value& value, Writer& out) noexcept {
   const std::size_t before = out.size();

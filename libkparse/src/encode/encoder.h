@@ -20,6 +20,7 @@ struct Encoder::Impl {
   EncodeError error;
   std::array<Ignored, max_ignored> ignored;
   std::uint64_t all_ignored = 0;
+  bool fills_defaults = false;
 
  private:
   using Code = EncodeError::Code;

@@ -74,4 +74,17 @@ bool differs_from_default(const ValueSource& source, NodeId n, const Value& v) n
   }
 }
 
+Value default_value_of(const Field& f, int version) noexcept {
+  static constexpr std::array<std::uint8_t, 16> zero_uuid{};
+  const bool may_be_null = f.nullable.has(version) || !f.versions.has(version);
+  if (may_be_null && (f.default_value == "null" || f.type == Type::records)) return Value::of_null();
+  if (f.array) return Value::array(nullptr, 0);
+  if (f.type == Type::structure) return Value::object(nullptr, 0);
+  if (f.type == Type::boolean) return Value::of(default_boolean(f));
+  if (f.type == Type::float64) return Value::of(default_float(f));
+  if (f.type == Type::string) return Value::of(f.default_value == "null" ? "" : f.default_value);
+  if (is_integer(f.type)) return Value::of(default_integer(f));
+  return Value::of(f.type == Type::uuid ? Bytes(zero_uuid) : Bytes());
+}
+
 }  // namespace kparse

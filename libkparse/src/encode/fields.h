@@ -51,4 +51,7 @@ void match(const ValueSource& source, const Value& object, FieldList& list, F&& 
 /// those of other versions. A value of a wrong type differs.
 [[nodiscard]] bool differs_from_default(const ValueSource&, NodeId, const Value&) noexcept;
 
+/// The value of a field that is not set. An array or a struct comes without elements or members, and without a handle.
+[[nodiscard]] Value default_value_of(const Field&, int version) noexcept;
+
 }  // namespace kparse
