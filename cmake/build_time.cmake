@@ -9,8 +9,8 @@ function(kparse_optimise level)
     endif()
   endforeach()
 endfunction()
-kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_lint kparse_analysis_findings
-  kparse_analysis_html kparse_analysis_summary)
+kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_shared kparse_tool_lint
+  kparse_analysis_findings kparse_analysis_html kparse_analysis_summary)
 kparse_optimise(-O1 kparse_analysis_audit kparse_analysis_diff kparse_tool_craft kparse_tool_paste)
 
 # Only gcc accepts a precompiled header under other macros and optimisation levels. A build without unity shows that

@@ -8,47 +8,32 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <CLI/App.hpp>
-#include <CLI/Config.hpp>
-#include <CLI/Formatter.hpp>
 
-#include "commands/arguments.h"
-#include "commands/command_spec.h"
+#include "c/option_words.h"
 #include "commands/inputs.h"
 #include "commands/topic_id_files.h"
 #include "pipeline/connection_split.h"
 
 namespace kparse::c {
-namespace {
 
 using cli::status_done, cli::status_input, cli::status_usage;
 
-/// They choose an input or an output, which is the caller's business here.
-constexpr const char* refused_options[] = {"--format",    "--output",        "--color",    "--no-pager", "--progress",
-                                           "--interface", "--write",         "--ring",     "--duration", "--buffer",
-                                           "--user",      "--separate",      "--template", "--batch",    "--annotate",
-                                           "--fail-on",   "--write-baseline"};
-
-}  // namespace
-
-Invocation::Invocation(std::string_view name)
-    : command_(std::ranges::find(cli::command_table(), name, &cli::CommandRow::name)->make()),
-      app_(std::make_unique<CLI::App>("", std::string(name))) {
-  cli::declare_options(*app_, *command_, options_);
+Invocation::Invocation(const cli::CommandRow& command) : command_(command.make()), name_(command.name) {
+  const cli::CommandInfo info = command_->info();
+  command_->declare(table_);
+  cli::add_common_options(table_, options_, info.takes, info.formats);
   set_up();
 }
 
-Invocation::Invocation(cli::Takes takes, const std::function<void(CLI::App&)>& declare)
-    : app_(std::make_unique<CLI::App>()) {
-  cli::add_common_options(*app_, options_, takes, {Format::text});
-  declare(*app_);
+Invocation::Invocation(cli::Takes takes, const std::function<void(cli::OptionTable&)>& declare) {
+  cli::add_common_options(table_, options_, takes, {Format::text});
+  if (declare) declare(table_);
   set_up();
 }
 
 Invocation::~Invocation() = default;
 
 void Invocation::set_up() {
-  app_->set_help_flag();
   out_.open_string(output_);
   diagnostics_.redirect([this](bool error, std::string message) {
     const std::lock_guard lock(mutex_);
@@ -63,24 +48,8 @@ int Invocation::refuse(std::string_view why) {
   return status_usage;
 }
 
-int Invocation::parse(Words options) {
-  const Words given = options;
-  if (const std::string wrong = cli::expand_options(*app_, options); !wrong.empty()) return refuse(wrong);
-  // A later release may make an abbreviation ambiguous.
-  if (const auto [typed, full] = std::ranges::mismatch(given, options); typed != given.end())
-    return refuse(fmt::format("unknown option '{}'; did you mean {}?", *typed, *full));
-  try {
-    app_->parse(Words(options.rbegin(), options.rend()));
-  } catch (const CLI::ParseError& error) {
-    const std::string_view text = error.what();
-    return refuse(text.substr(0, text.find('\n')));
-  }
-  for (const char* name : refused_options)
-    if (const CLI::Option* const option = app_->get_option_no_throw(name); option != nullptr && option->count() > 0)
-      return refuse(fmt::format("{} is only for the command line", name));
-  for (const CLI::Option* option : app_->get_options())
-    if (option->get_positional() && option->count() > 0)
-      return refuse(fmt::format("'{}' is neither an option nor the value of one", option->results().front()));
+int Invocation::parse(const Words& options) {
+  if (const std::string wrong = parse_option_words(table_, name_, options); !wrong.empty()) return refuse(wrong);
   if (std::ranges::count(options_.topic_id_files, "-") > 0)
     return refuse("standard input is only for the command line");
   if (const std::string wrong = wrong_with(options_.split); !wrong.empty()) return refuse(wrong);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Runs a command inside the caller's process, so that options mean the same in C, in Python and on the command line.
+// One call of the C interface: its options, from the same table as the command's, and its output and messages.
 #pragma once
 
 #include <atomic>
@@ -17,15 +17,15 @@ namespace kparse::c {
 /// The functions that return a number return a cli::ExitStatus.
 class Invocation {
  public:
-  /// Runs the command with this name.
-  explicit Invocation(std::string_view name);
-  /// Only parses the options that `takes` and `declare` name.
-  Invocation(cli::Takes takes, const std::function<void(CLI::App&)>& declare);
+  /// Has the options of this command, and run() does its work.
+  explicit Invocation(const cli::CommandRow& command);
+  /// Has the options that `takes` and `declare` name.
+  explicit Invocation(cli::Takes takes, const std::function<void(cli::OptionTable&)>& declare = {});
   Invocation(const Invocation&) = delete;
   Invocation& operator=(const Invocation&) = delete;
   ~Invocation();
 
-  [[nodiscard]] int parse(Words options);
+  [[nodiscard]] int parse(const Words& options);
   /// After parse(). It reads no file.
   [[nodiscard]] int set_captures(Words paths);
   /// Finds the captures, resolves --from and --to, and loads the schemas.
@@ -36,6 +36,7 @@ class Invocation {
 
   [[nodiscard]] cli::Context& context() noexcept { return context_; }
   [[nodiscard]] cli::CommonOptions& options() noexcept { return options_; }
+  [[nodiscard]] const cli::OptionTable& table() const noexcept { return table_; }
   /// Any thread may call these three.
   void stop() noexcept { stop_ = true; }
   [[nodiscard]] bool stopped() const noexcept { return stop_; }
@@ -52,7 +53,8 @@ class Invocation {
   Words errors_, warnings_;
   std::string output_;
   std::unique_ptr<cli::Command> command_;
-  std::unique_ptr<CLI::App> app_;
+  std::string_view name_;
+  cli::OptionTable table_;
   cli::CommonOptions options_;
   cli::Diagnostics diagnostics_;
   cli::FileOutput out_{diagnostics_};
@@ -64,7 +66,7 @@ class Invocation {
 /// An Invocation with the options of `kparse report`.
 struct ReportInvocation {
   cli::ReportSetup setup;
-  Invocation call{cli::report_takes, [this](CLI::App& app) { setup.add_options(app); }};
+  Invocation call{cli::report_takes, [this](cli::OptionTable& table) { setup.add_options(table); }};
 };
 
 /// Runs `work`. If the callbacks can stop it, it runs on another thread, and this one polls them.

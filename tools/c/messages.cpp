@@ -11,14 +11,12 @@ using namespace kparse::c;
 
 namespace {
 
-Result convert(std::string_view command, const void* input, std::size_t size, Words options) {
+Result convert(const cli::CommandRow& command, const void* input, std::size_t size, const Words& options) {
   if (input == nullptr && size > 0) return null_argument();
   Invocation call(command);
   call.context().input = size == 0 ? std::string_view() : std::string_view(static_cast<const char*>(input), size);
-  const int wrong = call.parse(std::move(options));
+  const int wrong = call.parse(options);
   Result result = call.take_result(wrong != 0 ? wrong : call.run());
-  // For the command, bytes that are no message are wrong usage, since other options may decode them.
-  if (wrong == 0 && result.error.starts_with("the bytes ")) result.status = KPARSE_BAD_DATA;
   if (wrong == 0 && size == 0 && result.status == KPARSE_BAD_ARGUMENT) result.status = KPARSE_BAD_DATA;
   return result;
 }
@@ -61,19 +59,19 @@ struct Dumper {
 }  // namespace kparse::c
 
 struct kparse_connection {
-  Invocation call{cli::Takes::values | cli::Takes::records | cli::Takes::secrets, [](CLI::App& /*app*/) {}};
+  Invocation call{cli::Takes::values | cli::Takes::records | cli::Takes::secrets};
   std::unique_ptr<Dumper> dumper;  ///< Null once it has finished.
 };
 
 kparse_result* kparse_decode(const void* bytes, size_t size, const char* const* options) {
-  return entry([&] { return convert("decode", bytes, size, words_of(options)); });
+  return entry([&] { return convert({"decode", cli::make_decode_command}, bytes, size, words_of(options)); });
 }
 
 kparse_result* kparse_encode(const char* json, size_t size, const char* const* options) {
   return entry([&] {
     Words words = words_of(options);
     words.insert(words.begin(), "--raw");
-    return convert("encode", json, size, std::move(words));
+    return convert({"encode", cli::make_encode_command}, json, size, words);
   });
 }
 

@@ -9,7 +9,7 @@ using namespace kparse;
 using namespace kparse::c;
 
 struct kparse_capture {
-  Invocation call{cli::Takes::nothing, [](CLI::App& /*app*/) {}};
+  Invocation call{cli::Takes::nothing};
   std::unique_ptr<CaptureFiles> files;
 };
 

@@ -3,7 +3,7 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/c/*.cpp)
 add_library(kparse_tool_c OBJECT ${sources})
 target_include_directories(kparse_tool_c PUBLIC c/include)
-target_link_libraries(kparse_tool_c PUBLIC kparse_tool_commands)
+target_link_libraries(kparse_tool_c PUBLIC kparse_tool_shared)
 
 add_library(kparse_c SHARED)
 add_library(kparse::c ALIAS kparse_c)

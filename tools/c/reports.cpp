@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Summaries: making, saving, merging and rendering them.
-#include <CLI/App.hpp>
+#include <algorithm>
 
 #include "c/invocation.h"
 #include "c/summary.h"
+#include "commands/option_kinds.h"
 #include "kparse/analysis/inputs.h"
 #include "pipeline/not_seen.h"
 #include "render/json_renderer.h"
@@ -84,7 +85,8 @@ kparse_result* kparse_merge(const kparse_saved* saved, size_t count, const char*
   return entry(summary, [&](auto& made) {
     if (saved == nullptr && count > 0) return null_argument();
     made = std::make_unique<kparse_summary>();
-    Invocation call(cli::Takes::topic_ids, [&](CLI::App& app) { app.add_flag("--all", made->view.all); });
+    Invocation call(cli::Takes::topic_ids,
+                    [&](cli::OptionTable& table) { cli::add_flag(table, "--all", made->view.all, "List every row"); });
     if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
     return run_stoppable(call, own, [&] { return merge_saved({saved, count}, call, *made); });
   });
@@ -124,7 +126,7 @@ void kparse_summary_free(kparse_summary* summary) { delete summary; }
 
 kparse_result* kparse_find_hosts(const char* const* paths) {
   return entry([&] {
-    Invocation call(cli::Takes::nothing, [](CLI::App& /*app*/) {});
+    Invocation call(cli::Takes::nothing);
     if (const int wrong = call.set_captures(words_of(paths))) return call.take_result(wrong);
     return call.take_result(call.run([](cli::Context& context) {
       JsonRenderer json(context.out);

@@ -19,12 +19,12 @@ namespace {
 struct TableName {
   std::string_view name;
   RowKind kind;
-  std::string_view command;  ///< Empty for one that comes from a report.
+  cli::CommandRow command;  ///< Empty for one that comes from a report.
 };
-constexpr TableName table_names[] = {{"records", RowKind::records, "records"},
-                                     {"frames", RowKind::frames, "frames"},
-                                     {"findings", RowKind::findings, "lint"},
-                                     {"timeline", RowKind::timeline, ""}};
+constexpr TableName table_names[] = {{"records", RowKind::records, {"records", cli::make_records_command}},
+                                     {"frames", RowKind::frames, {"frames", cli::make_frames_command}},
+                                     {"findings", RowKind::findings, {"lint", cli::make_lint_command}},
+                                     {"timeline", RowKind::timeline, {}}};
 
 int error_number(kparse_status status) noexcept {
   constexpr int numbers[] = {0, EINVAL, EIO, EIO, ENOMEM, ECANCELED, ENOTRECOVERABLE};
@@ -34,7 +34,7 @@ int error_number(kparse_status status) noexcept {
 class TableStream {
  public:
   TableStream(const TableName& table, Callbacks callbacks) : kind_(table.kind), callbacks_(std::move(callbacks)) {
-    if (table.command.empty()) {
+    if (table.command.make == nullptr) {
       report_ = std::make_unique<ReportInvocation>();
     } else {
       command_ = std::make_unique<Invocation>(table.command);

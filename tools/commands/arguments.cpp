@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <CLI/App.hpp>
 
 namespace kparse::cli {
 namespace {
@@ -27,11 +26,6 @@ std::size_t distance(std::string_view a, std::string_view b) {
   return row.back();
 }
 
-bool takes_value(const CLI::App& app, const std::string& name) {
-  const CLI::Option* option = app.get_option_no_throw("--" + name);
-  return option != nullptr && option->get_items_expected_min() > 0;
-}
-
 /// An abbreviation that was unique in a release keeps its meaning, so these options lose against the others.
 bool was_added_later(std::string_view command, std::string_view option) {
   const auto among = [option](std::initializer_list<std::string_view> names) {
@@ -46,13 +40,13 @@ bool was_added_later(std::string_view command, std::string_view option) {
          (command == "report" && option == "all") || (command == "decode" && option == "frame") || (command != "extract" && option == "packet");
 }
 
-std::vector<std::string> completions_of(const CLI::App& app, const std::vector<std::string>& names,
+std::vector<std::string> completions_of(std::string_view command, const std::vector<std::string>& names,
                                         std::string_view typed) {
   std::vector<std::string> meant;
   std::ranges::copy_if(names, std::back_inserter(meant), [typed](const auto& name) { return name.starts_with(typed); });
   std::ranges::sort(meant);
   std::vector<std::string> earlier = meant;
-  std::erase_if(earlier, [&app](const std::string& name) { return was_added_later(app.get_name(), name); });
+  std::erase_if(earlier, [command](const std::string& name) { return was_added_later(command, name); });
   return earlier.size() == 1 ? earlier : meant;
 }
 
@@ -78,27 +72,26 @@ std::string nearest(std::string_view typed, const std::vector<std::string>& name
   return best;
 }
 
-std::string expand_options(const CLI::App& app, std::vector<std::string>& args) {
+std::string expand_options(std::string_view command, const std::vector<OptionName>& options,
+                           std::vector<std::string>& args) {
+  const auto find = [&options](const std::string& name) { return std::ranges::find(options, name, &OptionName::name); };
   std::vector<std::string> names;
-  for (const CLI::Option* option : app.get_options())
-    for (const auto& name : option->get_lnames()) names.push_back(name);
+  for (const OptionName& option : options)
+    if (option.name.starts_with("--")) names.push_back(option.name.substr(2));
   for (std::size_t i = 0; i < args.size(); ++i) {
     std::string& arg = args[i];
     if (arg == "--") break;
     if (arg.size() < 2 || arg[0] != '-') continue;
     if (arg[1] != '-') {
-      const std::string name(1, arg[1]);
-      const auto options = app.get_options();
-      const auto known =
-          std::find_if(options.begin(), options.end(), [&](const CLI::Option* o) { return o->check_sname(name); });
-      if (known == options.end()) return fmt::format("unknown option '-{}'", name);
-      if ((*known)->get_items_expected_min() > 0 && arg.size() == 2) ++i;
+      const auto known = find(arg.substr(0, 2));
+      if (known == options.end()) return fmt::format("unknown option '{}'", arg.substr(0, 2));
+      if (known->takes_value && arg.size() == 2) ++i;
       continue;
     }
     const auto equals = arg.find('=');
     std::string name = arg.substr(2, equals == std::string::npos ? equals : equals - 2);
     if (std::find(names.begin(), names.end(), name) == names.end()) {
-      const std::vector<std::string> meant = completions_of(app, names, name);
+      const std::vector<std::string> meant = completions_of(command, names, name);
       const std::string value = equals != std::string::npos ? arg.substr(equals + 1) : i + 1 < args.size() ? args[i + 1] : "";
       if (is_record_filter(name, value))
         return fmt::format("unknown option '--{0}'; to find records, use kparse records --{0}", name);
@@ -111,7 +104,7 @@ std::string expand_options(const CLI::App& app, std::vector<std::string>& args) 
       arg.replace(2, name.size(), meant[0]);
       name = meant[0];
     }
-    if (equals == std::string::npos && takes_value(app, name)) ++i;
+    if (equals == std::string::npos && find("--" + name)->takes_value) ++i;
   }
   return "";
 }

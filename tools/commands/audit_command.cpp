@@ -4,11 +4,11 @@
 #include <optional>
 #include <string>
 
-#include <CLI/App.hpp>
 #include <fmt/format.h>
 
 #include "commands/command.h"
 #include "commands/lint_setup.h"
+#include "commands/option_kinds.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/releases.h"
 
@@ -29,14 +29,16 @@ class AuditCommand final : public Command {
             .takes = Takes::captures};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("--target", target_, "Kafka release to check against, newer or older than the current brokers (default: the newest known)")
-        ->type_name("RELEASE")
-        ->group("Upgrade");
-    app.add_option("--fail-on", fail_on_, "Exit with status 1 on this verdict or a worse one: refused, unknown or never")
-        ->type_name("VERDICT")
-        ->group("Upgrade");
-    config_.add(app);
+  void declare(OptionTable& table) override {
+    add_text(table,
+             {"--target", "RELEASE",
+              "Kafka release to check against, newer or older than the current brokers (default: the newest known)", "Upgrade"},
+             target_);
+    add_text(table,
+             {"--fail-on", "VERDICT",
+              "Exit with status 1 on this verdict or a worse one: refused, unknown or never", "Upgrade"},
+             fail_on_);
+    config_.add(table);
   }
 
   int run(Context& context) override {

@@ -13,6 +13,10 @@
 #include "cli/diagnostics.h"
 #include "cli/file_output.h"
 
+namespace CLI {
+class App;
+}
+
 namespace kparse::cli {
 
 /// The process's exit status (docs/output-formats.md).
@@ -53,8 +57,10 @@ class Command {
  public:
   virtual ~Command() = default;
   [[nodiscard]] virtual CommandInfo info() const = 0;
-  /// The command's own options; values go to members. Options that take a list need `allow_extra_args(false)`, else
-  /// they swallow the captures.
+  /// The command's own options; values go to members. C and Python take them from the same table.
+  virtual void declare(OptionTable&) {}
+  /// Further options that only the command line has. Those that take a list need `allow_extra_args(false)`, or they
+  /// swallow the captures.
   virtual void add_options(CLI::App&) {}
   /// Called before parsing. It may remove arguments that are not its own, such as another program's after "--".
   virtual void take_arguments(std::vector<std::string>&) {}
@@ -76,8 +82,17 @@ struct CommandRow {
   std::unique_ptr<Command> (*make)();
 };
 [[nodiscard]] const std::vector<CommandRow>& command_table();
+// The commands that the C interface runs too. They must not use CLI11: see part.cmake.
+[[nodiscard]] std::unique_ptr<Command> make_decode_command();
+[[nodiscard]] std::unique_ptr<Command> make_encode_command();
+[[nodiscard]] std::unique_ptr<Command> make_frames_command();
+[[nodiscard]] std::unique_ptr<Command> make_lint_command();
+[[nodiscard]] std::unique_ptr<Command> make_records_command();
 
 /// For run(): says what is wrong with the call, points to --help, and gives status_usage.
 int usage_error(Context&, std::string_view command, std::string_view message);
+/// For bytes that are no message. That is wrong usage on the command line, since other options may decode them, and
+/// status_findings inside another program.
+int unrecognised_input(Context&, std::string_view command, std::string_view message);
 
 }  // namespace kparse::cli

@@ -8,7 +8,7 @@
 #include <CLI/App.hpp>
 
 #include "cli/words.h"
-#include "commands/option_kinds.h"
+#include "commands/command_line.h"
 #include "kparse/draft_headers.h"
 #include "kparse/payload.h"
 #include "kparse/schema.h"
@@ -79,21 +79,13 @@ std::vector<std::string> OptionSpec::choices() const {
   return words;
 }
 
-void declare_options(CLI::App& app, Command& command, CommonOptions& options) {
-  const CommandInfo info = command.info();
-  app.set_help_flag();
-  app.option_defaults()->always_capture_default(false);
-  command.add_options(app);
-  add_common_options(app, options, info.takes, info.formats);
-  app.set_help_flag("--help,-h", "Show this help")->group(option_group::output);
-}
-
 CommandSpec spec_of(const CommandRow& row) {
   const auto command = row.make();
   const CommandInfo info = command->info();
   CommonOptions options;
+  OptionTable table;
   CLI::App app;
-  declare_options(app, *command, options);
+  declare_options(app, table, *command, options);
   CommandSpec spec{std::string(row.name),
                    std::string(info.summary),
                    "[OPTION]...",

@@ -41,8 +41,6 @@ struct CommandSpec {
   std::vector<ExampleLine> examples;
 };
 
-/// Declares all options of `command`. `app` keeps references to `command` and `options`.
-void declare_options(CLI::App& app, Command& command, CommonOptions& options);
 [[nodiscard]] CommandSpec spec_of(const CommandRow& row);
 /// kparse itself: its commands are the first section.
 [[nodiscard]] CommandSpec spec_of_kparse();

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <CLI/App.hpp>
 
 #include "commands/command_spec.h"
 #include "commands/option_kinds.h"
@@ -135,10 +134,10 @@ class CompletionsCommand final : public Command {
             .arguments = "bash|zsh|fish"};
   }
 
-  void add_options(CLI::App& app) override {
-    add_choice(app, {"shell", "", "Your shell"}, {"bash", "zsh", "fish"}, [this](std::size_t index) {
+  void declare(OptionTable& table) override {
+    add_choice(table, {"shell", "", "Your shell"}, {"bash", "zsh", "fish"}, [this](std::size_t index) {
       shell_ = index;
-    })->required();
+    }).required = true;
   }
 
   int run(Context& context) override {

@@ -9,8 +9,6 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
-#include <CLI/Option.hpp>
 
 #include "commands/byte_input.h"
 #include "commands/command.h"
@@ -40,34 +38,33 @@ class Decode final : public Command {
             .arguments = "[BYTES|FILE]..."};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_flag("--annotate,-x", annotate_, "Show each field beside its bytes; the same as --format text");
-    app.add_option("--message", job_.name, "The message or its API, such as FetchResponse. Needed for a response without its request, and for a body without a header")
-        ->type_name("NAME");
-    add_message_version(app, "The message's version (default: the newest that fits)", job_.version);
-    app.add_flag("--header", job_.header, "The bytes include the request or response header (default: detected)");
-    app.add_flag("--frame", frame_, "The bytes start with the size prefix (default: detected)");
-    app.add_flag("--binary", binary_, "The file holds the bytes themselves, even if it looks like text");
-    app.add_flag("--records", records_, "The bytes are record batches");
-    payload_ = app.add_option("--payload", kind_, "The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted")
-                   ->type_name("KIND")
-                   ->expected(0, 1);
-    app.add_option("--api-key", job_.api_key, "With --payload coordinator-value: the record type in its key")->type_name("N");
-    app.add_flag("--batch", batch_, "Read and write ndjson, one line for each message");
-    app.add_flag("--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
-    app.add_flag("--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
-    // Not a vector, which would split "[0, 3, 0]" at its commas. Further arguments come as extras.
-    app_ = app.allow_extras();
-    app.add_option("input", first_input_, "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)")
-        ->type_name("BYTES|FILE");
+  void declare(OptionTable& table) override {
+    add_flag(table, "--annotate,-x", annotate_, "Show each field beside its bytes; the same as --format text")
+        .command_line_only();
+    add_text(table,
+             {"--message", "NAME",
+              "The message or its API, such as FetchResponse. Needed for a response without its request, and for a body without a header"},
+             job_.name);
+    add_message_version(table, "The message's version (default: the newest that fits)", job_.version);
+    add_flag(table, "--header", job_.header, "The bytes include the request or response header (default: detected)");
+    add_flag(table, "--frame", frame_, "The bytes start with the size prefix (default: detected)");
+    add_flag(table, "--binary", binary_, "The file holds the bytes themselves, even if it looks like text");
+    add_flag(table, "--records", records_, "The bytes are record batches");
+    add_text(table, {"--payload", "KIND", "The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted"},
+             payload_)
+        .kind = Option::Kind::optional_value;
+    add_integer(table, {"--api-key", "N", "With --payload coordinator-value: the record type in its key"}, job_.api_key);
+    add_flag(table, "--batch", batch_, "Read and write ndjson, one line for each message").command_line_only();
+    add_flag(table, "--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
+    add_flag(table, "--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
+    add_repeated(table, {"input", "BYTES|FILE", "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)"},
+                 append_to(inputs_))
+        .kind = Option::Kind::remaining;
   }
 
   std::string check_arguments(CommonOptions& options) override {
-    inputs_ = app_->remaining();
-    std::erase(inputs_, "--");
-    if (!first_input_.empty()) inputs_.insert(inputs_.begin(), first_input_);
     if (annotate_) options.format = Format::text;
-    if (options.format == Format::text && (batch_ || payload_->count() > 0)) return "--batch and --payload have only JSON output";
+    if (options.format == Format::text && (batch_ || payload_)) return "--batch and --payload have only JSON output";
     if (batch_ && (inputs_.size() > 1 || frame_)) return "--batch takes one file, and no --frame";
     return "";
   }
@@ -76,7 +73,7 @@ class Decode final : public Command {
     const CommonOptions& o = context.options;
     JsonOptions json;
     // A payload comes without what is around it, and shows as Kafka's classes print it.
-    json.show_secrets = o.show_secrets || payload_->count() > 0;
+    json.show_secrets = o.show_secrets || payload_;
     json.unknown_tags = unknown_tags_;
     if (raw_records_) json.records = RecordsAs::base64;
     json.bytes = o.bytes;
@@ -90,14 +87,14 @@ class Decode final : public Command {
     json.record_limits.values = o.values;
     JobDecoder decoder(json);
 
-    const bool payload = payload_->count() > 0;
+    const bool payload = payload_.has_value();
     if (records_ && payload) return usage_error(context, "decode", "--records and --payload cannot be used together");
     if ((records_ || payload) && !job_.name.empty())
       return usage_error(context, "decode", "--message cannot be used with --records or --payload");
     if (records_) job_.what = DecodeWhat::records;
     if (payload) {
       job_.what = DecodeWhat::payload;
-      job_.name = kind_;
+      job_.name = *payload_;
     }
     return batch_ ? many(context, decoder) : one(context, decoder, json.record_limits);
   }
@@ -139,12 +136,10 @@ class Decode final : public Command {
   }
 
   DecodeJob job_;
-  std::string kind_, first_input_;
-  CLI::App* app_ = nullptr;
+  std::optional<std::string> payload_;  ///< Its kind, which may be empty with --batch.
   std::vector<std::string> inputs_;
   bool records_ = false, batch_ = false, unknown_tags_ = false, raw_records_ = false;
   bool annotate_ = false, frame_ = false, binary_ = false;
-  CLI::Option* payload_ = nullptr;
 };
 
 }  // namespace

@@ -72,9 +72,8 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
     context_.diagnostics.warning("", "the bytes include IP and TCP headers; only the TCP payload is decoded");
   const Interpretation& reading = readings[best];
   if (reading.fit != Fit::none) return print(reading, hints);
-  return usage_error(
-      context_, "decode",
-      reading.doubt.empty() ? why_unidentified({.bytes = bytes_of(joined[best])}, hints) : reading.doubt);
+  if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
+  return unrecognised_input(context_, "decode", why_unidentified({.bytes = bytes_of(joined[best])}, hints));
 }
 
 int DecodePrinter::print(const Interpretation& reading, const MessageHints& hints) {

@@ -22,9 +22,9 @@ class DumpCommand final : public Command {
             .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas};
   }
 
-  void add_options(CLI::App& app) override {
-    packets_.add_to(app);
-    add_count_option(app, "messages", listing_.count);
+  void declare(OptionTable& table) override {
+    packets_.add_to(table);
+    add_count_option(table, "messages", listing_.count);
   }
 
   bool reads_twice() const noexcept override { return !packets_.empty(); }

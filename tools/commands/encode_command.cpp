@@ -7,7 +7,6 @@
 #include <filesystem>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/batch.h"
 #include "commands/byte_input.h"
@@ -32,19 +31,23 @@ class Encode final : public Command {
             .takes = Takes::nothing};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("--message", job_.name, "Kafka's name of the message: FetchRequest, OffsetCommitValue, ...")
-        ->type_name("NAME");
-    add_message_version(app, "The message's version", job_.version);
-    app.add_flag(
-        "--header", job_.header,
-        "Include the header. The JSON is then {\"header\":{...},\"body\":{...}}, as decode --header prints it");
-    app.add_flag("--frame", job_.frame, "Include the header and the size prefix, ready for a socket");
-    app.add_flag("--raw", raw_, "Write the bytes, not their hex digits");
-    app.add_flag("--batch", batch_, "Read and write ndjson. Each line has {\"message\",\"version\",\"json\"}");
-    app.add_flag("--unknown-tags", unknown_tags_, "Accepted as in kparse decode; members \"$tags\" are always written back");
-    app.add_option("input", input_, "A file with JSON, - for standard input, or the JSON object itself")
-        ->type_name("JSON|FILE|-");
+  void declare(OptionTable& table) override {
+    add_text(table,
+             {"--message", "NAME", "Kafka's name of the message: FetchRequest, OffsetCommitValue, ..."},
+             job_.name);
+    add_message_version(table, "The message's version", job_.version);
+    add_flag(table, "--header", job_.header,
+             "Include the header. The JSON is then {\"header\":{...},\"body\":{...}}, as decode --header prints it");
+    add_flag(table, "--frame", job_.frame, "Include the header and the size prefix, ready for a socket");
+    add_flag(table, "--defaults", job_.defaults, "Give fields that the JSON leaves out their default values");
+    add_flag(table, "--raw", raw_, "Write the bytes, not their hex digits");
+    add_flag(table, "--batch", batch_, "Read and write ndjson. Each line has {\"message\",\"version\",\"json\"}")
+        .command_line_only();
+    add_flag(table, "--unknown-tags", unknown_tags_,
+             "Accepted as in kparse decode; members \"$tags\" are always written back");
+    add_text(table,
+             {"input", "JSON|FILE|-", "A file with JSON, - for standard input, or the JSON object itself"},
+             input_);
   }
 
   int run(Context& context) override {

@@ -22,6 +22,7 @@ struct EncodeJob {
   int version = -1;
   bool header = false;  ///< the JSON is {"header":{...},"body":{...}}, as `decode --header` prints it
   bool frame = false;   ///< the size of all goes before the header
+  bool defaults = false;  ///< fields that are left out get their defaults
 };
 
 /// Not thread-safe.

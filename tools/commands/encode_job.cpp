@@ -13,11 +13,19 @@ std::string path(const FieldPlace& place) {
   return std::string(path_of(place, buffer));
 }
 
+/// The API key and the version default to those of the message, not to the schema's 0.
+void complete_request_header(const rapidjson::Value& given, int api_key, int version, rapidjson::Document& to) {
+  to.CopyFrom(given, to.GetAllocator());
+  if (!to.HasMember("requestApiKey")) to.AddMember("requestApiKey", api_key, to.GetAllocator());
+  if (!to.HasMember("requestApiVersion")) to.AddMember("requestApiVersion", version, to.GetAllocator());
+}
+
 }  // namespace
 
 std::string JobEncoder::run(const EncodeJob& job, const rapidjson::Value& json, Writer& out) {
   error_ = {};
   notes_.clear();
+  encoder_.fill_defaults(job.defaults);
   const Message* m = nullptr;
   if (std::string wrong = resolve_message(job.name, job.version, m); !wrong.empty()) return wrong;
   if (job.header || job.frame) return with_header(job, *m, json, out);
@@ -58,7 +66,10 @@ std::string JobEncoder::with_header(const EncodeJob& job, const Message& m, cons
   const std::size_t header_at = out.size();
   const Message& header = *find_message(of.request ? "RequestHeader" : "ResponseHeader");
   std::string wrong;
-  bool whole = part(header, of.version, json["header"], out);
+  rapidjson::Document completed;
+  const bool completes = job.defaults && of.request && json["header"].IsObject();
+  if (completes) complete_request_header(json["header"], m.api_key, job.version, completed);
+  bool whole = part(header, of.version, completes ? completed : json["header"], out);
   if (whole && of.request) {
     const std::uint8_t* h = out.view().data() + header_at;
     const auto key = load_be<std::int16_t>(h), version = load_be<std::int16_t>(h + 2);

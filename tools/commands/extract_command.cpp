@@ -7,12 +7,12 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "capture/file/pcapng_writer.h"
 #include "capture/net/segment_writer.h"
 #include "cli/memory_file.h"
 #include "commands/command.h"
+#include "commands/option_kinds.h"
 #include "commands/packet_option.h"
 #include "commands/result_name.h"
 #include "extract/copier.h"
@@ -56,13 +56,13 @@ class ExtractCommand final : public Command {
             .arguments = "CAPTURE... [RESULT]"};
   }
 
-  void add_options(CLI::App& app) override {
-    packets_.add_to(app);
-    app.add_flag("--redact", redact_,
-                 "Replace keys, values, header values, secrets, configuration values, offset metadata, error messages "
-                 "and other opaque bytes. Names, ids and numbers stay");
-    app.add_flag("--redact-names", redact_names_,
-                 "Also replace topics, groups, client ids, users, hosts, addresses and header names");
+  void declare(OptionTable& table) override {
+    packets_.add_to(table);
+    add_flag(table, "--redact", redact_,
+             "Replace keys, values, header values, secrets, configuration values, offset metadata, error messages "
+             "and other opaque bytes. Names, ids and numbers stay");
+    add_flag(table, "--redact-names", redact_names_,
+             "Also replace topics, groups, client ids, users, hosts, addresses and header names");
   }
 
   std::string check_arguments(CommonOptions& options) override {

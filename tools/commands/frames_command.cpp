@@ -2,8 +2,6 @@
 // kparse frames: one line per request and response.
 #include <memory>
 
-#include <CLI/App.hpp>
-
 #include "commands/command.h"
 #include "commands/header_setup.h"
 #include "commands/option_kinds.h"
@@ -25,15 +23,15 @@ class FramesCommand final : public Command {
             .takes = Takes::captures | Takes::split | Takes::secrets};
   }
 
-  void add_options(CLI::App& app) override {
+  void declare(OptionTable& table) override {
     MessageFilter& filter = listing_.message_filter;
-    app.add_flag("--errors", filter.errors, "Only messages that have an error code or could not be decoded");
-    add_value(app,
+    add_flag(table, "--errors", filter.errors, "Only messages that have an error code or could not be decoded");
+    add_value(table,
               {"--slower-than", "TIME", "Only responses that took longer than this, such as 250ms or 2s",
                option_group::own, "a number and a unit, such as 250ms or 2s"},
               [&filter](const std::string& text) { return (filter.slower_than_ns = parse_duration(text)).has_value(); });
-    packets_.add_to(app);
-    add_count_option(app, "messages", listing_.count);
+    packets_.add_to(table);
+    add_count_option(table, "messages", listing_.count);
   }
 
   bool reads_twice() const noexcept override { return !packets_.empty(); }

@@ -31,8 +31,8 @@ int HeaderSetup::load(Context& context) {
   return status_done;
 }
 
-void add_count_option(CLI::App& app, std::string_view entries, std::uint64_t& count) {
-  add_value(app, {"--count,-c", "N", fmt::format("Stop after N {}", entries), option_group::own, "a positive number"},
+void add_count_option(OptionTable& table, std::string_view entries, std::uint64_t& count) {
+  add_value(table, {"--count,-c", "N", fmt::format("Stop after N {}", entries), option_group::own, "a positive number"},
             [&count](const std::string& text) { return (count = parse_size(text).value_or(0)) > 0; });
 }
 

@@ -26,7 +26,7 @@ struct HeaderSetup {
 };
 
 /// --count, for ListingOptions::count. `entries` is "records" or "messages".
-void add_count_option(CLI::App&, std::string_view entries, std::uint64_t& count);
+void add_count_option(OptionTable&, std::string_view entries, std::uint64_t& count);
 
 /// Completes the options from the command line, writes the listing and returns the exit status.
 [[nodiscard]] int run_listing(Context&, ListingOptions);

@@ -27,7 +27,7 @@ class LintCommand final : public Command {
             .takes = Takes::captures | Takes::limits | Takes::drafts | Takes::schemas};
   }
 
-  void add_options(CLI::App& app) override { lint_.add_options(app); }
+  void declare(OptionTable& table) override { lint_.add_options(table); }
 
   int run(Context& context) override {
     if (const int wrong = lint_.load(context, "lint")) return wrong;

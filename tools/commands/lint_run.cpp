@@ -4,31 +4,32 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "analysis/findings/findings_out.h"
 #include "commands/finding_stream.h"
 #include "commands/live_input.h"
+#include "commands/option_kinds.h"
 #include "commands/own_input.h"
 #include "kparse/analysis/rows.h"
 
 namespace kparse::cli {
 
-void LintRun::add_options(CLI::App& app) {
-  rules_.add(app);
-  config_.add(app);
-  app.add_option("--baseline", baseline_, "Hide the findings listed in FILE; --fail-on ignores them too")
-      ->type_name("FILE")
-      ->group("Findings");
-  app.add_option("--write-baseline", write_baseline_, "Save the findings to FILE, for use with --baseline")
-      ->type_name("FILE")
-      ->group("Findings");
-  app.add_option("--fail-on", fail_on_text_,
-                 "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never")
-      ->type_name("SEVERITY")
-      ->group("Findings");
-  app.add_flag("--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)")
-      ->group("Output");
+void LintRun::add_options(OptionTable& table) {
+  rules_.add(table);
+  config_.add(table);
+  add_text(table, {"--baseline", "FILE", "Hide the findings listed in FILE; --fail-on ignores them too", "Findings"},
+           baseline_);
+  add_text(table, {"--write-baseline", "FILE", "Save the findings to FILE, for use with --baseline", "Findings"},
+           write_baseline_)
+      .command_line_only();
+  add_text(
+      table,
+      {"--fail-on", "SEVERITY",
+       "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never", "Findings"},
+      fail_on_text_)
+      .command_line_only();
+  add_flag(table, "--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)",
+           "Output");
 }
 
 int LintRun::load(Context& context, std::string_view command) {

@@ -20,7 +20,7 @@ class LintRun {
   /// Reads the input as Pipeline::run() does.
   using Analyze = std::function<Status(const PipelineOptions&, const AnalyzerOptions&, Summary&)>;
 
-  void add_options(CLI::App& app);
+  void add_options(OptionTable& table);
   /// Checks the options, and reads the configuration and the baseline.
   [[nodiscard]] int load(Context& context, std::string_view command);
   /// After load().

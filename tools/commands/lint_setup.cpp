@@ -1,26 +1,34 @@
 // SPDX-License-Identifier: MIT
 #include "commands/lint_setup.h"
 
-#include <CLI/App.hpp>
 #include <fmt/format.h>
+
+#include "cli/words.h"
+#include "commands/option_kinds.h"
 
 namespace kparse::cli {
 namespace {
 
 constexpr const char* rules_group = "Rules";
 
-void add_list(CLI::App& app, const char* flag, const char* type, std::vector<std::string>& to, const char* help, bool commas) {
-  auto* option = app.add_option(flag, to, help)->type_name(type)->allow_extra_args(false)->group(rules_group);
-  if (commas) option->delimiter(',');
+void add_list(OptionTable& table, const char* flag, const char* type, std::vector<std::string>& to, const char* help, bool commas) {
+  add_repeated(table, {flag, type, help, rules_group, "a list with commas"}, [&to, commas](std::string_view list) {
+    if (!commas || !contains(list, ",")) return append_to(to)(std::string(list));
+    const std::size_t before = to.size();
+    for (; !list.empty(); take_prefix(list, ","))
+      if (const auto item = take_while(list, [](char c) { return c != ','; }); !item.empty()) to.emplace_back(item);
+    return to.size() > before;
+  });
 }
 
 }  // namespace
 
-void ConfigOptions::add(CLI::App& app) {
-  app.add_option("--config", file_, "Read FILE instead of the nearest .kparse.toml (in this or a parent directory)")
-      ->type_name("FILE")
-      ->group(rules_group);
-  app.add_flag("--no-config", none_, "Do not read .kparse.toml")->group(rules_group);
+void ConfigOptions::add(OptionTable& table) {
+  add_text(table,
+           {"--config", "FILE",
+            "Read FILE instead of the nearest .kparse.toml (in this or a parent directory)", rules_group},
+           file_);
+  add_flag(table, "--no-config", none_, "Do not read .kparse.toml", rules_group);
 }
 
 bool ConfigOptions::load(Context& context, findings::Config& config) const {
@@ -34,11 +42,11 @@ bool ConfigOptions::load(Context& context, findings::Config& config) const {
   return false;
 }
 
-void RuleOptions::add(CLI::App& app) {
-  add_list(app, "--select", "RULE", select_, "Run only these rules: ids, or prefixes such as 'KP-BATCH-*'", true);
-  add_list(app, "--ignore", "RULE", ignore_, "Skip these rules", true);
-  add_list(app, "--set", "RULE.OPTION=N", set_, "Set a rule's threshold; kparse rules RULE lists them", false);
-  add_list(app, "--compacted", "TOPIC", compacted_, "Treat this topic as compacted", true);
+void RuleOptions::add(OptionTable& table) {
+  add_list(table, "--select", "RULE", select_, "Run only these rules: ids, or prefixes such as 'KP-BATCH-*'", true);
+  add_list(table, "--ignore", "RULE", ignore_, "Skip these rules", true);
+  add_list(table, "--set", "RULE.OPTION=N", set_, "Set a rule's threshold; kparse rules RULE lists them", false);
+  add_list(table, "--compacted", "TOPIC", compacted_, "Treat this topic as compacted", true);
 }
 
 int RuleOptions::load(Context& context, std::string_view command, const findings::Config& config, LintOptions& to) const {

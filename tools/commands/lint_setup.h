@@ -16,7 +16,7 @@ namespace kparse::cli {
 /// --config, --no-config: the file, read.
 class ConfigOptions {
  public:
-  void add(CLI::App&);
+  void add(OptionTable&);
   /// False: what is wrong was said.
   [[nodiscard]] bool load(Context&, findings::Config&) const;
 
@@ -28,7 +28,7 @@ class ConfigOptions {
 /// What rules there are, and how they are set.
 class RuleOptions {
  public:
-  void add(CLI::App&);
+  void add(OptionTable&);
   [[nodiscard]] bool given() const noexcept { return !(select_.empty() && ignore_.empty() && set_.empty() && compacted_.empty()); }
   /// The command line's word counts more than the configuration's: its --select stands alone, the others are added.
   /// status_done, or the status to end with: what is wrong was said.

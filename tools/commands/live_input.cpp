@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "cli/words.h"
 #include "commands/option_kinds.h"
@@ -34,43 +33,49 @@ std::filesystem::path resolved(const std::string& name) {
 
 }  // namespace
 
-void add_interface_options(CLI::App& app, CommonOptions& o) {
-  add_value(app,
+void add_interface_options(OptionTable& table, CommonOptions& o) {
+  add_value(table,
             {"--interface,-i", "INTERFACE", "Capture from this network interface, or any, until Ctrl-C",
              option_group::live, "the name of an interface, such as eth0, lo or any"},
-            [&o](const std::string& text) { return !(o.interface.name = text).empty(); });
-  add_value(app,
+            [&o](const std::string& text) { return !(o.interface.name = text).empty(); })
+      .command_line_only();
+  add_value(table,
             {"--buffer", "SIZE", "Size of the kernel's capture buffer (default: 64M)", option_group::live,
              "a size from 1M to 1G"},
             [&o](const std::string& text) {
               o.interface.buffer_bytes = parse_size(text).value_or(0);
               return o.interface.buffer_bytes >= 1'000'000 && o.interface.buffer_bytes <= std::uint64_t{1} << 30;
-            });
-  app.add_option("--user", o.interface.user,
-                 "Run as this user once the interface is open (default for root: the user of sudo, or nobody)")
-      ->type_name("NAME")
-      ->group(option_group::live);
+            })
+      .command_line_only();
+  add_text(
+      table,
+      {"--user", "NAME", "Run as this user once the interface is open (default for root: the user of sudo, or nobody)",
+       option_group::live},
+      o.interface.user)
+      .command_line_only();
 }
 
-void add_recording_options(CLI::App& app, CommonOptions& o) {
-  add_value(app,
+void add_recording_options(OptionTable& table, CommonOptions& o) {
+  add_value(table,
             {"--duration", "TIME", "Stop after this time, such as 30s or 2h", option_group::live,
              "a number and a unit, such as 30s or 2h"},
-            [&o](const std::string& text) { return (o.duration_ns = parse_duration(text)).value_or(0) > 0; });
-  CLI::Option* const write =
-      add_value(app,
-                {"--write,-w", "FILE", "Also record the packets in a pcapng file", option_group::live,
-                 "a file name; standard output has the results"},
-                [&o](const std::string& text) { return !(o.recording.path = text).empty() && text != "-"; });
+            [&o](const std::string& text) { return (o.duration_ns = parse_duration(text)).value_or(0) > 0; })
+      .command_line_only();
+  add_value(table,
+            {"--write,-w", "FILE", "Also record the packets in a pcapng file", option_group::live,
+             "a file name; standard output has the results"},
+            [&o](const std::string& text) { return !(o.recording.path = text).empty() && text != "-"; })
+      .command_line_only();
   add_value(
-      app,
+      table,
       {"--ring", "NxSIZE", "With -w, keep only the newest N files of SIZE each, such as 10x100M", option_group::live,
        fmt::format("2 to {} files of at least 1K, such as 10x100M", RecordingOptions::max_files)},
       [&o](const std::string& text) { return parse_ring(text, o.recording); })
-      ->needs(write);
+      .command_line_only()
+      .needs = "--write";
 }
 
-std::string check_input_arguments(const CLI::App& app, Command& command, CommonOptions& o) {
+std::string check_input_arguments(const OptionTable& table, Command& command, CommonOptions& o) {
   if (!o.recording.path.empty() && resolved(o.recording.path) == resolved(o.output_file))
     return "-w and -o name the same file";
   if (!(command.info().takes & Takes::captures)) return command.check_arguments(o);
@@ -80,7 +85,7 @@ std::string check_input_arguments(const CLI::App& app, Command& command, CommonO
       return "with --captured-on, --from and --to need a date, since the hosts' captures begin at different times";
   if (o.interface.name.empty()) {
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})
-      if (app.count(name) > 0) return fmt::format("{} is for a live capture: add -i INTERFACE", name);
+      if (table.was_given(name)) return fmt::format("{} is for a live capture: add -i INTERFACE", name);
     return o.captures.empty() ? "missing capture file (use - for standard input, or -i INTERFACE)"
                               : command.check_arguments(o);
   }

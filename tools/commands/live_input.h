@@ -19,12 +19,12 @@ inline constexpr std::int64_t live_idle_timeout_ns = 15LL * 60 * 1'000'000'000;
 inline constexpr std::int64_t live_expiry_ns = live_idle_timeout_ns;
 
 /// -i, --buffer and --user.
-void add_interface_options(CLI::App& app, CommonOptions& options);
+void add_interface_options(OptionTable& table, CommonOptions& options);
 /// -w, --ring and --duration.
-void add_recording_options(CLI::App& app, CommonOptions& options);
+void add_recording_options(OptionTable& table, CommonOptions& options);
 
 /// Calls Command::check_arguments() with the interface's name among the captures. Returns what is wrong, or "".
-[[nodiscard]] std::string check_input_arguments(const CLI::App& app, Command& command, CommonOptions& options);
+[[nodiscard]] std::string check_input_arguments(const OptionTable& table, Command& command, CommonOptions& options);
 
 /// The interface of one run. The functions return an ExitStatus and print their errors.
 class LiveInput {

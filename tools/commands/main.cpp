@@ -19,6 +19,7 @@
 
 #include "commands/arguments.h"
 #include "commands/command.h"
+#include "commands/command_line.h"
 #include "commands/help.h"
 #include "commands/inputs.h"
 #include "commands/live_input.h"
@@ -82,8 +83,9 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   CommonOptions options;
   if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
   if (const char* cpu = std::getenv("KPARSE_CPU"); cpu && std::string_view(cpu) == "baseline") use_baseline_cpu();
+  OptionTable table;
   CLI::App app("", name);
-  declare_options(app, *command, options);
+  declare_options(app, table, *command, options);
 
   const bool has_dashes = std::ranges::count(args, "--") > 0;
   command->take_arguments(args);
@@ -99,7 +101,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   } catch (const CLI::ParseError& error) {
     return usage(name, first_line(error.what()));
   }
-  if (const std::string wrong = check_input_arguments(app, *command, options); !wrong.empty()) return usage(name, wrong);
+  if (const std::string wrong = check_input_arguments(table, *command, options); !wrong.empty()) return usage(name, wrong);
   if (std::ranges::count(options.captures, "-") + std::ranges::count(options.topic_id_files, "-") > 1)
     return usage(name, "- (standard input) can be given only once");
 

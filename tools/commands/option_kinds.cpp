@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "commands/option_kinds.h"
 
+#include <cstdlib>
 #include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <CLI/App.hpp>
 
 #include "cli/words.h"
 #include "commands/parse.h"
@@ -16,7 +16,7 @@ namespace {
 ValueParser throwing(const OptionText& text, ValueParser parse) {
   return [name = text.names.substr(0, text.names.find(',')), expected = text.expected,
           parse = std::move(parse)](const std::string& value) {
-    if (!parse(value)) throw CLI::ValidationError(invalid_value(name, value, expected));
+    if (!parse(value)) throw WrongValue(invalid_value(name, value, expected));
     return true;
   };
 }
@@ -27,22 +27,48 @@ std::string invalid_value(std::string_view option, std::string_view value, std::
   return fmt::format("invalid value '{}' for {} (expected {})", value, option, expected);
 }
 
-CLI::Option* add_value(CLI::App& app, const OptionText& text, ValueParser parse) {
-  return app.add_option_function<std::string>(text.names, throwing(text, std::move(parse)), text.help)
-      ->type_name(text.type)
-      ->group(text.group);
-}
-
-CLI::Option* add_repeated(CLI::App& app, const OptionText& text, ValueParser parse) {
-  // An option of vector type would take the captures after it too, and would split a value in square brackets.
-  const auto each = [parse = throwing(text, std::move(parse))](const CLI::results_t& values) {
-    return std::all_of(values.begin(), values.end(), parse);
+ValueParser append_to(std::vector<std::string>& list) {
+  return [&list](const std::string& text) {
+    list.push_back(text);
+    return true;
   };
-  return app.add_option(text.names, each, text.help)->take_all()->type_name(text.type)->group(text.group);
 }
 
-CLI::Option* add_comma_list(CLI::App& app, const OptionText& text, ValueParser parse) {
-  return add_repeated(app, text, [parse = throwing(text, std::move(parse))](std::string_view list) {
+Option& add_flag(OptionTable& table, std::string names, bool& to, std::string help, const char* group) {
+  return table.rows.emplace_back(Option{{std::move(names), "", std::move(help), group}, Option::Kind::flag, {}, &to});
+}
+
+Option& add_text(OptionTable& table, const OptionText& text, std::string& to) {
+  return add_value(table, text, [&to](const std::string& value) {
+    to = value;
+    return true;
+  });
+}
+
+Option& add_text(OptionTable& table, const OptionText& text, std::optional<std::string>& to) {
+  return add_value(table, text, [&to](const std::string& value) { return (to = value).has_value(); });
+}
+
+Option& add_integer(OptionTable& table, const OptionText& text, int& to) {
+  const auto parse = [&to](const std::string& value) {
+    char* end = nullptr;
+    const auto number = std::strtoll(value.c_str(), &end, 0);
+    to = static_cast<int>(number);
+    return *end == '\0' && to == number;
+  };
+  return table.rows.emplace_back(Option{text, Option::Kind::value, parse});
+}
+
+Option& add_value(OptionTable& table, const OptionText& text, ValueParser parse) {
+  return table.rows.emplace_back(Option{text, Option::Kind::value, throwing(text, std::move(parse))});
+}
+
+Option& add_repeated(OptionTable& table, const OptionText& text, ValueParser parse) {
+  return table.rows.emplace_back(Option{text, Option::Kind::repeated, throwing(text, std::move(parse))});
+}
+
+Option& add_comma_list(OptionTable& table, const OptionText& text, ValueParser parse) {
+  return add_repeated(table, text, [parse = throwing(text, std::move(parse))](std::string_view list) {
     if (list.starts_with('[') && list.ends_with(']') && !contains(list, ":")) list = list.substr(1, list.size() - 2);
     bool any = false;
     while (!list.empty()) {
@@ -54,12 +80,12 @@ CLI::Option* add_comma_list(CLI::App& app, const OptionText& text, ValueParser p
   });
 }
 
-CLI::Option* add_choice(CLI::App& app, OptionText text, const std::vector<std::string_view>& choices,
-                        std::function<void(std::size_t)> store) {
+Option& add_choice(OptionTable& table, OptionText text, const std::vector<std::string_view>& choices,
+                   std::function<void(std::size_t)> store) {
   if (text.type.empty()) text.type = fmt::format("{}", fmt::join(choices, "|"));
   for (std::size_t i = 0; i < choices.size(); ++i)
     text.expected.append(i == 0 ? "" : i + 1 == choices.size() ? " or " : ", ").append(choices[i]);
-  return add_value(app, text, [choices, store = std::move(store)](const std::string& value) {
+  return add_value(table, text, [choices, store = std::move(store)](const std::string& value) {
     for (std::size_t i = 0; i < choices.size(); ++i) {
       if (!equal_ignoring_case(choices[i], trimmed(value))) continue;
       store(i);
@@ -69,8 +95,8 @@ CLI::Option* add_choice(CLI::App& app, OptionText text, const std::vector<std::s
   });
 }
 
-CLI::Option* add_message_version(CLI::App& app, const std::string& help, int& version) {
-  return add_value(app, {.names = "--version", .type = "N", .help = help, .expected = "a number such as 12 or v12"},
+Option& add_message_version(OptionTable& table, const std::string& help, int& version) {
+  return add_value(table, {.names = "--version", .type = "N", .help = help, .expected = "a number such as 12 or v12"},
                    [&version](std::string_view text) {
                      if (!take_prefix(text, "v")) take_prefix(text, "V");
                      const auto range = parse_range(text);

@@ -10,16 +10,13 @@
 #include "cli/color.h"
 #include "cli/library.h"
 #include "cli/time_text.h"
+#include "commands/option_table.h"
 #include "commands/value_setup.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/render.h"
 #include "kparse/json.h"
 #include "live/interface.h"
 #include "live/recorder.h"
-
-namespace CLI {
-class App;
-}
 
 namespace kparse::cli {
 
@@ -84,8 +81,8 @@ constexpr bool operator&(Takes a, Takes b) noexcept {
 }
 
 /// Declares the options. `formats`: what --format may be, the first is the default. Every command with formats has
-/// --format, all have --output, --color, --quiet and -v. `app` keeps references to `options`.
-void add_common_options(CLI::App& app, CommonOptions& options, Takes takes, const std::vector<Format>& formats);
+/// --format, all have --output, --color, --quiet and -v. `table` keeps references to `options`.
+void add_common_options(OptionTable& table, CommonOptions& options, Takes takes, const std::vector<Format>& formats);
 
 [[nodiscard]] std::string_view name_of(Format) noexcept;
 

@@ -27,15 +27,12 @@ std::optional<std::size_t> find_capture(std::string_view typed, const std::vecto
 
 }  // namespace
 
-void PacketOption::add_to(CLI::App& app) {
+void PacketOption::add_to(OptionTable& table) {
   add_repeated(
-      app,
+      table,
       {"--packet", "N",
        "Only messages with bytes in packet N or packets N-M; CAPTURE:N with several captures. May be repeated"},
-      [this](const std::string& text) {
-        typed_.push_back(text);
-        return true;
-      });
+      append_to(typed_));
 }
 
 std::string PacketOption::resolve(const std::vector<std::string>& captures, std::vector<PacketRange>& ranges) const {

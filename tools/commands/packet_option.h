@@ -6,18 +6,15 @@
 #include <vector>
 
 #include "cli/library.h"
+#include "commands/option_table.h"
 #include "kparse/analysis/listing.h"
-
-namespace CLI {
-class App;
-}
 
 namespace kparse::cli {
 
 class PacketOption {
  public:
-  /// `app` keeps a reference to this object.
-  void add_to(CLI::App& app);
+  /// `table` keeps a reference to this object.
+  void add_to(OptionTable& table);
   [[nodiscard]] bool empty() const noexcept { return typed_.empty(); }
   /// Returns what is wrong with the values, or "".
   [[nodiscard]] std::string resolve(const std::vector<std::string>& captures, std::vector<PacketRange>& ranges) const;

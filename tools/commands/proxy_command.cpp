@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <CLI/App.hpp>
 
 #include "cli/interrupt.h"
 #include "cli/words.h"
@@ -57,39 +56,35 @@ class ProxyCommand final : public Command {
     arguments.erase(dashes, arguments.end());
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("broker", brokers_, "The bootstrap brokers, each as HOST or HOST:PORT")->type_name("BROKER");
-    app.add_option("--listen", listen_,
-                   "Loopback address for clients; port 0 picks a free one (default: 127.0.0.1:19092)")
-        ->type_name("HOST:PORT");
+  void declare(OptionTable& table) override {
+    add_repeated(table, {"broker", "BROKER", "The bootstrap brokers, each as HOST or HOST:PORT"}, append_to(brokers_));
+    add_text(
+        table,
+        {"--listen", "HOST:PORT", "Loopback address for clients; port 0 picks a free one (default: 127.0.0.1:19092)"},
+        listen_);
     add_choice(
-        app, {"--show", "", "What to print besides findings (default: frames)"},
+        table, {"--show", "", "What to print besides findings (default: frames)"},
         {"frames", "dump", "records", "findings"}, [this](std::size_t choice) {
           listing_ = std::array<std::optional<Listing>, 4>{Listing::frames, Listing::dump, Listing::records}[choice];
           show_given_ = true;
         });
-    add_repeated(app, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
-                 [this](const std::string& text) {
-                   rules_.push_back(text);
-                   return true;
-                 });
-    add_value(app, {"--seed", "N", "Seed for rules with a chance (default: random)", option_group::own, "a number"},
+    add_repeated(table, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
+                 append_to(rules_));
+    add_value(table, {"--seed", "N", "Seed for rules with a chance (default: random)", option_group::own, "a number"},
               [this](const std::string& text) {
                 const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), seed_.emplace(0));
                 return error == std::errc() && end == text.data() + text.size();
               });
 
     proxy::TlsOptions& tls = server_.tls;
-    const std::string group = "TLS to the brokers";
-    app.add_flag("--tls", tls.enabled, "Connect with TLS, and verify certificates and host names")->group(group);
-    app.add_option("--ca", tls.ca_file, "Trust these PEM certificates instead of the system's; implies --tls")
-        ->type_name("FILE")
-        ->group(group);
-    app.add_option("--cert", tls.certificate_file, "Present this PEM client certificate; implies --tls")
-        ->type_name("FILE")
-        ->group(group);
-    app.add_option("--key", tls.key_file, "The PEM private key of --cert")->type_name("FILE")->group(group);
-    lint_.add_options(app);
+    const char* const group = "TLS to the brokers";
+    add_flag(table, "--tls", tls.enabled, "Connect with TLS, and verify certificates and host names", group);
+    add_text(table, {"--ca", "FILE", "Trust these PEM certificates instead of the system's; implies --tls", group},
+             tls.ca_file);
+    add_text(table, {"--cert", "FILE", "Present this PEM client certificate; implies --tls", group},
+             tls.certificate_file);
+    add_text(table, {"--key", "FILE", "The PEM private key of --cert", group}, tls.key_file);
+    lint_.add_options(table);
   }
 
   std::string check_arguments(CommonOptions& options) override {

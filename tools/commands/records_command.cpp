@@ -3,7 +3,6 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/command.h"
 #include "commands/header_setup.h"
@@ -32,32 +31,28 @@ class RecordsCommand final : public Command {
             .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas};
   }
 
-  void add_options(CLI::App& app) override {
-    const auto add_text = [&app](const OptionText& text, std::vector<std::string>& to) {
-      add_repeated(app, text, [&to](const std::string& value) {
-        to.push_back(value);
-        return true;
-      });
-    };
-    const auto add_ranges = [&app](OptionText text, std::vector<NumberRange>& to, auto add) {
+  void declare(OptionTable& table) override {
+    const auto add_ranges = [&table](OptionText text, std::vector<NumberRange>& to, auto add) {
       text.expected = "N, N-M or N-";
-      add(app, text, [&to](const std::string& value) {
+      add(table, text, [&to](const std::string& value) {
         const auto range = parse_range(value);
         if (range) to.push_back(*range);
         return range.has_value();
       });
     };
     RecordFilter& filter = listing_.record_filter;
-    add_text({"--key", "KEY", "Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null"}, filter.keys);
-    add_text({"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, filter.values);
-    add_text({"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, filter.headers);
+    add_repeated(table, {"--key", "KEY", "Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null"}, append_to(filter.keys));
+    add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, append_to(filter.values));
+    add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers));
     add_ranges({"--partition,-p", "N", "Only these partitions, such as 0,3-5"}, filter.partitions, add_comma_list);
     add_ranges({"--offset", "N", "Only offset N, N-M, or N- and later"}, filter.offsets, add_repeated);
-    add_count_option(app, "records", listing_.count);
-    app.add_option("--template,-f", listing_.record_template, "Write each record in this layout, as with kcat -f")
-        ->type_name("FORMAT");
-    app.add_flag("--recognise,--recognize", listing_.recognise,
-                 "Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers");
+    add_count_option(table, "records", listing_.count);
+    add_text(table,
+             {"--template,-f", "FORMAT", "Write each record in this layout, as with kcat -f"},
+             listing_.record_template)
+        .command_line_only();
+    add_flag(table, "--recognise,--recognize", listing_.recognise,
+             "Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers");
   }
 
   std::string check_arguments(CommonOptions& options) override {

@@ -9,8 +9,6 @@
 #include <string>
 #include <vector>
 
-#include <CLI/App.hpp>
-
 #include "commands/command.h"
 #include "commands/has_result.h"
 #include "commands/incident_gate.h"
@@ -36,19 +34,19 @@ class ReportCommand final : public Command {
             .takes = report_takes};
   }
 
-  void add_options(CLI::App& app) override {
-    app_ = &app;
-    add_value(app,
+  void declare(OptionTable& table) override {
+    table_ = &table;
+    add_value(table,
               {"--save", "FILE", "Also save the summary, for kparse merge. With -, it is written in place of the report",
                option_group::split, "a file name"},
               [this](const std::string& text) { return !(save_ = text).empty(); });
-    setup_.add_options(app);
-    gate_.add_option(app);
+    setup_.add_options(table);
   }
+  void add_options(CLI::App& app) override { gate_.add_option(app); }
 
   std::string check_arguments(CommonOptions& options) override {
     if (std::string wrong = gate_.check(options.captures); !wrong.empty()) return wrong;
-    if (save_.empty()) return app_->count("--max-events") > 0 ? "--max-events needs --save" : "";
+    if (save_.empty()) return table_->was_given("--max-events") ? "--max-events needs --save" : "";
     if (options.separate) return "--save and --separate cannot be used together";
     if (save_ == "-" && !options.output_file.empty()) return "--save - writes no report for -o";
     if (save_ == "-" && ::isatty(STDOUT_FILENO) == 1) return "--save - writes binary data: redirect it to a file";
@@ -79,7 +77,7 @@ class ReportCommand final : public Command {
   ReportSetup setup_;
   IncidentGate gate_;
   std::string save_;
-  const CLI::App* app_ = nullptr;
+  const OptionTable* table_ = nullptr;
 
   [[nodiscard]] RenderOptions view() const { return setup_.view(); }
 

@@ -2,7 +2,6 @@
 #include "commands/report_setup.h"
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/option_kinds.h"
 #include "commands/parse.h"
@@ -19,18 +18,17 @@ PipelineOptions report_reading(const Context& context) {
 
 }  // namespace
 
-void ReportSetup::add_options(CLI::App& app) {
-  app_ = &app;
-  app.add_flag("--brief", brief_,
-               "Print only the counts, without incidents, findings or the timeline (several times faster)")
-      ->group("Output");
-  app.add_flag("--details", detailed_,
-               "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
-               "network problems")
-      ->group("Output");
-  app.add_flag("--all", all_, "List every table row and header name, not only the first few")->group("Output");
-  app.add_flag("--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)")->group("Output");
-  add_value(app,
+void ReportSetup::add_options(OptionTable& table) {
+  table_ = &table;
+  add_flag(table, "--brief", brief_,
+           "Print only the counts, without incidents, findings or the timeline (several times faster)", "Output");
+  add_flag(table, "--details", detailed_,
+           "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
+           "network problems",
+           "Output");
+  add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
+  add_flag(table, "--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)", "Output");
+  add_value(table,
             {"--max-events", "SIZE",
              "How much of a saved summary its events may take (default: 64M). Without them, a merge is less exact",
              option_group::split, "a size such as 64M or 1G"},
@@ -39,8 +37,8 @@ void ReportSetup::add_options(CLI::App& app) {
               max_event_bytes_ = size.value_or(0);
               return size.has_value();
             });
-  rules_.add(app);
-  config_.add(app);
+  rules_.add(table);
+  config_.add(table);
 }
 
 int ReportSetup::load(Context& context) {
@@ -50,7 +48,7 @@ int ReportSetup::load(Context& context) {
                 .details = detailed_,
                 .records = context.options.record_options(headers_.decoder()),
                 .headers = &headers_.names};
-  if (app_->count("--lint") == 0) lint_ = rules_.given() || !brief_;
+  if (!table_->was_given("--lint")) lint_ = rules_.given() || !brief_;
   if (!lint_) return status_done;
   findings::Config config;
   if (!config_.load(context, config)) return status_usage;
@@ -60,7 +58,7 @@ int ReportSetup::load(Context& context) {
 std::vector<std::string> ReportSetup::typed(std::initializer_list<const char*> options) const {
   std::vector<std::string> words;
   for (const char* name : options)
-    for (const std::string& value : app_->get_option(name)->results()) words.insert(words.end(), {name, value});
+    for (const std::string& value : table_->given(name)) words.insert(words.end(), {name, value});
   return words;
 }
 

@@ -21,8 +21,8 @@ inline constexpr const char* brief_report_note =
 /// The functions that return an ExitStatus print their errors.
 class ReportSetup {
  public:
-  /// `app` must outlive the use of this object.
-  void add_options(CLI::App& app);
+  /// `table` must outlive the use of this object.
+  void add_options(OptionTable& table);
   /// Reads the configuration and the header register.
   [[nodiscard]] int load(Context& context);
 
@@ -39,7 +39,7 @@ class ReportSetup {
 
   bool detailed_ = false, lint_ = false, brief_ = false, all_ = false;
   std::uint64_t max_event_bytes_ = Part::default_max_event_bytes;
-  const CLI::App* app_ = nullptr;
+  const OptionTable* table_ = nullptr;
   RuleOptions rules_;
   ConfigOptions config_;
   HeaderSetup headers_;

@@ -21,16 +21,13 @@ bool parse_shard(std::string_view text, Split& split) {
 
 }  // namespace
 
-void add_split_options(CLI::App& app, Split& split) {
-  add_value(app,
+void add_split_options(OptionTable& table, Split& split) {
+  add_value(table,
             {"--shard", "I/N", "Only the I-th of N disjoint sets of connections, counted from 0", option_group::split,
              "I/N with I from 0 to N-1, such as 0/4"},
             [&split](const std::string& text) { return parse_shard(text, split); });
-  const auto add_hosts = [&app](const char* name, const char* help, std::vector<std::string>& to) {
-    add_comma_list(app, {name, "IP", help, option_group::split}, [&to](const std::string& text) {
-      to.push_back(text);
-      return true;
-    });
+  const auto add_hosts = [&table](const char* name, const char* help, std::vector<std::string>& to) {
+    add_comma_list(table, {name, "IP", help, option_group::split}, append_to(to));
   };
   add_hosts("--captured-on", "The addresses of the host on which these files were captured", split.captured_on);
   add_hosts("--captured-hosts",

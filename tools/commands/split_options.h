@@ -3,15 +3,12 @@
 #pragma once
 
 #include "cli/library.h"
+#include "commands/option_table.h"
 #include "kparse/analysis/options.h"
-
-namespace CLI {
-class App;
-}
 
 namespace kparse::cli {
 
-/// `app` keeps a reference to `split`.
-void add_split_options(CLI::App& app, Split& split);
+/// `table` keeps a reference to `split`.
+void add_split_options(OptionTable& table, Split& split);
 
 }  // namespace kparse::cli

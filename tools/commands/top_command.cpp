@@ -5,7 +5,6 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "cli/memory_file.h"
 #include "commands/command.h"
@@ -33,29 +32,30 @@ class TopCommand final : public Command {
             .takes = Takes::captures};
   }
 
-  void add_options(CLI::App& app) override {
-    add_choice(app, {"--by", "", "What the rows are (default: topic)"}, {top::by_names.begin(), top::by_names.end()},
+  void declare(OptionTable& table) override {
+    add_choice(table, {"--by", "", "What the rows are (default: topic)"}, {top::by_names.begin(), top::by_names.end()},
                [this](std::size_t index) { arrangement_.by = static_cast<top::By>(index); });
-    add_choice(app,
+    add_choice(table,
                {"--sort", "COLUMN",
                 "Sort by name, requests (default), produced, fetched, latency or errors; groups also by members, "
                 "commits or lag"},
                {top::sort_names.begin(), top::sort_names.end()},
                [this](std::size_t index) { arrangement_.sort = static_cast<top::Sort>(index); });
-    app.add_flag("--reverse", arrangement_.reverse, "Reverse the order")->group(option_group::own);
-    app.add_flag("--plain", plain_, "Print a block for each interval (default if the output is not a terminal)")
-        ->group(option_group::own);
+    add_flag(table, "--reverse", arrangement_.reverse, "Reverse the order", option_group::own);
+    add_flag(table, "--plain", plain_, "Print a block for each interval (default if the output is not a terminal)",
+             option_group::own);
     add_value(
-        app, {"--interval", "TIME", "Time between updates (default: 1s)", option_group::own, "a time from 100ms to 1h"},
+        table,
+        {"--interval", "TIME", "Time between updates (default: 1s)", option_group::own, "a time from 100ms to 1h"},
         [this](const std::string& text) {
           interval_ns_ = parse_duration(text).value_or(0);
           return interval_ns_ >= top::second_ns / 10 && interval_ns_ <= 3600 * top::second_ns;
         });
-    add_value(app,
+    add_value(table,
               {"--window", "TIME", "Time that the figures cover (default: 10s on the screen, otherwise one interval)",
                option_group::own, "a number and a unit, such as 30s"},
               [this](const std::string& text) { return (window_ns_ = parse_duration(text).value_or(0)) > 0; });
-    add_value(app,
+    add_value(table,
               {"--speed", "N", "Replay at N times real time (default: 1 for files on the screen, otherwise no waiting)",
                option_group::own, "a number from 0.01 to 1000000"},
               [this](const std::string& text) {

@@ -24,4 +24,9 @@ int usage_error(Context& context, std::string_view command, std::string_view mes
   return status_usage;
 }
 
+int unrecognised_input(Context& context, std::string_view command, std::string_view message) {
+  const int status = usage_error(context, command, message);
+  return context.input ? status_findings : status;
+}
+
 }  // namespace kparse::cli

@@ -4,7 +4,6 @@
 #include <cstdlib>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/command.h"
 #include "commands/option_kinds.h"
@@ -16,8 +15,8 @@ ValueParser store_text(std::string& to) {
   return [&to](const std::string& text) { return !(to = text).empty(); };
 }
 
-void add_format_option(CLI::App& app, SchemaOptions& options, RecordPart part, const char* help) {
-  add_repeated(app,
+void add_format_option(OptionTable& table, SchemaOptions& options, RecordPart part, const char* help) {
+  add_repeated(table,
                {fmt::format("--{}-schema", name_of(part)), "TOPIC=FILE", help, option_group::values,
                 "TOPIC=FILE or TOPIC=FORMAT, such as orders=order.avsc or ids=int64"},
                [&options, part](const std::string& text) {
@@ -33,26 +32,26 @@ void add_format_option(CLI::App& app, SchemaOptions& options, RecordPart part, c
                });
 }
 
-void add_registry_options(CLI::App& app, serde::RegistryOptions& registry) {
+void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) {
   const char* const group = option_group::values;
-  CLI::Option* const url = add_value(app, {"--registry", "URL", "Ask this schema registry for schemas", group, "a URL"},
-                                     store_text(registry.url));
+  add_value(table, {"--registry", "URL", "Ask this schema registry for schemas", group, "a URL"},
+            store_text(registry.url));
   const auto add = [&](const char* name, const char* type, const char* help, std::string& to) {
-    add_value(app, {name, type, help, group, "a value that is not empty"}, store_text(to))->needs(url);
+    add_value(table, {name, type, help, group, "a value that is not empty"}, store_text(to)).needs = "--registry";
   };
   add("--registry-user", "USER:PASSWORD", "Basic authentication (default: $KPARSE_REGISTRY_USER)", registry.user);
   add("--registry-token", "TOKEN", "Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)", registry.token);
   add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file);
   add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file);
   add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file);
-  add_value(app,
+  add_value(table,
             {"--registry-timeout", "DURATION", "Give up a request after this time (default: 10s)", group,
              "a duration such as 500ms or 30s"},
             [&registry](const std::string& text) {
               registry.timeout_ms = parse_duration(text).value_or(0) / 1'000'000;
               return registry.timeout_ms > 0;
             })
-      ->needs(url);
+      .needs = "--registry";
 }
 
 /// The environment keeps credentials out of process lists and shell histories.
@@ -65,23 +64,23 @@ serde::RegistryOptions with_environment(serde::RegistryOptions options) {
 
 }  // namespace
 
-void add_schema_options(CLI::App& app, SchemaOptions& options, bool reads_traffic) {
+void add_schema_options(OptionTable& table, SchemaOptions& options, bool reads_traffic) {
   const char* const group = option_group::values;
   if (reads_traffic) {
-    app.add_flag("--decode-values", options.decode_values,
-                 "Decode Avro, Protobuf and JSON Schema keys and values with the schemas in the captured HTTP traffic "
-                 "of a registry. The options below imply it")
-        ->group(group);
+    add_flag(table, "--decode-values", options.decode_values,
+             "Decode Avro, Protobuf and JSON Schema keys and values with the schemas in the captured HTTP traffic "
+             "of a registry. The options below imply it",
+             group);
   }
   add_repeated(
-      app, {"--schemas", "DIR", "Read saved registry responses, .avsc and .proto files from DIR", group, "a folder"},
+      table, {"--schemas", "DIR", "Read saved registry responses, .avsc and .proto files from DIR", group, "a folder"},
       [&options](const std::string& text) { return !options.folders.emplace_back(text).empty(); });
   add_format_option(
-      app, options, RecordPart::value,
+      table, options, RecordPart::value,
       "Decode a topic's values by an .avsc, .proto[:MESSAGE] or .json schema, or as int32, int64, double, "
       "uuid or string. TOPIC may have * and ?");
-  add_format_option(app, options, RecordPart::key, "The same for keys");
-  add_registry_options(app, options.registry);
+  add_format_option(table, options, RecordPart::key, "The same for keys");
+  add_registry_options(table, options.registry);
 }
 
 int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {

@@ -6,11 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "commands/option_table.h"
 #include "kparse/serde.h"
-
-namespace CLI {
-class App;
-}
 
 namespace kparse::cli {
 
@@ -34,8 +31,8 @@ struct SchemaOptions {
   }
 };
 
-/// `app` keeps references to `options`. --decode-values is only for commands that read traffic.
-void add_schema_options(CLI::App& app, SchemaOptions& options, bool reads_traffic);
+/// `table` keeps references to `options`. --decode-values is only for commands that read traffic.
+void add_schema_options(OptionTable& table, SchemaOptions& options, bool reads_traffic);
 
 class ValueSetup {
  public:

@@ -104,6 +104,29 @@ TEST(CInterface, ErrorsAreValuesThatNameTheirCause) {
   EXPECT_TRUE(has(json_of(summary), "Produce"));
 }
 
+Taken decode_with(const std::string& bytes, std::vector<const char*> options) {
+  options.push_back(nullptr);
+  return Taken(kparse_decode(bytes.data(), bytes.size(), options.data()));
+}
+
+TEST(CInterface, TheStatusOfDecodeDoesNotDependOnWording) {
+  EXPECT_EQ(decode_with("\x16\3\1 a TLS record", {}).status, KPARSE_BAD_DATA);
+  EXPECT_EQ(decode_with("x", {"--message", "FetchResponse"}).status, KPARSE_BAD_DATA);
+  EXPECT_EQ(decode_with(request, {"--message", "NoSuchRequest"}).status, KPARSE_BAD_ARGUMENT);
+  EXPECT_EQ(decode_with(request, {"--message", "Fetch"}).status, KPARSE_BAD_ARGUMENT);
+  const Taken missing = decode_with(request, {"--header-register", "the bytes of no file"});
+  EXPECT_EQ(missing.error, "the bytes of no file: No such file or directory");
+  EXPECT_EQ(missing.status, KPARSE_UNREADABLE_INPUT);
+}
+
+TEST(CInterface, EncodeFillsInDefaults) {
+  const std::string json = R"({"header":{"correlationId":7,"clientId":"demo"},"body":{}})";
+  const char* options[] = {"--message", "ApiVersionsRequest", "--version=0", "--frame", "--defaults", nullptr};
+  EXPECT_EQ(Taken(kparse_encode(json.data(), json.size(), options)).data, request);
+  options[4] = "--defaults=no";
+  EXPECT_EQ(Taken(kparse_encode(json.data(), json.size(), options)).status, KPARSE_BAD_DATA);
+}
+
 TEST(CInterface, SavedShardsMerge) {
   std::vector<std::string> files;
   for (const char* shard : {"0/2", "1/2"}) {

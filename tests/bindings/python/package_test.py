@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 import threading
+import typing
 import unittest
 from datetime import UTC, datetime, timedelta
 
@@ -53,6 +54,18 @@ class Reports(PythonCase):
         kparse.save(JAVA, saved)
         names.write_text("-K0VpgQ5RyGbxMXwWq_xbA=other\n")
         self.assertIn("named only at the merge", kparse.merge(saved, topic_ids=names).to_text())
+
+    def test_keywords_are_discoverable(self):
+        (options,) = typing.get_args(typing.get_type_hints(kparse.records)["options"])
+        keywords = typing.get_type_hints(options)
+        self.assertLessEqual({"topic", "key", "from_", "client_id", "max_batch", "registry"}, keywords.keys())
+        self.assertFalse({"format", "output", "interface", "template", "select"} & keywords.keys())
+        self.assertEqual(keywords["names"], typing.Literal["first", "all"] | None)
+
+    def test_encode_fills_in_defaults(self):
+        # In Kafka's MetadataRequest.json, topics is empty and allowAutoTopicCreation is true by default.
+        self.assertEqual(kparse.encode({}, message="MetadataRequest", version=4, defaults=True), b"\0\0\0\0\1")
+        self.assertRaisesRegex(kparse.DataError, "topics", kparse.encode, {}, message="MetadataRequest", version=4)
 
     def test_errors_name_their_cause(self):
         for options, cause in (

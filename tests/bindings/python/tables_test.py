@@ -75,6 +75,15 @@ class Tables(PythonCase):
                     rows += self.compare(command, capture)
             self.assertGreater(rows, 20)
 
+    def test_a_table_is_true_if_it_has_a_row(self):
+        self.assertFalse(kparse.records(JAVA, topic="absent"))
+        self.assertFalse(kparse.findings(JAVA, select="KP-CRC"))
+        table = kparse.frames(JAVA, count=3)
+        self.assertTrue(table)
+        self.assertEqual(len(list(table)), 3)
+        self.assertTrue(table)
+        self.assertRaises(kparse.InputError, bool, kparse.frames(self.folder / "missing.pcap"))
+
     def test_samples(self):
         self.compare_all([*sorted(SAMPLES.glob("*.pcap*")), *sorted(SAMPLES.parent.glob("tls/*.pcap*")), CLUSTER])
 

@@ -4,6 +4,13 @@ if(NOT TARGET kparse_c OR NOT Python3_FOUND OR KPARSE_SANITIZE)
   return()
 endif()
 
+add_executable(option_tables ${CMAKE_CURRENT_LIST_DIR}/option_tables.cpp)
+set_target_properties(option_tables PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+target_link_libraries(option_tables PRIVATE kparse_tool_c)
+kparse_unoptimised(option_tables)
+add_test(NAME python_keywords COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/keywords.py
+         $<TARGET_FILE:option_tables>)
+
 foreach(test package tables distributed credentials manual)
   add_test(NAME python_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/environment.py
            ${PROJECT_BINARY_DIR} ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)

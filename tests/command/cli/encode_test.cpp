@@ -31,6 +31,26 @@ TEST(EncodeCommand, JsonFromArgumentFileAndInput) {
   EXPECT_EQ(run(call, groups).out, groups_hex + "\n") << "standard input is what is left";
 }
 
+// The defaults are those of Kafka's FetchRequest.json, MetadataRequest.json and RequestHeader.json.
+TEST(EncodeCommand, DefaultsFillWhatIsLeftOut) {
+  std::vector<std::string> fetch = {"encode", "--message", "FetchRequest", "--version", "9",
+                                    R"({"topics":[{"topic":"t","partitions":[{"partition":5}]}]})"};
+  EXPECT_EQ(run(fetch).status, 1);
+  fetch.emplace_back("--defaults");
+  EXPECT_EQ(run(fetch).out,
+            "ffffffff" "00000000" "00000000" "7fffffff" "00" "00000000" "ffffffff"  // replicaId to sessionEpoch
+            "00000001" "000174" "00000001"                                          // one topic, one partition
+            "00000005" "ffffffff" "0000000000000000" "ffffffffffffffff" "00000000"  // the partition
+            "00000000\n");                                                          // nothing forgotten
+
+  const auto metadata = [](const std::string& json) {
+    return run({"encode", "--message", "MetadataRequest", "--version", "4", "--frame", "--defaults", json});
+  };
+  EXPECT_EQ(metadata(R"({"header":{"correlationId":7},"body":{}})").out, "0000000f000300040000000700000000000001\n");
+  EXPECT_EQ(metadata(R"({"header":{"requestApiKey":1},"body":{}})").status, 2);
+  EXPECT_EQ(metadata(R"({"header":{},"body":{"allowAutoTopicCreation":null}})").status, 1) << "null is not left out";
+}
+
 TEST(EncodeCommand, RawBytesToAFile) {
   const Folder folder;
   const fs::path file = folder / "out.bin";

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "commands/arguments.h"
+#include "commands/command_line.h"
 
 namespace kparse::cli {
 namespace {
@@ -18,9 +19,11 @@ using Strings = std::vector<std::string>;
 
 /// Parses `args` as a command does that takes everything. What is wrong, or "".
 std::string parse(Strings args, CommonOptions& options) {
-  CLI::App app("test", "kparse test");
-  add_common_options(app, options, Takes::captures | Takes::values | Takes::secrets | Takes::records | Takes::headers,
+  OptionTable table;
+  add_common_options(table, options, Takes::captures | Takes::values | Takes::secrets | Takes::records | Takes::headers,
                      {Format::text, Format::json});
+  CLI::App app("test", "kparse test");
+  feed_options(app, table);
   if (const std::string wrong = expand_options(app, args); !wrong.empty()) return wrong;
   try {
     app.parse(Strings(args.rbegin(), args.rend()));
@@ -38,8 +41,10 @@ std::string wrong_with(const Strings& args) {
 TEST(Options, WhatACommandDoesNotTakeIsUnknownToIt) {
   const auto takes = [](Takes t, const Strings& args) {
     CommonOptions options;
+    OptionTable table;
+    add_common_options(table, options, t, {Format::text});
     CLI::App app("test", "kparse test");
-    add_common_options(app, options, t, {Format::text});
+    feed_options(app, table);
     try {
       app.parse(Strings(args.rbegin(), args.rend()));
       return true;

@@ -6,11 +6,11 @@
     duckdb.sql("select partition, count(*) from records group by all")
 
 Keyword options are those of the command with the same name, with underscores for dashes: ``max_batch="1G"`` is
-``--max-batch 1G``. True gives a flag, a list repeats an option, and ``from_`` is ``--from``. For many machines, see
-``kparse.distributed``.
+``--max-batch 1G``. True gives a flag, a list repeats an option, and ``from_`` is ``--from``. ``kparse.keywords``
+lists them with their types. For many machines, see ``kparse.distributed``.
 """
 
-from . import _native
+from . import _native, keywords
 from ._messages import decode, decode_all, encode
 from ._reports import Report, merge, report, save
 from ._results import CaptureWarning, DataError, Error, InputError, UsageError
@@ -31,6 +31,7 @@ __all__ = [
     "encode",
     "findings",
     "frames",
+    "keywords",
     "merge",
     "records",
     "report",

@@ -4,14 +4,15 @@
 import base64
 import json
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Unpack
 
 from . import _native
 from ._options import option_words
 from ._results import DataError, UsageError, checked
+from .keywords import DecodeOptions, EncodeOptions
 
 
-def decode_all(data: bytes | bytearray | memoryview, **options: object) -> list[dict[str, Any]]:
+def decode_all(data: bytes | bytearray | memoryview, **options: Unpack[DecodeOptions]) -> list[dict[str, Any]]:
     """Like decode(), for any number of messages with size prefixes. A response must follow its request."""
     if isinstance(data, str | int):
         raise TypeError("expected bytes; for hex digits, use bytes.fromhex()")
@@ -21,7 +22,7 @@ def decode_all(data: bytes | bytearray | memoryview, **options: object) -> list[
     return messages
 
 
-def decode(data: bytes | bytearray | memoryview, **options: object) -> dict[str, Any]:
+def decode(data: bytes | bytearray | memoryview, **options: Unpack[DecodeOptions]) -> dict[str, Any]:
     """Decodes a message as ``kparse decode`` does, into a dict with "message", "version", "header" and "body".
 
     A request is recognised with or without its size prefix. A response needs ``message="FetchResponse"`` and
@@ -43,20 +44,22 @@ def _base64(value: object) -> str:
     return base64.b64encode(value).decode()
 
 
-def encode(content: Mapping[str, Any], /, **options: object) -> bytes:
+def encode(content: Mapping[str, Any], /, **options: Unpack[EncodeOptions]) -> bytes:
     """Encodes what decode() returns, or a body with ``message="MetadataRequest"`` and ``version=12``.
 
     A message with a header also gets its size prefix, unless ``frame=False``. Fields of bytes may be bytes or base64.
     To encode decoded records or secrets again, decode them with ``raw_records=True`` and ``secrets="show"``.
+    With ``defaults=True``, fields that are left out get their default values.
 
     Raises DataError with the name of a field that cannot be encoded.
     """
+    given: dict[str, object] = dict(options)
     if "body" in content:
-        defaults = {name: content.get(name) for name in ("message", "version")}
+        named = {name: content.get(name) for name in ("message", "version")}
         if "header" in content:
-            options = {**defaults, "header": True, "frame": True, **options}
+            given = {**named, "header": True, "frame": True, **given}
         else:
-            options, content = {**defaults, **options}, content["body"]
-    if options.get("message") is None or options.get("version") is None:
+            given, content = {**named, **given}, content["body"]
+    if given.get("message") is None or given.get("version") is None:
         raise UsageError('name the message and its version, as in message="MetadataRequest", version=12')
-    return checked(_native.encode(json.dumps(content, default=_base64), option_words(options)))
+    return checked(_native.encode(json.dumps(content, default=_base64), option_words(given)))

@@ -6,12 +6,13 @@ import html
 import json
 import os
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, Unpack
 
 from . import _native
 from ._files import replaced
 from ._options import Path, Paths, option_words, path_list, path_words
 from ._results import Status, checked, exception
+from .keywords import ReportOptions
 
 
 class Report(dict[str, Any]):
@@ -43,7 +44,7 @@ class Report(dict[str, Any]):
         return dict, (dict(self),)
 
 
-def report(paths: Paths, **options: object) -> Report:
+def report(paths: Paths, **options: Unpack[ReportOptions]) -> Report:
     """Analyses captures as ``kparse report`` does: files, directories, archives or patterns, as one timeline.
 
     Raises InputError if a file cannot be read. Its ``result`` is the report of the others.
@@ -56,7 +57,7 @@ def report(paths: Paths, **options: object) -> Report:
     return made
 
 
-def save(paths: Paths, file: Path, **options: object) -> None:
+def save(paths: Paths, file: Path, **options: Unpack[ReportOptions]) -> None:
     """Analyses captures and saves the summary for merge(), as ``kparse report --save`` does.
 
     Raises InputError, and writes nothing, if a capture cannot be read.

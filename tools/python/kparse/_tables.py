@@ -4,12 +4,13 @@
 import errno
 import os
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, BinaryIO
+from typing import Any, BinaryIO, Unpack
 
 from . import _native
 from ._files import replaced
 from ._options import Path, Paths, option_words, path_words
 from ._results import InputError, Status, checked, exception
+from .keywords import FindingsOptions, FramesOptions, RecordsOptions, ReportOptions
 
 _STATUS_OF_ERRNO = {
     errno.EINVAL: Status.BAD_ARGUMENT,
@@ -72,6 +73,10 @@ class Table:
             if not rows:
                 return
             yield from rows
+
+    def __bool__(self) -> bool:
+        """Whether there is a row. It reads the captures as far as the first batch, in a reading of its own."""
+        return next(iter(self), None) is not None
 
     def __repr__(self) -> str:
         return f"<kparse.Table of {self._name} in {', '.join(map(os.fsdecode, self._paths))}>"
@@ -160,21 +165,21 @@ def write_parquet(file: BinaryIO, schema: Any, batches: Iterable[Any], options: 
     return rows
 
 
-def records(paths: Paths, **options: object) -> Table:
+def records(paths: Paths, **options: Unpack[RecordsOptions]) -> Table:
     """A row for each produced or fetched record, with the options of ``kparse records``."""
     return Table("records", paths, options)
 
 
-def frames(paths: Paths, **options: object) -> Table:
+def frames(paths: Paths, **options: Unpack[FramesOptions]) -> Table:
     """A row for each request and response, with the options of ``kparse frames``."""
     return Table("frames", paths, options)
 
 
-def findings(paths: Paths, **options: object) -> Table:
+def findings(paths: Paths, **options: Unpack[FindingsOptions]) -> Table:
     """A row for each finding, with the options of ``kparse lint``."""
     return Table("findings", paths, options)
 
 
-def timeline(paths: Paths, **options: object) -> Table:
+def timeline(paths: Paths, **options: Unpack[ReportOptions]) -> Table:
     """A row for each time step of each series in the report's timeline, with the options of ``kparse report``."""
     return Table("timeline", paths, options)

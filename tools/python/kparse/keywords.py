@@ -1,0 +1,252 @@
+# SPDX-License-Identifier: MIT
+# Generated from the command's table of options by tests/bindings/python/keywords.py. Do not edit.
+"""The keyword options of each function, for editors and type checkers. None leaves an option out."""
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
+from os import PathLike
+from typing import Literal, TypeAlias, TypedDict
+
+_Path: TypeAlias = str | PathLike[str]
+_Number: TypeAlias = int | str
+_Time: TypeAlias = datetime | timedelta | float | str
+_Binary: TypeAlias = str | bytes | bytearray | memoryview
+_Pairs: TypeAlias = str | Iterable[str] | Mapping[str, object]
+
+
+class _CaptureOptions(TypedDict, total=False):
+    quiet: bool | None
+    """Print no warnings."""
+    verbose: bool | None
+    """Print more detail on standard error."""
+    api: _Number | Iterable[_Number] | None
+    """Only these APIs, by name or key."""
+    topic: str | Iterable[str] | None
+    """Only these topics, by name, id or a pattern such as 'orders.*'."""
+    group: str | Iterable[str] | None
+    """Only this consumer group; may be repeated."""
+    client: str | Iterable[str] | None
+    """Only this client id; may be repeated."""
+    client_id: str | Iterable[str] | None
+    """Only this client id; may be repeated."""
+    host: str | Iterable[str] | None
+    """Only connections with this IP, IP:PORT or network (10.0.0.0/24) at either end."""
+    conversation: _Number | Iterable[_Number] | None
+    """Only these connections, by the numbers that kparse frames shows."""
+    from_: _Time | None
+    """Only messages from this time on: '2024-05-01 12:00:00' or 12:00:00 (UTC unless a zone follows), a Unix time, +30s
+    after the first packet, or -5m before the last."""
+    to: _Time | None
+    """Only messages up to this time."""
+    filter: str | None
+    """Only packets that match this capture filter, in tcpdump's syntax."""
+    port: _Number | Iterable[_Number] | None
+    """Read only these TCP ports, such as 9092,19092-19094."""
+    port_only: bool | None
+    """Treat all traffic on --port as Kafka, without detection."""
+    names: Literal["first", "all"] | None
+    """With all, read the captures twice, so that topic ids have names from the start."""
+    topic_id: _Pairs | None
+    """Name a topic id that the capture does not name."""
+    topic_ids: _Path | Iterable[_Path] | None
+    """Name topic ids from the output of kafka-topics --describe, ID=NAME lines, or another capture."""
+    keylog: _Path | Iterable[_Path] | None
+    """Decrypt TLS with this key log. SSLKEYLOGFILE and secrets in pcapng files are used too."""
+    threads: _Number | None
+    """Number of threads (default: 0, one for each processor)."""
+    max_batch: _Number | None
+    """Skip batches, and stop reading archives, that expand beyond SIZE (default: 256M)."""
+    max_ratio: _Number | None
+    """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
+    memory_budget: _Number | None
+    """Memory for the tables of clients, topics, groups and findings (default: 1G)."""
+
+
+class _ValueOptions(TypedDict, total=False):
+    draft_headers: str | None
+    """Decode record headers as in a draft of KIP-82; kparse headers lists the profiles."""
+    schemas: _Path | Iterable[_Path] | None
+    """Read saved registry responses, .avsc and .proto files from DIR."""
+    value_schema: _Pairs | None
+    """Decode a topic's values by an .avsc, .proto[:MESSAGE] or .json schema, or as int32, int64, double, uuid or
+    string. TOPIC may have * and ?"""
+    key_schema: _Pairs | None
+    """The same for keys."""
+    registry: str | None
+    """Ask this schema registry for schemas."""
+    registry_user: str | None
+    """Basic authentication (default: $KPARSE_REGISTRY_USER)."""
+    registry_token: str | None
+    """Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)."""
+    registry_ca: _Path | None
+    """Trust these certificates (PEM) for the registry."""
+    registry_cert: _Path | None
+    """Client certificate (PEM) for the registry."""
+    registry_key: _Path | None
+    """The key (PEM) of that certificate."""
+    registry_timeout: _Time | None
+    """Give up a request after this time (default: 10s)."""
+
+
+class _LintOptions(TypedDict, total=False):
+    select: str | Iterable[str] | None
+    """Run only these rules: ids, or prefixes such as 'KP-BATCH-*'."""
+    ignore: str | Iterable[str] | None
+    """Skip these rules."""
+    set: _Pairs | None
+    """Set a rule's threshold; kparse rules RULE lists them."""
+    compacted: str | Iterable[str] | None
+    """Treat this topic as compacted."""
+    config: _Path | Literal[False] | None
+    """Read FILE instead of the nearest .kparse.toml (in this or a parent directory)."""
+    no_config: bool | None
+    """Do not read .kparse.toml."""
+    decode_values: bool | None
+    """Decode Avro, Protobuf and JSON Schema keys and values with the schemas in the captured HTTP traffic of a
+    registry. The options below imply it."""
+
+
+class DecodeOptions(_ValueOptions, total=False):
+    message: str | None
+    """The message or its API, such as FetchResponse. Needed for a response without its request, and for a body without
+    a header."""
+    version: _Number | None
+    """The message's version (default: the newest that fits)."""
+    header: bool | None
+    """The bytes include the request or response header (default: detected)."""
+    frame: bool | None
+    """The bytes start with the size prefix (default: detected)."""
+    binary: bool | None
+    """The file holds the bytes themselves, even if it looks like text."""
+    records: bool | None
+    """The bytes are record batches."""
+    payload: str | None
+    """The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted."""
+    api_key: _Number | None
+    """With --payload coordinator-value: the record type in its key."""
+    unknown_tags: bool | None
+    """Show tagged fields that the schema lacks, as "$tags"."""
+    raw_records: bool | None
+    """Show record batches in base64, as kparse encode needs them."""
+    quiet: bool | None
+    """Print no warnings."""
+    verbose: bool | None
+    """Print more detail on standard error."""
+    bytes: Literal["auto", "base64", "hex", "none"] | None
+    """How to show keys, values and header values (default: auto, text where possible)."""
+    header_register: _Path | None
+    """Read the names of your own headers and header keys from FILE."""
+    secrets: Literal["show"] | None
+    """Show passwords, tokens and keys instead of redacting them."""
+    max_batch: _Number | None
+    """Skip batches, and stop reading archives, that expand beyond SIZE (default: 256M)."""
+    max_ratio: _Number | None
+    """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
+
+
+class EncodeOptions(TypedDict, total=False):
+    message: str | None
+    """Kafka's name of the message: FetchRequest, OffsetCommitValue, ..."""
+    version: _Number | None
+    """The message's version."""
+    header: bool | None
+    """Include the header. The JSON is then {"header":{...},"body":{...}}, as decode --header prints it."""
+    frame: bool | None
+    """Include the header and the size prefix, ready for a socket."""
+    defaults: bool | None
+    """Give fields that the JSON leaves out their default values."""
+    raw: bool | None
+    """Write the bytes, not their hex digits."""
+    unknown_tags: bool | None
+    """Accepted as in kparse decode; members "$tags" are always written back."""
+    quiet: bool | None
+    """Print no warnings."""
+    verbose: bool | None
+    """Print more detail on standard error."""
+
+
+class FindingsOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
+    baseline: _Path | None
+    """Hide the findings listed in FILE; --fail-on ignores them too."""
+    all: bool | None
+    """List every finding in text output (default: 5 per rule, and only a count of infos)."""
+
+
+class FramesOptions(_CaptureOptions, total=False):
+    errors: bool | None
+    """Only messages that have an error code or could not be decoded."""
+    slower_than: _Time | None
+    """Only responses that took longer than this, such as 250ms or 2s."""
+    packet: _Number | Iterable[_Number] | None
+    """Only messages with bytes in packet N or packets N-M; CAPTURE:N with several captures. May be repeated."""
+    count: _Number | None
+    """Stop after N messages."""
+    secrets: Literal["show"] | None
+    """Show passwords, tokens and keys instead of redacting them."""
+    shard: str | tuple[int, int] | None
+    """Only the I-th of N disjoint sets of connections, counted from 0."""
+    captured_on: str | Iterable[str] | None
+    """The addresses of the host on which these files were captured."""
+    captured_hosts: str | Iterable[str] | None
+    """The addresses of all hosts whose captures are read in runs of their own. A connection between two of them is left
+    to its server's run."""
+
+
+class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
+    key: _Binary | Iterable[_Binary] | None
+    """Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null."""
+    value: _Binary | Iterable[_Binary] | None
+    """Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones."""
+    header: _Pairs | None
+    """Only records with this header; * and ? are wildcards."""
+    partition: _Number | Iterable[_Number] | None
+    """Only these partitions, such as 0,3-5."""
+    offset: _Number | Iterable[_Number] | None
+    """Only offset N, N-M, or N- and later."""
+    count: _Number | None
+    """Stop after N records."""
+    recognise: bool | None
+    """Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers."""
+    recognize: bool | None
+    """The same as recognise."""
+    bytes: Literal["auto", "base64", "hex", "none"] | None
+    """How to show keys, values and header values (default: auto, text where possible)."""
+    header_register: _Path | None
+    """Read the names of your own headers and header keys from FILE."""
+    secrets: Literal["show"] | None
+    """Show passwords, tokens and keys instead of redacting them."""
+    decode_values: bool | None
+    """Decode Avro, Protobuf and JSON Schema keys and values with the schemas in the captured HTTP traffic of a
+    registry. The options below imply it."""
+    shard: str | tuple[int, int] | None
+    """Only the I-th of N disjoint sets of connections, counted from 0."""
+    captured_on: str | Iterable[str] | None
+    """The addresses of the host on which these files were captured."""
+    captured_hosts: str | Iterable[str] | None
+    """The addresses of all hosts whose captures are read in runs of their own. A connection between two of them is left
+    to its server's run."""
+
+
+class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
+    header_register: _Path | None
+    """Read the names of your own headers and header keys from FILE."""
+    shard: str | tuple[int, int] | None
+    """Only the I-th of N disjoint sets of connections, counted from 0."""
+    captured_on: str | Iterable[str] | None
+    """The addresses of the host on which these files were captured."""
+    captured_hosts: str | Iterable[str] | None
+    """The addresses of all hosts whose captures are read in runs of their own. A connection between two of them is left
+    to its server's run."""
+    brief: bool | None
+    """Print only the counts, without incidents, findings or the timeline (several times faster)."""
+    details: bool | None
+    """Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and network
+    problems."""
+    all: bool | None
+    """List every table row and header name, not only the first few."""
+    lint: bool | None
+    """Include lint findings (default: on, except with --brief)."""
+    no_lint: bool | None
+    """The opposite of lint."""
+    max_events: _Number | None
+    """How much of a saved summary its events may take (default: 64M). Without them, a merge is less exact."""
