@@ -9,6 +9,7 @@
 #include "fields.h"
 #include "legacy.h"
 #include "lint_items.h"
+#include "mistake_items.h"
 #include "preferences.h"
 #include "protocol.h"
 #include "schema_fields.h"
@@ -29,6 +30,7 @@ void register_protocol() {
   register_legacy_fields(proto_kparse);
   register_experts(proto_kparse);
   register_lint_items(proto_kparse);
+  register_mistake_items(proto_kparse);
   register_compression_fields(proto_kparse);
   register_convention_fields(proto_kparse);
   register_decoded_fields(proto_kparse);

@@ -75,7 +75,7 @@ find_package(OpenSSL 3.0 ${needed} COMPONENTS Crypto ${global})  # for the layer
 include(archives.cmake)
 kparse_link_archives(${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD)
 
-foreach(layer wire compress schema decode encode frame records headers dump session model lint)
+foreach(layer wire compress schema decode encode frame records headers dump diagnose session model lint)
   include(src/${layer}/layer.cmake)
 endforeach()
 if(OPENSSL_FOUND)

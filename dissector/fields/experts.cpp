@@ -12,6 +12,7 @@
 namespace kparse::dissector {
 
 Experts experts;
+bool decoding_trouble = false;
 
 namespace {
 
@@ -225,6 +226,7 @@ const char* text_of(const Note& n, packet_info* pinfo) {
 void add_error(const Error& e, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at, int length, const char* text) {
   if (!e) return;
   if (e.code == Code::noMemory) return note_no_memory();
+  decoding_trouble = true;
   expert_add_info_format(pinfo, item, expert_of(e), "%s", text ? text : text_of(e, pinfo));
   if (!item) return;
   add_rule(name_of(e.code), item, tvb, at, length);
@@ -241,6 +243,7 @@ void add_capture_end(const Error& e, Code why, packet_info* pinfo, proto_item* i
 }
 
 void add_note(const Note& n, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at) {
+  decoding_trouble = true;
   expert_add_info_format(pinfo, item, expert_of(n), "%s", text_of(n, pinfo));
   if (!item) return;
   add_rule(name_of(n.rule), item, tvb, at, 0);

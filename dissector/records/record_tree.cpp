@@ -155,8 +155,10 @@ void add_partial(const SetItems& s, const BatchPlaces& p) {
   if (item && out.all) inside.tree = proto_item_add_subtree(item, subtrees.batch);
   if (p.need > 0) (void)inside.made_up(fields.batch.partial_need, at, 0, static_cast<std::int64_t>(p.need));
   out.twin_bytes(old_record_names().truncated_content, at, size, s.set.bytes.subspan(p.partial_at));
-  if (s.set.produced() && !s.set.cut)
+  if (s.set.produced() && !s.set.cut) {
+    decoding_trouble = true;
     expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.records, "The request's last batch is incomplete");
+  }
   expert_add_info(s.pinfo, item ? item : s.tree, &experts.partial_batch);
 }
 

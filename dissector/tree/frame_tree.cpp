@@ -16,6 +16,7 @@
 #include "kparse/schema.h"
 #include "legacy.h"
 #include "lint_items.h"
+#include "mistake_items.h"
 #include "message_text.h"
 #include "payload_tree.h"
 #include "protocol.h"
@@ -242,11 +243,13 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbu
   }
   add_what_is_wrong(p, pinfo, top);
   add_lint(p, tvb, pinfo, sub);
+  decoding_trouble = false;
   if (!message)
     add_undecoded(tvb, p.header_whole ? body_at : 4, sub);
   else if (wants_body(tree, *message))
     add_body(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb, static_cast<int>(body_at), pinfo, sub,
              top);
+  add_mistakes(p, decoding_trouble, tvb, pinfo, sub);
   budget.report(pinfo, top);
 }
 
@@ -347,6 +350,7 @@ void show_rest(const PacketContent& content, bool alone, tvbuff_t* tvb, packet_i
   const bool part = !s.tells && !content.not_kafka;
   const int size = part ? std::min(static_cast<int>(s.rest_bytes), length) : length;
   proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, length - size, size, "Kafka (kparse), %s", what);
+  if (alone && content.sender == Side::client && s.completed_in == 0 && !s.malformed) add_mistake_in_size(tvb, pinfo, item);
   if (!part) return;
   // tshark marks dependencies on its first pass only, which did not see this frame.
   if (s.at_end && builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, length - size, size, ENC_NA));
@@ -372,6 +376,7 @@ void show_frames(const PacketContent& content, tvbuff_t* tvb, packet_info* pinfo
     col_append_str(pinfo->cinfo, COL_INFO, " [Malformed]");
     proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, 0, 0, "Kafka (kparse), [malformed message]");
     expert_add_info_format(pinfo, item, &experts.malformed, "A message should begin in this packet, but its size or header is invalid");
+    if (content.sender == Side::client) add_mistakes_of_packet(tvb, pinfo, item);
   }
   col_set_fence(pinfo->cinfo, COL_INFO);
 }

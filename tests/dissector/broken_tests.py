@@ -73,7 +73,8 @@ def test_broken_records(c):
     for codec in (0, 1):
         path = produced(c, [batch(GOOD + sized(START + rest) + GOOD, 3, codec) for rest in MISTAKES.values()])
         expected = [f"Record [1] is malformed: {what}. The rest of the batch is not read" for what in MISTAKES]
-        equal(values(c, path, "_ws.expert.message", "-Y", "kparse.request"), expected)
+        shown = values(c, path, "_ws.expert.message", "-Y", "kparse.request")
+        equal([text for text in shown if not text.startswith("Batch: ")], expected)
         equal(values(c, path, "kparse.record.key.text"), ["good", "broken-key"] * len(MISTAKES))
         equal(values(c, path, "kparse.record.header"), ["tenant: acme"] * 5)
         equal(values(c, path, "kparse.record.header", "-o", "kparse.only_topic:orders"), ["tenant: acme"] * 5)

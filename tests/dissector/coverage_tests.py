@@ -31,7 +31,7 @@ def parts(item):
         if child.get("hide") != "yes"
         and int(child.get("size", 0)) > 0
         and (child.get("name") == "" or child.get("name").startswith("kparse."))
-        and child.get("name") != "kparse.rule"
+        and child.get("name") not in ("kparse.rule", "kparse.mistake.kind")
     ]
 
 

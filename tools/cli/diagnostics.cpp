@@ -25,6 +25,11 @@ void Diagnostics::warning(std::string_view file, std::string_view message) {
   if (!quiet_) print(file, message);
 }
 
+void Diagnostics::illustrated(bool is_error, std::string_view file, std::string_view message, std::string_view lines) {
+  if (is_error) errors_.fetch_add(1, std::memory_order_relaxed);
+  if (is_error || !quiet_) print(file, message, is_error, lines);
+}
+
 void Diagnostics::detail(std::string_view file, std::string_view message) {
   if (verbose_) print(file, message);
 }
@@ -42,7 +47,7 @@ void Diagnostics::release() noexcept {
   held_.clear();
 }
 
-void Diagnostics::print(std::string_view file, std::string_view message, bool error) {
+void Diagnostics::print(std::string_view file, std::string_view message, bool error, std::string_view lines) {
   std::string line = sink_ ? "" : "kparse: ";
   if (!file.empty()) {
     append_printable(line, file);
@@ -50,7 +55,7 @@ void Diagnostics::print(std::string_view file, std::string_view message, bool er
   }
   append_printable(line, message);
   if (sink_) return sink_(error, std::move(line));
-  line = fit_to_standard_error(line);
+  (line = fit_to_standard_error(line)) += lines;
   const std::lock_guard lock(mutex_);
   if (holding_) {
     held_ += line;

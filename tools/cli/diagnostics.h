@@ -39,6 +39,8 @@ class Diagnostics final : public DiagnosticHandler {
   void error(std::string_view file, std::string_view message) override;
   /// Something to know that changes what the output means. Not with --quiet.
   void warning(std::string_view file, std::string_view message) override;
+  /// An error or a warning, and under it `lines`, which must be printable. A sink does not get those.
+  void illustrated(bool is_error, std::string_view file, std::string_view message, std::string_view lines);
   /// Only with -v.
   void detail(std::string_view file, std::string_view message);
 
@@ -58,7 +60,7 @@ class Diagnostics final : public DiagnosticHandler {
   void on_end() override { progress_.reset(); }
 
  private:
-  void print(std::string_view file, std::string_view message, bool error = false);
+  void print(std::string_view file, std::string_view message, bool error = false, std::string_view lines = {});
 
   Sink sink_;
   std::mutex mutex_;

@@ -37,7 +37,7 @@ bool was_added_later(std::string_view command, std::string_view option) {
                 "topic-ids"}) ||
          option.starts_with("registry") ||
          (command == "records" && among({"header", "key", "offset", "partition"})) ||
-         (command == "report" && option == "all") || (command == "decode" && option == "frame") || (command != "extract" && option == "packet");
+         (command == "report" && option == "all") || (command == "decode" && among({"frame", "fail-on"})) || (command != "extract" && option == "packet");
 }
 
 std::vector<std::string> completions_of(std::string_view command, const std::vector<std::string>& names,

@@ -18,7 +18,7 @@ void write_result(const JobDecoder& decoder, JsonWriter& out) {
   out.end_array();
 }
 
-void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, JsonWriter& out) {
+void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFindings& findings, JsonWriter& out) {
   std::string hex;
   std::string wrong = take_text(line, "hex", hex);
   if (wrong.empty() && !line.HasMember("hex")) wrong = "'hex' is missing";
@@ -37,12 +37,19 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, JsonWrite
   if (out.size() == value) out.truncate(before);
   if (!wrong.empty()) return say_error(out, wrong);
   write_result(decoder, out);
+  if (job.what == DecodeWhat::payload) return;
+  if (job.what == DecodeWhat::records) {
+    findings.check_records(*bytes);
+  } else {
+    findings.check({.message = find_message(job.name), .version = job.version, .header = job.header, .bytes = *bytes});
+  }
+  findings.write_member(out);
 }
 
 }  // namespace
 
-void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, FileOutput& to) {
-  for_each_line(in, "hex", to, [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, out); });
+void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, DecodeFindings& findings, FileOutput& to) {
+  for_each_line(in, "hex", to, [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, findings, out); });
 }
 
 }  // namespace kparse::cli

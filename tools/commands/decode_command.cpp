@@ -18,6 +18,7 @@
 #include "commands/message_name.h"
 #include "commands/option_kinds.h"
 #include "commands/schema_find.h"
+#include "lint/settings.h"
 
 namespace kparse::cli {
 namespace {
@@ -57,6 +58,13 @@ class Decode final : public Command {
     add_flag(table, "--batch", batch_, "Read and write ndjson, one line for each message").command_line_only();
     add_flag(table, "--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
     add_flag(table, "--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
+    add_value(table, {"--fail-on", "SEVERITY", "Also exit with status 1 on a finding of this severity or worse, such as a broken batch: error, warning or never",
+                      option_group::own, "error, warning or never"},
+              [this](const std::string& text) {
+                const auto parsed = findings::parse_fail_on(text);
+                if (parsed) fail_on_ = parsed->at_least;
+                return parsed && (!fail_on_ || *fail_on_ >= Severity::warning);
+              });
     add_repeated(table, {"input", "BYTES|FILE", "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)"},
                  append_to(inputs_))
         .kind = Option::Kind::remaining;
@@ -96,20 +104,22 @@ class Decode final : public Command {
       job_.what = DecodeWhat::payload;
       job_.name = *payload_;
     }
-    return batch_ ? many(context, decoder) : one(context, decoder, json.record_limits);
+    DecodeFindings findings(json.record_limits, fail_on_);
+    const int status = batch_ ? many(context, decoder, findings) : one(context, decoder, findings, json.record_limits);
+    return status == status_done && findings.failed() ? status_findings : status;
   }
 
  private:
-  int many(Context& context, JobDecoder& decoder) {
+  int many(Context& context, JobDecoder& decoder, DecodeFindings& findings) {
     const std::string name = inputs_.empty() ? "-" : inputs_[0];
     const InputFile in = open_input(name);
-    if (in) decode_batch(in.get(), job_, decoder, context.out);
+    if (in) decode_batch(in.get(), job_, decoder, findings, context.out);
     if (in && std::ferror(in.get()) == 0) return status_done;
     context.diagnostics.error(name == "-" ? "standard input" : name, std::strerror(errno));
     return status_input;
   }
 
-  int one(Context& context, JobDecoder& decoder, const RecordOptions& records) {
+  int one(Context& context, JobDecoder& decoder, DecodeFindings& findings, const RecordOptions& records) {
     if (job_.what == DecodeWhat::payload && job_.name.empty()) return usage_error(context, "decode", "--payload needs a KIND");
     MessageHints hints{.version = job_.version, .header = job_.header, .size_prefix = frame_};
     hints.drafts = records.draft != nullptr;
@@ -118,7 +128,7 @@ class Decode final : public Command {
     if (inputs_.empty() && !context.input && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");
     std::vector<Paste> pastes;
     if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;
-    DecodePrinter printer(context, decoder, records);
+    DecodePrinter printer(context, decoder, findings, records);
     if (job_.what == DecodeWhat::message) return printer.messages(std::move(pastes), hints);
     return printer.data(job_, pastes);
   }
@@ -137,6 +147,7 @@ class Decode final : public Command {
 
   DecodeJob job_;
   std::optional<std::string> payload_;  ///< Its kind, which may be empty with --batch.
+  std::optional<Severity> fail_on_;
   std::vector<std::string> inputs_;
   bool records_ = false, batch_ = false, unknown_tags_ = false, raw_records_ = false;
   bool annotate_ = false, frame_ = false, binary_ = false;

@@ -10,6 +10,7 @@
 
 #include "kparse/json.h"
 #include "cli/file_output.h"
+#include "commands/decode_findings.h"
 
 namespace kparse::cli {
 
@@ -50,6 +51,6 @@ class JobDecoder {
 };
 
 /// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid.
-void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, FileOutput&);
+void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, DecodeFindings&, FileOutput&);
 
 }  // namespace kparse::cli

@@ -12,14 +12,9 @@
 namespace kparse::cli {
 namespace {
 
-bool has_secret_field(const Message& message) {
-  for (NodeId node = message.root; node <= message.root + field(message.root).below; ++node)
-    if (field(node).secret || field(node).mark == Mark::config_value) return true;
-  return message.name.starts_with("Envelope") || message.name.starts_with("Sasl");
-}
-
 std::string why_unidentified(const FoundMessage& found, const MessageHints& hints) {
   if (found.bytes.empty()) return "there are no bytes to decode";
+  if (!found.doubt.empty()) return found.doubt;
   if (hints.message != nullptr || hints.api != nullptr)
     return fmt::format("the bytes decode as no version of {}. Pass --version to see where decoding fails",
                        hints.message != nullptr ? hints.message->name : hints.api->name);
@@ -39,9 +34,11 @@ std::string why_unidentified(const FoundMessage& found, const MessageHints& hint
 
 }  // namespace
 
-DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, const RecordOptions& records)
+DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindings& findings,
+                             const RecordOptions& records)
     : context_(context),
       decoder_(decoder),
+      findings_(findings),
       view_(context.out, Painter(context.color()), context.width(), records),
       annotate_(context.options.format == Format::text) {}
 
@@ -73,7 +70,8 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
   const Interpretation& reading = readings[best];
   if (reading.fit != Fit::none) return print(reading, hints);
   if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
-  return unrecognised_input(context_, "decode", why_unidentified({.bytes = bytes_of(joined[best])}, hints));
+  return unrecognised_input(context_, "decode",
+                            why_unidentified({.bytes = bytes_of(joined[best]), .doubt = reading.why_unknown}, hints));
 }
 
 int DecodePrinter::print(const Interpretation& reading, const MessageHints& hints) {
@@ -96,12 +94,11 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
       context_.diagnostics.error(
           label, found.size ? why_unidentified(found, {})
                             : plural(found.bytes.size(), "byte") + " at the end, which is not a message");
-    if (!found.doubt.empty()) context_.diagnostics.warning(label, found.doubt);
-    if (found.missing() > 0) {
-      context_.diagnostics.error(label, fmt::format("the size prefix says {}, but only {} follow",
-                                                    plural(*found.size, "byte"), found.bytes.size()));
-      status = status_findings;
-    }
+    if (found.message != nullptr && !found.doubt.empty()) context_.diagnostics.warning(label, found.doubt);
+    if (found.size && *found.size != found.bytes.size() && !findings_.locates_failure())
+      context_.diagnostics.error(label,
+                                 fmt::format("the size prefix says {}, but {}{} follow", plural(*found.size, "byte"),
+                                             found.missing() > 0 ? "only " : "", found.bytes.size()));
   }
   if (reading.fit == Fit::stated && status != status_done && !hints.size_prefix && first.message != nullptr &&
       find_api(first.message->api_key) != nullptr)
@@ -113,6 +110,7 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
 
 int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::string& label) {
   const bool redacts = !context_.options.show_secrets;
+  findings_.clear();
   if (found.message == nullptr) {
     if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
     return status_findings;
@@ -122,20 +120,22 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
+  findings_.check(found);
   if (annotate_) {
-    view_.message(found,
-                  redacts && (contains(json.view(), "(redacted)") ||
-                              ((decoder_.failed() || !decoder_.notes().empty()) && has_secret_field(*found.message))));
+    view_.message(
+        found, redacts && (contains(json.view(), "(redacted)") || ((decoder_.failed() || !decoder_.notes().empty()) &&
+                                                                   diagnose::may_hold_secrets(*found.message))));
   } else if (with_name && json.size() > 0) {
-    context_.out.print(R"({{"message":"{}","version":{},{}{}{})"
-                       "\n",
-                       job.name, job.version, found.header ? "" : "\"body\":", json.view().substr(found.header ? 1 : 0),
-                       found.header ? "" : "}");
+    const std::string object =
+        fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,
+                    found.header ? "" : "\"body\":", json.view().substr(found.header ? 1 : 0), found.header ? "" : "}");
+    context_.out.print("{}\n", findings_.added_to(object));
   } else if (json.size() > 0) {
     context_.out.print("{}\n", json.view());
   }
-  report_problems(label, found.size ? 4 : 0);
-  return decoder_.failed() ? status_findings : status_done;
+  const bool failed = decoder_.failed() || (found.size && *found.size != found.bytes.size());
+  report_problems(label, found.size ? 4 : 0, failed);
+  return failed ? status_findings : status_done;
 }
 
 int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) {
@@ -158,16 +158,19 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
   if (!best->warning.empty()) context_.diagnostics.warning("", best->warning);
   if (const std::string wrong = run(*best); !wrong.empty()) return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
+  if (job.what == DecodeWhat::records) findings_.check_records(bytes_of(bytes));
   if (annotate_) {
     view_.record_batches(bytes_of(bytes));
   } else if (json.size() > 0) {
-    context_.out.print("{}\n", json.view());
+    context_.out.print("{}\n", findings_.added_to(json.view()));
   }
-  report_problems(job.name, 0);
+  report_problems(job.name, 0, decoder_.failed());
   return decoder_.failed() ? status_findings : status_done;
 }
 
-void DecodePrinter::report_problems(const std::string& label, std::size_t offset) {
+void DecodePrinter::report_problems(const std::string& label, std::size_t offset, bool failed) {
+  findings_.print(context_.diagnostics, label, failed);
+  if (findings_.locates_failure()) return;
   for (const Note& note : decoder_.notes()) {
     char path[256];
     const std::string_view name = note.node == no_node ? std::string_view{} : path_of(note.node, path);

@@ -14,8 +14,8 @@ namespace kparse::cli {
 
 class DecodePrinter {
  public:
-  /// `context` and `decoder` must outlive this object.
-  DecodePrinter(Context& context, JobDecoder& decoder, const RecordOptions& records);
+  /// `context`, `decoder` and `findings` must outlive this object.
+  DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindings& findings, const RecordOptions& records);
 
   /// Both take the first of `pastes` that decodes best, and return the exit status.
   [[nodiscard]] int messages(std::vector<Paste> pastes, const MessageHints& hints);
@@ -25,11 +25,12 @@ class DecodePrinter {
  private:
   int print(const Interpretation& reading, const MessageHints& hints);
   int print(const FoundMessage& found, bool with_name, const std::string& label);
-  void report_problems(const std::string& label, std::size_t offset);
+  void report_problems(const std::string& label, std::size_t offset, bool failed);
   void warn_of_other(const Paste& taken, const Paste& other);
 
   Context& context_;
   JobDecoder& decoder_;
+  DecodeFindings& findings_;
   HexView view_;
   bool annotate_;
 };

@@ -10,6 +10,7 @@
 #include "commands/byte_input.h"
 #include "commands/command.h"
 #include "commands/parse.h"
+#include "diagnose/diagnoser.h"
 #include "kparse/compress.h"
 #include "render/human.h"
 
@@ -105,6 +106,10 @@ class XerialCommand final : public Command {
   }
 
   int decode(Context& context, Bytes bytes) {
+    if (text(bytes).starts_with(diagnose::snappy_stream_magic)) {
+      context.diagnostics.error(name(), "this is Snappy's own framing format (sNaPpY). Kafka uses xerial framing or one raw block");
+      return status_findings;
+    }
     Scratch scratch;
     const Decompressed out = decompress(Codec::snappy, bytes, scratch,
                                         {.max_out = context.options.max_batch, .max_ratio = context.options.max_ratio});

@@ -41,6 +41,7 @@ std::optional<std::uint64_t> number_in(std::string_view digits, int base) noexce
 /// Spaces are ignored, because Wireshark adds one and web pages collapse them.
 bool is_text_column(std::string_view text, std::string_view bytes) noexcept {
   text = trimmed(text);
+  if (!bytes.starts_with('|') && !text.ends_with('|')) take_prefix(text, "| ");  // A table without an outer border.
   if (text.size() >= 2 &&
       ((text.front() == '|' && text.back() == '|') || (text.front() == '>' && text.back() == '<')) &&
       !(bytes.starts_with(text.front()) && text.size() == bytes.size()))
@@ -73,11 +74,13 @@ std::optional<DumpLine> parse_line(std::string_view text) {
   constexpr std::size_t longest_line = 1200;  // xxd -c 256
   if (text.size() > longest_line) return std::nullopt;
   DumpLine line;
+  // A logger's prefix, such as "[tester] ".
+  while (text.starts_with('[') && text.find("] ") != std::string_view::npos) text.remove_prefix(text.find("] ") + 2);
   line.indented = !take_while(text, is_space).empty();
   take_prefix(text, "|");
   const bool prefixed = take_prefix(text, "0x");
   line.offset = take_while(text, is_hex_digit);
-  line.marked = take_prefix(text, ":") || take_prefix(text, "|");
+  line.marked = take_prefix(text, ":") || take_prefix(text, "|") || take_prefix(text, " |");
   if (line.offset.size() < 4 || line.offset.size() > 16 || (prefixed && !line.marked)) return std::nullopt;
   while (!trimmed(text).empty()) {
     if (!line.bytes.empty() && (line.has_text = is_text_column(text, line.bytes))) break;

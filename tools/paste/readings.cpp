@@ -53,7 +53,10 @@ class MessageFinder {
     };
     if (!hints_.header && !hints_.size_prefix) add(single(named(bytes, false)));
     if (!hints_.size_prefix) add(single(with_header(bytes, false)));
+    add(with_wrong_size(bytes));
     add(stream(bytes));
+    const std::vector<FoundMessage>& frames = options.back().first.messages;
+    const std::string why = frames.empty() ? "" : frames.front().doubt;
     // Among all versions, one often fits by chance. A size prefix seldom does.
     if (hints_.version < 0 && options.back().first.fit == Fit::exact)
       std::rotate(options.begin(), options.end() - 1, options.end());
@@ -62,6 +65,7 @@ class MessageFinder {
     if (options.size() > 1 && options[1].first.fit == Fit::exact)
       best.doubt = fmt::format("the bytes were read as {}, but also decode as {}; choose with --header or --frame",
                                layout_name(best.messages[0]), layout_name(options[1].first.messages[0]));
+    if (best.fit == Fit::none) best.why_unknown = why;
     requests_ = std::move(options[0].second);
     return std::move(best);
   }
@@ -128,7 +132,45 @@ class MessageFinder {
     });
     if (!header.error && (named_client || (sized && header.api_key != 0))) candidate.fit = Fit::likely;
     if (decodes(*header.api->request, header.version, bytes, true)) candidate.fit = Fit::exact;
+    if (candidate.fit == Fit::none && sized && has_known_mistake(candidate.found)) candidate.fit = Fit::likely;
     return candidate;
+  }
+
+  bool has_known_mistake(const FoundMessage& found) {
+    diagnoser_.begin_message();
+    const diagnose::Diagnosis diagnosis = diagnoser_.message(found.for_diagnosis());
+    if (!diagnosis.is_explained()) return false;
+    // With one of these, the zeros of a response often pass for a Produce request.
+    const std::string& kind = diagnosis.mistakes.front().kind;
+    return kind != "width" && kind != "missing-field" && kind != "extra-field";
+  }
+
+  /// Why a whole frame is neither a request nor a response, if more can be said than that.
+  [[nodiscard]] std::string why_unknown(Bytes bytes) const {
+    const RequestHeader header = decode_request_header(bytes);
+    if (!requests_.empty() && bytes.size() >= 4 && (header.api == nullptr || header.api_key == 0))
+      return fmt::format(
+          "if this is a response, its correlation id is wrong: it is {}, but {} {}",
+          load_be<std::int32_t>(bytes.data()),
+          requests_.size() == 1 ? "the request before it has" : "no request before it has that, only such as",
+          requests_.begin()->first);
+    if (header.api == nullptr || header.api_key == 0 || header.known || bytes.size() < 8) return "";
+    const auto [lowest, highest] = header.api->request->versions;
+    return fmt::format(
+        "the header says {} v{}, but kparse knows only versions {} to {}. For a response, put its "
+        "request before it, or pass --message and --version",
+        header.api->name, header.version, lowest, highest);
+  }
+
+  /// One message that is right except for its size prefix.
+  Interpretation with_wrong_size(Bytes bytes) {
+    if (bytes.size() < 8 || load_be<std::uint32_t>(bytes.data()) == bytes.size() - 4) return {};
+    Candidate candidate = with_header(bytes.subspan(4), false);
+    // Among all versions of a response, one often fits by chance.
+    if (candidate.fit != Fit::exact || (hints_.version < 0 && candidate.found.message->kind != Kind::request))
+      return {};
+    candidate.found.size = load_be<std::uint32_t>(bytes.data());
+    return {{std::move(candidate.found)}, Fit::likely};
   }
 
   Candidate as_response(Bytes bytes) {
@@ -149,7 +191,7 @@ class MessageFinder {
     if (stated.fit == Fit::stated && request.fit == Fit::likely && stated.found.message->kind == Kind::response)
       request.fit = Fit::none;
     Candidate best = best_of({as_response(bytes), std::move(stated), std::move(request)});
-    if (best.fit == Fit::none) return {{.header = true, .bytes = bytes}};
+    if (best.fit == Fit::none) return {{.header = true, .bytes = bytes, .doubt = sized ? why_unknown(bytes) : ""}};
     if (best.found.message->kind == Kind::request && bytes.size() >= 8) {
       requests_[load_be<std::int32_t>(bytes.data() + 4)] = {find_api(best.found.message->api_key), best.found.version};
     } else if (bytes.size() >= 4) {
@@ -188,6 +230,7 @@ class MessageFinder {
   const MessageHints& hints_;
   ProgramSet programs_{Interest::everything()};
   Tree tree_{16};
+  diagnose::Diagnoser diagnoser_;
   Requests requests_;
 };
 
@@ -198,6 +241,17 @@ bool agrees(const FoundMessage& found, const MessageHints& hints) {
 }
 
 }  // namespace
+
+diagnose::MessageBytes FoundMessage::for_diagnosis() const noexcept {
+  using diagnose::Start;
+  return {.bytes = size ? Bytes(bytes.data() - 4, bytes.size() + 4) : bytes,
+          .start = size     ? Start::size
+                   : header ? Start::header
+                            : Start::body,
+          .extent = missing() > 0 ? diagnose::Extent::cut : diagnose::Extent::whole,
+          .message = message,
+          .version = version};
+}
 
 Interpretation find_messages(const std::vector<std::string>& chunks, const MessageHints& hints, std::string& joined) {
   // Each reading copies the known requests, so very many chunks are read only as a stream.

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "diagnose/diagnoser.h"
 #include "kparse/bytes.h"
 #include "kparse/schema.h"
 
@@ -27,11 +28,13 @@ struct FoundMessage {
   const Message* message = nullptr;  ///< Null if it could not be identified.
   int version = -1;
   bool header = false;
-  std::optional<std::uint32_t> size = {};  ///< The size prefix, which may promise more than `bytes` has.
+  std::optional<std::uint32_t> size = {};  ///< The size prefix, which may differ from the size of `bytes`.
   Bytes bytes = {};                        ///< After the size prefix.
   std::string doubt = {};                  ///< Another reading that fits as well, or why it is unidentified.
 
-  [[nodiscard]] std::size_t missing() const noexcept { return size ? *size - bytes.size() : 0; }
+  [[nodiscard]] std::size_t missing() const noexcept { return size && *size > bytes.size() ? *size - bytes.size() : 0; }
+  /// The bytes with their size prefix, and what is known of them.
+  [[nodiscard]] diagnose::MessageBytes for_diagnosis() const noexcept;
 };
 
 enum class Fit : std::uint8_t {
@@ -44,7 +47,8 @@ enum class Fit : std::uint8_t {
 struct Interpretation {
   std::vector<FoundMessage> messages;
   Fit fit = Fit::none;
-  std::string doubt = {};  ///< Another layout that fits as well, or the request that contradicts the hints.
+  std::string doubt = {};        ///< Another layout that fits as well, or the request that contradicts the hints.
+  std::string why_unknown = {};  ///< Without a fit: what is wrong with the first frame, if that can be said.
 };
 
 /// The views in the result point into `chunks`, or into `joined`, which this fills. Each chunk is first tried as whole

@@ -78,9 +78,9 @@ bool is_sensitive_config(const Body& body, Body::Row value) {
 
 }  // namespace
 
-bool may_hold_secrets(const Message& message) {
-  return message.api_key == api_key::envelope ||
-         any_field_below(message.root, [](const Field& f) { return f.secret || f.mark == Mark::config_value; });
+std::size_t size_of_malformed_request(Bytes bytes) {
+  const diagnose::Diagnosis found = diagnose::Diagnoser().message({.bytes = bytes, .extent = diagnose::Extent::start});
+  return found.is_explained() && !may_hold_secrets(*found.message) ? found.size : 0;
 }
 
 void redact_all(MutableBytes bytes) noexcept { std::ranges::fill(bytes, 'x'); }

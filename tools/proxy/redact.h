@@ -4,12 +4,17 @@
 
 #include <string_view>
 
+#include "diagnose/diagnoser.h"
 #include "proxy/buffer.h"
 #include "proxy/fields.h"
 
 namespace kparse::proxy {
 
-[[nodiscard]] bool may_hold_secrets(const Message& message);
+using diagnose::may_hold_secrets;
+
+/// The size of the request that these bytes start with, if a known mistake explains it and it cannot hold a secret.
+/// Otherwise 0.
+[[nodiscard]] std::size_t size_of_malformed_request(Bytes bytes);
 
 /// Overwrites everything.
 void redact_all(MutableBytes bytes) noexcept;

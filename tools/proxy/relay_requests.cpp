@@ -65,7 +65,13 @@ bool Relay::take_request() {
   const std::uint64_t size = 4 + std::uint64_t{bytes.size() < 4 ? 0 : load_be<std::uint32_t>(bytes.data())};
   const bool too_large = size > 4 + max_message_bytes;
   if (bytes.size() < 4 || bytes[0] >= 0x80 || (too_large && (!seen_request_ || client_authenticates_))) {
+    // A request with a wrong size field is recorded as it is, so that the analysis can name the mistake.
+    const std::size_t readable = client_authenticates_ ? 0 : size_of_malformed_request(bytes);
     pass_foreign_protocol(Side::client);
+    if (readable == 0) return true;
+    forward_request_bytes(readable);
+    record(Side::client, bytes.first(readable));
+    consume_request_bytes(readable);
     return true;
   }
   // Enough for the header and for acks, which follow strings of up to 32 KiB.
@@ -96,7 +102,8 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
     client_authenticates_ = broker_authenticates_ = true;
   }
   // After a wrong size field, the login may be anywhere in what follows.
-  const bool may_hide_login = seen_request_ && !past_login_ && !whole && !is_request;
+  const bool may_hide_login =
+      seen_request_ && !past_login_ && !whole && !is_request && size_of_malformed_request(frame) != frame.size();
   seen_request_ = true;
   const bool is_token = client_authenticates_ && !is_request;
   const MutableBytes body = content.subspan(header.error ? std::min<std::size_t>(content.size(), 8) : header.size);

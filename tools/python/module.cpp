@@ -126,6 +126,11 @@ void define_functions(nb::module_& m) {
       return kparse_decode(data, size, list.data());
     });
   });
+  m.def("check", [](const nb::bytes& bytes, const Words& options) {
+    return run([data = bytes.c_str(), size = bytes.size(), list = c_list(options)] {
+      return kparse_check(data, size, list.data());
+    });
+  });
   m.def("encode", [](const std::string& json, const Words& options) {
     return run([&, list = c_list(options)] { return kparse_encode(json.data(), json.size(), list.data()); });
   });

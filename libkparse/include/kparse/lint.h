@@ -14,6 +14,7 @@
 
 #include "kparse/cluster.h"
 #include "kparse/events.h"
+#include "kparse/mistake.h"
 #include "kparse/record_listener.h"
 #include "kparse/records.h"
 
@@ -106,6 +107,9 @@ struct Finding {
     bool settled = false;     ///< No finding on another connection can replace it.
   };
   Folding folding{};
+  /// For bytes that do not decode: up to three mistakes that would explain them, the likeliest first, or one that says
+  /// where decoding stopped. Otherwise empty.
+  std::vector<Mistake> mistakes{};
 
   /// Severity::info if it is harmless, and otherwise the rule's severity.
   [[nodiscard]] Severity severity() const noexcept { return harmless ? Severity::info : rule->severity; }

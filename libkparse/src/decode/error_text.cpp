@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/error_text.h"
-
 #include <array>
 
+#include "kparse/error.h"
 #include "kparse/schema.h"
 
 namespace kparse {

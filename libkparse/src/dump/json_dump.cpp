@@ -24,6 +24,7 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
   Impl& shared = *impl_;
   shared.note_count = 0;
   shared.facts = {};
+  shared.broken_batch = shared.partial_batch = false;
   shared.begun_at = out.size();
   shared.tags.clear();
   if (shared.options.record_limits.draft) version = draft_body_version(m, version, body);

@@ -64,6 +64,7 @@ class RecordsSink : public RecordSink {
     throw_if_no_memory(error);
     if (unlisted_)
       error = {.code = Code::tooLarge, .limit = Limit::frame, .offset = b.position, .need = shared_.options.max_listed};
+    shared_.broken_batch = shared_.broken_batch || error || (b.crc_checked && !b.crc_valid);
     if (listed_) out_.end_array();
     if (error) {
       out_.key("error");
@@ -74,6 +75,7 @@ class RecordsSink : public RecordSink {
   }
 
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept {
+    shared_.partial_batch = true;
     partial_bytes_ = bytes;
     partial_need_ = need;
   }

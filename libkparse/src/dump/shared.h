@@ -25,6 +25,7 @@ struct JsonDump::Impl {
   std::uint64_t note_count = 0;
   std::size_t begun_at = 0;  ///< size of the output before the body or record set at hand
   BodyFacts facts;
+  bool broken_batch = false, partial_batch = false;  ///< The last body had one.
   Scratch records_scratch;  ///< in use while records are told
   Scratch payload_scratch;
 };

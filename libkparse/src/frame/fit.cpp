@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "decode/plausible.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/node.h"
@@ -14,12 +15,6 @@ namespace {
 constexpr std::uint64_t tolerated = 4;  // surplus bytes of known clients: 3 and 4
 
 constexpr std::size_t longest_name = 255;  // topics: 249; host names: RFC 1035
-
-bool is_text(std::string_view s) noexcept {
-  return std::all_of(s.begin(), s.end(), [](char c) {
-    return static_cast<unsigned char>(c) >= 0x20 || c == '\n' || c == '\t' || c == '\r';
-  });
-}
 
 struct Strict : Sink {
   std::uint64_t surplus = 0;
@@ -38,27 +33,9 @@ struct Strict : Sink {
       odd = true;
   }
   void integer(NodeId n, std::int64_t v, Bytes) noexcept {
-    switch (field(n).mark) {
-      case Mark::error:
-        odd_error |= v < -1 || v > 1000;
-        break;
-      case Mark::throttle:
-        odd |= v < 0 || v > 86'400'000;
-        break;
-      case Mark::acks:
-        odd |= v < -1 || v > 1;
-        break;
-      case Mark::port:
-        odd |= v < -1 || v > 65535;
-        break;
-      case Mark::broker_id:
-      case Mark::partition:
-        odd |= v < -5;
-        break;
-      default:
-        api_versions(n, v);
-        break;
-    }
+    const Mark mark = field(n).mark;
+    (mark == Mark::error ? odd_error : odd) |= !is_plausible(mark, v);
+    api_versions(n, v);
   }
   // Three numbers that may be anything: other bytes would do for this answer.
   void api_versions(NodeId n, std::int64_t v) noexcept {
@@ -70,7 +47,7 @@ struct Strict : Sink {
   void string(NodeId n, std::string_view s, Bytes) noexcept {
     const Mark mark = field(n).mark;
     if (mark == Mark::topic || mark == Mark::host) odd |= s.size() > longest_name;
-    odd |= !is_text(s);
+    odd |= !is_plausible_text(s);
   }
   void records(NodeId, Bytes b, Bytes) noexcept { has_records |= !b.empty(); }
 };
@@ -91,7 +68,7 @@ bool open_ended(const Error& e, Bytes body, std::size_t missing) noexcept {
   if (field(e.node).array && e.need == 4) return true;  // how many of them: elements have the array's node
   // The string's beginning is there (with fewer bytes it may be its length that isn't whole).
   const Mark mark = field(e.node).mark;
-  return is_text(text(body.subspan(static_cast<std::size_t>(e.offset)))) &&
+  return is_plausible_text(text(body.subspan(static_cast<std::size_t>(e.offset)))) &&
          ((mark != Mark::topic && mark != Mark::host) || e.need <= longest_name);
 }
 

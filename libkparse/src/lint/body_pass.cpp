@@ -31,8 +31,10 @@ struct CheckSink : Sink {
   CheckSink(const BodyRules& r, Bytes b) : rules(r), all(b) {}
   const BodyRules& rules;
   Bytes all;
+  bool noted = false;
 
   void note(const Note& n) {
+    noted = true;
     for (Rule* r : rules.note) r->on_note(n, all);
   }
   void unknown_tag(NodeId n, std::uint32_t tag, Bytes value) {
@@ -85,11 +87,12 @@ bool BodyPass::is_clean(std::span<const PartitionData> partitions) noexcept {
   return true;
 }
 
-void BodyPass::body(const Message& m, int version, Bytes bytes) {
+bool BodyPass::body(const Message& m, int version, Bytes bytes) {
   const Layout layout = layout_for(m, version, bytes);
   CheckSink sink(rules_, bytes);
   if (layout.differs) sink.note(layout.note);
   (void)walk(programs_.require(layout), bytes, sink);
+  return sink.noted;
 }
 
 }  // namespace kparse::lint

@@ -19,7 +19,8 @@ struct BodyRules {
 class BodyPass {
  public:
   explicit BodyPass(const BodyRules&);
-  void body(const Message&, int version, Bytes);
+  /// Returns whether the walk had a note.
+  bool body(const Message&, int version, Bytes);
   /// Whether the walk would find nothing in the routine body that has these partitions.
   [[nodiscard]] static bool is_clean(std::span<const PartitionData>) noexcept;
 

@@ -56,6 +56,8 @@ std::vector<LintLimit> Engine::limits() const {
     if (r->left_out() > 0) all.push_back({r->rule(), r->what(), r->most(), r->left_out()});
   for (const auto& [name, quota] : model_.limits())
     if (quota->left_out() > 0) all.push_back({{}, name, quota->limit(), quota->left_out()});
+  if (const std::uint64_t cut = diagnoses_->diagnoser().cut_short(); cut > 0)
+    all.push_back({"KP-ENCODING", "search steps", diagnose::Diagnoser::steps_of_message, cut});
   std::ranges::sort(all, {}, [](const LintLimit& l) { return std::tuple(l.rule, l.what); });
   return all;
 }
@@ -111,13 +113,17 @@ void Engine::begin_request(const ConversationInfo&, const Request& r) {
   if (routine_ == Routine::no) compaction_.request(r);
   header_tags(lint::header_tags(r));
   each_of(h, Next::request, Hook::begin_request, routine_, &Rule::begin_request, r);
+  mistakes_.begin_body();
 }
 
 void Engine::end_request(const ConversationInfo&, const Request& r, const Error& e) {
   pass_on_failure_of_records();
-  if (!frames_.parts.data() && body_rules_.any() && r.known && r.header_whole && r.api && r.api->request)
-    body_pass_.body(*r.api->request, r.body_version(), r.body);
+  const bool noted =
+      r.known && r.header_whole && r.api && r.api->request && pass_body(*r.api->request, r.body_version(), r.body);
+  mistakes_.end_body();
   each(Hook::end_request, e ? Routine::no : routine_, &Rule::end_request, current(), r, e);
+  if (e || noted || !r.header_whole || !r.frame.whole()) [[unlikely]]
+    mistakes_.report_message();
   if (here_tells_ && r.answer_expected) said_of_[*traffic_.exchange] = here_;
   leave();
 }
@@ -135,14 +141,18 @@ void Engine::begin_response(const ConversationInfo&, const Response& r) {
   if (routine_ == Routine::no) compaction_.response(r);
   header_tags(lint::header_tags(r));
   each_of(h, Next::response, Hook::begin_response, routine_, &Rule::begin_response, r);
+  mistakes_.begin_body();
 }
 
 void Engine::end_response(const ConversationInfo&, const Response& r, const Error& e) {
   pass_on_failure_of_records();
-  if (!frames_.parts.data() && body_rules_.any() && r.matched && r.known && r.header_whole && r.api && r.api->response)
-    body_pass_.body(*r.api->response, r.version, r.body);
-  if (!errors_.empty() || throttle_ms_) tell_answered(r, e);
+  const bool noted = r.matched && r.known && r.header_whole && r.api && r.api->response &&
+                     pass_body(*r.api->response, r.version, r.body);
+  mistakes_.end_body();
+  if (!errors_.empty() || throttle_ms_) tell_answered(r, e, noted);
   each(Hook::end_response, e ? Routine::no : routine_, &Rule::end_response, current(), r, e);
+  if (e || noted || !r.header_whole || !r.frame.whole()) [[unlikely]]
+    mistakes_.report_message();
   leave();
 }
 
@@ -162,6 +172,7 @@ void Engine::on_records(const RecordsSeen& r) {
   frames_.has_records = true;
   each(Hook::on_records, routine_of(r.via), &Rule::on_records, r);
   if (!rules_.any(record_hooks)) return;
+  mistakes_.begin_field(r);
   record_pass_.begin(r);
   if (!records_lent_) record_pass_.read();
 }
@@ -209,7 +220,9 @@ void Engine::on_other(const ConversationInfo&, Side side, std::string_view what,
 }
 
 void Engine::on_not_a_frame(const ConversationInfo&, const NotAFrame& n) {
+  mistakes_.diagnose_unframed(n);
   each(Hook::on_not_a_frame, &Rule::on_not_a_frame, interrupt(), n);
+  mistakes_.leave_message();
 }
 
 void Engine::on_close(const ConversationInfo&, Stamp at) {

@@ -10,6 +10,7 @@
 
 #include "lint/body_pass.h"
 #include "lint/compaction.h"
+#include "lint/diagnoses.h"
 #include "lint/finding_table.h"
 #include "lint/header_tags.h"
 #include "lint/record_pass.h"
@@ -33,6 +34,7 @@ struct Engine final : Observer, Desk {
         compaction_(*this),
         body_pass_(body_rules_),
         record_pass_(rules_, o, *this) {
+    diagnoses_ = &mistakes_;
     for (const std::string& t : o.compacted) compaction_.add(t);
     for (const int n : calling_order()) {
       const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
@@ -41,12 +43,11 @@ struct Engine final : Observer, Desk {
       l.options = values_of(o, e.info);
       l.rule = e.make(*this, e.info, l.options.data());
       l.rule->set_number(n);
+      mistakes_.select(n);
       rules_.add(*l.rule, e.hooks, o.short_cuts);
       for (const std::string_view id : e.info.instead)
         if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
     }
-    for (const std::string_view id : {"KP-APIV-HDR", "KP-TAGBUF"})
-      if (const int n = rule_number(id); n >= 0) misreading_.set(static_cast<std::size_t>(n));
     body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
     wants_ = wanted_events();
     m.events().add(*this);
@@ -60,6 +61,8 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] Error error() const noexcept;
   [[nodiscard]] std::vector<Finding> finish(Stamp end);
   [[nodiscard]] std::vector<Finding> findings_so_far() const;
+  /// Between messages: removes the findings so far, and returns them.
+  [[nodiscard]] std::vector<Finding> take_findings() { return findings_.take(); }
 
   Wants wants() const noexcept override;
   void begin_request(const ConversationInfo&, const Request&) override;
@@ -131,7 +134,12 @@ struct Engine final : Observer, Desk {
     habits(current()).break_routine();
     return current();
   }
+  /// Returns whether the walk had a note.
+  bool pass_body(const Message& m, int version, Bytes body) {
+    return !frames_.parts.data() && (body_rules_.any() || mistakes_.wants_notes()) && body_pass_.body(m, version, body);
+  }
   void leave() noexcept {
+    mistakes_.leave_message();
     frames_ = {};
     not_routine();
     here_.reset();
@@ -178,6 +186,8 @@ struct Engine final : Observer, Desk {
   // Desk.
   bool found(const RuleInfo& rule, int n, const Place& p) override {
     if (checks_overdue_) return overdue_->add(rule, n, p, p.conn, p.api, *p.at);
+    if (mistakes_.hides(n, p.conn ? p.conn : conn())) return false;
+    found_rule_ = n;
     if (p.instead) {
       for (const std::string_view id : *p.instead)
         if (said_here(id)) return false;
@@ -210,10 +220,10 @@ struct Engine final : Observer, Desk {
   }
   void say(Text&& t) override {
     if (checks_overdue_) {
-      overdue_->say(std::move(t).take());
+      overdue_->say(std::move(t).take(), {});
       return listener_->on_overdue(*overdue_->last());
     }
-    findings_.say(std::move(t).take());
+    findings_.say(std::move(t).take(), mistakes_.mistakes_for(found_rule_));
     if (listener_) tell();
   }
   void tell() noexcept {
@@ -233,6 +243,8 @@ struct Engine final : Observer, Desk {
   LintOptions options_;
   FindingListener* const listener_;
   Stamp found_at_;
+  int found_rule_ = 0;
+  Diagnoses mistakes_{*this};
   std::string unknown_api_;
   TopicNames names_{cluster()};
   FindingTable findings_;
@@ -250,15 +262,13 @@ struct Engine final : Observer, Desk {
   bool records_lent_ = false;  ///< somebody else opens them
   std::array<Loaded, max_rules> loaded_;
 
-  std::bitset<max_rules> misreading_;  ///< where these speak of it an answer says something else than was read
-
   /// What an answer says: told of once it is clear that it was read as it was meant.
   struct Answered {
     ErrorSeen error;
     std::string topic, group;  ///< copies: what the event shows may be gone by then
   };
-  void tell_answered(const Response& r, const Error& e) {
-    const bool misread = r.frame.whole() && (e || (here_ & misreading_).any());
+  void tell_answered(const Response& r, const Error& e, bool noted) {
+    const bool misread = r.frame.whole() && (e || (noted && mistakes_.is_misread()));
     if (!misread) {
       for (Answered& a : errors_) {
         a.error.topic.name = a.topic;

@@ -13,6 +13,7 @@ namespace kparse::lint {
 /// A batch (or a message of magic 0, 1 with what is inside) after its records. Views live until the call returns.
 struct BatchFacts {
   const Batch& batch;
+  std::int32_t index = 0;               ///< Of the batch in its field.
   Bytes bytes;                          ///< the whole of it, on the wire, as far as it is there
   bool opened = false;                  ///< its records were read; false: nothing below is known
   bool complete = false;                ///< to the last one, without an error

@@ -2,7 +2,6 @@
 // Frame headers as they were written, where that may be wrong.
 #pragma once
 
-#include "frame/fit.h"
 #include "kparse/reader.h"
 #include "lint/rule.h"
 
@@ -31,11 +30,6 @@ bool each_tag(Bytes tags, F&& f) {
     if (in.ok()) f(number, value);
   }
   return in.ok();
-}
-
-/// Is this the message's body to the last byte?
-[[nodiscard]] inline bool exactly(const Message& m, int version, Bytes body) {
-  return m.versions.has(version) && frame::fit(m, version, body, body.size()) == frame::Fit::exact;
 }
 
 }  // namespace kparse::lint

@@ -9,10 +9,11 @@ endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc CONTENT "${lint_rules_text}" @ONLY)
 
 kparse_layer(lint
-  SOURCES body_pass.cpp compaction.cpp engine.cpp finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
+  SOURCES body_pass.cpp check.cpp checker.cpp compaction.cpp diagnoses.cpp engine.cpp
+          finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
           partitioners.cpp record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
           stuck_fetches.cpp tallies.cpp ${lint_rule_files}
-  USES model headers
+  USES model headers diagnose
 )
 target_include_directories(kparse_lint PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated-lint)
 include(${CMAKE_CURRENT_LIST_DIR}/error_severity.cmake)

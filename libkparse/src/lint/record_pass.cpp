@@ -7,6 +7,7 @@
 
 #include "kparse/carriers.h"
 #include "kparse/record_walk.h"
+#include "lint/diagnoses.h"
 
 namespace kparse::lint {
 namespace {
@@ -34,6 +35,7 @@ bool regular(const BatchFacts& f, const Frames& frames) noexcept {
   // What only a producer is blamed for.
   if (f.empty_values > 0 || f.negative_time_at >= 0 || (b.producer_id >= 0 && b.base_sequence < 0)) return false;
   if (b.transactional && (b.producer_id < 0 || !frames.transactional)) return false;
+  if (may_be_seconds(f.max_time)) return false;
   return f.max_time <= frames.request->frame.first.time_ns / 1'000'000 + routine_ahead_hours * 3'600'000;
 }
 
@@ -60,6 +62,9 @@ void RecordPass::begin_batch(const Batch& b) noexcept try {
   key_ids_.clear();
   value_ids_.clear();
   if (!b.readable || b.magic != 2 || b.draft || (batches_ > 0 && routine_ == Routine::produce)) routine_ = Routine::no;
+  // With a shifted header, the format that the rules would see is wrong.
+  if (!b.readable || (b.magic < 2 && b.crc_checked && !b.crc_valid)) [[unlikely]]
+    desk_.diagnoses().diagnose_batch(b.position, batches_, &b, {});
   for (Rule* r : rules_.of(Hook::begin_batch, routine_)) r->begin_batch(*field_, b);
 } catch (const std::bad_alloc&) {
   fail();
@@ -117,6 +122,7 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
   const bool opened = b.readable && options_.open, any = records_ > 0;
   const bool numbers = opened && b.magic == 2 && !b.draft && look_at_numbers();
   const BatchFacts f{.batch = b,
+                     .index = batches_ - 1,
                      .bytes = field.records.last(room).first(std::min(room, size)),
                      .opened = opened,
                      .complete = opened && !e,
@@ -137,12 +143,15 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
                      .value_ids = value_ids_.found() > 0 ? &value_ids_ : nullptr,
                      .odd_varints = numbers ? odd_varints(b.opened, b.count) : OddVarints{}};
   const bool bad = e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0;
+  if (e) [[unlikely]]
+    desk_.diagnoses().diagnose_batch(b.position, f.index, &b, e);
   const Routine routine = !bad && regular(f, desk_.frames()) ? routine_ : Routine::no;
   for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
   if (b.codec != Codec::none)
     for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
   if (bad) [[unlikely]]
     for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
+  desk_.diagnoses().end_batch();
 } catch (const std::bad_alloc&) {
   fail();
 }
@@ -150,7 +159,10 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
 void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
   if (failed_) return;
   routine_ = Routine::no;
+  if (field_->via == Via::produce)
+    desk_.diagnoses().diagnose_batch(field_->records.size() - bytes, batches_, nullptr, {});
   for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
+  desk_.diagnoses().end_batch();
 } catch (const std::bad_alloc&) {
   fail();
 }
@@ -159,6 +171,7 @@ void RecordPass::end_records() noexcept try {
   if (failed_) return;
   if (batches_ == 0 && routine_ == Routine::produce) routine_ = Routine::no;
   for (Rule* r : rules_.of(Hook::end_records, routine_)) r->end_records(*field_, batches_);
+  desk_.diagnoses().end_field();
 } catch (const std::bad_alloc&) {
   fail();
 }

@@ -31,6 +31,11 @@ inline constexpr std::uint32_t routine_frame = 16u << 20;
 inline constexpr std::int32_t routine_headers = 1024;   ///< bytes, of a record
 inline constexpr std::int64_t routine_ahead_hours = 1;  ///< a produced record's time, of its packet's
 
+/// In milliseconds these are in January and February 1970. In seconds they are from 2001 to 2128.
+[[nodiscard]] constexpr bool may_be_seconds(std::int64_t timestamp) noexcept {
+  return timestamp >= 1'000'000'000 && timestamp < 5'000'000'000;
+}
+
 enum class Hook : std::uint8_t {
 #define KPARSE_HOOK(name) name,
 #include "lint/hooks.inc"
@@ -58,6 +63,7 @@ struct Habits {
   std::uint32_t usual_request = 0, usual_response = 0;  ///< What they must be like. 0: they will not be routine.
   std::uint64_t epoch = 0;                              ///< Of Desk::look_anew().
   std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};
+  bool sent_malformed = false;  ///< A request was reported for which a broker closes the connection.
 
   void break_routine() noexcept { usual_request = usual_response = 0; }
 };

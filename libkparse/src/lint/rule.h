@@ -65,6 +65,8 @@ struct Place {
   bool harmless = false;                ///< Report it as an info, whatever the rule's severity.
 };
 
+class Diagnoses;
+
 /// What the Linter does for its rules.
 class Desk {
  public:
@@ -82,6 +84,7 @@ class Desk {
   /// Did this rule (by id) find something in the frame at hand, or (for a response) in its request?
   [[nodiscard]] virtual bool said_here(std::string_view id) const = 0;
 
+  [[nodiscard]] Diagnoses& diagnoses() const noexcept { return *diagnoses_; }
   [[nodiscard]] const Frames& frames() const noexcept { return frames_; }
   [[nodiscard]] const Conn* conn() const noexcept { return finishing_ ? nullptr : traffic_.connection; }  ///< nullptr in on_finish
   [[nodiscard]] const Conn* conn(std::uint64_t number) const noexcept { return traffic_.find(number); }   ///< one that is still open
@@ -112,6 +115,7 @@ class Desk {
 
  protected:
   Frames frames_;
+  Diagnoses* diagnoses_ = nullptr;
   model::Model& model_;
   const model::Connections& traffic_;
   PerConnection<Habits> habits_;

@@ -71,6 +71,20 @@ TEST(CInterface, ConnectionTakesOneByteAtATime) {
   kparse_connection_free(connection);
 }
 
+TEST(CInterface, CheckGivesFindingsAsTextAndAsJson) {
+  const Taken valid(kparse_check(request.data(), request.size(), nullptr));
+  EXPECT_EQ(valid.status, KPARSE_OK);
+  EXPECT_EQ(valid.data, "[]");
+  const Taken broken(kparse_check(request.data() + 4, request.size() - 4, nullptr));
+  EXPECT_EQ(broken.status, KPARSE_BAD_DATA);
+  EXPECT_TRUE(has(broken.error, "insert 00 00 00 0e")) << broken.error;
+  EXPECT_TRUE(has(broken.data, R"("kind":"missing-size")")) << broken.data;
+  const char* const as_response[] = {"--response", "ApiVersions", "--version", "0", nullptr};
+  EXPECT_EQ(Taken(kparse_check(response.data(), response.size(), as_response)).status, KPARSE_OK);
+  EXPECT_EQ(Taken(kparse_check(response.data(), response.size(), as_response + 2)).status, KPARSE_BAD_ARGUMENT);
+  EXPECT_EQ(Taken(kparse_check(nullptr, 0, nullptr)).status, KPARSE_BAD_DATA);
+}
+
 TEST(CInterface, ErrorsAreValuesThatNameTheirCause) {
   kparse_summary* summary = nullptr;
   const auto analyze = [&](const char* const* paths, std::vector<const char*> options) {

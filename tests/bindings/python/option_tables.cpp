@@ -4,24 +4,31 @@
 #include <array>
 #include <iostream>
 
+#include "c/check_options.h"
 #include "c/invocation.h"
 
 namespace {
 
 using namespace kparse;
 
-void print(std::string_view python_type, const c::Invocation& call) {
+void print(std::string_view python_type, const cli::OptionTable& table) {
   constexpr std::array kinds{"flag", "value", "optional_value", "repeated", "remaining"};
-  for (const cli::Option& row : call.table().rows) {
+  for (const cli::Option& row : table.rows) {
     if (!row.for_bindings || row.is_argument()) continue;
     std::cout << python_type << '\t' << row.names << '\t' << kinds.at(static_cast<std::size_t>(row.kind)) << '\t'
               << row.type << '\t' << row.help << '\n';
   }
 }
 
+void print(std::string_view python_type, const c::Invocation& call) { print(python_type, call.table()); }
+
 }  // namespace
 
 int main() {
+  c::CheckOptions check;
+  cli::OptionTable check_table;
+  check.declare(check_table);
+  print("CheckOptions", check_table);
   print("DecodeOptions", c::Invocation({"decode", cli::make_decode_command}));
   print("EncodeOptions", c::Invocation({"encode", cli::make_encode_command}));
   print("FindingsOptions", c::Invocation({"lint", cli::make_lint_command}));

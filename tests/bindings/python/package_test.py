@@ -4,6 +4,7 @@
 import copy
 import html
 import os
+import runpy
 import subprocess
 import sys
 import threading
@@ -120,6 +121,27 @@ class Messages(unittest.TestCase):
         self.assertEqual(
             kparse.encode({"authBytes": b"\1"}, message="SaslAuthenticateRequest", version=1), b"\0\0\0\1\1"
         )
+
+    def test_check(self):
+        self.assertEqual(kparse.check(REQUEST), [])
+        self.assertEqual(kparse.check(RESPONSE, response="ApiVersionsResponse", version=0), [])
+        self.assertEqual([f["mistakes"][0]["kind"] for f in kparse.check(REQUEST[4:])], ["missing-size"])
+        for options in ({"response": "Fetc", "version": 4}, {"response": "Fetch"}, {"ignore": "KP-NOPE"}):
+            self.assertRaises(kparse.UsageError, kparse.check, RESPONSE, **options)
+
+    def test_data_error_has_field_and_offset(self):
+        # FindCoordinator v3, whose key has the classic length 7 where a compact one belongs.
+        request = bytes.fromhex("0000001a 000a 0003 00000001 0004 64656d6f 00 0007 62696c6c696e67 00 00")
+        with self.assertRaises(kparse.DataError) as raised:
+            kparse.decode(request)
+        self.assertEqual((raised.exception.field, raised.exception.offset), ("key", 19))
+
+    def test_the_pytest_sample(self):
+        sample = runpy.run_path(str(SAMPLES.parent / "client-tests/test_encoder.py"))
+        tests = [function for name, function in sample.items() if name.startswith("test_")]
+        self.assertEqual(len(tests), 3)
+        for test in tests:
+            test()
 
     def test_several_and_broken(self):
         self.assertEqual(kparse.decode_all(REQUEST + RESPONSE)[1]["body"]["errorCode"], 35)

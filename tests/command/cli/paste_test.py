@@ -82,6 +82,8 @@ def forms(data):
         "wireshark": wireshark(data),
         "collapsed spaces": "\n".join(" ".join(line.split()) for line in wireshark(data).splitlines()),
         "follow": follow(data),
+        "table in a log": "[tester] Idx  | Hex | ASCII\n[tester] -----+-----+------\n"
+        + "".join(f"[tester] {at:04x} | {row.hex(' '):<47} | {shown(row)}\n" for at, row in rows(data)),
         "netty": "+--------+----+\n"
         + "".join(f"|{at:08x}| {row.hex(' '):<47} |{shown(row):<16}|\n" for at, row in rows(data)),
     }
@@ -178,7 +180,7 @@ class Paste(KparseCase):
         view = self.run_kparse("decode", "-x", sized(REQUEST)[:-8].hex(), status=1)
         self.assertRegex(view, r"0004  00 0c +requestApiKey = 12 \(Heartbeat\)")
         self.assertIn("decoding failed here: groupId is truncated", view)
-        self.assertIn("size prefix says", self.said)
+        self.assertIn("size field says", self.said)
 
     def test_the_view_hides_secrets(self):
         token = sized(struct.pack(">hhi", 36, 0, 1) + string(b"demo") + sized(b"\0user\0hunter2"))

@@ -7,7 +7,6 @@
 
 #include <gtest/gtest.h>
 
-#include "kparse/error_text.h"
 #include "kparse/value.h"
 
 namespace kparse {

@@ -23,6 +23,11 @@ foreach(name ${sample_names})
   endif()
 endforeach()
 
+add_executable(sample_encoder_test ${PROJECT_SOURCE_DIR}/samples/client-tests/encoder_test.cpp)
+set_target_properties(sample_encoder_test PROPERTIES OUTPUT_NAME encoder_test RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/samples)
+target_link_libraries(sample_encoder_test PRIVATE kparse::kparse GTest::gtest_main)
+add_test(NAME sample_encoder_test COMMAND sample_encoder_test)
+
 file(READ ${PROJECT_SOURCE_DIR}/docs/library/decoding.md readme)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/library/decoding.md)
 string(REGEX MATCH "```cpp\n([^`]*)```" example "${readme}")

@@ -81,6 +81,9 @@ def messages(shared, out):
         kind = m["type"].lower()
         if kind in ("request", "response") and 0 <= m.get("apiKey", -1) < 128:
             pairs.setdefault((m["apiKey"], m["version"]), {}).setdefault(kind, []).append(body)
+            request = b"\0" + struct.pack(">hhih", m["apiKey"], m["version"], 7, 1) + b"c"
+            start = request if kind == "request" else bytes([1, m["apiKey"], m["version"], 0, 0, 0, 7])
+            out.add("mistakes", start + rng.choice((b"", b"\0")) + body, 400)
     for (key, version), p in pairs.items():
         for a in range(3):
             if len(p) < 2:
@@ -137,6 +140,7 @@ def records(shared, out):
             continue
         data = bytes.fromhex(r["hex"])
         out.add("records", bytes([rng.choice((0x10, 0x50, 0x90, 0xd0))]) + data)
+        out.add("mistakes", b"\2" + data, 400)
         if len(data) > 61 and data[16] == 2 and data[22] & 7 in codecs:
             out.add("codecs", bytes([codecs[data[22] & 7]]) + data[61:])
         elif len(data) > 40 and data[16] == 1:

@@ -28,6 +28,8 @@ void dialogue(Bytes);
 void lint(Bytes);
 /// A body of a message: walked, as a tree, as JSON, encoded again.
 void messages(Bytes);
+/// A request, a response or records, to the mistakes that would explain them.
+void mistakes(Bytes);
 /// Payloads in bytes fields, SASL tokens, what is in keys, values and headers.
 void payloads(Bytes);
 /// A record set, shipped formats and drafts.

@@ -8,17 +8,40 @@ from typing import Any, Unpack
 
 from . import _native
 from ._options import option_words
-from ._results import DataError, UsageError, checked
-from .keywords import DecodeOptions, EncodeOptions
+from ._results import DataError, Status, UsageError, checked
+from .keywords import CheckOptions, DecodeOptions, EncodeOptions
+
+
+def _as_bytes(data: bytes | bytearray | memoryview) -> bytes:
+    if isinstance(data, str | int):
+        raise TypeError("expected bytes; for hex digits, use bytes.fromhex()")
+    return bytes(data)
+
+
+def check(data: bytes | bytearray | memoryview, **options: Unpack[CheckOptions]) -> list[dict[str, Any]]:
+    """Returns lint's warnings and errors for one request with its size field. The list is empty if it is valid.
+
+    A response needs ``response="Fetch"`` and ``version=12``. With ``records=True`` the bytes are record batches.
+    Each finding has "rule", "severity", "message" and, for printing, "text". If the bytes do not decode, it also has
+    "field", "offset" and "mistakes".
+    """
+    result = _native.check(_as_bytes(data), option_words(options))
+    findings: list[dict[str, Any]] = json.loads(result[3] if result[0] == Status.BAD_DATA else checked(result))
+    return findings
 
 
 def decode_all(data: bytes | bytearray | memoryview, **options: Unpack[DecodeOptions]) -> list[dict[str, Any]]:
     """Like decode(), for any number of messages with size prefixes. A response must follow its request."""
-    if isinstance(data, str | int):
-        raise TypeError("expected bytes; for hex digits, use bytes.fromhex()")
-    result = _native.decode(bytes(data), option_words(options))
+    result = _native.decode(_as_bytes(data), option_words(options))
     messages = [json.loads(line) for line in result[3].splitlines()]
-    checked(result, messages or None)
+    try:
+        checked(result, messages or None)
+    except DataError as error:
+        located = [finding for message in messages for finding in message.get("findings", ()) if "field" in finding]
+        if located:
+            first = min(located, key=lambda finding: finding["severity"] != "error")
+            error.field, error.offset = first["field"], first["offset"]
+        raise
     return messages
 
 
@@ -28,7 +51,8 @@ def decode(data: bytes | bytearray | memoryview, **options: Unpack[DecodeOptions
     A request is recognised with or without its size prefix. A response needs ``message="FetchResponse"`` and
     ``version=12``. With ``records=True`` the bytes are record batches.
 
-    Raises DataError if the bytes are invalid. Its ``result`` lists what was decoded before the error.
+    Raises DataError if the bytes are invalid. Its ``result`` lists what was decoded before the error. A broken batch in
+    a valid message gives a CaptureWarning, or with ``fail_on="error"`` a DataError.
     """
     messages = decode_all(data, **options)
     if len(messages) == 1:

@@ -42,6 +42,11 @@ class DataError(Error, ValueError):
 
     __module__ = "kparse"
 
+    field: str | None = None
+    """For bytes that decode() refuses: the path of the field that has the mistake, if it is known."""
+    offset: int | None = None
+    """Its position in bytes, from the start of its message."""
+
 
 class CaptureWarning(UserWarning):
     """Something was lost, encrypted, assumed or not understood."""

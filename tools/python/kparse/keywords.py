@@ -106,6 +106,17 @@ class _LintOptions(TypedDict, total=False):
     registry. The options below imply it."""
 
 
+class CheckOptions(TypedDict, total=False):
+    response: str | None
+    """The bytes are a response of this API, such as Fetch."""
+    version: _Number | None
+    """The version of the response's request."""
+    records: bool | None
+    """The bytes are the record batches that a producer sends to one partition."""
+    ignore: str | Iterable[str] | None
+    """Do not report these rules."""
+
+
 class DecodeOptions(_ValueOptions, total=False):
     message: str | None
     """The message or its API, such as FetchResponse. Needed for a response without its request, and for a body without
@@ -128,6 +139,9 @@ class DecodeOptions(_ValueOptions, total=False):
     """Show tagged fields that the schema lacks, as "$tags"."""
     raw_records: bool | None
     """Show record batches in base64, as kparse encode needs them."""
+    fail_on: str | None
+    """Also exit with status 1 on a finding of this severity or worse, such as a broken batch: error, warning or
+    never."""
     quiet: bool | None
     """Print no warnings."""
     verbose: bool | None

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "analysis/findings/findings_out.h"
+#include "diagnose/diagnoser.h"
 
 namespace kparse::analysis {
 
@@ -36,6 +37,24 @@ void describe(Fields& f, const Finding& finding, bool every_member) {
   f.rows("packets", packets_of(finding), [&](const Stamp& at) {
     f.capture("capture", at);
     f.count("packet", at.packet);
+  });
+  const bool located = !finding.mistakes.empty();
+  if (!located && !every_member) return;
+  f.text("field", located ? std::string_view(finding.mistakes.front().field) : "", located);
+  f.count("offset", located ? finding.mistakes.front().offset : 0, located);
+  if (every_member) return;
+  f.rows("mistakes", finding.mistakes, [&](const Mistake& mistake) {
+    diagnose::each_member(mistake, [&f]<class T>(std::string_view name, const T& value) {
+      if constexpr (std::is_same_v<T, std::string>) {
+        f.text(name, value);
+      } else if constexpr (std::is_same_v<T, bool>) {
+        f.flag(name, value);
+      } else if constexpr (std::is_same_v<T, std::uint64_t>) {
+        f.count(name, value);
+      } else {
+        f.texts(name, value);
+      }
+    });
   });
 }
 

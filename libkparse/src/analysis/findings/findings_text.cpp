@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,20 @@ std::string where(const Finding& f, const Found& found) {
   if (!f.client_id.empty()) text += fmt::format(" \"{}\"", printable(f.client_id));
   if (!f.server.empty()) text += fmt::format(" → {}", printable(f.server));
   return text;
+}
+
+std::vector<std::string> excerpt_lines(const Finding& f) {
+  std::vector<std::string> lines;
+  for (const Mistake& mistake : f.mistakes) {
+    std::istringstream text(excerpt_text(mistake));
+    for (std::string line; std::getline(text, line);) lines.push_back(printable(line));
+  }
+  return lines;
+}
+
+/// The rule's advice is then too general, or about another cause.
+bool names_its_mistake(const Finding* f) {
+  return !f->mistakes.empty() && f->mistakes.front().kind != "unexplained" && f->mistakes.front().kind != "crc";
 }
 
 std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
@@ -122,12 +137,13 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
         ++shown;
         page.paragraph(printable(f->message), 9);
         page.line(11, Style::dim, where(*f, found));
+        for (const std::string& line : excerpt_lines(*f)) page.line(11, Style::plain, line);
       }
       if (shown < findings.size()) {
         const std::size_t more = findings.size() - shown;
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (has_own_advice(*rule) && !findings.front()->harmless)
+      if (has_own_advice(*rule) && !findings.front()->harmless && !std::ranges::all_of(findings, names_its_mistake))
         page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
@@ -139,9 +155,11 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
 std::string finding_line(const Finding& f, bool color) {
   const Painter paint(color);
   const Stamp& at = f.places.front();
-  return fmt::format("{}  {}  {}  {} (packet {})\n", rfc3339(at.time_ns).substr(11, 12),
+  std::string excerpts;
+  for (const std::string& line : excerpt_lines(f)) excerpts += fmt::format("{:14}{}\n", "", line);
+  return fmt::format("{}  {}  {}  {} (packet {})\n{}", rfc3339(at.time_ns).substr(11, 12),
                      paint(style_of(f.severity()), name_of(f.severity())), paint(Style::bold, f.rule->id),
-                     printable(f.message), at.packet);
+                     printable(f.message), at.packet, excerpts);
 }
 
 void compose_top(Page& page, const Found& found, const RunStats& run, const std::set<const Finding*>& explained) {

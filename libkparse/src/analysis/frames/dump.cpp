@@ -2,13 +2,17 @@
 // kparse dump: every frame decoded to the last field.
 #include <fmt/format.h>
 
+#include <sstream>
 #include <string>
 
 #include "analysis/frames/frame_line.h"
 #include "analysis/frames/frame_rows.h"
 #include "analysis/frames/message_selection.h"
+#include "diagnose/diagnoser.h"
+#include "dump/shared.h"
 #include "kparse/api_key.h"
 #include "kparse/connection_map.h"
+#include "kparse/detect.h"
 #include "kparse/json.h"
 #include "kparse/request_map.h"
 #include "render/human.h"
@@ -52,6 +56,8 @@ class Dump final : public Observer {
          error);
     if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
       context.inner.add(r.serial, {f.inner_api_key, f.inner_version});
+    if (shown_ && r.known && is_suspect(error, r.header_whole, true))
+      explain(diagnoser().request(r, context.lossy), *r.api->request, r.body_version(), r.frame, r.body);
     finish();
   }
 
@@ -69,6 +75,8 @@ class Dump final : public Observer {
     if (r.matched) {
       body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
            error);
+      if (shown_ && r.known && is_suspect(error, r.header_whole, false))
+        explain(diagnoser().response(r, context.lossy), *r.api->response, r.version, r.frame, r.body);
     } else if (r.frame.error) {
       append_error_member(w_, r.frame.error);
     }
@@ -89,10 +97,21 @@ class Dump final : public Observer {
   }
 
   void on_gap(const ConversationInfo& c, const Gap& g) override {
+    contexts_[c].lossy = true;
     if (!start(!selection_ || selection_->shows_remarks())) return;
     append_gap_members(w_, options_.captures, c, g);
     heading(c, g.from, g.at, g.at.time_ns,
             fmt::format("{} bytes {} at offset {}", g.bytes, g.cut ? "cut" : "lost", g.offset));
+    finish();
+  }
+
+  void on_not_a_frame(const ConversationInfo& c, const NotAFrame& n) override {
+    if (!n.kafka || contexts_[c].lossy || name_foreign(n.bytes).sure) return;
+    const diagnose::Diagnosis diagnosis = diagnoser().unframed(n);
+    if (!diagnosis.is_explained() || !start(!selection_ || selection_->shows_remarks())) return;
+    append_malformed_members(w_, options_.captures, c, n);
+    heading(c, n.from, n.at, n.at.time_ns, "malformed request");
+    add_diagnoses({diagnosis});
     finish();
   }
 
@@ -110,6 +129,7 @@ class Dump final : public Observer {
   struct Context {
     std::string protocol_type, protocol_name, mechanism;
     RequestMap<std::pair<int, int>> inner;  ///< of Envelope requests without an answer yet
+    bool lossy = false;
   };
 
   /// These are decoded even if they are not shown, because later messages depend on them.
@@ -171,6 +191,53 @@ class Dump final : public Observer {
     append_error_member(w_, error);
   }
 
+  diagnose::Diagnoser& diagnoser() {
+    if (!diagnoser_) diagnoser_.emplace();
+    diagnoser_->begin_message();
+    return *diagnoser_;
+  }
+
+  bool is_suspect(const Error& error, bool header_whole, bool request) {
+    const JsonDump::Impl& body = json_.impl();
+    return error || !header_whole || body.note_count > 0 || body.broken_batch || (request && body.partial_batch);
+  }
+
+  void explain(diagnose::Diagnosis diagnosis, const Message& message, int version, const Frame& frame, Bytes body) {
+    if (!diagnosis.mistakes.empty()) return add_diagnoses({std::move(diagnosis)});
+    if (frame.whole())
+      add_diagnoses(diagnoser().batches_in(message, version, frame.data, body, json_.options().record_limits));
+  }
+
+  void add_diagnoses(std::vector<diagnose::Diagnosis> diagnoses) {
+    if (diagnoses.empty()) return;
+    // An excerpt may have bytes of records.
+    if (options_.bytes == BytesAs::nothing)
+      for (diagnose::Diagnosis& d : diagnoses)
+        for (Mistake& mistake : d.mistakes) std::ranges::fill(mistake.excerpt, '*');
+    if (options_.format == Format::text) {
+      for (const diagnose::Diagnosis& d : diagnoses) {
+        diagnosis_text_ +=
+            hanging("  ", paint_(Style::red, d.sentence()), 2, options_.width == 0 ? SIZE_MAX / 2 : options_.width);
+        for (const Mistake& mistake : d.mistakes) {
+          std::istringstream lines(excerpt_text(mistake));
+          for (std::string line; std::getline(lines, line);) diagnosis_text_ += "    " + line + '\n';
+        }
+      }
+      return;
+    }
+    w_.key("diagnoses");
+    w_.begin_array();
+    for (const diagnose::Diagnosis& d : diagnoses) {
+      w_.begin_object();
+      w_.key("message");
+      w_.string(d.sentence());
+      w_.key("mistakes");
+      diagnose::write_mistakes(w_, d.mistakes);
+      w_.end_object();
+    }
+    w_.end_array();
+  }
+
   void notes() {
     if (json_.notes().empty()) return;
     w_.key("notes");
@@ -188,6 +255,7 @@ class Dump final : public Observer {
       const std::string heading = paint_(Style::bold, heading_);
       out_.write(options_.width == 0 ? heading + '\n' : hanging("", heading, 0, options_.width));
       write_json_as_text(out_, w_.view(), 2, paint_);
+      out_.write(std::exchange(diagnosis_text_, {}));
       out_.write('\n');
     } else {
       out_.write(w_.view());
@@ -205,7 +273,8 @@ class Dump final : public Observer {
   JsonDump json_;
   BodyFacts facts_;
   Painter paint_;
-  std::string heading_;
+  std::string heading_, diagnosis_text_;
+  std::optional<diagnose::Diagnoser> diagnoser_;
   ConnectionMap<Context> contexts_;
 };
 

@@ -213,6 +213,14 @@ void append_gap_members(JsonWriter& w, const std::vector<std::string>& captures,
   w.boolean(g.cut);
 }
 
+void append_malformed_members(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c,
+                              const NotAFrame& n) {
+  append_place(w, captures, c, "malformed", n.at, n.at, n.at.time_ns);
+  append_offset(w, n.offset, 0, true);
+  w.key("from");
+  w.string(name_of(n.from));
+}
+
 void append_other_members(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c, Side from,
                           std::string_view what, Stamp at) {
   append_place(w, captures, c, "other", at, at, at.time_ns);

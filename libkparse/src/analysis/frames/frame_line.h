@@ -18,6 +18,8 @@ void append_response_members(JsonWriter&, const std::vector<std::string>& captur
 void append_sasl_members(JsonWriter&, const std::vector<std::string>& captures, const ConversationInfo&, const SaslToken&,
                          bool show_secrets);
 void append_gap_members(JsonWriter&, const std::vector<std::string>& captures, const ConversationInfo&, const Gap&);
+void append_malformed_members(JsonWriter&, const std::vector<std::string>& captures, const ConversationInfo&,
+                              const NotAFrame&);
 void append_other_members(JsonWriter&, const std::vector<std::string>& captures, const ConversationInfo&, Side from,
                           std::string_view what, Stamp at);
 

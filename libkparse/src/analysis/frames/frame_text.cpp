@@ -95,8 +95,8 @@ class FrameText final : public FrameRows {
     for (const std::int16_t code : s.errors()) line_.add(paint_(Style::red, error_text(code)));
     if (e) {
       char path[512];
-      line_.add_words(fmt::format("[{}{}{}]", name_of(e.code), e.node == no_node ? "" : " at ",
-                                  e.node == no_node ? std::string_view{} : path_of(e.node, path)),
+      const std::string_view where = e.node == no_node ? std::string_view{} : path_of(e.node, path);
+      line_.add_words(fmt::format("[{}{}{}]", name_of(e.code), where.empty() ? "" : " at ", where),
                       Style::red);
     }
     line_.end();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <array>
+#include <map>
 #include <set>
 
 #include "kparse/api_key.h"
@@ -37,6 +38,7 @@ class Advertised final : public Rule {
     if (b.id < 0 || b.port <= 0) return;   // FindCoordinator: there is none
     const Conn& c = conn();
     const std::string_view server = without_port(c.server());
+    if (r->api_key != api_key::find_coordinator && !nowhere(b.host)) check_shared(c, *r, b);
     if (nowhere(b.host)) {
       say(c, r->frame.first, b, "clients cannot connect to that address");
     } else if (loopback(b.host)) {
@@ -87,6 +89,18 @@ class Advertised final : public Rule {
     std::int32_t port = -1;
   };
 
+  void check_shared(const Conn& c, const Response& r, const BrokerSeen& b) {
+    if (std::exchange(listed_in_, desk_.responses()) != desk_.responses()) listed_.clear();
+    if (listed_.size() >= max_listed) return;
+    const auto [other, added] = listed_.try_emplace(endpoint(b.host, b.port), b.id);
+    if (added || other->second == b.id) return;
+    hit({.cause = "shared " + other->first, .conn = &c, .at = &r.frame.first, .any_client = true, .stable_cause = "shared address"},
+        [&, id = other->second](Text& t) {
+          t << c.server() << " advertises brokers " << id << " and " << b.id << " at the same address, "
+            << Quoted{b.host, 255} << ":" << b.port << ", so requests for one of them reach the other.";
+        });
+  }
+
   void remember(std::string_view where) {
     if (!reached_.contains(where) && room_for_reached_.beside(reached_.size())) reached_.emplace(where);
   }
@@ -99,6 +113,9 @@ class Advertised final : public Rule {
     });
   }
 
+  static constexpr std::size_t max_listed = 4096;
+  std::map<std::string, std::int32_t> listed_;  ///< The brokers of the current response, by address.
+  std::uint64_t listed_in_ = 0;
   Room room_for_failed_{*this, "unreachable servers"};
   Room room_for_told_{*this, "broker addresses"};
   Room room_for_reached_{*this, "reachable servers"};
@@ -113,9 +130,9 @@ KPARSE_RULE(Advertised, .id = "KP-ADVERTISED", .severity = Severity::error, .sco
             .condition = "A Metadata, FindCoordinator or DescribeCluster response advertises a broker at 0.0.0.0, :: "
                          "or an empty host name; or at localhost, 127.* or ::1 although the responding server is "
                          "neither on loopback nor on the client's host; or at an address to which every connection "
-                         "attempt in the capture fails.",
+                         "attempt in the capture fails. Or one response advertises two brokers at the same host and port.",
             .why = "Bootstrapping works, but every later connection fails.",
-            .fix = "Set advertised.listeners to an address that clients can reach.",
+            .fix = "Set advertised.listeners to an address that clients can reach, and that is different for each broker.",
             .example = "10.0.0.9:9092 advertises localhost:9092: that is the client's own host, but the broker is at "
                        "10.0.0.9.",
             .sources = "kafkajs#769; kafka-ui#2021");

@@ -43,6 +43,8 @@ class NoReply final : public Rule {
   void judge(const Conn& c, const Waiting& w, std::int64_t until) {
     const double limit = option(0);
     const auto seconds = [&w](std::int64_t t) { return static_cast<double>(t - w.asked.completed.time_ns) / 1e9; };
+    // Without a later request, that response was this one's, with a wrong correlation id: see KP-CORR.
+    if (answered_later(c, w) && c.requests <= w.asked.serial + 1) return;
     if (answered_later(c, w))
       return say(c, w.asked, "the server responded to later requests instead");
     if (ended_first(c, Side::server)) return say(c, w.asked, "the server closed the connection");

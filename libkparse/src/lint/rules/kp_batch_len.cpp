@@ -58,7 +58,7 @@ KPARSE_RULE(BatchLen, .id = "KP-BATCH-LEN", .severity = Severity::error, .scope 
             .fix =
                 "Fix the length in the writer: it counts the bytes after the length field, which is 49 for a batch "
                 "without records.",
-            .example = "Batch at orders-0 declares 40 bytes, 71 are present; the minimum for magic 2 is 49.",
+            .example = "Batch at orders-0: batches[0].batchLength says 40 bytes, but its content has 71.",
             .sources = "DefaultRecordBatch");
 
 }  // namespace kparse::lint::kp_batch_len

@@ -19,6 +19,11 @@ class BatchTsrange final : public BatchRule {
 
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     if (!produced(r) || f.records == 0) return;
+    if (may_be_seconds(f.max_time) && sound(f.batch))
+      return found(r, [&](Text& t, const Partition& at) {
+        t << who(conn()) << " writes records to " << Quoted{at.topic} << " dated " << date(f.max_time)
+          << ": the timestamps are seconds (" << date(f.max_time * 1000) << ") instead of milliseconds.";
+      }, 1, "seconds");
     const std::int64_t now = frame().first.time_ns / 1'000'000;
     const double ahead = static_cast<double>(f.max_time) - static_cast<double>(now);
     if (ahead <= option(0) * 3'600'000 || f.batch.magic < 1 || f.batch.control || !sound(f.batch)) return;
@@ -64,13 +69,13 @@ class BatchTsrange final : public BatchRule {
 KPARSE_RULE(BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
-                "A produced record's timestamp is more than ts-future-hours after the time of its packet. Fetched "
-                "records are not checked.",
+                "A produced record's timestamp is more than ts-future-hours after the time of its packet, or is a "
+                "time of this century in seconds. Fetched records are not checked.",
             .why =
                 "By default, Kafka 4 rejects a record that is more than one hour ahead with INVALID_TIMESTAMP (32); see "
                 "log.message.timestamp.after.max.ms. Where it is accepted, retention keeps its segment until that "
                 "time has passed. Common causes are local time written as UTC, nanoseconds written as milliseconds, "
-                "and deltas added twice.",
+                "and deltas added twice. Records with timestamps in seconds date from 1970, so retention deletes them at once.",
             .fix = "Check the producer's clock and time zone, and that it writes milliseconds. By default, Kafka 4 "
                    "rejects records that are more than 1 hour ahead.",
             .example =

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <cstdio>
 
+#include "kparse/crc.h"
 #include "lint/batch_rule.h"
-#include "lint/crc_explanation.h"
+#include "lint/diagnoses.h"
 #include "lint/inner_messages.h"
 
 namespace kparse::lint::kp_crc {
@@ -20,13 +21,8 @@ class Crc final : public BatchRule {
       return;
     }
     found(r, [&](Text& t, const Partition& at) {
-      CrcExplanation x(r.records.subspan(b.position), f.bytes.size(), b.magic < 2, f.max_time);
-      const std::string why = x.text();
-      t << "Checksum of the batch at " << at << " offset " << b.base_offset << " is " << hex(b.crc)
-        << ", but the computed value is "
-        << hex(x.computed());
-      if (!why.empty()) t << " (" << why << ")";
-      t << ".";
+      t << "Batch at " << at << " offset " << b.base_offset << ": "
+        << desk_.diagnoses().diagnose_checksum(f.index, b, f.max_time).message << ".";
     });
   }
 
@@ -70,7 +66,7 @@ KPARSE_RULE(Crc, .id = "KP-CRC", .severity = Severity::error, .scope = RuleScope
                 "If the finding gives an explanation, check the software that computes the checksum or edits that "
                 "field. Otherwise look for failing memory or disks along the path.",
             .example =
-                "Checksum of the batch at orders-0 offset 100 is 0xd97c4a65, but the computed value is 0x83db2e23 (it "
+                "Batch at orders-0 offset 100: the checksum is 0xd97c4a65, but the computed value is 0x83db2e23 (it "
                 "matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum was "
                 "computed).",
             .sources = "redpanda#5685; redpanda#27671; KAFKA-8722");

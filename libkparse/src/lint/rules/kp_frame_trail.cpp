@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <algorithm>
-
-#include "kparse/api_key.h"
+#include "diagnose/diagnoser.h"
 #include "lint/rule.h"
 #include "lint/telling.h"
 
@@ -9,13 +7,6 @@ namespace kparse::lint::kp_frame_trail {
 namespace {
 
 constexpr std::string_view better[] = {"KP-APIV-HDR", "KP-TAGBUF", "KP-RESPONSE-VERSION"};
-
-/// To ask for all topics, librdkafka writes four zero bytes where a flexible version has a one-byte array length.
-bool is_librdkafka_metadata(const Subject& s, Bytes body, Bytes rest) noexcept {
-  constexpr int first_flexible = 9;
-  if (s.api_key != api_key::metadata || s.answer || s.version < first_flexible || rest.size() != 3) return false;
-  return body.size() >= 7 && load_be<std::int32_t>(body.data()) == 0 && rest[0] <= 1 && rest[1] <= 1 && rest[2] == 0;
-}
 
 class Trail final : public Rule {
  public:
@@ -25,10 +16,11 @@ class Trail final : public Rule {
     if (n.rule != Note::Rule::surplusBytes || n.have == 0 || n.have > body.size()) return;
     const Bytes rest = body.last(static_cast<std::size_t>(n.have));
     const Subject s = subject(frames());
-    const bool zeros = rest.size() == 4 && std::all_of(rest.begin(), rest.end(), [](std::uint8_t b) { return b == 0; });
-    if (s.api_key == api_key::api_versions && s.version == 0 && !s.answer && zeros) return;   // librdkafka 0.11
+    if (s.api == nullptr) return;
+    const diagnose::Habit habit = diagnose::habit_of(*(s.answer ? s.api->response : s.api->request), s.version, body, rest.size());
+    if (habit == diagnose::Habit::api_versions_zeros) return;
     const std::string what = s.text(), cause = what + (s.answer ? " response" : "");
-    const bool harmless = is_librdkafka_metadata(s, body, rest);
+    const bool harmless = habit == diagnose::Habit::all_topics;
     hit({.cause = cause, .stable_cause = field_cause(s, {}), .harmless = harmless}, [&](Text& t) {
       t << what << (s.answer ? " response" : "") << " has " << rest.size() << " bytes left over after its last field: "
         << Hex{rest} << (harmless ? ", as librdkafka sends when it asks for all topics." : ".");

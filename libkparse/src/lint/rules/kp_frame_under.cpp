@@ -12,14 +12,7 @@ class Under final : public Rule {
  public:
   using Rule::Rule;
 
-  Hooks skips(Routine) const noexcept override { return all_hooks; }
-
-  void end_request(const Conn&, const Request& r, const Error& e) override {
-    if (r.frame.whole() && r.known && r.header_whole) look(e);
-  }
-  void end_response(const Conn&, const Response& r, const Error& e) override {
-    if (r.frame.whole() && r.matched && r.known && r.header_whole) look(e);
-  }
+  // lint/diagnoses.cpp reports the other cases.
   // With a client id that doesn't fit it is no frame at all.
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     if (n.from != Side::client || !n.kafka || c.lost[static_cast<std::size_t>(Side::client)] || n.bytes.size() < 14)
@@ -34,23 +27,6 @@ class Under final : public Rule {
         << size - 10 << " bytes are left.";
     });
   }
-
- private:
-  void look(const Error& e) {
-    const bool past = e.code == Code::truncated || e.code == Code::badCount || e.code == Code::badLength;
-    if (!past || e.need <= e.have) return;
-    const Subject s = subject(frames());
-    const std::string what = s.text() + (s.answer ? " response" : ""), cause = what + ' ' + path(e.node);
-    hit({.cause = cause, .stable_cause = field_cause(s, path(e.node))}, [&](Text& t) {
-      if (e.code == Code::truncated) {
-        t << what << " ends " << e.need - e.have << " bytes before field " << path(e.node) << " at offset " << e.offset
-          << " is complete.";
-      } else {
-        t << what << ": field " << path(e.node) << " at offset " << e.offset << " declares " << e.need
-          << (e.code == Code::badCount ? " elements" : " bytes") << ", but only " << e.have << " bytes are left.";
-      }
-    });
-  }
 };
 
 }  // namespace
@@ -60,8 +36,8 @@ KPARSE_RULE(Under, .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope =
                          "message, and no more specific rule applies.",
             .why = "The sender omitted a field or wrote a wrong length, or the response has a different version than "
                    "the request.",
-            .fix = "Check the named field in the sender's encoder; for ApiVersions see KP-APIV-FALLBACK.",
-            .example = "Heartbeat v0 ends 3 bytes before field memberId at offset 9 is complete.",
+            .fix = "Compare the sender's encoder with the schema of that version. The mistake may be in any field up to the one at which decoding stopped.",
+            .example = "Heartbeat v0: the length of memberId is 4, but only 1 byte is left.",
             .sources = "Kafka's message schemas", .instead = instead);
 
 }  // namespace kparse::lint::kp_frame_under

@@ -22,6 +22,9 @@ class GroupPayload final : public GroupPayloadRule {
   void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override {
     if (call.kind == GroupCall::Kind::sync && answer.error == 0 && reported_.find(group_key(call)) == nullptr)
       check(call, Payload::assignment, answer.assignment, true);
+    // The leader gets every member's subscription, also of those whose connections are not in the capture.
+    if (call.kind == GroupCall::Kind::join && answer.error == 0 && senders_.find(group_key(call)) == nullptr)
+      for (const GroupMember& member : answer.members) check(call, Payload::subscription, member.data, true);
   }
 
  private:
@@ -33,7 +36,7 @@ class GroupPayload final : public GroupPayloadRule {
     const bool no_version = lacks_version(payload, bytes);
     if (type == ProtocolType::unknown && !no_version) return;
     const std::string_view what = payload == Payload::assignment ? "assignment" : "subscription";
-    if (payload == Payload::assignment && !received) reported_.get(group_key(call), room_);
+    if (!received) (payload == Payload::assignment ? reported_ : senders_).get(group_key(call), room_);
     const bool ends_early = !no_version && ConsumerProtocol::only_ends_early(error);
     hit({.group = call.group, .cause = what, .harmless = ends_early}, [&](Text& t) {
       t << Quoted{call.group} << ": the " << what << " that " << who(conn()) << (received ? " receives" : " sends");
@@ -54,6 +57,7 @@ class GroupPayload final : public GroupPayloadRule {
 
   ExpiringRoom room_{*this, "groups"};
   Bounded<std::string, bool> reported_;  ///< Groups whose leader was seen to send such an assignment.
+  Bounded<std::string, bool> senders_;   ///< Groups of which a member was seen to send such a subscription.
 };
 
 }  // namespace
@@ -61,8 +65,9 @@ class GroupPayload final : public GroupPayloadRule {
 KPARSE_RULE(
     GroupPayload, .id = "KP-GROUP-PAYLOAD", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
-        "In a classic group with protocol type \"consumer\", a subscription in JoinGroup or an assignment in SyncGroup "
-        "does not decode as a version followed by Kafka's consumer protocol. Empty bytes are accepted. If the protocol "
+        "In a classic group with protocol type \"consumer\", a subscription in a JoinGroup request or response, or an "
+        "assignment in SyncGroup, does not decode as a version followed by Kafka's consumer protocol. Empty bytes are "
+        "accepted. If the protocol "
         "type was not captured, only missing version bytes are reported. A message that lacks only fields after its "
         "topics "
         "or partitions is info.",

@@ -33,7 +33,7 @@ KPARSE_RULE(RecHdr, .id = "KP-REC-HDR", .severity = Severity::error, .scope = Ru
                 "length that is negative or extends past the end of the record.",
             .why = "The broker rejects the batch with INVALID_RECORD (87), and readers that do not validate it "
                    "misread the rest.",
-            .fix = "Write the header count as a zig-zag varint, 0 if there are none. Header names must not be null.",
+            .fix = "Check the headers, and the lengths before them. The header count is a zigzag varint, 0 if there are none, and names must not be null.",
             .example = "Record 0 of the batch at orders-0: the header count is -27.",
             .sources = "kafka-ts#7; kafkajs#911");
 

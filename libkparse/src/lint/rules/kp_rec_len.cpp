@@ -38,8 +38,8 @@ KPARSE_RULE(RecLen, .id = "KP-REC-LEN", .severity = Severity::error, .scope = Ru
                 "fields. Faults in the headers are reported as KP-REC-HDR, and decompressed data that ends early as "
                 "KP-REC-TRUNC.",
             .why = "Nothing after this record can be read. The broker rejects the batch with INVALID_RECORD (87).",
-            .fix = "Fix the length in the writer: it counts the bytes after the length field.",
-            .example = "Record 1 of the batch at orders-0: its length is 40, with 10 bytes left.",
+            .fix = "Check how the writer encodes this record. Its length counts the bytes after the length field, but a wrong field within it gives the same finding.",
+            .example = "Batch at orders-0: batches[0].records[1].length says 40 bytes, but its content has 10.",
             .sources = "KAFKA-13149; kafka#11080", .instead = instead);
 
 }  // namespace kparse::lint::kp_rec_len

@@ -74,6 +74,11 @@ typedef struct kparse_callbacks {
 /* As `kparse decode --binary`. The data has one line of JSON for each message, with "message", "version", "body" and,
  * if it has one, "header". After KPARSE_BAD_DATA it has what came before the error. */
 KPARSE_C_API kparse_result* kparse_decode(const void* bytes, size_t size, const char* const* options);
+/* For the unit tests of an encoder: lint's warnings and errors for one request with its size field. The options are
+ * --response API with --version N for a response, --records for record batches, and --ignore RULE.
+ * With a finding, the status is KPARSE_BAD_DATA and the error has all findings as text for people. The data is a JSON
+ * array of them; docs/client-authors.md lists the members. */
+KPARSE_C_API kparse_result* kparse_check(const void* bytes, size_t size, const char* const* options);
 /* As `kparse encode --raw`. The data is the message's bytes. */
 KPARSE_C_API kparse_result* kparse_encode(const char* json, size_t size, const char* const* options);
 

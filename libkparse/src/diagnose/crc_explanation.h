@@ -12,7 +12,7 @@
 
 #include "kparse/crc.h"
 
-namespace kparse::lint {
+namespace kparse::diagnose {
 
 class CrcExplanation {
  public:
@@ -180,4 +180,4 @@ class CrcExplanation {
   std::vector<std::uint8_t> work_;
 };
 
-}  // namespace kparse::lint
+}  // namespace kparse::diagnose

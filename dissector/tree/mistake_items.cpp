@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mistake_items.h"
+
+#include <algorithm>
+#include <new>
+#include <vector>
+
+#include "diagnose/diagnoser.h"
+#include "fields.h"
+#include "items.h"
+#include "listeners.h"
+#include "no_memory.h"
+#include "wanted.h"
+
+namespace kparse::dissector {
+namespace {
+
+using diagnose::Diagnosis;
+
+expert_field mistake_expert = EI_INIT;
+
+struct MistakeFields {
+  int kind = -1, field = -1, offset = -1, expected = -1;
+} mistake_fields;
+
+diagnose::Diagnoser& shared_diagnoser() {
+  static auto& diagnoser = *new diagnose::Diagnoser;
+  diagnoser.begin_run();
+  diagnoser.begin_message();
+  return diagnoser;
+}
+
+/// Wireshark's errors are longjmp, so results must not live on the stack while the tree is filled.
+std::vector<Diagnosis>& current_diagnoses() {
+  static auto& diagnoses = *new std::vector<Diagnosis>;
+  return diagnoses;
+}
+
+Bytes captured_bytes(tvbuff_t* tvb) {
+  const unsigned size = tvb_captured_length(tvb);
+  return size == 0 ? Bytes() : Bytes(tvb_get_ptr(tvb, 0, static_cast<int>(size)), size);
+}
+
+/// Spares the segments of a long message the search.
+bool may_have_wrong_size(Bytes bytes) noexcept {
+  if (bytes.size() < 4) return false;
+  const auto size = load_be<std::uint32_t>(bytes.data());
+  const RequestHeader header = decode_request_header(bytes);
+  return size == bytes.size() || GUINT32_SWAP_LE_BE(size) == bytes.size() - 4 ||
+         (header.known && !header.error && !header.client_id.empty() && g_ascii_isprint(header.client_id[0]));
+}
+
+/// Calls nothing of Wireshark's. `pdu` is null if the bytes are no frame.
+void diagnose_bytes(const Pdu* pdu, Bytes bytes, const RecordOptions& options) noexcept try {
+  std::vector<Diagnosis>& found = current_diagnoses();
+  found.clear();
+  diagnose::MessageBytes input{.bytes = bytes, .extent = diagnose::Extent::start};
+  if (pdu != nullptr) {
+    const bool request = pdu->kind == Pdu::Kind::request;
+    input.extent = pdu->whole() ? diagnose::Extent::whole : diagnose::Extent::cut;
+    input.message = request ? pdu->api()->request : pdu->api()->response;
+    input.version = pdu->version;
+    if (!request) input.correlation_id = pdu->correlation_id;
+  }
+  Diagnosis diagnosis = shared_diagnoser().message(input);
+  if (!diagnosis.mistakes.empty()) {
+    found.push_back(std::move(diagnosis));
+  } else if (pdu != nullptr && pdu->whole() && pdu->body_at <= bytes.size()) {
+    found = shared_diagnoser().batches_in(*input.message, pdu->version, bytes.subspan(4), bytes.subspan(pdu->body_at),
+                                          options);
+  }
+} catch (const std::bad_alloc&) {
+  note_no_memory();
+}
+
+const char* sentence_of(const Diagnosis& diagnosis) noexcept try {
+  static auto& sentence = *new std::string;
+  return (sentence = diagnosis.sentence()).c_str();
+} catch (const std::bad_alloc&) {
+  note_no_memory();
+  return "";
+}
+
+void add_mistake(const Mistake& m, tvbuff_t* tvb, proto_tree* tree) {
+  const std::uint64_t size = tvb_captured_length(tvb), from = m.decompressed ? 0 : std::min(m.offset, size);
+  const auto at = static_cast<int>(from),
+             length = static_cast<int>(m.decompressed ? 0 : std::min(m.length, size - from));
+  const MistakeFields& f = mistake_fields;
+  proto_item* const item = generated(
+      proto_tree_add_string_format(tree, f.kind, tvb, at, length, m.kind.c_str(), "Mistake: %s", m.message.c_str()));
+  proto_tree* const sub = proto_item_add_subtree(item, subtrees.frame);
+  generated(proto_tree_add_string(sub, f.field, tvb, at, length, m.field.c_str()));
+  proto_item* const offset = generated(proto_tree_add_uint64(sub, f.offset, tvb, at, length, m.offset));
+  if (m.decompressed) proto_item_append_text(offset, " of the decompressed records");
+  if (!m.expected.empty()) generated(proto_tree_add_string(sub, f.expected, tvb, at, length, m.expected.c_str()));
+}
+
+void add_diagnoses(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+  for (const Diagnosis& diagnosis : current_diagnoses()) {
+    if (!diagnosis.is_explained()) continue;  // Another item says where decoding stopped.
+    for (const Mistake& mistake : diagnosis.mistakes) add_mistake(mistake, tvb, tree);
+    expert_add_info_format(pinfo, tree, &mistake_expert, "%s", sentence_of(diagnosis));
+  }
+}
+
+}  // namespace
+
+void register_mistake_items(int proto) {
+  MistakeFields& f = mistake_fields;
+  static hf_register_info rows[] = {
+      {&f.kind,
+       {"Mistake", "kparse.mistake.kind", FT_STRING, BASE_NONE, nullptr, 0, "A mistake with which the bytes decode",
+        HFILL}},
+      {&f.field, {"Field", "kparse.mistake.field", FT_STRING, BASE_NONE, nullptr, 0, "Where it occurs first", HFILL}},
+      {&f.offset,
+       {"Offset", "kparse.mistake.offset", FT_UINT64, BASE_DEC, nullptr, 0, "From the start of the size field", HFILL}},
+      {&f.expected,
+       {"Right Bytes", "kparse.mistake.expected", FT_STRING, BASE_NONE, nullptr, 0, "As hex digits", HFILL}}};
+  proto_register_field_array(proto, rows, array_length(rows));
+  static ei_register_info expert_rows[] = {
+      {&mistake_expert,
+       {"kparse.mistake", PI_PROTOCOL, PI_ERROR, "The sender's encoder made a known mistake", EXPFILL}}};
+  expert_register_field_array(expert_register_protocol(proto), expert_rows, array_length(expert_rows));
+}
+
+/// A filter on these fields alone does not make the rest of the plugin decode the body.
+static bool mistakes_asked_for() {
+  const MistakeFields& f = mistake_fields;
+  return asked_for(mistake_expert.hf) || asked_for(f.kind) || asked_for(f.field) || asked_for(f.offset) ||
+         asked_for(f.expected);
+}
+
+void add_mistakes(const Pdu& pdu, bool trouble, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+  const bool named = pdu.known && pdu.api() != nullptr && (pdu.kind == Pdu::Kind::request || pdu.matched);
+  if (!named || pdu.error == Code::lost || (!trouble && pdu.header_whole && pdu.whole() && !mistakes_asked_for()))
+    return;
+  const RecordOptions options = record_options();
+  const Bytes bytes = captured_bytes(tvb);
+  if (options.draft != nullptr && pdu.version != pdu.request_version) return;  // A draft's Produce v3 is read as v2.
+  diagnose_bytes(&pdu, bytes, options);
+  add_diagnoses(tvb, pinfo, tree);
+}
+
+void add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
+  diagnose_bytes(nullptr, captured_bytes(tvb), {});
+  add_diagnoses(tvb, pinfo, proto_item_add_subtree(item, subtrees.frame));
+}
+
+void add_mistake_in_size(tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
+  const Bytes bytes = captured_bytes(tvb);
+  if (!may_have_wrong_size(bytes)) return;
+  diagnose_bytes(nullptr, bytes, {});
+  std::erase_if(current_diagnoses(), [&](const Diagnosis& diagnosis) {
+    return diagnosis.size != bytes.size() || diagnosis.mistakes.front().field != "size";
+  });
+  add_diagnoses(tvb, pinfo, proto_item_add_subtree(item, subtrees.frame));
+}
+
+}  // namespace kparse::dissector

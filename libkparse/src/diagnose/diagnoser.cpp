@@ -1,0 +1,339 @@
+// SPDX-License-Identifier: MIT
+#include "diagnose/diagnoser.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "diagnose/containers.h"
+#include "diagnose/crc_explanation.h"
+#include "diagnose/wording.h"
+#include "kparse/api_key.h"
+#include "kparse/convert.h"
+
+namespace kparse::diagnose {
+namespace {
+
+constexpr std::size_t size_field = 4, max_other_fields = 8;
+
+/// The bytes that excerpts come from.
+struct Source {
+  Bytes bytes;
+  std::size_t hidden = 0;  ///< See BatchBytes.
+  std::size_t secret_from = SIZE_MAX;
+};
+
+/// `offset` counts in the source's bytes.
+void locate(Mistake& mistake, const Source& source, std::size_t offset, std::size_t length, std::string_view right) {
+  constexpr std::size_t before = 8, most = 20;
+  const std::size_t from = offset - std::min(offset, before);
+  for (std::size_t at = from; at < std::min(from + most, source.bytes.size()); ++at)
+    mistake.excerpt += at < source.secret_from ? to_hex(source.bytes.subspan(at, 1)) : "**";
+  mistake.excerpt_offset = source.hidden + from;
+  mistake.offset = source.hidden + offset;
+  mistake.length = length;
+  // The right bytes of a field would reveal its wrong ones.
+  if (length == 0 || offset + length <= source.secret_from)
+    mistake.expected = to_hex({reinterpret_cast<const std::uint8_t*>(right.data()), right.size()});
+}
+
+/// Reading again with paths costs no more than the search did, so it has steps of its own.
+Reading trace(Subject& subject, const Assumption& assumption, bool lenient = false) {
+  std::uint64_t steps = 2 * Diagnoser::steps_of_message;
+  return read_with(subject, assumption, steps, {.trace = true, .lenient = lenient});
+}
+
+/// Traces the candidate's best fit last, so that the subject is left with that reading.
+Mistake mistake_of(Subject& subject, Candidate& candidate) {
+  Mistake mistake;
+  std::vector<std::uint32_t> keys = {field_key(candidate.front().reading.first.site)};
+  for (const Fit& fit : candidate) {
+    const std::uint32_t key = field_key(fit.reading.first.site);
+    if (fit.assumption.form == Form::other_version || keys.size() > max_other_fields ||
+        std::ranges::count(keys, key) > 0)
+      continue;
+    keys.push_back(key);
+    std::string other = field_of(trace(subject, fit.assumption).first);
+    if (std::ranges::count(mistake.other_fields, other) == 0) mistake.other_fields.push_back(std::move(other));
+  }
+  Reading& best = candidate.front().reading = trace(subject, candidate.front().assumption);
+  mistake.kind = kind_of(candidate.front());
+  mistake.field = field_of(best.first);
+  mistake.count = best.edits;
+  mistake.decompressed = best.first.decompressed;
+  std::erase(mistake.other_fields, mistake.field);
+  return mistake;
+}
+
+Mistake unexplained(const Edit& stop, const Error& error, bool secret, bool searched) {
+  Mistake mistake;
+  mistake.kind = "unexplained";
+  mistake.field = field_of(stop);
+  mistake.decompressed = stop.decompressed;
+  mistake.message =
+      clause_of_stop(stop, error, secret) + (searched ? "" : "; the search for its cause reached its limit");
+  return mistake;
+}
+
+/// The decoder's complaints that Kafka's readers share.
+struct Complaints : Sink {
+  Error first;
+  std::uint64_t surplus = 0;
+  bool only_surplus = false;
+
+  void note(const Note& n) noexcept {
+    const bool null = n.rule == Note::Rule::nullNotAllowed && field(n.node).type != Type::records;
+    if (n.rule == Note::Rule::surplusBytes) {
+      surplus = n.have;
+      only_surplus = !first;
+      first = {.code = Code::surplus, .node = n.node, .offset = n.offset, .have = n.have};
+    } else if (n.rule == Note::Rule::tagSize || (null && !first)) {
+      first = {.code = null ? Code::badValue : Code::badLength, .node = n.node, .offset = n.offset};
+    }
+  }
+};
+
+/// The size of the header, or nothing if it does not decode.
+std::optional<std::size_t> header_size(const Message& message, int version, Bytes bytes) noexcept {
+  if (message.kind == Kind::request) {
+    const RequestHeader header = decode_request_header(bytes);
+    return header.error ? std::nullopt : std::optional<std::size_t>(header.size);
+  }
+  const ResponseHeader header =
+      decode_response_header(bytes, response_header_version(*find_api(message.api_key), version));
+  return header.error ? std::nullopt : std::optional<std::size_t>(header.size);
+}
+
+Source source_of(const MessageBytes& input, const Message* message) noexcept {
+  if (message != nullptr && !may_hold_secrets(*message, input.bytes)) return {input.bytes};
+  // Where the header ends is in doubt, so only its fixed fields are shown.
+  const std::size_t fixed = message != nullptr && message->kind == Kind::request ? 8 : 4;
+  return {input.bytes, 0, input.start == Start::body ? 0 : fixed + (input.start == Start::size ? size_field : 0)};
+}
+
+}  // namespace
+
+/// Lends the steps that are left, and takes back the rest.
+class Diagnoser::Steps {
+ public:
+  explicit Steps(Diagnoser& of) noexcept : of_(of), lent_(std::min(of.run_steps_, of.message_steps_)), left(lent_) {}
+  Steps(const Steps&) = delete;
+  Steps& operator=(const Steps&) = delete;
+  ~Steps() {
+    of_.run_steps_ -= lent_ - left;
+    of_.message_steps_ -= lent_ - left;
+    of_.cut_short_ += left == 0 ? 1 : 0;
+  }
+  [[nodiscard]] bool had_none() const noexcept { return lent_ == 0; }
+
+ private:
+  Diagnoser& of_;
+  std::uint64_t lent_;
+
+ public:
+  std::uint64_t left;
+};
+
+bool may_hold_secrets(const Message& message) noexcept {
+  const auto rows = fields().subspan(message.root, field(message.root).below + 1U);
+  return message.name.starts_with("Envelope") ||
+         std::ranges::any_of(rows, [](const Field& f) { return f.secret || f.mark == Mark::config_value; });
+}
+
+bool may_hold_secrets(const Message& message, Bytes bytes) noexcept {
+  using namespace std::string_view_literals;
+  constexpr std::string_view metadata_topic_id = "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\1"sv;
+  constexpr std::size_t first_topic = 48;  // A controller's response has one topic, which follows three numbers.
+  const std::string_view start = text(bytes).substr(0, first_topic);
+  return may_hold_secrets(message) || message.name == "FetchSnapshotResponse" ||
+         (message.name == "FetchResponse" &&
+          (start.find("__cluster_metadata") != start.npos || start.find(metadata_topic_id) != start.npos));
+}
+
+Habit habit_of(const Message& message, int version, Bytes body, std::size_t surplus) noexcept {
+  if (message.kind != Kind::request || surplus > body.size()) return Habit::none;
+  const Bytes rest = body.last(surplus);
+  // librdkafka 0.11
+  if (message.api_key == api_key::api_versions && version == 0 && surplus == 4 &&
+      load_be<std::int32_t>(rest.data()) == 0)
+    return Habit::api_versions_zeros;
+  // To ask for all topics, librdkafka writes four zero bytes where a flexible version has a one-byte array length.
+  const bool all_topics = message.api_key == api_key::metadata && message.flexible.has(version) && surplus == 3 &&
+                          body.size() >= 7 && load_be<std::int32_t>(body.data()) == 0 && rest[0] <= 1 && rest[1] <= 1 &&
+                          rest[2] == 0;
+  return all_topics ? Habit::all_topics : Habit::none;
+}
+
+Diagnoser::Diagnoser() : programs_(Interest::everything()) {}
+
+void Diagnoser::begin_message() noexcept { message_steps_ = steps_of_message; }
+
+bool Diagnoser::fails(const Message& message, int version, Bytes body, Diagnosis& result) {
+  Error& error = result.error;
+  const Layout layout = layout_for(message, version, body);
+  Complaints complaints;
+  error = walk(programs_.require(layout), body, complaints);
+  if (!error) error = complaints.first;
+  result.only_surplus = complaints.only_surplus;
+  if (error.code == Code::surplus && habit_of(message, version, body, complaints.surplus) != Habit::none) return false;
+  return error || layout.version != version;
+}
+
+Diagnosis Diagnoser::message(const MessageBytes& input) {
+  Diagnosis result{.mistakes = {}, .message = input.message, .version = input.version};
+  const std::size_t header_at = input.start == Start::size ? size_field : 0;
+  if (input.extent == Extent::whole && input.message != nullptr && input.bytes.size() >= header_at) {
+    const Bytes content = input.bytes.subspan(header_at);
+    const auto header = input.start == Start::body ? 0 : header_size(*input.message, input.version, content);
+    const bool sized = header_at == 0 || load_be<std::uint32_t>(input.bytes.data()) == content.size();
+    if (header && !fails(*input.message, input.version, content.subspan(*header), result) && sized) return {};
+    if (header) result.error.offset += header_at + *header;
+  }
+  Steps steps(*this);
+  MessageSubject subject(input);
+  for (Candidate& candidate : search(subject, steps.left)) {
+    Mistake& mistake = result.mistakes.emplace_back(mistake_of(subject, candidate));
+    const Fit& fit = candidate.front();
+    const Edit& edit = fit.reading.first;
+    mistake.message = clause_of(candidate, subject.message(), subject.version());
+    locate(mistake, source_of(input, subject.message()), edit.offset, edit.length, edit.right);
+    if (result.only_surplus && fit.assumption.form == Form::extra_bytes && edit.offset == result.error.offset) {
+      // Several structures may end there. The outermost is the one that people think of.
+      mistake.field = "body";
+      mistake.message = clause_of_stop({}, result.error, false);
+      std::erase(mistake.other_fields, mistake.field);
+    }
+    if (fit.assumption.form == Form::other_version) result.other_version = fit.assumption.parameter;
+    if (result.mistakes.size() > 1) continue;
+    result.message = subject.message();
+    result.version = subject.version();
+    result.size = fit.reading.end;
+  }
+  if (!result.mistakes.empty()) return result;
+  if (input.extent != Extent::whole) return {};
+
+  // The decoder reads past a null that is not allowed, and then only the strict reading stops there.
+  Reading reading = trace(subject, {}, result.error.code != Code::badValue);
+  if (subject.message() == nullptr || (reading.fits && input.message == nullptr)) return {};
+  result.message = subject.message();
+  result.version = subject.version();
+  if (result.error.code == Code::surplus) {
+    reading.stop = {};
+    reading.stop.offset = static_cast<std::size_t>(result.error.offset);
+    reading.stop.length = static_cast<std::size_t>(result.error.have);
+  }
+  const Source source = source_of(input, subject.message());
+  Mistake& stop = result.mistakes.emplace_back(
+      unexplained(reading.stop, result.error, source.secret_from != SIZE_MAX, steps.left > 0));
+  locate(stop, source, reading.stop.offset, reading.stop.length, {});
+  return result;
+}
+
+Diagnosis Diagnoser::frame(const Frame& frame, MessageBytes input, Bytes body, bool header_whole, bool lossy) {
+  if (frame.whole()) {
+    if (Diagnosis ignored; header_whole && !fails(*input.message, input.version, body, ignored)) return {};
+  } else if (frame.error.code != Code::cut || lossy) {
+    return {};
+  }
+  input.extent = frame.whole() ? Extent::whole : Extent::cut;
+  input.bytes = input.start == Start::body ? body : frame.data;
+  if (input.start != Start::size) return message(input);
+  const std::string size = encoded(frame.size, {});
+  std::vector<std::uint8_t> whole(size.begin(), size.end());
+  whole.insert(whole.end(), frame.data.begin(), frame.data.end());
+  input.bytes = whole;
+  return message(input);
+}
+
+Diagnosis Diagnoser::request(const Request& request, bool lossy, Start start) {
+  if (!request.known || request.api == nullptr || request.draft_produce) return {};
+  return frame(request.frame,
+               {.bytes = {}, .start = start, .message = request.api->request, .version = request.version}, request.body,
+               request.header_whole, lossy);
+}
+
+Diagnosis Diagnoser::response(const Response& response, bool lossy, Start start) {
+  if (!response.matched || !response.known || response.api == nullptr) return {};
+  return frame(response.frame,
+               {.bytes = {},
+                .start = start,
+                .message = response.api->response,
+                .version = response.version,
+                .correlation_id = response.correlation_id},
+               response.body, response.header_whole, lossy);
+}
+
+Diagnosis Diagnoser::unframed(const NotAFrame& bytes, MessageBytes due) {
+  if (bytes.from == Side::server && due.message == nullptr) return {};
+  due.bytes = bytes.bytes;
+  due.extent = Extent::start;
+  return message(due);
+}
+
+Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Error& error) {
+  if (error.code == Code::tooLarge || error.code == Code::tooDense || (batch != nullptr && batch->draft)) return {};
+  Steps steps(*this);
+  if (steps.had_none()) return {};
+  const std::size_t secret_from = input.secret ? 0 : SIZE_MAX;
+  const Source outer{input.message, input.hidden, secret_from};
+  const auto batch_at = static_cast<std::size_t>(input.records.data() - input.message.data());
+  const bool sound = batch != nullptr && batch->readable && (batch->crc_valid || !batch->crc_checked);
+  Diagnosis result;
+  if (const auto found = sound ? find_container_mistake(*batch, input.records, scratch_, steps.left) : std::nullopt) {
+    Mistake& mistake = result.mistakes.emplace_back();
+    mistake.kind = found->kind;
+    mistake.message = found->message;
+    mistake.field = "batches[" + std::to_string(input.index) + "]." + std::string(found->field);
+    mistake.count = 1;
+    locate(mistake, outer, batch_at + found->offset, found->length, found->right);
+    return result;
+  }
+  if (sound && batch->magic < 2) return {};
+
+  BatchSubject subject(input.records, input.index, scratch_);
+  const auto locate_edit = [&](Mistake& mistake, const Edit& edit) {
+    locate(mistake, edit.decompressed ? Source{subject.decompressed(), 0, secret_from} : outer,
+           edit.offset + (edit.decompressed ? 0 : batch_at), edit.length, edit.right);
+  };
+  for (Candidate& candidate : search(subject, steps.left)) {
+    Mistake& mistake = result.mistakes.emplace_back(mistake_of(subject, candidate));
+    mistake.message = clause_of(candidate, nullptr, 2);
+    locate_edit(mistake, candidate.front().reading.first);
+  }
+  if (!result.mistakes.empty() || !sound) return result;
+  Edit stop = trace(subject, {}, true).stop;
+  if (error.limit == Limit::payload) {  // The codec has failed.
+    stop = {};
+    stop.path = "batches[" + std::to_string(input.index) + "].records";
+    stop.offset = static_cast<std::size_t>(batch->payload.data() - input.records.data());
+  }
+  locate_edit(result.mistakes.emplace_back(unexplained(stop, {}, input.secret, steps.left > 0)), stop);
+  return result;
+}
+
+Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::int64_t largest_time) {
+  const std::size_t size = std::min(input.records.size(), static_cast<std::size_t>(batch.batch_length) + 12);
+  CrcExplanation explanation(input.records, size, batch.magic < 2, largest_time);
+  Diagnosis result;
+  Mistake& mistake = result.mistakes.emplace_back();
+  std::string why;
+  if (Steps steps(*this); !steps.had_none()) {
+    steps.left -= std::min<std::uint64_t>(steps.left, 64 + size);
+    why = explanation.text();
+  }
+  const auto hex = [](std::uint32_t crc) {
+    const std::string bytes = encoded(crc, {});
+    return "0x" + to_hex({reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()});
+  };
+  mistake.message = "the checksum is " + hex(batch.crc) + ", but the computed value is " + hex(explanation.computed()) +
+                    (why.empty() ? "" : " (" + why + ')');
+  mistake.kind = "crc";
+  mistake.field = "batches[" + std::to_string(input.index) + "].crc";
+  mistake.count = 1;
+  const auto crc_at =
+      static_cast<std::size_t>(input.records.data() - input.message.data()) + (batch.magic < 2 ? 12 : 17);
+  locate(mistake, {input.message, input.hidden, input.secret ? 0 : SIZE_MAX}, crc_at, 4,
+         encoded(explanation.computed(), {}));
+  return result;
+}
+
+}  // namespace kparse::diagnose

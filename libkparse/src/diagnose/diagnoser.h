@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: MIT
+// Finds the mistake in a message or a batch that does not decode, by decoding it again with each common mistake
+// assumed. Lint, decode, dump and the Wireshark plugin all ask it, and only after a failure.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kparse/connection.h"
+#include "kparse/decode.h"
+#include "kparse/json.h"
+#include "kparse/mistake.h"
+#include "kparse/records.h"
+
+namespace kparse::diagnose {
+
+/// What the bytes begin with. Offsets count from there.
+enum class Start : std::uint8_t { size, header, body };
+
+enum class Extent : std::uint8_t {
+  whole,  ///< The bytes are one message.
+  cut,    ///< They are all that was sent, and fewer than the size field says.
+  start,  ///< A message should begin with them. It may end before or after they do.
+};
+
+struct MessageBytes {
+  Bytes bytes;
+  Start start = Start::size;
+  Extent extent = Extent::whole;
+  const Message* message = nullptr;  ///< Null for a request that its header names.
+  int version = -1;
+  std::optional<std::int32_t> correlation_id = {};  ///< That of a response's request, if it is known.
+};
+
+struct BatchBytes {
+  Bytes message;           ///< All that the offsets count in. It need not be a whole message.
+  Bytes records;           ///< From the start of the batch to the end of its field, within `message`.
+  std::int64_t index = 0;  ///< Of the batch in its field.
+  std::size_t hidden = 0;  ///< The bytes before `message` that the offsets count too: 4 for a size field.
+  bool secret = false;
+};
+
+struct Diagnosis {
+  /// Empty if nothing is wrong. Otherwise up to three that fit, the likeliest first, or one that is "unexplained".
+  std::vector<Mistake> mistakes;
+  const Message* message = nullptr;  ///< Null for a batch.
+  int version = -1;
+  int other_version = -1;  ///< The nearest one whose layout fits.
+  std::size_t size = 0;    ///< Of the message, if the first mistake is assumed.
+  /// How the decoder fails, if the header is whole. Null where it is not allowed is Code::badValue.
+  Error error = {};
+  bool only_surplus = false;  ///< Its only complaint is that bytes are left.
+
+  [[nodiscard]] bool is_explained() const noexcept { return !mistakes.empty() && mistakes[0].kind != "unexplained"; }
+  /// "Produce v9", "Fetch v12 response" or the name of another message.
+  [[nodiscard]] std::string subject() const;
+  /// All mistakes as the rest of a sentence, with its full stop.
+  [[nodiscard]] std::string text() const;
+  [[nodiscard]] std::string sentence() const { return subject() + ": " + text(); }
+};
+
+/// For one thread and one run. Its functions throw std::bad_alloc, and nothing else.
+class Diagnoser {
+ public:
+  /// A step reads one field, or 16 bytes of text or of compressed data.
+  static constexpr std::uint64_t steps_of_message = 2'000'000, steps_of_run = 200'000'000;
+
+  Diagnoser();
+
+  /// For a viewer, which must show the same for a message however often it is opened.
+  void begin_run() noexcept { run_steps_ = steps_of_run; }
+  /// The calls that follow share the steps of one message.
+  void begin_message() noexcept;
+  /// How often the search was cut short or left out for lack of steps.
+  [[nodiscard]] std::uint64_t cut_short() const noexcept { return cut_short_; }
+
+  /// The message without the batches in it. If its extent is not whole, the result is explained or empty.
+  [[nodiscard]] Diagnosis message(const MessageBytes& input);
+  /// Empty unless the frame is whole and fails, or the stream ends before its size does. `lossy`: its direction lacks
+  /// bytes.
+  [[nodiscard]] Diagnosis request(const Request& request, bool lossy, Start start = Start::size);
+  [[nodiscard]] Diagnosis response(const Response& response, bool lossy, Start start = Start::size);
+  /// For a server's bytes, `due` must name the response that is due.
+  [[nodiscard]] Diagnosis unframed(const NotAFrame& bytes, MessageBytes due = {});
+
+  /// For a batch with an error, and for the end of a field that should be a whole batch. `batch` is null then.
+  [[nodiscard]] Diagnosis batch(const BatchBytes& input, const Batch* batch, const Error& error);
+  /// For a readable batch with a wrong checksum. `largest_time` is that of its records.
+  [[nodiscard]] Diagnosis checksum(const BatchBytes& input, const Batch& batch, std::int64_t largest_time);
+  /// One for each broken batch of a message that decodes, up to 16. `content` is what follows the size field.
+  [[nodiscard]] std::vector<Diagnosis> batches_in(const Message& message, int version, Bytes content, Bytes body,
+                                                  const RecordOptions& options);
+
+ private:
+  class Steps;
+  [[nodiscard]] bool fails(const Message& message, int version, Bytes body, Diagnosis& result);
+  [[nodiscard]] Diagnosis frame(const Frame& frame, MessageBytes input, Bytes body, bool header_whole, bool lossy);
+
+  ProgramSet programs_;
+  Scratch scratch_;
+  std::uint64_t run_steps_ = steps_of_run, message_steps_ = steps_of_message, cut_short_ = 0;
+};
+
+/// Null unless it is a request or a response.
+[[nodiscard]] inline const Api* api_of(const Message& message) noexcept {
+  return message.kind == Kind::request || message.kind == Kind::response ? find_api(message.api_key) : nullptr;
+}
+
+/// The start of Snappy's own framing format, which Kafka does not use.
+inline constexpr std::string_view snappy_stream_magic("\xff\x06\0\0sNaPpY", 10);
+
+/// Whether the message has a field that is redacted, or can carry a message that has one.
+[[nodiscard]] bool may_hold_secrets(const Message& message) noexcept;
+/// The same for these bytes of it: the records of the metadata log hold credentials too.
+[[nodiscard]] bool may_hold_secrets(const Message& message, Bytes bytes) noexcept;
+
+/// Whether the bytes after the last field are what a known client adds. They are no mistake worth a diagnosis.
+enum class Habit : std::uint8_t { none, api_versions_zeros, all_topics };
+[[nodiscard]] Habit habit_of(const Message& message, int version, Bytes body, std::size_t surplus) noexcept;
+
+/// Calls `f(name, value)` for each member that JSON has.
+template <class F>
+void each_member(const Mistake& m, const F& f) {
+  f("kind", m.kind);
+  f("message", m.message);
+  f("field", m.field);
+  f("offset", m.offset);
+  f("length", m.length);
+  f("decompressed", m.decompressed);
+  f("expected", m.expected);
+  f("excerpt", m.excerpt);
+  f("excerptOffset", m.excerpt_offset);
+  f("count", m.count);
+  f("otherFields", m.other_fields);
+}
+
+/// Writes an array of objects.
+void write_mistakes(JsonWriter& out, const std::vector<Mistake>& mistakes) noexcept;
+
+}  // namespace kparse::diagnose

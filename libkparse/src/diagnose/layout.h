@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: MIT
+// The two things that a Probe reads: a message, by the schema's tables, and a record batch.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "diagnose/diagnoser.h"
+#include "diagnose/probe.h"
+#include "kparse/compress.h"
+
+namespace kparse::diagnose {
+
+class Subject {
+ public:
+  Subject() = default;
+  Subject(const Subject&) = delete;
+  Subject& operator=(const Subject&) = delete;
+  virtual ~Subject() = default;
+
+  [[nodiscard]] virtual Bytes bytes() const noexcept = 0;
+  /// Sets Reading::fits and Reading::end.
+  virtual void read(Probe& probe) = 0;
+  /// The assumptions about the whole layout that are worth trying.
+  [[nodiscard]] virtual std::vector<Assumption> other_layouts() const { return {}; }
+};
+
+class MessageSubject final : public Subject {
+ public:
+  explicit MessageSubject(const MessageBytes& input) noexcept : input_(input) {}
+
+  [[nodiscard]] Bytes bytes() const noexcept override { return input_.bytes; }
+  void read(Probe& probe) override;
+  [[nodiscard]] std::vector<Assumption> other_layouts() const override;
+
+  /// Those of the last reading. Null if its header names no message.
+  [[nodiscard]] const Message* message() const noexcept { return message_; }
+  [[nodiscard]] int version() const noexcept { return version_; }
+
+ private:
+  void read_header(Probe& probe);
+  void read_body(Probe& probe);
+  void judge_start(Reading& reading, const Probe::Region& frame, std::size_t position) const;
+  [[nodiscard]] bool ends_well(const Probe& probe, bool sized) const noexcept;
+
+  const MessageBytes& input_;
+  const Message* message_ = nullptr;
+  int version_ = -1;
+  std::size_t body_at_ = 0;
+  bool valid_so_far_ = false;  ///< Without any mistake, the bytes are the start of a message.
+};
+
+/// A batch of format 2, and whatever follows it in its records field.
+class BatchSubject final : public Subject {
+ public:
+  BatchSubject(Bytes bytes, std::int64_t index, Scratch& scratch) noexcept
+      : bytes_(bytes), index_(index), scratch_(scratch) {}
+
+  [[nodiscard]] Bytes bytes() const noexcept override { return bytes_; }
+  void read(Probe& probe) override;
+
+  /// The records of the last reading, if they were compressed. They live until the scratch is used again.
+  [[nodiscard]] Bytes decompressed() const noexcept { return opened_.value_or(Bytes()); }
+
+ private:
+  void read_payload(Probe& probe, Codec codec, std::int64_t count);
+
+  Bytes bytes_;
+  std::int64_t index_;
+  Scratch& scratch_;
+  Bytes payload_;  ///< Most assumptions give the same one, so it is decompressed once.
+  Codec codec_ = Codec::none;
+  std::optional<Bytes> opened_;
+};
+
+/// Larger batches are not searched.
+inline constexpr DecompressLimits decompress_limits{.max_out = 16U << 20};
+
+/// Reads `count` records of format 2.
+void read_record_list(Probe& probe, std::int64_t count);
+
+}  // namespace kparse::diagnose

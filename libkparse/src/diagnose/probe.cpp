@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: MIT
+#include "diagnose/probe.h"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include "decode/plausible.h"
+#include "dump/utf8.h"
+#include "kparse/varint.h"
+#include "kparse/walker.h"
+
+namespace kparse::diagnose {
+namespace {
+
+using Format = Encoding::Format;
+
+bool is_length(Role role) noexcept {
+  return role == Role::string_length || role == Role::bytes_length || role == Role::count;
+}
+
+bool fits_in(std::int64_t value, const Encoding& encoding) noexcept {
+  if (encoding.width >= 8) return true;
+  const std::int64_t limit = std::int64_t{1} << (8 * encoding.width);
+  return value >= -limit / 2 && value < limit;
+}
+
+bool is_utf8(std::string_view text) noexcept {
+  for (std::size_t at = 0; at < text.size();) {
+    const Utf8Piece piece = utf8_piece(text, at);
+    if (!piece.valid) return false;
+    at += piece.size;
+  }
+  return true;
+}
+
+}  // namespace
+
+bool can_occur(Form form, int parameter, const Site& site) noexcept {
+  const Role role = site.role;
+  const Encoding& e = site.encoding;
+  const bool is_value = role == Role::value || role == Role::element;
+  const bool in_tags = role == Role::tag_count || role == Role::tag_number;
+  const bool is_number = (is_value && site.integer) || is_length(role) || role == Role::size || in_tags;
+  switch (form) {
+    case Form::missing_tags:
+      return role == Role::tag_count;
+    case Form::extra_tags:
+      return role == Role::end && site.group != 0;
+    case Form::characters:
+      return role == Role::string_length || role == Role::bytes_length;
+    case Form::counts_itself:
+      return parameter == 0 ? role == Role::size || role == Role::bytes_length || role == Role::string_length
+                            : role == Role::size && site.mark == Mark::offset;
+    case Form::no_plus_one:
+      return is_length(role) && e.bias == 1;
+    case Form::plus_one:
+      return role == Role::tag_count || (site.group == group::tag_parts && role != Role::tag_number);
+    case Form::zigzag:
+      return is_number && e.format == Format::unsigned_varint;
+    case Form::unsigned_varint:
+      return is_number && e.format == Format::zigzag_varint;
+    case Form::classic:
+      return is_length(role) && e.bias == 1;
+    case Form::compact:
+      return (is_length(role) || (role == Role::size && parameter == 0)) && e.format == Format::fixed;
+    case Form::little_endian:
+      return is_number && e.format == Format::fixed && e.width > 1;
+    case Form::extra_field:
+      return role == Role::absent;
+    case Form::missing:
+      return role != Role::element && role != Role::end && role != Role::absent && !in_tags;
+    case Form::width:
+      if (e.format != Format::fixed) return is_number && e.bias == 0 && parameter > 1;
+      return (is_number || (is_value && e.width == 1)) && parameter != e.width;
+    case Form::extra_bytes:
+      return role != Role::element && role != Role::absent && role != Role::structure &&
+             site.group != group::tag_parts && site.group != group::size;
+    case Form::any_size:
+      return role == Role::size;
+    default:
+      return false;
+  }
+}
+
+std::string encoded(std::int64_t value, const Encoding& encoding) {
+  auto bits = static_cast<std::uint64_t>(value) + static_cast<std::uint64_t>(std::int64_t{encoding.bias});
+  std::string bytes;
+  if (encoding.format == Format::fixed) {
+    for (int shift = 8 * encoding.width - 8; shift >= 0; shift -= 8)
+      bytes += static_cast<char>(shift < 64 ? bits >> shift : 0);
+    return bytes;
+  }
+  if (encoding.format == Format::zigzag_varint) bits = bits << 1 ^ (0 - (bits >> 63));
+  for (; bits >= 0x80; bits >>= 7) bytes += static_cast<char>(bits | 0x80);
+  return bytes += static_cast<char>(bits);
+}
+
+Probe::Step::Step(Probe& probe, std::string_view name, std::int64_t index) noexcept : probe_(probe) {
+  if (probe.depth_ < probe.path_.size()) probe.path_[probe.depth_] = {name, index};
+  ++probe.depth_;
+}
+
+bool Probe::require(bool condition) noexcept {
+  failed_ = failed_ || !condition;
+  return ok();
+}
+
+bool Probe::spend(std::uint64_t steps) noexcept {
+  const bool enough = steps_ > steps;
+  steps_ = enough ? steps_ - steps : 0;
+  return require(enough);
+}
+
+Bytes Probe::take(std::uint64_t size) noexcept {
+  if (failed_) return {};
+  if (!require(size <= end_ - at_)) {
+    reading_.ran_out = end_ == bytes_.size() && !decompressed_;
+    reading_.end = at_ + static_cast<std::size_t>(std::min<std::uint64_t>(size, INT32_MAX));
+    return {};
+  }
+  at_ += static_cast<std::size_t>(size);
+  return bytes_.subspan(at_ - static_cast<std::size_t>(size), static_cast<std::size_t>(size));
+}
+
+Form Probe::form_at(const Site& site) const noexcept {
+  const Assumption& a = assumption_;
+  if (a.form == Form::other_version || a.form == Form::other_flexibility) {
+    if (site.role == Role::absent) return site.in_other_version ? Form::extra_field : Form::none;
+    if (!site.in_other_version) return Form::missing;
+    const bool to_classic = shift_ == Shift::to_classic;
+    for (const Form form :
+         {to_classic ? Form::classic : Form::compact, to_classic ? Form::missing_tags : Form::extra_tags})
+      if (shift_ != Shift::none && site.group != group::header && can_occur(form, 1, site)) return form;
+    return Form::none;
+  }
+  const bool in_scope = a.scope == Assumption::Scope::groups  ? (site.group & a.where) != 0
+                        : a.scope == Assumption::Scope::field ? field_key(site) == a.where
+                                                              : occurrence_ == a.where;
+  return in_scope && can_occur(a.form, a.parameter, site) ? a.form : Form::none;
+}
+
+Form Probe::enter(const Site& site) {
+  if (!spend(1)) return Form::none;
+  const Form form = form_at(site);
+  ++occurrence_;
+  if (options_.sites != nullptr) options_.sites->push_back(site);
+  if (options_.trace && site.role != Role::absent && spend(1)) reading_.stop = edit_at(site, form, at_);
+  if (form != Form::extra_bytes) return form;
+  skip_extra_bytes(site);
+  return Form::none;
+}
+
+void Probe::skip_extra_bytes(const Site& site) {
+  const std::size_t start = at_;
+  if (assumption_.parameter > 0) {
+    take(static_cast<std::uint64_t>(assumption_.parameter));
+  } else {
+    // The first byte of a classic length is 0 for any likely string, and that of a compact one is not.
+    const bool classic = !rest().empty() && rest().front() == 0;
+    const std::int64_t length = read(classic ? Encoding{.width = 2} : Encoding{Format::unsigned_varint, 4, 1});
+    const std::string_view content = require(length > 0 && length < 256) ? text(take(length)) : "";
+    require(is_plausible_text(content) && is_utf8(content));
+  }
+  edit(site, Form::extra_bytes, start);
+}
+
+Encoding Probe::written_as(const Site& site, Form form) const noexcept {
+  Encoding e = site.encoding;
+  const auto parameter = static_cast<std::int8_t>(assumption_.form == form ? assumption_.parameter : 1);
+  const auto bias_of_length = static_cast<std::int8_t>(is_length(site.role) ? parameter : 0);
+  switch (form) {
+    case Form::no_plus_one:
+    case Form::plus_one:
+      e.bias = form == Form::plus_one ? 1 : 0;
+      return e;
+    case Form::zigzag:
+      return {Format::zigzag_varint, e.width, std::min(bias_of_length, e.bias)};
+    case Form::unsigned_varint:
+    case Form::compact:
+      return {Format::unsigned_varint, std::max<std::uint8_t>(e.width, 4), bias_of_length};
+    case Form::classic:
+      return {.width = static_cast<std::uint8_t>(site.role == Role::string_length ? 2 : 4)};
+    case Form::little_endian:
+      e.little_endian = true;
+      return e;
+    case Form::width:
+      return {.width = static_cast<std::uint8_t>(parameter)};
+    default:
+      return e;
+  }
+}
+
+std::int64_t Probe::read(const Encoding& encoding) noexcept {
+  std::uint64_t bits = 0;
+  if (encoding.format == Format::fixed) {
+    const Bytes bytes = take(encoding.width);
+    if (bytes.empty() || bytes.size() > 8) return 0;
+    for (std::size_t i = 0; i < bytes.size(); ++i)
+      bits = bits << 8 | bytes[encoding.little_endian ? bytes.size() - 1 - i : i];
+    const std::size_t unused = 64 - 8 * bytes.size();
+    return static_cast<std::int64_t>(bits << unused) >> unused;
+  }
+  const Bytes left = rest();
+  const std::uint8_t* const next = read_uvarlong(left.data(), left.data() + left.size(), bits);
+  if (next == nullptr && left.size() < max_varlong_bytes) take(left.size() + 1);
+  if (!require(next != nullptr)) return 0;
+  const Bytes bytes = take(static_cast<std::uint64_t>(next - left.data()));
+  expect(bytes.size() == 1 || bytes.back() != 0);
+  auto value = static_cast<std::int64_t>(bits);
+  if (encoding.format == Format::zigzag_varint) {
+    value = zigzag(bits);
+  } else if (encoding.width <= 4 && bits <= UINT32_MAX) {
+    value = static_cast<std::int32_t>(static_cast<std::uint32_t>(bits));
+  }
+  return require(fits_in(value, encoding)) ? static_cast<std::int64_t>(static_cast<std::uint64_t>(value) -
+                                                                       static_cast<std::uint64_t>(encoding.bias > 0))
+                                           : 0;
+}
+
+std::int64_t Probe::number(const Site& site, Form form) {
+  const std::size_t start = at_;
+  std::int64_t value = site.default_value;
+  if (form != Form::missing && form != Form::missing_tags) {
+    const Encoding encoding = written_as(site, form);
+    value = read(encoding);
+    // Whatever an encoder does to a compact length, it has a branch of its own for null.
+    if (value == 0 && site.nullable && site.encoding.bias == 1 && encoding.format != Format::fixed &&
+        encoding.bias == 0)
+      value = -1;
+    if (form == Form::counts_itself && value >= 0) {
+      value -= static_cast<std::int64_t>(at_ - start) + assumption_.parameter;
+      require(value >= 0);
+    }
+    if (form == Form::characters && value > 0) value = bytes_of_characters(value);
+    require(fits_in(value, site.encoding));
+  }
+  if (!ok()) return 0;
+  if (form != Form::none && form != Form::any_size) {
+    const std::string right = encoded(value, site.encoding);
+    if (right != text(bytes_.subspan(start, at_ - start))) edit(site, form, start, right);
+  }
+  if (site.integer) {
+    doubt(!is_plausible(site.mark, value));
+    reading_.magnitude += (std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)) + 7U) / 8U;
+  }
+  return value;
+}
+
+std::int64_t Probe::number(const Site& site) { return number(site, enter(site)); }
+
+std::int64_t Probe::bytes_of_characters(std::int64_t count) noexcept {
+  const std::string_view left = text(rest());
+  if (!require(static_cast<std::uint64_t>(count) <= left.size())) return 0;
+  std::size_t size = 0;
+  std::int64_t counted = 0;
+  while (counted < count && size < left.size()) {
+    const Utf8Piece piece = utf8_piece(left, size);
+    if (!piece.valid) break;
+    size += piece.size;
+    counted += piece.size == 4 && assumption_.parameter == 1 ? 2 : 1;
+  }
+  if (!spend(size / 16) || counted != count) return count;  // Binary data has no characters.
+  deficit_ += size - static_cast<std::size_t>(count);
+  return static_cast<std::int64_t>(size);
+}
+
+std::optional<Bytes> Probe::counted(const Site& site) {
+  const std::int64_t length = number(site);
+  if (length < 0) {
+    expect(length == -1 && site.nullable);
+    return std::nullopt;
+  }
+  if (site.role != Role::string_length) return take(static_cast<std::uint64_t>(length));
+  require(length <= max_string);
+  const Bytes content = take(static_cast<std::uint64_t>(length));
+  if (spend(content.size() / 16)) expect(is_utf8(text(content)));
+  doubt(!is_plausible_text(text(content)));
+  return content;
+}
+
+Probe::Region Probe::begin_region(const Site& site) {
+  const Form form = enter(site);
+  Region region{.edit = edit_at(site, form, at_), .outer_end = end_, .deficit = deficit_, .size = std::nullopt};
+  const std::int64_t size = form == Form::missing ? 0 : number(site, form);
+  region.edit.length = at_ - region.edit.offset;
+  region.edit.written = size;
+  region.start = at_;
+  if (form == Form::missing || form == Form::any_size) return region;
+  region.size = size;
+  const bool available = size >= 0 && static_cast<std::uint64_t>(size) <= end_ - at_;
+  require(available || (size >= 0 && open_ended_ && site.group == group::size));
+  // A size may be the sum of lengths in characters.
+  if (available && assumption_.form != Form::characters) end_ = at_ + static_cast<std::size_t>(size);
+  return region;
+}
+
+void Probe::end_region(Region& region) {
+  end_ = region.outer_end;
+  if (!ok()) return;
+  const auto used = static_cast<std::int64_t>(at_ - region.start);
+  Edit& edit = region.edit;
+  if (region.size) {
+    if (!require(*region.size == used || *region.size + static_cast<std::int64_t>(deficit_ - region.deficit) == used) &&
+        options_.trace)
+      reading_.stop = edit;
+  } else if (edit.form == Form::missing || edit.written != used) {
+    edit.value = used;
+    edit.right = encoded(used, edit.site.encoding);
+    add(std::move(edit));
+  }
+}
+
+Edit Probe::edit_at(const Site& site, Form form, std::size_t offset) const {
+  Edit edit{.site = site,
+            .form = form,
+            .path = {},
+            .offset = offset,
+            .length = at_ - offset,
+            .right = {},
+            .decompressed = decompressed_};
+  for (std::size_t i = 0; options_.trace && i < std::min(depth_, path_.size()); ++i) {
+    const auto& [name, index] = path_[i];
+    if (!name.empty()) (edit.path += edit.path.empty() ? "" : ".") += name;
+    if (index >= 0) edit.path += '[' + std::to_string(index) + ']';
+  }
+  return edit;
+}
+
+void Probe::edit(const Site& site, Form form, std::size_t offset, std::string_view right) {
+  if (!ok()) return;
+  if (reading_.edits > 0 && reading_.first.offset <= offset) {
+    ++reading_.edits;
+    return;
+  }
+  Edit made = edit_at(site, form, offset);
+  made.right = right;
+  add(std::move(made));
+}
+
+void Probe::add(Edit edit) {
+  if (++reading_.edits == 1 ||
+      std::pair(edit.decompressed, edit.offset) < std::pair(reading_.first.decompressed, reading_.first.offset))
+    reading_.first = std::move(edit);
+}
+
+}  // namespace kparse::diagnose

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: MIT
+// Reads numbers and lengths as an encoder with one assumed mistake would have written them. It is stricter than the
+// decoder, so that few assumptions fit by chance.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "diagnose/assumption.h"
+#include "kparse/bytes.h"
+
+namespace kparse::diagnose {
+
+/// Where the bytes differ from what they should be.
+struct Edit {
+  Site site;
+  Form form = Form::none;  ///< Under other_version, what that means for this site.
+  std::string path;
+  std::size_t offset = 0, length = 0;
+  std::string right;
+  std::int64_t written = 0, value = 0;  ///< Of a size: what it says, and what it should.
+  bool decompressed = false;
+};
+
+/// What one reading has found.
+struct Reading {
+  bool fits = false;
+  bool decodes = false;         ///< Nothing is wrong with its structure, whether or not it fits.
+  bool ran_out = false;         ///< It failed only because the bytes end before the message does.
+  std::uint64_t edits = 0;      ///< The places that have the mistake.
+  std::uint64_t oddities = 0;   ///< Implausible values.
+  std::uint64_t magnitude = 0;  ///< The significant bytes of all numbers. Misaligned numbers are large.
+  std::size_t end = 0;
+  Edit first;  ///< Its path and right bytes are set only when tracing.
+  Edit stop;   ///< Likewise: the last site that was read.
+};
+
+class Probe {
+ public:
+  struct Options {
+    bool trace = false;
+    bool lenient = false;                ///< Accept what the decoder accepts.
+    std::vector<Site>* sites = nullptr;  ///< It gets every site that is reached.
+  };
+  /// A part whose size is stated before it.
+  struct Region {
+    Edit edit;
+    std::size_t start = 0, outer_end = 0, deficit = 0;
+    std::optional<std::int64_t> size;  ///< Nothing if the assumption is that it is missing or arbitrary.
+  };
+  /// Names a field or an element while it is read.
+  class Step {
+   public:
+    Step(Probe& probe, std::string_view name, std::int64_t index = -1) noexcept;
+    ~Step() { --probe_.depth_; }
+    Step(const Step&) = delete;
+    Step& operator=(const Step&) = delete;
+
+   private:
+    Probe& probe_;
+  };
+
+  /// Each site and each 64 bytes of text take one of `steps`. Reading fails when none is left.
+  Probe(Bytes bytes, const Assumption& assumption, std::uint64_t& steps, const Options& options) noexcept
+      : bytes_(bytes), end_(bytes.size()), assumption_(assumption), steps_(steps), options_(options) {}
+
+  [[nodiscard]] bool ok() const noexcept { return !failed_; }
+  [[nodiscard]] const Assumption& assumption() const noexcept { return assumption_; }
+  [[nodiscard]] std::size_t position() const noexcept { return at_; }
+  [[nodiscard]] Bytes rest() const noexcept { return bytes_.subspan(at_, end_ - at_); }
+  [[nodiscard]] Reading& reading() noexcept { return reading_; }
+  [[nodiscard]] bool is_lenient() const noexcept { return options_.lenient; }
+
+  /// These return whether reading goes on.
+  bool require(bool condition) noexcept;
+  /// For what the decoder tolerates, and no correct encoder writes.
+  bool expect(bool condition) noexcept { return require(condition || options_.lenient); }
+  bool spend(std::uint64_t steps) noexcept;
+  void doubt(bool odd) noexcept { reading_.oddities += odd ? 1 : 0; }
+
+  /// Begins a site, and returns the mistake that is assumed there. The functions below do that themselves.
+  Form enter(const Site& site);
+  /// The value that the encoder meant. For a missing field, the default.
+  std::int64_t number(const Site& site);
+  /// A length and that many bytes. Nothing for null.
+  std::optional<Bytes> counted(const Site& site);
+  Region begin_region(const Site& site);
+  void end_region(Region& region);
+  Bytes take(std::uint64_t size) noexcept;
+  /// Records that the bytes from `offset` to the current position should be `right`.
+  void edit(const Site& site, Form form, std::size_t offset, std::string_view right = {});
+
+  /// Reads `inner`, which is decompressed, with `read()`, and requires all of it to be used.
+  template <class F>
+  void inside(Bytes inner, const F& read) {
+    const Bytes outer = bytes_;
+    const std::size_t at = at_, end = end_;
+    bytes_ = inner, at_ = 0, end_ = inner.size(), decompressed_ = true;
+    read();
+    require(at_ == end_);
+    bytes_ = outer, at_ = at, end_ = end, decompressed_ = false;
+  }
+
+  /// Under other_version and other_flexibility: how the lengths and tag buffers that follow differ.
+  enum class Shift : std::uint8_t { none, to_classic, to_flexible };
+  void set_shift(Shift shift) noexcept { shift_ = shift; }
+  /// The bytes may end before a region does.
+  void set_open_ended() noexcept { open_ended_ = true; }
+
+ private:
+  struct Name {
+    std::string_view name;
+    std::int64_t index = -1;
+  };
+
+  [[nodiscard]] Form form_at(const Site& site) const noexcept;
+  [[nodiscard]] Encoding written_as(const Site& site, Form form) const noexcept;
+  [[nodiscard]] Edit edit_at(const Site& site, Form form, std::size_t offset) const;
+  std::int64_t read(const Encoding& encoding) noexcept;
+  std::int64_t number(const Site& site, Form form);
+  void skip_extra_bytes(const Site& site);
+  std::int64_t bytes_of_characters(std::int64_t count) noexcept;
+  void add(Edit edit);
+
+  Bytes bytes_;
+  std::size_t at_ = 0, end_;
+  const Assumption assumption_;
+  std::uint64_t& steps_;
+  const Options options_;
+  Reading reading_;
+  std::uint32_t occurrence_ = 0;
+  std::size_t deficit_ = 0;  ///< The bytes that lengths in characters have not counted.
+  std::array<Name, 32> path_;
+  std::size_t depth_ = 0;
+  Shift shift_ = Shift::none;
+  bool failed_ = false, decompressed_ = false, open_ended_ = false;
+};
+
+[[nodiscard]] std::string encoded(std::int64_t value, const Encoding& encoding);
+
+}  // namespace kparse::diagnose

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: MIT
+#include "diagnose/search.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+namespace kparse::diagnose {
+namespace {
+
+using Scope = Assumption::Scope;
+
+constexpr std::size_t max_candidates = 3, max_fits = 256;
+/// A mistake seldom goes unnoticed for long, so single occurrences are tried only this far back from the failure.
+constexpr std::size_t max_occurrences = 512;
+
+struct Variant {
+  Form form;
+  std::int16_t parameter = 0;
+  bool throughout = true;  ///< An encoder may make it in a function that writes many fields.
+};
+
+constexpr Variant variants[] = {{Form::missing_tags},
+                                {Form::extra_tags},
+                                {Form::characters, 0},
+                                {Form::characters, 1},
+                                {Form::counts_itself, 0},
+                                {Form::counts_itself, 8, false},
+                                {Form::no_plus_one},
+                                {Form::plus_one},
+                                {Form::zigzag, 1},
+                                {Form::zigzag, 0},
+                                {Form::unsigned_varint, 0},
+                                {Form::unsigned_varint, 1},
+                                {Form::classic},
+                                {Form::compact, 1},
+                                {Form::compact, 0},
+                                {Form::little_endian},
+                                {Form::extra_field, 0, false},
+                                {Form::missing, 0, false},
+                                {Form::width, 4},
+                                {Form::width, 2},
+                                {Form::width, 8},
+                                {Form::width, 1},
+                                {Form::extra_bytes, 1, false},
+                                {Form::extra_bytes, 2, false},
+                                {Form::extra_bytes, 4, false},
+                                {Form::extra_bytes, 8, false},
+                                {Form::extra_bytes, 16, false},
+                                {Form::extra_bytes, 0, false},
+                                {Form::any_size}};
+
+constexpr Groups lengths = group::strings | group::bytes | group::counts;
+constexpr Groups group_sets[] = {group::all,
+                                 group::all & ~group::size,
+                                 group::all & ~(group::size | group::header | group::header_tags),
+                                 lengths | group::values,
+                                 lengths,
+                                 group::strings | group::bytes,
+                                 group::strings | group::header,
+                                 group::strings,
+                                 group::bytes,
+                                 group::counts,
+                                 group::header | group::size,
+                                 group::nested_tags,
+                                 group::tag_parts};
+
+class Search {
+ public:
+  Search(Subject& subject, std::uint64_t& steps) : subject_(subject), steps_(steps) {}
+
+  // Up to the first mistake, every assumption reads the same as none. So only the sites before the failure matter.
+  std::vector<Fit> run() && {
+    const Reading as_is = read_with(subject_, {}, steps_, {.sites = &sites_});
+    if (as_is.fits || as_is.decodes) return {};
+    for (const Assumption& layout : subject_.other_layouts()) attempt(layout);
+    std::set<std::uint32_t> keys;
+    std::vector<Site> fields;
+    for (const Site& site : sites_)
+      if (keys.insert(field_key(site)).second) fields.push_back(site);
+    try_throughout(fields);
+    for (const Site& site : fields) try_at(site, Scope::field, field_key(site));
+    // Several places with the same mistake are no coincidence.
+    if (std::ranges::none_of(fits_, [](const Fit& f) { return f.reading.edits > 2 && f.reading.oddities == 0; }))
+      for (std::size_t n = sites_.size(); n-- > 0 && sites_.size() - n <= max_occurrences;)
+        try_at(sites_[n], Scope::occurrence, static_cast<std::uint32_t>(n));
+    return std::move(fits_);
+  }
+
+ private:
+  void try_throughout(const std::vector<Site>& fields) {
+    for (const Variant& variant : variants) {
+      Groups reached = 0;
+      for (const Site& site : fields)
+        if (variant.throughout && can_occur(variant.form, variant.parameter, site)) reached |= site.group;
+      for (const Groups groups : group_sets)
+        if ((groups & reached) != 0) attempt({variant.form, variant.parameter, Scope::groups, groups});
+    }
+  }
+
+  void try_at(const Site& site, Scope scope, std::uint32_t where) {
+    for (const Variant& variant : variants)
+      if (can_occur(variant.form, variant.parameter, site)) attempt({variant.form, variant.parameter, scope, where});
+  }
+
+  void attempt(const Assumption& assumption) {
+    if (steps_ == 0 || fits_.size() == max_fits) return;
+    Reading reading = read_with(subject_, assumption, steps_);
+    if (reading.fits && reading.edits > 0) fits_.push_back({assumption, std::move(reading)});
+  }
+
+  Subject& subject_;
+  std::uint64_t& steps_;
+  std::vector<Site> sites_;
+  std::vector<Fit> fits_;
+};
+
+bool has_same_edits(const Fit& a, const Fit& b) noexcept {
+  const auto key = [](const Reading& r) { return std::tie(r.edits, r.first.offset, r.first.length); };
+  return key(a.reading) == key(b.reading);
+}
+
+/// Whether `fit` says no more than `other` does.
+bool restates(const Fit& fit, const Fit& other) noexcept {
+  const Form form = fit.assumption.form, other_form = other.assumption.form;
+  if (form == other_form) return false;
+  // Any particular mistake in a size, or a length within it, also makes it a wrong size.
+  if (form == Form::any_size) return other.reading.first.site.role == Role::size || other_form == Form::characters;
+  if (!has_same_edits(fit, other)) return false;
+  if (form == Form::extra_bytes) return other_form < Form::missing;
+  if (field_key(fit.reading.first.site) != field_key(other.reading.first.site)) return false;
+  const bool same_form = fit.reading.first.form == other.reading.first.form;
+  if (form == Form::other_version || form == Form::other_flexibility) return same_form && other_form < form;
+  return same_form && other_form == Form::other_version && form > other_form;
+}
+
+/// Few encoders write a single byte for a wider number, but one often fits by chance.
+bool is_far_fetched(const Fit& fit) noexcept {
+  return fit.assumption.form == Form::width && fit.assumption.parameter == 1;
+}
+
+/// Any run of numbers fits one of these somewhere.
+bool is_vague(const Fit& fit) noexcept { return fit.assumption.form >= Form::missing; }
+
+/// Whether implausible values rule out `fit`, given the best one.
+bool is_accident(const Fit& fit, const Fit& best) noexcept {
+  if (best.reading.oddities > 0) return false;
+  // Shifting fields about gives larger numbers than the real ones.
+  if (fit.reading.oddities == 0)
+    return best.assumption.form < Form::extra_field && fit.assumption.form >= Form::extra_field &&
+           fit.reading.magnitude > best.reading.magnitude;
+  return !is_vague(best) || (is_vague(fit) && (fit.reading.oddities > 1 || is_far_fetched(fit)));
+}
+
+/// Lower is likelier.
+auto rank_of(const Fit& fit) noexcept {
+  const Assumption& a = fit.assumption;
+  const bool elsewhere_than_header_tags = fit.reading.first.site.group != group::header_tags;
+  return std::tuple(fit.reading.oddities, is_far_fetched(fit), a.form,
+                    a.form <= Form::extra_tags && elsewhere_than_header_tags,
+                    a.form == Form::other_version ? 0 : fit.reading.magnitude);
+}
+
+}  // namespace
+
+Reading read_with(Subject& subject, const Assumption& assumption, std::uint64_t& steps, const Probe::Options& options) {
+  Probe probe(subject.bytes(), assumption, steps, options);
+  probe.spend(4);
+  subject.read(probe);
+  return std::move(probe.reading());
+}
+
+std::vector<Candidate> search(Subject& subject, std::uint64_t& steps) {
+  const std::vector<Fit> all = Search(subject, steps).run();
+  std::vector<const Fit*> fits;
+  for (const Fit& fit : all)
+    if (std::ranges::none_of(all, [&](const Fit& other) { return restates(fit, other); })) fits.push_back(&fit);
+  std::ranges::stable_sort(fits, {}, [](const Fit* fit) { return rank_of(*fit); });
+  std::vector<Candidate> candidates;
+  for (const Fit* fit : fits) {
+    if (is_accident(*fit, *fits.front())) continue;
+    const auto same_kind = [&](const Candidate& c) { return kind_of(c.front()) == kind_of(*fit); };
+    if (const auto known = std::ranges::find_if(candidates, same_kind); known != candidates.end()) {
+      known->push_back(*fit);
+    } else if (candidates.size() < max_candidates) {
+      candidates.push_back({*fit});
+    }
+  }
+  return candidates;
+}
+
+std::string_view kind_of(const Fit& fit) noexcept {
+  const Site& site = fit.reading.first.site;
+  switch (fit.assumption.form) {
+    case Form::missing_tags:
+      return "missing-tag-buffer";
+    case Form::extra_tags:
+      return "extra-tag-buffer";
+    case Form::other_version:
+      return "other-version";
+    case Form::other_flexibility: {
+      const Form form = fit.reading.first.form;
+      return form == Form::classic || form == Form::missing_tags ? "classic-length" : "compact-length";
+    }
+    case Form::characters:
+      return "characters";
+    case Form::counts_itself:
+      return "counts-itself";
+    case Form::no_plus_one:
+    case Form::plus_one:
+      return "off-by-one";
+    case Form::zigzag:
+      return "zigzag";
+    case Form::unsigned_varint:
+      return "not-zigzag";
+    case Form::classic:
+      return "classic-length";
+    case Form::compact:
+      return "compact-length";
+    case Form::little_endian:
+      return "byte-order";
+    case Form::missing:
+      return site.role == Role::size ? "missing-size" : "missing-field";
+    case Form::width:
+      return "width";
+    case Form::extra_field:
+    case Form::extra_bytes:
+      return "extra-field";
+    case Form::any_size:
+      return "wrong-size";
+    case Form::none:
+      break;
+  }
+  return "unexplained";
+}
+
+}  // namespace kparse::diagnose

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: MIT
+// Mistakes in words.
+#pragma once
+
+#include <string>
+
+#include "diagnose/search.h"
+#include "kparse/error.h"
+
+namespace kparse::diagnose {
+
+/// Mistake::message. The first fit must have been traced. `message` is null for a batch.
+[[nodiscard]] std::string clause_of(const Candidate& candidate, const Message* message, int version);
+
+/// The same for a reading that no mistake explains. `error` is the decoder's.
+[[nodiscard]] std::string clause_of_stop(const Edit& stop, const Error& error, bool secret);
+
+/// Mistake::field.
+[[nodiscard]] std::string field_of(const Edit& edit);
+
+}  // namespace kparse::diagnose

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: MIT
+"""mistakes_test.py KPARSE [PLUGIN]: the proxy, lint, dump, decode and Wireshark name the same mistake."""
+
+import json
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+import wire
+from harness import KPARSE, ProxyTest
+from wire import NO_TAGS, compact, compact_array, numbers, sized, string
+
+PLUGIN = sys.argv.pop(1) if len(sys.argv) > 1 and sys.argv[1].endswith(".so") else None
+TSHARK = Path(__file__).resolve().parents[2] / "dissector/tshark.py"
+
+
+def find_coordinator(key, **how):
+    """Version 3. Its key begins at byte 19."""
+    return wire.request(wire.FIND_COORDINATOR, 3, 2, key + b"\0" + NO_TAGS, **{"flexible": True, **how})
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
+    return crc ^ 0xFFFFFFFF
+
+
+def produce(record):
+    """Version 3, with one record. It begins at byte 106."""
+    checked = numbers("hiqqqhii", 0, 0, 1700000000000, 1700000000000, -1, -1, -1, 1) + record
+    batch = numbers("q", 0) + sized(numbers("ibI", -1, 2, crc32c(checked)) + checked)
+    topics = wire.array([string("t") + wire.array([numbers("i", 0) + sized(batch)])])
+    return wire.request(wire.PRODUCE, 3, 2, string(None) + numbers("hi", 1, 1000) + topics)
+
+
+VALID = find_coordinator(compact("billing"))
+RECORD = bytes([0, 0, 0, 1, 10]) + b"hello" + bytes([0])
+
+
+def run(*words, stdin=""):
+    return subprocess.run([KPARSE, *map(str, words)], input=stdin, capture_output=True, text=True, check=False)
+
+
+def lines(text):
+    return [json.loads(line) for line in text.splitlines()]
+
+
+def first_mistakes(items):
+    return [item["mistakes"][0] for item in items if "mistakes" in item]
+
+
+class SameAnswer(ProxyTest):
+    def record(self, request, *options):
+        """Returns what the proxy printed."""
+        with open(self.folder / "stdout", "w") as stdout:
+            self.start("--format", "ndjson", *options, stdout=stdout)
+        self.connect()
+        self.exchange(wire.heartbeat(1), wire.response(1, numbers("ih", 0, 0)))
+        self.client.sendall(request)
+        self.client.close()
+        while self.broker.recv(4096):
+            pass
+        self.broker.close()
+        self.stop()
+        return (self.folder / "stdout").read_text()
+
+    def check(self, request, kind, field, offset, expected):
+        printed = self.record(request)
+        dumped = [
+            d
+            for line in lines(run("dump", "--format", "ndjson", self.recording).stdout)
+            for d in line.get("diagnoses", ())
+        ]
+        answers = {
+            "proxy": first_mistakes(lines(printed)),
+            "lint": first_mistakes(lines(run("lint", "--no-config", "--format", "ndjson", self.recording).stdout)),
+            "dump": first_mistakes(dumped),
+            "decode": first_mistakes(json.loads(run("decode", request.hex()).stdout)["findings"]),
+        }
+        for name, mistakes in answers.items():
+            got = {(m["kind"], m["field"], m["offset"], m["expected"]) for m in mistakes}
+            self.assertEqual(got, {(kind, field, offset, expected)}, name)
+        self.assertEqual(run("decode", "--fail-on", "error", request.hex()).returncode, 1)
+        if PLUGIN:
+            fields = [f"-ekparse.mistake.{name}" for name in ("kind", "field", "offset", "expected")]
+            words = ["-r", self.recording, "-d", f"tcp.port=={self.broker_address[1]},kparse", "-Y", "kparse.mistake"]
+            shown = subprocess.check_output(
+                [sys.executable, TSHARK, PLUGIN, *words, "-Tfields", "-Eoccurrence=f", *fields], text=True
+            )
+            self.assertEqual(shown, f"{kind}\t{field}\t{offset}\t{expected}\n")
+
+    def test_header_without_tag_buffer(self):
+        self.check(find_coordinator(compact("billing"), flexible=False), "missing-tag-buffer", "header", 18, "00")
+
+    def test_compact_length_without_its_one(self):
+        self.check(find_coordinator(b"\x07billing"), "off-by-one", "key", 19, "08")
+
+    def test_length_in_characters(self):
+        self.check(find_coordinator(b"\x06" + "größe".encode()), "characters", "key", 19, "08")
+
+    def test_little_endian_size(self):
+        self.check(VALID[:4][::-1] + VALID[4:], "byte-order", "size", 0, VALID[:4].hex())
+
+    def test_size_that_counts_itself(self):
+        self.check(numbers("i", len(VALID)) + VALID[4:], "counts-itself", "size", 0, VALID[:4].hex())
+
+    def test_record_length_without_zigzag(self):
+        self.check(produce(bytes([len(RECORD)]) + RECORD), "not-zigzag", "batches[0].records[0].length", 106, "16")
+
+    def test_secrets_stay_hidden(self):
+        token = b"\0alice\0hunter2"
+        request = wire.request(wire.SASL_AUTHENTICATE, 2, 2, sized(token) + NO_TAGS, flexible=True)
+        outputs = [self.record(request, "--secrets", "show") and run("lint", "--no-config", self.recording)]
+        outputs += [run(command, "--format", "json", self.recording) for command in ("lint", "report")]
+        outputs += [run("decode", *how, request.hex()) for how in ((), ("--annotate",))]
+        for done in outputs:
+            text = done.stdout + done.stderr
+            self.assertIn("**", text, done.args)
+            for part in (b"ali", b"hun", b"er2"):
+                self.assertNotIn(part.hex(), text.replace(" ", ""), done.args)
+
+
+class Decode(unittest.TestCase):
+    def test_valid_requests_have_no_finding(self):
+        for request in (VALID, produce(bytes([2 * len(RECORD)]) + RECORD)):
+            done = run("decode", "--fail-on", "warning", request.hex())
+            self.assertEqual((done.returncode, done.stderr), (0, ""))
+            self.assertNotIn("findings", json.loads(done.stdout))
+
+    def test_a_broken_batch_fails_only_on_request(self):
+        request = produce(bytes([len(RECORD)]) + RECORD)
+        done = run("decode", request.hex())
+        self.assertEqual(done.returncode, 0)
+        self.assertIn("zigzag", done.stderr)
+        line = json.dumps({"message": "ProduceRequest", "version": 3, "hex": request[18:].hex()})
+        done = run("decode", "--batch", "--fail-on", "error", stdin=f"{line}\n{line}\n")
+        self.assertEqual(done.returncode, 1)
+        self.assertEqual([answer["findings"][0]["offset"] for answer in lines(done.stdout)], [106 - 18] * 2)
+
+    def test_offsets_count_from_the_first_byte_given(self):
+        body = wire.request(wire.METADATA, 9, 2, compact_array([b"\x06orders"]) + b"\1\0\0\0", flexible=True)[19:]
+        done = run("decode", "--message", "MetadataRequest", "--version", "9", body.hex())
+        self.assertIn("topics[0].name, at byte 1:", done.stderr)
+
+    def test_a_wrong_correlation_id_is_named(self):
+        response = wire.response(0, numbers("h", 0) + compact_array([numbers("hhh", 18, 0, 4)]) + bytes(5))
+        request = wire.request(wire.API_VERSIONS, 4, 77, compact("a") + compact("1") + NO_TAGS, flexible=True)
+        done = run("decode", request.hex(), response.hex())
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stderr, r"correlation id is wrong: it is 0, but .* 77\n$")
+
+    def test_a_missing_size_is_no_mistake_in_pasted_bytes(self):
+        self.assertEqual(run("decode", "--fail-on", "warning", VALID[4:].hex()).returncode, 0)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: MIT
+// kparse/check.h. The bytes are written by hand from the protocol guide.
+#include "kparse/check.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "diagnose/diagnoser.h"
+
+namespace kparse {
+namespace {
+
+std::vector<std::uint8_t> bytes_of(std::string hex) {
+  std::erase(hex, ' ');
+  std::vector<std::uint8_t> bytes;
+  for (std::size_t at = 0; at < hex.size(); at += 2)
+    bytes.push_back(static_cast<std::uint8_t>(std::stoi(hex.substr(at, 2), nullptr, 16)));
+  return bytes;
+}
+
+/// The rule of each finding, with the kind and offset of its first mistake.
+std::string summary(const std::vector<Finding>& findings) {
+  std::string text;
+  for (const Finding& finding : findings) {
+    (text += text.empty() ? "" : "; ") += finding.rule->id;
+    if (!finding.mistakes.empty())
+      text += ' ' + finding.mistakes[0].kind + '@' + std::to_string(finding.mistakes[0].offset);
+  }
+  return text;
+}
+
+constexpr int heartbeat = 12, api_versions = 18;
+
+TEST(Check, Requests) {
+  EXPECT_EQ(summary(check_request(bytes_of("0000000b 0012 0000 00000007 0001 63"))), "");
+  EXPECT_EQ(summary(check_request(bytes_of("0012 0000 00000007 0001 63"))), "KP-ENCODING missing-size@0");
+  EXPECT_EQ(summary(check_request(bytes_of("0000000f 0012 0000 00000007 0001 63"))), "KP-ENCODING counts-itself@0");
+  EXPECT_EQ(summary(check_request(bytes_of("00000002 0012 0000 00000007 0001 63"))), "KP-ENCODING wrong-size@0");
+}
+
+TEST(Check, WhatCannotBeCheckedIsAnError) {
+  for (const char* hex : {"", "00", "00000000", "0000000b 0012 0063 00000007 0001 63",
+                          "0000000b 0fff 0000 00000007 0001 63", "00000fff 0012 0000 0000"}) {
+    const std::vector<Finding> findings = check_request(bytes_of(hex));
+    ASSERT_EQ(findings.size(), 1U) << hex;
+    EXPECT_EQ(findings[0].severity(), Severity::error) << hex;
+  }
+  EXPECT_EQ(check_response(bytes_of("00000006 00000007 0000"), heartbeat, 99).size(), 1U);
+  EXPECT_EQ(check_response({}, heartbeat, 0).size(), 1U);
+}
+
+TEST(Check, Responses) {
+  EXPECT_EQ(summary(check_response(bytes_of("00000006 00000007 001b"), heartbeat, 0)), "");
+  EXPECT_EQ(summary(check_response(bytes_of("00000006 00000007 001b"), heartbeat, 1)),
+            "KP-RESPONSE-VERSION other-version@8");
+  // KIP-511: a broker refuses a version that it does not know in version 0.
+  EXPECT_EQ(summary(check_response(bytes_of("00000010 00000007 0023 00000001 0012 0000 0002"), api_versions, 4)), "");
+  EXPECT_EQ(
+      summary(check_response(bytes_of("00000014 00000007 00 0000 02 0012 0000 0004 00 00000000 00"), api_versions, 3)),
+      "KP-APIV-HDR extra-tag-buffer@8");
+}
+
+TEST(Check, RulesThatNeedNoMistake) {
+  // Produce v3 with acks 2 and no topics.
+  const auto request = bytes_of("00000017 0000 0003 00000007 0001 63 ffff 0002 000003e8 00000000");
+  LintOptions options;
+  options.select = {"KP-ACKS-INVALID"};
+  EXPECT_EQ(summary(check_request(request, options)), "KP-ACKS-INVALID");
+  options.ignore = options.select;
+  EXPECT_EQ(summary(check_request(request, options)), "");
+}
+
+TEST(Check, RecordsWithAWrongChecksum) {
+  const auto batch = bytes_of(
+      "0000000000000000 00000039 ffffffff 02 00000000 0000 00000000 0000018bcfe56800 0000018bcfe56800"
+      "ffffffffffffffff ffff ffffffff 00000001 0e 00 00 00 01 02 78 00");
+  const std::vector<Finding> findings = check_records(batch);
+  ASSERT_EQ(summary(findings), "KP-CRC crc@17");
+  auto mended = batch;
+  std::ranges::copy(bytes_of(findings[0].mistakes[0].expected), mended.begin() + 17);
+  EXPECT_EQ(summary(check_records(mended)), "");
+  mended.pop_back();
+  EXPECT_FALSE(check_records(mended).empty());
+}
+
+TEST(Diagnoser, TheSearchOfARunIsBounded) {
+  // A Metadata v9 request for 2,000 topics, which ends in bytes that no mistake explains.
+  std::string hex = "0003 0009 00000007 0001 63 00 d10f";
+  for (int topic = 0; topic < 2000; ++topic) hex += "02 74 00";
+  const auto request = bytes_of(hex + "ffffffff 7f7f7f 01 ff");
+  const diagnose::MessageBytes input{.bytes = request, .start = diagnose::Start::header};
+  diagnose::Diagnoser diagnoser;
+  const auto slip = bytes_of("0000000f 0012 0000 00000007 0001 63");
+  std::uint64_t messages = 0;
+  for (; messages < 10'000; ++messages) {
+    diagnoser.begin_message();
+    if (!diagnoser.message({.bytes = slip}).is_explained()) break;
+    diagnoser.begin_message();
+    ASSERT_FALSE(diagnoser.message(input).mistakes.empty());
+  }
+  EXPECT_GE(messages, diagnose::Diagnoser::steps_of_run / diagnose::Diagnoser::steps_of_message - 1);
+  EXPECT_LT(messages, 10'000U);
+  EXPECT_NE(diagnoser.message(input).text().find("reached its limit"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace kparse
