@@ -233,6 +233,7 @@ void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, St
   Direction& d = directions_[direction];
   d.fed = offset + bytes.size();
   d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), last_call(static_cast<std::uint32_t>(carried.packet))});
+  if (saw_handshake && offset == 0 && d.arrived.back().shown) d.arrived.back().shown->begins_stream = true;
   connection_->data(direction, offset, bytes, carried, now);
   if (foreign_) d.arrived.clear();
 } catch (const std::bad_alloc&) {
@@ -418,6 +419,7 @@ void Conversation::on_gap(const Gap& g) {
   pdu->cut = g.cut;
   pdu->packet = static_cast<std::uint32_t>(g.at.packet);
   append(pdu);
+  directions_[direction_of(g.from)].disturbed = true;
   interpreter_.on_gap(g);
 }
 
@@ -429,9 +431,14 @@ void Conversation::on_other(Side from, std::string_view what, Stamp at) {
 }
 
 void Conversation::on_not_a_frame(const NotAFrame& n) {
+  Direction& d = directions_[direction_of(n.from)];
+  const bool disturbed = std::exchange(d.disturbed, true);
   if (n.kafka && !name_foreign(n.bytes).sure)
-    for (const Arrived& a : directions_[direction_of(n.from)].arrived)
-      if (a.offset <= n.offset && n.offset < a.offset + a.bytes) a.shown->malformed = true;
+    for (const Arrived& a : d.arrived)
+      if (a.offset <= n.offset && n.offset < a.offset + a.bytes) {
+        a.shown->malformed = true;
+        a.shown->begins_message = a.offset == n.offset && !disturbed;
+      }
   interpreter_.on_not_a_frame(n);
 }
 

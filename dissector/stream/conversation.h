@@ -43,6 +43,8 @@ struct Shown {
   bool foreign = false;  ///< not Kafka: not ours to show
   bool at_end = false;   ///< only the end of the capture showed the frame that these bytes are part of
   bool malformed : 1 = false;  ///< a message should begin here, but its size or header is impossible
+  bool begins_message : 1 = false;  ///< malformed: that message starts at its first byte, and nothing was lost before it
+  bool begins_stream : 1 = false;   ///< it has the first bytes after the handshake
   bool tells : 1 = false;    ///< with this packet it became clear that it is Conversation::foreign_name()
 };
 
@@ -52,6 +54,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   ~Conversation() override;
 
   bool recognised = false;  ///< by its bytes, not by its port
+  bool saw_handshake = false;
 
   /// How lint names it: before the first bytes. `ends`: "address:port" of both directions' senders.
   void set_name(std::uint32_t number, const char* const (&ends)[2]);
@@ -114,6 +117,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
     Pdu* skipped = nullptr;                 // goes to the packet of the next frame
     std::uint64_t fed = 0;                  // stream bytes given to the library
     std::uint64_t done = 0;                 // those that frames and gaps have claimed
+    bool disturbed = false;                 // it has had a gap, or bytes that were no frame
   };
 
   void on_bytes(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) noexcept override;

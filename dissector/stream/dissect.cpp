@@ -90,7 +90,8 @@ void name(Conversation& c, const tcp_analysis& tcp, packet_info* pinfo, int dire
   ends[1 - direction] = end_of(pinfo->dst, pinfo->destport, pinfo);
   c.set_name(tcp.stream, ends);
   const unsigned both = saw_syn | saw_synack, seen = tcp.flow1.static_flags | tcp.flow2.static_flags;
-  if ((seen & both) == both) c.tell_begin(tcp.flow1.static_flags & saw_syn ? 0 : 1, stamp_of(pinfo));
+  c.saw_handshake = (seen & both) == both;
+  if (c.saw_handshake) c.tell_begin(tcp.flow1.static_flags & saw_syn ? 0 : 1, stamp_of(pinfo));
 }
 
 /// The conversation's state, made at its first bytes. nullptr: no memory.

@@ -350,7 +350,7 @@ void show_rest(const PacketContent& content, bool alone, tvbuff_t* tvb, packet_i
   const bool part = !s.tells && !content.not_kafka;
   const int size = part ? std::min(static_cast<int>(s.rest_bytes), length) : length;
   proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, length - size, size, "Kafka (kparse), %s", what);
-  if (alone && content.sender == Side::client && s.completed_in == 0 && !s.malformed) add_mistake_in_size(tvb, pinfo, item);
+  if (alone && content.sender == Side::client && s.completed_in == 0 && !s.malformed) add_mistake_in_size(s.begins_stream, tvb, pinfo, item);
   if (!part) return;
   // tshark marks dependencies on its first pass only, which did not see this frame.
   if (s.at_end && builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, length - size, size, ENC_NA));
@@ -376,7 +376,7 @@ void show_frames(const PacketContent& content, tvbuff_t* tvb, packet_info* pinfo
     col_append_str(pinfo->cinfo, COL_INFO, " [Malformed]");
     proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, 0, 0, "Kafka (kparse), [malformed message]");
     expert_add_info_format(pinfo, item, &experts.malformed, "A message should begin in this packet, but its size or header is invalid");
-    if (content.sender == Side::client) add_mistakes_of_packet(tvb, pinfo, item);
+    if (content.sender == Side::client && content.shown.begins_message) add_mistakes_of_packet(tvb, pinfo, item);
   }
   col_set_fence(pinfo->cinfo, COL_INFO);
 }

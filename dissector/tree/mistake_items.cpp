@@ -45,9 +45,7 @@ Bytes captured_bytes(tvbuff_t* tvb) {
 bool may_have_wrong_size(Bytes bytes) noexcept {
   if (bytes.size() < 4) return false;
   const auto size = load_be<std::uint32_t>(bytes.data());
-  const RequestHeader header = decode_request_header(bytes);
-  return size == bytes.size() || GUINT32_SWAP_LE_BE(size) == bytes.size() - 4 ||
-         (header.known && !header.error && !header.client_id.empty() && g_ascii_isprint(header.client_id[0]));
+  return size == bytes.size() || GUINT32_SWAP_LE_BE(size) == bytes.size() - 4;
 }
 
 /// Calls nothing of Wireshark's. `pdu` is null if the bytes are no frame.
@@ -60,6 +58,7 @@ void diagnose_bytes(const Pdu* pdu, Bytes bytes, const RecordOptions& options) n
     input.extent = pdu->whole() ? diagnose::Extent::whole : diagnose::Extent::cut;
     input.message = request ? pdu->api()->request : pdu->api()->response;
     input.version = pdu->version;
+    input.followed = true;
     if (!request) input.correlation_id = pdu->correlation_id;
   }
   Diagnosis diagnosis = shared_diagnoser().message(input);
@@ -146,12 +145,13 @@ void add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item)
   add_diagnoses(tvb, pinfo, proto_item_add_subtree(item, subtrees.frame));
 }
 
-void add_mistake_in_size(tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
+void add_mistake_in_size(bool begins_stream, tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
   const Bytes bytes = captured_bytes(tvb);
-  if (!may_have_wrong_size(bytes)) return;
+  if (!begins_stream && !may_have_wrong_size(bytes)) return;
   diagnose_bytes(nullptr, bytes, {});
   std::erase_if(current_diagnoses(), [&](const Diagnosis& diagnosis) {
-    return diagnosis.size != bytes.size() || diagnosis.mistakes.front().field != "size";
+    return diagnosis.size != bytes.size() || diagnosis.mistakes.front().field != "size" ||
+           (!begins_stream && diagnosis.mistakes.front().kind == "missing-size");
   });
   add_diagnoses(tvb, pinfo, proto_item_add_subtree(item, subtrees.frame));
 }

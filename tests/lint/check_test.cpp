@@ -62,6 +62,14 @@ TEST(Check, Responses) {
       "KP-APIV-HDR extra-tag-buffer@8");
 }
 
+TEST(Check, ASurplusZeroIsOnlyAWarning) {
+  // librdkafka's mock cluster ends its Metadata v12 responses so, and clients accept them.
+  const auto response = bytes_of("00000013 00000007 00 00000000 01 0263 00000001 01 00 00");
+  const std::vector<Finding> findings = check_response(response, 3, 12);
+  ASSERT_EQ(findings.size(), 1U);
+  EXPECT_EQ(findings[0].rule->id, "KP-FRAME-TRAIL");
+}
+
 TEST(Check, RulesThatNeedNoMistake) {
   // Produce v3 with acks 2 and no topics.
   const auto request = bytes_of("00000017 0000 0003 00000007 0001 63 ffff 0002 000003e8 00000000");

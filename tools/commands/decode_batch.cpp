@@ -30,6 +30,13 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFin
   if (wrong.empty() && !bytes) wrong = "'hex' is not an even number of hex digits";
   if (!wrong.empty()) return say_error(out, wrong);
 
+  findings.clear();
+  const Message* const message = job.what == DecodeWhat::message ? find_message(job.name) : nullptr;
+  if (job.what == DecodeWhat::records) findings.check_records(*bytes);
+  if (message != nullptr && message->versions.has(job.version))
+    findings.check({.message = message, .version = job.version, .header = job.header, .bytes = *bytes});
+  job.shifted = findings.shifted();
+
   const std::size_t before = out.size();
   out.key("json");
   const std::size_t value = out.size();
@@ -37,12 +44,6 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFin
   if (out.size() == value) out.truncate(before);
   if (!wrong.empty()) return say_error(out, wrong);
   write_result(decoder, out);
-  if (job.what == DecodeWhat::payload) return;
-  if (job.what == DecodeWhat::records) {
-    findings.check_records(*bytes);
-  } else {
-    findings.check({.message = find_message(job.name), .version = job.version, .header = job.header, .bytes = *bytes});
-  }
   findings.write_member(out);
 }
 

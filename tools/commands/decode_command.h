@@ -23,6 +23,7 @@ struct DecodeJob {
   int version = -1;
   int api_key = -1;     ///< coordinator values: the type of the key
   bool header = false;  ///< a request or response header comes before the body
+  bool shifted = false;  ///< A mistake may have shifted its fields, so a body that can hold secrets is written empty.
 };
 
 /// Decodes what one command asked for. Not thread-safe.
@@ -46,7 +47,7 @@ class JobDecoder {
 
   JsonDump dump_;
   Error error_;
-  bool failed_ = false;
+  bool failed_ = false, shifted_ = false;
   std::vector<Note> notes_;
 };
 

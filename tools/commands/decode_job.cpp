@@ -12,6 +12,7 @@ namespace kparse::cli {
 std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) {
   error_ = {};
   failed_ = false;
+  shifted_ = job.shifted;
   notes_.clear();
   switch (job.what) {
     case DecodeWhat::message:
@@ -43,7 +44,10 @@ std::string JobDecoder::message(const DecodeJob& job, Bytes bytes, JsonWriter& o
 }
 
 void JobDecoder::body(const Message& m, int version, Bytes bytes, JsonWriter& out) {
-  error_ = dump_.body(out, m, version, bytes);
+  const bool withheld = shifted_ && !dump_.options().show_secrets && diagnose::may_hold_secrets(m);
+  JsonWriter unseen;
+  error_ = dump_.body(withheld ? unseen : out, m, version, bytes);
+  if (withheld) out.begin_object(), out.end_object();
   notes_.assign(dump_.notes().begin(), dump_.notes().end());
   // A tag whose size is wrong makes Kafka read on at another place than we do.
   const auto refused = std::find_if(notes_.begin(), notes_.end(), [](const Note& n) {

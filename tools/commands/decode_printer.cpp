@@ -70,6 +70,12 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
   const Interpretation& reading = readings[best];
   if (reading.fit != Fit::none) return print(reading, hints);
   if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
+  if (const auto request = with_broken_header(bytes_of(joined[best]), hints)) {
+    findings_.check(*request);
+    if (!annotate_) context_.out.print("{}\n", findings_.added_to("{}"));
+    findings_.print(context_.diagnostics, "", true);
+    return status_findings;
+  }
   return unrecognised_input(context_, "decode",
                             why_unidentified({.bytes = bytes_of(joined[best]), .doubt = reading.why_unknown}, hints));
 }
@@ -115,16 +121,19 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
     if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
     return status_findings;
   }
+  findings_.check(found);
   JsonWriter json;
-  const DecodeJob job{.name = std::string(found.message->name), .version = found.version, .header = found.header};
+  const DecodeJob job{.name = std::string(found.message->name),
+                      .version = found.version,
+                      .header = found.header,
+                      .shifted = findings_.shifted()};
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
-  findings_.check(found);
   if (annotate_) {
-    view_.message(
-        found, redacts && (contains(json.view(), "(redacted)") || ((decoder_.failed() || !decoder_.notes().empty()) &&
-                                                                   diagnose::may_hold_secrets(*found.message))));
+    view_.message(found, redacts && (contains(json.view(), "(redacted)") ||
+                                     ((job.shifted || decoder_.failed() || !decoder_.notes().empty()) &&
+                                      diagnose::may_hold_secrets(*found.message))));
   } else if (with_name && json.size() > 0) {
     const std::string object =
         fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,

@@ -40,6 +40,16 @@ Candidate best_of(std::vector<Candidate> candidates) {
   return best;
 }
 
+bool has_known_mistake(diagnose::Diagnoser& diagnoser, const FoundMessage& found) {
+  diagnoser.begin_message();
+  const diagnose::Diagnosis diagnosis = diagnoser.message(found.for_diagnosis());
+  if (!diagnosis.is_explained()) return false;
+  // With one of these, the zeros of a response often pass for a Produce request.
+  const std::string& kind = diagnosis.mistakes.front().kind;
+  return diagnosis.message->api_key != 0 ||
+         (kind != "width" && kind != "missing-field" && kind != "extra-field" && kind != "wrong-size");
+}
+
 class MessageFinder {
  public:
   explicit MessageFinder(const MessageHints& hints) : hints_(hints) {}
@@ -132,17 +142,9 @@ class MessageFinder {
     });
     if (!header.error && (named_client || (sized && header.api_key != 0))) candidate.fit = Fit::likely;
     if (decodes(*header.api->request, header.version, bytes, true)) candidate.fit = Fit::exact;
-    if (candidate.fit == Fit::none && sized && has_known_mistake(candidate.found)) candidate.fit = Fit::likely;
+    if (candidate.fit == Fit::none && sized && has_known_mistake(diagnoser_, candidate.found))
+      candidate.fit = Fit::likely;
     return candidate;
-  }
-
-  bool has_known_mistake(const FoundMessage& found) {
-    diagnoser_.begin_message();
-    const diagnose::Diagnosis diagnosis = diagnoser_.message(found.for_diagnosis());
-    if (!diagnosis.is_explained()) return false;
-    // With one of these, the zeros of a response often pass for a Produce request.
-    const std::string& kind = diagnosis.mistakes.front().kind;
-    return kind != "width" && kind != "missing-field" && kind != "extra-field";
   }
 
   /// Why a whole frame is neither a request nor a response, if more can be said than that.
@@ -214,6 +216,7 @@ class MessageFinder {
       bytes = bytes.subspan(4 + frame.size());
       Candidate candidate = with_header(frame, frame.size() == size);
       candidate.found.size = size;
+      candidate.found.followed = !bytes.empty();
       if (frame.size() < size) {
         candidate.fit = std::min(candidate.fit, Fit::likely);
       } else if (candidate.fit == Fit::stated && bytes.empty()) {
@@ -250,7 +253,8 @@ diagnose::MessageBytes FoundMessage::for_diagnosis() const noexcept {
                             : Start::body,
           .extent = missing() > 0 ? diagnose::Extent::cut : diagnose::Extent::whole,
           .message = message,
-          .version = version};
+          .version = version,
+          .followed = followed};
 }
 
 Interpretation find_messages(const std::vector<std::string>& chunks, const MessageHints& hints, std::string& joined) {
@@ -277,6 +281,13 @@ Interpretation find_messages(const std::vector<std::string>& chunks, const Messa
             fmt::format("the header says {}, which is not what --message and --version say", name_and_version(*known))};
   }
   return best;
+}
+
+std::optional<FoundMessage> with_broken_header(Bytes bytes, const MessageHints& hints) {
+  if (bytes.size() < 8 || hints.message != nullptr || hints.api != nullptr) return std::nullopt;
+  const FoundMessage request{.header = true, .size = load_be<std::uint32_t>(bytes.data()), .bytes = bytes.subspan(4)};
+  diagnose::Diagnoser diagnoser;
+  return has_known_mistake(diagnoser, request) ? std::optional(request) : std::nullopt;
 }
 
 std::size_t strip_packet_headers(std::vector<std::string>& chunks) {

@@ -31,6 +31,7 @@ struct FoundMessage {
   std::optional<std::uint32_t> size = {};  ///< The size prefix, which may differ from the size of `bytes`.
   Bytes bytes = {};                        ///< After the size prefix.
   std::string doubt = {};                  ///< Another reading that fits as well, or why it is unidentified.
+  bool followed = false;                   ///< More bytes come after it.
 
   [[nodiscard]] std::size_t missing() const noexcept { return size && *size > bytes.size() ? *size - bytes.size() : 0; }
   /// The bytes with their size prefix, and what is known of them.
@@ -55,6 +56,10 @@ struct Interpretation {
 /// messages, and then all of them as one stream.
 [[nodiscard]] Interpretation find_messages(const std::vector<std::string>& chunks, const MessageHints& hints,
                                            std::string& joined);
+
+/// For bytes in which no message was found: one request without a `message`, if a mistake in its size or header
+/// explains them.
+[[nodiscard]] std::optional<FoundMessage> with_broken_header(Bytes bytes, const MessageHints& hints);
 
 /// Replaces each chunk that is a whole TCP packet by its payload, and drops empty and retransmitted ones. Returns the
 /// number of connections that the packets belong to.

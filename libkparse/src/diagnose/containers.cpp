@@ -42,7 +42,7 @@ class Containers {
     for (const Codec codec : {Codec::none, Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd})
       if (codec != batch_.codec && are_records(open(codec, payload_))) return other_codec(codec);
     if (payload_.size() > 2 && (payload_[0] & 15) == 8 && are_records(inflated(payload_.subspan(2))))
-      return container("a zlib stream", "gzip has its own header and trailer");
+      return container("a zlib stream", "Kafka has only gzip, which has another header and trailer");
     if (batch_.codec == Codec::gzip && are_records(inflated(payload_)))
       return container("a raw deflate stream", "gzip has its own header and trailer");
     // Some libraries put the uncompressed size before a block.

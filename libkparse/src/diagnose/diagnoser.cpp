@@ -235,6 +235,7 @@ Diagnosis Diagnoser::frame(const Frame& frame, MessageBytes input, Bytes body, b
     return {};
   }
   input.extent = frame.whole() ? Extent::whole : Extent::cut;
+  input.followed = followed_;
   input.bytes = input.start == Start::body ? body : frame.data;
   if (input.start != Start::size) return message(input);
   const std::string size = encoded(frame.size, {});

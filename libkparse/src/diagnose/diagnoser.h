@@ -33,6 +33,7 @@ struct MessageBytes {
   const Message* message = nullptr;  ///< Null for a request that its header names.
   int version = -1;
   std::optional<std::int32_t> correlation_id = {};  ///< That of a response's request, if it is known.
+  bool followed = false;  ///< Another message may follow, whose first bytes a wrong size would take in.
 };
 
 struct BatchBytes {
@@ -74,6 +75,8 @@ class Diagnoser {
   void begin_run() noexcept { run_steps_ = steps_of_run; }
   /// The calls that follow share the steps of one message.
   void begin_message() noexcept;
+  /// MessageBytes::followed for request() and response().
+  void set_followed(bool followed) noexcept { followed_ = followed; }
   /// How often the search was cut short or left out for lack of steps.
   [[nodiscard]] std::uint64_t cut_short() const noexcept { return cut_short_; }
 
@@ -101,6 +104,7 @@ class Diagnoser {
 
   ProgramSet programs_;
   Scratch scratch_;
+  bool followed_ = true;
   std::uint64_t run_steps_ = steps_of_run, message_steps_ = steps_of_message, cut_short_ = 0;
 };
 
@@ -116,6 +120,11 @@ inline constexpr std::string_view snappy_stream_magic("\xff\x06\0\0sNaPpY", 10);
 [[nodiscard]] bool may_hold_secrets(const Message& message) noexcept;
 /// The same for these bytes of it: the records of the metadata log hold credentials too.
 [[nodiscard]] bool may_hold_secrets(const Message& message, Bytes bytes) noexcept;
+
+/// Whether the decoder may have read one field's bytes as another's, so that a secret would escape redaction.
+[[nodiscard]] inline bool may_shift_fields(const Mistake& mistake) noexcept {
+  return mistake.field != "size" && (mistake.field != "body" || mistake.kind == "unexplained");
+}
 
 /// Whether the bytes after the last field are what a known client adds. They are no mistake worth a diagnosis.
 enum class Habit : std::uint8_t { none, api_versions_zeros, all_topics };

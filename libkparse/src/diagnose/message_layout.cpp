@@ -274,8 +274,9 @@ bool MessageSubject::ends_well(const Probe& probe, bool sized) const noexcept {
   if (rest.empty()) return true;
   // A size that is too large by its own four bytes takes in that of the next message.
   if (input_.extent == Extent::whole)
-    return probe.assumption().form == Form::counts_itself && probe.assumption().scope == Assumption::Scope::field &&
-           probe.assumption().where >> 4 == size_id && rest.size() == 4 && load_be<std::int32_t>(rest.data()) >= 8 &&
+    return input_.followed && probe.assumption().form == Form::counts_itself &&
+           probe.assumption().scope == Assumption::Scope::field && probe.assumption().where >> 4 == size_id &&
+           rest.size() == 4 && load_be<std::int32_t>(rest.data()) >= 8 &&
            load_be<std::int32_t>(rest.data()) <= largest_message;
   return sized || (probe.assumption().form == Form::missing && rest.size() >= 8 &&
                    request_named(load_be<std::int16_t>(rest.data()), load_be<std::int16_t>(&rest[2])) != nullptr);

@@ -134,9 +134,10 @@ bool restates(const Fit& fit, const Fit& other) noexcept {
   return same_form && other_form == Form::other_version && form > other_form;
 }
 
-/// Few encoders write a single byte for a wider number, but one often fits by chance.
+/// Few encoders write a single byte for a wider number, or a wide tag buffer, but those often fit by chance.
 bool is_far_fetched(const Fit& fit) noexcept {
-  return fit.assumption.form == Form::width && fit.assumption.parameter == 1;
+  return fit.assumption.form == Form::width &&
+         (fit.assumption.parameter == 1 || fit.reading.first.site.role == Role::tag_count);
 }
 
 /// Any run of numbers fits one of these somewhere.
@@ -147,8 +148,8 @@ bool is_accident(const Fit& fit, const Fit& best) noexcept {
   if (best.reading.oddities > 0) return false;
   // Shifting fields about gives larger numbers than the real ones.
   if (fit.reading.oddities == 0)
-    return best.assumption.form < Form::extra_field && fit.assumption.form >= Form::extra_field &&
-           fit.reading.magnitude > best.reading.magnitude;
+    return best.assumption.form < Form::extra_field && best.assumption.form != Form::counts_itself &&
+           fit.assumption.form >= Form::extra_field && fit.reading.magnitude > best.reading.magnitude;
   return !is_vague(best) || (is_vague(fit) && (fit.reading.oddities > 1 || is_far_fetched(fit)));
 }
 
@@ -158,7 +159,8 @@ auto rank_of(const Fit& fit) noexcept {
   const bool elsewhere_than_header_tags = fit.reading.first.site.group != group::header_tags;
   return std::tuple(fit.reading.oddities, is_far_fetched(fit), a.form,
                     a.form <= Form::extra_tags && elsewhere_than_header_tags,
-                    a.form == Form::other_version ? 0 : fit.reading.magnitude);
+                    a.form == Form::other_version ? 0 : fit.reading.magnitude,
+                    a.form == Form::extra_bytes ? SIZE_MAX - fit.reading.first.offset : 0);
 }
 
 }  // namespace

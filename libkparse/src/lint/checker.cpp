@@ -132,6 +132,8 @@ struct Checker::Impl {
     throw_if_no_memory(engine.error());
     std::vector<Finding> findings = engine.take_findings();
     std::erase_if(findings, [](const Finding& f) { return f.severity() < Severity::warning; });
+    for (Finding& finding : findings)
+      if (finding.count > 1) finding.message += " This occurs " + std::to_string(finding.count) + " times.";
     return findings;
   }
 
@@ -144,12 +146,16 @@ struct Checker::Impl {
   std::uint64_t packets = 0, requests = 0;
 };
 
-Checker::Checker(const LintOptions& options) : impl_(std::make_unique<Impl>(options)) {}
+Checker::Checker(const LintOptions& options) : impl_(std::make_unique<Impl>(options)) {
+  impl_->engine.diagnoses().search_every_partial_batch();
+}
+
 Checker::~Checker() = default;
 
 std::vector<Finding> Checker::message(const diagnose::MessageBytes& input) {
   Diagnoses& diagnoses = impl_->engine.diagnoses();
   diagnoses.set_start(input.start);
+  diagnoses.diagnoser().set_followed(input.followed);
   const bool sized = input.start == Start::size;
   const Bytes content = input.bytes.subspan(std::min<std::size_t>(sized ? 4 : 0, input.bytes.size()));
   const RequestHeader header = decode_request_header(content);

@@ -14,7 +14,7 @@ namespace {
 
 using diagnose::Diagnosis;
 
-constexpr std::string_view encoding_rule = "KP-ENCODING";
+constexpr std::string_view encoding_rule = "KP-ENCODING", trail_rule = "KP-FRAME-TRAIL";
 
 /// They describe how decoding fails. Without an explanation, their findings say where it stopped.
 constexpr std::string_view symptom_rules[] = {
@@ -55,8 +55,9 @@ std::string_view rule_of_message(const Diagnosis& d) {
   if (d.error.code == Code::badValue || (d.error && !d.is_explained())) return {};
   // Brokers ignore bytes after the last field, so that alone is only a warning.
   const std::string& kind = d.mistakes.front().kind;
-  const bool appended = kind.starts_with("extra-") || kind == "other-version";
-  return d.only_surplus && appended ? "KP-FRAME-TRAIL" : encoding_rule;
+  const bool appended =
+      kind.starts_with("extra-") || kind == "other-version" || kind == "width" || kind == "missing-field";
+  return d.only_surplus && appended ? trail_rule : encoding_rule;
 }
 
 std::string_view rule_of_batch(const Diagnosis& d) {
@@ -123,7 +124,7 @@ std::string_view Diagnoses::frame_rule() {
 }
 
 bool Diagnoses::is_misread() {
-  if (frame_rule().empty() || !message().is_explained()) return false;
+  if (frame_rule().empty() || frame_rule() == trail_rule || !message().is_explained()) return false;
   // The decoder itself reads some responses in the layout of an older version.
   return message().error || message().other_version < 0;
 }
@@ -133,7 +134,8 @@ bool Diagnoses::hides(int rule, const Conn* connection) {
   if (reporting_ != nullptr) return false;
   if (unframed_ || rest_is_misread_ || (batch_ && batch_is_misread_)) return true;
   if (consequences_.test(bit) && connection != nullptr && desk_.habits(*connection).sent_malformed) return true;
-  if ((!in_body_ && !symptoms_.test(bit)) || !is_misread()) return false;
+  if (!in_body_ && !symptoms_.test(bit)) return false;
+  if (!is_misread()) return !frame_rule().empty() && message().is_explained() && rule == rule_number(trail_rule);
   // Records that end before the mistake were read correctly.
   const Frame* const current = frame();
   if (field_ == nullptr || current == nullptr || field_->via == Via::snapshot) return true;
@@ -143,11 +145,12 @@ bool Diagnoses::hides(int rule, const Conn* connection) {
   });
 }
 
-std::vector<Mistake> Diagnoses::mistakes_for(int rule) {
+std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
   if (reporting_ != nullptr) return reporting_->mistakes;
   if (batch_ && !batch_->mistakes.empty() && batch_->mistakes.front().kind == "crc")
     return std::exchange(batch_->mistakes, {});
   if (!is_among(symptom_rules, rule)) return {};
+  if (field_ == nullptr && message().is_explained()) sentence += " Likely cause: " + message().text();
   return field_ == nullptr ? message().mistakes : batch_ ? batch_->mistakes : std::vector<Mistake>();
 }
 
@@ -181,7 +184,7 @@ void Diagnoses::report(const Diagnosis& diagnosis, std::string_view rule, const 
       of_server ? std::string(desk_.conn()->server()) : diagnosis.subject() + ' ' + stable + ' ' + first.kind;
   report(rule, diagnosis, {.api = api->name, .cause = cause, .at = at, .any_client = of_server, .stable_cause = stable},
          diagnosis.subject());
-  if (!about.answer && rule != "KP-FRAME-TRAIL") desk_.habits(*desk_.conn()).sent_malformed = true;
+  if (!about.answer && rule != trail_rule) desk_.habits(*desk_.conn()).sent_malformed = true;
 }
 
 void Diagnoses::report_message() {
@@ -200,6 +203,8 @@ void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
   const Conn& c = *desk_.conn();
   const bool is_kafka = bytes.kafka || (bytes.first && desk_.traffic().brokers().is_kafka(c.server()));
   if (!is_kafka || c.lost[static_cast<std::size_t>(bytes.from)] || name_foreign(bytes.bytes).sure) return;
+  // After a wrong size, later requests are read from the wrong place.
+  if (bytes.from == Side::client && desk_.habits(c).sent_malformed) return;
   diagnose::MessageBytes due;
   if (const auto awaited = c.outstanding.awaited(); bytes.from == Side::server && !awaited.empty()) {
     const Asked& request = *awaited.front();
@@ -240,13 +245,13 @@ void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const
   batch_is_misread_ = is_selected(rule);
   if (!batch_is_misread_) return;
   const std::string topic = desk_.name_of(field_->topic);
+  std::string cause = diagnosis.mistakes.front().kind + ' ' + diagnosis.mistakes.front().field;
+  std::erase_if(cause, [](char c) { return c >= '0' && c <= '9'; });
   const std::string_view kind = rule == encoding_rule ? std::string_view(diagnosis.mistakes.front().kind) : "";
   Text subject;
   subject << "Batch at " << Partition{topic, field_->partition};
-  report(
-      rule, diagnosis,
-      {.topic = topic, .partition = field_->partition, .cause = diagnosis.mistakes.front().kind, .stable_cause = kind},
-      std::move(subject).take());
+  report(rule, diagnosis, {.topic = topic, .partition = field_->partition, .cause = cause, .stable_cause = kind},
+         std::move(subject).take());
   // What follows a batch with a wrong length or header is no batch.
   rest_is_misread_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
 }

@@ -23,6 +23,9 @@ class Diagnoses {
   [[nodiscard]] bool wants_notes() const noexcept { return wants_notes_; }
   /// Offsets count from here, for a message that was given without its size field or its header.
   void set_start(diagnose::Start start) noexcept { start_ = start; }
+  /// A Fetch response often ends inside a batch, so in traffic only a producer's partial batch is searched.
+  void search_every_partial_batch() noexcept { searches_partial_ = true; }
+  [[nodiscard]] bool searches_partial_batch(Via via) const noexcept { return searches_partial_ || via == Via::produce; }
   [[nodiscard]] diagnose::Diagnoser& diagnoser() noexcept { return diagnoser_; }
 
   // The current message. These cost nothing unless something has been diagnosed.
@@ -57,8 +60,8 @@ class Diagnoses {
   [[nodiscard]] bool is_misread();
   /// Whether a finding of this rule on this connection would only be a consequence of a mistake.
   [[nodiscard]] bool hides(int rule, const Conn* connection);
-  /// Finding::mistakes for a finding of this rule that is being worded.
-  [[nodiscard]] std::vector<Mistake> mistakes_for(int rule);
+  /// Finding::mistakes for a finding of this rule that is being worded. If they say more than `sentence`, it gets them.
+  [[nodiscard]] std::vector<Mistake> mistakes_for(int rule, std::string& sentence);
 
  private:
   using Rules = std::bitset<max_rules>;
@@ -81,7 +84,7 @@ class Diagnoses {
   std::optional<diagnose::Diagnosis> message_, batch_;
   const diagnose::Diagnosis* reporting_ = nullptr;
   const RecordsSeen* field_ = nullptr;
-  bool wants_notes_ = false, used_ = false, in_body_ = false;
+  bool searches_partial_ = false, wants_notes_ = false, used_ = false, in_body_ = false;
   bool batch_is_misread_ = false, rest_is_misread_ = false, unframed_ = false;
 };
 

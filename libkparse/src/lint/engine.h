@@ -223,7 +223,9 @@ struct Engine final : Observer, Desk {
       overdue_->say(std::move(t).take(), {});
       return listener_->on_overdue(*overdue_->last());
     }
-    findings_.say(std::move(t).take(), mistakes_.mistakes_for(found_rule_));
+    std::string sentence = std::move(t).take();
+    std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
+    findings_.say(std::move(sentence), std::move(mistakes));
     if (listener_) tell();
   }
   void tell() noexcept {

@@ -159,7 +159,7 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
 void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
   if (failed_) return;
   routine_ = Routine::no;
-  if (field_->via == Via::produce)
+  if (desk_.diagnoses().searches_partial_batch(field_->via))
     desk_.diagnoses().diagnose_batch(field_->records.size() - bytes, batches_, nullptr, {});
   for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
   desk_.diagnoses().end_batch();

@@ -123,6 +123,30 @@ class SameAnswer(ProxyTest):
             for part in (b"ali", b"hun", b"er2"):
                 self.assertNotIn(part.hex(), text.replace(" ", ""), done.args)
 
+    def test_a_shifted_password_stays_hidden(self):
+        # IncrementalAlterConfigs v1, in which the length of the resource's name takes in the password.
+        entry = compact("ssl.key.password") + b"\0" + compact("hunter2hunter2")
+        resource = b"\4" + bytes([len(entry) + 3]) + b"1" + compact_array([entry])
+        request = wire.request(44, 1, 2, compact_array([resource]) + b"\0" + NO_TAGS, flexible=True)
+        self.record(request, "--secrets", "show")
+        for words in (("decode", request.hex()), ("dump", self.recording)):
+            self.assertNotIn("hunter2", run(*words).stdout)
+            self.assertIn("hunter2", run(*words, "--secrets", "show").stdout)
+
+    def test_a_size_in_a_segment_of_its_own_is_no_mistake(self):
+        if not PLUGIN:
+            self.skipTest("the plugin is not built")
+        steps = [{"bytes": {"hex": part.hex()}} for part in (VALID[:4], VALID[4:]) * 3]
+        whole, lossy = self.folder / "whole.pcap", self.folder / "lossy.pcap"
+        self.assertEqual(run("craft", "-", whole, stdin=json.dumps({"steps": steps})).stderr, "")
+        tshark = [sys.executable, TSHARK, PLUGIN]
+        sizes = subprocess.check_output([*tshark, "-r", whole, "-Y", "tcp.len == 4", "-Tfields", "-eframe.number"])
+        others = b"frame.number != " + sizes.split()[1]
+        lossy.write_bytes(subprocess.check_output([*tshark, "-r", whole, "-Y", others, "-w", "-"]))
+        for capture in (whole, lossy):
+            self.assertEqual(subprocess.check_output([*tshark, "-r", capture, "-Y", "kparse.mistake"]), b"")
+            self.assertNotIn("mistakes", run("lint", "--no-config", "--format", "ndjson", capture).stdout)
+
 
 class Decode(unittest.TestCase):
     def test_valid_requests_have_no_finding(self):
@@ -152,6 +176,27 @@ class Decode(unittest.TestCase):
         done = run("decode", request.hex(), response.hex())
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stderr, r"correlation id is wrong: it is 0, but .* 77\n$")
+
+    def test_a_mistake_before_the_client_id(self):
+        swapped = VALID[:4] + VALID[4:6][::-1] + VALID[6:]
+        for words, kind in (((swapped.hex(),), "byte-order"), (("--frame", VALID[4:].hex()), "missing-size")):
+            done = run("decode", *words)
+            self.assertEqual(done.returncode, 1)
+            self.assertEqual(first_mistakes(json.loads(done.stdout)["findings"])[0]["kind"], kind)
+
+    def test_a_batch_that_is_cut_has_no_mistake_but_one_with_a_wrong_length_has(self):
+        batch = produce(bytes([2 * len(RECORD)]) + RECORD)[106 - 61 :]
+        cuts = "".join(json.dumps({"hex": (batch + batch[:n]).hex()}) + "\n" for n in range(len(batch) + 1))
+        self.assertNotIn("findings", run("decode", "--records", "--batch", stdin=cuts).stdout)
+        done = run("decode", "--records", "--fail-on", "error", (batch[:8] + batch[8:12][::-1] + batch[12:]).hex())
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("little-endian", done.stderr)
+
+    def test_a_wide_last_field_is_not_taken_for_the_next_size(self):
+        request = wire.request(20, 3, 2, wire.array([string("orders")]) + numbers("q", 30000))
+        kinds = [m["kind"] for m in json.loads(run("decode", request.hex()).stdout)["findings"][0]["mistakes"]]
+        self.assertIn("width", kinds)
+        self.assertNotIn("counts-itself", kinds)
 
     def test_a_missing_size_is_no_mistake_in_pasted_bytes(self):
         self.assertEqual(run("decode", "--fail-on", "warning", VALID[4:].hex()).returncode, 0)

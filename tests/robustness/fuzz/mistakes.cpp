@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
-// The diagnosis of requests, responses and records, through the functions of kparse/check.h.
+// The diagnosis of requests, responses and records, by itself and through kparse/check.h.
 #include <algorithm>
 #include <vector>
 
+#include "diagnose/diagnoser.h"
 #include "input.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
@@ -23,30 +24,61 @@ void check_mistake(const Mistake& mistake, Bytes bytes) {
       std::ranges::equal(mistake.excerpt, real, [](char shown, char c) { return shown == c || shown == '*'; }));
 }
 
+using Buffer = std::vector<std::uint8_t>;
+
+/// `before`, the size of `content` as an int32, and `content`.
+Buffer sized(std::string_view before, Bytes content) {
+  Buffer all(before.begin(), before.end());
+  for (int shift = 24; shift >= 0; shift -= 8) all.push_back(static_cast<std::uint8_t>(content.size() >> shift));
+  all.insert(all.end(), content.begin(), content.end());
+  return all;
+}
+
+/// The search alone, which is much quicker to set up than lint.
+std::vector<diagnose::Diagnosis> search(const diagnose::MessageBytes& input, const RecordOptions& options) {
+  static diagnose::Diagnoser diagnoser;
+  diagnoser.begin_run();
+  diagnoser.begin_message();
+  diagnose::Diagnosis diagnosis = diagnoser.message(input);
+  if (!diagnosis.mistakes.empty() || input.message != nullptr || input.bytes.size() < 4) return {std::move(diagnosis)};
+  const Bytes content = input.bytes.subspan(4);
+  const RequestHeader header = decode_request_header(content);
+  if (!header.known || header.error) return {};
+  return diagnoser.batches_in(*header.api->request, header.version, content, content.subspan(header.size), options);
+}
+
 }  // namespace
 
 void mistakes(Bytes data) {
+  using namespace std::string_view_literals;
+  constexpr auto produce_v3 = "\0\0\0\3\0\0\0\7\0\1c\xff\xff\0\1\0\0\0\1\0\0\0\1\0\1t\0\0\0\1\0\0\0\0"sv;
   Input input(data);
   const std::uint8_t choice = input.u8();
-  const bool is_records = choice % 4 == 2, is_response = choice % 4 == 1;
+  const bool is_records = choice % 4 == 2, is_response = choice % 4 == 1, has_size = (choice & 4) != 0;
   const int api_key = is_response ? input.u8() : 0;
   const int version = is_response ? input.u8() : 0;
   // A mutation seldom keeps a size field right, so most inputs get theirs here.
-  std::vector<std::uint8_t> content;
-  if (!is_records && (choice & 4) == 0)
-    for (int shift = 24; shift >= 0; shift -= 8)
-      content.push_back(static_cast<std::uint8_t>(input.rest().size() >> shift));
-  content.insert(content.end(), input.rest().begin(), input.rest().end());
-  const Copy bytes(content);
+  const Copy bytes(is_records ? sized("", sized(produce_v3, input.rest()))
+                   : has_size ? Buffer(input.rest().begin(), input.rest().end())
+                              : sized("", input.rest()));
   LintOptions options;
   options.records.max_batch = 1U << 20;
-  const std::vector<Finding> findings = is_records    ? check_records(bytes, options)
-                                        : is_response ? check_response(bytes, api_key, version, options)
-                                                      : check_request(bytes, options);
-  for (const Finding& finding : findings) {
-    KPARSE_HOLDS(finding.mistakes.size() <= 3);
-    for (const Mistake& mistake : finding.mistakes) check_mistake(mistake, bytes);
-  }
+  const auto check_all = [&](const auto& results) {
+    for (const auto& result : results) {
+      KPARSE_HOLDS(result.mistakes.size() <= 3);
+      for (const Mistake& mistake : result.mistakes) check_mistake(mistake, bytes);
+    }
+  };
+  if (data.size() % 16 == 0)
+    return check_all(is_response ? check_response(bytes, api_key, version, options) : check_request(bytes, options));
+  const Api* const api = is_response ? find_api(api_key) : nullptr;
+  if (is_response && (api == nullptr || !api->response->versions.has(version))) return;
+  check_all(search({.bytes = bytes,
+                    .extent = static_cast<diagnose::Extent>((choice >> 3) % 3),
+                    .message = is_response ? api->response : nullptr,
+                    .version = is_response ? version : -1,
+                    .followed = choice >= 128},
+                   options.records));
 }
 
 }  // namespace kparse::fuzz

@@ -52,12 +52,13 @@ class Dump final : public Observer {
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
     if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
     Context& context = contexts_[c];
+    withheld_ = r.known && hides_secrets(*r.api->request) && is_shifted(diagnoser().request(r, context.lossy));
     body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.body_version(), r.body, context, {},
          error);
     if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
       context.inner.add(r.serial, {f.inner_api_key, f.inner_version});
     if (shown_ && r.known && is_suspect(error, r.header_whole, true))
-      explain(diagnoser().request(r, context.lossy), *r.api->request, r.body_version(), r.frame, r.body);
+      explain(diagnoser().request(r, context.lossy), *r.api->request, r.body_version(), r.frame, r.body, context);
     finish();
   }
 
@@ -73,10 +74,11 @@ class Dump final : public Observer {
     std::pair<int, int> inner{-1, -1};
     if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
     if (r.matched) {
+      withheld_ = r.known && hides_secrets(*r.api->response) && is_shifted(diagnoser().response(r, context.lossy));
       body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
            error);
       if (shown_ && r.known && is_suspect(error, r.header_whole, false))
-        explain(diagnoser().response(r, context.lossy), *r.api->response, r.version, r.frame, r.body);
+        explain(diagnoser().response(r, context.lossy), *r.api->response, r.version, r.frame, r.body, context);
     } else if (r.frame.error) {
       append_error_member(w_, r.frame.error);
     }
@@ -112,6 +114,7 @@ class Dump final : public Observer {
     append_malformed_members(w_, options_.captures, c, n);
     heading(c, n.from, n.at, n.at.time_ns, "malformed request");
     add_diagnoses({diagnosis});
+    contexts_[c].lossy = true;
     finish();
   }
 
@@ -129,7 +132,7 @@ class Dump final : public Observer {
   struct Context {
     std::string protocol_type, protocol_name, mechanism;
     RequestMap<std::pair<int, int>> inner;  ///< of Envelope requests without an answer yet
-    bool lossy = false;
+    bool lossy = false;                     ///< After a gap or a wrong size, the start of a message is uncertain.
   };
 
   /// These are decoded even if they are not shown, because later messages depend on them.
@@ -173,8 +176,10 @@ class Dump final : public Observer {
       };
       const BodyContext given{
           context.protocol_type, context.protocol_name, context.mechanism, inner.first, inner.second, name, &cluster_};
-      const Error stopped = json_.body(w_, *message, version, bytes, given);
+      JsonWriter unseen;
+      const Error stopped = json_.body(withheld_ ? unseen : w_, *message, version, bytes, given);
       throw_if_no_memory(stopped);
+      if (withheld_) w_.begin_object(), w_.end_object();
       error = frame.error;
       if (!error) {
         error = stopped;
@@ -197,12 +202,21 @@ class Dump final : public Observer {
     return *diagnoser_;
   }
 
+  bool hides_secrets(const Message& message) const {
+    return !options_.show_secrets && diagnose::may_hold_secrets(message);
+  }
+  static bool is_shifted(const diagnose::Diagnosis& d) {
+    return !d.mistakes.empty() && diagnose::may_shift_fields(d.mistakes[0]);
+  }
+
   bool is_suspect(const Error& error, bool header_whole, bool request) {
     const JsonDump::Impl& body = json_.impl();
     return error || !header_whole || body.note_count > 0 || body.broken_batch || (request && body.partial_batch);
   }
 
-  void explain(diagnose::Diagnosis diagnosis, const Message& message, int version, const Frame& frame, Bytes body) {
+  void explain(diagnose::Diagnosis diagnosis, const Message& message, int version, const Frame& frame, Bytes body,
+               Context& context) {
+    if (diagnosis.is_explained() && diagnosis.mistakes[0].field == "size") context.lossy = true;
     if (!diagnosis.mistakes.empty()) return add_diagnoses({std::move(diagnosis)});
     if (frame.whole())
       add_diagnoses(diagnoser().batches_in(message, version, frame.data, body, json_.options().record_limits));
@@ -275,6 +289,7 @@ class Dump final : public Observer {
   Painter paint_;
   std::string heading_, diagnosis_text_;
   std::optional<diagnose::Diagnoser> diagnoser_;
+  bool withheld_ = false;  ///< The current body is printed empty.
   ConnectionMap<Context> contexts_;
 };
 

@@ -9,8 +9,9 @@ KPARSE_RULE(Rule, .id = "KP-APIV-HDR", .severity = Severity::error, .scope = Rul
                          "has a tag buffer. ApiVersions responses must always use header version 0, which has none.",
             .why = "Clients read the error code one byte too early and fail to start.",
             .fix = "In the server, write response header version 0 for every version of ApiVersions.",
-            .example = "ApiVersions v3 response: one of these mistakes fits: (1) the response header has a tag buffer, which it "
-                       "must not have for this API; (2) an extra field of 1 byte stands before header.correlationId, or the same in apiKeys.",
+            .example = "ApiVersions v3 response: one of these mistakes fits: (1) the response header has a tag buffer, "
+                       "which it must not have for this API; (2) an extra field of 1 byte stands before apiKeys, or the "
+                       "same in header.correlationId.",
             .sources = "KIP-511; kayrock#48");
 
 }  // namespace kparse::lint::kp_apiv_hdr
