@@ -25,8 +25,8 @@ constexpr std::string_view shifted_rules[] = {
     "KP-DUP-TOPIC",           "KP-FRAME-BIG-REQ", "KP-FRAME-BIG-REQ-NEAR", "KP-FRAME-BIG-RSP", "KP-NULL-RECORDS",
     "KP-RESPONSE-INCOMPLETE", "KP-SW-INVALID",    "KP-TAG-ORDER",          "KP-TAG-UNKNOWN",   "KP-VARINT-OVERLONG"};
 /// What becomes of a connection after a malformed request.
-constexpr std::string_view consequence_rules[] = {"KP-APIV-NOREPLY", "KP-FRAME-BIG-REQ", "KP-FRAME-DESYNC",
-                                                  "KP-FRAME-SHORT", "KP-NO-RESPONSE"};
+constexpr std::string_view consequence_rules[] = {"KP-APIV-NOREPLY", "KP-FRAME-BIG-REQ", "KP-FRAME-BIG-REQ-NEAR",
+                                                  "KP-FRAME-DESYNC", "KP-FRAME-SHORT",   "KP-NO-RESPONSE"};
 
 bool is_among(std::span<const std::string_view> rules, int rule) {
   return std::ranges::count(rules, entries()[static_cast<std::size_t>(rule)]->info.id) > 0;

@@ -71,7 +71,8 @@ bool follows_budget(const TableLimit& limit) {
                                                "client hosts",
                                                "clusters",
                                                "brokers of the network section",
-                                               "APIs of the timeline"};
+                                               "APIs of the timeline",
+                                               "search steps"};
   return limit.why == TableLimit::Why::rows &&
          std::ranges::none_of(fixed, [&](std::string_view name) { return limit.name.ends_with(name); });
 }

@@ -96,6 +96,11 @@ std::vector<std::string> unsaid(const Findings& found) {
   if (std::string full = beyond_budget(limits); !full.empty()) all.push_back(std::move(full));
   for (const TableLimit& l : found.limits) {
     if (follows_budget(l)) continue;
+    if (l.name.ends_with("search steps")) {
+      all.push_back(fmt::format("The search for mistakes reached its limit, so {} may lack an explanation.",
+                                plural(l.left_out, "malformed message")));
+      continue;
+    }
     const std::string rule = l.name.substr(0, l.name.find(": "));
     all.push_back(fmt::format("{} table of {} reached its limit of {}, so {} not checked.",
                               rule.starts_with("KP-") ? rule + ": its" : "Several rules: their",
