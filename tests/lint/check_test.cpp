@@ -86,11 +86,13 @@ TEST(Check, RecordsWithAWrongChecksum) {
       "ffffffffffffffff ffff ffffffff 00000001 0e 00 00 00 01 02 78 00");
   const std::vector<Finding> findings = check_records(batch);
   ASSERT_EQ(summary(findings), "KP-CRC crc@17");
-  auto mended = batch;
-  std::ranges::copy(bytes_of(findings[0].mistakes[0].expected), mended.begin() + 17);
-  EXPECT_EQ(summary(check_records(mended)), "");
-  mended.pop_back();
-  EXPECT_FALSE(check_records(mended).empty());
+  const std::string crc = "27293eff";  // From a bitwise CRC-32C after RFC 3720.
+  EXPECT_EQ(findings[0].mistakes[0].expected, crc);
+  auto fixed = batch;
+  std::ranges::copy(bytes_of(crc), fixed.begin() + 17);
+  EXPECT_EQ(summary(check_records(fixed)), "");
+  fixed.pop_back();
+  EXPECT_FALSE(check_records(fixed).empty());
 }
 
 TEST(Diagnoser, TheSearchOfARunIsBounded) {

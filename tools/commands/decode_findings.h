@@ -29,7 +29,6 @@ class DecodeFindings {
   [[nodiscard]] bool shifted() const noexcept;
   /// Whether a finding of any call so far meets --fail-on.
   [[nodiscard]] bool failed() const noexcept { return failed_; }
-  [[nodiscard]] bool empty() const noexcept { return findings_.empty(); }
 
   /// Writes the member "findings", unless there are none.
   void write_member(JsonWriter& out) const;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "kparse/bytes.h"
 #include "kparse/schema.h"
 
 namespace kparse {
@@ -32,6 +33,12 @@ namespace kparse {
 [[nodiscard]] inline bool is_plausible_text(std::string_view text) noexcept {
   return std::ranges::all_of(
       text, [](char c) { return static_cast<unsigned char>(c) >= 0x20 || c == '\n' || c == '\t' || c == '\r'; });
+}
+
+/// Whether the body of an ApiVersions response begins with UNSUPPORTED_VERSION. Brokers differ in what follows it.
+[[nodiscard]] inline bool refuses_version(Bytes body) noexcept {
+  constexpr std::int16_t unsupported_version = 35;
+  return body.size() >= 2 && load_be<std::int16_t>(body.data()) == unsupported_version;
 }
 
 }  // namespace kparse

@@ -2,7 +2,9 @@
 // Reads a message by the schema's tables, so every API and version gets the same diagnosis.
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
+#include "decode/fixed_size.h"
 #include "diagnose/layout.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
@@ -14,24 +16,6 @@ constexpr Encoding plain_varint{Encoding::Format::unsigned_varint};
 constexpr std::uint32_t size_id = no_node;
 /// socket.request.max.bytes
 constexpr std::int64_t largest_message = 104'857'600;
-
-std::uint8_t width_of(Type type) noexcept {
-  switch (type) {
-    case Type::boolean:
-    case Type::int8:
-      return 1;
-    case Type::int16:
-    case Type::uint16:
-      return 2;
-    case Type::int32:
-    case Type::uint32:
-      return 4;
-    case Type::uuid:
-      return 16;
-    default:
-      return 8;
-  }
-}
 
 std::int64_t default_of(const Field& f) noexcept {
   std::int64_t value = f.default_value == "true" ? 1 : 0;
@@ -81,7 +65,7 @@ class StructReader {
     const std::int64_t value = probe_.number({.id = node,
                                               .role = role,
                                               .group = header_ ? group::header : group::values,
-                                              .encoding = {.width = width_of(f.type)},
+                                              .encoding = {.width = static_cast<std::uint8_t>(fixed_size(f.type))},
                                               .mark = f.type == Type::uint16 ? Mark::none : f.mark,
                                               .integer = integer,
                                               .in_other_version = written,

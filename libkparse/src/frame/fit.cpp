@@ -127,8 +127,7 @@ Fit fit_response(const Api& api, int request_version, Bytes after_id, std::size_
   const Fit fallback = as(0);
   // A broker that refuses the version answers in layout 0. The mock broker of librdkafka breaks that layout: what doesn't
   // fit the version asked for to the last byte is not to be read by it (it has a throttle time of 20 minutes then).
-  constexpr std::int16_t unsupported_version = 35;
-  const bool refused = after_id.size() >= 2 && load_be<std::int16_t>(after_id.data()) == unsupported_version;
+  const bool refused = refuses_version(after_id);
   if (fallback == Fit::exact || asked == Fit::bad || (refused && asked == Fit::surplus)) {
     layout = 0;
     return fallback;

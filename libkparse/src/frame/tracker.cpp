@@ -4,6 +4,7 @@
 #include <new>
 #include <string>
 
+#include "decode/plausible.h"
 #include "frame/fit.h"
 #include "frame/head.h"
 #include "frame/pending.h"
@@ -23,7 +24,6 @@ using frame::SaslPhase;
 
 namespace {
 
-constexpr std::int16_t unsupported_version = 35;
 constexpr std::uint32_t largest_received_token = 1u << 20;  // sasl.server.max.receive.size is 512 KiB
 
 /// A Produce request's acks, -1 where the bytes don't tell. Source: ProduceRequest.json.
@@ -228,8 +228,7 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) {
   r.api = p.api();
   const Bytes after_id = f.data.subspan(std::min<std::size_t>(f.data.size(), 4));
   if (!r.api) return;
-  if (p.key == api_key::api_versions && after_id.size() >= 2 &&
-      load_be<std::int16_t>(after_id.data()) == unsupported_version) {
+  if (p.key == api_key::api_versions && refuses_version(after_id)) {
     int layout = 0;
     const bool has = r.api->request->versions.has(p.version);
     const Fit fits = has ? frame::fit_response(*r.api, p.version, after_id, f.size - 4, layout) : Fit::bad;

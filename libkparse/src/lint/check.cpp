@@ -3,6 +3,8 @@
 
 #include <ostream>
 
+#include "decode/plausible.h"
+#include "kparse/api_key.h"
 #include "lint/checker.h"
 
 namespace kparse {
@@ -16,9 +18,8 @@ std::vector<Finding> check_response(Bytes bytes, int api_key, int version, const
   const Api* const api = find_api(api_key);
   if (api == nullptr || !api->response->versions.has(version)) return checker.unknown(bytes, api_key, version);
   // A broker refuses an ApiVersions request that is too new for it in version 0.
-  constexpr std::string_view unsupported_version("\0\x23", 2);
   const bool refuses =
-      api->name == "ApiVersions" && bytes.size() >= 10 && text(bytes.subspan(8, 2)) == unsupported_version;
+      api_key == kparse::api_key::api_versions && bytes.size() >= 8 && refuses_version(bytes.subspan(8));
   if (refuses && checker.message({.bytes = bytes, .message = api->response, .version = 0}).empty()) return {};
   return checker.message({.bytes = bytes, .message = api->response, .version = version});
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "decode/plausible.h"
 #include "kparse/api_key.h"
 #include "kparse/detect.h"
 #include "lint/subject.h"
@@ -30,12 +31,6 @@ constexpr std::string_view consequence_rules[] = {"KP-APIV-NOREPLY", "KP-FRAME-B
 
 bool is_among(std::span<const std::string_view> rules, int rule) {
   return std::ranges::count(rules, entries()[static_cast<std::size_t>(rule)]->info.id) > 0;
-}
-
-/// A client needs only the error code of such a response, and brokers differ in what follows.
-bool refuses_version(const Response& response) noexcept {
-  constexpr std::string_view unsupported_version("\0\x23", 2);
-  return response.api_key == api_key::api_versions && text(response.body).starts_with(unsupported_version);
 }
 
 bool runs_past_the_end(const Error& e) noexcept {
@@ -111,7 +106,10 @@ const Diagnosis& Diagnoses::message() {
   const Frame* const current = frame();
   if (current == nullptr || (frames.parts.data() != nullptr && current->whole())) return none;
   if (message_) return *message_;
-  if (frames.response != nullptr && refuses_version(*frames.response)) return none;
+  // A client needs only the error code of a refusal.
+  if (const Response* const r = frames.response;
+      r != nullptr && r->api_key == api_key::api_versions && refuses_version(r->body))
+    return none;
   use();
   const bool lossy = desk_.conn()->lost[static_cast<std::size_t>(current->from)];
   return message_.emplace(frames.request != nullptr ? diagnoser_.request(*frames.request, lossy, start_)

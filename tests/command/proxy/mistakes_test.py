@@ -114,7 +114,8 @@ class SameAnswer(ProxyTest):
     def test_secrets_stay_hidden(self):
         token = b"\0alice\0hunter2"
         request = wire.request(wire.SASL_AUTHENTICATE, 2, 2, sized(token) + NO_TAGS, flexible=True)
-        outputs = [self.record(request, "--secrets", "show") and run("lint", "--no-config", self.recording)]
+        self.record(request, "--secrets", "show")
+        outputs = [run("lint", "--no-config", self.recording)]
         outputs += [run(command, "--format", "json", self.recording) for command in ("lint", "report")]
         outputs += [run("decode", *how, request.hex()) for how in ((), ("--annotate",))]
         for done in outputs:
@@ -187,7 +188,8 @@ class Decode(unittest.TestCase):
     def test_a_batch_that_is_cut_has_no_mistake_but_one_with_a_wrong_length_has(self):
         batch = produce(bytes([2 * len(RECORD)]) + RECORD)[106 - 61 :]
         cuts = "".join(json.dumps({"hex": (batch + batch[:n]).hex()}) + "\n" for n in range(len(batch) + 1))
-        self.assertNotIn("findings", run("decode", "--records", "--batch", stdin=cuts).stdout)
+        answers = lines(run("decode", "--records", "--batch", stdin=cuts).stdout)
+        self.assertEqual([list(answer) for answer in answers], [["json"]] * (len(batch) + 1))
         done = run("decode", "--records", "--fail-on", "error", (batch[:8] + batch[8:12][::-1] + batch[12:]).hex())
         self.assertEqual(done.returncode, 1)
         self.assertIn("little-endian", done.stderr)

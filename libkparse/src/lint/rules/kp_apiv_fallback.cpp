@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
+#include "decode/plausible.h"
 #include "kparse/api_key.h"
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_apiv_fallback {
 namespace {
-
-constexpr std::int16_t unsupported_version = 35;
 
 class Fallback final : public Rule {
  public:
@@ -15,8 +14,8 @@ class Fallback final : public Rule {
 
   // The body is of version 0 then, whatever was asked; its error code stands first.
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    if (r.api_key != api_key::api_versions || !r.matched || r.body.size() < 2) return;
-    if (load_be<std::int16_t>(r.body.data()) == unsupported_version) refused_[c] = {r.request_version, r.frame.first};
+    if (r.api_key != api_key::api_versions || !r.matched) return;
+    if (refuses_version(r.body)) refused_[c] = {r.request_version, r.frame.first};
   }
 
   void begin_request(const Conn& c, const Request& r) override {
