@@ -192,6 +192,10 @@ class DecryptCommand final : public Command {
       return status_input;
     }
     written_ = true;
+    if (const std::uint64_t n = streams.counts().without_hello; n > 0)
+      context.diagnostics.warning(
+          "", fmt::format("Wireshark cannot decrypt {} without a handshake; leave out --embed-secrets to get the "
+                          "plaintext", plural(n, "connection")));
     return secrets.error().empty() ? status_done : status_input;
   }
 

@@ -6,7 +6,10 @@ namespace kparse::cli {
 class InnerCapture::Talk final : InnerStreams {
  public:
   Talk(const capture::Conn& c, TlsShared& tls, InnerWriter& to, OpenedCounts& counts)
-      : to_(to), counts_(counts), ends_{c.sender(0), c.sender(1)}, gate(tls, static_cast<InnerStreams&>(*this)) {
+      : to_(to),
+        counts_(counts),
+        ends_{c.sender(0), c.sender(1)},
+        gate(tls, static_cast<InnerStreams&>(*this), likely_client(c)) {
     connection_.number = c.number();
   }
 
@@ -25,10 +28,12 @@ class InnerCapture::Talk final : InnerStreams {
     counts_.unread.lost_bytes += lost_;
     if (lost_ > 0) ++counts_.unread.lossy;
     ++counts_.opened;
+    if (info->fingerprint.empty()) ++counts_.without_hello;
   }
 
  private:
-  void inner_client(int direction, Stamp) override {
+  void inner_client(int direction, Stamp, bool mid_stream) override {
+    connection_.mid_stream = mid_stream;
     client_ = direction;
     connection_.client = ends_[direction];
     connection_.server = ends_[1 - direction];

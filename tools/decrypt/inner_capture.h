@@ -20,6 +20,7 @@ namespace kparse::cli {
 struct OpenedConnection {
   std::uint64_t number = 0;
   capture::Endpoint client, server;
+  bool mid_stream = false;  ///< its streams may begin inside a message
 };
 
 /// Told in order of time. Offsets count in the inner stream of the client (`from_client`) or the server.
@@ -38,8 +39,9 @@ class InnerWriter {
 struct OpenedCounts {
   std::uint64_t plain = 0;  ///< connections without TLS
   std::uint64_t opened = 0;
+  std::uint64_t without_hello = 0;  ///< of these
   ConnectionCounts unread;      ///< what is missing of the TLS connections
-  std::set<TlsRandom> randoms;  ///< of all ClientHellos
+  std::set<TlsRandom> randoms;  ///< of all sessions that are known
 };
 
 class InnerCapture final : public capture::StreamHandler {

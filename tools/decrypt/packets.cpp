@@ -57,6 +57,7 @@ void PacketWriter::begin(const OpenedConnection& c, Stamp at) {
   sides.client.next = initial_sequence_number(c.client, c.server, at.time_ns, begun_);
   sides.server.next = initial_sequence_number(c.server, c.client, at.time_ns, begun_);
   ++begun_;
+  if (c.mid_stream) return;
   signal(c, true, syn, at.time_ns);
   signal(c, false, syn | ack, at.time_ns);
   signal(c, true, ack, at.time_ns);

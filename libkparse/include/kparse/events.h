@@ -201,6 +201,8 @@ class Observer {
   virtual void on_versions(const VersionsTold&) {}
   /// Of every TCP connection, Kafka or not; also before on_conversation, when client and server aren't told apart yet.
   virtual void on_segment(const ConversationInfo&, const SegmentSeen&) {}
+  /// A record of a TLS connection of which nothing has been decrypted so far. Client and server may be a guess.
+  virtual void on_tls_record(const ConversationInfo&, const TlsRecordSeen&) {}
 
   /// Events of this connection will probably come soon: see prefetch.h. Also before on_conversation.
   virtual void prefetch(const ConversationInfo&, int /*step*/) const noexcept {}

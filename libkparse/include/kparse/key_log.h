@@ -11,11 +11,16 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 #include "kparse/bytes.h"
 #include "kparse/error.h"
 
 namespace kparse {
+
+namespace tls {
+class SecretSearch;
+}
 
 /// At most 48 bytes: a TLS 1.2 master secret, a TLS 1.3 traffic secret. Empty: unknown.
 struct TlsSecret {
@@ -35,7 +40,7 @@ struct TlsSecrets {
 using TlsRandom = std::array<std::uint8_t, 32>;
 
 /// Lines of NSS key logs, from any number of files and blocks. Not thread-safe. Nothing of it is ever printed.
-/// Memory: about 350 bytes a connection, for at most `max_connections`; what is past that is counted and left out.
+/// Memory: about 450 bytes a connection, for at most `max_connections`; what is past that is counted and left out.
 class KeyLog {
  public:
   enum class Line : std::uint8_t {
@@ -79,6 +84,11 @@ class KeyLog {
   [[nodiscard]] const TlsSecret* session(Bytes id) const noexcept;
 
  private:
+  friend class tls::SecretSearch;
+  struct TrafficSecret {
+    TlsRandom random;
+    bool from_client;
+  };
   struct Hash {
     std::uint64_t seed;
     std::size_t operator()(const TlsRandom&) const noexcept;
@@ -99,6 +109,7 @@ class KeyLog {
 
   std::size_t limit_;
   std::unordered_map<TlsRandom, TlsSecrets, Hash> connections_;
+  std::vector<TrafficSecret> traffic_secrets_;  ///< of TLS 1.3, in the order in which they were added
   ByText<std::string> premasters_;  ///< by 32 bytes of random or 8 of the encrypted one
   ByText<TlsSecret> sessions_;
   std::deque<std::string> session_order_;

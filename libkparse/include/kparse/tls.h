@@ -12,6 +12,7 @@
 #include "kparse/key_log.h"
 #include "kparse/stamp.h"
 #include "kparse/tls_info.h"
+#include "kparse/transport_events.h"
 
 namespace kparse {
 
@@ -39,21 +40,26 @@ struct TlsGap {
 class TlsHandler {
  public:
   virtual ~TlsHandler() = default;
-  /// Which direction comes from the client: with the first hello, before all else.
+  /// Which direction comes from the client: with the first hello or the secret that fits, or else as expect_client()
+  /// said. It comes before all else but on_tls_secret_missing() and on_tls_record().
   virtual void on_tls_client(int /*direction*/) {}
   /// The key log lacks a secret that this connection needs now. Return true if the log has grown since.
+  /// The random is all zeros if the ClientHello was not seen.
   virtual bool on_tls_secret_missing(const TlsRandom&) { return false; }
   /// Application data, authenticated. `carried`: the packet with the ciphertext of these bytes; `now`: the one that
   /// made the record whole.
   virtual void on_tls_data(int /*direction*/, std::uint64_t /*offset*/, Bytes, Stamp /*carried*/, Stamp /*now*/) {}
   virtual void on_tls_gap(const TlsGap&, Stamp /*now*/) {}
+  /// Each record, as long as no application data has been decrypted.
+  virtual void on_tls_record(const TlsRecordSeen&) {}
   /// Nothing was opened, and nothing will be: info() says why.
   virtual void on_tls_sealed(Stamp) {}
   /// Memory ran out (Code::noMemory), in the decryptor, its key log or one of the callbacks above. This is the last event.
   virtual void on_tls_failure(const Error&) noexcept {}
 };
 
-/// Where records are opened; one for all decryptors of a thread. 20 KiB.
+/// Where records are opened; one for all decryptors of a thread. 20 KiB. Once a connection lacks its handshake, it also
+/// keeps the keys that were derived from the key log (250 bytes a secret), and the limit on that work.
 class TlsScratch {
  public:
   TlsScratch();
@@ -63,13 +69,18 @@ class TlsScratch {
   [[nodiscard]] std::uint8_t* data() noexcept { return data_.get(); }
 
  private:
+  friend class TlsDecryptor;
   std::unique_ptr<std::uint8_t[]> data_;
+  std::unique_ptr<tls::SecretSearch> search_;
 };
 
 /// Not thread-safe; one per TCP connection. Memory: about 6 KiB, plus for each direction 18 KiB once a record has
 /// spanned packets, and a handshake message (64 KiB) while there is one. A record whose authentication fails is never
-/// handed on. After lost bytes the number of the next record is found by trying: at most 64 times the work of opening
-/// what was seen.
+/// handed on. After lost bytes the number of the next record is computed (TLS 1.3 with AES-GCM), or found by trying: at
+/// most 64 times the work of opening what was seen.
+///
+/// A TLS 1.3 connection needs no handshake: the streams may begin anywhere, and the secrets of the key log are tried on
+/// one of the first records, while up to 82 KiB of them wait. The inner streams then begin with the first whole record.
 class TlsDecryptor {
  public:
   /// All three must outlive it. The key log also learns from it: sessions that later connections resume.
@@ -78,17 +89,24 @@ class TlsDecryptor {
   TlsDecryptor(const TlsDecryptor&) = delete;
   TlsDecryptor& operator=(const TlsDecryptor&) = delete;
 
-  /// In-order bytes of direction 0 or 1 from its first byte on, and what is missing of them; as for Connection.
+  /// The direction that probably comes from the client, which speeds up the search without a handshake. Before data.
+  void expect_client(int direction) noexcept;
+  /// In-order bytes of direction 0 or 1, counted from the first one seen, and what is missing of them; as for Connection.
   void data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) noexcept;
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) noexcept;
   void end(int direction, Stamp now) noexcept;
   void finish(Stamp now) noexcept;
+  /// The packet of the oldest record that waits for the search for its secret, or null. Valid until the next call that
+  /// is not const.
+  [[nodiscard]] const Stamp* held_since() const noexcept;
+  /// Ends that wait: the records are decrypted now, or never. Later ones may still be.
+  void stop_waiting(Stamp now) noexcept;
 
   /// Code::noMemory once an allocation has failed. All further input is ignored.
   [[nodiscard]] Error error() const noexcept;
   /// What is known so far.
   [[nodiscard]] const TlsInfo& info() const noexcept;
-  /// nullptr: no ClientHello was seen.
+  /// nullptr: no ClientHello was seen, and no secret was found without it.
   [[nodiscard]] const TlsRandom* client_random() const noexcept;
 
  private:

@@ -13,8 +13,8 @@ namespace kparse {
 /// Why bytes stay encrypted.
 enum class TlsSealed : std::uint8_t {
   no,
-  noSecret,       ///< no key log has secrets for this connection's client random
-  noHandshake,    ///< the start of the handshake was not captured
+  noSecret,       ///< no key log has a secret that matches this connection
+  noHandshake,    ///< the start of the handshake was not captured, which TLS 1.2 needs
   noAnswer,       ///< the server didn't answer in TLS: a plain-text port, perhaps
   plainClient,    ///< the client didn't speak TLS: plain text on a TLS port
   badVersion,     ///< neither TLS 1.2 nor 1.3
@@ -24,6 +24,7 @@ enum class TlsSealed : std::uint8_t {
   renegotiation,  ///< new keys in mid-stream, TLS 1.2: not supported
   refused,        ///< the handshake ended in an alert: there is no inside
   noMemory,       ///< memory ran out: see TlsDecryptor::error()
+  workLimit,      ///< the handshake was not captured, and the search in the key log reached its limit
 };
 
 /// camelCase, as printed in JSON.

@@ -36,4 +36,13 @@ struct SegmentSeen {
   [[nodiscard]] bool has(Flag f) const noexcept { return (flags & f) != 0; }
 };
 
+/// What the header of a TLS record shows without its key (RFC 8446, 5.2).
+struct TlsRecordSeen {
+  Stamp first, at;         ///< The packets with its first and its last byte.
+  int direction = 0;       ///< As in SegmentSeen.
+  std::uint16_t size = 0;  ///< The length field: bytes after the header.
+  std::uint8_t type = 0;   ///< The outer content type. 23 is application data.
+  bool after_gap = false;  ///< Records of this direction may be missing before it.
+};
+
 }  // namespace kparse

@@ -23,7 +23,8 @@ void TlsHandshakeRule::on_other(const Conn& c, Side from, std::string_view what,
 }
 
 void TlsHandshakeRule::learn(const Conn& c, const TlsInfo& tls, const State& state) {
-  const bool older_than_capture = !c.any_syn && tls.why() == TlsSealed::noHandshake && state.flight_count >= 2;
+  const bool older_than_capture = !c.any_syn && tls.fingerprint.empty() && tls.why() != TlsSealed::no &&
+                                  tls.why() != TlsSealed::plainClient && state.flight_count >= 2;
   const bool server_alert = !tls.alert.empty() && tls.alert_from_server;
   if (tls.version == 0 && !older_than_capture && !server_alert) return;
   Address* const address = addresses_.get(std::string(c.server()), room_for_addresses_);

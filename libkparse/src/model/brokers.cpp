@@ -42,7 +42,9 @@ bool Brokers::has_traffic(std::string_view address) const {
 }
 
 bool Brokers::is_kafka(std::string_view address) const {
-  return ports_.has(address) || has_traffic(address) || listing_at(address) != nullptr;
+  if (ports_.has(address)) return true;
+  const Server* const server = servers_.find(address);
+  return (server != nullptr && (server->kafka || server->estimated)) || listing_at(address) != nullptr;
 }
 
 bool Brokers::may_be_kafka(std::string_view address) const {

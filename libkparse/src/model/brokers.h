@@ -45,7 +45,8 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
 
   /// Whether the address has had a readable Kafka message.
   [[nodiscard]] bool has_traffic(std::string_view address) const;
-  /// Whether its traffic, Metadata or its port make it a Kafka server. Later traffic may still show that it is one.
+  /// Whether its traffic, even if encrypted, Metadata or its port make it a Kafka server. Later traffic may still
+  /// show that it is one.
   [[nodiscard]] bool is_kafka(std::string_view address) const;
   /// For encrypted connections, which may be Kafka on any port. Beside Kafka traffic, the ports of other well-known
   /// services are taken to be theirs.
@@ -67,6 +68,7 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
 
  private:
   friend class Connections;
+  friend class Estimates;
   friend Server;
 
   struct Host {
@@ -76,6 +78,9 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
 
   /// Sets Connection::listener and `to`.
   void attach(Connection& on, std::int64_t now_ns);
+  void mark_estimated(const Connection& on) noexcept {
+    if (on.listener != nullptr) servers_.edit(*on.listener).estimated = true;
+  }
   /// Chooses Connection::to again.
   void route(Connection& on, std::int64_t now_ns);
   void set_cluster(Connection& on, std::string_view id, std::int64_t now_ns);

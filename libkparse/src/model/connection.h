@@ -64,6 +64,10 @@ struct Connection : Entity {
   bool highest_id = false;  ///< The newest request expects a response, and has raised highest_correlation_id.
   bool waits = false;       ///< The newest message expects a response, or is one and leaves requests outstanding.
 
+  // Without decryption. See Estimates.
+  const Exchange* estimated_request = nullptr;  ///< The first since the newest response, if there is one.
+  bool estimated_exchange = false;              ///< A broker has responded to a request.
+
   // What the capture lacks. Arrays are by Side.
   bool lost[2] = {false, false};
   bool lossy = false;                    ///< It lacks bytes since the last response.
@@ -92,6 +96,10 @@ struct Connection : Entity {
     return side == Side::client ? of_client : 1 - of_client;
   }
   [[nodiscard]] const Flow& flow(Side side) const noexcept { return flows[direction_of(side)]; }
+  /// Outstanding::awaited(), or the estimated request.
+  [[nodiscard]] std::span<const Exchange* const> awaited_or_estimated() const noexcept {
+    return estimated_request != nullptr ? std::span(&estimated_request, 1) : outstanding.awaited();
+  }
   /// Whether the server closed the connection instead of replying to a SASL token.
   [[nodiscard]] bool login_dropped() const noexcept {
     return login && !lost[0] && !lost[1] && closer == direction_of(Side::server) && login->failed(ended[closer]);

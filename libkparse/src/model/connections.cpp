@@ -191,7 +191,10 @@ void Connections::identify_client(Connection& on, const Request& request) {
     new_client = !same_text(on.client_id, kept_name(request.client_id));
     if (new_client) on.client_id = kept_name(request.client_id);
   }
-  if (on.from != nullptr && !new_client) return;
+  if (on.from == nullptr || new_client) find_client(on);
+}
+
+void Connections::find_client(Connection& on) {
   const std::string_view host = host_of(on.client());
   // A sidecar proxy has the host and the id of its client.
   const std::string key = std::string(host) + (on.info->proxy_leg ? '\1' : '\0') + on.client_id;

@@ -142,6 +142,7 @@ class Connections final : public Part,
  private:
   friend Client;
   friend Connection;
+  friend class Estimates;
   friend Exchange;
 
   struct Closer final : Observer {
@@ -158,6 +159,7 @@ class Connections final : public Part,
   Connection& begin_message(const ConversationInfo& c, const Frame& frame);
   void follow(Connection& on);
   void identify_client(Connection& on, const Request& request);
+  void find_client(Connection& on);
   void classify(Connection& on, Exchange& sent, const Request& request);
   void read_wait(Connection& on, Exchange& sent, const Request& request);
   void take(Connection& from, std::uint64_t serial, bool answered);

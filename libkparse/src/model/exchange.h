@@ -43,6 +43,7 @@ struct Exchange : Entity, SentRequest {
   std::int16_t acks = 1;
   bool transactional = false;  ///< It has a transactional id.
   bool read_committed = false;
+  bool estimated = false;  ///< See Estimates.
   Needs needs = Needs::other;
   Purpose purpose = Purpose::application;
 };

@@ -45,6 +45,7 @@ struct Server : Entity {
   bool advertised = false;           ///< Metadata has this very address.
   bool shared = false;               ///< Its connections lead to several brokers.
   bool kafka = false;                ///< It has had a readable Kafka message.
+  bool estimated = false;            ///< Its encrypted traffic has the sizes of Kafka's.
   std::uint32_t newest_cluster = 0;  ///< Another than `cluster`, if several have used this address.
 
   Stamp last_data;                  ///< Its newest packet with data, a FIN or a RST.

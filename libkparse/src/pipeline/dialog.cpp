@@ -50,17 +50,22 @@ void Dialog::set_addresses(std::array<std::string, 2> preferred, std::array<std:
 }
 
 void Dialog::move_wait(const Stamp* since) {
+  if (since == nullptr && gate_) since = gate_->held_since();
   if (since == nullptr) return shared_.waits->release(wait_);
   if (!wait_ || wait_.since() != *since) shared_.waits->hold(wait_, *shared_.owner, this, *since);
 }
 
 void Dialog::end_wait() {
+  if (gate_) gate_->stop_waiting(shared_.waits->now());
+  publish_tls();
   connection_.stop_waiting(shared_.waits->now());
   update_wait();
 }
 
 TlsGate& Dialog::gate() {
-  if (!gate_) gate_ = std::make_unique<TlsGate>(tls_, static_cast<InnerStreams&>(*this));
+  if (gate_) return *gate_;
+  gate_ = std::make_unique<TlsGate>(tls_, static_cast<InnerStreams&>(*this), tls_client_);
+  if (info_.syn_seen && !begin_missed_) gate_->expect_hello();
   return *gate_;
 }
 
@@ -145,7 +150,7 @@ void Dialog::analyse_listed(const EventList::Entry& entry) {
 }
 
 void Dialog::on_oriented(int client_direction, bool guessed) {
-  info_.role_guessed = guessed;
+  info_.role_guessed = guessed && !(tls_named_ && client_direction == tls_client_);
   info_.client_direction = client_direction;
   name_sides();
 }
@@ -179,7 +184,7 @@ void Dialog::on_not_a_frame(const NotAFrame& n) {
 void Dialog::on_unanswered(std::uint64_t serial) { emit(Unanswered{serial}); }
 void Dialog::on_resync(Side s, std::uint64_t skipped, Stamp at) { emit(Resync{s, skipped, at}); }
 
-// TLS without a hello: the connection began before the capture, or the other side speaks plain text.
+// TLS that the gate has let through: the streams began with something else.
 void Dialog::on_other(Side s, std::string_view what, Stamp at) {
   if (what == "TLS" && info_.tls == nullptr) {
     outer_ = std::make_unique<TlsInfo>();
@@ -202,10 +207,18 @@ void Dialog::name_tls() {
   emit(OtherProtocol{Side::client, "TLS", tls_begun_});
 }
 
-void Dialog::inner_client(int direction, Stamp begun) {
+void Dialog::inner_client(int direction, Stamp begun, bool mid_stream) {
   tls_client_ = direction;
   tls_begun_ = begun;
-  connection_.syn_from(direction);  // the inner streams begin here, whether or not the SYN was seen
+  if (!mid_stream) return connection_.syn_from(direction);  // the inner streams begin here, with or without a SYN
+  connection_.set_higher_port(direction);
+  if (info_.syn_seen)
+    for (const int d : {0, 1}) connection_.begin_missed(d);
+}
+
+void Dialog::inner_record(const TlsRecordSeen& record) {
+  if (info_.client_direction < 0) on_oriented(tls_client_, true);
+  emit(record);
 }
 
 void Dialog::inner_proxied(std::string_view client, Stamp at) { on_proxied(client, at); }

@@ -41,7 +41,12 @@ class Dialog final : ConnectionHandler, InnerStreams {
     publish_info();
     connection_.syn_from(direction);
   }
-  void begin_missed(int direction) noexcept { connection_.begin_missed(direction); }
+  void begin_missed(int direction) noexcept {
+    begin_missed_ = true;
+    connection_.begin_missed(direction);
+  }
+  /// For TLS without a hello. Before data.
+  void set_likely_client(int direction) noexcept { tls_client_ = direction; }
   void data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) {
     if (plain_) [[likely]] {
       connection_.data(direction, offset, b, carried, now);
@@ -113,6 +118,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void analyse(const Unanswered& u) { interpreter_.on_unanswered(u.serial); }
   void analyse(const Resync& r) { interpreter_.on_resync(r.from, r.skipped, r.at); }
   void analyse(const SegmentSeen& s) { observer_.on_segment(observed_info(), s); }
+  void analyse(const TlsRecordSeen& r) { observer_.on_tls_record(observed_info(), r); }
   void analyse(const Closed& c) { interpreter_.on_close(c.at); }
   void analyse(const DelayedInfo::Change& c) { delayed_->apply(c); }
   void note_time(const Frame&) noexcept;
@@ -124,7 +130,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   }
   void update_wait() {
     check_memory();
-    if (const Stamp* since = connection_.held_since(); since != nullptr || wait_) [[unlikely]]
+    if (const Stamp* since = connection_.held_since(); since != nullptr || wait_ || !plain_) [[unlikely]]
       move_wait(since);
   }
   void move_wait(const Stamp* since);
@@ -152,7 +158,8 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void inner_data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) override;
   void inner_missing(int direction, const Missing&, Stamp now) override;
   void inner_end(int direction, Stamp) override;
-  void inner_client(int direction, Stamp) override;
+  void inner_client(int direction, Stamp, bool mid_stream) override;
+  void inner_record(const TlsRecordSeen&) override;
   void inner_proxied(std::string_view client, Stamp) override;
   void inner_foreign(int direction, Bytes, Stamp carried) override;
   void inner_sealed(Stamp) override;
@@ -165,7 +172,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   Connection connection_;
   bool plain_ = false;  ///< what comes needs no gate
   bool out_of_memory_ = false;
-  bool tls_named_ = false, heard_client_ = false;
+  bool tls_named_ = false, heard_client_ = false, begin_missed_ = false;
   ConnectionCoverage coverage_;
   bool named_ = false;  ///< observers have seen a message, so the addresses stay as they are
   DialogShared& shared_;

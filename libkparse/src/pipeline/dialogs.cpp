@@ -73,11 +73,13 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     Dialog* const d = slots_[slot].dialog.get();
     c.user = reinterpret_cast<std::uintptr_t>(d);
     if (c.sender(0).port != c.sender(1).port) d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
+    d->set_likely_client(likely_client(c, ports_));
   }
   void on_syn(capture::Conn& c, int direction, const Stamp&) override {
     Dialog* const d = dialog(c);
     if (d == nullptr) return;
     d->syn_from(direction);
+    d->set_likely_client(direction);
     mark_kafka_port(c, *d);
   }
   void on_translated(capture::Conn& c) override {

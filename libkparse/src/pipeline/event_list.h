@@ -29,8 +29,8 @@ class EventList {
     template <class E>
     Entry(Dialog& of, const E& what) : dialog(&of), event(what) {}
     Dialog* dialog;
-    std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen, Closed,
-                 DelayedInfo::Change>
+    std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen,
+                 TlsRecordSeen, Closed, DelayedInfo::Change>
         event;
   };
 

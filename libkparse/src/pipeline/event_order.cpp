@@ -36,6 +36,7 @@ struct EventOrder::Placer {
     return order.ending_ ? order.last_ : std::max(order.side_[0], order.side_[1]);
   }
   std::uint64_t operator()(const SegmentSeen& s) const { return waits.position(s.at); }
+  std::uint64_t operator()(const TlsRecordSeen& r) const { return waits.position(r.at); }
   std::uint64_t operator()(const Closed& c) const { return std::max(order.last_, waits.position(c.at)); }
 
   [[nodiscard]] std::uint64_t frame(const Frame& f, std::uint64_t least) const {

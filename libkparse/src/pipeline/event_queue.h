@@ -40,8 +40,8 @@ struct Closed {
   bool capture_end;
 };
 
-using Event =
-    std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen, Closed>;
+using Event = std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen,
+                           TlsRecordSeen, Closed>;
 
 /// Not thread-safe. Events with equal positions come out in the order in which they went in.
 class EventQueue {

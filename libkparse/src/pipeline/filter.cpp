@@ -88,6 +88,9 @@ void Filter::on_not_a_frame(const ConversationInfo& c, const NotAFrame& n) {
 void Filter::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
   if (!by_frame_ && criteria_.time(s.at) && criteria_.connection(c)) next().on_segment(c, s);
 }
+void Filter::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& r) {
+  if (!by_frame_ && criteria_.time(r.at) && criteria_.connection(c)) next().on_tls_record(c, r);
+}
 void Filter::on_failure(const ConversationInfo& c, const Error& e) { next().on_failure(c, e); }
 void Filter::on_close(const ConversationInfo& c, Stamp at) {
   awaited_.erase(c);

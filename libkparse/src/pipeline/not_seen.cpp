@@ -69,8 +69,7 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
 }
 
 std::string_view remedy(TlsSealed reason) noexcept {
-  if (reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret) return " (pass --keylog FILE to decrypt)";
-  return reason == TlsSealed::noHandshake ? " (decryption needs the handshake)" : "";
+  return reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret ? " (pass --keylog FILE to decrypt)" : "";
 }
 
 void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {

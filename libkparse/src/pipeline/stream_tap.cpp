@@ -12,7 +12,7 @@ class StreamTap::Tapped final : InnerStreams {
       : number_(tcp.number()),
         receivers_{tcp.sender(1).text(), tcp.sender(0).text()},
         listener_(listener),
-        gate_(std::make_unique<TlsGate>(tls, static_cast<InnerStreams&>(*this))) {}
+        gate_(std::make_unique<TlsGate>(tls, static_cast<InnerStreams&>(*this), likely_client(tcp))) {}
 
   void data(int direction, std::uint64_t offset, Bytes bytes, const Stamp& now) {
     if (plain_) return inner_data(direction, offset, bytes, now, now);

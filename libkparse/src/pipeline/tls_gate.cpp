@@ -2,17 +2,76 @@
 #include "pipeline/tls_gate.h"
 
 #include <algorithm>
+#include <bit>
+#include <tuple>
 #include <utility>
 
 #include "kparse/detect.h"
+#include "model/ports.h"
 
 namespace kparse::analysis {
 namespace {
 constexpr std::size_t most_held = 70u << 10, most_pieces = 4096;
+
+bool begins_with_record(Bytes b) noexcept {
+  const Foreign foreign = name_foreign(b);
+  return foreign.sure && foreign.what == "TLS";
+}
+
+/// Whether 32 bytes in a row have six zeros, or no high bit. Ciphertext does so once in 10^9 bytes, and text and every
+/// Kafka message at once.
+bool looks_unencrypted(Bytes b) noexcept {
+  constexpr std::size_t header_and_nonce = 13;  // TLS 1.2 counts its records in the clear.
+  std::uint32_t zeros = 0, high = UINT32_MAX;
+  for (std::size_t i = 0; i < b.size(); ++i) {
+    if (b[i] == 23 && begins_with_record(b.subspan(i))) i = std::min(i + header_and_nonce, b.size()) - 1;
+    zeros = zeros << 1 | (b[i] == 0 ? 1 : 0);
+    high = high << 1 | b[i] >> 7;
+    if (high == 0 || (b[i] == 0 && std::popcount(zeros) >= 6)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+int likely_client(const capture::Conn& c, const PortSet& given_ports) {
+  if (c.syn_from() >= 0) return c.syn_from();
+  const auto rank = [&](int direction) {
+    const std::uint16_t port = c.sender(direction).port;
+    // Ephemeral ports begin at 32768, and some of them look like Kafka's.
+    return std::tuple(!given_ports.has(port), port >= 32'768 || !model::is_usual_port(port), port);
+  };
+  return rank(0) >= rank(1) ? 0 : 1;
+}
+
+bool TlsGate::may_be_mid_stream(Bytes first) const noexcept {
+  return !expects_hello_ && (begins_with_record(first) || (!looks_unencrypted(first) && !name_foreign(first).sure));
+}
+
+void TlsGate::become_plain() {
+  tls_.reset();
+  unsure_ = false;
+  plain_ = true;
+  replay();
+}
+
+void TlsGate::probe(Piece p) {
+  if (p.kind == Piece::Kind::data) tls_->data(p.direction, p.offset, p.data, p.carried, p.now);
+  if (p.kind == Piece::Kind::missing) tls_->gap(p.direction, p.offset, p.bytes, p.cut, p.carried, p.now);
+  check_memory();
+  if (!unsure_) {
+    held_ = std::vector<Piece>();
+    return;
+  }
+  probed_ += p.data.size();
+  const bool plain = looks_unencrypted(p.data) || probed_ >= most_held || held_.size() >= most_pieces;
+  held_.push_back(std::move(p));
+  if (plain) become_plain();
 }
 
 void TlsGate::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) {
   if (plain_) return inner_.inner_data(direction, offset, b, carried, now);
+  if (unsure_) return probe({Piece::Kind::data, direction, offset, b.size(), false, {b.begin(), b.end()}, carried, now});
   if (tls_) {
     const std::uint64_t proxy = proxy_[direction];
     if (offset < proxy) {
@@ -23,13 +82,14 @@ void TlsGate::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, 
     if (b.empty()) return;
     tls_->data(direction, offset - proxy, b, carried, now);
     check_memory();
-    const bool first = offset == proxy;
+    const bool first = offset == proxy && !mid_stream_;
     if (first && tls_start(b) == TlsStart::no && name_foreign(b).sure) inner_.inner_foreign(direction, b, carried);
     return;
   }
   if (b.empty()) return;
   // Nearly always the first segment tells, and needs no copy.
-  if (held_.empty() && tls_start(b) == TlsStart::no && read_proxy_header(b).state == ProxyHeader::State::none) {
+  if (held_.empty() && tls_start(b) == TlsStart::no && read_proxy_header(b).state == ProxyHeader::State::none &&
+      !may_be_mid_stream(b)) {
     plain_ = true;
     return inner_.inner_data(direction, offset, b, carried, now);
   }
@@ -58,6 +118,11 @@ void TlsGate::decide(int direction) {
   if (start == TlsStart::maybe && !enough) return;
   if (start == TlsStart::yes) {
     open();
+  } else if (start == TlsStart::no && read_proxy_header(first).state == ProxyHeader::State::none &&
+             may_be_mid_stream(first)) {
+    open();
+    mid_stream_ = true;
+    unsure_ = !begins_with_record(first);
   } else {
     plain_ = true;
   }
@@ -69,6 +134,7 @@ void TlsGate::open() {
       std::find_if(held_.begin(), held_.end(), [](const Piece& p) { return p.kind == Piece::Kind::data; });
   begun_ = first->carried;
   tls_ = std::make_unique<TlsDecryptor>(shared_.log(), shared_.scratch, static_cast<TlsHandler&>(*this));
+  tls_->expect_client(likely_client_);
 }
 
 void TlsGate::replay() {
@@ -91,10 +157,12 @@ void TlsGate::pass(const Piece& p) {
 void TlsGate::missing(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) {
   if (bytes == 0) return;
   if (plain_) return inner_.inner_missing(direction, {offset, bytes, Extent::exact, bytes, cut, shown}, now);
+  if (unsure_) return probe({Piece::Kind::missing, direction, offset, bytes, cut, {}, shown, now});
   if (tls_) {
     tls_->gap(direction, offset - std::min(offset, proxy_[direction]), bytes, cut, shown, now);
     return check_memory();
   }
+  expects_hello_ = false;
   held_.push_back({Piece::Kind::missing, direction, offset, bytes, cut, {}, shown, now});
   if (!first_[direction].empty() || held_.size() >= most_pieces) {  // too little was seen of its beginning
     plain_ = true;
@@ -103,6 +171,7 @@ void TlsGate::missing(int direction, std::uint64_t offset, std::uint64_t bytes, 
 }
 
 void TlsGate::end(int direction, Stamp now) {
+  if (unsure_) become_plain();
   if (!plain_ && !tls_) {
     if (!first_[direction].empty()) plain_ = true;
     if (!plain_ && held_.size() < most_pieces) {
@@ -118,15 +187,19 @@ void TlsGate::end(int direction, Stamp now) {
 }
 
 void TlsGate::finish(Stamp now) {
-  if (!plain_ && !tls_) {
-    plain_ = true;
-    replay();
-  }
+  if (unsure_ || (!plain_ && !tls_)) become_plain();
   if (tls_) tls_->finish(now);
   check_memory();
 }
 
-void TlsGate::on_tls_client(int direction) { inner_.inner_client(direction, begun_); }
+void TlsGate::on_tls_client(int direction) {
+  unsure_ = false;
+  inner_.inner_client(direction, begun_, mid_stream_);
+}
+void TlsGate::on_tls_record(const TlsRecordSeen& record) {
+  unsure_ = false;
+  inner_.inner_record(record);
+}
 bool TlsGate::on_tls_secret_missing(const TlsRandom&) { return shared_.look_for_more(); }
 void TlsGate::on_tls_data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) {
   inner_.inner_data(direction, offset, b, carried, now);

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "capture/tcp/conn.h"
+#include "kparse/analysis/options.h"
 #include "kparse/connection.h"
 #include "kparse/tls.h"
 
@@ -28,8 +30,11 @@ class InnerStreams {
   virtual void inner_data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) = 0;
   virtual void inner_missing(int direction, const Missing&, Stamp now) = 0;
   virtual void inner_end(int direction, Stamp) = 0;
-  /// It is TLS: which direction comes from the client, and the first packet of it. Before all else.
-  virtual void inner_client(int /*direction*/, Stamp) {}
+  /// It is TLS: which direction comes from the client, and the first packet of it. Before all else but
+  /// inner_record(). `mid_stream`: it began without a hello, so the inner streams may begin inside a message.
+  virtual void inner_client(int /*direction*/, Stamp, bool /*mid_stream*/) {}
+  /// See TlsHandler::on_tls_record.
+  virtual void inner_record(const TlsRecordSeen&) {}
   /// The client that a PROXY header in front of TLS names.
   virtual void inner_proxied(std::string_view, Stamp) {}
   /// One side began with TLS, and the other with the first word of another protocol.
@@ -38,11 +43,25 @@ class InnerStreams {
   virtual void inner_sealed(Stamp) {}
 };
 
+/// The direction that probably comes from the client: that of the SYN, else the one to a Kafka port or to the lower one.
+[[nodiscard]] int likely_client(const capture::Conn&, const PortSet& given_ports = {});
+
 /// Looks at the first bytes of a connection. Memory until they are clear: these bytes, at most 70 KiB with a PROXY
-/// header, else 11; afterwards that of a TlsDecryptor, or none.
+/// header or with what may be the middle of a TLS record, else 11; afterwards that of a TlsDecryptor, or none.
 class TlsGate final : TlsHandler {
  public:
-  TlsGate(TlsShared& shared, InnerStreams& inner) : shared_(shared), inner_(inner) {}
+  /// `likely_client`: a direction, for a connection without a hello.
+  TlsGate(TlsShared& shared, InnerStreams& inner, int likely_client)
+      : shared_(shared), inner_(inner), likely_client_(likely_client) {}
+
+  /// The streams are known from their first byte, so TLS would begin with a hello.
+  void expect_hello() noexcept { expects_hello_ = true; }
+  /// As for TlsDecryptor.
+  [[nodiscard]] const Stamp* held_since() const noexcept { return tls_ ? tls_->held_since() : nullptr; }
+  void stop_waiting(Stamp now) {
+    if (tls_) tls_->stop_waiting(now);
+    check_memory();
+  }
 
   void data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now);
   void missing(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now);
@@ -53,7 +72,7 @@ class TlsGate final : TlsHandler {
   /// No TLS here: whoever feeds the gate may feed the inner streams instead.
   [[nodiscard]] bool plain() const noexcept { return plain_; }
   /// nullptr: not TLS, or not known yet.
-  [[nodiscard]] const TlsInfo* info() const noexcept { return tls_ ? &tls_->info() : nullptr; }
+  [[nodiscard]] const TlsInfo* info() const noexcept { return tls_ && !unsure_ ? &tls_->info() : nullptr; }
   [[nodiscard]] const TlsRandom* client_random() const noexcept { return tls_ ? tls_->client_random() : nullptr; }
 
  private:
@@ -67,7 +86,10 @@ class TlsGate final : TlsHandler {
   };
 
   void decide(int direction);
+  [[nodiscard]] bool may_be_mid_stream(Bytes first) const noexcept;
   void open();
+  void probe(Piece);
+  void become_plain();
   void replay();
   void pass(const Piece&);
   /// The decryptor cannot throw.
@@ -78,11 +100,15 @@ class TlsGate final : TlsHandler {
   bool on_tls_secret_missing(const TlsRandom&) override;
   void on_tls_data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) override;
   void on_tls_gap(const TlsGap&, Stamp now) override;
+  void on_tls_record(const TlsRecordSeen&) override;
   void on_tls_sealed(Stamp) override;
 
   TlsShared& shared_;
   InnerStreams& inner_;
-  bool plain_ = false;
+  int likely_client_;
+  bool plain_ = false, expects_hello_ = false, mid_stream_ = false;
+  bool unsure_ = false;  ///< the decryptor is looking for a first record, and the pieces are held in case there is none
+  std::size_t probed_ = 0;  ///< bytes
   std::vector<Piece> held_;
   std::vector<std::uint8_t> first_[2];  ///< bytes of each direction so far
   std::uint64_t proxy_[2] = {0, 0};     ///< length of a PROXY header in front of TLS

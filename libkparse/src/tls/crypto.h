@@ -29,18 +29,30 @@ struct Algorithms {
   EVP_CIPHER* chacha;
   EVP_CIPHER* cbc128;
   EVP_CIPHER* cbc256;
+  EVP_CIPHER* ecb128;
+  EVP_CIPHER* ecb256;
   EVP_MD* sha256;
   EVP_MD* sha384;
   EVP_MD* md5;
   EVP_MAC* hmac;
-  EVP_KDF* hkdf;
   EVP_KDF* prf;
 };
 [[nodiscard]] const Algorithms& algorithms() noexcept;
 
 [[nodiscard]] const char* name_of(Hash) noexcept;
 
-/// HKDF-Expand-Label of RFC 8446, 7.1, with an empty context.
+/// HKDF-Expand-Label of RFC 8446, 7.1, with an empty context and no more output than the hash has, which is one HMAC.
+/// Keeping the context makes it several times as fast as OpenSSL's HKDF, which counts in the search for a secret.
+class Expander {
+ public:
+  explicit Expander(Hash);
+  [[nodiscard]] bool set(Bytes secret) noexcept;
+  [[nodiscard]] bool expand(std::string_view label, std::uint8_t* out, std::size_t n) noexcept;
+
+ private:
+  MacContext mac_;
+};
+/// The same for one label.
 [[nodiscard]] bool expand_label(Hash, Bytes secret, std::string_view label, std::uint8_t* out, std::size_t n);
 /// PRF of RFC 5246, 5.
 [[nodiscard]] bool prf(Hash, Bytes secret, std::string_view label, Bytes seed, std::uint8_t* out,

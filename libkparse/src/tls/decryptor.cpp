@@ -31,7 +31,8 @@ struct TlsDecryptor::Impl {
   }
 };
 
-TlsScratch::TlsScratch() : data_(std::make_unique<std::uint8_t[]>(max_record + 64)) {}
+TlsScratch::TlsScratch()
+    : data_(std::make_unique<std::uint8_t[]>(max_record + 64)), search_(new SecretSearch) {}
 TlsScratch::~TlsScratch() = default;
 
 TlsStart tls_start(Bytes b) noexcept {
@@ -49,7 +50,7 @@ TlsStart tls_start(Bytes b) noexcept {
 }
 
 TlsDecryptor::TlsDecryptor(KeyLog& log, TlsScratch& scratch, TlsHandler& handler)
-    : impl_(new Impl{Engine(log, scratch, handler), log, handler}) {}
+    : impl_(new Impl{Engine(log, scratch, *scratch.search_, handler), log, handler}) {}
 TlsDecryptor::~TlsDecryptor() = default;
 
 void TlsDecryptor::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) noexcept {
@@ -64,6 +65,11 @@ void TlsDecryptor::end(int direction, Stamp now) noexcept {
 }
 void TlsDecryptor::finish(Stamp now) noexcept {
   impl_->run([&](Engine& e) { e.finish(now); });
+}
+void TlsDecryptor::expect_client(int direction) noexcept { impl_->engine.expect_client(direction); }
+const Stamp* TlsDecryptor::held_since() const noexcept { return impl_->engine.held_since(); }
+void TlsDecryptor::stop_waiting(Stamp now) noexcept {
+  impl_->run([&](Engine& e) { e.stop_waiting(now); });
 }
 Error TlsDecryptor::error() const noexcept { return impl_->error; }
 const TlsInfo& TlsDecryptor::info() const noexcept { return impl_->engine.info(); }

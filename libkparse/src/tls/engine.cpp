@@ -17,10 +17,7 @@ void Engine::client_is(int direction) {
 void Engine::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, Stamp now) {
   Flow& f = flow(direction);
   f.seen += b.size();
-  if (f.sealed) {
-    facts(direction).sealed += b.size();
-    return;
-  }
+  if (f.sealed) facts(direction).sealed += b.size();
   f.stream.data(offset, b, carried, now);
   if (client_ < 0) look_at_start(direction);
 }
@@ -28,9 +25,11 @@ void Engine::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, S
 void Engine::gap(int direction, std::uint64_t, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) {
   release_held(now);
   Flow& f = flow(direction);
-  if (f.sealed) return;
-  if (!hello_seen_) look_at_start(direction);
+  if (!hello_seen_ && !f.sealed) look_at_start(direction);
+  stop_waiting(now);
   f.stream.gap(bytes, now);
+  stop_waiting(now);  // the search for a boundary may have found more records
+  if (f.sealed) return;
   if (!f.loss.any) f.loss.shown = shown;
   f.loss.any = true;
   f.loss.place = f.loss.place || f.stream.searching();
@@ -44,12 +43,16 @@ void Engine::end(int direction, Stamp now) {
   Flow& f = flow(direction);
   release_held(now);
   f.stream.end(now);
+  stop_waiting(now);
   give_up_loss(direction, now);
 }
 
 void Engine::finish(Stamp now) {
+  for (const int d : {0, 1}) end(d, now);
+  if (lacks_session(application_data) && join_.records + join_.damaged > 0) give_up_search(why_not_joined(), now);
+  if (flow(0).seen + flow(1).seen > 0) assume_client();
   for (const int d : {0, 1}) {
-    end(d, now);
+    if (flow(d).joining && flow(d).failures > 0) seal(d, TlsSealed::wrongSecret, 0, now);
     if (client_ < 0 || flow(d).sealed) continue;
     if (!info_.alert.empty() && !info_.opened()) {
       facts(d).why = TlsSealed::refused;
@@ -65,8 +68,10 @@ void Engine::finish(Stamp now) {
 void Engine::abandon(TlsSealed why) noexcept {
   for (const int d : {0, 1}) {
     flow(d).sealed = true;
+    flow(d).stream.stop();
     facts(d).why = why;
   }
+  join_.held.clear();
 }
 
 void Engine::tell_sealed(Stamp now) {
@@ -79,9 +84,11 @@ void Engine::tell_sealed(Stamp now) {
 void Engine::seal(int direction, TlsSealed why, std::uint64_t from, Stamp now) {
   Flow& f = flow(direction);
   if (f.sealed) return;
+  assume_client();
   give_up_loss(direction, now);
   f.sealed = true;
-  f.stream.stop();
+  f.stream.skip_bodies();
+  if (why == TlsSealed::noAnswer || info_.opened()) f.stream.stop();
   f.cipher.clear();
   TlsInfo::Flow& i = facts(direction);
   i.why = why;
@@ -94,7 +101,7 @@ void Engine::seal(int direction, TlsSealed why, std::uint64_t from, Stamp now) {
 
 void Engine::on_record(int direction, const RawRecord& r) {
   const Flow& f = flow(direction);
-  if (hold(direction, r) || f.sealed) return;
+  if (hold(direction, r) || f.sealed || join(direction, r)) return;
   if (f.epoch == Epoch::plain) {
     plain_record(direction, r);
   } else {
@@ -206,13 +213,16 @@ void Engine::note_alert(int direction, Bytes b) {
   // In TLS 1.3 the level means nothing (RFC 8446, 6).
   const bool ends_it = info_.version == tls13 ? b[1] != close_notify && b[1] != user_canceled : b[0] == fatal;
   if (!ends_it) return;
+  assume_client();
   info_.alert = alert_text(b[1]);
   info_.alert_from_server = !is_client(direction);
 }
 
 void Engine::on_damaged(int direction, Bytes front) {
   Flow& f = flow(direction);
+  if (f.sealed) return;
   ++f.loss.damaged;
+  if (lacks_session(front[0])) ++join_.damaged;
   if (f.epoch != Epoch::plain) {
     ++f.number;
   } else if (front[0] == handshake && !f.changed_cipher) {  // whole messages of it are as good as any

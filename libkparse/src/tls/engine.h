@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "tls/handshake_reader.h"
 #include "tls/record_cipher.h"
 #include "tls/record_stream.h"
+#include "tls/secret_search.h"
 #include "tls/suites.h"
 
 namespace kparse::tls {
@@ -38,6 +40,8 @@ struct Flow {
   bool opened_any = false;      ///< a record
   bool sealed = false;          ///< for good
   bool changed_cipher = false;  ///< a ChangeCipherSpec was seen
+  bool joining = false;         ///< the session was found without its handshake, but this direction's keys not yet
+  std::uint64_t nonce = 0;      ///< without a handshake: the first 8 bytes of the last record's body
   std::uint32_t failures = 0;   ///< records since the last good one that did not open
   std::uint64_t seen = 0;       ///< bytes of the stream that came
   std::uint64_t work = 0;       ///< bytes of records that were tried in vain
@@ -57,15 +61,37 @@ struct Flow {
 
 /// A copy of a record that waits for its secret.
 struct HeldRecord {
+  HeldRecord(int from, const RawRecord& r);
+  [[nodiscard]] RawRecord view(Stamp at) const noexcept { return {bytes, offset, at, pieces.data(), pieces.size(), base}; }
+
   std::vector<std::uint8_t> bytes;
   std::vector<Carried> pieces;
-  std::uint64_t offset = 0;
-  std::size_t base = 0;
+  std::uint64_t offset;
+  std::size_t base;
+  Stamp now;
+  int direction;
+};
+
+/// The search for the session of a connection without a ClientHello.
+struct Join {
+  std::vector<HeldRecord> held;
+  std::size_t held_bytes = 0;
+  std::size_t untried = 0;            ///< of the last held records
+  std::uint32_t records = 0;          ///< whole ones, held or dropped
+  std::uint32_t damaged = 0;          ///< records that lack bytes
+  std::uint32_t searches = 0;
+  std::uint64_t dropped[2] = {0, 0};  ///< bytes, by direction
+  bool cut_short = false;
 };
 
 class Engine final : public RecordHost {
  public:
-  Engine(KeyLog& log, TlsScratch& scratch, TlsHandler& handler) : log_(log), scratch_(scratch), handler_(handler) {}
+  Engine(KeyLog& log, TlsScratch& scratch, SecretSearch& search, TlsHandler& handler)
+      : log_(log), scratch_(scratch), search_(search), handler_(handler) {}
+
+  void expect_client(int direction) noexcept { expected_client_ = direction & 1; }
+  [[nodiscard]] const Stamp* held_since() const noexcept { return join_.held.empty() ? nullptr : &join_.held[0].now; }
+  void stop_waiting(Stamp now);
 
   void data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now);
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now);
@@ -77,7 +103,8 @@ class Engine final : public RecordHost {
   [[nodiscard]] const TlsRandom* client_random() const noexcept { return hello_seen_ ? &client_random_ : nullptr; }
 
   void on_record(int direction, const RawRecord&) override;
-  bool try_record(int direction, const RawRecord&) override;
+  bool try_record(int direction, const RawRecord&, bool chained) override;
+  void on_record_end(const TlsRecordSeen&, Bytes front) override;
   void on_damaged(int direction, Bytes front) override;
   bool on_lost_place(int direction, Bytes there, Stamp now) override;
 
@@ -104,6 +131,18 @@ class Engine final : public RecordHost {
     return is_client(direction) ? info_.client : info_.server;
   }
   void client_is(int direction);
+  void assume_client() { client_is(expected_client_.value_or(0)); }
+
+  // engine_join.cpp: TLS 1.3 without its handshake
+  [[nodiscard]] bool lacks_session(std::uint8_t type) const noexcept;
+  [[nodiscard]] bool join(int direction, const RawRecord&);
+  [[nodiscard]] bool can_search(int direction, Bytes front, Stamp now);
+  [[nodiscard]] bool shows_tls12(int direction, Bytes front) noexcept;
+  [[nodiscard]] bool search_session();
+  void begin_session(const SecretSearch::Found&, int direction);
+  void join_direction(int direction, const RawRecord&, std::uint64_t least_number);
+  void give_up_search(TlsSealed why, Stamp now);
+  [[nodiscard]] TlsSealed why_not_joined() const noexcept;
 
   // engine_hold.cpp: records that wait for their secret
   [[nodiscard]] bool hold(int direction, const RawRecord&);
@@ -142,10 +181,13 @@ class Engine final : public RecordHost {
 
   KeyLog& log_;
   TlsScratch& scratch_;
+  SecretSearch& search_;
   TlsHandler& handler_;
   Flow flows_[2] = {Flow(0, *this), Flow(1, *this)};
   TlsInfo info_;
   int client_ = -1;  ///< -1: no hello yet
+  std::optional<int> expected_client_;
+  Join join_;
 
   bool hello_seen_ = false, server_hello_seen_ = false, early_data_ = false;
   bool told_sealed_ = false;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// After lost bytes: which number has this record, and under which keys? Authentication tells; all there is to do is to
-// try, and to keep that within bounds.
+// After lost bytes: which number has this record, and under which keys? TLS 1.3 with AES-GCM shows the number. Otherwise
+// authentication tells; all there is to do is to try, and to keep that within bounds.
 #include <algorithm>
 #include <array>
 #include <iterator>
@@ -12,7 +12,7 @@ namespace kparse::tls {
 namespace {
 
 constexpr std::uint64_t smallest_record = header_size + 17;  // TLS 1.3: a type and a tag
-constexpr std::uint64_t most_missing = 1u << 16;             // records
+constexpr std::uint64_t most_tried = 1u << 16;               // record numbers
 constexpr std::uint32_t most_updates = 3;                    // key updates among what was lost
 constexpr std::uint64_t free_work = 256u << 10, work_per_byte = 64;
 constexpr std::uint64_t work_of_keys = 16u << 10;  // deriving them takes as long as opening so many bytes
@@ -36,8 +36,10 @@ bool Engine::attempt(int direction, const RawRecord& r, std::span<const Attempt>
     bool usable = true;
   };
   std::array<Keys, 8> keys;
+  const bool solvable = suite_->tls13 && suite_->kind == Suite::Kind::gcm;
+  const std::uint64_t last = solvable ? 0 : std::min(missing, most_tried);
   std::uint64_t from = 0;
-  for (std::uint64_t to = 8; from <= missing && may_try(f); from = to, to *= 8) {
+  for (std::uint64_t to = 8; from <= last && may_try(f); from = to, to *= 8) {
     for (std::size_t i = 0; i < attempts.size(); ++i) {
       const Attempt& a = attempts[i];
       Keys& k = keys[i];
@@ -47,9 +49,12 @@ bool Engine::attempt(int direction, const RawRecord& r, std::span<const Attempt>
         k.usable = make_cipher(direction, a, k.fresh, k.secret);
       }
       RecordCipher& cipher = in_use ? f.cipher : k.fresh;
-      for (std::uint64_t n = from; k.usable && n < to && n <= missing && may_try(f); ++n) {
-        const Opened o = cipher.open(a.first + n, r.bytes, scratch_.data());
+      for (std::uint64_t n = from; k.usable && n < to && n <= last && may_try(f); ++n) {
         f.work += r.bytes.size();
+        const std::optional<std::uint64_t> number =
+            solvable ? search_.solver().number_of(*suite_, cipher.keys(), r.bytes, scratch_.data()) : a.first + n;
+        if (!number || *number - a.first > missing) continue;
+        const Opened o = cipher.open(*number, r.bytes, scratch_.data());
         if (!o.ok) continue;
         const Epoch before = f.epoch;
         if (!in_use) {
@@ -58,8 +63,8 @@ bool Engine::attempt(int direction, const RawRecord& r, std::span<const Attempt>
           facts(direction).key_updates += a.updates;
         }
         f.epoch = a.epoch;
-        settle(direction, r, before, in_use, a.first + n);
-        f.number = a.first + n;
+        settle(direction, r, before, in_use, *number);
+        f.number = *number;
         good(direction, r, o);
         return true;
       }
@@ -75,9 +80,7 @@ bool Engine::recover(int direction, const RawRecord& r) {
   if (suite_ == nullptr) return false;
   const bool loss = f.loss.any;
   const std::uint64_t span = r.offset - f.good_end;
-  const std::uint64_t missing = !loss          ? 0
-                                : f.loss.place ? std::min(span / smallest_record + 1, most_missing)
-                                               : f.loss.damaged;
+  const std::uint64_t missing = !loss ? 0 : f.loss.place ? span / smallest_record + 1 : f.loss.damaged;
   std::array<Attempt, 8> list;
   std::size_t n = 0;
   if (loss && f.cipher.ready()) list[n++] = {f.epoch, 0, f.good_number};
@@ -102,7 +105,7 @@ bool Engine::guess_suite(int direction, const RawRecord& r) {
   if (s == nullptr || r.bytes[0] != application_data) return false;
   const std::uint8_t size = std::max({s->client_traffic.size, s->server_traffic.size, s->client_handshake.size});
   const std::uint64_t span = r.offset - f.good_end;
-  const std::uint64_t missing = f.loss.any ? std::min(span / smallest_record + 1, most_missing) : 0;
+  const std::uint64_t missing = f.loss.any ? span / smallest_record + 1 : 0;
   info_.version = tls13;
   static constexpr Attempt both[] = {{Epoch::handshake, 0, 0}, {Epoch::traffic, 0, 0}};
   const auto fits = [&](std::uint16_t id) {
@@ -144,9 +147,13 @@ bool Engine::plausible_plain(const RawRecord& r) const noexcept {
   }
 }
 
-bool Engine::try_record(int direction, const RawRecord& r) {
+bool Engine::try_record(int direction, const RawRecord& r, bool chained) {
   Flow& f = flow(direction);
   release_held(r.now);
+  if (f.sealed || f.joining || lacks_session(r.bytes[0])) {  // there is no key to authenticate it
+    if (chained) on_record(direction, r);
+    return chained;
+  }
   load_missing_keys(direction);
   if (f.epoch == Epoch::plain) {
     if ((info_.version == tls12 || r.bytes[0] == application_data) && recover(direction, r)) return true;
@@ -162,10 +169,11 @@ bool Engine::try_record(int direction, const RawRecord& r) {
 bool Engine::on_lost_place(int direction, Bytes, Stamp now) {
   Flow& f = flow(direction);
   release_held(now);
-  if (f.sealed) return false;
-  if (f.good_end == 0 && !f.loss.any && f.stream.next_offset() == f.stream.waiting().size()) {
-    const TlsSealed why = is_client(direction) ? TlsSealed::noHandshake : TlsSealed::noAnswer;
-    for (const int d : {direction, 1 - direction}) seal(d, why, d == direction ? 0 : flow(d).stream.received(), now);
+  if (f.sealed) return true;
+  const bool at_start = f.good_end == 0 && !f.loss.any && f.stream.next_offset() == f.stream.waiting().size();
+  if (at_start && is_client(1 - direction) && !f.joining) {
+    for (const int d : {direction, 1 - direction})
+      seal(d, TlsSealed::noAnswer, d == direction ? 0 : flow(d).stream.received(), now);
     return false;
   }
   if (!f.loss.any) f.loss.shown = now;

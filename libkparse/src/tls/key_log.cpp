@@ -108,7 +108,10 @@ KeyLog::Line KeyLog::put(const TlsRandom& random, TlsSecret TlsSecrets::*place, 
   }
   TlsSecret& s = found->second.*place;
   const Line result = compare_secrets(text(s.view()), text(secret.view()));
-  if (result == Line::secret) s = secret;
+  if (result != Line::secret) return result;
+  const bool from_client = place == &TlsSecrets::client_traffic;
+  if (from_client || place == &TlsSecrets::server_traffic) traffic_secrets_.push_back({random, from_client});
+  s = secret;
   return result;
 } catch (const std::bad_alloc&) {
   return no_memory();

@@ -12,7 +12,7 @@
 namespace kparse::tls {
 namespace {
 
-constexpr std::size_t tag_size = 16, block = 16, explicit_nonce = 8;
+constexpr std::size_t block = 16, explicit_nonce = 8;
 
 void store(std::uint64_t v, std::uint8_t* at) noexcept {
   for (int i = 7; i >= 0; --i, v >>= 8) at[i] = static_cast<std::uint8_t>(v);
@@ -66,21 +66,30 @@ bool RecordCipher::set_cipher(const Suite& s, const std::uint8_t* key) {
   return true;
 }
 
-bool RecordCipher::set(const Suite& s, Bytes secret) {
-  std::uint8_t key[32];
-  suite_ = nullptr;
-  if (!s.tls13 || secret.size() != size_of(s.hash) || !expand_label(s.hash, secret, "key", key, s.key) ||
-      !expand_label(s.hash, secret, "iv", iv_.data(), iv_.size()) || !set_cipher(s, key))
-    return false;
+bool TrafficKeys::derive(const Suite& s, Expander& expander) noexcept {
+  return expander.expand("key", key.data(), s.key) && expander.expand("iv", iv.data(), iv.size());
+}
+
+bool RecordCipher::set(const Suite& s, const TrafficKeys& keys) {
+  if (!set_cipher(s, keys.key.data())) return false;
+  keys_ = keys;
   suite_ = &s;
   return true;
+}
+
+bool RecordCipher::set(const Suite& s, Bytes secret) {
+  suite_ = nullptr;
+  if (!s.tls13 || secret.size() != size_of(s.hash)) return false;
+  Expander expander(s.hash);
+  TrafficKeys keys;
+  return expander.set(secret) && keys.derive(s, expander) && set(s, keys);
 }
 
 bool RecordCipher::set(const Suite& s, const KeyBlock::Part& k, bool encrypt_then_mac) {
   suite_ = nullptr;
   if (s.tls13 || !set_cipher(s, k.key.data())) return false;
   encrypt_then_mac_ = encrypt_then_mac;
-  std::memcpy(iv_.data(), k.iv.data(), iv_.size());
+  std::memcpy(keys_.iv.data(), k.iv.data(), keys_.iv.size());
   if (s.kind == Suite::Kind::cbc) {
     if (algorithms().hmac == nullptr) return false;
     mac_.reset(EVP_MAC_CTX_new(algorithms().hmac));
@@ -120,7 +129,7 @@ Opened RecordCipher::open_aead(std::uint64_t number, Bytes record, std::uint8_t*
   const std::size_t n = record.size() - at - tag_size;
 
   std::uint8_t nonce[12];
-  std::memcpy(nonce, iv_.data(), sizeof nonce);
+  std::memcpy(nonce, keys_.iv.data(), sizeof nonce);
   std::uint8_t count[8];
   store(number, count);
   if (in_record) {

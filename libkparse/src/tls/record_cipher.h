@@ -12,7 +12,7 @@
 
 namespace kparse::tls {
 
-inline constexpr std::size_t header_size = 5;
+inline constexpr std::size_t header_size = 5, tag_size = 16;
 /// RFC 8446, 5.2 and RFC 5246, 6.2.3: 2^14 bytes of content and what protection adds.
 inline constexpr std::size_t max_body = 16384 + 2048;
 inline constexpr std::size_t max_record = header_size + max_body;
@@ -38,8 +38,19 @@ struct KeyBlock {
   [[nodiscard]] bool derive(const Suite&, Bytes master, Bytes client_random, Bytes server_random);
 };
 
+/// What TLS 1.3 derives from a traffic secret (RFC 8446, 7.3).
+struct TrafficKeys {
+  std::array<std::uint8_t, 32> key{};
+  std::array<std::uint8_t, 12> iv{};
+  /// `expander` has the secret.
+  [[nodiscard]] bool derive(const Suite&, Expander& expander) noexcept;
+};
+
 class RecordCipher {
  public:
+  [[nodiscard]] bool set(const Suite&, const TrafficKeys&);
+  /// TLS 1.3 only.
+  [[nodiscard]] const TrafficKeys& keys() const noexcept { return keys_; }
   /// TLS 1.3: of a traffic secret. False: the secret's length doesn't fit, or OpenSSL refuses.
   [[nodiscard]] bool set(const Suite&, Bytes traffic_secret);
   /// TLS 1.2. `encrypt_then_mac`: RFC 7366, for CBC.
@@ -63,7 +74,7 @@ class RecordCipher {
 
   const Suite* suite_ = nullptr;
   bool encrypt_then_mac_ = false;
-  std::array<std::uint8_t, 12> iv_{};
+  TrafficKeys keys_;
   CipherContext cipher_;
   MacContext mac_;
 };

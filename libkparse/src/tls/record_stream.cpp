@@ -2,6 +2,7 @@
 #include "tls/record_stream.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "tls/record_cipher.h"
 
@@ -22,13 +23,43 @@ bool is_header_found(Bytes b) noexcept {
   return b[0] >= change_cipher_spec && b[0] <= application_data && (b[2] == 3 || b[2] == 1) && is_header(b);
 }
 
+/// Whether these bytes, however few, may be the start of a header.
+bool may_begin_header(Bytes b) noexcept {
+  std::array<std::uint8_t, header_size> header{application_data, 3, 3, 0, 1};
+  std::copy_n(b.begin(), std::min(b.size(), header_size), header.begin());
+  return is_header_found(header);
+}
+
 }  // namespace
+
+void RecordStream::end_record(Bytes front, Stamp first, Stamp now) {
+  const auto size = static_cast<std::uint16_t>(size_of(front) - header_size);
+  host_.on_record_end({first, now, direction_, size, front[0], std::exchange(after_gap_, false)},
+                      front.first(std::min(front.size(), front_size)));
+}
+
+/// The buffer has the start of a record.
+void RecordStream::begin_skip() noexcept {
+  skip_ = size_of(buffer_) - buffer_.size();
+  phase_ = Phase::skipping;
+  front_bytes_ = static_cast<std::uint8_t>(std::min(buffer_.size(), front_size));
+  std::copy_n(buffer_.begin(), front_bytes_, front_.begin());
+  front_stamp_ = pieces_.front().by;
+}
+
+void RecordStream::skip(std::uint64_t bytes, Stamp now) {
+  skip_ -= bytes;
+  if (skip_ > 0) return;
+  phase_ = Phase::reading;
+  end_record(Bytes(front_).first(front_bytes_), front_stamp_, now);
+}
 
 void RecordStream::keep(Bytes b, Stamp carried) {
   if (pieces_.empty() || (pieces_.size() < max_pieces && pieces_.back().by != carried))
     pieces_.push_back({buffer_.size(), carried});
   // A record over many packets grows once, to what the largest one needs.
-  if (buffer_.size() + b.size() > buffer_.capacity() && !buffer_.empty() && buffer_.size() + b.size() <= max_record)
+  if (buffer_.size() + b.size() > buffer_.capacity() && !buffer_.empty() && buffer_.size() + b.size() <= max_record &&
+      !skips_bodies_)
     buffer_.reserve(max_record);
   buffer_.insert(buffer_.end(), b.begin(), b.end());
 }
@@ -75,24 +106,35 @@ void RecordStream::work(Stamp now, bool last) {
       }
       const std::size_t size = size_of(rest);
       if (rest.size() < size) break;
-      host_.on_record(direction_, record(at, size, now));
+      const RawRecord r = record(at, size, now);
+      host_.on_record(direction_, r);
+      end_record(r.bytes, r.pieces->by, now);
       at += size;
       continue;
     }
+    after_gap_ = true;
     const std::size_t size = is_header_found(rest) ? size_of(rest) : 0;
     if (size == 0) {
       ++at;
     } else if (rest.size() < size) {
       if (!last) break;
       ++at;
-    } else if (host_.try_record(direction_, record(at, size, now))) {
+    } else if (const RawRecord r = record(at, size, now);
+               host_.try_record(direction_, r, may_begin_header(rest.subspan(size)))) {
       phase_ = Phase::reading;
+      end_record(r.bytes, r.pieces->by, now);
       at += size;
     } else {
       ++at;
     }
   }
   drop(stopped_ ? buffer_.size() : at);
+  if (!skips_bodies_ || phase_ != Phase::reading) return;
+  if (buffer_.size() >= front_size) {
+    begin_skip();
+    drop(buffer_.size());
+  }
+  if (buffer_.empty() && buffer_.capacity() > 2 * front_size) buffer_ = std::vector<std::uint8_t>();
 }
 
 void RecordStream::data(std::uint64_t offset, Bytes b, Stamp carried, Stamp now) {
@@ -109,9 +151,8 @@ void RecordStream::data(std::uint64_t offset, Bytes b, Stamp carried, Stamp now)
     std::size_t used = b.size();
     if (phase_ == Phase::skipping) {
       used = static_cast<std::size_t>(std::min<std::uint64_t>(skip_, b.size()));
-      skip_ -= used;
       next_ += used;
-      if (skip_ == 0) phase_ = Phase::reading;
+      skip(used, now);
     } else if (phase_ == Phase::reading && buffer_.empty() && b.size() >= header_size && is_header(b) &&
                size_of(b) <= b.size()) {  // whole, in one packet: no copy
       used = size_of(b);
@@ -119,10 +160,12 @@ void RecordStream::data(std::uint64_t offset, Bytes b, Stamp carried, Stamp now)
       const RawRecord r{b.first(used), next_, now, &whole, 1, 0};
       next_ += used;
       host_.on_record(direction_, r);
+      end_record(r.bytes, carried, now);
     } else {
       if (phase_ == Phase::reading) {
         const std::size_t have = buffer_.size();
-        const std::size_t want = have >= header_size ? size_of(buffer_) : header_size;
+        std::size_t want = have >= header_size ? size_of(buffer_) : header_size;
+        if (skips_bodies_ && have < front_size) want = std::min(want, front_size);
         used = std::min(want - have, b.size());
       }
       next_ += used;
@@ -137,17 +180,13 @@ void RecordStream::gap(std::uint64_t bytes, Stamp now) {
   if (!stopped_ && phase_ == Phase::searching) work(now, true);
   if (!stopped_) {
     if (phase_ == Phase::reading && buffer_.size() >= header_size) {
-      skip_ = size_of(buffer_) - buffer_.size();
-      phase_ = Phase::skipping;
+      begin_skip();
       host_.on_damaged(direction_, buffer_);
     }
     drop(buffer_.size());
-    if (phase_ != Phase::skipping || bytes > skip_) {
-      phase_ = Phase::searching;
-    } else {
-      skip_ -= bytes;
-      if (skip_ == 0) phase_ = Phase::reading;
-    }
+    const bool place_kept = phase_ == Phase::skipping && bytes <= skip_;
+    if (phase_ == Phase::skipping) skip(std::min(bytes, skip_), now);
+    if (!place_kept) phase_ = Phase::searching;
   }
   next_ += bytes;
 }

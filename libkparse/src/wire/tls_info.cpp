@@ -16,7 +16,7 @@ struct Reason {
 constexpr Reason reasons[] = {
     {"no", ""},
     {"noSecret", "no secret for it; pass a key log with --keylog FILE"},
-    {"noHandshake", "the start of the handshake was not captured"},
+    {"noHandshake", "the handshake was not captured, and TLS 1.2 cannot be decrypted without it"},
     {"noAnswer", "the server did not answer in TLS"},
     {"plainClient", "a plain-text client on a TLS port"},
     {"badVersion", "a version other than TLS 1.2 and 1.3"},
@@ -26,8 +26,9 @@ constexpr Reason reasons[] = {
     {"renegotiation", "renegotiation is not supported"},
     {"refused", "the handshake failed"},
     {"noMemory", "out of memory"},
+    {"workLimit", "the search for its secret reached the work limit; a smaller key log may help"},
 };
-static_assert(std::size(reasons) == static_cast<std::size_t>(TlsSealed::noMemory) + 1);
+static_assert(std::size(reasons) == static_cast<std::size_t>(TlsSealed::workLimit) + 1);
 
 struct Suite {
   std::uint16_t id;

@@ -48,8 +48,13 @@ def decrypt(kparse: str, capture: Path, start: float) -> list[Row]:
         sys.exit(f"{capture}: no request could be decrypted")
     members = defaultdict(list)
     for connection, requests in roles.items():
-        role, count = Counter(requests).most_common(1)[0]
-        role = "idle" if len(requests) < 4 else role if 2 * count > len(requests) else "unknown"
+        counts = Counter(requests)
+        role, count = counts.most_common(1)[0]
+        role = role if 2 * count > len(requests) else "unknown"
+        if 4 * counts["consumer"] >= len(requests):  # it may first ask for the offsets of each partition singly
+            role = "consumer"
+        if len(requests) < 4:
+            role = "idle"
         members[(*connection[:2], role)].append(connection)
     rows = []
     for (client, server, role), connections in sorted(members.items()):

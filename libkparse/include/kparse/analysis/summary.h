@@ -19,6 +19,7 @@
 #include "kparse/analysis/run_stats.h"
 #include "kparse/analysis/status.h"
 #include "kparse/analysis/timeline.h"
+#include "kparse/analysis/tls_estimates.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/analysis/trace.h"
 #include "kparse/analysis/traffic.h"
@@ -55,6 +56,7 @@ struct Summary {
 
   std::optional<timeline::Timeline> timeline;           ///< From AnalyzerOptions::timeline.
   std::optional<incidents::Observations> observations;  ///< From AnalyzerOptions::incidents. See find_incidents().
+  TlsEstimates tls_estimates;                           ///< From AnalyzerOptions::timeline.
 
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.

@@ -5,6 +5,7 @@
 #include "analysis/common/broker_speed.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
+#include "model/estimates.h"
 #include "model/readers.h"
 
 namespace kparse::analysis::incidents {
@@ -15,7 +16,9 @@ namespace {
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served);
+    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served,
+                 &Watcher::on_closed);
+    model.part<model::Estimates>().listen(this, &Watcher::on_estimated);
   }
 
   void add_unfinished(Log& copy) const override {
@@ -50,9 +53,24 @@ class Watcher final : public Tracker {
   /// Only the end of the capture can then have cut a message.
   static bool is_open_and_complete(const model::Connection& c) { return !c.is_ended() && !c.lost[0] && !c.lost[1]; }
 
+  void on_estimated(const model::Requested& r) {
+    Slot& slot = estimated_[r.connection];
+    if (!slot) slot = log_.slot(signals::estimated, subject_of(r.connection));
+    log_.extend(slot, r.at, r.at);
+  }
+
+  void on_closed(const model::Closed& r) {
+    if (r.connection.estimated_exchange) log_.extend(signals::estimated, subject_of(r.connection), r.at, r.at);
+  }
+
+  static Subject subject_of(const model::Connection& c) {
+    return {.server = std::string(c.server()), .host = std::string(host_of(c.client()))};
+  }
+
   void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
 
   std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0;
+  model::PerConnection<Slot> estimated_{model_};
 };
 
 }  // namespace

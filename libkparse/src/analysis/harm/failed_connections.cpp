@@ -49,6 +49,9 @@ class Watcher final : public Tracker {
     if (c.info->tls != nullptr && c.info->tls->why() == TlsSealed::plainClient)
       return add(c, Ending::handshake_failed, "the client does not use TLS");
     if (const auto failure = model::handshake_failure(c)) return add(c, Ending::handshake_failed, text_of(*failure));
+    // Node does so if it rejects the certificate.
+    if (young && !by_server && c.info->tls != nullptr && c.info->tls->version != 0 && c.opening.flight_count == 2)
+      return add(c, Ending::handshake_abandoned, "");
     // Without the secrets, a short connection may well have done its work.
     if (young && by_server && (c.kafka || c.opening.flight_count <= 3)) return add(c, Ending::closed_in_setup, api);
     if (request == nullptr) {
@@ -97,6 +100,9 @@ Explanation explanation_of(std::int32_t ending) {
     case Ending::handshake_failed:
       return {"failed in the TLS handshake",
               "Check the certificates' dates and names, both trust stores, and the listener's security protocol."};
+    case Ending::handshake_abandoned:
+      return {"were closed by the client when it had got the server's certificate",
+              "Check the certificate's dates and names, and the client's trust store."};
     case Ending::closed_in_setup:
       return {
           "were closed by the server before any useful work",

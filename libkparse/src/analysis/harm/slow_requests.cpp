@@ -9,6 +9,7 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/saturate.h"
+#include "model/estimates.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -21,6 +22,7 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen(this, &Watcher::on_response, &Watcher::on_no_response);
+    model.part<model::Estimates>().listen(this, &Watcher::on_response, &Watcher::on_no_response);
   }
 
   void on_response(const model::Responded& r) {
@@ -54,7 +56,8 @@ class Watcher final : public Tracker {
     if (link.client_stopped_reading(request.sent_ns)) return;
     Stamp due = request.first;
     due.time_ns = seen_.now.time_ns - overdue;
-    Episode& e = log.extend(request.needs == Needs::replicas ? signals::late_replicated : signals::late,
+    const bool replicated = request.needs == Needs::replicas && !request.estimated;  // Its acks are not known.
+    Episode& e = log.extend(replicated ? signals::late_replicated : signals::late,
                             {.server = link.to->address, .number = link.to->route()}, due, seen_.now);
     ++e.count;
     e.total = saturated_sum(e.total, overdue);

@@ -8,6 +8,7 @@
 #include "analysis/harm/gauge.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
+#include "model/estimates.h"
 #include "model/tcp.h"
 #include "render/human.h"
 
@@ -26,7 +27,10 @@ constexpr Gauge::Scale writer_scale{nullptr, slow_writes, 2 * scale.least_ns, 0.
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_response); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_response);
+    model.part<model::Estimates>().listen(this, &Watcher::on_response);
+  }
 
   void add_unfinished(Log& copy) const override {
     gauges_.each([&](const Server& server, const Gauges& gauges) {

@@ -7,6 +7,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
+#include "model/estimates.h"
 #include "model/tcp.h"
 #include "render/human.h"
 
@@ -26,6 +27,7 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed);
+    model.part<model::Estimates>();
   }
 
   void expire(std::int64_t before_ns) override { senders_.expire(before_ns); }
@@ -34,7 +36,8 @@ class Watcher final : public Tracker {
   struct Window {
     Stamp first, last;
     std::uint32_t useful = 0, repeated = 0, opened = 0, closed = 0;
-    std::int16_t api_key = -1;  ///< The one with most repeats, if any has (Boyer-Moore majority vote).
+    std::uint32_t encrypted = 0;  ///< Short connections whose requests cannot be read.
+    std::int16_t api_key = -1;    ///< The one with most repeats, if any has (Boyer-Moore majority vote).
     std::int32_t lead = 0;
   };
   /// Libraries number their instances, so an application that keeps making new ones has many client ids.
@@ -56,6 +59,7 @@ class Watcher final : public Tracker {
     Window& w = senders_.edit(*sender).window;
     if (std::abs(r.at.time_ns - w.first.time_ns) >= window_ns) {
       if (w.opened >= 6 && w.useful <= 3 * w.opened) add(connecting, *r.client, w, w.opened);
+      if (w.encrypted >= 4) add(connecting, *r.client, w, w.encrypted);
       if (w.repeated >= 30 && w.repeated >= 2 * w.useful) add(requesting, *r.client, w, w.repeated);
       w = {r.at, r.at};
     }
@@ -79,8 +83,11 @@ class Watcher final : public Tracker {
   }
 
   void on_side_closed(const model::SideClosed& r) {
-    if (Window* const w = r.first && r.at.time_ns - r.connection.opened.time_ns < 10 * second ? window_of(r) : nullptr)
-      ++w->closed;
+    const model::Connection& c = r.connection;
+    Window* const w = r.first && r.at.time_ns - c.opened.time_ns < 10 * second ? window_of(r) : nullptr;
+    if (w == nullptr) return;
+    if (c.kafka) ++w->closed;
+    if (c.estimated_exchange && c.any_syn) ++w->encrypted;
   }
 
   void on_response(const model::Responded& r) {

@@ -95,7 +95,7 @@ void write_report(const Content& content, Output& out) {
       {"verdict", "What happened", std::move(verdict)},
       {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},
       {"findings", "Findings", findings_table(content.summary, content.incidents, content.selection)},
-      {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest"})},
+      {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest", "tls-estimates"})},
       {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false) + text.take({"schemas"})},
       {"groups", "Groups", text.take({"lag", "groups"})},
       {"requests", "Requests", text.take({"traffic", "apis", "errors"})},

@@ -10,6 +10,7 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/saturate.h"
+#include "model/estimates.h"
 #include "model/tcp.h"
 #include "render/human.h"
 
@@ -29,6 +30,7 @@ class Watcher final : public Tracker {
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen(this, &Watcher::on_request, &Watcher::on_no_response, &Watcher::on_silence_ended, &Watcher::on_window,
                  &Watcher::on_missed, &Watcher::on_closed);
+    model.part<model::Estimates>().listen(this, &Watcher::on_request, &Watcher::on_no_response);
   }
 
   void add_unfinished(Log& copy) const override {
@@ -40,7 +42,9 @@ class Watcher final : public Tracker {
  private:
   struct Waiting {
     Episode episode;
-    std::int64_t due_ns = capture::max_time_ns;  ///< Of the first request that needs nobody else.
+    std::int64_t due_ns = capture::max_time_ns;            ///< Of the first request that needs nobody else.
+    std::int64_t estimated_due_ns = capture::max_time_ns;  ///< Of the first estimated Fetch.
+    bool only_estimated_fetches = true;
     std::uint64_t last_link = 0;
   };
   using Links = std::list<const model::Connection*>;
@@ -60,7 +64,7 @@ class Watcher final : public Tracker {
     listed.silences = 0;
     if (listed.server == r.server) return;
     if (listed.server == nullptr &&
-        (r.connection.outstanding.awaited().size() != 1 || r.connection.flow(Side::client).window_closed))
+        (r.connection.awaited_or_estimated().size() != 1 || r.connection.flow(Side::client).window_closed))
       return;
     unlist(r.connection);
     if (r.server == nullptr) return;
@@ -82,7 +86,7 @@ class Watcher final : public Tracker {
     state.given_up = {};
     for (auto next = state.links.begin(); next != state.links.end();) {
       const model::Connection& link = **next++;
-      if (link.outstanding.awaited().empty() || ++listed_[link].silences > max_silences) unlist(link);
+      if (link.awaited_or_estimated().empty() || ++listed_[link].silences > max_silences) unlist(link);
     }
   }
 
@@ -118,7 +122,9 @@ class Watcher final : public Tracker {
     if (e.count == 0 || earlier(request.first, e.peak_at)) e.peak_at = request.first;
     if (e.count == 0 || waiting.last_link != link.number) {
       e.value = std::max<std::int64_t>(e.value, 0) + 1;
-      if (request.needs == Needs::nothing) waiting.due_ns = std::min(waiting.due_ns, link.due_ns(request));
+      std::int64_t& due_ns = request.estimated ? waiting.estimated_due_ns : waiting.due_ns;
+      if (request.needs == Needs::nothing) due_ns = std::min(due_ns, link.due_ns(request));
+      if (!request.estimated || request.needs != Needs::nothing) waiting.only_estimated_fetches = false;
     }
     ++e.count;
     e.last = seen_.now;
@@ -130,15 +136,17 @@ class Watcher final : public Tracker {
     Waiting waiting = state.given_up;
     for (const model::Connection* link : state.links) {
       const Exchange* const oldest =
-          link->outstanding.awaited().empty() ? nullptr : link->outstanding.awaited().front();
+          link->awaited_or_estimated().empty() ? nullptr : link->awaited_or_estimated().front();
       if (oldest == nullptr || !seen_.is_sure(*link, *oldest)) continue;
       add_request(waiting, *link, *oldest);
-      waiting.episode.count += link->outstanding.awaited().size() - 1;
+      waiting.episode.count += link->awaited_or_estimated().size() - 1;
     }
     Episode& e = waiting.episode;
     if (e.count == 0) return;
     e.first =
         server.last_data.packet != 0 && server.last_data.time_ns > e.peak_at.time_ns ? server.last_data : e.peak_at;
+    // An encrypted Fetch may allow a longer wait than it has needed so far.
+    if (!waiting.only_estimated_fetches) waiting.due_ns = std::min(waiting.due_ns, waiting.estimated_due_ns);
     e.total = e.last.time_ns - std::max(waiting.due_ns, e.first.time_ns);
     e.peak = e.last.time_ns - e.first.time_ns;
     e.open = open;

@@ -12,7 +12,9 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/api_key.h"
+#include "model/estimates.h"
 #include "model/offsets.h"
+#include "model/tcp.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -20,8 +22,9 @@ namespace consumer_stopped_detail {
 namespace {
 
 /// Subject: client_id, host, server. count: fetches. peak: the wait that they allow, in ns. value: 1 after an error, or
-/// after it was sent to another replica.
+/// after it was sent to another replica. note: estimated_note, or nothing.
 constexpr SignalType fetching{"fetching", 3 * second};
+constexpr std::string_view estimated_note = "estimated";
 /// Subject: client_id, host.
 constexpr SignalType acknowledging{"acknowledging", 6 * second};
 using signals::committing;
@@ -32,7 +35,8 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_fetched,
-                 &Watcher::on_group_request, &Watcher::on_committed);
+                 &Watcher::on_group_request, &Watcher::on_committed, &Watcher::on_side_closed);
+    model.part<model::Estimates>().listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response);
   }
 
  private:
@@ -53,12 +57,20 @@ class Watcher final : public Tracker {
     // A share consumer has no offsets: it makes progress by acknowledging what it has acquired (KIP-932).
     if (r.api_key == api_key::share_acknowledge && r.client != nullptr)
       log_.extend(acknowledging, {.client_id = r.client->id, .host = r.client->host}, r.at, r.at);
-    if (r.api_key == api_key::share_fetch && r.has_records && r.client != nullptr)
+    const bool topic_unknown = r.api_key == api_key::share_fetch || (r.exchange != nullptr && r.exchange->estimated);
+    if (topic_unknown && r.has_records && r.client != nullptr)
       log_.extend(signals::receiving, {.client_id = r.client->id, .host = r.client->host}, r.at, r.at);
     Episode* const e = extend_fetching(r, r.exchange);
     if (e == nullptr) return;
     e->value = r.error != 0 || tracks_[r.connection].redirected ? 1 : 0;
     if (r.max_wait_ms >= 0) raise_peak(*e, r.max_wait_ms * millisecond, r.at);
+    if (r.exchange->estimated) e->note = estimated_note;
+  }
+
+  // An encrypted LeaveGroup request cannot be recognised, and the next connection may be one that is decrypted.
+  void on_side_closed(const model::SideClosed& r) {
+    if (r.first && r.connection.estimated_exchange && r.client != nullptr && tracks_.find(r.connection) != nullptr)
+      log_.extend(leaving, {.host = r.client->host}, r.at, r.at);
   }
 
   // A consumer whose Fetch is not answered has not stopped.
@@ -131,6 +143,10 @@ class Watcher final : public Tracker {
 struct Consumer {
   RowList fetches, receipts, beats, leaves, commits, acknowledgements;
 
+  /// It then stands for all encrypted consumers of its host.
+  [[nodiscard]] bool is_estimated() const {
+    return std::ranges::any_of(fetches, [](const Row* row) { return row->note == estimated_note; });
+  }
   /// Whether it sent heartbeats during most of the period, at whatever interval it uses.
   [[nodiscard]] bool is_alive(const Period& period) const {
     if (beats.empty()) return false;
@@ -280,7 +296,9 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   incident.waited = rejoins_soon || covered(waits, period) >= period.length() / 2;
   const bool member = any_in(stop.consumer->beats, Period{period.from, period.from}.widened(10 * second, 0));
   incident.summary = fmt::format(
-      "Consumer {}{} {} for {}.", client_name(who.client_id, who.host), group.empty() ? "" : " of group " + group,
+      "{}{} {} for {}.",
+      who.client_id.empty() ? "A consumer at " + who.host : "Consumer " + client_name(who.client_id, who.host),
+      group.empty() ? "" : " of group " + group,
       stop.fetches_go_on ? "kept fetching records, but its committed offsets did not advance" : "fetched nothing",
       duration_text(period.length()));
   if (rejoins_soon) {
@@ -304,7 +322,11 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   const char* const resumption = stop.fetches_go_on ? "Its committed offsets advance again." : "It fetches again.";
   if (!stop.gap.open)
     incident.evidence.push_back({stop.gap.last, stop.taken_over ? "Its group completes a rebalance." : resumption});
-  if (lacks_traffic(facts, who, period)) {
+  if (stop.consumer->is_estimated()) {
+    incident.summary += " Its connections stayed open.";
+    incident.next = "Take a thread dump of that application, and look for calls of pause().";
+    incident.doubt = "It may have been paused, or lost its partitions in a rebalance. A key log would settle it.";
+  } else if (lacks_traffic(facts, who, period)) {
     incident.doubt =
         "The capture lacks bytes of its connections in that time. One without dropped packets would settle it.";
   } else if (rejoins_soon) {
@@ -338,7 +360,11 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   std::vector<const Stop*> reported;
   for (Stop& stop : stops) {
     const std::string group = group_of(*stop.consumer);
-    if (!is_unexplained(facts, stop, group) || !had_work(facts, stop, !group.empty())) continue;
+    const bool estimated = stop.consumer->is_estimated();
+    // Without keys, a follower looks like a consumer.
+    const std::string& host = stop.gap.subject->host;
+    if (estimated && !is_loopback(host) && !facts.on_host(host).address.empty()) continue;
+    if (!is_unexplained(facts, stop, group) || !had_work(facts, stop, !group.empty() || estimated)) continue;
     // If nothing else was seen either, it is the capture that stopped.
     const Period period = stop.gap.period();
     if (lacks_traffic(facts, *stop.gap.subject, period) &&

@@ -82,7 +82,7 @@ std::string period_text(const Incident& incident, const RunStats& run) {
 std::string blind_spot(const Summary& summary) {
   const ConnectionCounts& connections = summary.run.connections;
   if (connections.kafka == 0 && !connections.encrypted.empty())
-    return "encrypted traffic shows only outages, failed handshakes and faults of the network";
+    return "encrypted traffic hides errors, lag and rebalances, and its response times are estimates";
   if (summary.run.analysed_nothing() || connections.with_requests == 0) return "no Kafka request was read";
   if (summary.observations && summary.observations->filtered) return "only the selected messages were analysed";
   if (summary.observations &&

@@ -63,6 +63,21 @@ void explain_findings(const Facts& facts, const std::vector<Candidate>& all, con
   }
 }
 
+void mark_if_estimated(Facts& facts, const Summary& summary, Candidate& c) {
+  if (c.cause != "broker-stall" && c.cause != "consumer-stopped" && c.cause != "request-storm" &&
+      !c.cause.starts_with("slow-re"))
+    return;
+  // A client with an id was decrypted.
+  const bool estimated =
+      c.culprit.client_id.empty() && std::ranges::any_of(facts.rows(signals::estimated), [&](const Row* row) {
+        return row->period().touches(c.period().widened(5 * second, 0)) &&
+               (c.hosts.empty() ? c.servers.contains(row->subject->server) : c.hosts.contains(row->subject->host));
+      });
+  if (!estimated) return;
+  c.summary += summary.run.connections.kafka == 0 ? " This is estimated from encrypted traffic."
+                                                  : " Estimates from encrypted traffic are part of this.";
+}
+
 void tidy(Incident& incident) {
   std::vector<std::string>& affected = incident.affected;
   std::ranges::sort(affected);
@@ -87,6 +102,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
     std::ranges::move(found, std::back_inserter(all));
   }
   for (Candidate& c : all) {
+    mark_if_estimated(facts, summary, c);
     // The other causes follow from error codes, and not from the absence of something.
     const bool stated = c.cause == "throttled" || c.cause == "authentication-failed" || !c.errors.empty();
     if (summary.observations.value().filtered && !stated)

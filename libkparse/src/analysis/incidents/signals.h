@@ -31,7 +31,18 @@ inline constexpr SignalType slow_acks{"slow-acks", 0, 10 * second};
 /// Connections end without useful work. Subject: server, client_id, host, and an Ending as number. count, total:
 /// connections. note: details.
 inline constexpr SignalType failed_connections{"failed-connections", 35 * second, 3};
-enum Ending : std::int32_t { refused, closed_at_once, handshake_failed, closed_in_setup, dropped, abandoned, cut_off };
+enum Ending : std::int32_t {
+  refused,
+  closed_at_once,
+  handshake_failed,
+  closed_in_setup,
+  dropped,
+  abandoned,
+  cut_off,
+  handshake_abandoned
+};
+/// Requests to a broker were estimated from TLS records. Subject: server, host.
+inline constexpr SignalType estimated{"estimated", 60 * second};
 /// A reader's lag shrinks. Subject: client_id, host, topic, number, and either the group as name or the server.
 /// total: by how many records. value: the broker id of a follower.
 inline constexpr SignalType catching_up{"catching-up", 0, INT64_MAX};

@@ -2,7 +2,8 @@
 // The events in a saved part, and their members. The order of types and of members is the file format: to change
 // either, raise Part::format_version and keep reading the old one. A list that lacks a member does not compile.
 //
-// The log is a series of steps. Each is a Step, one of the types up to Closed, and the events that belong to it.
+// The log is a series of steps. Each is a Step, one of the types up to Closed or a TlsRecordSeen, and the events that
+// belong to it.
 #pragma once
 
 #include <cstdint>
@@ -129,7 +130,7 @@ using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, Requ
                            ErrorCode, ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange,
                            OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
                            ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
-                           trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold>;
+                           trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen>;
 
 template <class T>
 struct Members;
@@ -147,6 +148,7 @@ KPARSE_MEMBERS(Step, at, connection);
 KPARSE_MEMBERS(Ends, client, server, proxied, client_is_second, proxy_leg);
 KPARSE_MEMBERS(SegmentSeen, at, direction, flags, placed, again, duplicate, keepalive, acknowledges, window_scaled,
                offset, length, captured, missing, stored, acknowledged, window, mss, reset_ignored);
+KPARSE_MEMBERS(TlsRecordSeen, first, at, direction, size, type, after_gap);
 KPARSE_MEMBERS(Acks, acks);
 KPARSE_MEMBERS(LongPoll, max_wait_ms);
 KPARSE_MEMBERS(Framed, api_key, serial, first, at, whole);

@@ -91,6 +91,9 @@ class Player {
   void operator()(const SegmentSeen& e) {
     if (expect(e.direction == 0 || e.direction == 1) && begin(State::other)) to_.on_segment(*info_, e);
   }
+  void operator()(const TlsRecordSeen& e) {
+    if (expect(e.direction == 0 || e.direction == 1) && begin(State::other)) to_.on_tls_record(*info_, e);
+  }
   void operator()(const RequestBegan& e) {
     if (!begin(State::request)) return;
     request_.frame = frame_of(e.message, Side::client);

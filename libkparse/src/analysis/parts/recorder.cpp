@@ -75,6 +75,12 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
   step(c, kept);
 }
 
+void Recorder::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& record) {
+  if (!segments_) return;
+  step(c, record);
+  if (in_step_) current_->followed = true;
+}
+
 void Recorder::on_conversation(const ConversationInfo& c) {
   step(c, SpeaksKafka{});
   if (c.tls != nullptr && !c.tls->sni.empty()) add(ServerName{c.tls->sni});

@@ -24,6 +24,7 @@ class Recorder final : public Observer {
 
   [[nodiscard]] Wants wants() const noexcept override;
   void on_segment(const ConversationInfo& c, const SegmentSeen& segment) override;
+  void on_tls_record(const ConversationInfo& c, const TlsRecordSeen& record) override;
   void on_conversation(const ConversationInfo& c) override;
   void on_other(const ConversationInfo& c, Side from, std::string_view what, Stamp at) override;
   void begin_request(const ConversationInfo& c, const Request& request) override;

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "pipeline/not_seen.h"
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
@@ -68,6 +69,21 @@ std::string without_kafka(const Report& r) {
   if (all == 0) return "No TCP connections";
   if (encrypted == 0) return plural(all, "TCP connection") + ", no Kafka traffic found";
   return fmt::format("{}, {} encrypted with TLS: no Kafka traffic could be read", plural(all, "TCP connection"), human_count(encrypted));
+}
+
+/// For a capture of which some was read as Kafka. Empty if nothing stayed encrypted.
+std::string encrypted_share(const Report& r) {
+  std::uint64_t encrypted = 0, connections = 0, read = 0;
+  for (const auto& [key, row] : r.data.tls.by_key) {
+    std::uint64_t hidden = 0;
+    for (const auto& [why, n] : row.sealed) hidden += hides_data(why) ? n : 0;
+    connections += hidden;
+    encrypted += hidden > 0 ? row.sealed_bytes : 0;
+  }
+  for (const auto& [key, row] : r.data.servers.by_key) read += row.request_bytes + row.response_bytes;
+  if (encrypted == 0) return {};
+  return fmt::format("Still encrypted: {} of the traffic ({} on {})", human_share(encrypted, encrypted + read),
+                     human_bytes(encrypted), plural(connections, "TLS connection"));
 }
 
 }  // namespace
@@ -183,6 +199,8 @@ void text_inputs(Page& page, const Report& r) {
     if (s.records > 0) line += fmt::format(", {}", plural(s.records, "record"));
   }
   page.line(0, "{}", line);
+  if (const std::string share = encrypted_share(r); !share.empty() && s.kafka_conversations > 0)
+    page.line(0, Style::yellow, share);
   if (s.records_produced + s.records_fetched > 0) {
     std::uint64_t replicated = 0;
     if (r.timeline != nullptr)

@@ -14,6 +14,7 @@
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
+#include "analysis/report/tls_estimates.h"
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
@@ -146,6 +147,7 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
   if (RecordListener* const listener = linter_ ? linter_->record_listener() : nullptr) report.share_records(*listener);
   if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records, model_.budget());
   if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
+  if (options.timeline) add<report::EstimateAnalyzer>(model_);
 }
 
 void Analyzers::tick(std::int64_t time_ns) {

@@ -4,6 +4,7 @@
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/report/tls_estimates.h"
 #include "render/shell.h"
 
 namespace kparse::analysis {
@@ -20,6 +21,7 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of) {
   }
   if (!summary.timeline) return;
   timeline.emplace(summary, report);
+  merge_limits(report.full, {{"estimates", TlsEstimates::max_rows, summary.tls_estimates.left_out}});
   if (summary.network)
     merge_limits(report.full, {{"client hosts", details::Network::max_rows, summary.network->clients_left_out}});
 }
@@ -29,6 +31,7 @@ void describe(Fields& f, const FullReport& all) {
   describe(f, all.report);
   if (all.summary.network) details::describe_client_hosts(f, *all.summary.network);
   if (all.timeline) describe(f, *all.timeline);
+  if (all.timeline) report::describe(f, all.summary.tls_estimates);
 }
 
 void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection) {
@@ -42,6 +45,7 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
 
 void compose_tables(Page& page, const FullReport& all) {
   if (all.timeline) compose(page, *all.timeline);
+  report::compose(page, all.summary.tls_estimates, all.report.rows_shown(12));
   if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
   report::compose_tables(page, all.report);
 }

@@ -18,7 +18,8 @@ bool consistent(const T& /*value*/) {
 }
 
 inline bool consistent(TableLimit::Why why) { return why <= TableLimit::Why::holes; }
-inline bool consistent(TlsSealed reason) { return reason <= TlsSealed::noMemory; }
+inline bool consistent(TlsSealed reason) { return reason <= TlsSealed::workLimit; }
+inline bool consistent(TlsRole role) { return role <= TlsRole::group; }
 inline bool consistent(Carrier carrier) { return static_cast<std::size_t>(carrier) < carrier_count; }
 inline bool consistent(capture::Encapsulation::Kind kind) { return kind <= capture::Encapsulation::Kind::wifi_other; }
 inline bool consistent(GroupKind kind) { return kind <= GroupKind::streams; }

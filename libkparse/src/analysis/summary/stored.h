@@ -22,7 +22,8 @@ namespace kparse::analysis {
     }                                                              \
   }
 
-KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations);
+KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
+              tls_estimates);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings);
 
 KPARSE_STORED(Stamp, time_ns, packet, file);
@@ -100,6 +101,10 @@ KPARSE_STORED(timeline::Sample, count, max);
 KPARSE_STORED(timeline::GroupLag, buckets, peak, at);
 KPARSE_STORED(timeline::PartitionLag, group, client_id, topic, partition, peak, at);
 KPARSE_STORED(timeline::Unanswered, api_key, version, waited_ns, request, conversation, client_id, server);
+
+KPARSE_STORED(TlsEstimates, rows, left_out);
+KPARSE_STORED(TlsEstimates::Key, client, server, role);
+KPARSE_STORED(TlsEstimate, connections, requests, uncounted, unpaired, latency);
 
 KPARSE_STORED(incidents::Observations, signals, last, filtered, limits);
 KPARSE_STORED(incidents::Signal, tracks, left_out, dropped);

@@ -29,7 +29,7 @@ class Sealed final : public Rule {
         if (!tls->sni.empty()) t << " (" << Quoted{tls->sni} << ")";
         if (hellos) {
           t << "; the capture has only its handshake.";
-        } else if (tls->why() == TlsSealed::noSecret || tls->why() == TlsSealed::noHandshake) {
+        } else if (tls->why() == TlsSealed::noSecret) {
           t << "; it cannot be decrypted without a key log.";
         } else {
           t << "; it cannot be decrypted: " << reason_of(tls->why()) << ".";
