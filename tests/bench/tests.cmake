@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: MIT
 # Measured, not tested: cmake --build build/release --target tls_bench && build/release/tests/tls_bench
-add_executable(tls_bench EXCLUDE_FROM_ALL ${CMAKE_CURRENT_LIST_DIR}/tls_bench.cpp ${CMAKE_CURRENT_LIST_DIR}/../core/tls/support.cpp)
-set_target_properties(tls_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-target_include_directories(tls_bench PRIVATE ${CMAKE_CURRENT_LIST_DIR}/../core/tls)
-target_compile_definitions(tls_bench PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(tls_bench PRIVATE kparse_tls kparse_wire OpenSSL::Crypto GTest::gtest)
+foreach(name tls_bench tls_search_bench)
+  add_executable(${name} EXCLUDE_FROM_ALL ${CMAKE_CURRENT_LIST_DIR}/${name}.cpp ${CMAKE_CURRENT_LIST_DIR}/../core/tls/support.cpp)
+  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_LIST_DIR}/../core/tls)
+  target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_link_libraries(${name} PRIVATE kparse_tls kparse_wire OpenSSL::Crypto GTest::gtest)
+endforeach()
 
 # Google Benchmark, stage by stage. In the test run: does it run, are its counts right; no clock decides.
 find_package(benchmark QUIET)

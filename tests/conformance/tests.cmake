@@ -27,7 +27,7 @@ conformance_test(no_false_alarms incidents.py captures/real)
 conformance_test(golden golden.py golden)
 conformance_test(payloads payloads.py golden)
 conformance_test(serde serde.py captures/serde)
-foreach(name cases deployments field mistakes spec ordinary)
+foreach(name cases deployments encrypted field mistakes spec ordinary)
   conformance_test(${name} cases.py captures/${name})
 endforeach()
 

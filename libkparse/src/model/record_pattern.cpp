@@ -27,6 +27,8 @@ bool is_finished(std::uint16_t size) noexcept { return is_any(size, {53, 69, 85}
 bool is_java_end(std::uint16_t size) noexcept { return is_any(size, {20, 27, 36}); }
 /// The same, after the last record's header count.
 bool is_librdkafka_end(std::uint16_t size) noexcept { return is_any(size, {21, 28}); }
+/// What a further partition adds to a Produce response, since version 5.
+bool is_partition_step(int bytes) noexcept { return bytes % 30 == 0 || bytes % 33 == 0 || bytes % 36 == 0; }
 /// Responses of 14 and 16 bytes.
 bool is_heartbeat(std::uint16_t size) noexcept { return is_any(size, {38, 40, 47, 49}); }
 /// Responses of 21 and 22 bytes.
@@ -48,8 +50,9 @@ bool RecordPattern::is_handshake(Side from, const TlsRecordSeen& record) noexcep
   }
   if (is_alert(record.size)) return true;
   if (phase_ != Phase::ticket || from == Side::client) return false;
+  // Go asks for no ticket, so after a request this may be its response. If it is not, the pairing drops it.
   phase_ = Phase::data;
-  return true;
+  return all_.turns == 0;
 }
 
 RecordPattern::Step RecordPattern::add(Side from, const TlsRecordSeen& record) {
@@ -98,7 +101,12 @@ RecordPattern::Step RecordPattern::add_from_client(const TlsRecordSeen& record) 
   signs_.client_bytes += record.size;
   const std::uint16_t earlier_end = produce_end();
   signs_.smallest_request = std::min(signs_.smallest_request, record.size);
-  if (produce_end() != earlier_end) pairing_.take_back(turn_.client_records - 1);  // They were parts of this one.
+  if (produce_end() != earlier_end) {
+    // The turn's earlier records were parts of this request.
+    const std::uint64_t parts = pairing_.take_back(turn_.client_records - 1);
+    all_.requests -= std::min(parts, all_.requests - taken_.requests);
+    all_.doubtful -= std::min(parts, all_.doubtful - taken_.doubtful);
+  }
   if (record.size == produce_end()) {
     signs_.produce_ends += in_request_ ? 1 : 0;
     end_request(record.at.time_ns, !is_java_end(record.size));
@@ -118,7 +126,13 @@ RecordPattern::Step RecordPattern::add_from_server(const TlsRecordSeen& record) 
   step.service_ns = last_ns_ != 0 ? std::max<std::int64_t>(0, record.first.time_ns - last_ns_) : 0;
   step.has_records = !first && record.size >= least_batch && !std::exchange(turn_.has_records, true);
   step.response = last_ns_ != 0 && (first || (record.size < full_record && signs_.fetch_ends == 0));
-  turn_.last_response = record.size;
+  // The parts of a Fetch response differ in size. librdkafka asks for the offsets of all partitions singly and at once.
+  turn_.uniform = first || (turn_.uniform && record.size == last_response_ && record.size < full_record);
+  if (!first && turn_.uniform && all_.requests > all_.turns + all_.pipelined) ++all_.pipelined;
+  if (const int step_size = record.size - std::exchange(last_response_, record.size); step_size != 0) {
+    ++signs_.size_changes;
+    signs_.partition_steps += is_partition_step(step_size) ? 1 : 0;
+  }
   signs_.server_bytes += record.size;
   signs_.smallest_response = std::min(signs_.smallest_response, record.size);
   if (first) longest_wait_ns_ = std::max(longest_wait_ns_, step.service_ns);
@@ -126,7 +140,6 @@ RecordPattern::Step RecordPattern::add_from_server(const TlsRecordSeen& record) 
   ++all_.responses;
   // Requests without records have no mark at their end.
   if (in_request_ && pairing_.in_flight() == 0) end_request(turn_.sent_ns, false);
-  signs_.pipelined += pairing_.in_flight() > 1 && all_.responses >= all_.requests * 3 / 4 ? 1 : 0;
   pairing_.response_ends(record.at.time_ns, step.service_ns);
   return step;
 }
@@ -138,15 +151,13 @@ void RecordPattern::end_turn(const TlsRecordSeen* next) {
   turn_latencies_ns_.push_back(latency_ns);
   const bool single = turn.server_records == 1;
   const bool late = latency_ns >= 90 * millisecond;
-  if (single ? late && is_empty_fetch(turn.last_response) : is_java_end(turn.last_response)) {
+  if (single ? late && is_empty_fetch(last_response_) : is_java_end(last_response_)) {
     ++signs_.fetch_ends;
-  } else if (turn.client_records > 1 && !single) {
-    all_.pipelined += std::min(turn.client_records, turn.server_records) - 1;
   } else if (turn.client_records == 1 && turn.first_request < full_record &&
              (!single || (late && next != nullptr && next->first.time_ns - last_ns_ < latency_ns / 4))) {
     ++signs_.polls;
   }
-  if (single && is_heartbeat(turn.last_response) &&
+  if (single && is_heartbeat(last_response_) &&
       turn.begun_ns - std::exchange(heartbeat_ns_, turn.begun_ns) >= 90 * millisecond)
     ++signs_.heartbeats;
   // The heartbeats of the consumer protocol (KIP-848) have no size of their own.
@@ -171,6 +182,7 @@ bool RecordPattern::expects_responses() const noexcept {
 
 bool RecordPattern::is_kafka() const noexcept {
   return (signs_.fetch_ends >= 3 && signs_.fetch_ends >= all_.turns / 2) || signs_.heartbeats >= 3 ||
+         (signs_.size_changes >= 16 && signs_.partition_steps >= signs_.size_changes * 3 / 4 && sends_more()) ||
          (signs_.produce_ends >= least_requests && signs_.produce_ends >= all_.requests / 2 &&
           signs_.smallest_response >= 45);
 }
@@ -183,18 +195,16 @@ ClientRole RecordPattern::role(bool known_broker) const noexcept {
   // Requests for Metadata and offsets come before the first Fetch.
   if (signs_.fetch_ends >= 2 && signs_.fetch_ends >= all_.turns / 4) return ClientRole::consumer;
   if (signs_.heartbeats >= 2) return ClientRole::group;
-  const bool sends_more = signs_.client_bytes > signs_.server_bytes;
-  if (signs_.produce_ends >= 2 && sends_more && known_broker) return ClientRole::producer;
+  if (signs_.produce_ends >= 2 && sends_more() && known_broker) return ClientRole::producer;
   const bool small_requests = signs_.client_bytes < 4'096 * all_.turns;
   const bool one_at_a_time = all_.requests <= all_.turns + all_.turns / 10;
-  if (signs_.polls > all_.turns * 3 / 4 && small_requests && one_at_a_time)
+  if (signs_.polls > all_.turns * 3 / 4 && small_requests && one_at_a_time &&
+      signs_.client_bytes < 2 * signs_.server_bytes)
     return known_broker ? ClientRole::consumer : ClientRole::unknown;
   if (known_broker && signs_.periodic >= 3 && small_requests) return ClientRole::group;
   // A Produce response for one partition has 45 to 110 bytes, which is less than the headers of most HTTP responses.
-  // HTTP clients also do not pipeline.
-  const bool like_produce = signs_.smallest_response >= 45 + 17 &&
-                            (signs_.smallest_response <= 110 + 33 || signs_.pipelined > all_.responses / 8);
-  return sends_more && (known_broker || like_produce) ? ClientRole::producer : ClientRole::unknown;
+  const bool like_produce = signs_.smallest_response >= 45 + 17 && signs_.smallest_response <= 110 + 33;
+  return sends_more() && (known_broker || like_produce) ? ClientRole::producer : ClientRole::unknown;
 }
 
 bool RecordPattern::is_full() const noexcept {
@@ -215,11 +225,12 @@ Estimate RecordPattern::take(ClientRole role) {
          .uncounted = all_.doubtful - before.doubtful,
          .latencies_ns = {}};
   } else if (role == ClientRole::consumer) {
-    // Before version 12, nothing tells a Fetch in parts from several requests.
-    const std::uint64_t others = signs_.fetch_ends > 0 ? all_.pipelined - before.pipelined : 0;
+    const std::uint64_t others = all_.pipelined - before.pipelined;
     e = {.role = role, .requests = turns + others, .unpaired = others, .latencies_ns = std::move(by_turns)};
   } else if (role == ClientRole::group && responses <= turns + turns / 5) {
-    e = {.role = role, .requests = responses, .latencies_ns = std::move(by_turns)};
+    e = {.role = role,
+         .requests = std::min(responses, all_.requests - before.requests),
+         .latencies_ns = std::move(by_turns)};
   } else if (role == ClientRole::idle) {
     e.requests = turns;
   }

@@ -59,21 +59,23 @@ class RecordPattern {
     std::uint64_t turns = 0, responses = 0;
     std::uint64_t requests = 0;   ///< By the client's records.
     std::uint64_t doubtful = 0;   ///< Of these, the ones whose end is a guess.
-    std::uint64_t pipelined = 0;  ///< Further requests of turns that are no Fetch, if each is one record.
+    std::uint64_t pipelined = 0;  ///< Responses like the first of their turn.
     std::uint64_t gaps = 0;
   };
   /// What speaks for each role.
   struct Signs {
     std::uint64_t client_bytes = 0, server_bytes = 0;
     std::uint64_t produce_ends = 0, fetch_ends = 0, heartbeats = 0;
-    std::uint64_t polls = 0, periodic = 0, pipelined = 0;
+    std::uint64_t polls = 0, periodic = 0;
+    std::uint64_t size_changes = 0, partition_steps = 0;  ///< From one response to the next.
     std::uint16_t smallest_request = UINT16_MAX, smallest_response = UINT16_MAX;
   };
   struct Turn {
     std::uint32_t client_records = 0, server_records = 0;
-    std::uint16_t first_request = 0, last_response = 0;  ///< Sizes.
+    std::uint16_t first_request = 0;  ///< Its size.
     std::int64_t begun_ns = 0, sent_ns = 0;
     bool has_records = false;
+    bool uniform = false;  ///< The server's records all have one size.
   };
 
   [[nodiscard]] bool is_handshake(Side from, const TlsRecordSeen& record) noexcept;
@@ -82,6 +84,7 @@ class RecordPattern {
   void end_request(std::int64_t time_ns, bool doubtful);
   void end_turn(const TlsRecordSeen* next);
   [[nodiscard]] std::uint16_t produce_end() const noexcept;
+  [[nodiscard]] bool sends_more() const noexcept { return signs_.client_bytes > signs_.server_bytes; }
 
   Phase phase_ = Phase::data;
   bool in_request_ = false, after_end_ = false;
@@ -93,7 +96,7 @@ class RecordPattern {
   Turn turn_;
   std::int64_t last_ns_ = 0, longest_wait_ns_ = 0;
   std::int64_t heartbeat_ns_ = 0, periodic_ns_ = 0;
-  std::uint16_t periodic_size_ = 0;
+  std::uint16_t periodic_size_ = 0, last_response_ = 0;
   std::vector<std::int64_t> turn_latencies_ns_;
   RequestPairing pairing_;
 };

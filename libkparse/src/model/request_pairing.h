@@ -21,8 +21,12 @@ class RequestPairing {
   void request_ends(std::int64_t time_ns);
   /// `service_ns`: since the connection's previous record.
   void response_ends(std::int64_t time_ns, std::int64_t service_ns);
-  /// So many of the newest requests were none.
-  void take_back(std::size_t requests) { requests_.resize(requests_.size() - std::min(requests, in_flight())); }
+  /// So many of the newest requests were none. Returns how many of them were still in flight.
+  std::size_t take_back(std::size_t requests) {
+    requests = std::min(requests, in_flight());
+    requests_.resize(requests_.size() - requests);
+    return requests;
+  }
   /// Records are missing.
   void lose_count();
   /// Nothing follows.

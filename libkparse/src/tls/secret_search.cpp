@@ -9,9 +9,8 @@ namespace {
 constexpr std::uint16_t aes_128_gcm = 0x1301, aes_256_gcm = 0x1302, chacha20 = 0x1303;
 constexpr std::int64_t trials_to_derive = 3;
 constexpr std::size_t bytes_per_trial = 1'500;
-/// For key updates, and again for ChaCha20's record numbers.
-constexpr std::int64_t usual_trials = 300'000, max_trials = 4'000'000;
-constexpr std::int64_t young_trials = 20'000;
+constexpr std::int64_t least_update_trials = 50'000, max_update_trials = 4'000'000;
+constexpr std::int64_t chacha_trials = 300'000, young_chacha_trials = 20'000;
 constexpr std::uint64_t young_records = 32;
 
 const Suite& gcm_suite_of(const TlsSecret& secret) noexcept {
@@ -137,14 +136,16 @@ SecretSearch::Result SecretSearch::find(const KeyLog& log, Bytes record, std::op
   result.cut_short = job.trials < 0;
   for (const Candidates side : std::span(sides).first(from_client ? 1 : 2)) {
     // Most connections that get this far have no secret in the log, so each of them leaves less for the next.
-    const auto needed = static_cast<std::int64_t>(side.size() * (enough_updates + 1)) * (1 + trials_to_derive);
-    const std::int64_t share = std::clamp(needed, usual_trials, max_trials) / (1 + failures_ / 4);
-    if (!result.found && depth == Depth::any_age) {
-      job.trials = share;
+    if (!result.found && depth == Depth::any_age && !side.empty()) {
+      const auto derived = static_cast<std::int64_t>(side.back().gcm.size());
+      const std::int64_t to_derive = std::max<std::int64_t>(0, enough_updates + 1 - derived);
+      const std::int64_t needed =
+          std::ssize(side) * (enough_updates * trials_for(record) + to_derive * trials_to_derive);
+      job.trials = std::min(std::max(needed, least_update_trials), max_update_trials / (1 + failures_));
       const Result updated = try_updates(side, job);
       result = {updated.found, result.cut_short || updated.cut_short};
     }
-    job.trials = std::min(share, depth == Depth::any_age ? usual_trials : young_trials);
+    job.trials = (depth == Depth::any_age ? chacha_trials : young_chacha_trials) / (1 + failures_);
     if (!result.found) result.found = try_chacha(side, 0, job);
   }
   if (result.found) {
@@ -163,7 +164,7 @@ SecretSearch::Result SecretSearch::find_with(const Suite& suite, const TlsSecret
   Candidate only{{}, false, logged, logged, {}, {}};
   const Candidates candidates(&only, 1);
   const bool young = depth == Depth::young;
-  Job job{record, scratch, young ? trials_for(record) * std::int64_t{young_records} + trials_to_derive : usual_trials};
+  Job job{record, scratch, young ? trials_for(record) * std::int64_t{young_records} + trials_to_derive : chacha_trials};
   Result result;
   if (suite.kind == Suite::Kind::chacha) {
     result = {try_chacha(candidates, least_number, job), !young};

@@ -21,7 +21,7 @@ class SecretSearch {
   static constexpr std::int64_t max_futile_trials = 1 << 24;
   static constexpr std::uint32_t max_updates = 4'096;
   /// A search that has not reached so many key updates of every secret counts as cut short.
-  static constexpr std::uint32_t enough_updates = 16;
+  static constexpr std::uint32_t enough_updates = 24;
 
   enum class Depth : std::uint8_t {
     young,  ///< The handshake has only just ended.
@@ -39,6 +39,8 @@ class SecretSearch {
     std::optional<Found> found;
     bool cut_short = false;
   };
+
+  explicit SecretSearch(std::int64_t futile_trials = max_futile_trials) noexcept : allowance_(futile_trials) {}
 
   /// Whether the log has anything to try.
   [[nodiscard]] static bool has_secrets(const KeyLog& log) noexcept { return !log.traffic_secrets_.empty(); }
@@ -80,7 +82,7 @@ class SecretSearch {
   std::array<std::vector<Candidate>, 2> candidates_;  ///< Those of servers, and of clients.
   std::size_t secrets_read_ = 0;
   TlsRandom last_read_{};
-  std::int64_t allowance_ = max_futile_trials;
+  std::int64_t allowance_;
   std::int64_t failures_ = 0;
   std::array<std::optional<Expander>, 2> expanders_;
   GcmSolver solver_;

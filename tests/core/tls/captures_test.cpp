@@ -29,8 +29,9 @@ std::vector<Case> cases() {
     };
     if (text("plaintext").empty()) continue;
     const std::string log = text("keylog");
+    const std::string own_truth = KPARSE_SOURCE_DIR "/tests/data/captures/tls/" + text("plaintext");
     all.push_back({text("name"), folder + "/" + text("file"), log.empty() ? "" : folder + "/" + log,
-                   folder + "/" + text("plaintext")});
+                   fs::exists(own_truth) ? own_truth : folder + "/" + text("plaintext")});
   }
   return all;
 }

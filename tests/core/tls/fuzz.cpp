@@ -21,7 +21,8 @@ void records(Bytes input) {
                    .early_data = (input[0] & 0x20) != 0});
   KeyLog log;
   log.add_text(peer.key_log());
-  test::Talk talk(log);
+  static TlsScratch scratch;
+  test::Talk talk(log, scratch);
   if (input[0] & 0x80) peer.handshake([&talk](int side, const std::string& f) { talk.send(side, f); });
   if (input[0] & 0x40) talk.send(0, peer.client_hello());
   input = input.subspan(1);

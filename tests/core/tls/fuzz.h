@@ -8,6 +8,8 @@ namespace kparse::fuzz {
 
 /// Records, handshakes and gaps of both directions, with a key log that knows the connection, or one made of the input.
 void records(Bytes);
+/// Streams without a handshake: the search for record boundaries and for the secret, and the estimates.
+void boundaries(Bytes);
 /// Lines of a key log.
 void key_log(Bytes);
 

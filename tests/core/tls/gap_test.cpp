@@ -169,7 +169,7 @@ TEST(TlsGap, at_the_end_is_told) {
 }
 
 TEST(TlsGap, trying_is_bounded) {
-  Opened o(tls13);
+  Opened o({.suite = 0x1303});
   o.talk.send(1, o.peer.data(1, "before"));
   std::string last;
   for (int i = 0; i < 70'000; ++i) last = o.peer.data(1, "x");

@@ -30,6 +30,7 @@ TEST(TlsHostile, flipped_bytes_never_give_other_data) {
     KeyLog log;
     log.add_text(p.key_log());
     std::mt19937 random(suite);
+    TlsScratch scratch;
     for (int round = 0; round < 2000; ++round) {
       auto changed = flights;
       for (unsigned n = random() % 3 + 1; n > 0; --n) {
@@ -49,7 +50,7 @@ TEST(TlsHostile, flipped_bytes_never_give_other_data) {
             break;
         }
       }
-      Talk t(log);
+      Talk t(log, scratch);
       for (const auto& [side, f] : changed) {
         if (random() % 50 == 0) t.lose(side, random() % 2000);
         t.send(side, f);
@@ -100,6 +101,7 @@ void replay(const char* corpus, void (*target)(Bytes)) {
 
 TEST(TlsHostile, the_corpus_of_the_fuzz_targets) {
   replay("records.corpus", fuzz::records);
+  replay("boundaries.corpus", fuzz::boundaries);
   replay("key_log.corpus", fuzz::key_log);
 }
 

@@ -70,7 +70,7 @@ TEST(TlsSealedWhy, a_server_that_does_not_speak_tls) {
 
 TEST(TlsSealedWhy, only_the_server_hello_was_captured) {
   Peer p({});
-  KeyLog log = log_of(p.key_log());
+  KeyLog log;
   Talk t(log);
   t.lose(0, 300);
   p.handshake_keys(1);
@@ -80,7 +80,7 @@ TEST(TlsSealedWhy, only_the_server_hello_was_captured) {
   t.finish();
   EXPECT_EQ(t.client, 0);
   EXPECT_EQ(t.info().version, 0x0304);
-  EXPECT_EQ(t.info().why(), TlsSealed::noHandshake);
+  EXPECT_EQ(t.info().why(), TlsSealed::noSecret);
   EXPECT_EQ(t.sealed, 1);
 }
 

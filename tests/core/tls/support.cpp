@@ -266,7 +266,7 @@ std::string Peer::seal(int side, std::uint8_t type, std::string_view content) {
     return head + counted(2, aead(*suite, k.key, nonce, data, content));
   }
   if (suite->kind == tls::Suite::Kind::gcm) {
-    const std::string own = hashed("nonce" + count, 8);
+    const std::string own = hashed("nonce", 4) + count.substr(4);  // a counter with a random start, as OpenSSL has
     return head + counted(2, own + aead(*suite, k.key, k.iv.substr(0, 4) + own, data, content));
   }
   const std::string iv = hashed("iv" + count, 16);

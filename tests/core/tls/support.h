@@ -39,15 +39,20 @@ namespace kparse::test {
 class Talk final : public TlsHandler {
  public:
   explicit Talk(KeyLog& log) : decryptor_(log, scratch_, *this) {}
+  /// Connections that share `scratch` share the limit on searching for secrets, as those of one capture do.
+  Talk(KeyLog& log, TlsScratch& scratch) : decryptor_(log, scratch, *this) {}
 
   void send(int direction, std::string_view);
   void lose(int direction, std::size_t bytes);
   void finish();
+  void stop_waiting() { decryptor_.stop_waiting({}); }
+  [[nodiscard]] bool waits() const { return decryptor_.held_since() != nullptr; }
   [[nodiscard]] const TlsInfo& info() const { return decryptor_.info(); }
 
   std::string inner[2];
   std::string gaps;     ///< "0 @5 100 likely wire 120; ..."
   std::string carried;  ///< "1:17 2:300; ..." packets and bytes of each record in the order handed on
+  std::vector<TlsRecordSeen> records;
   int client = -1;
   int sealed = 0;  ///< on_tls_sealed so often
   int asked = 0;
@@ -59,6 +64,7 @@ class Talk final : public TlsHandler {
   bool on_tls_secret_missing(const TlsRandom&) override;
   void on_tls_data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now) override;
   void on_tls_gap(const TlsGap&, Stamp) override;
+  void on_tls_record(const TlsRecordSeen& record) override { records.push_back(record); }
   void on_tls_sealed(Stamp) override { ++sealed; }
 
   std::uint64_t offsets_[2] = {0, 0}, inner_offsets_[2] = {0, 0};

@@ -89,6 +89,8 @@ std::string blind_spot(const Summary& summary) {
       coverage_count(summary, "summaries") < std::max<std::uint64_t>(summary.run.merged.parts, 1))
     return "summaries saved by 0.2.0 show only the causes that it knew";
   if (!summary.traffic) return {};
+  if (const report::EncryptedShare share = report::encrypted_share(*summary.traffic); share.bytes > share.read_bytes)
+    return "most of the traffic stayed encrypted";
   const report::Seen& seen = summary.traffic->seen;
   if (seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due))
     return "the capture lacks most responses";

@@ -52,6 +52,12 @@ struct NamedBroker {
 [[nodiscard]] std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>&);
 [[nodiscard]] bool is_loopback(std::string_view host) noexcept;
 
+struct EncryptedShare {
+  std::uint64_t connections = 0, bytes = 0;  ///< What stayed encrypted.
+  std::uint64_t read_bytes = 0;              ///< Of Kafka messages.
+};
+[[nodiscard]] EncryptedShare encrypted_share(const Traffic&);
+
 /// A summary that has traffic, with topics by their names. The summary must outlive it.
 struct Report {
   explicit Report(const Summary&);

@@ -71,22 +71,19 @@ std::string without_kafka(const Report& r) {
   return fmt::format("{}, {} encrypted with TLS: no Kafka traffic could be read", plural(all, "TCP connection"), human_count(encrypted));
 }
 
-/// For a capture of which some was read as Kafka. Empty if nothing stayed encrypted.
-std::string encrypted_share(const Report& r) {
-  std::uint64_t encrypted = 0, connections = 0, read = 0;
-  for (const auto& [key, row] : r.data.tls.by_key) {
+}  // namespace
+
+EncryptedShare encrypted_share(const Traffic& traffic) {
+  EncryptedShare share;
+  for (const auto& [key, row] : traffic.tls.by_key) {
     std::uint64_t hidden = 0;
     for (const auto& [why, n] : row.sealed) hidden += hides_data(why) ? n : 0;
-    connections += hidden;
-    encrypted += hidden > 0 ? row.sealed_bytes : 0;
+    share.connections += hidden;
+    share.bytes += hidden > 0 ? row.sealed_bytes : 0;
   }
-  for (const auto& [key, row] : r.data.servers.by_key) read += row.request_bytes + row.response_bytes;
-  if (encrypted == 0) return {};
-  return fmt::format("Still encrypted: {} of the traffic ({} on {})", human_share(encrypted, encrypted + read),
-                     human_bytes(encrypted), plural(connections, "TLS connection"));
+  for (const auto& [key, row] : traffic.servers.by_key) share.read_bytes += row.request_bytes + row.response_bytes;
+  return share;
 }
-
-}  // namespace
 
 void describe_inputs(Fields& f, const Report& r) {
   f.rows("inputs", r.summary.inputs, [&](const capture::FileInfo& file) {
@@ -199,8 +196,10 @@ void text_inputs(Page& page, const Report& r) {
     if (s.records > 0) line += fmt::format(", {}", plural(s.records, "record"));
   }
   page.line(0, "{}", line);
-  if (const std::string share = encrypted_share(r); !share.empty() && s.kafka_conversations > 0)
-    page.line(0, Style::yellow, share);
+  if (const EncryptedShare hidden = encrypted_share(r.data); hidden.bytes > 0 && s.kafka_conversations > 0)
+    page.line(0, Style::yellow,
+              fmt::format("Still encrypted: {} of the traffic ({} on {})", human_share(hidden.bytes, hidden.bytes + hidden.read_bytes),
+                          human_bytes(hidden.bytes), plural(hidden.connections, "TLS connection")));
   if (s.records_produced + s.records_fetched > 0) {
     std::uint64_t replicated = 0;
     if (r.timeline != nullptr)
