@@ -162,7 +162,7 @@ class DecryptCommand final : public Command {
     InnerCapture streams(options, tls, both);
     const RunStats summary = read_captures(options, options.captures, streams, tls, out);
     if (summary.bad_filter) return status_usage;
-    if (out != nullptr) packets.flush();
+    if (out != nullptr) packets.finish();
     written_ = true;
     warn_of_unread(summary, streams, context.diagnostics);
     tell(streams.counts(), context.diagnostics);

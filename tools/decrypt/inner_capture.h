@@ -23,7 +23,7 @@ struct OpenedConnection {
   bool mid_stream = false;  ///< its streams may begin inside a message
 };
 
-/// Told in order of time. Offsets count in the inner stream of the client (`from_client`) or the server.
+/// Each connection is in order of time. Offsets count in the inner stream of the client (`from_client`) or the server.
 class InnerWriter {
  public:
   virtual ~InnerWriter() = default;

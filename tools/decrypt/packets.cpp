@@ -11,7 +11,7 @@ namespace kparse::cli {
 namespace {
 
 constexpr std::uint8_t fin = 1, syn = 2, psh = 8, ack = 16;
-constexpr std::size_t most = 32u << 10;
+constexpr std::size_t most = 32u << 10, sort_window = 4u << 20;
 
 /// Differs between directions, between connections that reuse their ports, and between files that are later read
 /// together. Connections with equal sequence numbers would be taken for copies of one connection on both sides of NAT.
@@ -28,21 +28,36 @@ void PacketWriter::write(const OpenedConnection& c, bool from_client, std::uint8
   Sides& sides = sides_[c.number];
   Side& own = from_client ? sides.client : sides.server;
   const Side& other = from_client ? sides.server : sides.client;
-  capture::write_segment(to_, time_ns,
-                         {.source = from_client ? c.client : c.server,
-                          .destination = from_client ? c.server : c.client,
-                          .seq = own.next,
-                          .acknowledged = other.next,
-                          .flags = flags,
-                          .window = 0xffff,
-                          .options = {},
-                          .payload = payload});
-  last_time_ = time_ns;
+  sides.newest_ns = std::max(sides.newest_ns, time_ns);
+  Packet& packet = sorted_.emplace(sides.newest_ns, Packet{time_ns, {}})->second;
+  capture::build_packet({.source = from_client ? c.client : c.server,
+                         .destination = from_client ? c.server : c.client,
+                         .seq = own.next,
+                         .acknowledged = other.next,
+                         .flags = flags,
+                         .window = 0xffff,
+                         .options = {},
+                         .payload = payload},
+                        packet.bytes);
+  sorted_bytes_ += packet.bytes.size();
+  while (sorted_bytes_ > sort_window) write_oldest();
   own.next += static_cast<std::uint32_t>(payload.size()) + ((flags & (syn | fin)) != 0 ? 1 : 0);
 }
 
 void PacketWriter::signal(const OpenedConnection& c, bool from_client, std::uint8_t flags, std::int64_t time_ns) {
-  write(c, from_client, flags, {}, std::max(time_ns, last_time_));
+  write(c, from_client, flags, {}, std::max(time_ns, sides_[c.number].newest_ns));
+}
+
+void PacketWriter::write_oldest() {
+  const Packet& oldest = sorted_.begin()->second;
+  to_.packet(0, oldest.time_ns, {Bytes(oldest.bytes)}, static_cast<std::uint32_t>(oldest.bytes.size()));
+  sorted_bytes_ -= oldest.bytes.size();
+  sorted_.erase(sorted_.begin());
+}
+
+void PacketWriter::finish() {
+  flush();
+  while (!sorted_.empty()) write_oldest();
 }
 
 void PacketWriter::flush() {

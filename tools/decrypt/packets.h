@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <map>
 #include <unordered_map>
 #include <vector>
 
@@ -23,8 +24,8 @@ class PacketWriter final : public InnerWriter {
   void missing(const OpenedConnection&, bool from_client, const Missing&, Stamp now) override;
   void end(const OpenedConnection&, bool from_client, Stamp) override;
   void close(const OpenedConnection&, Stamp) override;
-  /// Writes what still waits for more of the same.
-  void flush();
+  /// Writes all that still waits.
+  void finish();
 
  private:
   struct Side {
@@ -33,15 +34,25 @@ class PacketWriter final : public InnerWriter {
   };
   struct Sides {
     Side client, server;
+    std::int64_t newest_ns = INT64_MIN;
   };
+  struct Packet {
+    std::int64_t time_ns;
+    std::vector<std::uint8_t> bytes;
+  };
+  /// Writes the data that waits for more of the same.
+  void flush();
+  void write_oldest();
   void write(const OpenedConnection&, bool from_client, std::uint8_t flags, Bytes payload, std::int64_t time_ns);
-  /// A packet without data: not before what is written already.
+  /// A packet without data: not before the connection's earlier ones.
   void signal(const OpenedConnection&, bool from_client, std::uint8_t flags, std::int64_t time_ns);
 
   capture::PcapngWriter& to_;
   std::unordered_map<std::uint64_t, Sides> sides_;
   std::uint32_t begun_ = 0;  ///< connections
-  std::int64_t last_time_ = 0;
+  // A connection that began before the capture is decrypted a little late, so packets are sorted within a window.
+  std::multimap<std::int64_t, Packet> sorted_;
+  std::size_t sorted_bytes_ = 0;
   // Data of one record often comes in several pieces: they become one packet.
   OpenedConnection waiting_of_;
   bool waiting_from_client_ = false;

@@ -51,7 +51,7 @@ class Copier final : public Observer {
   void end_response(const ConversationInfo&, const Response&, const Error&) override;
   void on_sasl(const ConversationInfo&, const SaslToken&) override;
   void on_close(const ConversationInfo&, Stamp) override;
-  void finish() { packets_.flush(); }
+  void finish() { packets_.finish(); }
 
   /// Of the frames as they were written.
   [[nodiscard]] const FramePrints& prints() const noexcept { return prints_; }

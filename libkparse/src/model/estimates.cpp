@@ -30,19 +30,31 @@ void Estimates::recognise_broker(Connection& on, State& state) {
   traffic_.find_client(on);
 }
 
-void Estimates::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& record) {
+void Estimates::add_gap(Connection& on, Side from, const Stamp& at) {
+  const Flow& flow = on.flow(from);
+  const Gap gap{from, 0, 0, at, flow.troubles && flow.troubles->truncated > 0};
+  on.estimated_request = nullptr;
+  emit(BytesMissed{traffic_.origin(), gap});
+}
+
+void Estimates::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& seen) {
+  TlsRecordSeen record = seen;
   traffic_.advance(record.at);
   Connection& on = traffic_.enter(c);
   if (on.kafka) return;
   State& state = states_[on];
   const Side from = record.direction == on.direction_of(Side::client) ? Side::client : Side::server;
+  // The other direction shows its gap only with its next record, but this one has already acknowledged the bytes.
+  const Flow& other = on.flows[1 - record.direction];
+  record.after_gap = record.after_gap || (other.placed && other.acknowledged > other.next + 1);
   const RecordPattern::Step step = state.pattern.add(from, record);
   // Until `tls` is set, the search for the connection's secret may still succeed.
   if (!on.tls) return;
   const bool rarely = from == Side::client && record.at.packet % 16 == 0;  // With acks=0 there are no turns.
   if (!state.broker && (step.request || rarely)) recognise_broker(on, state);
   on.estimated_exchange = state.broker && state.pattern.has_exchanged();
-  if (record.after_gap || !state.pattern.expects_responses()) on.estimated_request = nullptr;
+  if (record.after_gap && state.broker) add_gap(on, from, record.at);
+  if (!state.pattern.expects_responses()) on.estimated_request = nullptr;
   if (step.request && state.broker) add_request(on, state, record);
   if (from == Side::server) add_response(on, state, record, step);
   if (state.pattern.is_full()) emit(Estimated{on, state.pattern.take(role_of(on, state)), false});

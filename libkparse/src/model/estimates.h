@@ -17,9 +17,10 @@ struct Estimated {
   bool last;
 };
 
-/// It emits Requested, Responded and NoResponse as Connections does, but only to those who ask for estimates, and only
-/// for brokers. Their Exchange is `estimated`. Its API is that of the client's role, and its times are lower bounds.
-class Estimates final : public Part, public Channels<Requested, Responded, NoResponse, Estimated> {
+/// It emits Requested, Responded, NoResponse and BytesMissed as Connections does, but only to those who ask for
+/// estimates, and only for brokers. Their Exchange is `estimated`. Its API is that of the client's role, and its times
+/// are lower bounds.
+class Estimates final : public Part, public Channels<Requested, Responded, NoResponse, BytesMissed, Estimated> {
  public:
   explicit Estimates(Model& model);
 
@@ -47,6 +48,7 @@ class Estimates final : public Part, public Channels<Requested, Responded, NoRes
     Channel<Record>::connect([listener, function](const Record& record) { (listener->*function)(record); });
   }
   void recognise_broker(Connection& on, State& state);
+  void add_gap(Connection& on, Side from, const Stamp& at);
   void add_request(Connection& on, State& state, const TlsRecordSeen& record);
   void add_response(Connection& on, State& state, const TlsRecordSeen& record, const RecordPattern::Step& step);
   [[nodiscard]] ClientRole role_of(const Connection& on, const State& state) const;

@@ -25,6 +25,8 @@ bool is_alert(std::uint16_t size) noexcept { return is_any(size, {19, 35}); }
 bool is_finished(std::uint16_t size) noexcept { return is_any(size, {53, 69, 85}); }
 /// In a flexible Produce or Fetch message, three empty lists of tagged fields follow the last records.
 bool is_java_end(std::uint16_t size) noexcept { return is_any(size, {20, 27, 36}); }
+/// A broker pads, or uses TLS 1.2.
+bool is_broker_end(std::uint16_t size) noexcept { return is_any(size, {27, 36}); }
 /// The same, after the last record's header count.
 bool is_librdkafka_end(std::uint16_t size) noexcept { return is_any(size, {21, 28}); }
 /// What a further partition adds to a Produce response, since version 5.
@@ -76,6 +78,7 @@ std::uint16_t RecordPattern::produce_end() const noexcept {
 
 void RecordPattern::end_request(std::int64_t time_ns, bool doubtful) {
   in_request_ = false;
+  parts_ = 0;
   ++all_.requests;
   all_.doubtful += doubtful ? 1 : 0;
   if (expects_responses()) pairing_.request_ends(time_ns);
@@ -99,6 +102,7 @@ RecordPattern::Step RecordPattern::add_from_client(const TlsRecordSeen& record) 
   }
   turn_.sent_ns = record.at.time_ns;
   signs_.client_bytes += record.size;
+  ++parts_;
   const std::uint16_t earlier_end = produce_end();
   signs_.smallest_request = std::min(signs_.smallest_request, record.size);
   if (produce_end() != earlier_end) {
@@ -108,7 +112,7 @@ RecordPattern::Step RecordPattern::add_from_client(const TlsRecordSeen& record) 
     all_.doubtful -= std::min(parts, all_.doubtful - taken_.doubtful);
   }
   if (record.size == produce_end()) {
-    signs_.produce_ends += in_request_ ? 1 : 0;
+    signs_.produce_ends += parts_ > 2 ? 1 : 0;  // A header, records and the end.
     end_request(record.at.time_ns, !is_java_end(record.size));
   } else if (produce_end() != 0 || record.size >= full_record) {
     in_request_ = true;
@@ -151,15 +155,20 @@ void RecordPattern::end_turn(const TlsRecordSeen* next) {
   turn_latencies_ns_.push_back(latency_ns);
   const bool single = turn.server_records == 1;
   const bool late = latency_ns >= 90 * millisecond;
-  if (single ? late && is_empty_fetch(last_response_) : is_java_end(last_response_)) {
+  // An HTTP response may end in a body of the same size, but it comes at once and has only its header before that.
+  const bool fetch_end = is_broker_end(last_response_) && (late || turn.server_records > 2);
+  if (single ? late && is_empty_fetch(last_response_) : fetch_end) {
     ++signs_.fetch_ends;
   } else if (turn.client_records == 1 && turn.first_request < full_record &&
              (!single || (late && next != nullptr && next->first.time_ns - last_ns_ < latency_ns / 4))) {
     ++signs_.polls;
   }
-  if (single && is_heartbeat(last_response_) &&
-      turn.begun_ns - std::exchange(heartbeat_ns_, turn.begun_ns) >= 90 * millisecond)
-    ++signs_.heartbeats;
+  if (single && is_heartbeat(last_response_)) {
+    const std::int64_t pause_ns = turn.begun_ns - std::exchange(heartbeat_ns_, turn.begun_ns);
+    const std::int64_t change_ns = std::abs(pause_ns - std::exchange(heartbeat_pause_ns_, pause_ns));
+    signs_.heartbeats += pause_ns >= 90 * millisecond ? 1 : 0;
+    signs_.regular_heartbeats += pause_ns >= second && change_ns < pause_ns / 10 ? 1 : 0;
+  }
   // The heartbeats of the consumer protocol (KIP-848) have no size of their own.
   const std::int64_t interval_ns = turn.begun_ns - periodic_ns_;
   const bool again = turn.first_request == periodic_size_;
@@ -181,20 +190,21 @@ bool RecordPattern::expects_responses() const noexcept {
 }
 
 bool RecordPattern::is_kafka() const noexcept {
-  return (signs_.fetch_ends >= 3 && signs_.fetch_ends >= all_.turns / 2) || signs_.heartbeats >= 3 ||
+  return (signs_.fetch_ends >= 3 && signs_.fetch_ends >= all_.turns / 2) ||
          (signs_.size_changes >= 16 && signs_.partition_steps >= signs_.size_changes * 3 / 4 && sends_more()) ||
          (signs_.produce_ends >= least_requests && signs_.produce_ends >= all_.requests / 2 &&
           signs_.smallest_response >= 45);
 }
 
 ClientRole RecordPattern::role(bool known_broker) const noexcept {
+  if (all_.gaps > 4 && all_.gaps > all_.turns / 4 && !is_kafka()) return ClientRole::unknown;
   known_broker = known_broker || is_kafka();
   if (!expects_responses()) return known_broker ? ClientRole::producer : ClientRole::unknown;
   if (all_.turns < least_requests && (all_.responses < least_requests || all_.requests < least_requests))
     return ClientRole::idle;
   // Requests for Metadata and offsets come before the first Fetch.
   if (signs_.fetch_ends >= 2 && signs_.fetch_ends >= all_.turns / 4) return ClientRole::consumer;
-  if (signs_.heartbeats >= 2) return ClientRole::group;
+  if (known_broker ? signs_.heartbeats >= 2 : signs_.regular_heartbeats >= 2) return ClientRole::group;
   if (signs_.produce_ends >= 2 && sends_more() && known_broker) return ClientRole::producer;
   const bool small_requests = signs_.client_bytes < 4'096 * all_.turns;
   const bool one_at_a_time = all_.requests <= all_.turns + all_.turns / 10;

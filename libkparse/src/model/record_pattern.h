@@ -40,7 +40,7 @@ class RecordPattern {
 
   /// Some roles look like other protocols, and are given only if the server is `known_broker`.
   [[nodiscard]] ClientRole role(bool known_broker) const noexcept;
-  /// Whether it has shown sizes that only Kafka has.
+  /// Whether it keeps showing the shape of a Produce or Fetch exchange. Other protocols have heartbeats too.
   [[nodiscard]] bool is_kafka() const noexcept;
   [[nodiscard]] bool expects_responses() const noexcept;
   /// Whether a request has had a response after the handshake.
@@ -65,7 +65,7 @@ class RecordPattern {
   /// What speaks for each role.
   struct Signs {
     std::uint64_t client_bytes = 0, server_bytes = 0;
-    std::uint64_t produce_ends = 0, fetch_ends = 0, heartbeats = 0;
+    std::uint64_t produce_ends = 0, fetch_ends = 0, heartbeats = 0, regular_heartbeats = 0;
     std::uint64_t polls = 0, periodic = 0;
     std::uint64_t size_changes = 0, partition_steps = 0;  ///< From one response to the next.
     std::uint16_t smallest_request = UINT16_MAX, smallest_response = UINT16_MAX;
@@ -88,6 +88,7 @@ class RecordPattern {
 
   Phase phase_ = Phase::data;
   bool in_request_ = false, after_end_ = false;
+  std::uint32_t parts_ = 0;                 ///< The records of the current request.
   std::uint16_t header_size_ = UINT16_MAX;  ///< Of the first record of a Produce request in parts.
   bool taken_as_consumer_ = false;
   std::uint64_t taken_requests_ = 0;
@@ -95,7 +96,7 @@ class RecordPattern {
   Signs signs_;
   Turn turn_;
   std::int64_t last_ns_ = 0, longest_wait_ns_ = 0;
-  std::int64_t heartbeat_ns_ = 0, periodic_ns_ = 0;
+  std::int64_t heartbeat_ns_ = 0, heartbeat_pause_ns_ = 0, periodic_ns_ = 0;
   std::uint16_t periodic_size_ = 0, last_response_ = 0;
   std::vector<std::int64_t> turn_latencies_ns_;
   RequestPairing pairing_;

@@ -312,6 +312,7 @@ inline void Tcp::follow_server(const Step& step) const {
     return;
   }
   if (std::exchange(on.server_seen, true) && s.placed && s.offset > mine.next + 1) on.first_sure = on.next_serial;
+  if (on.tls && s.missing > 0) on.first_sure = on.next_serial;  // A truncated TLS record hides all its responses.
   if (on.listener == nullptr) return;
   // Any data counts, so that a large response on a slow link is no silence.
   if (has_data(s) || is_closing(s)) server_sent(on, now, servers);

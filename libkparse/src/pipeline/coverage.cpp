@@ -73,6 +73,12 @@ void ConnectionCoverage::gap(const Gap& gap) noexcept {
   if (gap.cut) cut_bytes_ += gap.bytes;
 }
 
+void ConnectionCoverage::outer_gap(std::uint64_t bytes, bool cut, const Stamp& at) noexcept {
+  if (!totals_.selection_.criteria().time(at)) return;
+  outer_lost_bytes_ += bytes;
+  if (cut) outer_cut_bytes_ += bytes;
+}
+
 void ConnectionCoverage::other_protocol(const ConversationInfo& connection, std::string_view name) {
   if (totals_.selection_.criteria().connection(connection)) ++totals_.counts_.other_protocols[std::string(name)];
 }
@@ -94,13 +100,15 @@ void ConnectionCoverage::count(const ConversationInfo& connection, const capture
     return;
   }
   counts.count_directions(tcp.packets(1) == 0, connection.client_direction);
+  if (!kafka_ && connection.tls->opened()) return;
+  const std::uint64_t lost = kafka_ ? lost_bytes_ : outer_lost_bytes_;
+  counts.lost_bytes += lost;
+  counts.cut_bytes += kafka_ ? cut_bytes_ : outer_cut_bytes_;
+  if (lost > 0) ++counts.lossy;
   if (!kafka_) return;
   ++counts.kafka;
   if (requests_) ++counts.with_requests;
-  counts.lost_bytes += lost_bytes_;
-  counts.cut_bytes += cut_bytes_;
   counts.unplaced_bytes += unplaced_bytes;
-  if (lost_bytes_ > 0) ++counts.lossy;
 }
 
 }  // namespace kparse::analysis

@@ -59,6 +59,8 @@ class ConnectionCoverage {
   void sasl_token() noexcept { kafka_ = true; }
   void malformed_request() noexcept { kafka_ = requests_ = true; }
   void gap(const Gap& gap) noexcept;
+  /// Missing bytes of TCP. They count if the connection turns out to be TLS that stays encrypted.
+  void outer_gap(std::uint64_t bytes, bool cut, const Stamp& at) noexcept;
   void other_protocol(const ConversationInfo& connection, std::string_view name);
   /// After the connection's last event.
   void close(const ConversationInfo& connection, const capture::Conn& tcp, std::uint64_t unplaced_bytes);
@@ -70,6 +72,7 @@ class ConnectionCoverage {
   Coverage& totals_;
   bool kafka_ = false, requests_ = false;
   std::uint64_t lost_bytes_ = 0, cut_bytes_ = 0;
+  std::uint64_t outer_lost_bytes_ = 0, outer_cut_bytes_ = 0;
 };
 
 }  // namespace kparse::analysis

@@ -79,6 +79,7 @@ void Dialog::gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool 
   if (plain_) {
     connection_.gap(direction, offset, bytes, cut, shown, now);
   } else {
+    coverage_.outer_gap(bytes, cut, shown);
     gate().missing(direction, offset, bytes, cut, shown, now);
     drop_gate();
   }

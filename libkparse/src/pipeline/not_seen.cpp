@@ -69,7 +69,9 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
 }
 
 std::string_view remedy(TlsSealed reason) noexcept {
-  return reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret ? " (pass --keylog FILE to decrypt)" : "";
+  return reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret
+             ? " (--keylog FILE decrypts those opened after key logging began)"
+             : "";
 }
 
 void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {

@@ -30,11 +30,17 @@ bool may_begin_header(Bytes b) noexcept {
   return is_header_found(header);
 }
 
+Stamp last_packet_of(const RawRecord& r) noexcept {
+  std::size_t last = 0;
+  while (last + 1 < r.piece_count && r.pieces[last + 1].at < r.base + r.bytes.size()) ++last;
+  return r.pieces[last].by;
+}
+
 }  // namespace
 
-void RecordStream::end_record(Bytes front, Stamp first, Stamp now) {
+void RecordStream::end_record(Bytes front, Stamp first, Stamp last) {
   const auto size = static_cast<std::uint16_t>(size_of(front) - header_size);
-  host_.on_record_end({first, now, direction_, size, front[0], std::exchange(after_gap_, false)},
+  host_.on_record_end({first, last, direction_, size, front[0], std::exchange(after_gap_, false)},
                       front.first(std::min(front.size(), front_size)));
 }
 
@@ -108,7 +114,7 @@ void RecordStream::work(Stamp now, bool last) {
       if (rest.size() < size) break;
       const RawRecord r = record(at, size, now);
       host_.on_record(direction_, r);
-      end_record(r.bytes, r.pieces->by, now);
+      end_record(r.bytes, r.pieces->by, last_packet_of(r));
       at += size;
       continue;
     }
@@ -122,7 +128,7 @@ void RecordStream::work(Stamp now, bool last) {
     } else if (const RawRecord r = record(at, size, now);
                host_.try_record(direction_, r, may_begin_header(rest.subspan(size)))) {
       phase_ = Phase::reading;
-      end_record(r.bytes, r.pieces->by, now);
+      end_record(r.bytes, r.pieces->by, last_packet_of(r));
       at += size;
     } else {
       ++at;
@@ -152,7 +158,7 @@ void RecordStream::data(std::uint64_t offset, Bytes b, Stamp carried, Stamp now)
     if (phase_ == Phase::skipping) {
       used = static_cast<std::size_t>(std::min<std::uint64_t>(skip_, b.size()));
       next_ += used;
-      skip(used, now);
+      skip(used, carried);
     } else if (phase_ == Phase::reading && buffer_.empty() && b.size() >= header_size && is_header(b) &&
                size_of(b) <= b.size()) {  // whole, in one packet: no copy
       used = size_of(b);
@@ -160,7 +166,7 @@ void RecordStream::data(std::uint64_t offset, Bytes b, Stamp carried, Stamp now)
       const RawRecord r{b.first(used), next_, now, &whole, 1, 0};
       next_ += used;
       host_.on_record(direction_, r);
-      end_record(r.bytes, carried, now);
+      end_record(r.bytes, carried, carried);
     } else {
       if (phase_ == Phase::reading) {
         const std::size_t have = buffer_.size();

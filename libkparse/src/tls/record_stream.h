@@ -74,7 +74,7 @@ class RecordStream {
   void drop(std::size_t n);
   void begin_skip() noexcept;
   void skip(std::uint64_t bytes, Stamp now);
-  void end_record(Bytes front, Stamp first, Stamp now);
+  void end_record(Bytes front, Stamp first, Stamp last);
   [[nodiscard]] RawRecord record(std::size_t at, std::size_t size, Stamp now) const noexcept;
 
   int direction_;

@@ -98,7 +98,11 @@ TEST(RecordPattern, other_protocols_are_not_taken_for_kafka) {
            ">200 +20000 <260 +1",                   // long polling
            ">210 >16401 >7000 +30 <190 +500",       // an upload
            ">60 >400 +2 <40 <120 <45 >34 <34 +50",  // gRPC with pings
-           ">900 +100",                             // a stream of log lines
+           ">90 +1 <160 <20 +200",                  // a health check whose body is "ok\n"
+           ">90 +1 <160 <36 +200",
+           ">210 >21 +1 <190 +50",                               // a POST of four bytes
+           ">120 +1 <49 +130 >120 +1 <49 +20 >120 +1 <49 +400",  // PostgreSQL's prepared inserts
+           ">900 +100",                                          // a stream of log lines
        }) {
     const RecordPattern pattern = pattern_of("", exchange, 50);
     EXPECT_FALSE(pattern.is_kafka()) << exchange;

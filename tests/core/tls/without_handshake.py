@@ -103,6 +103,14 @@ class WithoutHandshake(unittest.TestCase):
         run("decrypt", "--keylog", KEYS, capture, plain)
         expected = {key: list(map(identity, some)) for key, some in streams("--keylog", KEYS, capture).items()}
         self.assertEqual(len(expected), 4)
+        run("decrypt", "--keylog", KEYS, ENCRYPTED / "frozen-a.pcap.zst", self.work / "all.pcapng")
+        data, at, times = (self.work / "all.pcapng").read_bytes(), 0, []
+        while at < len(data):
+            kind, length, _, high, low = struct.unpack_from("<5I", data, at)
+            times += [(high, low)] if kind == 6 else []
+            at += length
+        self.assertGreater(len(times), 1000)
+        self.assertTrue(times == sorted(times))
         self.assertEqual({key: list(map(identity, some)) for key, some in streams(plain).items()}, expected)
 
     def test_no_secret_is_in_any_output(self):
@@ -139,6 +147,16 @@ class WithoutHandshake(unittest.TestCase):
         self.assertEqual([incident["cause"] for incident in merged["incidents"]], ["broker-stall"])
         producers = [[row for row in result["tlsEstimates"] if row["role"] == "producer"] for result in (merged, whole)]
         self.assertEqual(producers[0], producers[1])
+
+    def test_packets_that_the_capture_lacks_are_no_stall(self):
+        head, packets = read_pcap(self.unpacked("frozen-a"))
+        seconds = [struct.unpack_from("<I", packet)[0] - struct.unpack_from("<I", packets[0])[0] for packet in packets]
+        # The broker freezes after 15 s.
+        kept = [packet for packet, second in zip(packets, seconds, strict=True) if second < 4 or 9 < second < 14]
+        (self.work / "lossy.pcap").write_bytes(head + b"".join(kept))
+        result = report(self.work / "lossy.pcap")
+        self.assertEqual(result["incidents"], [])
+        self.assertIn("lost", [entry["what"] for entry in result["seen"]["notSeen"]])
 
     def test_text_and_html_call_them_estimates(self):
         for form in ("text", "html"):

@@ -30,7 +30,7 @@ class Watcher final : public Tracker {
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen(this, &Watcher::on_request, &Watcher::on_no_response, &Watcher::on_silence_ended, &Watcher::on_window,
                  &Watcher::on_missed, &Watcher::on_closed);
-    model.part<model::Estimates>().listen(this, &Watcher::on_request, &Watcher::on_no_response);
+    model.part<model::Estimates>().listen(this, &Watcher::on_request, &Watcher::on_no_response, &Watcher::on_missed);
   }
 
   void add_unfinished(Log& copy) const override {

@@ -325,10 +325,12 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   if (stop.consumer->is_estimated()) {
     incident.summary += " Its connections stayed open.";
     incident.next = "Take a thread dump of that application, and look for calls of pause().";
-    incident.doubt = "It may have been paused, or lost its partitions in a rebalance. A key log would settle it.";
-  } else if (lacks_traffic(facts, who, period)) {
+  }
+  if (lacks_traffic(facts, who, period)) {
     incident.doubt =
         "The capture lacks bytes of its connections in that time. One without dropped packets would settle it.";
+  } else if (stop.consumer->is_estimated()) {
+    incident.doubt = "It may have been paused, or lost its partitions in a rebalance. A key log would settle it.";
   } else if (rejoins_soon) {
     incident.doubt = "It may have restarted, or lost its coordinator. Its log would settle it.";
   } else if (stop.repeats) {

@@ -29,6 +29,8 @@ class Sealed final : public Rule {
         if (!tls->sni.empty()) t << " (" << Quoted{tls->sni} << ")";
         if (hellos) {
           t << "; the capture has only its handshake.";
+        } else if (tls->why() == TlsSealed::noSecret && tls->fingerprint.empty()) {
+          t << "; it is older than the capture, and needs a key log that began before it.";
         } else if (tls->why() == TlsSealed::noSecret) {
           t << "; it cannot be decrypted without a key log.";
         } else {
