@@ -61,12 +61,15 @@ void EstimateAnalyzer::on_estimated(const model::Estimated& record) {
 
 void EstimateAnalyzer::add_connection(TlsEstimates& to, const model::Estimated& last) const {
   const model::Connection& c = last.connection;
-  const TlsEstimates::Key key{std::string(host_of(c.client())), std::string(c.server()),
-                              static_cast<TlsRole>(last.estimate.role)};
+  TlsEstimates::Key key{std::string(host_of(c.client())), std::string(c.server()),
+                        static_cast<TlsRole>(last.estimate.role)};
   const TlsEstimate* const earlier = so_far_.find(c);
   TlsEstimate whole = earlier != nullptr ? *earlier : TlsEstimate();
   add(whole, last.estimate);
   whole.connections = 1;
+  // A short snapshot length can hide most records of one direction, and so turn a consumer into a producer.
+  const auto is_truncated = [](const model::Flow& flow) { return flow.troubles && flow.troubles->truncated > 0; };
+  if (!whole.has_requests() && std::ranges::any_of(c.flows, is_truncated)) key.role = TlsRole::unknown;
   if (!has_kafka_role(key)) whole.latency = {};
   to.add(key, whole);
 }
