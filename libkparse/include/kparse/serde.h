@@ -58,7 +58,8 @@ struct RegistryOptions {
   std::string token = {};  ///< For bearer authentication.
   /// PEM files: the authorities to trust in place of the system's, and a client certificate with its key.
   std::string ca_file = {}, certificate_file = {}, key_file = {};
-  std::int64_t timeout_ms = 10'000;  ///< For one request, and for all waits after status 429 or 503 together.
+  std::int64_t timeout_ms = 10'000;       ///< For one request, and for all waits between its retries together.
+  std::vector<std::string> headers = {};  ///< "Name: value", for each request. They are treated as secrets.
 };
 
 /// A registry that is asked through libcurl, which is loaded now. It verifies TLS and follows no redirect. After a

@@ -40,6 +40,9 @@ enum class ValueProblem : std::uint8_t {
   mismatch,        ///< The bytes are not what the schema describes.
   incomplete,      ///< The JSON leaves something out, such as a Protobuf field that the schema lacks.
   limit,           ///< The value is too large or too deep to decode.
+  encrypted,       ///< Its schema has a rule that encrypts the whole payload.
+  /// The bytes are not what the schema describes, but nothing shows for certain that they were meant to be.
+  unknown_framing,
 };
 
 /// With a problem and no `json`, the part could not be decoded. With both, it was decoded but deserves a warning.
@@ -51,6 +54,10 @@ struct DecodedValue {
   SchemaId id = {};            ///< None if the format was chosen for the topic.
   ValueProblem problem = ValueProblem::none;
   std::string_view message = {};  ///< The problem in words. It may contain control characters.
+  /// `json` as the application meant it: with decimals, short floats, the names of union branches and enums that have
+  /// their default. Empty if that is no different.
+  std::string_view readable = {};
+  std::string_view framing = {};  ///< What is around the value, such as "glue". Empty for Confluent's, and for none.
 
   [[nodiscard]] bool decoded() const noexcept { return !json.empty(); }
   [[nodiscard]] bool failed() const noexcept { return json.empty() && problem != ValueProblem::none; }
@@ -58,6 +65,10 @@ struct DecodedValue {
   [[nodiscard]] std::string_view text() const noexcept {
     const bool plain = json.starts_with('"') && json.find('\\') == std::string_view::npos;
     return plain ? json.substr(1, json.size() - 2) : json;
+  }
+  /// For people: text(), but of `readable` if there is one.
+  [[nodiscard]] std::string_view readable_text() const noexcept {
+    return readable.empty() ? text() : DecodedValue{.json = readable}.text();
   }
   /// text() as bytes.
   [[nodiscard]] Bytes bytes() const noexcept {
@@ -78,10 +89,10 @@ class ValueDecoder {
 [[nodiscard]] DecodedValue decode_part(ValueDecoder* decoder, std::string_view topic, const Batch& batch,
                                        const Record& record, RecordPart part);
 
-/// {"type","id"|"guid","message"|"name"}, as far as these are known. Throws std::bad_alloc.
+/// {"type","id"|"guid","message"|"name","framing"}, as far as these are known. Throws std::bad_alloc.
 void write_schema(JsonWriter& out, const DecodedValue& value);
-/// Those of the members keyDecoded, keySchema, keyError and keyWarning that apply, or their twins for the value.
-/// Throws std::bad_alloc.
+/// Those of the members keyDecoded, keyReadable, keySchema, keyError and keyWarning that apply, or their twins for the
+/// value. Throws std::bad_alloc.
 void write_decoded_members(JsonWriter& out, RecordPart part, const DecodedValue& value);
 
 }  // namespace kparse

@@ -37,6 +37,10 @@ void write_schema(JsonWriter& out, const DecodedValue& value) {
     out.key(value.type == "PROTOBUF" ? "message" : "name");
     (void)out.string(value.name);
   }
+  if (!value.framing.empty()) {
+    out.key("framing");
+    (void)out.string(value.framing);
+  }
   out.end_object();
 }
 
@@ -45,7 +49,11 @@ void write_decoded_members(JsonWriter& out, RecordPart part, const DecodedValue&
     out.key(name_of(part), "Decoded");
     out.raw(value.json);
   }
-  if (!value.type.empty() || value.id.form != SchemaId::Form::none) {
+  if (!value.readable.empty()) {
+    out.key(name_of(part), "Readable");
+    out.raw(value.readable);
+  }
+  if (!value.type.empty() || value.id.form != SchemaId::Form::none || !value.framing.empty()) {
     out.key(name_of(part), "Schema");
     write_schema(out, value);
   }

@@ -89,7 +89,7 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
   const DecodedValue decoded_key = decode_part(extras_.values, topic_name_, b, r, RecordPart::key);
   const DecodedValue decoded_value = decode_part(extras_.values, topic_name_, b, r, RecordPart::value);
   const auto part = [&](const DecodedValue& decoded, Bytes bytes, std::size_t width) {
-    return decoded.decoded() && bytes_ == BytesAs::text ? shortened(decoded.text(), decoded_width) : shown(bytes, width);
+    return decoded.decoded() && bytes_ == BytesAs::text ? shortened(decoded.readable_text(), decoded_width) : shown(bytes, width);
   };
   if (bytes_ == BytesAs::nothing) {
     line_.add(fmt::format("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
