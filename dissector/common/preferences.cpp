@@ -8,6 +8,7 @@
 #include "record_filter.h"
 #include "topic_formats.h"
 #include "topic_ids.h"
+#include "typed_header_items.h"
 
 namespace kparse::dissector {
 
@@ -31,6 +32,7 @@ const enum_val_t profiles[] = {
 void changed() {
   load_header_register(preferences.header_register);
   load_schemas(preferences.schemas);
+  guarded<load_header_types, void>();
   guarded<load_record_filter, void>();
 }
 
@@ -39,6 +41,7 @@ void changed() {
 void register_preferences(int proto) {
   module_t* const m = prefs_register_protocol(proto, changed);
   register_header_fields(m);
+  register_typed_header_fields(m, proto);
   prefs_register_string_preference(m, "only_topic", "Show only records of topic",
                                    "Names or ids, separated by commas. * and ? are wildcards.", &preferences.only_topic);
   prefs_register_string_preference(m, "only_key", "Show only records with key",

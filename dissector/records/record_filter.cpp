@@ -11,6 +11,7 @@
 #include "dump/record_match.h"
 #include "kparse/convert.h"
 #include "preferences.h"
+#include "typed_header_items.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -73,7 +74,7 @@ void load_record_filter() {
   if (filter.text.empty()) return;
   if (!filter.topics.empty()) filter.split_topics();
   if (!filter.headers.empty()) filter.add_header_as_in_tree();
-  filter.matcher.emplace(filter.keys, std::span<const std::string>(), filter.headers);
+  filter.matcher.emplace(filter.keys, std::span<const std::string>(), filter.headers, &header_types());
 }
 
 const char* record_filter_text() noexcept { return active_filter.text.c_str(); }

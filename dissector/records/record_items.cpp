@@ -17,6 +17,7 @@
 #include "record_names.h"
 #include "subdissectors.h"
 #include "text_line.h"
+#include "typed_header_items.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -83,6 +84,7 @@ void add_headers(const RecordItems& items, RecordCursor in) {
   const OldRecordNames& old = old_record_names();
   const ItemWriter& out = items.out;
   add_layout(items.wants, out, f.header_count, in.varint());
+  TypedHeaders typed(items.record, &header_types());
   HeaderReader headers(items.record);
   for (RecordHeader h; headers.next(h);) {
     if (full(out.tree)) return;
@@ -93,15 +95,18 @@ void add_headers(const RecordItems& items, RecordCursor in) {
     const int value_at = in.at();
     in.next += h.value.size();
     ItemWriter one = out;
+    proto_item* row = nullptr;
     if (out.for_content().wants(f.header) || out.wants_twin(old.header)) {
       const auto pair = header_pair(h, out.pinfo);
-      one = out.below(out.for_content().text(f.header, name_length.at, in.at() - name_length.at, pair), subtrees.record_headers);
+      row = out.for_content().text(f.header, name_length.at, in.at() - name_length.at, pair);
+      one = out.below(row, subtrees.record_headers);
       one.twin_text(old.header, name_at, in.at() - name_at, pair);
     }
     add_layout(items.wants, one, f.header_key_length, name_length);
     (void)one.text(f.header_name, name_at, name_size, h.name);
     add_layout(items.wants, one, f.header_value_length, value_length);
     proto_item* const value = add_header_value(one, h, value_at);
+    add_typed_header_items(one, row, h, typed.read(h), value_at);
     if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
     one.twin_text(old.header_key, name_at, name_size, h.name);
     one.twin_bytes(old.header_value, value_at, static_cast<int>(h.value.size()), h.value);

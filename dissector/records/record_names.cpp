@@ -15,6 +15,7 @@
 #include "record_items.h"
 #include "record_tree.h"
 #include "subdissectors.h"
+#include "typed_header_items.h"
 
 namespace kparse::dissector {
 namespace {
@@ -121,7 +122,7 @@ RecordWants asked_of_records() {
   w.layout = layout + header_layout > 0;
   w.schemas = decoded_values_asked_for() || asked_for(r.json);
   w.links = links > 0 || asked_for(r.json);
-  w.header_fields = header_layout + header_fields_asked_for() +
+  w.header_fields = header_layout + header_fields_asked_for() + typed_header_fields_asked_for() +
                     count_asked({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_null,
                                  r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
   constexpr int repeated = 4;  // A guess for the fields that a record may have several times.

@@ -8,6 +8,7 @@
 #include "kparse/text.h"
 #include "payload_tree.h"
 #include "preferences.h"
+#include "typed_header_items.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -127,12 +128,14 @@ void put_record_summary(TextLine& line, const Batch& batch, const Record& record
     put_short(line, d.schema_value.decoded() ? d.schema_value.bytes() : record.value, label_part_bytes, d.value_secret);
   }
   const char* separator = " [";
+  TypedHeaders typed(record, &header_types());
   HeaderReader headers(record);
   for (RecordHeader header; !line.cut() && headers.next(header); separator = ", ") {
     line.put(separator);
     put_short(line, name_bytes(header), label_part_bytes);
     line.put("=");
-    put_short(line, header.value, label_header_bytes);
+    const TypedHeader read = typed.read(header);
+    put_short(line, read.value ? read.value->bytes() : header.value, label_header_bytes);
   }
   if (record.header_count > 0) line.put("]");
 }

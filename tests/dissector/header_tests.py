@@ -120,3 +120,28 @@ def test_transcript(c):
     hostile = "\x1b[2J\x9b"
     path = capture(c, produce([{"records": [{"key": hostile, "headers": [[hostile, hostile]]}]}], topic=hostile))
     assert not {"\x1b", "\x9b"} & set(run(c, path, "-q", "-z", "kparse,transcript").stdout)
+
+
+def test_typed_headers(c):
+    # The AMQP string was written by azure-eventhub 5.15.1.
+    headers = [
+        ["kafka_dlt-original-offset", {"hex": f"{404269:016x}"}],
+        ["device", {"hex": "a10770756d702d3137"}],
+        ["tries", {"hex": "0300"}],
+        ["size", {"hex": "01"}],
+    ]
+    path = capture(c, produce([{"records": [{"value": "v", "headers": headers}, {"value": "other"}]}]))
+    types = "-okparse.header_types:tri*=int-le, size=int32"
+    equal(values(c, path, "kparse.record.header.value.decoded", types), ["404269", "pump-17", "3"])
+    equal(values(c, path, "kparse.record.header.value.number", types), ["404269", "3"])
+    equal(values(c, path, "kparse.record.header.value.notOfType", types), ["int32"])
+    equal(values(c, path, "kparse.record.value.text", types, "-okparse.only_header:tries: 3"), ["v"])
+    contains(run(c, path, "-V").stdout, "Header: device: pump-17", "[kafka_dlt-original-offset=404269, ")
+    for test in ('.decoded == "device: pump-17"', ' == "device: a10770756d702d3137"', ".value.number > 400000"):
+        equal(c.count(path, f"kparse.record.header{test}"), 1)
+
+
+def test_datadog_trace_id(c):
+    headers = [["x-datadog-trace-id", "9532127138774266268"], ["x-datadog-tags", "_dd.p.tid=6955b90000000000"]]
+    path = capture(c, produce([{"records": [{"value": "v", "headers": headers}]}]))
+    equal(values(c, path, "kparse.record.traceId"), ["6955b900000000008448eb211c80319c", "9532127138774266268"])

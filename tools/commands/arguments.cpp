@@ -36,7 +36,7 @@ bool was_added_later(std::string_view command, std::string_view option) {
                 "value-schema", "key-schema", "save", "shard", "captured-on", "captured-hosts", "max-events",
                 "topic-ids"}) ||
          option.starts_with("registry") ||
-         (command == "records" && among({"header", "key", "offset", "partition"})) ||
+         (command == "records" && among({"full", "header", "header-type", "key", "offset", "partition"})) ||
          (command == "report" && option == "all") || (command == "decode" && among({"frame", "fail-on"})) || (command != "extract" && option == "packet");
 }
 

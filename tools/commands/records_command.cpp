@@ -8,6 +8,7 @@
 #include "commands/header_setup.h"
 #include "commands/option_kinds.h"
 #include "commands/parse.h"
+#include "dump/typed_headers.h"
 
 namespace kparse::cli {
 namespace {
@@ -22,6 +23,8 @@ class RecordsCommand final : public Command {
                 "kparse records -p 2 --offset 1040- -c 10 -f '%o %k %s\\n' node1.pcap\n"
                 "kparse records --format ndjson --names all *.pcap | jq .headers\n"
                 "kparse records --registry http://localhost:8081 node1.pcap\n"
+                "kparse records --offset 1040 /var/lib/kafka/data/orders-3\n"
+                "In place of captures, it reads a broker's log segments: .log files, partition folders or a log directory.\n"
                 "A template has these tokens, besides \\n, \\r, \\t, \\0, \\\\, \\xNN and %%:\n"
                 "> %t topic      %k key     %K key size     %h all headers\n"
                 "> %p partition  %s value   %S value size   %H{NAME} one header\n"
@@ -51,11 +54,18 @@ class RecordsCommand final : public Command {
              {"--template,-f", "FORMAT", "Write each record in this layout, as with kcat -f"},
              listing_.record_template)
         .command_line_only();
+    add_flag(table, "--full", listing_.full, "Do not cut long keys, values and headers in text").command_line_only();
+    add_repeated(table,
+                 {"--header-type", "NAME=TYPE",
+                  "Show and search these headers as TYPE: " + header_type_names() + ". NAME may have * and ?"},
+                 append_to(listing_.header_types));
     add_flag(table, "--recognise,--recognize", listing_.recognise,
              "Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers");
   }
 
   std::string check_arguments(CommonOptions& options) override {
+    for (const std::string& type : listing_.header_types)
+      if (std::string wrong = HeaderTypes::check(type); !wrong.empty()) return wrong;
     if (!listing_.record_template) return "";
     if (options.format != Format::text) return "--template and --format cannot be used together";
     if (listing_.recognise) return "--template and --recognise cannot be used together";
@@ -65,6 +75,8 @@ class RecordsCommand final : public Command {
     const std::string wrong = check_record_template(text);
     return wrong.empty() ? "" : "--template: " + wrong;
   }
+
+  bool reads_log_segments() const noexcept override { return true; }
 
   int run(Context& context) override {
     if (const std::string& file = context.options.output_file; file == "beginning" || file == "end" || parse_range(file))

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "dump/typed_headers.h"
 #include "kparse/convert.h"
 
 namespace kparse {
@@ -69,9 +70,13 @@ bool RecordMatcher::Wanted::is_part(Bytes bytes) const noexcept {
   return has(text) || (binary && has(*binary));
 }
 
+bool RecordMatcher::Wanted::is_value(const HeaderValue& value) const noexcept {
+  return is_whole(value.bytes()) || (value.has_integer() && is_whole(HeaderValue::of_integer(value.integer()).bytes()));
+}
+
 RecordMatcher::RecordMatcher(std::span<const std::string> keys, std::span<const std::string> values,
-                             std::span<const std::string> headers)
-    : keys_(keys.begin(), keys.end()), values_(values.begin(), values.end()) {
+                             std::span<const std::string> headers, const HeaderTypes* types)
+    : keys_(keys.begin(), keys.end()), values_(values.begin(), values.end()), types_(types) {
   for (const std::string_view header : headers) {
     const std::size_t equals = header.find('=');
     headers_.push_back({header.substr(0, equals), std::nullopt});
@@ -87,18 +92,26 @@ bool RecordMatcher::matches(ValueDecoder* decoder, std::string_view topic, const
     };
     if (wanted.empty() || found_in(raw)) return true;
     const DecodedValue decoded = decode_part(decoder, topic, batch, record, part);
+    const std::string_view words = decoded.readable_text();
+    const Bytes readable(reinterpret_cast<const std::uint8_t*>(words.data()), words.size());
     // "null" is for tombstones, and would be in nearly every decoded value.
     return decoded.decoded() && std::ranges::any_of(wanted, [&](const Wanted& one) {
-             return one.text != "null" && (one.*test)(decoded.bytes());
+             return one.text != "null" &&
+                    ((one.*test)(decoded.bytes()) || (!decoded.readable.empty() && (one.*test)(readable)));
            });
   };
   if (!part_matches(keys_, RecordPart::key, record.key, &Wanted::is_whole) ||
       !part_matches(values_, RecordPart::value, record.value, &Wanted::is_part))
     return false;
   HeaderReader reader(record);
-  for (RecordHeader header; !headers_.empty() && reader.next(header);)
-    for (const auto& [name, value] : headers_)
-      if (matches_pattern(name, header.name) && (!value || value->is_whole(header.value))) return true;
+  TypedHeaders typed(record, types_);
+  for (RecordHeader header; !headers_.empty() && reader.next(header);) {
+    for (const auto& [name, value] : headers_) {
+      if (!matches_pattern(name, header.name)) continue;
+      if (!value || value->is_whole(header.value)) return true;
+      if (const TypedHeader read = typed.read(header); read.value && value->is_value(*read.value)) return true;
+    }
+  }
   return headers_.empty();
 }
 

@@ -21,12 +21,16 @@ namespace kparse {
 [[nodiscard]] bool is_topic_pattern(std::string_view text) noexcept;
 [[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view name) noexcept;
 
+class HeaderTypes;
+class HeaderValue;
+
 /// A record must match one entry of each list that is not empty.
 class RecordMatcher {
  public:
-  /// The strings must outlive this object. A header is NAME or NAME=VALUE.
+  /// The strings must outlive this object. A header is NAME or NAME=VALUE, and matches by its bytes or by its typed
+  /// value. `types` may be null, and must otherwise outlive this object too.
   RecordMatcher(std::span<const std::string> keys, std::span<const std::string> values,
-                std::span<const std::string> headers);
+                std::span<const std::string> headers, const HeaderTypes* types = nullptr);
 
   [[nodiscard]] bool empty() const noexcept { return keys_.empty() && values_.empty() && headers_.empty(); }
   /// With a `decoder`, the decoded key and value are searched too.
@@ -39,6 +43,7 @@ class RecordMatcher {
     explicit Wanted(std::string_view typed);
     [[nodiscard]] bool is_whole(Bytes bytes) const noexcept;
     [[nodiscard]] bool is_part(Bytes bytes) const noexcept;
+    [[nodiscard]] bool is_value(const HeaderValue& value) const noexcept;
 
     std::string_view text;
     std::optional<std::string> binary;
@@ -50,6 +55,7 @@ class RecordMatcher {
 
   std::vector<Wanted> keys_, values_;
   std::vector<WantedHeader> headers_;
+  const HeaderTypes* types_;
 };
 
 }  // namespace kparse

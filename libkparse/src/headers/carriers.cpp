@@ -30,8 +30,8 @@ constexpr CarrierInfo table[] = {
     {C::spring, "spring", "Spring", false, certain, false,
      "a header that only Spring names so: __TypeId__, spring_..., kafka_correlationId, kafka_replyTopic, scst_..."},
     {C::dead_letter, "dead-letter", "dead letter", false, certain, false,
-     "a header kafka_dlt-..., kafka_original-..., kafka_exception-..., dead-letter-..., __streams.errors.... or "
-     "x-original-topic"},
+     "a header kafka_dlt-..., kafka_original-..., kafka_exception-..., dead-letter-..., __streams.errors...., "
+     "__dlq.errors.... or x-original-topic"},
     {C::retry, "retry", "retry topic", false, certain, false, "a header retry_topic-..."},
     {C::connect, "connect", "Kafka Connect", false, certain, false, "a header __connect.errors...."},
     {C::debezium, "debezium", "Debezium", false, certain, false, "a header __debezium...."},
@@ -92,6 +92,7 @@ constexpr HeaderConvention header_names[] = {
     {"kafka_exception-*", C::dead_letter, mark::dead_letter},
     {"dead-letter-*", C::dead_letter, mark::dead_letter},
     {"__streams.errors.*", C::dead_letter, mark::dead_letter},
+    {"__dlq.errors.*", C::dead_letter, mark::dead_letter},
     {"x-original-topic", C::dead_letter, mark::dead_letter},
     {"x-original-*", C::dead_letter, 0},
     {"x-exception-*", C::dead_letter, 0},

@@ -4,6 +4,8 @@
 #include <array>
 #include <charconv>
 
+#include "headers/amqp_value.h"
+#include "headers/header_value.h"
 #include "headers/marks.h"
 #include "headers/plain_text.h"
 #include "headers/trace_context.h"
@@ -18,9 +20,18 @@ namespace {
 
 Bytes bytes_of(std::string_view s) noexcept { return {reinterpret_cast<const std::uint8_t*>(s.data()), s.size()}; }
 
+/// Text with tabs or line ends, such as an exception's message.
+bool is_several_lines(Bytes v) noexcept {
+  const auto is_space = [](std::uint8_t c) { return c == '\t' || c == '\n' || c == '\r'; };
+  const bool may_be_number = v.size() <= 8;
+  return !std::ranges::all_of(v, is_space) && std::ranges::all_of(v, [&](std::uint8_t c) {
+    return is_space(c) || (c >= 0x20 && c < 0x7f) || (c > 0x7f && !may_be_number);
+  });
+}
+
 /// As text where it is one; else, of up to 8 bytes, as the number that Java frameworks write so; else as bytes.
 void raw(CarrierFields& out, std::string_view name, Bytes v) noexcept {
-  if (is_printable(v)) return out.text(name, text(v));
+  if (is_printable(v) || is_several_lines(v)) return out.text(name, text(v));
   if (v.size() > 8) return out.bytes(name, v);
   std::uint64_t n = v[0] & 0x80 ? ~std::uint64_t{0} : 0;
   for (const std::uint8_t b : v) n = n << 8 | b;
@@ -98,6 +109,7 @@ void schema_header(CarrierFields& out, const RecordHeader& h) noexcept {
 
 void header(CarrierFields& out, Carrier c, const RecordHeader& h) noexcept {
   const bool b3 = h.name.size() == 2;
+  if (const auto typed = framework_value(h); typed && typed->has_integer()) return out.integer(h.name, typed->integer());
   TraceParts p;
   switch (c) {
     case Carrier::traceparent:
@@ -130,10 +142,15 @@ void header(CarrierFields& out, Carrier c, const RecordHeader& h) noexcept {
 }
 
 void in_headers(Carrier c, const Record& r, CarrierFields& out) noexcept {
+  if (const auto id = c == Carrier::datadog ? datadog_trace_id(r) : std::nullopt) {
+    const std::array<char, 32> digits = id->hex();
+    out.text("traceId", {digits.data(), digits.size()});
+  }
   HeaderReader reader(r);
   for (RecordHeader h; reader.next(h);) {
     const HeaderConvention* const convention = find_header_convention(h.name);
     if (!convention || !h.value.data()) continue;
+    h.value = without_amqp_prefix(h.value);
     if (c == Carrier::cloudevents && convention->carrier == Carrier::content_type) {
       if (h.name.size() == 12) raw(out, "datacontenttype", h.value);
       continue;

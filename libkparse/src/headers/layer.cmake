@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 kparse_layer(headers
-  SOURCES carriers.cpp describe.cpp draft_ints.cpp draft_read.cpp draft_reader.cpp draft_write.cpp embedded.cpp
-    header_register.cpp headers.cpp linkedin.cpp recognise.cpp recognise_value.cpp schema_prefix.cpp
+  SOURCES amqp_value.cpp carriers.cpp describe.cpp draft_ints.cpp draft_read.cpp draft_reader.cpp draft_write.cpp embedded.cpp
+    header_register.cpp header_value.cpp headers.cpp linkedin.cpp recognise.cpp recognise_value.cpp schema_prefix.cpp
     string_map.cpp string_map_shapes.cpp trace_context.cpp
   USES records
 )

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A whole record: its headers by name and by what their values are, then its value.
+#include "headers/amqp_value.h"
 #include "headers/marks.h"
 #include "headers/string_map_shapes.h"
 #include "headers/trace_context.h"
@@ -68,7 +69,7 @@ CarriersSeen recognise(const Record& r) noexcept {
   HeaderReader names(r);
   for (RecordHeader h; names.next(h);) {
     const HeaderConvention* const c = find_header_convention(h.name);
-    if (c && c->marks && value_fits(*c, h.name, h.value)) marks |= c->marks;
+    if (c && c->marks && value_fits(*c, h.name, without_amqp_prefix(h.value))) marks |= c->marks;
   }
   if (const std::uint64_t found = carriers_marked(marks)) {
     for (const CarrierInfo& c : carriers()) {

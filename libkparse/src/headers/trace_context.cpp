@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "headers/trace_context.h"
 
+#include <charconv>
 #include <cstddef>
 #include <cstring>
 
+#include "headers/amqp_value.h"
+#include "headers/marks.h"
 #include "kparse/carriers.h"
+#include "kparse/convert.h"
 
 namespace kparse {
 
@@ -104,6 +108,44 @@ bool is_elastic(Bytes b) noexcept { return b.size() == 29 && b[0] == 0 && b[1] =
 bool is_decimal(std::string_view s) noexcept {
   if (s.empty() || s.size() > 20) return false;
   return s.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+std::optional<TraceId> TraceId::from_hex(std::string_view digits) noexcept {
+  if (!is_hex(digits, 1, 32)) return std::nullopt;
+  TraceId id;
+  for (const char digit : digits)
+    id = {id.high << 4 | id.low >> 60, id.low << 4 | static_cast<std::uint64_t>(hex_digit_value(digit))};
+  return id;
+}
+
+std::optional<TraceId> TraceId::from_decimal(std::string_view digits) noexcept {
+  TraceId id;
+  if (!is_decimal(digits) || std::from_chars(digits.data(), digits.data() + digits.size(), id.low).ec != std::errc{})
+    return std::nullopt;
+  return id;
+}
+
+std::array<char, 32> TraceId::hex() const noexcept {
+  std::array<char, 32> digits{};
+  for (std::size_t i = 0; i < digits.size(); ++i)
+    digits[i] = hex_digit(static_cast<std::uint32_t>((i < 16 ? high : low) >> (60 - i % 16 * 4)));
+  return digits;
+}
+
+std::optional<TraceId> datadog_trace_id(const Record& record) noexcept {
+  std::string_view low, tags;
+  HeaderReader reader(record);
+  for (RecordHeader h; reader.next(h);) {
+    if (fits_pattern(h.name, "x-datadog-trace-id")) low = text(without_amqp_prefix(h.value));
+    if (fits_pattern(h.name, "x-datadog-tags")) tags = text(without_amqp_prefix(h.value));
+  }
+  std::optional<TraceId> id = TraceId::from_decimal(low);
+  if (!id || id->low == 0) return std::nullopt;
+  while (!tags.empty()) {
+    std::string_view tag = part(tags, ",");
+    if (part(tag, "=") == "_dd.p.tid" && tag.size() == 16) id->high = TraceId::from_hex(tag).value_or(TraceId{}).low;
+  }
+  return id;
 }
 
 }  // namespace kparse

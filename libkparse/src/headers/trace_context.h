@@ -3,9 +3,11 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
+#include <optional>
 #include <string_view>
 
-#include "kparse/bytes.h"
+#include "kparse/records.h"
 
 namespace kparse {
 
@@ -25,5 +27,19 @@ struct TraceParts {
 /// 29 bytes: version 0, then fields 0 (trace id), 1 (span id), 2 (flags). Source: Elastic APM's binary format.
 [[nodiscard]] bool is_elastic(Bytes) noexcept;
 [[nodiscard]] bool is_decimal(std::string_view) noexcept;
+
+/// A 64-bit id has no high half.
+struct TraceId {
+  std::uint64_t high = 0, low = 0;
+
+  /// 1 to 32 hex digits in either case.
+  [[nodiscard]] static std::optional<TraceId> from_hex(std::string_view digits) noexcept;
+  /// 64 bits, as Datadog writes them.
+  [[nodiscard]] static std::optional<TraceId> from_decimal(std::string_view digits) noexcept;
+  /// As in a traceparent.
+  [[nodiscard]] std::array<char, 32> hex() const noexcept;
+};
+/// The low half is in x-datadog-trace-id, and the high half, if any, in the tag _dd.p.tid of x-datadog-tags.
+[[nodiscard]] std::optional<TraceId> datadog_trace_id(const Record&) noexcept;
 
 }  // namespace kparse

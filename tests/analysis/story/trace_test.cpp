@@ -77,7 +77,7 @@ TEST(TraceContext, IdsOfAllConventions) {
   EXPECT_EQ(of("X-B3-TraceId", "463ac35c9f6413ad48485a3953bb6124").id, "463ac35c9f6413ad48485a3953bb6124");
   EXPECT_EQ(of("uber-trace-id", "4bf92f3577b34da6a3ce929d0e0e4736:00f067aa0ba902b7:0:1").id,
             "4bf92f3577b34da6a3ce929d0e0e4736");
-  EXPECT_EQ(of("x-datadog-trace-id", "1234567890").id, "1234567890");
+  EXPECT_EQ(of("x-datadog-trace-id", "1234567890").id, "000000000000000000000000499602d2");
   EXPECT_EQ(of("X-Amzn-Trace-Id", "Root=1-5759e988-bd862e3fe1be46a994272793;Sampled=1").id,
             "5759e988bd862e3fe1be46a994272793");
 }

@@ -124,7 +124,7 @@ TEST(Carriers, TraceContexts) {
             std::string::npos);
   EXPECT_EQ(found_in({{"sw8", "1-a-b"}}), "");
   EXPECT_EQ(found_in({{"x-datadog-trace-id", "12345"}, {"x-datadog-parent-id", "67"}}),
-            "datadog: x-datadog-trace-id=12345 x-datadog-parent-id=67");
+            "datadog: traceId=00000000000000000000000000003039 x-datadog-trace-id=12345 x-datadog-parent-id=67");
   EXPECT_EQ(found_in({{"x-datadog-trace-id", "0xab"}}), "");
   const std::string elastic =
       string(test::from_hex("00 00 00112233445566778899aabbccddeeff 01 0123456789abcdef 02 01"));

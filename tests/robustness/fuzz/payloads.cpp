@@ -2,12 +2,16 @@
 #include "kparse/payload.h"
 
 #include <string>
+#include <vector>
 
+#include "dump/typed_headers.h"
+#include "headers/amqp_value.h"
 #include "input.h"
 #include "kparse/carriers.h"
 #include "kparse/draft_headers.h"
 #include "kparse/header_register.h"
 #include "kparse/headers.h"
+#include "kparse/text.h"
 #include "kparse/wrappers.h"
 #include "paper.h"
 #include "targets.h"
@@ -94,6 +98,12 @@ void carriers(Input& in) {
   }
   (void)recognise_value(value, record.timestamp, key);
   Fields fields;
+  static const HeaderTypes types(std::vector<std::string>{"a*=amqp", "d*=digits", "f*=float-le", "i*=int-le", "t=timestamp"});
+  TypedHeaders typed(record, &types);
+  HeaderReader reader(record);
+  for (RecordHeader h; reader.next(h);)
+    if (const TypedHeader read = typed.read(h); read.value) (void)printable_utf8(read.value->text());
+  if (const auto amqp = read_amqp_value(value)) (void)printable_utf8(amqp->text());
   for (const CarrierSeen& c : recognise(record)) describe(c, record, fields);
 }
 

@@ -159,6 +159,13 @@ def records(shared, out):
     headers = b"\x04\x16traceparent\x6e00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01\x04ab\x01"
     out.add("payloads", b"\x03\x03key" + u16(len(headers)) + headers + b"\0\0\0\0\x07value")
     out.add("payloads", b"\x03\0" + u16(0) + b'{"specversion":"1.0","id":"1","source":"/x","type":"t","schema":null,"payload":{}}')
+    for value in ("a10770756d702d3137", "b1000000026869", "542a", "73000020ac", "824035800000000000", "830000019b76daa87b",
+                  "94b03a0000000000000000000000003039", "00a31d" + b"com.microsoft:datetime-offset".hex() + "8108de48c8a1b2c000"):
+        amqp = bytes.fromhex(value)
+        headers = b"\x06" + b"".join(bytes([2 * len(name)]) + name + bytes([2 * len(amqp)]) + amqp for name in (b"x-opt-a", b"t", b"i"))
+        out.add("payloads", b"\x03\0" + u16(len(headers)) + headers + amqp)
+    headers = b"\x04\x24x-datadog-trace-id\x0442\x1cx-datadog-tags\x34_dd.p.tid=6955b90000000000"
+    out.add("payloads", b"\x03\0" + u16(len(headers)) + headers)
 
 
 def texts(out):

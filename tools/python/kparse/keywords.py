@@ -68,8 +68,8 @@ class _ValueOptions(TypedDict, total=False):
     schemas: _Path | Iterable[_Path] | None
     """Read saved registry responses, .avsc and .proto files from DIR."""
     value_schema: _Pairs | None
-    """Decode a topic's values by an .avsc, .proto[:MESSAGE] or .json schema, or as int32, int64, double, uuid or
-    string. TOPIC may have * and ?"""
+    """Decode a topic's values by an .avsc, .proto[:MESSAGE], .desc[:MESSAGE] or .json schema, or as int32, int64,
+    double, uuid, string or protobuf. TOPIC may have * and ?"""
     key_schema: _Pairs | None
     """The same for keys."""
     registry: str | None
@@ -78,6 +78,8 @@ class _ValueOptions(TypedDict, total=False):
     """Basic authentication (default: $KPARSE_REGISTRY_USER)."""
     registry_token: str | None
     """Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)."""
+    registry_header: str | Iterable[str] | None
+    """Send this header with each request (default: the lines of $KPARSE_REGISTRY_HEADERS)."""
     registry_ca: _Path | None
     """Trust these certificates (PEM) for the registry."""
     registry_cert: _Path | None
@@ -219,6 +221,9 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     """Only offset N, N-M, or N- and later."""
     count: _Number | None
     """Stop after N records."""
+    header_type: _Pairs | None
+    """Show and search these headers as TYPE: string, bytes, int, int8, int16, int32, int64, uint, float, double, int-
+    le, uint-le, float-le, double-le, digits, bool, timestamp, uuid, amqp. NAME may have * and ?"""
     recognise: bool | None
     """Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers."""
     recognize: bool | None

@@ -71,6 +71,10 @@ struct ListingOptions {
   std::uint64_t count = 0;  ///< Stop reading after this many records or messages. 0: no limit.
   /// If set, `records` writes this in place of a line of text. See check_record_template().
   std::optional<std::string> record_template = {};
+  bool full = false;  ///< The text of `records` cuts no key, value or header.
+  /// "NAME=TYPE": how `records` shows and searches these headers. The types are in docs/record-headers.md. In data
+  /// formats they turn `recognise` on.
+  std::vector<std::string> header_types = {};
 };
 
 /// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in docs/commands/frames.md.

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/carriers_out.h"
 
+#include <map>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
+
+#include "render/short_escapes.h"
 
 namespace kparse::analysis {
 namespace {
@@ -52,6 +55,23 @@ class JsonFields final : public AllocatingFields {
     add(name);
   }
 
+  /// A header without a `value` is not of its type, and becomes null.
+  void add_typed(std::string_view name, const std::optional<HeaderValue>& value) {
+    const HeaderValue shown = value.value_or(HeaderValue::null());
+    value_.clear();
+    if (shown.has_integer()) {
+      value_.integer(shown.integer());
+    } else if (shown.kind() == HeaderValue::Kind::text) {
+      write_bytes(value_, shown.bytes(), BytesAs::lines);
+    } else if (shown.kind() == HeaderValue::Kind::bytes) {
+      write_bytes(value_, shown.bytes(), bytes_);
+    } else {
+      value_.raw(shown.text());
+    }
+    keep(name);
+  }
+
+  [[nodiscard]] bool empty() const noexcept { return fields_.empty(); }
   void write(JsonWriter& w) const {
     w.begin_object();
     for (const auto& [name, values] : fields_) {
@@ -87,57 +107,91 @@ class JsonFields final : public AllocatingFields {
   std::vector<std::pair<std::string, std::vector<std::string>>> fields_;
 };
 
-/// The first few, for people.
+/// The last value of each name, for people.
 class TextFields final : public AllocatingFields {
  public:
-  explicit TextFields(std::string& out) : out_(out) {}
-  void text(std::string_view name, std::string_view v) noexcept override { add(name, v.substr(0, most), ""); }
-  void integer(std::string_view name, std::int64_t v) noexcept override { add(name, v, ""); }
-  void bytes(std::string_view name, Bytes v) noexcept override { add(name, v.size(), " bytes"); }
+  explicit TextFields(std::size_t width) : width_(width) {}
+  void text(std::string_view name, std::string_view v) noexcept override {
+    attempt([&] { value_of(name) = cut_text(v, width_); });
+  }
+  void integer(std::string_view name, std::int64_t v) noexcept override {
+    attempt([&] { value_of(name) = fmt::to_string(v); });
+  }
+  void bytes(std::string_view name, Bytes v) noexcept override {
+    attempt([&] { value_of(name) = fmt::format("{} bytes", v.size()); });
+  }
+
+  void append_to(std::string& out) const {
+    for (const auto* field : in_order_) out += fmt::format(" {}={}", printable(field->first), field->second);
+  }
 
  private:
-  static constexpr std::size_t most = 48, fields = 4;
-  void add(std::string_view name, const auto& v, std::string_view unit) noexcept {
-    if (count_++ < fields) attempt([&] { out_ += fmt::format(" {}={}{}", name, v, unit); });
+  std::string& value_of(std::string_view name) {
+    const auto [field, is_new] = values_.try_emplace(std::string(name));
+    if (is_new) in_order_.push_back(&*field);
+    return field->second;
   }
-  std::string& out_;
-  std::size_t count_ = 0;
+
+  std::size_t width_;
+  std::map<std::string, std::string> values_;
+  std::vector<const std::pair<const std::string, std::string>*> in_order_;
 };
+
+void write_carrier(JsonWriter& w, std::string_view kind, bool in_value, Confidence confidence, const JsonFields& fields) {
+  w.begin_object();
+  w.key("kind");
+  (void)w.string(kind);
+  w.key("where");
+  (void)w.string(in_value ? "value" : "headers");
+  w.key("confidence");
+  (void)w.string(name_of(confidence));
+  w.key("fields");
+  fields.write(w);
+  w.end_object();
+}
 
 }  // namespace
 
-void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes) {
+void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes, const HeaderTypes* types) {
+  JsonFields amqp(bytes), by_user(bytes);
+  TypedHeaders typed(r, types);
+  HeaderReader headers(r);
+  for (RecordHeader h; headers.next(h);) {
+    const TypedHeader header = typed.read(h);
+    if (header.source == TypedHeader::Source::amqp) amqp.add_typed(h.name, header.value);
+    if (header.source == TypedHeader::Source::user) by_user.add_typed(h.name, header.value);
+  }
   const CarriersSeen found = recognise(r);
-  if (found.size == 0) {
+  if (found.size == 0 && amqp.empty() && by_user.empty()) {
     w.null();
     return;
   }
   w.begin_array();
   for (const CarrierSeen& f : found) {
-    w.begin_object();
-    w.key("kind");
-    (void)w.string(name_of(f.carrier));
-    w.key("where");
-    (void)w.string(info_of(f.carrier).in_value && f.header.empty() ? "value" : "headers");
-    w.key("confidence");
-    (void)w.string(name_of(f.confidence));
-    w.key("fields");
     JsonFields fields(bytes);
     fields.collect(f, r);
-    fields.write(w);
-    w.end_object();
+    write_carrier(w, name_of(f.carrier), info_of(f.carrier).in_value && f.header.empty(), f.confidence, fields);
   }
+  if (!amqp.empty()) write_carrier(w, "amqp", false, Confidence::likely, amqp);
+  if (!by_user.empty()) write_carrier(w, "typed", false, Confidence::certain, by_user);
   w.end_array();
 }
 
-std::string carriers_text(const Record& r) {
+std::string carriers_text(const Record& r, std::size_t width) {
   std::string out;
   for (const CarrierSeen& f : recognise(r)) {
     out += (out.empty() ? "" : ", ") + std::string(name_of(f.carrier));
-    TextFields fields(out);
+    TextFields fields(width);
     fields.collect(f, r);
+    fields.append_to(out);
   }
   return out;
+}
+
+std::string cut_text(std::string_view text, std::size_t width) {
+  if (text.size() <= width) return with_short_escapes(text);
+  while (width > 0 && (static_cast<unsigned char>(text[width]) & 0xc0) == 0x80) --width;
+  return with_short_escapes(text.substr(0, width)) + "…";
 }
 
 }  // namespace kparse::analysis

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "dump/typed_headers.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
 #include "kparse/records.h"
@@ -16,12 +17,17 @@ struct RecordExtras {
   const DraftDecoder* draft = nullptr;  ///< that reads the records; nullptr: none
   bool short_cuts = true;               ///< false, for tests: no HeaderWriter
   ValueDecoder* values = nullptr;       ///< decodes keys and values; nullptr: none
+  const HeaderTypes* header_types = nullptr;
+  bool full = false;  ///< text cuts nothing
 };
 
 /// [{"kind","where":"headers"|"value","confidence","fields":{...}},...], or null where nothing was found. A field that
-/// comes twice has an array of its values.
-void write_carriers(JsonWriter&, const Record&, BytesAs);
-/// "confluent schemaId=42, b3 traceId=..." for people; "" where nothing was found. Not yet made printable.
-[[nodiscard]] std::string carriers_text(const Record&);
+/// comes twice has an array of its values. AMQP values and headers with a user's type are the kinds "amqp" and "typed".
+void write_carriers(JsonWriter&, const Record&, BytesAs, const HeaderTypes* = nullptr);
+/// "confluent schemaId=42, b3 traceId=..." for people; "" where nothing was found. A field that comes twice has its last
+/// value. Values are cut after `width` bytes. The result is printable.
+[[nodiscard]] std::string carriers_text(const Record&, std::size_t width);
+/// Printable text of at most `width` bytes of `text`, which is cut between characters and then ends in "…".
+[[nodiscard]] std::string cut_text(std::string_view text, std::size_t width);
 
 }  // namespace kparse::analysis

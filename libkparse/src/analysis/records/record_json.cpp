@@ -100,6 +100,11 @@ void RecordJson::write_party(const RecordsPlace& p) {
   JsonWriter& w = party_members_;
   w.clear();
   w.key("conversation");
+  if (p.stored) {
+    w.append(R"(null,"client":null,"server":null,"clientId":null,"via":)");
+    w.string(p.via_name());
+    return;
+  }
   w.unsigned_integer(p.conversation.number);
   w.append(R"(,"client":)");
   w.string(p.conversation.client);
@@ -127,7 +132,7 @@ void RecordJson::begin_field(const RecordsPlace& p) {
   if (capture_.size() == 0 || p.at.file != file_) write_capture(p.at.file);
   if (!party_members_.ok() || !capture_.ok()) throw_no_memory();
   if (time_ns_ == 0 || p.at.time_ns != time_ns_) set_time(p.at.time_ns);
-  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition};
+  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition, p.stored};
   internal_.set_topic(p.topic);
 }
 
@@ -162,13 +167,24 @@ void RecordJson::begin_batch(const Batch& b) {
   shared_.clear();
 }
 
+void RecordJson::write_stored_place() {
+  Pen pen(lines_, capture_.size() + rfc3339_size + party_members_.size());
+  pen << capture_.view() << R"(null,"time":)";
+  time_ns_ < 0 ? pen << "null" : pen << "\"" << std::string_view(time_, rfc3339_size) << "\"";
+  pen << "," << party_members_.view() << R"(,"topic":)";
+}
+
 [[gnu::always_inline]] inline void RecordJson::write_shared(const Batch& b) {
   JsonWriter& w = lines_;
   const Place& p = place_;
   const std::size_t from = w.size();
-  Pen(w, capture_.size() + rfc3339_size + party_members_.size())
-      << capture_.view() << static_cast<std::int64_t>(p.packet) << R"(,"time":")"
-      << std::string_view(time_, rfc3339_size) << R"(",)" << party_members_.view() << R"(,"topic":)";
+  if (p.stored) [[unlikely]] {
+    write_stored_place();
+  } else {
+    Pen(w, capture_.size() + rfc3339_size + party_members_.size())
+        << capture_.view() << static_cast<std::int64_t>(p.packet) << R"(,"time":")"
+        << std::string_view(time_, rfc3339_size) << R"(",)" << party_members_.view() << R"(,"topic":)";
+  }
   write_text_or_null(w, p.topic, p.topic.empty());
   if (p.topic_id) {
     w.key("topicId");
@@ -176,8 +192,11 @@ void RecordJson::begin_batch(const Batch& b) {
   } else {
     w.append(R"(,"topicId":null)");
   }
-  Pen(w, head_members_.size()) << R"(,"partition":)" << p.partition << R"(,"baseOffset":)" << b.base_offset << ","
-                               << head_members_.view();
+  {
+    Pen pen(w, head_members_.size());
+    p.stored && p.partition < 0 ? pen << R"(,"partition":null)" : pen << R"(,"partition":)" << p.partition;
+    pen << R"(,"baseOffset":)" << b.base_offset << "," << head_members_.view();
+  }
   if (b.count != 1) shared_.append(w.view().substr(from));
 }
 
@@ -210,7 +229,7 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     if (b.control || internal_.internal()) {
       w.null();
     } else {
-      write_carriers(w, r, bytes_);
+      write_carriers(w, r, bytes_, extras_.header_types);
     }
   }
   if (const std::string_view members = internal_.members(); !members.empty()) w.raw(members);

@@ -11,7 +11,7 @@ namespace kparse::analysis {
 RecordRows::RecordRows(FieldVisitor& visitor, const std::vector<std::string>& captures, BytesAs bytes,
                        bool show_secrets, RecordExtras extras, Form form)
     : f_(visitor, captures), form_(form), bytes_(bytes), extras_(extras), internal_(show_secrets) {
-  if (form == Form::flat) RecordRows::record({}, {}, {});
+  if (form != Form::typed) RecordRows::record({}, {}, {});
 }
 
 void RecordRows::describe_typed_columns(FieldVisitor& visitor) {
@@ -32,7 +32,8 @@ void RecordRows::begin_field(const RecordsPlace& place) {
   place_.translated_server = place.conversation.translated_server;
   place_.client_id = place.client_id;
   place_.client_id_null = place.client_id_null;
-  place_.via = place.via;
+  place_.via = place.via_name();
+  place_.stored = place.stored;
   place_.topic = place.topic;
   place_.topic_id = place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string();
   place_.partition = place.partition;
@@ -46,16 +47,17 @@ std::string_view RecordRows::written() const {
 
 void RecordRows::describe_place() {
   f_.capture("capture", place_.at);
-  f_.count("packet", place_.at.packet);
-  f_.time("time", place_.at.time_ns);
-  f_.count("conversation", place_.conversation);
-  f_.text("client", place_.client);
-  f_.text("server", place_.server);
+  const bool captured = !place_.stored;
+  f_.count("packet", place_.at.packet, captured);
+  f_.time("time", place_.at.time_ns, captured || place_.at.time_ns >= 0);
+  f_.count("conversation", place_.conversation, captured);
+  f_.text("client", place_.client, captured);
+  f_.text("server", place_.server, captured);
   f_.text("clientId", place_.client_id, !place_.client_id_null);
-  f_.text("via", name_of(place_.via));
+  f_.text("via", place_.via);
   f_.text_or_null("topic", place_.topic);
   f_.text_or_null("topicId", place_.topic_id);
-  f_.integer("partition", place_.partition);
+  f_.integer("partition", place_.partition, captured || place_.partition >= 0);
 }
 
 void RecordRows::describe_bytes(std::string_view name, Bytes bytes) {
@@ -68,9 +70,10 @@ void RecordRows::describe_bytes(std::string_view name, Bytes bytes) {
 }
 
 void RecordRows::describe_content(const Batch& batch, const Record& record) {
+  const bool secret = internal_.decode(batch, record);
   if (bytes_ != BytesAs::nothing) {
     describe_bytes("key", record.key);
-    internal_.decode(batch, record) ? f_.text("value", "(redacted)") : describe_bytes("value", record.value);
+    secret ? f_.text("value", "(redacted)") : describe_bytes("value", record.value);
   }
   scratch_.clear();
   write_headers(scratch_, batch, record, bytes_, extras_.draft);
@@ -105,7 +108,8 @@ void RecordRows::describe_typed_content(const Batch& batch, const Record& record
 
 void RecordRows::describe_carrier(const Batch& batch, const Record& record) {
   scratch_.clear();
-  if (extras_.recognise && !batch.control && !internal_.internal()) write_carriers(scratch_, record, bytes_);
+  if (extras_.recognise && !batch.control && !internal_.internal())
+    write_carriers(scratch_, record, bytes_, extras_.header_types);
   f_.add("carrier", FieldType::json, written(), !written().empty() && written() != "null");
 }
 
@@ -114,7 +118,7 @@ void RecordRows::describe_decoded(const Batch& batch, const Record& record, Reco
   static constexpr Names of_key = {"keyDecoded", "keySchema", "keyError", "keyWarning"};
   static constexpr Names of_value = {"valueDecoded", "valueSchema", "valueError", "valueWarning"};
   const Names& names = part == RecordPart::key ? of_key : of_value;
-  const std::string_view own = form_ == Form::typed ? internal_.decoded(part) : std::string_view();
+  const std::string_view own = form_ != Form::flat ? internal_.decoded(part) : std::string_view();
   if (extras_.values == nullptr || !own.empty()) {
     f_.add(names[0], FieldType::json, own, !own.empty());
     f_.add(names[1], FieldType::json, {});
@@ -149,7 +153,7 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     f_.integer("keySize", size_of(record.key));
     f_.integer("valueSize", size_of(record.value));
     form_ == Form::typed ? describe_typed_content(batch, record) : describe_content(batch, record);
-    if (extras_.values != nullptr || form_ == Form::typed)
+    if (extras_.values != nullptr || form_ != Form::flat)
       for (const RecordPart part : {RecordPart::key, RecordPart::value}) describe_decoded(batch, record, part);
   });
 }

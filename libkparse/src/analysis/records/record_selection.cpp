@@ -30,13 +30,13 @@ void append_option(std::string& text, std::string_view option, const std::vector
 }  // namespace
 
 RecordSelection::RecordSelection(const RecordFilter& filter, bool control_records, EntryLimit& limit, RecordOut& next,
-                                 ValueDecoder* values)
+                                 ValueDecoder* values, const HeaderTypes* header_types)
     : filter_(filter),
       control_records_(control_records),
       limit_(limit),
       next_(next),
       decoder_(values),
-      content_(filter.keys, filter.values, filter.headers) {}
+      content_(filter.keys, filter.values, filter.headers, header_types) {}
 
 bool RecordSelection::filters() const noexcept {
   return !(content_.empty() && filter_.partitions.empty() && filter_.offsets.empty());

@@ -18,7 +18,7 @@ class RecordSelection final : public RecordOut {
  public:
   /// All arguments must outlive this object. Transaction markers are left out without `control_records`.
   RecordSelection(const RecordFilter& filter, bool control_records, EntryLimit& limit, RecordOut& next,
-                  ValueDecoder* values = nullptr);
+                  ValueDecoder* values = nullptr, const HeaderTypes* header_types = nullptr);
 
   [[nodiscard]] bool filters() const noexcept;
   /// What the user has to know about records that were left out.

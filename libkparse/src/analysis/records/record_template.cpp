@@ -67,19 +67,21 @@ std::string check_record_template(std::string_view text) {
 }
 
 RecordTemplate::RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets,
-                               ValueDecoder* values)
+                               ValueDecoder* values, const HeaderTypes* header_types)
     : out_(out),
       parts_(std::move(parts)),
       bytes_(bytes),
       terminal_(out.is_terminal()),
       internal_(show_secrets),
-      values_(bytes == BytesAs::text ? values : nullptr) {}
+      values_(bytes == BytesAs::text ? values : nullptr),
+      header_types_(bytes == BytesAs::text ? header_types : nullptr) {}
 
 void RecordTemplate::begin_field(const RecordsPlace& place) {
   topic_ = place.topic.empty() && place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string(place.topic);
   topic_name_ = place.topic;
   client_id_ = place.client_id;
-  via_ = name_of(place.via);
+  via_ = place.via_name();
+  stored_ = place.stored;
   partition_ = place.partition;
   at_ = place.at;
   internal_.set_topic(place.topic);
@@ -96,6 +98,13 @@ void RecordTemplate::write_value(Bytes bytes) {
   if (bytes_ != BytesAs::nothing) write_text(text(bytes));
 }
 
+/// Only a type that the user gave changes the bytes.
+void RecordTemplate::write_header_value(const RecordHeader& header) {
+  const HeaderType* const type = header_types_ != nullptr ? header_types_->find(header.name) : nullptr;
+  const std::optional<HeaderValue> value = type != nullptr ? type->read(header.value) : std::nullopt;
+  write_value(value ? value->bytes() : header.value);
+}
+
 void RecordTemplate::write_headers(const Record& record) {
   HeaderReader reader(record);
   std::string_view separator;
@@ -103,7 +112,7 @@ void RecordTemplate::write_headers(const Record& record) {
     out_.write(separator);
     write_text(header.name);
     out_.write(header.value.data() != nullptr ? "=" : "=NULL");
-    write_value(header.value);
+    write_header_value(header);
   }
 }
 
@@ -113,7 +122,7 @@ void RecordTemplate::write_header(const Record& record, std::string_view name) {
   Bytes value;
   for (RecordHeader header; reader.next(header);)
     if (header.name == name) value = header.value;
-  write_value(value);
+  write_header_value({name, value});
 }
 
 void RecordTemplate::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
@@ -168,10 +177,10 @@ void RecordTemplate::record(const Batch& batch, const Record& record, std::optio
         out_.write(via_);
         break;
       case 'n':
-        print_to(out_, "{}", at_.packet);
+        stored_ ? out_.write("-1") : print_to(out_, "{}", at_.packet);
         break;
       case 'C':
-        out_.write(rfc3339(at_.time_ns));
+        if (!stored_ || at_.time_ns >= 0) out_.write(rfc3339(at_.time_ns));
         break;
       default:
         out_.write(literal);

@@ -8,6 +8,7 @@
 
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
+#include "dump/typed_headers.h"
 #include "kparse/analysis/output.h"
 #include "kparse/value_decoder.h"
 
@@ -25,7 +26,7 @@ struct TemplatePart {
 class RecordTemplate final : public RecordOut {
  public:
   RecordTemplate(Output& out, std::vector<TemplatePart> parts, BytesAs bytes, bool show_secrets,
-                 ValueDecoder* values = nullptr);
+                 ValueDecoder* values = nullptr, const HeaderTypes* header_types = nullptr);
 
   void begin_field(const RecordsPlace& place) override;
   void begin_batch(const Batch& /*batch*/) override {}
@@ -34,6 +35,7 @@ class RecordTemplate final : public RecordOut {
  private:
   void write_text(std::string_view text);
   void write_value(Bytes bytes);
+  void write_header_value(const RecordHeader& header);
   void write_headers(const Record& record);
   void write_header(const Record& record, std::string_view name);
 
@@ -43,10 +45,12 @@ class RecordTemplate final : public RecordOut {
   bool terminal_;
   InternalDecoder internal_;
   ValueDecoder* values_;
+  const HeaderTypes* header_types_;
   std::string topic_, client_id_;
   std::string_view topic_name_, via_;
   std::int32_t partition_ = 0;
   Stamp at_;
+  bool stored_ = false;
 };
 
 }  // namespace kparse::analysis

@@ -13,14 +13,10 @@
 namespace kparse::analysis {
 namespace {
 
+/// The most that a terminal shows of a key, a value and a decoded part. A header may fill a line.
 constexpr std::size_t key_width = 32, value_width = 80, decoded_width = 2000;
-
-/// Cuts between characters.
-std::string shortened(std::string_view text, std::size_t most_bytes) {
-  if (text.size() <= most_bytes) return printable(text);
-  while (most_bytes > 0 && (static_cast<unsigned char>(text[most_bytes]) & 0xc0) == 0x80) --most_bytes;
-  return printable(text.substr(0, most_bytes)) + "…";
-}
+/// The most that a file or a pipe gets of any part, and what stands for no limit.
+constexpr std::size_t piped_width = 65536, full_width = SIZE_MAX / 8;
 
 }  // namespace
 
@@ -29,10 +25,39 @@ RecordText::RecordText(Output& out, BytesAs bytes, Painter paint, bool show_secr
 
 void RecordText::begin_field(const RecordsPlace& p) {
   time_ns_ = p.at.time_ns;
-  via_ = name_of(p.via);
+  via_ = p.via_name();
   topic_ = fmt::format("{}-{}", printable(p.topic.empty() && p.topic_id ? uuid_text(p.topic_id) : std::string(p.topic)), p.partition);
+  if (p.stored && p.partition < 0) topic_ = "?";
+  stored_ = p.stored;
   topic_name_ = p.topic;
   internal_.set_topic(p.topic);
+}
+
+std::size_t RecordText::limit(std::size_t on_terminal) const noexcept {
+  return extras_.full ? full_width : line_.room() == SIZE_MAX ? piped_width : on_terminal;
+}
+
+std::size_t RecordText::room(std::size_t most, std::size_t used) const noexcept {
+  return limit(std::clamp<std::size_t>(line_.room() - std::min(line_.room(), used + 1), 8, most));
+}
+
+std::string RecordText::header_value(const RecordHeader& header, TypedHeaders& typed, std::size_t width) {
+  const TypedHeader read = bytes_ == BytesAs::text ? typed.read(header) : TypedHeader{};
+  if (!read.value) return shown(header.value, width) + (read.user_type ? fmt::format(" (not {})", read.user_type->name) : "");
+  if (read.value->kind() != HeaderValue::Kind::bytes) return shown(read.value->bytes(), width);
+  const Bytes bytes = read.value->bytes();
+  return cut_text("0x" + to_hex(bytes.first(std::min(bytes.size(), width))), width);
+}
+
+void RecordText::add_headers(const Batch& b, const Record& r) {
+  TypedHeaders typed(r, extras_.header_types);
+  HeaderReader headers(r);
+  for (RecordHeader h; headers.next(h);) {
+    const std::string_view name = b.draft && extras_.draft ? extras_.draft->key_name(h.name) : std::string_view{};
+    std::string item = paint_(Style::dim, printable(name.empty() ? std::string(h.name) : fmt::format("{}({})", h.name, name)));
+    if (bytes_ != BytesAs::nothing) item += '=' + header_value(h, typed, room(piped_width, width_of(item) + 1));
+    line_.add(item);
+  }
 }
 
 std::string RecordText::shown(Bytes bytes, std::size_t width) {
@@ -51,8 +76,7 @@ std::string RecordText::shown(Bytes bytes, std::size_t width) {
   } else if (bytes_ == BytesAs::base64 || bytes_ == BytesAs::hex) {
     s = std::string(scratch_.view().substr(1, scratch_.view().size() - 2));
   } else {
-    for (const std::uint8_t b : head.first(std::min(head.size(), width / 2))) s += fmt::format("{:02x}", b);
-    s = "0x" + s;
+    s = "0x" + to_hex(head.first(std::min(head.size(), width / 2)));
   }
   // Cut between characters: a continuation byte never begins what is left out.
   if (s.size() > width || head.size() < bytes.size()) {
@@ -76,38 +100,31 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
     line_.add(paint_(Style::bold, "key = value  header=value"));
     line_.end();
   }
-  line_.begin(time_ns_);
+  stored_ && time_ns_ < 0 ? line_.begin(fmt::format("{:<{}}", "?", line_.time_width())) : line_.begin(time_ns_);
   columns(via_, at, Style::plain);
   if (b.control) {
     line_.add(paint_(Style::dim, control_type_name(r.control_type)));
     return line_.end();
   }
-  // What is left of a line for a value after `used` columns and the mark of a cut.
-  const auto room = [this](std::size_t most, std::size_t used) {
-    return std::clamp<std::size_t>(line_.room() - std::min(line_.room(), used + 1), 8, most);
-  };
   const DecodedValue decoded_key = decode_part(extras_.values, topic_name_, b, r, RecordPart::key);
   const DecodedValue decoded_value = decode_part(extras_.values, topic_name_, b, r, RecordPart::value);
-  const auto part = [&](const DecodedValue& decoded, Bytes bytes, std::size_t width) {
-    return decoded.decoded() && bytes_ == BytesAs::text ? shortened(decoded.readable_text(), decoded_width) : shown(bytes, width);
+  const auto part = [&](RecordPart which, const DecodedValue& decoded, Bytes bytes, std::size_t width) {
+    if (const std::string_view own = internal_.decoded(which); stored_ && !own.empty() && bytes_ == BytesAs::text)
+      return cut_text(own, limit(decoded_width));
+    if (secret && which == RecordPart::value) return std::string("(redacted)");
+    return decoded.decoded() && bytes_ == BytesAs::text ? cut_text(decoded.readable_text(), limit(decoded_width)) : shown(bytes, width);
   };
   if (bytes_ == BytesAs::nothing) {
     line_.add(fmt::format("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
                           r.value.data() ? static_cast<std::int64_t>(r.value.size()) : -1));
   } else {
-    const std::string key = paint_(Style::cyan, part(decoded_key, r.key, room(key_width, 12))) + " = ";
-    line_.add(key + (secret ? "(redacted)" : part(decoded_value, r.value, room(value_width, width_of(key)))));
+    const std::string key = paint_(Style::cyan, part(RecordPart::key, decoded_key, r.key, room(key_width, 12))) + " = ";
+    line_.add(key + part(RecordPart::value, decoded_value, r.value, room(value_width, width_of(key))));
   }
-  HeaderReader headers(r);
-  for (RecordHeader h; headers.next(h);) {
-    const std::string_view name = b.draft && extras_.draft ? extras_.draft->key_name(h.name) : std::string_view{};
-    std::string item = paint_(Style::dim, printable(name.empty() ? std::string(h.name) : fmt::format("{}({})", h.name, name)));
-    if (bytes_ != BytesAs::nothing) item += '=' + shown(h.value, room(key_width, width_of(item) + 1));
-    line_.add(item);
-  }
+  add_headers(b, r);
   if (extras_.recognise && !internal_.internal()) {
-    if (const std::string found = carriers_text(r); !found.empty())
-      line_.add_words(fmt::format("[{}]", printable(found)), Style::plain);
+    if (const std::string found = carriers_text(r, limit(value_width)); !found.empty())
+      line_.add_words(fmt::format("[{}]", found), Style::plain);
   }
   for (const auto& [name, decoded] : {std::pair("key", &decoded_key), std::pair("value", &decoded_value)})
     if (decoded->problem != ValueProblem::none)

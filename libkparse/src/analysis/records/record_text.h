@@ -15,7 +15,7 @@
 
 namespace kparse::analysis {
 
-/// One aligned entry for each record; keys and values are cut.
+/// One aligned entry for each record. Every cut is marked.
 class RecordText final : public RecordOut {
  public:
   RecordText(Output&, BytesAs, Painter, bool show_secrets, RecordExtras = {}, std::size_t width = 0);
@@ -27,8 +27,13 @@ class RecordText final : public RecordOut {
  private:
   /// `bytes` as text for people, at most `width` columns.
   std::string shown(Bytes bytes, std::size_t width);
+  std::string header_value(const RecordHeader&, TypedHeaders&, std::size_t width);
+  void add_headers(const Batch&, const Record&);
+  /// How much of a part is shown.
+  [[nodiscard]] std::size_t limit(std::size_t on_terminal) const noexcept;
+  /// The same, if a terminal shows what is left of a line after `used` columns and the mark of a cut.
+  [[nodiscard]] std::size_t room(std::size_t most, std::size_t used) const noexcept;
 
-  
   const BytesAs bytes_;
   const RecordExtras extras_;
   InternalDecoder internal_;
@@ -37,6 +42,7 @@ class RecordText final : public RecordOut {
   std::int64_t time_ns_ = 0;
   std::string_view via_;
   bool has_heads_ = false;
+  bool stored_ = false;
   std::string topic_;
   std::string_view topic_name_;
   JsonWriter scratch_;

@@ -13,11 +13,13 @@
 #include "analysis/records/record_selection.h"
 #include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
+#include "analysis/run/segment_records.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/analysis/rows.h"
 #include "pipeline/asked_packets.h"
 #include "pipeline/connection_split.h"
 #include "pipeline/event_source.h"
+#include "pipeline/log_segment_files.h"
 #include "pipeline/reading.h"
 #include "render/csv_renderer.h"
 #include "render/guard.h"
@@ -91,16 +93,21 @@ Status list_messages(const ListingInput& input, const ListingSetup& setup, Entry
 }
 
 std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordExtras& extras, Output& out,
-                                           CsvRenderer& csv) {
+                                           CsvRenderer& csv, bool segments) {
   if (o.rows != nullptr)
     return std::make_unique<RecordRows>(*o.rows, o.captures, o.bytes, o.show_secrets, extras, RecordRows::Form::typed);
   if (o.record_template) {
     std::vector<TemplatePart> parts;
     (void)parse_record_template(*o.record_template, parts);  // list() has checked it
-    return std::make_unique<RecordTemplate>(out, std::move(parts), o.bytes, o.show_secrets, extras.values);
+    return std::make_unique<RecordTemplate>(out, std::move(parts), o.bytes, o.show_secrets, extras.values,
+                                            extras.header_types);
   }
   if (o.format == Format::ndjson) return std::make_unique<RecordJson>(out, o.captures, o.bytes, o.show_secrets, extras);
-  if (o.format == Format::csv) return std::make_unique<RecordRows>(csv, o.captures, o.bytes, o.show_secrets, extras);
+  if (o.format == Format::csv) {
+    const bool decoded = segments && has_internal_segment(o.captures);
+    return std::make_unique<RecordRows>(csv, o.captures, o.bytes, o.show_secrets, extras,
+                                        decoded ? RecordRows::Form::flat_decoded : RecordRows::Form::flat);
+  }
   return std::make_unique<RecordText>(out, o.bytes, Painter(o.color), o.show_secrets, extras, o.width);
 }
 
@@ -128,26 +135,53 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
   }
 }
 
-Status list_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+Status write_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out,
+                     bool segments) {
   const PipelineOptions& pipeline = input.pipeline;
   CsvRenderer csv(out);
-  const RecordExtras extras{.recognise = setup.recognise,
+  const HeaderTypes header_types(setup.header_types);
+  const bool is_data = setup.format != Format::text || setup.rows != nullptr;
+  const RecordExtras extras{.recognise = setup.recognise || (is_data && !header_types.empty()),
                             .draft = setup.records.draft,
                             .short_cuts = pipeline.short_cuts,
-                            .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values};
-  const std::unique_ptr<RecordOut> lines = make_record_out(setup, extras, out, csv);
-  RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values);
+                            .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values,
+                            .header_types = &header_types,
+                            .full = setup.full};
+  const std::unique_ptr<RecordOut> lines = make_record_out(setup, extras, out, csv, segments);
+  RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
+                            &header_types);
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
-  RecordObserver observer(*pipeline.cluster, setup.records, selects ? selection : *lines, ProduceHold::default_limit,
-                          pipeline.memory_hook);
-  Status status = input.read_into(observer, setup, [&] {
+  RecordOut& selected = selects ? selection : *lines;
+  RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);
+  const auto flush = [&] {
     lines->flush();
     out.flush();
-  });
+  };
+  Status status = segments ? read_segment_records(setup.captures, pipeline, setup, selected, flush)
+                           : input.read_into(observer, setup, flush);
   lines->flush();
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
   warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
+}
+
+Status list_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+  const PipelineOptions& pipeline = input.pipeline;
+  const std::string_view for_traffic = traffic_option(pipeline, setup);
+  const bool may_wait = for_traffic.empty() && !pipeline.on_wait;
+  if (pipeline.live != nullptr || input.analyzers != nullptr ||
+      !names_log_segments(setup.captures, may_wait, pipeline.stop))
+    return write_records(input, setup, limit, out, false);
+  if (!for_traffic.empty()) {
+    std::string wrong = fmt::format("{} is only for captures, and cannot be used with log segments", for_traffic);
+    diagnostics_of(pipeline).error("", wrong);
+    return {Failure::bad_filter, std::move(wrong)};
+  }
+  std::vector<std::string> files = setup.captures;
+  Status found = expand_log_segments(files, pipeline);
+  if (files.empty()) return found;
+  Status read = write_records(input, {setup, files, setup.rows}, limit, out, true);
+  return found.ok() ? std::move(read) : std::move(found);
 }
 
 Status list_with(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
@@ -160,6 +194,9 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
       return {Failure::bad_argument, "this listing cannot be written in this format"};
     if (std::string wrong = check_record_template(options.record_template.value_or("")); !wrong.empty())
       return {Failure::bad_argument, std::move(wrong)};
+    for (const std::string& type : options.header_types)
+      if (std::string wrong = HeaderTypes::check(type); !wrong.empty())
+        return {Failure::bad_argument, std::move(wrong)};
     if (std::string wrong = wrong_with(pipeline.split); !wrong.empty())
       return {Failure::bad_argument, std::move(wrong)};
     if (rows != nullptr && (options.listing == Listing::dump || options.record_template))

@@ -70,7 +70,7 @@ bool TraceObserver::mark(const Record& r, const DecodedValue& key, const std::st
     case Options::By::trace_id:
       if (trace_id.empty()) return false;
       out = trace_id;
-      break;
+      return options_.only.empty() || is_trace(options_.only, trace_id);
   }
   return options_.only.empty() || out == options_.only;
 }

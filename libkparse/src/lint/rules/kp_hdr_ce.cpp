@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <array>
+#include <string>
 #include <utility>
 
 #include "lint/batch_rule.h"
+#include "lint/trace_headers.h"
 
 namespace kparse::lint::kp_hdr_ce {
 namespace {
@@ -13,20 +15,23 @@ class HdrCe final : public ContentRule {
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
-  bool wants_header(std::string_view name) override { return name.starts_with("ce_"); }
+  bool wants_header(std::string_view name) override { return name.starts_with("ce_") || is_misspelt(name); }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {
     const std::string_view name = h.header.name;
     for (std::size_t n = 0; n < names.size(); ++n)
       if (name == names[n]) here_ |= 1u << n;
+    if (!name.starts_with("ce_")) here_ |= misspelt;
   }
   void end_record(const RecordsSeen&, const Batch&, const Record& record) override {
     const std::uint32_t here = std::exchange(here_, 0);
-    const std::uint32_t missing = ~here & required;
+    // A structured event has its attributes in the value, and SDKs ignore such headers beside it.
+    const std::uint32_t missing = here == misspelt && is_structured(record) ? 0 : ~here & required;
     const bool misnamed = (here & datacontenttype) && !has_content_type(record);
     incomplete_ = missing != 0 || misnamed;
     if (!incomplete_ || records_++ > 0) return;
     missing_ = missing;
     misnamed_ = misnamed;
+    prefix_ = missing != 0 && (here & misspelt) != 0 ? wrong_prefix(record) : "";
   }
   bool counts_alike(const RecordsSeen&) const noexcept override { return true; }
   void on_alike(const RecordsSeen&, std::uint64_t records) override { records_ += incomplete_ ? records : 0; }
@@ -46,6 +51,7 @@ class HdrCe final : public ContentRule {
             first = false;
           }
           if (missing_ != 0) t << ((missing_ & (missing_ - 1)) == 0 ? " is missing" : " are missing");
+          if (!prefix_.empty()) t << ", because the names begin with " << Quoted{prefix_} << " instead of ce_";
           if (misnamed_) t << (missing_ != 0 ? ", and " : "") << "ce_datacontenttype is used instead of content-type";
           t << ".";
         },
@@ -55,8 +61,29 @@ class HdrCe final : public ContentRule {
  private:
   static constexpr std::array<std::string_view, 5> names{"ce_specversion",     "ce_id",       "ce_source", "ce_type",
                                                          "ce_datacontenttype"};
-  static constexpr std::uint32_t required = 15, datacontenttype = 16;
+  static constexpr std::uint32_t required = 15, datacontenttype = 16, misspelt = 32;
+  static constexpr std::string_view version = "specversion";
 
+  /// The version attribute as the HTTP or the AMQP binding names it, or in other letter case.
+  static bool is_misspelt(std::string_view name) noexcept {
+    for (const std::string_view other :
+         {"ce-specversion", "ce_specversion", "cloudEvents_specversion", "cloudEvents:specversion"})
+      if (same_letters(name, other)) return !name.starts_with("ce_");
+    return false;
+  }
+  static std::string_view wrong_prefix(const Record& record) noexcept {
+    HeaderReader reader(record);
+    for (RecordHeader h; reader.next(h);)
+      if (is_misspelt(h.name)) return h.name.substr(0, h.name.size() - version.size());
+    return {};
+  }
+
+  static bool is_structured(const Record& record) noexcept {
+    HeaderReader reader(record);
+    for (RecordHeader h; reader.next(h);)
+      if (h.name == "content-type" && text(h.value).starts_with("application/cloudevents")) return true;
+    return false;
+  }
   static bool has_content_type(const Record& record) noexcept {
     HeaderReader reader(record);
     for (RecordHeader h; reader.next(h);)
@@ -68,16 +95,18 @@ class HdrCe final : public ContentRule {
   std::uint64_t records_ = 0;  ///< of the batch, that are incomplete; the first one:
   std::uint32_t missing_ = 0;
   bool misnamed_ = false;
+  std::string prefix_;
 };
 
 }  // namespace
 
 KPARSE_RULE(HdrCe, .id = "KP-HDR-CE", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
-                "A record has a ce_* header but lacks ce_specversion, ce_id, ce_source or ce_type, or it uses "
-                "ce_datacontenttype instead of content-type. Reported once for each client and topic.",
+                "A record has a ce_* header, or a specversion with another binding's prefix such as ce-, but lacks "
+                "ce_specversion, ce_id, ce_source or ce_type; or it uses ce_datacontenttype instead of content-type. "
+                "Reported once for each client and topic.",
             .why = "CloudEvents SDKs reject such events.",
-            .fix = "Write all required attributes, and put the media type in the content-type header.",
+            .fix = "Write all required attributes with the prefix ce_, and put the media type in the content-type header.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes incomplete CloudEvents to orders: ce_source is "
                 "missing.",

@@ -20,17 +20,19 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
     t << topic << " contains dead letters from " << (it.original.empty() ? "an unnamed topic" : "")
       << Quoted{it.original};
     if (!it.exception.empty()) t << ", caused by " << Quoted{it.exception};
-    t << ".";
+    if (!it.exception.ends_with('.')) t << ".";
   }
   void remember(FirstLetter& it, const Record& record) const override {
     HeaderReader reader(record);
     RecordHeader h;
     while (reader.next(h)) {
       const std::string_view value = text(h.value).substr(0, most_kept);
-      if (h.name.ends_with("original-topic") || h.name == "dead-letter-topic" || h.name == "__streams.errors.topic")
+      if (h.name.ends_with("original-topic") || h.name == "dead-letter-topic" || h.name == "__streams.errors.topic" ||
+          h.name == "__dlq.errors.topic")
         it.original = value;
       if (h.name.ends_with("exception-fqcn") || h.name.ends_with("exception-cause-fqcn") ||
-          h.name == "dead-letter-exception-class-name" || h.name == "__streams.errors.exception") {
+          h.name == "dead-letter-exception-class-name" || h.name == "__streams.errors.exception" ||
+          h.name == "__dlq.errors.message") {
         // A listener's exception wraps that of the application.
         if (it.exception.empty() || h.name.find("cause") != h.name.npos) it.exception = value;
       }
@@ -43,10 +45,10 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
 KPARSE_RULE(HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have kafka_dlt-*, kafka_original-*, dead-letter-*, x-original-*, "
-                "retry_topic-* or __streams.errors.* headers. Counted by topic.",
+                "retry_topic-*, __streams.errors.* or __dlq.errors.* headers. Counted by topic.",
             .why = "These headers show where the failed records came from.",
             .fix = "See the exception headers of these records.",
             .example = "orders-dlt contains dead letters from orders, caused by java.lang.IllegalStateException.",
-            .sources = "spring-kafka#1995; smallrye#1913; KIP-1034", .healthy = true, .quotes_records = true);
+            .sources = "spring-kafka#1995; smallrye#1913; KIP-1034; KIP-1191", .healthy = true, .quotes_records = true);
 
 }  // namespace kparse::lint::kp_hdr_dlt

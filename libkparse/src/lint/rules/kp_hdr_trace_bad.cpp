@@ -49,6 +49,7 @@ class HdrTraceBad final : public ContentRule {
 
   static std::string_view fault_of(std::string_view v) noexcept {
     if (v.starts_with('"')) return "in JSON quotes";
+    if (v.starts_with("\xa1\x37")) return "in AMQP encoding";
     if (v.size() < 55) return "too short";
     if (v[2] != '-' || v[35] != '-' || v[52] != '-') return "its parts are not 2, 32, 16 and 2 digits long";
     const std::string_view version = v.substr(0, 2), trace = v.substr(3, 32), span = v.substr(36, 16);
