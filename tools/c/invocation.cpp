@@ -71,7 +71,7 @@ int Invocation::set_captures(Words paths) {
 
 int Invocation::prepare() {
   if (!options_.captures.empty()) {
-    const cli::PreparedInputs inputs = prepare_inputs(options_, command_ && command_->reads_twice(), diagnostics_);
+    const cli::PreparedInputs inputs = prepare_inputs(options_, command_.get(), diagnostics_);
     if (!inputs.readable) return status_input;
     input_status_ = inputs.status;
   }

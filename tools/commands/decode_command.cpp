@@ -4,12 +4,14 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <memory>
 
 #include <fmt/format.h>
 
+#include "capture/file/log_segment.h"
 #include "commands/byte_input.h"
 #include "commands/command.h"
 #include "commands/decode_input.h"
@@ -19,9 +21,22 @@
 #include "commands/option_kinds.h"
 #include "commands/schema_find.h"
 #include "lint/settings.h"
+#include "pipeline/log_segment_files.h"
 
 namespace kparse::cli {
 namespace {
+
+bool is_segment_file(const std::string& name) {
+  const bool named = !capture::log_file_suffix(name).empty() || name.ends_with(".log") || name.ends_with(".checkpoint");
+  return named && names_log_segments({name});
+}
+
+/// The topic that the folders of all these segments name, or "".
+std::string common_topic(const std::vector<std::string>& files) {
+  const std::string topic = origin_of_segment(files.front()).topic;
+  const auto has_topic = [&topic](const std::string& file) { return origin_of_segment(file).topic == topic; };
+  return std::ranges::all_of(files, has_topic) ? topic : "";
+}
 
 class Decode final : public Command {
  public:
@@ -126,6 +141,10 @@ class Decode final : public Command {
     if (job_.what == DecodeWhat::message && !job_.name.empty())
       if (const std::string wrong = resolve_hints(hints); !wrong.empty()) return usage_error(context, "decode", wrong);
     if (inputs_.empty() && !context.input && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");
+    const bool segments = !inputs_.empty() && std::ranges::all_of(inputs_, is_segment_file);
+    if (segments && job_.what == DecodeWhat::message && capture::log_file_suffix(inputs_[0]) == ".log")
+      return usage_error(context, "decode", fmt::format("{} is a log segment. Read it with kparse records, or pass --records", inputs_[0]));
+    if (segments) job_.topic = common_topic(inputs_);
     std::vector<Paste> pastes;
     if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;
     DecodePrinter printer(context, decoder, findings, records);

@@ -20,6 +20,7 @@ enum class DecodeWhat : std::uint8_t { message, records, payload };
 struct DecodeJob {
   DecodeWhat what = DecodeWhat::message;
   std::string name;  ///< of the message; of the kind of payload
+  std::string topic = {};  ///< Of records, if it is known.
   int version = -1;
   int api_key = -1;     ///< coordinator values: the type of the key
   bool header = false;  ///< a request or response header comes before the body

@@ -18,7 +18,7 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
     case DecodeWhat::message:
       return message(job, bytes, out);
     case DecodeWhat::records:
-      failed_ = static_cast<bool>(dump_.records(out, bytes));
+      failed_ = static_cast<bool>(dump_.records(out, bytes, job.topic));
       return "";
     case DecodeWhat::payload: {
       const auto kinds = payload_kinds();

@@ -12,6 +12,7 @@
 #include "commands/command.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/saturate.h"
+#include "pipeline/log_segment_files.h"
 #include "render/human.h"
 
 namespace kparse::cli {
@@ -23,7 +24,7 @@ constexpr std::int64_t ns_per_day = 86400 * ns_per_second;
 /// Resolves typed times. It reads no more of the captures than they need.
 class TimeResolver {
  public:
-  explicit TimeResolver(const CommonOptions& options) : options_(options) {
+  TimeResolver(const CommonOptions& options, bool segments) : options_(options), segments_(segments) {
     if (!options.interface.name.empty()) start_ = end_ = wall_clock_ns();
   }
 
@@ -58,6 +59,7 @@ class TimeResolver {
 
   /// An unreadable file is reported when the command reads it.
   [[nodiscard]] std::int64_t scan(bool last) const {
+    if (segments_) return time_of_segments(options_.captures, last, options_.record_options(), options_.stop);
     std::optional<std::int64_t> found;
     for (const std::string& name : options_.captures) {
       capture::Source source(name, 0, options_.stop, capture::Window::large_read, options_.archive_limits);
@@ -72,6 +74,7 @@ class TimeResolver {
   }
 
   const CommonOptions& options_;
+  bool segments_;
   std::optional<std::int64_t> start_, end_;
 };
 
@@ -88,8 +91,8 @@ void warn_if_local(std::string_view option, std::int64_t time, TimeResolver& res
                                       option, local.tm_gmtoff < 0 ? '-' : '+', minutes / 60, minutes % 60));
 }
 
-void resolve_times(CommonOptions& o, Diagnostics& diagnostics) {
-  TimeResolver resolver(o);
+void resolve_times(CommonOptions& o, Diagnostics& diagnostics, bool segments = false) {
+  TimeResolver resolver(o, segments);
   const bool can_look = std::ranges::none_of(o.captures, [](const auto& name) { return name == "-" || is_pipe(name); });
   const auto resolve = [&](std::string_view option, const TypedTime& typed) {
     const std::int64_t time = resolver.resolve(typed, o.from_ns);
@@ -105,7 +108,7 @@ void resolve_times(CommonOptions& o, Diagnostics& diagnostics) {
 
 }  // namespace
 
-PreparedInputs prepare_inputs(CommonOptions& options, bool read_twice, Diagnostics& diagnostics) {
+PreparedInputs prepare_inputs(CommonOptions& options, const Command* command, Diagnostics& diagnostics) {
   if (!options.interface.name.empty()) {
     resolve_times(options, diagnostics);
     return {status_done, true};
@@ -113,6 +116,7 @@ PreparedInputs prepare_inputs(CommonOptions& options, bool read_twice, Diagnosti
   const auto needs_capture = [](const std::optional<TypedTime>& time) {
     return time && time->kind != TypedTime::Kind::absolute;
   };
+  const bool read_twice = command != nullptr && command->reads_twice();
   if (read_twice || needs_capture(options.from) || needs_capture(options.to)) {
     for (std::string& name : options.captures) {
       const std::string why = make_rereadable(name);
@@ -121,9 +125,11 @@ PreparedInputs prepare_inputs(CommonOptions& options, bool read_twice, Diagnosti
       return {status_input, false};
     }
   }
-  const int status = exit_status(expand_inputs(options.captures, options));
+  const bool segments = command != nullptr && command->reads_log_segments() && names_log_segments(options.captures);
+  const int status =
+      exit_status(segments ? expand_log_segments(options.captures, options) : expand_inputs(options.captures, options));
   if (options.captures.empty()) return {status_input, false};
-  resolve_times(options, diagnostics);
+  resolve_times(options, diagnostics, segments);
   return {status, true};
 }
 

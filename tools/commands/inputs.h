@@ -6,6 +6,7 @@
 
 namespace kparse::cli {
 
+class Command;
 class Diagnostics;
 
 struct PreparedInputs {
@@ -13,8 +14,8 @@ struct PreparedInputs {
   bool readable = true;  ///< Something is left to read, even if `status` is an error.
 };
 
-/// Expands directories and archives, and turns --from and --to into absolute times. If `read_twice` is set or a time
-/// depends on the capture, pipes are first read into memory.
-[[nodiscard]] PreparedInputs prepare_inputs(CommonOptions& options, bool read_twice, Diagnostics& diagnostics);
+/// Expands directories and archives, and turns --from and --to into absolute times. If the command reads twice or a time
+/// depends on the capture, pipes are first read into memory. `command` may be null.
+[[nodiscard]] PreparedInputs prepare_inputs(CommonOptions& options, const Command* command, Diagnostics& diagnostics);
 
 }  // namespace kparse::cli

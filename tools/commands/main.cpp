@@ -120,7 +120,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const bool live = interface || (info.takes & Takes::recording);
   if (live) handle_hangup();
   const bool streams = !command->reads_twice() && (live || std::ranges::any_of(named, is_pipe));
-  const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command->reads_twice(), diagnostics);
+  const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command.get(), diagnostics);
   if (!inputs.readable) return inputs.status;
   FileOutput out(diagnostics);
   if (is_own_input(options.output_file, named, diagnostics) ||

@@ -12,7 +12,9 @@
 #include <fmt/ranges.h>
 
 #include "capture/file/head.h"
+#include "capture/file/log_segment.h"
 #include "capture/file/unwrap.h"
+#include "pipeline/log_segment_files.h"
 #include "pipeline/reading.h"
 #include "render/guard.h"
 #include "render/human.h"
@@ -87,6 +89,8 @@ class InputExpander {
         others.push_back(it->path().filename().string() + (it->is_directory(ignored) ? "/" : ""));
     }
     if (error) return refuse(name, error.message());
+    if (captures.empty() && names_log_segments({name}))
+      return refuse(name, "has Kafka log segments, not captures. Read it on its own with kparse records");
     std::sort(captures.begin(), captures.end());
     std::sort(others.begin(), others.end());
     warn_of_others(name, others);
@@ -98,6 +102,9 @@ class InputExpander {
     capture::RawSource raw(name, options_.stop);
     capture::UnpackedInput::Listing listing;
     if (raw.open().empty()) listing = capture::UnpackedInput::list(raw, options_.archive_limits);
+    const auto is_segment = [](const std::string& member) { return capture::log_file_suffix(member) == ".log"; };
+    if (listing.captures.empty() && std::ranges::any_of(listing.others, is_segment))
+      return refuse(name, "is an archive of Kafka log segments. Extract it, and read the folder with kparse records");
     warn_of_others(name, listing.others);
     if (listing.captures.size() < 2) return names.push_back(name);
     if (const std::size_t most = listing.compressed_whole ? most_compressed_members : most_members;

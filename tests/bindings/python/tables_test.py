@@ -136,6 +136,14 @@ class Tables(PythonCase):
             records = kparse.records(JAVA.name)
         self.assertEqual(len(list(records)), len(list(kparse.records(JAVA))))
 
+    def test_log_segments(self):
+        data = SAMPLES.parents[1] / "tests/data/log_segments"
+        self.assertEqual(self.compare("records", data / "orders-0"), 20)
+        self.assertEqual(self.compare("records", data / "__consumer_offsets-0"), 4)
+        copy = self.folder / "copy.log"
+        copy.write_bytes(min(data.glob("orders-0/*.log")).read_bytes())
+        self.assertEqual(self.compare("records", copy, "--offset", "3-", offset="3-"), 9)
+
     def test_parquet_and_self_join(self):
         records = kparse.records(JAVA)
         file = self.folder / "records.parquet"

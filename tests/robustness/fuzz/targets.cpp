@@ -12,7 +12,7 @@ std::span<const Target> targets() noexcept {
                                    {"fault_rules", fault_rules}, {"relay", relay}, {"saved_parts", saved_parts},
                                    {"avro_values", avro_values}, {"protobuf_values", protobuf_values},
                                    {"json_values", json_values}, {"registry_traffic", registry_traffic},
-                                   {"topic_list", topic_list}, {"mistakes", mistakes}};
+                                   {"topic_list", topic_list}, {"log_segment", log_segment}, {"mistakes", mistakes}};
   return all;
 }
 

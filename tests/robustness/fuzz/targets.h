@@ -38,6 +38,8 @@ void records(Bytes);
 void codecs(Bytes);
 /// A capture file of any format.
 void capture_file(Bytes);
+/// A broker's log segment, with any damage.
+void log_segment(Bytes);
 /// Packets of any link type, to streams.
 void packets(Bytes);
 /// Segments of a few TCP connections, to streams.

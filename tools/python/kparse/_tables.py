@@ -166,7 +166,7 @@ def write_parquet(file: BinaryIO, schema: Any, batches: Iterable[Any], options: 
 
 
 def records(paths: Paths, **options: Unpack[RecordsOptions]) -> Table:
-    """A row for each produced or fetched record, with the options of ``kparse records``."""
+    """A row for each produced or fetched record, or each in a broker's log segments. See ``kparse records``."""
     return Table("records", paths, options)
 
 

@@ -33,6 +33,7 @@ class RecordJson final : public RecordOut {
   void write_party(const RecordsPlace&);
   void write_capture(std::uint32_t file);
   void write_shared(const Batch&);
+  void write_stored_place();
   void write_head(const Batch&);
 
   Output& out_;
@@ -46,6 +47,7 @@ class RecordJson final : public RecordOut {
     std::string_view topic;
     const std::uint8_t* topic_id = nullptr;
     std::int32_t partition = -1;
+    bool stored = false;
   } place_;
   JsonWriter shared_;  ///< what all lines of the batch begin with, once one is written
   JsonWriter lines_;

@@ -26,6 +26,13 @@ struct RecordsPlace {
   std::string_view topic;                ///< "" when only the id is known
   const std::uint8_t* topic_id;          ///< nullptr: none on the wire
   std::int32_t partition;
+  /// Read from a broker's file, so there is no packet or connection. The time is then the record's own. It is negative
+  /// if it is unknown, and so is the partition.
+  bool stored = false;
+
+  [[nodiscard]] std::string_view via_name() const noexcept {
+    return stored && via != Via::snapshot ? "segment" : name_of(via);
+  }
 };
 
 class RecordOut {

@@ -20,8 +20,9 @@ namespace kparse::analysis {
 class RecordRows final : public RecordOut {
  public:
   enum class Form : std::uint8_t {
-    flat,   ///< For CSV. The first object is a placeholder that only names the columns.
-    typed,  ///< See kparse/analysis/rows.h.
+    flat,          ///< For CSV. The first object is a placeholder that only names the columns.
+    flat_decoded,  ///< The same, with the decoded keys and values of internal topics.
+    typed,         ///< See kparse/analysis/rows.h.
   };
 
   RecordRows(FieldVisitor& visitor, const std::vector<std::string>& captures, BytesAs bytes, bool show_secrets,
@@ -53,7 +54,8 @@ class RecordRows final : public RecordOut {
     std::uint64_t conversation = 0;
     std::string client, server, client_id, topic, topic_id, translated_client, translated_server;
     bool client_id_null = false;
-    Via via = Via::produce;
+    std::string_view via;
+    bool stored = false;
     std::int32_t partition = -1;
   } place_;
   JsonWriter scratch_;

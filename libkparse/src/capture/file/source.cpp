@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "capture/file/head.h"
+#include "capture/file/log_segment.h"
 
 namespace kparse::capture {
 
@@ -29,6 +30,7 @@ bool Source::open() {
   OpenReader r = open_reader(*window_);
   reader_ = std::move(r.reader);
   info_.error = std::move(r.error);
+  if (reader_ == nullptr && log_file_suffix(info_.name).starts_with(".log")) info_.error = log_segment_advice;
   info_.format = std::move(r.format);
   if (!info_.format.empty()) info_.format += unwrapped_->suffix();
   return reader_ != nullptr || fail();

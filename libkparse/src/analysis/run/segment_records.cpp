@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/run/segment_records.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "capture/file/log_segment.h"
+#include "kparse/payload.h"
+#include "kparse/record_walk.h"
+#include "pipeline/log_segment_files.h"
+#include "pipeline/reading.h"
+#include "pipeline/selection_values.h"
+#include "render/human.h"
+
+namespace kparse::analysis {
+namespace {
+
+/// Reads the segments of one listing, and is the sink of their batches.
+class SegmentRecords : public RecordSink {
+ public:
+  SegmentRecords(const PipelineOptions& pipeline, const ListingOptions& listing, RecordOut& out,
+                 capture::OnWait on_wait)
+      : pipeline_(pipeline),
+        listing_(listing),
+        out_(out),
+        diagnostics_(diagnostics_of(pipeline)),
+        on_wait_(std::move(on_wait)) {}
+
+  Status read(const std::vector<std::string>& files) {
+    for (std::uint32_t number = 0; number < files.size() && wanted(); ++number) read_file(files[number], number);
+    if (!wanted() || !status_.ok() || listed_ > 0) return std::move(status_);
+    diagnostics_.warning("", selected_files_ == 0 ? "No segments match --topic or --partition"
+                             : records_ == 0
+                                 ? fmt::format("No records were found in {}", plural(selected_files_, "segment"))
+                                 : "No records match --from or --to. Records searched: " + human_count(records_));
+    return {};
+  }
+
+  bool begin_batch(const Batch& batch) {
+    time_ns_.reset();
+    // The CRC does not cover the base offset.
+    if (file_.last_offset && batch.base_offset <= *file_.last_offset)
+      warn(fmt::format("the offsets go back from {} to {} at byte {}", *file_.last_offset, batch.base_offset,
+                       file_.position));
+    file_.last_offset = batch.base_offset;
+    return true;
+  }
+
+  void record(const Batch& batch, const Record& record) {
+    ++records_;
+    file_.last_offset = record.offset;
+    const std::int64_t time_ns = record_time_ns(record.timestamp).value_or(-1);
+    if ((pipeline_.from_ns || pipeline_.to_ns) && time_ns < 0) {
+      ++file_.without_time;
+      return;
+    }
+    if (time_ns < pipeline_.from_ns.value_or(-1) || time_ns > pipeline_.to_ns.value_or(INT64_MAX)) return;
+    // The outputs take the time from the place, and here each record has its own.
+    if (std::exchange(time_ns_, time_ns) != time_ns) {
+      const SegmentOrigin& origin = file_.origin;
+      out_.begin_field({.conversation = no_connection_,
+                        .at = {.time_ns = time_ns, .file = file_.number},
+                        .client_id = {},
+                        .client_id_null = true,
+                        .via = origin.snapshot ? Via::snapshot : Via::fetch,
+                        .topic = origin.topic,
+                        .topic_id = origin.topic_id ? origin.topic_id->data() : nullptr,
+                        .partition = origin.partition,
+                        .stored = true});
+      out_.begin_batch(batch);
+    }
+    ++listed_;
+    out_.record(batch, record, record.offset);
+  }
+
+  void end_batch(const Batch& batch, const Error& error) {
+    throw_if_no_memory(error);
+    const bool wrong_crc = (batch.crc_checked && !batch.crc_valid) || batch.inner_crc_bad > 0;
+    if (!error && !wrong_crc) return;
+    const std::string problem = !error ? "has a wrong CRC: its records may be damaged"
+                                       : fmt::format("{}could not be read to the end: {}",
+                                                     wrong_crc ? "has a wrong CRC and " : "", name_of(error.code));
+    warn(fmt::format("the batch at byte {} (offset {}) {}", file_.position, batch.base_offset, problem));
+  }
+
+ private:
+  static constexpr std::uint64_t most_warnings = 10;  ///< For each file.
+
+  struct File {
+    std::string name;
+    std::uint32_t number = 0;
+    SegmentOrigin origin;
+    std::uint64_t position = 0;  ///< Of the current batch.
+    std::optional<std::int64_t> last_offset = {};
+    std::uint64_t problems = 0, without_time = 0;
+  };
+
+  [[nodiscard]] bool wanted() const noexcept {
+    return (pipeline_.output == nullptr || pipeline_.output->wanted()) &&
+           (pipeline_.stop == nullptr || !pipeline_.stop->load(std::memory_order_relaxed));
+  }
+
+  void warn(const std::string& problem) {
+    if (++file_.problems <= most_warnings) diagnostics_.warning(file_.name, problem);
+  }
+
+  void fail(const std::string& why) {
+    diagnostics_.error(file_.name, why);
+    if (status_.ok()) status_ = {Failure::unreadable_input, file_.name + ": " + why};
+  }
+
+  [[nodiscard]] bool is_selected(const SegmentOrigin& origin) const {
+    const auto names_topic = [&origin](const std::string& topic) {
+      return (!origin.topic.empty() && matches_pattern(topic, origin.topic)) ||
+             (origin.topic_id && origin.topic_id == topic_id_of(topic));
+    };
+    const auto has_partition = [&origin](const NumberRange& range) {
+      return range.first <= origin.partition && origin.partition <= range.last;
+    };
+    const auto& topics = pipeline_.filter.topics;
+    const auto& partitions = listing_.record_filter.partitions;
+    return (topics.empty() || std::ranges::any_of(topics, names_topic)) &&
+           (partitions.empty() || std::ranges::any_of(partitions, has_partition));
+  }
+
+  void warn_of_skipped(const capture::LogPiece& piece) {
+    using Kind = capture::LogPiece::Kind;
+    const std::string skipped = fmt::format("skipped {} at byte {}", plural(piece.size, "byte"), piece.position);
+    warn(piece.kind == Kind::torn        ? "the last batch is incomplete (torn or truncated): " + skipped
+         : piece.kind == Kind::too_large ? "a batch is larger than --max-batch: " + skipped
+                                         : "the segment is damaged: " + skipped);
+  }
+
+  void read_file(const std::string& name, std::uint32_t number) {
+    file_ = {.name = name == "-" ? "standard input" : name, .number = number, .origin = origin_of_segment(name)};
+    SegmentSource source(name, pipeline_.stop, &on_wait_);
+    if (!source.error().empty()) return fail(source.error());
+    SegmentOrigin& origin = file_.origin;
+    for (const NamedTopicId& named : pipeline_.topic_ids)
+      if (origin.topic_id == named.id) origin.topic = named.name;
+    if (origin.topic.empty() && !std::exchange(warned_of_origin_, true))
+      diagnostics_.warning(file_.name,
+                           "the topic and partition are unknown. To select them or to decode an internal topic, keep "
+                           "the segment's name and put it in a folder named TOPIC-PARTITION");
+    if (!is_selected(origin)) return;
+    ++selected_files_;
+    read_batches(source.bytes());
+    if (file_.problems > most_warnings)
+      diagnostics_.warning(file_.name, plural(file_.problems - most_warnings, "more damaged place"));
+    if (file_.without_time > 0)
+      diagnostics_.warning(file_.name, fmt::format("--from and --to left out {} without a timestamp",
+                                                   plural(file_.without_time, "record")));
+  }
+
+  void read_batches(capture::ByteSource& source) {
+    using Kind = capture::LogPiece::Kind;
+    capture::LogSegmentReader reader(source, largest_stored_batch(listing_.records));
+    bool any_batch = false, damaged = false;
+    while (const std::optional<capture::LogPiece> piece = reader.next()) {
+      if (!wanted()) return;
+      file_.position = piece->position;
+      any_batch = any_batch || piece->kind == Kind::batch;
+      damaged = damaged || piece->kind == Kind::damaged;
+      piece->kind == Kind::batch ? read_records(piece->bytes, listing_.records, scratch_, *this)
+                                 : warn_of_skipped(*piece);
+      if (!wanted()) return;
+    }
+    if (const std::optional<capture::Damage>& damage = source.damage()) {
+      any_batch ? diagnostics_.warning(file_.name, text_of(*damage)) : fail(text_of(*damage));
+    } else if (damaged && !any_batch) {
+      fail("has no readable record batch");
+    }
+  }
+
+  const PipelineOptions& pipeline_;
+  const ListingOptions& listing_;
+  RecordOut& out_;
+  DiagnosticHandler& diagnostics_;
+  capture::OnWait on_wait_;
+  ConversationInfo no_connection_;
+  Scratch scratch_;
+  File file_;
+  std::optional<std::int64_t> time_ns_;  ///< Of the last place that the output got in this batch.
+  std::uint64_t selected_files_ = 0, records_ = 0, listed_ = 0;
+  bool warned_of_origin_ = false;
+  Status status_;
+};
+
+}  // namespace
+
+std::string_view traffic_option(const PipelineOptions& pipeline, const ListingOptions& listing) noexcept {
+  const FilterOptions& filter = pipeline.filter;
+  const std::pair<bool, std::string_view> options[] = {{!filter.apis.empty(), "--api"},
+                                                       {!filter.groups.empty(), "--group"},
+                                                       {!filter.clients.empty(), "--client"},
+                                                       {!filter.hosts.empty(), "--host"},
+                                                       {!filter.conversations.empty(), "--conversation"},
+                                                       {!pipeline.packet_filter.empty(), "--filter"},
+                                                       {!pipeline.ports.empty(), "--port"},
+                                                       {!pipeline.key_logs.empty(), "--keylog"},
+                                                       {!pipeline.split.captured_on.empty(), "--captured-on"},
+                                                       {pipeline.split.any(), "--shard"},
+                                                       {listing.records.draft != nullptr, "--draft-headers"}};
+  for (const auto& [given, name] : options)
+    if (given) return name;
+  return {};
+}
+
+bool has_internal_segment(const std::vector<std::string>& files) {
+  return std::ranges::any_of(files,
+                             [](const std::string& file) { return is_internal_topic(origin_of_segment(file).topic); });
+}
+
+Status read_segment_records(const std::vector<std::string>& files, const PipelineOptions& pipeline,
+                            const ListingOptions& listing, RecordOut& out, const std::function<void()>& flush) {
+  return SegmentRecords(pipeline, listing, out, [&flush](std::int64_t /*waited_ns*/) { flush(); }).read(files);
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/log_segment_files.h"
+
+#include <fcntl.h>
+#include <glob.h>
+#include <poll.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <tuple>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "capture/file/head.h"
+#include "capture/file/log_segment.h"
+#include "kparse/payload.h"
+#include "kparse/record_walk.h"
+#include "pipeline/reading.h"
+#include "pipeline/selection_values.h"
+#include "render/human.h"
+
+namespace kparse::analysis {
+namespace log_files {
+namespace {
+
+namespace fs = std::filesystem;
+
+enum class Kind : std::uint8_t {
+  capture,
+  segment,
+  companion,  ///< Another of a broker's files, such as an index.
+  unread,     ///< A pipe, or a file that cannot be opened. Reading it will tell.
+  other,
+};
+
+std::string first_bytes(capture::ByteSource& source, std::size_t most) {
+  std::vector<std::uint8_t> head(most);
+  std::size_t size = 0;
+  for (std::size_t got = 1; got > 0 && size < most; size += got) got = source.read(&head[size], most - size);
+  return std::string(text(Bytes(head).first(size)));
+}
+
+Bytes view_of(const std::string& bytes) { return {reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()}; }
+
+bool is_companion(std::string_view path) {
+  const std::string_view suffix = capture::log_file_suffix(path), name = path.substr(path.rfind('/') + 1);
+  return std::ranges::any_of(std::array{".index", ".timeindex", ".txnindex", ".snapshot"},
+                             [suffix](const char* known) { return suffix.starts_with(known); }) ||
+         name == "partition.metadata" || name == "quorum-state" || name == "meta.properties" ||
+         name.ends_with("-offset-checkpoint") || name == "leader-epoch-checkpoint";
+}
+
+/// A segment that is empty, preallocated or damaged at its start can be told only by its name.
+Kind kind_of_file(const std::string& name) {
+  SegmentSource source(name, nullptr);
+  const bool named = capture::log_file_suffix(name).starts_with(".log");
+  if (!source.error().empty()) return named ? Kind::segment : Kind::unread;
+  const std::string head = first_bytes(source.bytes(), capture::head_size);
+  const bool starts_segment = capture::starts_log_segment(view_of(head));
+  if (!starts_segment && (capture::may_be_capture(view_of(head)) || capture::is_named_like_capture(name)))
+    return Kind::capture;
+  if (is_companion(name)) return Kind::companion;
+  const bool not_text = head.empty() || head.find('\0') != std::string::npos;
+  return starts_segment || named || (name.ends_with(".log") && not_text) ? Kind::segment : Kind::other;
+}
+
+/// The descriptor that "-" or a shell's <(...) stands for, or -1.
+int inherited_descriptor(std::string_view name) {
+  constexpr std::string_view prefix = "/dev/fd/";
+  int fd = name == "-" || name == "/dev/stdin" ? 0 : -1;
+  if (name.starts_with(prefix)) std::from_chars(name.data() + prefix.size(), name.data() + name.size(), fd);
+  return fd;
+}
+
+/// The first bytes that wait in a pipe, which stay in it.
+ssize_t peek_into_pipe([[maybe_unused]] int fd, [[maybe_unused]] std::span<std::uint8_t> to,
+                       [[maybe_unused]] const std::atomic<bool>* stop) {
+#ifdef __linux__
+  constexpr int check_ms = 50;
+  for (pollfd input{.fd = fd, .events = POLLIN, .revents = 0}; ::poll(&input, 1, check_ms) <= 0;)
+    if (stop != nullptr && stop->load()) return 0;
+  std::array<int, 2> copy{};
+  if (::pipe2(copy.data(), O_CLOEXEC) != 0) return 0;
+  ssize_t size = ::tee(fd, copy[1], to.size(), SPLICE_F_NONBLOCK);
+  if (size > 0) size = ::read(copy[0], to.data(), to.size());
+  for (const int end : copy) ::close(end);
+  return size;
+#else
+  return 0;
+#endif
+}
+
+Kind kind_of_descriptor(int fd, bool waits, const std::atomic<bool>* stop) {
+  struct stat status {};
+  if (::fstat(fd, &status) != 0) return Kind::unread;
+  std::array<std::uint8_t, 512> head{};
+  ssize_t size = 0;
+  if (S_ISREG(status.st_mode)) size = ::pread(fd, head.data(), head.size(), ::lseek(fd, 0, SEEK_CUR));
+  if (S_ISFIFO(status.st_mode) && waits) size = peek_into_pipe(fd, head, stop);
+  if (size <= 0) return Kind::unread;
+  // A segment starts with the high byte of an offset, and no capture starts with a zero.
+  const Bytes seen = Bytes(head).first(static_cast<std::size_t>(size));
+  constexpr std::size_t batch_header = 61;
+  return capture::starts_log_segment(seen) || (seen.size() < batch_header && seen[0] == 0) ? Kind::segment
+                                                                                           : Kind::capture;
+}
+
+Kind kind_of(const std::string& name, bool waits = false, const std::atomic<bool>* stop = nullptr) {
+  std::error_code ignored;
+  if (name != "-" && fs::is_regular_file(name, ignored)) return kind_of_file(name);
+  const int fd = inherited_descriptor(name);
+  return fd < 0 ? Kind::unread : kind_of_descriptor(fd, waits, stop);
+}
+
+struct PartitionFolder {
+  std::string topic;
+  std::int32_t partition = 0;
+  bool set_aside = false;  ///< It is being deleted or moved, or the broker no longer owns it.
+};
+
+/// TOPIC-PARTITION, optionally followed by .ID-delete, .ID-future or .ID-stray.
+std::optional<PartitionFolder> parse_folder_name(std::string_view name) {
+  PartitionFolder folder;
+  folder.set_aside = name.ends_with("-delete") || name.ends_with("-future") || name.ends_with("-stray");
+  if (folder.set_aside) name = name.substr(0, std::min(name.rfind('.'), name.rfind('-')));
+  const std::size_t dash = name.rfind('-');
+  if (dash == std::string_view::npos || dash == 0) return std::nullopt;
+  const char* const end = name.data() + name.size();
+  const auto [stop, error] = std::from_chars(name.data() + dash + 1, end, folder.partition);
+  folder.topic = name.substr(0, dash);
+  constexpr std::string_view legal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+  if (error != std::errc() || stop != end || folder.topic.find_first_not_of(legal) != std::string::npos)
+    return std::nullopt;
+  return folder;
+}
+
+std::optional<std::array<std::uint8_t, 16>> topic_id_in(const fs::path& folder) {
+  const fs::path path = folder / "partition.metadata";
+  if (std::error_code ignored; !fs::is_regular_file(path, ignored)) return std::nullopt;
+  SegmentSource file(path.string(), nullptr);
+  const std::string content = first_bytes(file.bytes(), 256);
+  constexpr std::string_view label = "topic_id: ";
+  const std::size_t at = content.find(label);
+  if (at == std::string::npos) return std::nullopt;
+  const std::string_view rest = std::string_view(content).substr(at + label.size());
+  return topic_id_of(rest.substr(0, rest.find_first_of("\r\n")));
+}
+
+struct Folder {
+  std::vector<std::string> files, partitions;  ///< Paths, in order.
+  std::error_code error;
+};
+
+Folder read_folder(const std::string& name) {
+  Folder folder;
+  std::vector<std::tuple<std::string, std::int32_t, std::string>> partitions;
+  for (fs::directory_iterator it(name, folder.error), end; !folder.error && it != end; it.increment(folder.error)) {
+    std::error_code ignored;
+    const std::string entry = it->path().filename().string();
+    if (it->is_regular_file(ignored) && !entry.starts_with('.')) {
+      folder.files.push_back(it->path().string());
+    } else if (const auto parsed = parse_folder_name(entry); parsed && it->is_directory(ignored)) {
+      partitions.emplace_back(parsed->topic, parsed->partition, it->path().string());
+    }
+  }
+  std::ranges::sort(folder.files);
+  std::ranges::sort(partitions);
+  for (auto& partition : partitions) folder.partitions.push_back(std::move(std::get<2>(partition)));
+  return folder;
+}
+
+/// An empty "broker.log" does not make a folder a partition's.
+bool is_segment_in_folder(const std::string& path, Kind kind) {
+  std::error_code ignored;
+  return kind == Kind::segment && (!capture::log_file_suffix(path).empty() || fs::file_size(path, ignored) > 0);
+}
+
+Kind kind_of_folder(const std::string& name, bool with_partitions = true) {
+  const Folder folder = read_folder(name);
+  bool segments = false;
+  for (const std::string& file : folder.files) {
+    const Kind kind = kind_of_file(file);
+    // Somebody may have left an archive among the segments.
+    if (kind == Kind::capture && capture::is_named_like_capture(file)) return kind;
+    if (kind == Kind::capture && std::ranges::none_of(folder.files, is_companion)) return kind;
+    segments = segments || is_segment_in_folder(file, kind);
+  }
+  const auto has_segments = [](const std::string& path) { return kind_of_folder(path, false) == Kind::segment; };
+  return segments || (with_partitions && std::ranges::any_of(folder.partitions, has_segments)) ? Kind::segment
+                                                                                               : Kind::other;
+}
+
+bool is_folder(const std::string& name) {
+  std::error_code ignored;
+  return name != "-" && fs::is_directory(name, ignored);
+}
+
+std::vector<std::string> with_patterns_expanded(const std::vector<std::string>& names) {
+  std::vector<std::string> all;
+  for (const std::string& name : names) {
+    std::error_code ignored;
+    glob_t matches{};
+    const std::unique_ptr<glob_t, void (*)(glob_t*)> owner(&matches, globfree);
+    if (name.find_first_of("*?[") != std::string::npos && !fs::exists(name, ignored) &&
+        glob(name.c_str(), 0, nullptr, &matches) == 0) {
+      all.insert(all.end(), matches.gl_pathv, matches.gl_pathv + matches.gl_pathc);
+    } else {
+      all.push_back(name);
+    }
+  }
+  return all;
+}
+
+class Expander {
+ public:
+  explicit Expander(DiagnosticHandler& diagnostics) : diagnostics_(diagnostics) {}
+
+  void add(const std::string& name) {
+    if (is_folder(name)) {
+      const std::size_t before = names.size();
+      if (add_folder(name, true) && names.size() == before) refuse(name, "is a directory without current log segments");
+      return;
+    }
+    const Kind kind = kind_of(name);
+    if (kind == Kind::segment || kind == Kind::unread) return names.push_back(name);
+    if (kind == Kind::companion) return companions_.push_back(name);
+    refuse(name, "is not a log segment");
+  }
+
+  void finish() {
+    if (names.empty() && !companions_.empty())
+      refuse(companions_.front(), "is a broker's file without records. Name the .log file or the partition's folder");
+    warn("", "file that has no records", "files that have no records", names.empty() ? Names() : companions_);
+  }
+
+  std::vector<std::string> names;
+  Status status;
+
+ private:
+  using Names = std::vector<std::string>;
+
+  void refuse(const std::string& name, const std::string& why) {
+    diagnostics_.error(name, why);
+    if (status.ok()) status = {Failure::unreadable_input, name + ": " + why};
+  }
+
+  void warn(const std::string& folder, std::string_view one, std::string_view many, Names skipped) {
+    constexpr std::size_t shown = 5;
+    const std::size_t count = skipped.size();
+    if (count == 0) return;
+    skipped.resize(std::min(count, shown));
+    for (std::string& path : skipped) path = fs::path(path).filename().string();
+    diagnostics_.warning(folder, fmt::format("skipped {}: {}{}", plural(count, one, many), fmt::join(skipped, ", "),
+                                             count > shown ? ", ..." : ""));
+  }
+
+  /// Snapshots, and the files that cleaning and deletion leave for a while, repeat records or are out of date.
+  static bool is_set_aside(std::string_view path) {
+    return std::ranges::any_of(std::array{".deleted", ".cleaned", ".swap", ".checkpoint", ".part"},
+                               [path](const char* suffix) { return path.ends_with(suffix); });
+  }
+
+  bool add_folder(const std::string& name, bool with_partitions) {
+    const Folder folder = read_folder(name);
+    if (folder.error) {
+      refuse(name, folder.error.message());
+      return false;
+    }
+    Names set_aside, others;
+    for (const std::string& file : folder.files) {
+      const Kind kind = kind_of_file(file);
+      if (kind == Kind::companion || file.ends_with("/bootstrap.checkpoint")) continue;
+      (!is_segment_in_folder(file, kind) ? others : is_set_aside(file) ? set_aside : names).push_back(file);
+    }
+    for (const std::string& path : with_partitions ? folder.partitions : Names()) {
+      const auto parsed = parse_folder_name(fs::path(path).filename().string());
+      parsed && parsed->set_aside ? set_aside.push_back(path) : void(add_folder(path, false));
+    }
+    warn(name, "file that is not a log segment", "files that are not log segments", others);
+    warn(name, "snapshot or outdated copy, which is read only if you name it",
+         "snapshots or outdated copies, which are read only if you name them", set_aside);
+    return true;
+  }
+
+  DiagnosticHandler& diagnostics_;
+  Names companions_;
+};
+
+struct TimeSink : RecordSink {
+  bool latest = false;
+  std::optional<std::int64_t> found;
+
+  void record(const Batch& /*batch*/, const Record& record) noexcept {
+    const std::optional<std::int64_t> time = record_time_ns(record.timestamp);
+    if (time && (!found || (latest ? *time > *found : *time < *found))) found = time;
+  }
+};
+
+}  // namespace
+}  // namespace log_files
+
+bool names_log_segments(const std::vector<std::string>& names, bool waits_for_pipes, const std::atomic<bool>* stop) {
+  using log_files::Kind;
+  bool found = false;
+  for (const std::string& name : log_files::with_patterns_expanded(names)) {
+    // Waiting for one of several pipes could block the writer of the others.
+    const Kind kind = log_files::is_folder(name) ? log_files::kind_of_folder(name)
+                                                 : log_files::kind_of(name, waits_for_pipes && names.size() == 1, stop);
+    if (kind == Kind::capture) return false;
+    found = found || kind == Kind::segment || kind == Kind::companion;
+  }
+  return found;
+}
+
+Status expand_log_segments(std::vector<std::string>& names, const PipelineOptions& options) {
+  log_files::Expander expander(diagnostics_of(options));
+  for (const std::string& name : log_files::with_patterns_expanded(names)) expander.add(name);
+  expander.finish();
+  names = std::move(expander.names);
+  return std::move(expander.status);
+}
+
+SegmentOrigin origin_of_segment(const std::string& name) {
+  namespace fs = std::filesystem;
+  if (log_files::inherited_descriptor(name) >= 0) return {};
+  SegmentOrigin origin;
+  std::error_code ignored;
+  for (const fs::path& path : {fs::absolute(name, ignored).lexically_normal(), fs::canonical(name, ignored)}) {
+    if (!origin.topic_id) origin.topic_id = log_files::topic_id_in(path.parent_path());
+    const auto folder = log_files::parse_folder_name(path.parent_path().filename().string());
+    // A renamed copy in a folder such as "ticket-1234" does not belong to the topic "ticket".
+    if (!folder ||
+        (capture::log_file_suffix(path.string()).empty() && !origin.topic_id && !is_internal_topic(folder->topic)))
+      continue;
+    origin.topic = folder->topic;
+    origin.partition = folder->partition;
+    break;
+  }
+  origin.snapshot = name.ends_with(".checkpoint");
+  if (origin.snapshot) {
+    origin.topic = "__cluster_metadata";
+    origin.partition = 0;
+  }
+  return origin;
+}
+
+SegmentSource::SegmentSource(const std::string& name, const std::atomic<bool>* stop, const capture::OnWait* on_wait)
+    : raw_(name, stop), error_(raw_.open()) {
+  if (error_.empty() && !raw_.member().empty()) error_ = "is in an archive. Extract it first";
+  if (!error_.empty()) return;
+  raw_.set_on_wait(on_wait);
+  const std::string head = log_files::first_bytes(raw_, 4);
+  raw_.unread(log_files::view_of(head));
+  if (const capture::Packing packing = capture::packing_of(log_files::view_of(head)); packing != capture::Packing::none)
+    unpacked_ = capture::unpacker(packing, raw_);
+}
+
+std::optional<std::int64_t> record_time_ns(std::int64_t timestamp_ms) noexcept {
+  constexpr std::int64_t ns_per_ms = 1'000'000;
+  if (timestamp_ms < 0 || timestamp_ms > INT64_MAX / ns_per_ms) return std::nullopt;
+  return timestamp_ms * ns_per_ms;
+}
+
+std::int64_t time_of_segments(const std::vector<std::string>& names, bool latest, const RecordOptions& records,
+                              const std::atomic<bool>* stop) {
+  Scratch scratch;
+  log_files::TimeSink sink;
+  sink.latest = latest;
+  for (const std::string& name : names) {
+    SegmentSource source(name, stop);
+    if (!source.error().empty()) continue;
+    capture::LogSegmentReader reader(source.bytes(), largest_stored_batch(records));
+    while (const std::optional<capture::LogPiece> piece = reader.next()) {
+      read_records(piece->bytes, records, scratch, sink);
+      if (!latest && !piece->bytes.empty()) break;
+    }
+  }
+  return sink.found.value_or(0);
+}
+
+std::uint64_t largest_stored_batch(const RecordOptions& records) noexcept {
+  return std::clamp<std::uint64_t>(records.max_batch, std::uint64_t{64} << 20, UINT32_MAX);
+}
+
+}  // namespace kparse::analysis
