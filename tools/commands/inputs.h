@@ -14,8 +14,8 @@ struct PreparedInputs {
   bool readable = true;  ///< Something is left to read, even if `status` is an error.
 };
 
-/// Expands directories and archives, and turns --from and --to into absolute times. If the command reads twice or a time
-/// depends on the capture, pipes are first read into memory. `command` may be null.
+/// Expands directories and archives, and turns --from and --to into absolute times. If the command reads twice or a
+/// time depends on the capture, pipes are first read into memory. `command` may be null.
 [[nodiscard]] PreparedInputs prepare_inputs(CommonOptions& options, const Command* command, Diagnostics& diagnostics);
 
 }  // namespace kparse::cli

@@ -2,6 +2,7 @@
 #include "commands/value_setup.h"
 
 #include <cstdlib>
+#include <sstream>
 
 #include <fmt/format.h>
 
@@ -41,6 +42,12 @@ void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) 
   };
   add("--registry-user", "USER:PASSWORD", "Basic authentication (default: $KPARSE_REGISTRY_USER)", registry.user);
   add("--registry-token", "TOKEN", "Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)", registry.token);
+  add_repeated(
+      table,
+      {"--registry-header", "'NAME: VALUE'",
+       "Send this header with each request (default: the lines of $KPARSE_REGISTRY_HEADERS)", group, "NAME: VALUE"},
+      [&registry](const std::string& text) { return !registry.headers.emplace_back(text).empty(); })
+      .needs = "--registry";
   add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file);
   add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file);
   add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file);
@@ -56,6 +63,11 @@ void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) 
 
 /// The environment keeps credentials out of process lists and shell histories.
 serde::RegistryOptions with_environment(serde::RegistryOptions options) {
+  if (const char* headers = std::getenv("KPARSE_REGISTRY_HEADERS"); headers != nullptr && options.headers.empty()) {
+    std::istringstream lines(headers);
+    for (std::string line; std::getline(lines, line);)
+      if (line.find_first_not_of(" \t\r") != std::string::npos) options.headers.push_back(line);
+  }
   if (!options.user.empty() || !options.token.empty() || options.url.find('@') != std::string::npos) return options;
   if (const char* user = std::getenv("KPARSE_REGISTRY_USER")) options.user = user;
   if (const char* token = std::getenv("KPARSE_REGISTRY_TOKEN")) options.token = token;
@@ -77,8 +89,8 @@ void add_schema_options(OptionTable& table, SchemaOptions& options, bool reads_t
       [&options](const std::string& text) { return !options.folders.emplace_back(text).empty(); });
   add_format_option(
       table, options, RecordPart::value,
-      "Decode a topic's values by an .avsc, .proto[:MESSAGE] or .json schema, or as int32, int64, double, "
-      "uuid or string. TOPIC may have * and ?");
+      "Decode a topic's values by an .avsc, .proto[:MESSAGE], .desc[:MESSAGE] or .json schema, or as int32, int64, "
+      "double, uuid, string or protobuf. TOPIC may have * and ?");
   add_format_option(table, options, RecordPart::key, "The same for keys");
   add_registry_options(table, options.registry);
 }

@@ -48,7 +48,7 @@ class Registry {
   };
 
   virtual ~Registry() = default;
-  /// `path` is percent-encoded, such as "/schemas/ids/17".
+  /// `path` is percent-encoded, and may have a query, such as "/schemas/ids/17?subject=orders-value".
   [[nodiscard]] virtual Response get(const std::string& path) = 0;
 };
 
@@ -81,8 +81,9 @@ class SchemaDecoder final : public ValueDecoder {
   [[nodiscard]] std::string add_response(const SchemaId& id, std::string_view json);
   void set_registry(std::unique_ptr<Registry> registry);
   /// Chooses the format for topics whose records name no schema. `topics` is a name, or a pattern with * and ?; the
-  /// first that matches counts. `format` is "int32", "int64", "double", "uuid", "string" or another primitive, or a
-  /// file: FILE.avsc, FILE.json, FILE.proto or FILE.proto:MESSAGE. Add folders and the registry first.
+  /// first that matches counts. `format` is "int32", "int64", "double", "uuid", "string" or another primitive,
+  /// "protobuf" for fields by number, or a file: FILE.avsc, FILE.json, FILE.proto[:MESSAGE] or FILE.desc[:MESSAGE].
+  /// Add folders and the registry first.
   [[nodiscard]] std::string set_format(std::string topics, RecordPart part, const std::string& format);
   /// The `topics` of set_format() that no key or value has matched so far.
   [[nodiscard]] std::vector<std::string> unused_formats() const;

@@ -2,6 +2,7 @@
 // One function a codec and direction. Reading: writes what `in` holds to `out` and says where and why it stopped early.
 #pragma once
 
+#include "compress/deflate.h"
 #include "compress/output.h"
 #include "compress/scratch.h"
 #include "kparse/compress.h"
@@ -15,8 +16,6 @@ namespace kparse {
 
 /// True if `in` starts with a whole xerial header.
 [[nodiscard]] bool starts_xerial(Bytes in) noexcept;
-/// Sets `size` to the length of the deflate stream that `in` starts with, and subtracts its output from `max_output`.
-[[nodiscard]] Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) noexcept;
 
 /// The other way: append to `out`. What was appended before an error is taken back by the caller.
 [[nodiscard]] Error write_gzip(Bytes in, Scratch::Impl&, Writer& out) noexcept;

@@ -47,7 +47,7 @@ Error read_member(Bytes in, inflate_state& state, Output& out) noexcept {
 
 }  // namespace
 
-Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) noexcept {
+Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size, char* out) noexcept {
   if (in.empty() || in.size() > std::numeric_limits<std::uint32_t>::max()) return corrupt(0);
   const std::unique_ptr<inflate_state> state(new (std::nothrow) inflate_state);
   if (!state) return no_memory();
@@ -62,6 +62,7 @@ Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) no
     const std::size_t written = discarded.size() - state->avail_out;
     if (written > max_output) return input_too_large(max_output, written);
     max_output -= written;
+    if (out != nullptr) out = std::copy_n(discarded.begin(), written, out);
     const bool starved = state->avail_in == 0 && state->avail_out > 0;
     if (state->block_state != ISAL_BLOCK_FINISH && starved) return truncated(in.size(), 1, 0);
   }

@@ -88,7 +88,7 @@ Error inflate_member(Bytes in, z_stream& stream, Output& out) noexcept {
 
 }  // namespace
 
-Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) noexcept {
+Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size, char* out) noexcept {
   if (in.empty() || in.size() > largest_zlib_buffer) return corrupt(0);
   const auto stream = new_inflate(raw_format);
   if (!stream) return no_memory();
@@ -103,6 +103,7 @@ Error measure_deflate(Bytes in, std::uint64_t& max_output, std::size_t& size) no
     const std::size_t written = discarded.size() - stream->avail_out;
     if (written > max_output) return input_too_large(max_output, written);
     max_output -= written;
+    if (out != nullptr) out = std::copy_n(discarded.begin(), written, out);
   }
   size = in.size() - stream->avail_in;
   return {};

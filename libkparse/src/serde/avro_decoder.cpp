@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <utility>
 
 #include "kparse/varint.h"
 #include "serde/avro_logical.h"
@@ -16,13 +17,26 @@ class AvroReader {
 
  public:
   // Nulls and empty records take no bytes, so a short value could otherwise claim any number of them.
-  AvroReader(Bytes bytes, JsonWriter& out)
-      : bytes_(bytes), out_(out), most_elements_(std::min(limits::elements, 10'000 + 100 * bytes.size())) {}
+  AvroReader(const Payload& payload, JsonWriter& out)
+      : bytes_(payload.bytes),
+        out_(out),
+        most_elements_(std::min(limits::elements, 10'000 + 100 * bytes_.size())),
+        readable_(payload.readable) {}
 
-  void read(const AvroType& root, Outcome& outcome) {
-    const AvroType& type = root.kind == Kind::choice ? branch(root) : root;
-    outcome.name = type.name;
-    value(type);
+  void read(const AvroType& root, std::optional<std::uint64_t> records, Outcome& outcome) {
+    outcome.name = root.name;
+    if (records) {
+      out_.begin_array();
+      for (std::uint64_t n = 0; n < *records; ++n) value(root);
+      out_.end_array();
+    } else if (root.kind == Kind::choice) {
+      const AvroType& type = branch(root);
+      outcome.name = type.name;
+      branch_value(root, type);
+    } else {
+      value(root);
+    }
+    outcome.has_readable = has_readable_;
     if (const std::size_t left = bytes_.size() - at_; left > 0) {
       outcome.problem = ValueProblem::mismatch;
       outcome.detail =
@@ -92,22 +106,70 @@ class AvroReader {
     path_[depth_++] = nullptr;
   }
 
+  /// Whether to write the type's readable form now.
+  bool reads_as(const AvroType& type) noexcept {
+    if (type.readable == AvroType::Logical::none) [[likely]]
+      return false;
+    has_readable_ = true;
+    return readable_;
+  }
+
+  void branch_value(const AvroType& choice, const AvroType& type) {
+    if (type.kind == Kind::null || !reads_as(choice)) return value(type);
+    out_.begin_object();
+    out_.escaped_key(avro_branch_name(type));
+    value(type);
+    out_.end_object();
+  }
+
+  void real(float number) {
+    has_readable_ = true;
+    readable_ ? write_short_float(out_, number) : out_.float64(number);
+  }
+
+  /// False if the bytes are not what their logical type says.
+  bool readable_binary(const AvroType& type, Bytes raw) {
+    const std::uint8_t* const end = raw.data() + raw.size();
+    if (type.readable == AvroType::Logical::duration) {
+      AvroReader parts({raw}, out_);
+      out_.begin_object();
+      for (const char* const unit : {"months", "days", "milliseconds"}) {
+        out_.key(unit);
+        out_.integer(parts.little_endian<std::uint32_t>());
+      }
+      out_.end_object();
+      return true;
+    }
+    // A big-decimal holds Avro's encoding of bytes and of an int.
+    std::int64_t size = 0, scale = 0;
+    const std::uint8_t* const digits = read_varlong(raw.data(), end, size);
+    return digits != nullptr && size >= 0 && size < end - digits && read_varlong(digits + size, end, scale) == end &&
+           write_scaled_decimal(out_, {digits, static_cast<std::size_t>(size)}, scale);
+  }
+
   void integer(const AvroType& type) {
     const std::int64_t found = number();
     if (type.kind == Kind::int32 && found != static_cast<std::int32_t>(found)) [[unlikely]]
       stop("an int has more than 32 bits");
+    if (reads_as(type)) return write_avro_time(out_, type.readable, found);
     type.logical == AvroType::Logical::none ? out_.integer(found) : write_avro_time(out_, type.logical, found);
   }
 
   void binary(const AvroType& type, Bytes raw) {
     if (type.logical == AvroType::Logical::decimal) return write_avro_decimal(out_, raw, type.scale);
     if (type.logical == AvroType::Logical::uuid) return (void)out_.string(guid_at(raw.data()).text());
-    out_.base64(raw);
+    if (!reads_as(type) || !readable_binary(type, raw)) out_.base64(raw);
   }
 
   void string() { bad_text_ = !out_.string(text(sized())) || bad_text_; }
 
   void record(const AvroType& type) {
+    if (reads_as(type)) {
+      const std::size_t start = at_;
+      const std::int64_t scale = number();
+      if (write_scaled_decimal(out_, sized(), scale)) return;
+      at_ = start;
+    }
     enter();
     out_.begin_object();
     for (std::size_t i = 0; i < type.children.size(); ++i) {
@@ -159,7 +221,7 @@ class AvroReader {
       case Kind::int64:
         return integer(type);
       case Kind::float32:
-        return out_.float64(std::bit_cast<float>(little_endian<std::uint32_t>()));
+        return real(std::bit_cast<float>(little_endian<std::uint32_t>()));
       case Kind::float64:
         return out_.float64(std::bit_cast<double>(little_endian<std::uint64_t>()));
       case Kind::bytes:
@@ -177,13 +239,14 @@ class AvroReader {
         return blocks(type);
       case Kind::choice:
         --elements_;
-        return value(branch(type));
+        return branch_value(type, branch(type));
     }
   }
 
   Bytes bytes_;
   JsonWriter& out_;
   std::size_t most_elements_;
+  bool readable_, has_readable_ = false;
   std::size_t at_ = 0, elements_ = 0;
   int depth_ = 0;
   bool bad_text_ = false;
@@ -198,17 +261,24 @@ class AvroSchema final : public CompiledSchema {
 
   void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) override {
     // A registry's serializers write a value of the schema "bytes" without its length.
-    if (payload.has_id && root_.kind == AvroType::Kind::bytes)
+    if (payload.has_id && payload.writer != Payload::Writer::glue && root_.kind == AvroType::Kind::bytes)
       return root_.logical == AvroType::Logical::decimal ? write_avro_decimal(out, payload.bytes, root_.scale)
                                                          : out.base64(payload.bytes);
-    AvroReader(payload.bytes, out).read(root_, outcome);
+    AvroReader(payload, out).read(root_, payload.records, outcome);
     // Deserializers ignore bytes at the end. But without an id, they are the only sign of a wrong schema.
     if (!payload.has_id && outcome.problem == ValueProblem::mismatch) fail(outcome.problem, outcome.detail);
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> fingerprint() override {
+    if (!std::exchange(has_fingerprint_, true)) fingerprint_ = avro_fingerprint(root_);
+    return fingerprint_;
   }
 
  private:
   std::deque<AvroType> types_;
   const AvroType& root_;
+  std::optional<std::uint64_t> fingerprint_;
+  bool has_fingerprint_ = false;
 };
 
 }  // namespace

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <chrono>
+#include <cmath>
 
 namespace kparse::serde {
 namespace {
@@ -29,12 +31,13 @@ char* put_date(char* out, std::int64_t day, char after) noexcept {
   return put_digits(out, static_cast<unsigned>(date.day()), 2, after);
 }
 
-char* put_clock(char* out, std::int64_t micros, char after) noexcept {
-  const std::int64_t seconds = micros / 1'000'000;
+/// `time` counts microseconds, or with `nanos` nanoseconds.
+char* put_clock(char* out, std::int64_t time, bool nanos, char after) noexcept {
+  const std::int64_t per_second = nanos ? 1'000'000'000 : 1'000'000, seconds = time / per_second;
   out = put_digits(out, seconds / 3600, 2, ':');
   out = put_digits(out, seconds / 60 % 60, 2, ':');
   out = put_digits(out, seconds % 60, 2, '.');
-  return put_digits(out, micros % 1'000'000, 6, after);
+  return put_digits(out, time % per_second, nanos ? 9 : 6, after);
 }
 
 /// Writes up to the closing quote. Null if the value is out of range.
@@ -42,13 +45,15 @@ char* put_time(char* out, Logical logical, std::int64_t value) noexcept {
   if (logical == Logical::date) return value < first_day || value > last_day ? nullptr : put_date(out, value, '"');
   const bool millis = logical == Logical::time_millis || logical == Logical::timestamp_millis ||
                       logical == Logical::local_timestamp_millis;
-  const std::int64_t unit = millis ? 1000 : 1, per_day = micros_per_day / unit;
-  if (logical == Logical::time_millis || logical == Logical::time_micros)
-    return value < 0 || value >= per_day ? nullptr : put_clock(out, value * unit, '"');
-  const std::int64_t day = value / per_day - (value % per_day < 0 ? 1 : 0);
+  const bool nanos = logical >= Logical::time_nanos;
+  const std::int64_t unit = millis ? 1000 : 1, per_day = nanos ? 1000 * micros_per_day : micros_per_day / unit;
+  if (logical == Logical::time_millis || logical == Logical::time_micros || logical == Logical::time_nanos)
+    return value < 0 || value >= per_day ? nullptr : put_clock(out, value * unit, nanos, '"');
+  const std::int64_t rest = value % per_day, day = value / per_day - (rest < 0 ? 1 : 0);
   if (day < first_day || day > last_day) return nullptr;
-  const bool utc = logical == Logical::timestamp_millis || logical == Logical::timestamp_micros;
-  out = put_clock(put_date(out, day, 'T'), (value - day * per_day) * unit, utc ? 'Z' : '"');
+  const bool utc = logical == Logical::timestamp_millis || logical == Logical::timestamp_micros ||
+                   logical == Logical::timestamp_nanos;
+  out = put_clock(put_date(out, day, 'T'), (rest < 0 ? rest + per_day : rest) * unit, nanos, utc ? 'Z' : '"');
   if (utc) *out++ = '"';
   return out;
 }
@@ -93,6 +98,10 @@ void set_logical_type(AvroType& type, std::string_view name, std::int64_t precis
        {"local-timestamp-micros", Kind::int64, Logical::local_timestamp_micros}}};
   for (const Row& row : times)
     if (row.name == name && row.kind == type.kind) type.logical = row.logical;
+  if (name == "timestamp-nanos" && type.kind == Kind::int64) type.readable = Logical::timestamp_nanos;
+  if (name == "local-timestamp-nanos" && type.kind == Kind::int64) type.readable = Logical::local_timestamp_nanos;
+  if (name == "big-decimal" && type.kind == Kind::bytes) type.readable = Logical::big_decimal;
+  if (name == "duration" && type.kind == Kind::fixed && type.size == 12) type.readable = Logical::duration;
   if (name == "uuid" && type.kind == Kind::fixed && type.size == 16) type.logical = Logical::uuid;
   if (name == "decimal" && (type.kind == Kind::bytes || type.kind == Kind::fixed) && precision > 0 && scale >= 0 &&
       scale <= std::min(precision, most_decimal_scale)) {
@@ -101,8 +110,43 @@ void set_logical_type(AvroType& type, std::string_view name, std::int64_t precis
   }
 }
 
+Logical connect_time(std::string_view name) noexcept {
+  // Debezium's timestamps are those of columns without a time zone.
+  static constexpr std::array<std::pair<std::string_view, Logical>, 10> names = {
+      {{"org.apache.kafka.connect.data.Date", Logical::date},
+       {"org.apache.kafka.connect.data.Time", Logical::time_millis},
+       {"org.apache.kafka.connect.data.Timestamp", Logical::timestamp_millis},
+       {"io.debezium.time.Date", Logical::date},
+       {"io.debezium.time.Time", Logical::time_millis},
+       {"io.debezium.time.MicroTime", Logical::time_micros},
+       {"io.debezium.time.NanoTime", Logical::time_nanos},
+       {"io.debezium.time.Timestamp", Logical::local_timestamp_millis},
+       {"io.debezium.time.MicroTimestamp", Logical::local_timestamp_micros},
+       {"io.debezium.time.NanoTimestamp", Logical::local_timestamp_nanos}}};
+  for (const auto& [known, logical] : names)
+    if (known == name) return logical;
+  return Logical::none;
+}
+
+bool write_scaled_decimal(JsonWriter& out, Bytes unscaled, std::int64_t scale) {
+  if (unscaled.size() > most_decimal_bytes || scale < -most_decimal_scale || scale > most_decimal_scale) return false;
+  write_avro_decimal(out, unscaled, static_cast<std::size_t>(std::max<std::int64_t>(scale, 0)));
+  if (scale >= 0 || !out.ok()) return true;
+  out.truncate(out.size() - 1);
+  out.append("E+" + std::to_string(-scale) + '"');
+  return true;
+}
+
+void write_short_float(JsonWriter& out, float value) noexcept {
+  std::array<char, 32> digits{};
+  double nearest = value;
+  if (std::isfinite(value))
+    std::from_chars(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
+  out.float64(nearest);
+}
+
 void write_avro_time(JsonWriter& out, Logical logical, std::int64_t value) noexcept {
-  std::array<char, 32> text{'"'};
+  std::array<char, 40> text{'"'};
   const char* const end = put_time(text.data() + 1, logical, value);
   if (end == nullptr) return out.integer(value);
   out.raw({text.data(), static_cast<std::size_t>(end - text.data())});

@@ -106,6 +106,8 @@ class AvroParser {
       result.children.push_back(&type(branch, space));
       if (result.children.back()->kind == AvroKind::choice) invalid_avro("a union contains a union");
     }
+    const auto is_value = [](const AvroType* branch) { return branch->kind != AvroKind::null; };
+    if (std::ranges::count_if(result.children, is_value) > 1) result.readable = AvroType::Logical::named_branches;
     return result;
   }
 
@@ -142,6 +144,9 @@ class AvroParser {
       result.labels.push_back(json_string(name));
       result.children.push_back(&type(required(field, "type", "the field " + clipped(name)), inner_space));
     }
+    if (result.name == debezium_decimal && result.children.size() == 2 && result.children[0]->kind == AvroKind::int32 &&
+        result.children[1]->kind == AvroKind::bytes)
+      result.readable = AvroType::Logical::variable_decimal;
     return result;
   }
 
@@ -173,6 +178,9 @@ class AvroParser {
     }
     set_logical_type(*result, string_member(json, "logicalType"), integer_member(json, "precision", 0),
                      integer_member(json, "scale", 0));
+    const bool integer = result->kind == AvroKind::int32 || result->kind == AvroKind::int64;
+    if (integer && result->logical == AvroType::Logical::none && result->readable == AvroType::Logical::none)
+      result->readable = connect_time(string_member(json, "connect.name"));
     return *result;
   }
 
@@ -185,7 +193,52 @@ class AvroParser {
   int depth_ = 0;
 };
 
+/// False if it is too large or too deep. Named types are written once, but may be chained to any depth.
+bool write_canonical(const AvroType& type, std::set<std::string_view>& written, int depth, std::string& out) {
+  if (depth > 10 * limits::depth || out.size() > 4 * limits::schema_bytes) return false;
+  const bool named = !type.name.empty();
+  if (type.kind <= AvroKind::string || (named && !written.insert(type.name).second)) {
+    out += json_string(avro_branch_name(type));
+    return true;
+  }
+  if (named) out += R"({"name":)" + json_string(type.name);
+  if (type.kind == AvroKind::fixed) out += R"(,"type":"fixed","size":)" + std::to_string(type.size);
+  if (type.kind == AvroKind::enumeration) out += R"(,"type":"enum","symbols":[)";
+  if (type.kind == AvroKind::record) out += R"(,"type":"record","fields":[)";
+  if (type.kind == AvroKind::array) out += R"({"type":"array","items":)";
+  if (type.kind == AvroKind::map) out += R"({"type":"map","values":)";
+  if (type.kind == AvroKind::choice) out += '[';
+  for (std::size_t i = 0; i < std::max(type.labels.size(), type.children.size()); ++i) {
+    if (i > 0) out += ',';
+    if (type.kind == AvroKind::enumeration) out += type.labels[i];
+    if (type.kind == AvroKind::record) out += R"({"name":)" + type.labels[i] + R"(,"type":)";
+    if (i < type.children.size() && !write_canonical(*type.children[i], written, depth + 1, out)) return false;
+    if (type.kind == AvroKind::record) out += '}';
+  }
+  const bool has_list = type.kind == AvroKind::enumeration || type.kind == AvroKind::record;
+  out += type.kind == AvroKind::choice ? "]" : has_list ? "]}" : "}";
+  return true;
+}
+
 }  // namespace
+
+std::string_view avro_branch_name(const AvroType& type) noexcept {
+  if (type.kind <= AvroKind::string) return avro_primitives[static_cast<std::size_t>(type.kind)];
+  return type.kind == AvroKind::array ? "array" : type.kind == AvroKind::map ? "map" : std::string_view(type.name);
+}
+
+std::optional<std::uint64_t> avro_fingerprint(const AvroType& root) {
+  constexpr std::uint64_t polynomial = 0xc15d213aa4d7a795;
+  std::string canonical;
+  std::set<std::string_view> written;
+  if (!write_canonical(root, written, 0, canonical)) return std::nullopt;
+  std::uint64_t sum = polynomial;
+  for (const char byte : canonical) {
+    sum ^= static_cast<std::uint8_t>(byte);
+    for (int bit = 0; bit < 8; ++bit) sum = sum >> 1 ^ ((sum & 1) != 0 ? polynomial : 0);
+  }
+  return sum;
+}
 
 const AvroType& parse_avro_schema(const SchemaText& schema, Imports& imports, std::deque<AvroType>& types) {
   return AvroParser(imports, types).parse(schema);

@@ -38,14 +38,23 @@ struct AvroType {
     timestamp_millis,
     timestamp_micros,
     local_timestamp_millis,
-    local_timestamp_micros
+    local_timestamp_micros,
+    // These are only for the readable form.
+    time_nanos,
+    timestamp_nanos,
+    local_timestamp_nanos,
+    big_decimal,
+    duration,
+    variable_decimal,  ///< Debezium's record of a scale and a value.
+    named_branches     ///< A union whose values do not show their branch.
   };
 
   Kind kind = Kind::null;
   Logical logical = Logical::none;
-  std::size_t size = 0;   ///< Of a fixed, in bytes.
-  std::size_t scale = 0;  ///< Of a decimal.
-  std::string name = {};  ///< The full name of a record, enum or fixed.
+  Logical readable = Logical::none;  ///< What DecodedValue::readable makes of it, if that differs.
+  std::size_t size = 0;              ///< Of a fixed, in bytes.
+  std::size_t scale = 0;             ///< Of a decimal.
+  std::string name = {};             ///< The full name of a record, enum or fixed.
   /// A record's field names or an enum's symbols, as JSON strings.
   std::vector<std::string> labels = {};
   /// A record's fields, a union's branches, or the one type in an array or map.
@@ -55,6 +64,11 @@ struct AvroType {
 /// Adds the types to `types`, and returns the outermost. Throws a Failure.
 [[nodiscard]] const AvroType& parse_avro_schema(const SchemaText& schema, Imports& imports,
                                                 std::deque<AvroType>& types);
+
+/// The name by which Avro's JSON encoding calls a union's branch.
+[[nodiscard]] std::string_view avro_branch_name(const AvroType& type) noexcept;
+/// CRC-64-AVRO of the Parsing Canonical Form. None if that form is too large.
+[[nodiscard]] std::optional<std::uint64_t> avro_fingerprint(const AvroType& root);
 
 /// The full names of the outermost named types. None if the text is not an Avro schema.
 [[nodiscard]] std::vector<std::string> avro_type_names(std::string_view text);

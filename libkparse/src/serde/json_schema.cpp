@@ -36,9 +36,16 @@ class JsonCheck {
   /// What is wrong, or "".
   std::string problem(const Json& schema, const Json& value, const std::string& path, int depth) {
     if (!schema.IsObject() || depth > 4 * limits::depth || !spend(schema.MemberCount())) return "";
-    // An id changes what references inside it mean.
-    if (&schema != &root_ && (!string_member(schema, "$id").empty() || !string_member(schema, "id").empty())) return "";
+    // An id that is more than a fragment changes what the references inside it mean.
+    const std::string_view id = string_member(schema, member_of(schema, "$id") != nullptr ? "$id" : "id");
+    if (&schema != &root_ && !id.empty() && !id.starts_with('#') && !rebased_) {
+      rebased_ = true;
+      std::string wrong = problem(schema, value, path, depth);
+      rebased_ = false;
+      return wrong;
+    }
     if (const Json* const reference = member_of(schema, "$ref")) {
+      if (rebased_) return "";
       const Json* const target = resolve(string_of(reference));
       return target != nullptr ? problem(*target, value, path, depth + 1) : "";
     }
@@ -131,6 +138,7 @@ class JsonCheck {
 
   const Json& root_;
   std::int64_t steps_left_;
+  bool rebased_ = false;
 };
 
 class JsonSchema final : public CompiledSchema {

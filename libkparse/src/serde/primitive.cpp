@@ -6,6 +6,7 @@
 #include <cctype>
 
 #include "kparse/convert.h"
+#include "serde/avro_logical.h"
 #include "serde/schema.h"
 #include "serde/schema_ids.h"
 
@@ -61,7 +62,10 @@ class Primitive final : public CompiledSchema {
  public:
   explicit Primitive(const PrimitiveFormat& format) : format_(format) {}
   [[nodiscard]] std::string_view type() const noexcept override { return format_.type; }
-  void decode(const Payload& payload, JsonWriter& out, Outcome& /*outcome*/) override {
+  void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) override {
+    outcome.has_readable = format_.type == "FLOAT";
+    if (payload.readable)
+      return write_short_float(out, std::bit_cast<float>(read_exactly<std::uint32_t>(payload.bytes)));
     format_.write(payload.bytes, out);
   }
 
@@ -76,7 +80,7 @@ std::unique_ptr<CompiledSchema> make_primitive(std::string_view name) {
   std::ranges::transform(upper, upper.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
   for (const PrimitiveFormat& format : primitive_formats)
     if (upper == format.type || upper == format.java_name) return std::make_unique<Primitive>(format);
-  return nullptr;
+  return upper == "PROTOBUF" ? make_raw_protobuf() : nullptr;
 }
 
 }  // namespace kparse::serde

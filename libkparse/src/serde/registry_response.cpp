@@ -8,17 +8,33 @@ namespace kparse::serde {
 namespace {
 
 bool is_response(const Json& json) {
-  return member_of(json, "schema") != nullptr ||
+  return member_of(json, "schema") != nullptr || member_of(json, "SchemaDefinition") != nullptr ||
          (integer_member(json, "id", -1) >= 0 && member_of(json, "type") == nullptr);
 }
 
+bool encrypts_payload(const Json& response) {
+  const Json* const set = member_of(response, "ruleSet");
+  const Json* const rules = set != nullptr ? member_of(*set, "encodingRules") : nullptr;
+  return rules != nullptr && rules->IsArray() && std::ranges::any_of(rules->GetArray(), [](const Json& rule) {
+           const Json* const disabled = member_of(rule, "disabled");
+           return string_member(rule, "type") == "ENCRYPT_PAYLOAD" && (disabled == nullptr || !disabled->IsTrue());
+         });
+}
+
 RegisteredSchema read_response(const Json& json) {
+  // What `aws glue get-schema-version` prints.
+  if (member_of(json, "SchemaDefinition") != nullptr)
+    return {.schema = {.type = std::string(string_member(json, "DataFormat")),
+                       .text = std::string(string_member(json, "SchemaDefinition"))},
+            .guid = parse_guid(string_member(json, "SchemaVersionId"))};
   RegisteredSchema result{.schema = {.type = std::string(string_member(json, "schemaType")),
                                      .text = std::string(string_member(json, "schema"))},
                           .id = parse_number(std::to_string(integer_member(json, "id", -1))),
                           .guid = parse_guid(string_member(json, "guid")),
                           .subject = std::string(string_member(json, "subject")),
                           .version = integer_member(json, "version", -1)};
+  result.schema.encrypts = encrypts_payload(json);
+  result.schema.origin.context = context_in(result.subject);
   if (result.schema.type.empty() && !result.schema.text.empty())
     result.schema.type = guess_schema_type(result.schema.text);
   if (const Json* const references = member_of(json, "references"); references != nullptr && references->IsArray()) {

@@ -7,7 +7,9 @@
 #include <map>
 
 #include "kparse/compress.h"
+#include "kparse/detect.h"
 #include "serde/decoder_impl.h"
+#include "serde/inflate.h"
 
 namespace kparse::serde {
 namespace {
@@ -36,6 +38,12 @@ std::string context_of(const std::string& url) {
 std::optional<Route> route_of(std::string_view url, bool post) {
   Route route;
   route.context = context_of(percent_decoded(url));
+  for (const std::string_view name : {"?subject=", "&subject="}) {
+    if (const std::size_t at = url.find(name); at != std::string_view::npos) {
+      const std::string_view rest = url.substr(at + name.size());
+      route.known.subject = percent_decoded(rest.substr(0, rest.find('&')));
+    }
+  }
   url = url.substr(0, url.find('?'));
   std::vector<std::string> parts;
   for (std::size_t at = 0, end = 0; at < url.size(); at = end + 1) {
@@ -44,6 +52,7 @@ std::optional<Route> route_of(std::string_view url, bool post) {
   }
   const auto from_end = [&parts](std::size_t n) { return n < parts.size() ? parts[parts.size() - 1 - n] : ""; };
   if (post) {
+    route.known.subject = from_end(from_end(1) == "subjects" ? 0 : 1);
     if (from_end(1) == "subjects" || (from_end(2) == "subjects" && from_end(0) == "versions")) return route;
     return std::nullopt;
   }
@@ -140,6 +149,10 @@ class RegistryTraffic final : public StreamListener {
   bool on_data(std::uint64_t connection, int direction, std::string_view receiver, Bytes bytes) override {
     auto found = connections_.find(connection);
     if (found == connections_.end()) {
+      if (const ProxyHeader proxy = read_proxy_header(bytes); proxy.state == ProxyHeader::State::whole) {
+        bytes = bytes.subspan(proxy.length);
+        if (bytes.empty()) return true;
+      }
       if (!starts_request(text(bytes))) return false;
       if (connections_.size() >= most_connections) connections_.erase(connections_.begin());
       found = connections_.try_emplace(connection, *this, direction, receiver).first;
@@ -162,7 +175,9 @@ class RegistryTraffic final : public StreamListener {
           (known.id.form == SchemaId::Form::guid ? registered.guid : registered.id) = known.id;
         if (registered.subject.empty()) registered.subject = known.subject;
         if (registered.version < 0) registered.version = known.version;
-        registered.schema.origin = {Source::traffic, server + " " + exchange.route->context};
+        const std::string_view context = context_in(registered.subject);
+        registered.schema.origin = {Source::traffic, server,
+                                    context.empty() ? exchange.route->context : std::string(context)};
         (void)store_.add(std::move(registered), known.id.form != SchemaId::Form::none ? SchemaStore::Rank::by_id
                                                                                       : SchemaStore::Rank::by_subject);
       }
@@ -184,8 +199,13 @@ class RegistryTraffic final : public StreamListener {
 
   std::string decompressed(const std::string& body) {
     const bool gzip = body.starts_with("\x1f\x8b");
-    if (!gzip && !body.starts_with("\x28\xb5\x2f\xfd")) return body;
     const Bytes bytes(reinterpret_cast<const std::uint8_t*>(body.data()), body.size());
+    if (!gzip && !body.starts_with("\x28\xb5\x2f\xfd")) {
+      // The coding "deflate" is zlib's format, but some servers leave out its header.
+      for (const auto inflate : {inflate_zlib, inflate_raw})
+        if (std::string plain; inflate(bytes, most_response_bytes, plain)) return plain;
+      return body;
+    }
     const Decompressed result =
         decompress(gzip ? Codec::gzip : Codec::zstd, bytes, scratch_, {.max_out = most_response_bytes});
     throw_if_no_memory(result.error);
@@ -223,6 +243,7 @@ int HttpConnection::on_headers(bool request) {
     return has_no_body ? 1 : 0;
   }
   if (pending_.size() == most_pending) return -1;
+  requests_.upgrade = 0;  // It is only an offer. A response with status 101 ends the parsing.
   Exchange& exchange = pending_.emplace_back();
   exchange.head = requests_.method == HTTP_HEAD;
   if (requests_.method == HTTP_GET || requests_.method == HTTP_POST)

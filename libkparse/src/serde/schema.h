@@ -46,7 +46,8 @@ enum class Source : std::uint8_t { folder, registry, traffic };
 /// Ids and subjects are a registry's own, so it matters where a schema is from.
 struct Origin {
   Source source = Source::folder;
-  std::string place = {};  ///< The folder, or the address of a captured registry.
+  std::string place = {};    ///< The folder, or the address of a captured registry.
+  std::string context = {};  ///< Of Confluent's registry, in which each has its own ids. Empty for the default one.
   auto operator<=>(const Origin&) const = default;
 };
 
@@ -55,7 +56,9 @@ struct SchemaText {
   std::string text = {};
   std::vector<Reference> references = {};
   Origin origin = {};
-  std::string file = {};  ///< Of an .avsc or .proto file, whose neighbours it may use.
+  std::string file = {};        ///< Of an .avsc or .proto file, whose neighbours it may use.
+  bool descriptor_set = false;  ///< `text` is a serialized FileDescriptorSet.
+  bool encrypts = false;        ///< A rule of the registry encrypts the whole payload.
   auto operator<=>(const SchemaText&) const = default;
 };
 
@@ -73,12 +76,19 @@ struct Payload {
   Bytes bytes;
   bool has_id = false;                       ///< A registry's serializer wrote it.
   std::optional<Bytes> header_indexes = {};  ///< What follows the id, if that is in a header.
+  /// With `has_id`: whose way of naming a Protobuf message to expect. Apicurio also has Confluent's prefix.
+  enum class Writer : std::uint8_t { confluent, glue, apicurio };
+  Writer writer = Writer::confluent;
+  std::string_view message_name = {};         ///< From a header. It may be that of a Java class.
+  std::optional<std::uint64_t> records = {};  ///< So many Avro values follow each other, and make a list.
+  bool readable = false;                      ///< Write DecodedValue::readable.
 };
 
 struct Outcome {
   std::string_view name = {};  ///< Lives as long as the schema.
   ValueProblem problem = ValueProblem::none;
   std::string detail = {};
+  bool has_readable = false;  ///< Payload::readable would give other JSON.
 };
 
 class CompiledSchema {
@@ -88,6 +98,8 @@ class CompiledSchema {
   [[nodiscard]] virtual std::string_view type() const noexcept = 0;
   /// Writes one JSON value, or throws a Failure. A problem in `outcome` is a warning about what was written.
   virtual void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) = 0;
+  /// Avro's 64-bit fingerprint of its canonical form. None for other schemas.
+  [[nodiscard]] virtual std::optional<std::uint64_t> fingerprint() { return std::nullopt; }
 };
 
 // These throw a Failure if the schema is invalid.
@@ -96,9 +108,14 @@ class CompiledSchema {
 [[nodiscard]] std::unique_ptr<CompiledSchema> compile_protobuf(const SchemaText& schema, Imports& imports,
                                                                const std::string& message);
 [[nodiscard]] std::unique_ptr<CompiledSchema> compile_json_schema(const SchemaText& schema);
+/// Protobuf by field numbers.
+[[nodiscard]] std::unique_ptr<CompiledSchema> make_raw_protobuf();
+/// The JSON of Kafka Connect's JsonConverter, which has its schema in it.
+[[nodiscard]] std::unique_ptr<CompiledSchema> make_connect_json();
 /// Null if there is no such primitive format.
 [[nodiscard]] std::unique_ptr<CompiledSchema> make_primitive(std::string_view name);
-inline constexpr std::string_view primitive_names = "int16, int32, int64, float, double, uuid, string or json";
+inline constexpr std::string_view primitive_names =
+    "int16, int32, int64, float, double, uuid, string, json or protobuf";
 
 /// Writes a JSON document without its blanks. Returns its number of values. Throws a Failure if it is not JSON.
 std::size_t copy_json(std::string_view text, JsonWriter& out);

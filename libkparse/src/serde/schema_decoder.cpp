@@ -3,14 +3,15 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <utility>
 
-#include "lint/schema_prefix.h"
+#include "kparse/convert.h"
 #include "serde/decoder_impl.h"
 
 namespace kparse::serde {
 namespace {
 
-constexpr std::size_t most_warnings = 100, most_unknown_ids = 10'000;
+constexpr std::size_t most_warnings = 100, most_unknown_ids = 10'000, most_cached_ids = 200'000;
 
 std::string schema_label(const std::string& type, const std::string& name) {
   const std::string title = type == "AVRO" ? "Avro " : type == "PROTOBUF" ? "Protobuf " : type == "JSON" ? "JSON " : "";
@@ -18,13 +19,21 @@ std::string schema_label(const std::string& type, const std::string& name) {
 }
 
 std::string problem_text(const Outcome& outcome, bool decoded, const std::string& label) {
-  const char* const start = outcome.problem == ValueProblem::mismatch ? "does not match "
-                            : decoded                                 ? "is only partly decoded by "
-                                                                      : "cannot be decoded by ";
+  const char* const start = outcome.problem == ValueProblem::mismatch                     ? "does not match "
+                            : outcome.problem == ValueProblem::unknown_framing && decoded ? "is read by "
+                            : decoded                                                     ? "is only partly decoded by "
+                                                                                          : "cannot be decoded by ";
   return start + label + ": " + outcome.detail;
 }
 
 bool is_clean(const DecodedValue& value) noexcept { return value.decoded() && value.problem != ValueProblem::mismatch; }
+
+/// As its bytes stand in the record.
+std::string fingerprint_text(std::uint64_t fingerprint) {
+  std::array<std::uint8_t, 8> bytes{};
+  for (std::uint8_t& byte : bytes) byte = static_cast<std::uint8_t>(std::exchange(fingerprint, fingerprint >> 8));
+  return to_hex(bytes);
+}
 
 template <class Action>
 std::string failure_of(const Action& action) {
@@ -46,9 +55,11 @@ void SchemaDecoder::Impl::warn(const std::string& cause, const std::string& mess
 }
 
 void SchemaDecoder::Impl::forget_lookups() noexcept {
-  for (Part& part : parts_) part.topic.reset();
-  std::erase_if(by_id_, [](const auto& entry) { return entry.second.schemas.empty(); });
-  unknown_ids_ = 0;
+  for (Part& part : parts_) {
+    part.topic.reset();
+    part.by_id.clear();
+  }
+  cached_ids_ = unknown_ids_ = 0;
 }
 
 std::vector<std::string> SchemaDecoder::Impl::unused_formats() const {
@@ -63,8 +74,8 @@ void SchemaDecoder::Impl::set_format(std::string topics, RecordPart part, const 
   Resolved resolved;
   if (std::unique_ptr<CompiledSchema> primitive = make_primitive(format)) {
     resolved.label = "the format " + format;
-    resolved.primitive = true;
-    resolved.schemas.push_back(std::move(primitive));
+    resolved.primitive = primitive->type() != "PROTOBUF";
+    resolved.schemas.push_back(primitives_.emplace_back(std::move(primitive)).get());
   } else {
     std::error_code ignored;
     const std::size_t colon = format.rfind(':');
@@ -76,7 +87,8 @@ void SchemaDecoder::Impl::set_format(std::string topics, RecordPart part, const 
       const SchemaText& schema = sources.files.read(file);
       if (has_message && schema.type != "PROTOBUF") fail(ValueProblem::bad_schema, "only Protobuf has messages");
       resolved.label = schema_label(schema.type, std::filesystem::path(file).filename().string());
-      resolved.schemas.push_back(sources.compile(schema, has_message ? format.substr(colon + 1) : ""));
+      resolved.encrypts = schema.encrypts;
+      resolved.schemas.push_back(&sources.compile(schema, has_message ? format.substr(colon + 1) : ""));
     });
     if (!wrong.empty()) fail(ValueProblem::bad_schema, file + ": " + wrong);
   }
@@ -84,40 +96,51 @@ void SchemaDecoder::Impl::set_format(std::string topics, RecordPart part, const 
   forget_lookups();
 }
 
-const SchemaDecoder::Impl::Resolved* SchemaDecoder::Impl::format_of(std::string_view topic, RecordPart which) {
-  Part& part = parts_[static_cast<std::size_t>(which)];
-  if (part.topic == topic) return part.format;
-  part.format = nullptr;
-  const std::string& name = part.topic.emplace(topic);
+void SchemaDecoder::Impl::enter_topic(std::string_view topic, Part& part) {
+  if (part.topic == topic) return;
+  part.topic.reset();
+  part.format = format_of(std::string(topic), part);
+  part.streams = streams_topic(topic);
+  part.ids = nullptr;
+  part.topic = topic;
+}
+
+const SchemaDecoder::Impl::Resolved* SchemaDecoder::Impl::format_of(const std::string& name, Part& part) {
   for (TopicFormat& format : part.formats) {
     if (fnmatch(format.topics.c_str(), name.c_str(), 0) != 0) continue;
     format.used = true;
-    return part.format = &format.resolved;
+    return &format.resolved;
   }
-  const auto file = sources.files.topics().find({name, which});
+  const auto file = sources.files.topics().find({name, part.which});
   if (file == sources.files.topics().end()) return nullptr;
   const auto [entry, added] = part.named_files.try_emplace(name);
   Resolved& resolved = entry->second;
   if (added) {
     resolved.label = schema_label(file->second->type, std::filesystem::path(file->second->file).filename().string());
-    const std::string wrong = failure_of([&] { resolved.schemas.push_back(sources.compile(*file->second)); });
+    const std::string wrong = failure_of([&] { resolved.schemas.push_back(&sources.compile(*file->second)); });
     resolved.failure = {ValueProblem::bad_schema, "has " + resolved.label + ", which cannot be used: " + wrong};
     resolved.cause = resolved.label;
   }
-  return part.format = &resolved;
+  return &resolved;
 }
 
-void SchemaDecoder::Impl::look_up(const Framed& framed, Resolved& resolved) {
-  const std::string id = framed.id.text();
+void SchemaDecoder::Impl::look_up(const Framed& framed, const Part& part, Resolved& resolved) {
+  const bool by_fingerprint = framed.lookup == Framed::Lookup::fingerprint;
+  const std::string id = by_fingerprint ? fingerprint_text(framed.fingerprint) : framed.id.text();
+  const std::string& topic = part.topic.value();
+  const std::string subject = topic.empty() ? "" : clipped(topic, 250) + '-' + std::string(name_of(part.which));
   resolved = {};
   resolved.likely = framed.likely;
   resolved.label = "schema " + id;
   resolved.cause = resolved.label;
-  resolved.failure = {ValueProblem::unknown_schema, "has the schema id " + id + ", " + sources.not_found()};
+  resolved.failure = {ValueProblem::unknown_schema,
+                      (by_fingerprint ? "has the Avro fingerprint " : "has the schema id ") + id + ", " +
+                          sources.not_found(framed.lookup)};
   try {
-    for (const SchemaText* schema : sources.find(framed.id, framed.likely)) {
+    for (const SchemaText* schema : sources.find(framed, subject)) {
       resolved.label = schema_label(schema->type, id);
-      resolved.schemas.push_back(sources.compile(*schema));
+      resolved.encrypts = resolved.encrypts || schema->encrypts;
+      resolved.schemas.push_back(&sources.compile(*schema));
     }
   } catch (const Failure& failure) {
     // Without one of several schemas, another might be taken for the only one.
@@ -132,21 +155,53 @@ void SchemaDecoder::Impl::look_up(const Framed& framed, Resolved& resolved) {
   resolved.at = std::chrono::steady_clock::now();
 }
 
-const SchemaDecoder::Impl::Resolved& SchemaDecoder::Impl::resolve(const Framed& framed) {
-  const auto key = std::tuple(framed.id.form, framed.id.number, framed.id.guid);
-  if (const auto found = by_id_.find(key); found != by_id_.end()) {
+const SchemaDecoder::Impl::Resolved& SchemaDecoder::Impl::resolve_embedded(std::string_view avro_schema) {
+  if (const auto found = embedded_.find(avro_schema); found != embedded_.end()) return found->second;
+  Resolved resolved;
+  resolved.label = "the schema in its Avro container";
+  const std::string wrong = failure_of([&] {
+    resolved.schemas.push_back(&sources.compile(sources.store.keep({"AVRO", std::string(avro_schema)})));
+  });
+  if (!wrong.empty()) fail(ValueProblem::bad_schema, "has " + resolved.label + ", which cannot be used: " + wrong);
+  return embedded_[std::string(avro_schema)] = std::move(resolved);
+}
+
+const SchemaDecoder::Impl::Resolved& SchemaDecoder::Impl::resolve(const Framed& framed, Part& part) {
+  if (framed.lookup == Framed::Lookup::embedded) return resolve_embedded(framed.avro_schema);
+  if (framed.lookup == Framed::Lookup::connect_json) {
+    uncached_ = {};
+    uncached_.schemas = {connect_json_.get()};
+    uncached_.label = "its Connect schema";
+    return uncached_;
+  }
+  // What was found stays in the sources, so this only costs time.
+  if (cached_ids_ >= most_cached_ids) {
+    for (Part& any : parts_) {
+      any.by_id.clear();
+      any.ids = nullptr;
+    }
+    cached_ids_ = unknown_ids_ = 0;
+  }
+  if (part.ids == nullptr) {
+    const auto [entry, added] = part.by_id.try_emplace(part.topic.value());
+    part.ids = &entry->second;
+    cached_ids_ += added ? 1 : 0;
+  }
+  const IdKey key(framed.id.number, framed.id.form, framed.lookup, framed.fingerprint, framed.id.guid);
+  if (const auto found = part.ids->find(key); found != part.ids->end()) {
     Resolved& known = found->second;
     const bool may_be_found_now =
         known.schemas.empty() && (known.store_changes != sources.store.changes() || (framed.likely && !known.likely) ||
                                   (known.failure.problem == ValueProblem::unavailable &&
                                    std::chrono::steady_clock::now() - known.at >= SchemaSources::retry_after));
-    if (may_be_found_now) look_up(framed, known);
+    if (may_be_found_now) look_up(framed, part, known);
     return known;
   }
-  look_up(framed, uncached_);
+  look_up(framed, part, uncached_);
   const bool unknown = uncached_.schemas.empty() && uncached_.failure.problem != ValueProblem::bad_schema;
   if (unknown && ++unknown_ids_ > most_unknown_ids) return uncached_;
-  return by_id_[key] = std::move(uncached_);
+  ++cached_ids_;
+  return (*part.ids)[key] = std::move(uncached_);
 }
 
 DecodedValue SchemaDecoder::Impl::attempt(CompiledSchema& schema, const std::string& label, const Payload& payload,
@@ -167,6 +222,15 @@ DecodedValue SchemaDecoder::Impl::attempt(CompiledSchema& schema, const std::str
   if (!part.json.ok()) throw_no_memory();
   DecodedValue value{.json = part.json.view(), .type = schema.type(), .name = outcome.name, .problem = outcome.problem};
   if (value.problem != ValueProblem::none) value.message = part.message = problem_text(outcome, value.decoded(), label);
+  if (!outcome.has_readable || !value.decoded()) return value;
+  Payload again = payload;
+  again.readable = true;
+  part.readable.clear();
+  part.readable.shrink(kept_buffer);
+  // Past a limit, the plain JSON has to do.
+  const bool written = failure_of([&] { schema.decode(again, part.readable, outcome = {}); }).empty();
+  if (!part.readable.ok()) throw_no_memory();
+  if (written && part.readable.view() != value.json) value.readable = part.readable.view();
   return value;
 }
 
@@ -176,6 +240,9 @@ DecodedValue SchemaDecoder::Impl::decode_with(const Resolved& resolved, const Pa
     cause_ = resolved.cause;
     return {.problem = resolved.failure.problem, .message = part.message = resolved.failure.detail};
   }
+  if (resolved.encrypts)
+    return {.problem = ValueProblem::encrypted,
+            .message = part.message = "is encrypted, by a rule of " + resolved.label};
   // If registries disagree about an id, only the bytes can tell which one the producer used.
   CompiledSchema* fitting = nullptr;
   std::string json;
@@ -186,65 +253,101 @@ DecodedValue SchemaDecoder::Impl::decode_with(const Resolved& resolved, const Pa
       part.message = "is ambiguous: two sources have a different " + resolved.cause + ", and it fits both";
       return {.problem = ValueProblem::unknown_schema, .message = part.message};
     }
-    fitting = resolved.schemas[i].get();
+    fitting = resolved.schemas[i];
     json = value.json;
   }
   return attempt(fitting != nullptr ? *fitting : *resolved.schemas.back(), resolved.label, payload, part);
 }
 
-DecodedValue SchemaDecoder::Impl::decode_by_id(const Framed& framed, Part& part) {
-  const Resolved& resolved = resolve(framed);
-  if (resolved.schemas.empty() && !framed.likely && resolved.failure.problem != ValueProblem::bad_schema) return {};
-  DecodedValue value = decode_with(resolved, framed.payload, part);
+DecodedValue SchemaDecoder::Impl::decode_framed(const Resolved& resolved, const Framed& framed, Part& part) {
+  DecodedValue value;
+  if (framed.avro_as_json && !resolved.schemas.empty()) {
+    cause_.clear();
+    value = attempt(*plain_json_, resolved.label, framed.payload, part);
+    value.type = resolved.schemas.front()->type();
+  } else {
+    value = decode_with(resolved, framed.payload, part);
+  }
   value.id = framed.id;
+  value.framing = framed.framing;
   return value;
 }
 
-// Kafka Streams appends a window's start to its key, and then perhaps a sequence number or a second time.
-DecodedValue SchemaDecoder::Impl::decode_window_key(const Framed& framed, Part& part) {
-  const Bytes bytes = framed.payload.bytes;
-  for (const std::size_t size : {16U, 12U, 8U}) {
-    if (bytes.size() < size || !lint::is_time(bytes.last(size).data())) continue;
-    Framed inner = framed;
-    inner.payload.bytes = bytes.first(bytes.size() - size);
-    DecodedValue value = decode_by_id(inner, part);
-    if (value.problem != ValueProblem::none) continue;
-    value.problem = ValueProblem::incomplete;
-    value.message = part.message = "ends in the window of Kafka Streams at " +
-                                   std::to_string(load_be<std::int64_t>(bytes.last(size).data())) +
-                                   " ms, which is left out";
-    return value;
-  }
-  return decode_by_id(framed, part);
+DecodedValue SchemaDecoder::Impl::decode_by_id(const Framed& framed, Part& part) {
+  const Resolved& resolved = resolve(framed, part);
+  if (resolved.schemas.empty() && !framed.likely && resolved.failure.problem != ValueProblem::bad_schema) return {};
+  const DecodedValue value = decode_framed(resolved, framed, part);
+  return framed.must_fit && value.problem == ValueProblem::mismatch ? DecodedValue() : value;
 }
 
-// People also name a schema file for a topic that has prefixes, because they have the file but not its id.
-DecodedValue SchemaDecoder::Impl::decode_by_format(const Resolved& format, Bytes bytes,
-                                                   const std::optional<Framed>& framed, Part& part) {
-  const bool in_header = framed && framed->payload.header_indexes;
-  if (!in_header) {
-    const DecodedValue whole = decode_with(format, {bytes}, part);
-    if (is_clean(whole) || !framed) return whole;
+// People also name a schema file for a topic that has a framing, because they have the file but not its id.
+DecodedValue SchemaDecoder::Impl::decode_framed_by_format(const Resolved& format, Bytes bytes, const Framed& framed,
+                                                          Part& part) {
+  const auto whole = [&] { return decode_with(format, {bytes}, part); };
+  if (framed.lookup == Framed::Lookup::connect_json) return whole();
+  const bool by_fingerprint = framed.lookup == Framed::Lookup::fingerprint;
+  const bool is_its_schema =
+      by_fingerprint && !format.schemas.empty() && format.schemas.front()->fingerprint() == framed.fingerprint;
+  if (!is_its_schema && (!resolve(framed, part).schemas.empty() || (by_fingerprint && !format.primitive))) {
+    const DecodedValue value = decode_by_id(framed, part);
+    return value.decoded() || value.failed() ? value : whole();
   }
-  if (!resolve(*framed).schemas.empty()) return decode_by_id(*framed, part);
-  DecodedValue value = decode_with(format, framed->payload, part);
-  value.id = framed->id;
-  return is_clean(value) || (framed->likely && !format.primitive) ? value : decode_with(format, {bytes}, part);
+  DecodedValue value = decode_framed(format, framed, part);
+  if (is_clean(value)) return value;
+  if (!framed.likely || format.primitive) return whole();
+  // The producer wrote with the schema of its id, which may be another than the file.
+  if (value.problem == ValueProblem::mismatch && !is_its_schema) value.problem = ValueProblem::unknown_framing;
+  return value;
+}
+
+DecodedValue SchemaDecoder::Impl::decode_bytes(const Record& record, Bytes bytes, Part& part) {
+  std::optional<Framed> framed = find_header_framing(record, part.which, bytes, part.buffer);
+  DecodedValue whole;
+  if (!framed && part.format != nullptr) {
+    whole = decode_with(*part.format, {bytes}, part);
+    if (is_clean(whole)) return whole;
+  }
+  if (!framed) framed = find_prefix_framing(record, part.which, bytes, part.buffer);
+  if (!framed) return whole;
+  return part.format != nullptr ? decode_framed_by_format(*part.format, bytes, *framed, part)
+                                : decode_by_id(*framed, part);
+}
+
+DecodedValue SchemaDecoder::Impl::decode_in_topic(const Record& record, Bytes bytes, Part& part) {
+  if (part.streams == StreamsTopic::no && part.which == RecordPart::value) return decode_bytes(record, bytes, part);
+  const auto decode_inner = [&](const StreamsLayout& layout) {
+    DecodedValue value = layout.inner.data() != nullptr ? decode_bytes(record, layout.inner, part) : DecodedValue();
+    if (!value.decoded() || value.problem != ValueProblem::none) return value;
+    value.framing = "streams";
+    value.problem = ValueProblem::incomplete;
+    value.message = part.message = layout.note;
+    return value;
+  };
+  const std::vector<StreamsLayout> layouts = streams_layouts(part.streams, part.which, bytes);
+  const bool certain = !layouts.empty() && layouts.front().certain;
+  DecodedValue value = certain ? decode_inner(layouts.front()) : decode_bytes(record, bytes, part);
+  if (!certain && !layouts.empty() && !is_clean(value)) {
+    for (const StreamsLayout& layout : layouts)
+      if (const DecodedValue inner = decode_inner(layout); inner.framing == "streams") return inner;
+    value = decode_bytes(record, bytes, part);
+  }
+  // Streams has further layouts, and gets more with each release.
+  if (part.streams >= StreamsTopic::changelog && value.problem == ValueProblem::mismatch) {
+    value.problem = ValueProblem::unknown_framing;
+    value.message = part.message += "; Kafka Streams may have wrapped it";
+  }
+  return value;
 }
 
 DecodedValue SchemaDecoder::Impl::decode(std::string_view topic, const Record& record, RecordPart which) {
   const Bytes bytes = which == RecordPart::key ? record.key : record.value;
   if (bytes.data() == nullptr) return {};
   Part& part = parts_[static_cast<std::size_t>(which)];
+  part.which = which;
   DecodedValue value;
   try {
-    const std::optional<Framed> framed = find_schema_id(record, which);
-    if (const Resolved* const format = format_of(topic, which)) {
-      value = decode_by_format(*format, bytes, framed, part);
-    } else if (framed) {
-      value = decode_by_id(*framed, part);
-      if (which == RecordPart::key && value.problem == ValueProblem::mismatch) value = decode_window_key(*framed, part);
-    }
+    enter_topic(topic, part);
+    value = decode_in_topic(record, bytes, part);
   } catch (const Failure& failure) {
     cause_.clear();
     value = {.problem = failure.problem, .message = part.message = failure.detail};

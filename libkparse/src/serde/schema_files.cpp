@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 
 [[noreturn]] void fail_with_errno() { fail(ValueProblem::bad_schema, std::generic_category().message(errno)); }
 
-std::string read_text_file(const fs::path& file) {
+std::string read_file(const fs::path& file) {
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> in(std::fopen(file.string().c_str(), "rb"), std::fclose);
   if (!in) fail_with_errno();
   std::string content;
@@ -31,7 +31,7 @@ std::string read_text_file(const fs::path& file) {
       fail(ValueProblem::bad_schema, "it is larger than " + std::to_string(most_response_bytes >> 20) + " MiB");
   }
   if (std::ferror(in.get()) != 0) fail_with_errno();
-  return text_file_to_utf8(std::move(content));
+  return content;
 }
 
 /// What `curl -i` saves in front of a response.
@@ -45,9 +45,19 @@ std::string_view without_http_head(std::string_view text) {
 }
 
 std::vector<RegisteredSchema> read_schemas(const fs::path& file) {
-  const std::string content = read_text_file(file);
-  for (const char* other : {".avdl", ".avpr", ".avro", ".desc", ".pb", ".binpb"})
-    if (extension_of(file) == other) fail(ValueProblem::bad_schema, "only .avsc, .proto and .json files are read");
+  std::string content = read_file(file);
+  for (const char* other : {".avdl", ".avpr", ".avro"})
+    if (extension_of(file) == other)
+      fail(ValueProblem::bad_schema, "only .avsc, .proto and .json files and descriptor sets are read");
+  std::error_code ignored;
+  for (const char* set : {".desc", ".dsc", ".pb", ".binpb", ".protoset", ".fds", ".bin"}) {
+    if (extension_of(file) == set)
+      return {{.schema = {.type = "PROTOBUF",
+                          .text = std::move(content),
+                          .file = fs::absolute(file, ignored).string(),
+                          .descriptor_set = true}}};
+  }
+  content = text_file_to_utf8(std::move(content));
   if (content.find_first_not_of(" \t\r\n") == std::string::npos) fail(ValueProblem::bad_schema, "it is empty");
   const std::string_view text = without_http_head(content);
   const std::string extension = extension_of(file);
@@ -58,7 +68,6 @@ std::vector<RegisteredSchema> read_schemas(const fs::path& file) {
   } else {
     schemas = parse_responses(text, true);
   }
-  std::error_code ignored;
   for (RegisteredSchema& registered : schemas)
     if (registered.bare) registered.schema.file = fs::absolute(file, ignored).lexically_normal().string();
   return schemas;
@@ -140,9 +149,12 @@ bool SchemaFiles::add_file(const fs::path& folder, const fs::path& file) {
   const std::string stem = stem_of(file), subject = subject_in(file.lexically_relative(folder));
   const SchemaId named = id_in_name(stem);
   std::vector<RegisteredSchema> schemas = read_schemas(file);
+  constexpr std::size_t registry_page = 1'000;
+  if (schemas.size() > 1) (schemas.size() == registry_page ? has_full_page_ : has_last_page_) = true;
   bool reachable = false;
   for (RegisteredSchema& registered : schemas) {
-    registered.schema.origin = {Source::folder, folder.string()};
+    registered.schema.origin = {Source::folder, folder.string(),
+                                std::string(context_in(registered.subject.empty() ? subject : registered.subject))};
     const bool by_id = subject.empty() && named.form != SchemaId::Form::none && schemas.size() == 1;
     SchemaId& id = named.form == SchemaId::Form::guid ? registered.guid : registered.id;
     if (by_id && id.form == SchemaId::Form::none) id = named;

@@ -31,6 +31,9 @@ class SchemaFiles {
     return topics_;
   }
 
+  /// Whether a saved list has as many schemas as Confluent's registry returns at once, and none has fewer.
+  [[nodiscard]] bool may_lack_pages() const noexcept { return has_full_page_ && !has_last_page_; }
+
  private:
   bool add_file(const std::filesystem::path& folder, const std::filesystem::path& file);
   void add_importable(const SchemaText& schema);
@@ -42,6 +45,7 @@ class SchemaFiles {
   std::multimap<std::string, const SchemaText*> proto_files_;  ///< By the last part of their path.
   std::set<std::filesystem::path> searched_;                   ///< Folders whose .avsc files are in avro_types_.
   std::map<std::pair<std::string, RecordPart>, const SchemaText*> topics_;
+  bool has_full_page_ = false, has_last_page_ = false;
 };
 
 /// In lower case, with its dot.

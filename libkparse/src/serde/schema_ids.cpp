@@ -6,31 +6,8 @@
 #include <charconv>
 
 #include "kparse/convert.h"
-#include "kparse/wrappers.h"
-#include "lint/schema_prefix.h"
 
 namespace kparse::serde {
-namespace {
-
-std::optional<Framed> read_prefix(Bytes bytes) noexcept {
-  SchemaPrefix prefix;
-  if (read_schema_prefix(bytes, SchemaPrefix::Form::confluent, prefix))
-    return Framed{{SchemaId::Form::number, static_cast<std::int32_t>(prefix.id)}, {prefix.payload, true}};
-  if (read_schema_prefix(bytes, SchemaPrefix::Form::confluent_guid, prefix))
-    return Framed{guid_at(prefix.uuid.data()), {prefix.payload, true}};
-  return std::nullopt;
-}
-
-/// A time in milliseconds, or a MirrorMaker heartbeat, which is a version and the time of its record.
-bool is_time(Bytes bytes, const Record& record) noexcept {
-  if (bytes.size() == 8) return lint::is_time(bytes.data());
-  if (bytes.size() != 10 || !lint::is_time(bytes.data() + 2)) return false;
-  constexpr std::int64_t hour_ms = 3'600'000;
-  const auto time = load_be<std::int64_t>(bytes.data() + 2);
-  return record.timestamp > time - hour_ms && record.timestamp < time + hour_ms;
-}
-
-}  // namespace
 
 SchemaId guid_at(const std::uint8_t* bytes) noexcept {
   SchemaId id{SchemaId::Form::guid};
@@ -79,21 +56,20 @@ std::string percent_decoded(std::string_view text) {
   return decoded;
 }
 
-std::optional<Framed> find_schema_id(const Record& record, RecordPart part) {
-  const Bytes bytes = part == RecordPart::key ? record.key : record.value;
-  const std::string_view name = part == RecordPart::key ? "__key_schema_id" : "__value_schema_id";
-  Bytes in_header;
-  HeaderReader headers(record);
-  for (RecordHeader header; headers.next(header);)
-    if (header.name == name) in_header = header.value;
-  std::optional<Framed> framed = read_prefix(in_header.data() != nullptr ? in_header : bytes);
-  if (in_header.data() != nullptr) {
-    if (!framed) fail(ValueProblem::unknown_schema, "has a header " + std::string(name) + " that holds no schema id");
-    framed->payload = {bytes, true, framed->payload.bytes};
-  } else if (framed) {
-    framed->likely = framed->id.number > 0 && framed->id.number < lint::schema_id_limit && !is_time(bytes, record);
-  }
-  return framed;
+std::string_view context_in(std::string_view subject) noexcept {
+  const std::size_t end = subject.find(':', 1);
+  return subject.starts_with(":.") && end != std::string_view::npos ? subject.substr(2, end - 2) : "";
+}
+
+std::string_view without_context(std::string_view subject) noexcept {
+  const std::size_t end = subject.find(':', 1);
+  return subject.starts_with(":.") && end != std::string_view::npos ? subject.substr(end + 1) : subject;
+}
+
+std::string in_context(std::string_view subject, std::string_view context) {
+  const std::string_view name = without_context(subject);
+  if (name.size() != subject.size()) context = context_in(subject);
+  return context.empty() ? std::string(name) : ":." + std::string(context) + ':' + std::string(name);
 }
 
 }  // namespace kparse::serde

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
-// Schema ids in records, and in the paths of a registry and of a folder.
+// Schema ids and subjects in the paths of a registry and of a folder.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -19,15 +18,10 @@ namespace kparse::serde {
 [[nodiscard]] std::string percent_encoded(std::string_view text);
 [[nodiscard]] std::string percent_decoded(std::string_view text);
 
-/// A key or value, without the id of its schema.
-struct Framed {
-  SchemaId id;
-  Payload payload;
-  /// False if other data often starts like this, so that the id counts only if its schema is known.
-  bool likely = true;
-};
-
-/// By the record's header if it has one, or else by a prefix. Throws a Failure if the header holds no id.
-[[nodiscard]] std::optional<Framed> find_schema_id(const Record& record, RecordPart part);
+/// Of a subject ":.CONTEXT:NAME". Empty for the default context.
+[[nodiscard]] std::string_view context_in(std::string_view subject) noexcept;
+[[nodiscard]] std::string_view without_context(std::string_view subject) noexcept;
+/// The subject in this context, unless it names one itself.
+[[nodiscard]] std::string in_context(std::string_view subject, std::string_view context);
 
 }  // namespace kparse::serde

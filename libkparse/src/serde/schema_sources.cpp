@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "serde/schema_sources.h"
 
+#include "serde/json_document.h"
+
 namespace kparse::serde {
 
 bool has_protobuf() noexcept {
@@ -18,63 +20,110 @@ std::unique_ptr<CompiledSchema> compile_protobuf(const SchemaText& /*schema*/, I
 }
 #endif
 
-std::string SchemaSources::ask(const std::string& path, const RegisteredSchema& known) {
+const SchemaText* SchemaSources::ask(const std::string& path, std::string_view context, bool bare, std::string& why) {
+  if (const auto earlier = fetched_.find(path); earlier != fetched_.end()) return earlier->second;
   const auto now = std::chrono::steady_clock::now();
   if (const auto earlier = failed_.find(path); earlier != failed_.end()) {
-    if (earlier->second.why.empty() || now - earlier->second.at < retry_after) return earlier->second.why;
+    why = earlier->second.why;
+    if (why.empty() || now - earlier->second.at < retry_after) return nullptr;
     failed_.erase(earlier);
   }
   if (failed_.size() >= limits::registry_misses) {
     std::erase_if(failed_, [&](const auto& entry) { return now - entry.second.at >= retry_after; });
-    if (failed_.size() >= limits::registry_misses)
-      return "it is not asked for more than " + std::to_string(limits::registry_misses) + " unknown schemas a minute";
+    why = "it is not asked for more than " + std::to_string(limits::registry_misses) + " unknown schemas a minute";
+    if (failed_.size() >= limits::registry_misses) return nullptr;
   }
+  why = "it is not asked for more than " + std::to_string(limits::schemas) + " schemas";
+  if (fetched_.size() >= limits::schemas) return nullptr;
   Registry::Response response = registry->get(path);
+  why.clear();
   if (response.kind == Registry::Response::Kind::found) {
     try {
-      RegisteredSchema registered = known;
-      registered.schema = std::move(parse_responses(response.text).front().schema);
-      registered.schema.origin = {Source::registry};
-      (void)store.add(std::move(registered), SchemaStore::Rank::by_id);
-      return "";
+      RegisteredSchema registered = bare ? RegisteredSchema{{guess_schema_type(response.text), response.text}}
+                                         : std::move(parse_responses(response.text).front());
+      registered.schema.origin = {Source::registry, "",
+                                  std::string(registered.subject.empty() ? context : context_in(registered.subject))};
+      return fetched_[path] = &store.keep(std::move(registered.schema));
     } catch (const Failure& failure) {
       response.text = "its response cannot be used: " + failure.detail;
     }
   }
-  if (response.kind == Registry::Response::Kind::not_found) response.text.clear();
-  return (failed_[path] = {std::move(response.text), std::chrono::steady_clock::now()}).why;
+  if (response.kind != Registry::Response::Kind::not_found) why = std::move(response.text);
+  failed_[path] = {why, std::chrono::steady_clock::now()};
+  return nullptr;
 }
 
-std::vector<const SchemaText*> SchemaSources::find(const SchemaId& id, bool likely) {
-  std::vector<const SchemaText*> found = store.find(id, Source::folder);
-  if (found.empty()) found = store.find(id, Source::registry);
-  if (!found.empty()) return found;
+bool SchemaSources::has_contexts() {
+  if (!has_contexts_) {
+    const Registry::Response response = registry->get("/contexts");
+    JsonDocument names;
+    has_contexts_ = response.kind == Registry::Response::Kind::found && parse_json(response.text, names).empty() &&
+                    names.IsArray() && names.Size() > 1;
+  }
+  return *has_contexts_;
+}
+
+const SchemaText* SchemaSources::ask_for_id(const Framed& framed, const std::string& subject, std::string& why) {
+  const std::string id = framed.id.text();
+  if (framed.lookup == Framed::Lookup::global_id) return ask("/apis/registry/v2/ids/globalIds/" + id, "", true, why);
+  if (framed.id.form == SchemaId::Form::guid) return ask("/schemas/guids/" + id, "", false, why);
+  // Each context has its own ids, and the registry picks the context by the subject.
+  if (!subject.empty()) return ask("/schemas/ids/" + id + "?subject=" + percent_encoded(subject), "", false, why);
+  if (!has_contexts()) return ask("/schemas/ids/" + id, "", false, why);
+  why = "it has several contexts, and the topic's name, which selects one, is not known (see --topic-ids)";
+  return nullptr;
+}
+
+std::vector<const SchemaText*> SchemaSources::with_fingerprint(std::uint64_t fingerprint) {
+  // Compiling may add the files that a schema imports, which does not disturb a set.
+  for (auto schema = store.all().begin(); fingerprinted_.size() < store.all().size() && schema != store.all().end();
+       ++schema) {
+    if (!fingerprinted_.insert(&*schema).second || schema->type != "AVRO") continue;
+    try {
+      if (const std::optional<std::uint64_t> own = compile(*schema).fingerprint())
+        by_fingerprint_.emplace(*own, &*schema);
+    } catch (const Failure&) {  // NOLINT(bugprone-empty-catch): nothing says that this is the schema that is needed
+    }
+  }
+  const auto found = by_fingerprint_.find(fingerprint);
+  return found != by_fingerprint_.end() ? std::vector{found->second} : std::vector<const SchemaText*>();
+}
+
+std::vector<const SchemaText*> SchemaSources::find(const Framed& framed, const std::string& subject) {
+  if (framed.lookup == Framed::Lookup::fingerprint) return with_fingerprint(framed.fingerprint);
+  std::vector<const SchemaText*> found = store.find(framed.id, Source::folder, subject);
+  if (!found.empty() || framed.lookup == Framed::Lookup::file_id) return found;
   // Binary data gives ever new ids that are none, which must not flood the registry.
   constexpr std::size_t most_unlikely_requests = 16;
-  const bool is_number = id.form == SchemaId::Form::number;
   std::string why;
-  if (registry && (likely || (is_number && id.number > 0 && unlikely_requests_++ < most_unlikely_requests))) {
-    why = ask((is_number ? "/schemas/ids/" : "/schemas/guids/") + id.text(), {.id = id});
-    found = store.find(id, Source::registry);
-    if (!likely && !found.empty()) --unlikely_requests_;
+  if (registry && (framed.likely || (framed.id.number > 0 && unlikely_requests_++ < most_unlikely_requests))) {
+    if (const SchemaText* const schema = ask_for_id(framed, subject, why)) {
+      if (!framed.likely) --unlikely_requests_;
+      return {schema};
+    }
   }
-  if (found.empty()) found = store.find(id, Source::traffic);
+  if (framed.lookup == Framed::Lookup::registry_id) found = store.find(framed.id, Source::traffic, subject);
   if (found.empty() && !why.empty()) fail(ValueProblem::unavailable, why);
   return found;
 }
 
-const SchemaText* SchemaSources::find_reference(const SchemaText& from, const Reference& reference) {
+const SchemaText* SchemaSources::find_reference(const SchemaText& from, const Reference& written) {
+  // A reference is in the context of its schema, unless it names another.
+  const Reference reference{written.name, in_context(written.subject, from.origin.context), written.version};
   const SchemaText* found = store.find(reference, from.origin);
   if (found == nullptr && from.origin.source != Source::registry) found = store.find(reference, Source::folder);
-  if (found == nullptr) found = store.find(reference, Source::registry);
   std::string why;
-  if (found == nullptr && registry && !reference.subject.empty() && reference.version >= 0) {
-    why = ask("/subjects/" + percent_encoded(reference.subject) + "/versions/" + std::to_string(reference.version),
-              {.subject = reference.subject, .version = reference.version});
-    found = store.find(reference, Source::registry);
+  if (found == nullptr && registry && !written.subject.empty()) {
+    // Old records still need the schemas that have been soft-deleted since.
+    const std::string version = reference.version >= 0 ? std::to_string(reference.version) : "latest";
+    found = ask("/subjects/" + percent_encoded(reference.subject) + "/versions/" + version + "?deleted=true",
+                context_in(reference.subject), false, why);
   }
   for (const Source source : {Source::folder, Source::traffic})
     if (found == nullptr) found = store.find(reference, source);
+  // A file that is named by hand has no subject that could tell its context.
+  if (const SchemaText* const file = found == nullptr ? store.find(written, Source::folder) : nullptr)
+    if (!file->file.empty()) found = file;
   if (found == nullptr && !why.empty()) fail(ValueProblem::unavailable, why);
   return charged(found);
 }
@@ -90,7 +139,8 @@ const SchemaText* SchemaSources::charged(const SchemaText* schema) {
   return schema;
 }
 
-std::unique_ptr<CompiledSchema> SchemaSources::compile(const SchemaText& schema, const std::string& message) {
+CompiledSchema& SchemaSources::compile(const SchemaText& schema, const std::string& message) {
+  if (const auto earlier = compiled_.find({&schema, message}); earlier != compiled_.end()) return *earlier->second;
   compiling_bytes_ = 0;
   (void)charged(&schema);
   std::unique_ptr<CompiledSchema> compiled;
@@ -99,17 +149,21 @@ std::unique_ptr<CompiledSchema> SchemaSources::compile(const SchemaText& schema,
   if (schema.type == "JSON") compiled = compile_json_schema(schema);
   if (!compiled) fail(ValueProblem::bad_schema, "its type " + clipped(schema.type) + " is unknown");
   compiled_bytes_ += compiling_bytes_;
-  return compiled;
+  return *(compiled_[{&schema, message}] = std::move(compiled));
 }
 
-std::string SchemaSources::not_found() const {
+std::string SchemaSources::not_found(Framed::Lookup lookup) const {
   std::vector<std::string> places;
   if (has_folders) places.emplace_back("the schema folder");
+  if (lookup == Framed::Lookup::file_id || lookup == Framed::Lookup::fingerprint)
+    return "which no file of --schemas or --value-schema has";
   if (registry) places.emplace_back("the registry");
-  if (has_traffic) places.emplace_back("the captured HTTP traffic");
+  if (has_traffic && lookup == Framed::Lookup::registry_id) places.emplace_back("the captured HTTP traffic");
   if (places.empty()) return "which is unknown";
   std::string text = "which is not in " + places.front();
   for (std::size_t i = 1; i < places.size(); ++i) text += (i + 1 < places.size() ? ", " : " or ") + places[i];
+  if (files.may_lack_pages())
+    text += "; a saved list ends at 1,000 schemas, so also save /schemas?offset=1000 and so on";
   return text;
 }
 

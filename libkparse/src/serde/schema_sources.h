@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "serde/framings.h"
 #include "serde/schema_files.h"
 #include "serde/schema_ids.h"
 
@@ -23,12 +24,13 @@ class SchemaSources final : Imports {
   std::unique_ptr<Registry> registry;
   bool has_folders = false, has_traffic = false;
 
-  /// Empty if no source has it. Throws a Failure if the registry could not be asked.
-  [[nodiscard]] std::vector<const SchemaText*> find(const SchemaId& id, bool likely);
-  /// Throws a Failure.
-  [[nodiscard]] std::unique_ptr<CompiledSchema> compile(const SchemaText& schema, const std::string& message = "");
+  /// Empty if no source has it. `subject` is empty if the topic's name is not known. Throws a Failure if the registry
+  /// could not be asked.
+  [[nodiscard]] std::vector<const SchemaText*> find(const Framed& framed, const std::string& subject);
+  /// A schema is compiled only once, and lives as long as this object. Throws a Failure.
+  [[nodiscard]] CompiledSchema& compile(const SchemaText& schema, const std::string& message = "");
   /// "which is not in ...", for an id that find() did not find.
-  [[nodiscard]] std::string not_found() const;
+  [[nodiscard]] std::string not_found(Framed::Lookup lookup) const;
 
  private:
   struct FailedRequest {
@@ -38,12 +40,20 @@ class SchemaSources final : Imports {
 
   const SchemaText* find_reference(const SchemaText& from, const Reference& reference) override;
   const SchemaText* find_file(const SchemaText& from, const std::string& name) override;
-  /// Adds the response to the store, with what `known` says of it. Returns why the request failed, or "".
-  std::string ask(const std::string& path, const RegisteredSchema& known);
+  /// Null if the registry has no such schema, or if the request failed, which `why` then explains.
+  const SchemaText* ask(const std::string& path, std::string_view context, bool bare, std::string& why);
+  const SchemaText* ask_for_id(const Framed& framed, const std::string& subject, std::string& why);
+  [[nodiscard]] std::vector<const SchemaText*> with_fingerprint(std::uint64_t fingerprint);
+  [[nodiscard]] bool has_contexts();
   /// Counts its text against limits::compiled_bytes, and returns it. It may be null.
   const SchemaText* charged(const SchemaText* schema);
 
-  std::map<std::string, FailedRequest> failed_;  ///< By path.
+  std::map<std::string, FailedRequest> failed_;       ///< By path.
+  std::map<std::string, const SchemaText*> fetched_;  ///< Likewise.
+  std::map<std::pair<const SchemaText*, std::string>, std::unique_ptr<CompiledSchema>> compiled_;
+  std::map<std::uint64_t, const SchemaText*> by_fingerprint_;
+  std::set<const SchemaText*> fingerprinted_;
+  std::optional<bool> has_contexts_;
   std::size_t unlikely_requests_ = 0;
   std::size_t compiled_bytes_ = 0, compiling_bytes_ = 0;
 };

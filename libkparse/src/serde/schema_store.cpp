@@ -2,6 +2,9 @@
 #include "serde/schema_store.h"
 
 #include <algorithm>
+#include <functional>
+
+#include "serde/schema_ids.h"
 
 namespace kparse::serde {
 namespace {
@@ -55,7 +58,14 @@ const SchemaText& SchemaStore::add(RegisteredSchema registered, Rank rank) {
   const SchemaText& schema = keep(std::move(registered.schema));
   index(registered.id, {&schema, rank});
   index(registered.guid, {&schema, rank});
-  if (registered.subject.empty() || registered.version < 0) return schema;
+  if (registered.subject.empty()) return schema;
+  if (registered.id.form != SchemaId::Form::none) {
+    const std::pair key(registered.id.text(), std::string(without_context(registered.subject)));
+    if (!in_subject_.contains(key)) count(index_entry_bytes + key.second.size());
+    if (in_subject_[key].insert(&schema).second) ++changes_;
+  }
+  if (registered.version < 0) return schema;
+  registered.subject = in_context(registered.subject, schema.origin.context);
   if (find({"", registered.subject, registered.version}, schema.origin) != nullptr) return schema;
   count(index_entry_bytes + registered.subject.size());
   std::vector<const SchemaText*>& known = by_subject_[{registered.subject, registered.version}];
@@ -64,15 +74,28 @@ const SchemaText& SchemaStore::add(RegisteredSchema registered, Rank rank) {
   return schema;
 }
 
-std::vector<const SchemaText*> SchemaStore::find(const SchemaId& id, Source source) const {
+std::vector<const SchemaText*> SchemaStore::find(const SchemaId& id, Source source, const std::string& subject) const {
   std::vector<const SchemaText*> found;
   const auto entries = by_id_.find(id.text());
   if (entries == by_id_.end()) return found;
-  for (const Entry& entry : entries->second) {
-    const auto same = [&](const SchemaText* other) {
-      return other->text == entry.schema->text && other->references == entry.schema->references;
+  std::vector<Entry> candidates = entries->second;
+  std::erase_if(candidates, [source](const Entry& entry) { return entry.schema->origin.source != source; });
+  if (const auto known = in_subject_.find({id.text(), subject}); known != in_subject_.end()) {
+    const auto narrow = [&candidates](const auto& wanted) {
+      if (std::ranges::any_of(candidates, wanted)) std::erase_if(candidates, std::not_fn(wanted));
     };
-    if (entry.schema->origin.source == source && std::ranges::none_of(found, same)) found.push_back(entry.schema);
+    narrow([&](const Entry& entry) {
+      return std::ranges::count(known->second, entry.schema->origin, &SchemaText::origin) > 0;
+    });
+    narrow([&](const Entry& entry) { return known->second.contains(entry.schema); });
+  }
+  for (const Entry& entry : candidates) {
+    const auto same = [&](const SchemaText* other) {
+      return other->text == entry.schema->text && other->references == entry.schema->references &&
+             other->encrypts == entry.schema->encrypts &&
+             (other->references.empty() || other->origin.context == entry.schema->origin.context);
+    };
+    if (std::ranges::none_of(found, same)) found.push_back(entry.schema);
   }
   return found;
 }

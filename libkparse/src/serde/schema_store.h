@@ -22,8 +22,10 @@ class SchemaStore {
   const SchemaText& keep(SchemaText schema);
   const SchemaText& add(RegisteredSchema registered, Rank rank);
 
-  /// More than one if folders or registries disagree.
-  [[nodiscard]] std::vector<const SchemaText*> find(const SchemaId& id, Source source) const;
+  /// More than one if folders, registries or contexts disagree, and `subject` does not decide between them.
+  [[nodiscard]] std::vector<const SchemaText*> find(const SchemaId& id, Source source,
+                                                    const std::string& subject) const;
+  [[nodiscard]] const std::set<SchemaText>& all() const noexcept { return schemas_; }
   /// From this origin, or from any in this source.
   [[nodiscard]] const SchemaText* find(const Reference& reference, const Origin& origin) const;
   [[nodiscard]] const SchemaText* find(const Reference& reference, Source source) const;
@@ -41,6 +43,8 @@ class SchemaStore {
   std::set<SchemaText> schemas_;
   std::map<std::string, std::vector<Entry>> by_id_;
   std::map<std::pair<std::string, std::int64_t>, std::vector<const SchemaText*>> by_subject_;
+  /// By id and by the subject without its context.
+  std::map<std::pair<std::string, std::string>, std::set<const SchemaText*>> in_subject_;
   std::size_t bytes_ = 0;
   std::uint64_t changes_ = 0;
 };

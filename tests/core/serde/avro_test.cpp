@@ -45,12 +45,38 @@ TEST_F(Avro, BytesAloneHaveNoLength) {
 
 TEST_F(Avro, KeysOfWindows) {
   use("AVRO", R"("string")");
-  for (const char* window : {"0000019b76daa800", "0000019b76daa800 00000001", "0000019b76daa800 0000019b76daa800"}) {
+  for (const char* window : {"0000019b76daa800", "0000019b76daa800 00000001"}) {
     const std::string key = from_hex(std::string("00 00000001 02 61") + window);
     const DecodedValue value = decoder_.decode("t", {.key = as_bytes(key)}, RecordPart::key);
     EXPECT_EQ(value.json, R"("a")");
     EXPECT_EQ(value.message, "ends in the window of Kafka Streams at 1767225600000 ms, which is left out");
   }
+}
+
+TEST_F(Avro, AKeyOfASessionHasItsEndFirst) {
+  use("AVRO", R"("string")");
+  const std::string key = from_hex("00 00000001 02 61 0000019b76daa801 0000019b76daa800");
+  EXPECT_EQ(decoder_.decode("t", {.key = as_bytes(key)}, RecordPart::key).message,
+            "ends in the session of Kafka Streams from 1767225600000 to 1767225600001 ms, which is left out");
+}
+
+TEST_F(Avro, ReadableForms) {
+  const auto readable = [this](const std::string& schema, const std::string& digits) {
+    (void)decoded(schema, digits);
+    return std::string(value_.readable);
+  };
+  EXPECT_EQ(readable(R"("float")", "cd cc cc 3d"), "0.1");
+  EXPECT_EQ(value_.json, "0.10000000149011612");
+  EXPECT_EQ(readable(R"("float")", "00 00 c0 3f"), "");
+  EXPECT_EQ(readable(R"(["null","int"])", "02 02"), "");
+  EXPECT_EQ(
+      readable(R"([{"type":"record","name":"Paid","fields":[]},{"type":"record","name":"Sent","fields":[]}])", "02"),
+      R"({"Sent":{}})");
+  EXPECT_EQ(readable("[" + logical("bytes", "big-decimal") + "]", "00 08 04 07 cf 04"), R"("19.99")");
+  EXPECT_EQ(readable(logical("long", "timestamp-nanos"), "02"), R"("1970-01-01T00:00:00.000000001Z")");
+  EXPECT_EQ(readable(logical("fixed", "duration", R"(,"name":"d","size":12)"), "01000000 02000000 03000000"),
+            R"({"months":1,"days":2,"milliseconds":3})");
+  EXPECT_EQ(readable(R"({"type":"int","connect.name":"io.debezium.time.Date"})", "02"), R"("1970-01-02")");
 }
 
 TEST_F(Avro, Times) {

@@ -58,6 +58,12 @@ TEST_F(JsonValues, WhatCannotBeCheckedPasses) {
   EXPECT_EQ(verdict(R"({"allOf":[{"$ref":"#"},{"$ref":"#"}]})", "1"), "");
 }
 
+TEST_F(JsonValues, APropertyWithAnIdIsChecked) {
+  use("JSON", R"({"properties":{"n":{"$id":"#/properties/n","type":"integer"}}})");
+  (void)prefixed(R"({"n":"text"})");
+  EXPECT_EQ(value_.problem, ValueProblem::mismatch);
+}
+
 TEST_F(JsonValues, Primitives) {
   for (const char* format : {"int16", "int32", "Long", "float", "double", "uuid", "string", "json"})
     ASSERT_EQ(decoder_.set_format(format, RecordPart::value, format), "");

@@ -31,6 +31,22 @@ TEST_F(Protobuf, ExamplesOfTheGuide) {
   EXPECT_EQ(hex("00"), "{}");
 }
 
+TEST_F(Protobuf, WhatNewerCompilersAccept) {
+  use("PROTOBUF",
+      "edition = '2023'; option features.field_presence = IMPLICIT; message M { reserved old; "
+      "int32 a = 1; repeated int32 b = 2 [features.repeated_field_encoding = EXPANDED]; }");
+  EXPECT_EQ(hex("00  08 01  10 02  10 03"), R"({"a":1,"b":[2,3]})");
+  proto3("message M { int32 user_id = 1; int32 userid = 2; }");
+  EXPECT_EQ(hex("00  08 01  10 02"), R"({"user_id":1,"userid":2})");
+}
+
+TEST_F(Protobuf, ReadableForms) {
+  proto3(R"(import "confluent/type/decimal.proto"; enum State { NEW = 0; PAID = 1; }
+            message M { State state = 1; confluent.type.Decimal total = 2; })");
+  EXPECT_EQ(hex("00  12 06 0a 02 07 cf 18 02"), R"({"total":{"value":"B88=","scale":2}})");
+  EXPECT_EQ(value_.readable, R"({"total":"19.99","state":"NEW"})");
+}
+
 TEST_F(Protobuf, MessageIndexes) {
   proto3("message A {} message B { message C {} message D {} }");
   for (const auto& [indexes, name] :

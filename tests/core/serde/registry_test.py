@@ -19,12 +19,13 @@ PASSWORD = "p@ss/w#rd-7391"
 class Registry(SerdeCase):
     def serve(self, reply, tls=None):
         """`reply(path)` returns a status, a body and headers, or None to keep the client waiting."""
-        asked, ended = [], threading.Event()
-        self.asked = asked
+        asked, headers_seen, ended = [], [], threading.Event()
+        self.asked, self.headers_seen = asked, headers_seen
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
                 asked.append((self.path, self.headers["Authorization"]))
+                headers_seen.append(self.headers)
                 result = reply(self.path)
                 if result is None:
                     ended.wait()
@@ -66,7 +67,7 @@ class Registry(SerdeCase):
 
     def test_each_schema_is_fetched_once(self):
         self.assertEqual(self.decode(self.serve(lambda _: (200, INT, {})) + "/base/"), [1] * 4)
-        self.assertEqual(self.asked, [("/base/schemas/ids/1", None), ("/base/schemas/ids/2", None)])
+        self.assertEqual(self.asked, [(f"/base/schemas/ids/{n}?subject=t-value", None) for n in (1, 2)])
         self.assertEqual(self.said, "")
 
     def test_authentication(self):
@@ -90,7 +91,7 @@ class Registry(SerdeCase):
 
     def test_404_concerns_one_id(self):
         missing = (404, b'{"error_code":40403,"message":"Schema not found"}', {})
-        results = self.decode(self.serve(lambda path: missing if path.endswith("1") else (200, INT, {})))
+        results = self.decode(self.serve(lambda path: missing if "/1?" in path else (200, INT, {})))
         self.assertEqual(results[1::2], [1, 1])
         self.assert_one_cause(results[::2], "has the schema id 1, which is not in", requests=2)
 
@@ -99,9 +100,21 @@ class Registry(SerdeCase):
             self.decode(self.serve(lambda _: (404, b"Not Found", {}))), "is the URL right", requests=2
         )
 
-    def test_429_is_retried(self):
-        url = self.serve(lambda _: (429, b"", {"Retry-After": 0}) if len(self.asked) == 1 else (200, INT, {}))
-        self.assertEqual(self.decode(url), [1] * 4)
+    def test_passing_failures_are_retried(self):
+        for status in (408, 429, 500, 502, 503, 504):
+            url = self.serve(lambda _, status=status: (status, b"", {}) if len(self.asked) == 1 else (200, INT, {}))
+            self.assertEqual(self.decode(url), [1] * 4)
+
+    def test_extra_headers(self):
+        url = self.serve(lambda _: (200, INT, {}))
+        headers = ["target-sr-cluster: lsrc-1", f"X-Key:{PASSWORD}"]
+        for arguments, env in [
+            ([word for header in headers for word in ("--registry-header", header)], {}),
+            ([], {"KPARSE_REGISTRY_HEADERS": "\r\n".join(headers) + "\n"}),
+        ]:
+            self.assertEqual(self.decode(url, *arguments, **env), [1] * 4)
+            seen = self.headers_seen[-1]
+            self.assertEqual((seen["target-sr-cluster"], seen["X-Key"]), ("lsrc-1", PASSWORD))
 
     def test_429_is_not_retried_for_ever(self):
         self.assert_one_cause(self.decode(self.serve(lambda _: (429, b"", {}))), "status 429", requests=4)
@@ -170,9 +183,10 @@ class Registry(SerdeCase):
         tls.verify_mode = ssl.CERT_REQUIRED
         url = self.serve(lambda _: (200, INT, {}), tls)
         mutual = ["--registry-cert", "ca.pem", "--registry-key", "key.pem"]
-        self.assert_one_cause(self.decode(url, *mutual), "certificate", requests=0)
+        self.assert_one_cause(self.decode(url, *mutual), "--registry-ca", requests=0)
         other_name = url.replace("127.0.0.1", "localhost")
-        self.assert_one_cause(self.decode(other_name, "--registry-ca", "ca.pem", *mutual), "certificate", requests=0)
+        self.assert_one_cause(self.decode(other_name, "--registry-ca", "ca.pem", *mutual), "another name", requests=0)
+        self.assert_one_cause(self.decode(url, "--registry-ca", "ca.pem"), "--registry-cert", requests=0)
         self.assertEqual(self.decode(url, "--registry-ca", "ca.pem", *mutual), [1] * 4)
 
     def test_an_address_in_the_capture_is_not_contacted(self):
@@ -195,6 +209,8 @@ class Registry(SerdeCase):
             ([f"http://127.0.0.1/?token={PASSWORD[2:]}"], "no query"),
             (["http://127.0.0.1", "--registry-user", PASSWORD], "USER:PASSWORD"),
             (["http://127.0.0.1", "--registry-token", PASSWORD + "\nX: y"], "line break"),
+            (["http://127.0.0.1", "--registry-header", PASSWORD], "NAME: VALUE"),
+            (["http://127.0.0.1", "--registry-header", f"A: {PASSWORD}\nB: c"], "on one line"),
             (["http://127.0.0.1", "--registry-ca", "gone.pem"], "gone.pem cannot be read"),
         ]:
             self.run_kparse("records", "--registry", *options, capture, status=2)

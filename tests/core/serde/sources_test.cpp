@@ -146,7 +146,8 @@ TEST_F(Sources, SchemasInUseHaveALimit) {
   const std::string large = std::string(point) + std::string(3 << 20, ' ');
   ASSERT_EQ(decoder_.add_response({}, response("AVRO", large, R"(,"subject":"s","version":1)")), "");
   for (int n = 1; n <= 11; ++n) {
-    use("AVRO", route, R"(,"references":[{"name":"geo.Point","subject":"s","version":1}])");
+    use("AVRO", std::string(route) + repeated(" ", n),
+        R"(,"references":[{"name":"geo.Point","subject":"s","version":1}])");
     EXPECT_EQ(hex("00") == "[]", n <= 10) << value_.message;
   }
 }
@@ -168,9 +169,9 @@ TEST_F(Sources, ARegistryIsAskedOnceForEachSchema) {
   std::vector<std::string> asked;
   auto registry = std::make_unique<ListedRegistry>(asked);
   registry->responses = {
-      {"/schemas/ids/2",
+      {"/schemas/ids/2?subject=t-value",
        response("AVRO", route, R"(,"references":[{"name":"geo.Point","subject":"a/b","version":4}])")},
-      {"/subjects/a%2Fb/versions/4", response("AVRO", point)}};
+      {"/subjects/a%2Fb/versions/4?deleted=true", response("AVRO", point)}};
   decoder_.set_registry(std::move(registry));
   use("AVRO", R"("int")");
   for (int round = 0; round < 2; ++round) {
@@ -178,7 +179,39 @@ TEST_F(Sources, ARegistryIsAskedOnceForEachSchema) {
     EXPECT_EQ(with_id(1, "02"), "1");
     EXPECT_EQ(with_id(2, "02 04 00"), R"([{"x":2}])");
   }
-  EXPECT_EQ(asked, (std::vector<std::string>{"/schemas/ids/3", "/schemas/ids/2", "/subjects/a%2Fb/versions/4"}));
+  EXPECT_EQ(asked, (std::vector<std::string>{"/schemas/ids/3?subject=t-value", "/schemas/ids/2?subject=t-value",
+                                             "/subjects/a%2Fb/versions/4?deleted=true"}));
+}
+
+TEST_F(Sources, EachContextHasItsOwnIds) {
+  std::vector<std::string> asked;
+  auto registry = std::make_unique<ListedRegistry>(asked);
+  registry->responses = {
+      {"/schemas/ids/1", response("AVRO", R"("int")")},
+      {"/schemas/ids/1?subject=a-value", response("AVRO", R"("int")")},
+      {"/schemas/ids/1?subject=b-value",
+       response("AVRO", route,
+                R"(,"subject":":.eu:b-value","references":[{"name":"geo.Point","subject":"p","version":1}])")},
+      {"/subjects/%3A.eu%3Ap/versions/1?deleted=true", response("AVRO", point)},
+      {"/contexts", R"([".",".eu"])"}};
+  decoder_.set_registry(std::move(registry));
+  EXPECT_EQ(with_id(1, "00", "a"), "0");
+  EXPECT_EQ(with_id(1, "00", "b"), "[]");
+  EXPECT_NE(with_id(1, "00", "").find("it has several contexts"), std::string::npos);
+}
+
+TEST_F(Sources, EncryptedPayloadsAreNoMismatch) {
+  use("AVRO", point, R"(,"ruleSet":{"encodingRules":[{"type":"ENCRYPT_PAYLOAD"}]})");
+  EXPECT_EQ(hex("ff ff ff ff ff ff ff"), "!is encrypted, by a rule of Avro schema 1");
+  EXPECT_EQ(value_.problem, ValueProblem::encrypted);
+}
+
+TEST_F(Sources, ProtobufWithoutASchema) {
+  ASSERT_EQ(decoder_.set_format("t", RecordPart::value, "protobuf"), "");
+  // The encoding guide's examples, and a fixed32.
+  EXPECT_EQ(whole(from_hex("08 96 01  12 07 74 65 73 74 69 6e 67  1a 03 08 96 01  28 01 28 02  35 00 00 c0 3f")),
+            R"({"1":150,"2":"testing","3":{"1":150},"5":[1,2],"6":"0x3fc00000"})");
+  EXPECT_TRUE(whole(from_hex("12 07 74")).starts_with("!does not match"));
 }
 
 TEST_F(Sources, BinaryDataDoesNotFloodARegistry) {

@@ -4,7 +4,7 @@ if(TARGET kparse_serde)
   kparse_test(serde_test SOURCES avro_test.cpp json_test.cpp protobuf_test.cpp sources_test.cpp traffic_test.cpp
               USES kparse_serde)
 endif()
-foreach(test command registry fastavro apicurio)
+foreach(test command registry framings fastavro apicurio)
   if(TARGET kparse_command AND Python3_FOUND)
     add_test(NAME serde_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
     set_tests_properties(serde_${test} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900

@@ -68,6 +68,18 @@ TEST_F(Traffic, AGapNeverGivesAResponseToAnotherRequest) {
   EXPECT_TRUE(knows(2));
 }
 
+TEST_F(Traffic, AProxyHeaderADeclinedUpgradeAndDeflate) {
+  exchange(
+      "PROXY TCP4 10.0.0.2 10.0.0.1 50000 8081\r\n"
+      "GET /schemas/ids/1 HTTP/1.1\r\nConnection: Upgrade\r\nUpgrade: h2c\r\n\r\n",
+      ok(avro("int")));
+  // Python's zlib.compress of {"schema":"\"int\""}.
+  exchange(get("/schemas/ids/2"), with_body("HTTP/1.1 200 OK\r\nContent-Encoding: deflate",
+                                            from_hex("789cab562a4ece48cd4d54b2528a51cacc2b895152aa050046310673")));
+  EXPECT_TRUE(knows(1));
+  EXPECT_TRUE(knows(2));
+}
+
 TEST_F(Traffic, TwoRegistriesWithOneId) {
   exchange(get("/schemas/ids/1"), ok(avro("string")), 1);
   exchange(get("/schemas/ids/1"), ok(avro("int")), 2);

@@ -72,6 +72,8 @@ void relay(Bytes);
 void avro_values(Bytes);
 void protobuf_values(Bytes);
 void json_values(Bytes);
+/// Keys and values in each framing, in the layouts of Kafka Streams, and as Protobuf without a schema.
+void value_framings(Bytes);
 /// HTTP exchanges with schema registries, and values for their schemas.
 void registry_traffic(Bytes);
 

@@ -58,7 +58,8 @@ KPARSE_RULE(SrMismatch, .id = "KP-SR-MISMATCH", .severity = Severity::error, .sc
             .condition =
                 "A key or value is not what its Avro, Protobuf or JSON schema describes. It needs schemas: "
                 "--decode-values, --schemas, --registry or --value-schema. Keys and values of 8 bytes, which "
-                "may be integers, are exempt. Fetched records count only if no producer of such was seen.",
+                "may be integers, are exempt, and so are those whose framing is uncertain. Fetched records count only "
+                "if no producer of such was seen.",
             .why = "Consumers fail to deserialize the record or misread it, and many then stop at its offset.",
             .fix =
                 "Check that the producer uses the same registry as its consumers and writes with the schema whose "

@@ -78,6 +78,8 @@ std::optional<std::string> common_file(const std::string& path) {
   if (path == "confluent/type/decimal.proto" || path == "confluent/types/decimal.proto")
     return "syntax='proto3'; package confluent.type;"
            " message Decimal { bytes value=1; uint32 precision=2; int32 scale=3; }";
+  if (path == "confluent/type/variant.proto")
+    return "syntax='proto3'; package confluent.type; message Variant { bytes metadata=1; bytes value=2; }";
   for (const auto& [file, definitions] : google_types)
     if (path == "google/type/" + std::string(file) + ".proto")
       return "syntax='proto3'; package google.type; " + std::string(definitions);

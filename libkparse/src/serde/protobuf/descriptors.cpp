@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/descriptor.pb.h>
@@ -48,6 +49,46 @@ void check_brace_depth(const std::string& text) {
   }
 }
 
+/// This libprotobuf is older than editions. Returns a file of an edition in the grammar of proto3, on the same lines,
+/// and nothing for other files.
+std::optional<std::string> without_edition(const std::string& text) {
+  FirstError ignored;
+  pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
+  pb::io::Tokenizer tokenizer(&stream, &ignored);
+  if (!tokenizer.Next() || tokenizer.current().text != "edition") return std::nullopt;
+  std::vector<std::pair<std::string, int>> tokens;
+  do {
+    tokens.emplace_back(tokenizer.current().text, tokenizer.current().line);
+  } while (tokenizer.Next());
+  const auto word = [&](std::size_t i) { return i < tokens.size() ? std::string_view(tokens[i].first) : ""; };
+  std::string result = "syntax = 'proto3';";
+  int line = 0;
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    const bool begins = i == 0 || word(i - 1) == ";" || word(i - 1) == "{" || word(i - 1) == "}";
+    if (begins && (word(i) == "export" || word(i) == "local") && (word(i + 1) == "message" || word(i + 1) == "enum"))
+      continue;
+    if (i == 0 || (begins && ((word(i) == "reserved" && word(i + 1) != "=") ||
+                              (word(i) == "import" && word(i + 1) == "option")))) {
+      while (i < tokens.size() && word(i) != ";") ++i;
+      continue;
+    }
+    result.append(static_cast<std::size_t>(tokens[i].second - std::exchange(line, tokens[i].second)), '\n');
+    result += tokens[i].first + ' ';
+  }
+  return result;
+}
+
+/// proto2 has the same wire format, keeps a field that is set to its default as editions do, and has fewer rules.
+void make_proto2(pb::DescriptorProto& message) {
+  for (pb::FieldDescriptorProto& field : *message.mutable_field()) field.clear_proto3_optional();
+  for (pb::DescriptorProto& nested : *message.mutable_nested_type()) make_proto2(nested);
+}
+
+void make_proto2(pb::FileDescriptorProto& file) {
+  file.set_syntax("proto2");
+  for (pb::DescriptorProto& message : *file.mutable_message_type()) make_proto2(message);
+}
+
 /// Returns whether it was text.
 bool parse_proto_file(const std::string& text, pb::FileDescriptorProto& file) {
   const std::string_view digits = std::string_view(text).substr(0, text.find_last_not_of(" \r\n") + 1);
@@ -56,12 +97,17 @@ bool parse_proto_file(const std::string& text, pb::FileDescriptorProto& file) {
     return false;
   }
   check_brace_depth(text);
+  const std::optional<std::string> edition = without_edition(text);
+  const std::string& source = edition ? *edition : text;
   FirstError error;
-  pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
+  pb::io::ArrayInputStream stream(source.data(), static_cast<int>(source.size()));
   pb::io::Tokenizer tokens(&stream, &error);
   pb::compiler::Parser parser;
   parser.RecordErrorsTo(&error);
-  if (!parser.Parse(&tokens, &file) || !error.text.empty()) fail(ValueProblem::bad_schema, error.text);
+  if (!parser.Parse(&tokens, &file) || !error.text.empty())
+    fail(ValueProblem::bad_schema,
+         error.text + (edition ? " (this may be a feature of editions that kparse lacks)" : ""));
+  if (edition) make_proto2(file);
   return true;
 }
 
@@ -146,11 +192,37 @@ class PoolBuilder {
     pb::FileDescriptorProto file;
     const bool from_text = parse_proto_file(schema.text, file);
     file.set_name(path);
+    return {&build_file(schema, std::move(file)), from_text};
+  }
+
+  ProtoFile build_set(const SchemaText& schema, std::string_view message) {
+    if (!set_.ParseFromString(schema.text) || set_.file_size() == 0)
+      fail(ValueProblem::bad_schema, "it is not a descriptor set, as protoc -o writes it");
+    // protoc writes a file after those that it imports.
+    const pb::FileDescriptorProto* chosen = &*set_.file().rbegin();
+    if (message.starts_with('.')) message.remove_prefix(1);
+    for (const pb::FileDescriptorProto& file : set_.file()) {
+      const std::string package = file.package() + '.';
+      const std::string_view name = message.substr(message.starts_with(package) ? package.size() : 0);
+      for (const pb::DescriptorProto& type : file.message_type())
+        if (type.name() == name.substr(0, name.find('.'))) chosen = &file;
+    }
+    tried_.insert(chosen->name());
+    return {&build_file(schema, *chosen), false};
+  }
+
+  const pb::FileDescriptor& build_file(const SchemaText& schema, pb::FileDescriptorProto file) {
+    if (file.syntax() == "editions") make_proto2(file);
     strip_file(file);
     const std::string missing = build_imports(schema, file);
     FirstError error;
-    const pb::FileDescriptor* const built = pool_.BuildFileCollectingErrors(file, &error);
-    if (built != nullptr) return {built, from_text};
+    const pb::FileDescriptor* built = pool_.BuildFileCollectingErrors(file, &error);
+    if (built == nullptr && file.syntax() == "proto3") {
+      // Newer releases accept names that differ only in case or underscores, and the enums of editions.
+      make_proto2(file);
+      built = pool_.BuildFileCollectingErrors(file, &error);
+    }
+    if (built != nullptr) return *built;
     const bool undefined = error.text.find("not defined") != std::string::npos;
     fail(ValueProblem::bad_schema,
          undefined && !missing.empty() ? "the import " + missing + " is missing (" + error.text + ")" : error.text);
@@ -197,6 +269,11 @@ class PoolBuilder {
     for (const pb::FileDescriptor* known : well_known_files())
       if (known->name() == path) add_well_known(*known);
     if (pool_.FindFileByName(path) != nullptr) return true;
+    for (const pb::FileDescriptorProto& file : set_.file()) {
+      if (file.name() != path) continue;
+      (void)build_file(from, file);
+      return true;
+    }
     const auto reference = std::ranges::find(from.references, path, &Reference::name);
     const SchemaText* found = reference != from.references.end() ? imports_.find_reference(from, *reference) : nullptr;
     const SchemaText common{.type = "PROTOBUF", .text = common_file(path).value_or("")};
@@ -216,13 +293,18 @@ class PoolBuilder {
   Imports& imports_;
   pb::DescriptorPool& pool_;
   std::set<std::string> tried_;
+  pb::FileDescriptorSet set_;
 };
 
 }  // namespace
 
-ProtoFile build_descriptors(const SchemaText& schema, Imports& imports, pb::DescriptorPool& pool) {
+ProtoFile build_descriptors(const SchemaText& schema, const std::string& message, Imports& imports,
+                            pb::DescriptorPool& pool) {
   PoolBuilder builder(imports, pool);
-  const ProtoFile file = builder.build(schema, "(schema)");
+  ProtoFile file = schema.descriptor_set ? builder.build_set(schema, message) : builder.build(schema, "(schema)");
+  // A schema that only passes on another stands for that one.
+  while (file.descriptor->message_type_count() == 0 && file.descriptor->public_dependency_count() == 1)
+    file.descriptor = file.descriptor->public_dependency(0);
   check_well_known_types(pool);
   // An Any may hold a well-known type that the schema does not import.
   if (pool.FindMessageTypeByName("google.protobuf.Any") != nullptr)

@@ -13,8 +13,9 @@ struct ProtoFile {
   bool from_text = false;  ///< Otherwise from a FileDescriptorProto in base64.
 };
 
-/// Builds the schema in `pool`, without options, services, extensions and groups. Throws a Failure.
-[[nodiscard]] ProtoFile build_descriptors(const SchemaText& schema, Imports& imports,
+/// Builds the schema in `pool`, without options, services, extensions and groups. Of a descriptor set it builds the
+/// file that has `message`, or else the last one. Throws a Failure.
+[[nodiscard]] ProtoFile build_descriptors(const SchemaText& schema, const std::string& message, Imports& imports,
                                           google::protobuf::DescriptorPool& pool);
 
 }  // namespace kparse::serde

@@ -3,15 +3,14 @@
 
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
-#include <google/protobuf/type.pb.h>
 #include <google/protobuf/util/json_util.h>
-#include <google/protobuf/util/type_resolver_util.h>
 #include <google/protobuf/wrappers.pb.h>
 
 #include <algorithm>
 
 #include "kparse/text.h"
-#include "kparse/varint.h"
+#include "serde/avro_logical.h"
+#include "serde/proto_wire.h"
 
 namespace kparse::serde {
 namespace {
@@ -19,59 +18,12 @@ namespace {
 namespace pb = google::protobuf;
 
 constexpr int most_message_depth = 60;  // libprotobuf's JSON writer stops at 64.
-constexpr std::string_view type_url_host = "type.googleapis.com";
-
-std::string type_name_in(const std::string& url) { return url.substr(url.rfind('/') + 1); }
-std::string type_url_of(const std::string& name) { return std::string(type_url_host) + "/" + name; }
-
-/// Accepts any host in a type URL, and takes an unknown type for a BytesValue.
-class LenientResolver final : public pb::util::TypeResolver {
- public:
-  explicit LenientResolver(const pb::DescriptorPool& pool)
-      : strict_(pb::util::NewTypeResolverForDescriptorPool(std::string(type_url_host), &pool)) {}
-
-  pb::util::Status ResolveMessageType(const std::string& url, pb::Type* type) override {
-    if (strict_->ResolveMessageType(type_url_of(type_name_in(url)), type).ok()) return {};
-    return strict_->ResolveMessageType(type_url_of("google.protobuf.BytesValue"), type);
-  }
-  pb::util::Status ResolveEnumType(const std::string& url, pb::Enum* type) override {
-    return strict_->ResolveEnumType(url, type);
-  }
-
- private:
-  std::unique_ptr<pb::util::TypeResolver> strict_;
-};
 
 /// Keeps the first warning of the worst kind.
 void warn(Outcome& outcome, ValueProblem problem, std::string detail) {
   if (outcome.problem == problem || outcome.problem == ValueProblem::mismatch) return;
   outcome.problem = problem;
   outcome.detail = std::move(detail);
-}
-
-struct WireField {
-  enum Type : std::uint8_t { varint, fixed64, sized, group_start, group_end, fixed32 };
-  std::uint64_t number = 0;
-  unsigned type = 0;
-  Bytes content;
-};
-
-/// Removes one field from `bytes`. Returns what is wrong with it, or null.
-const char* take_wire_field(Bytes& bytes, WireField& field) noexcept {
-  const std::uint8_t* const end = bytes.data() + bytes.size();
-  std::uint64_t tag = 0, size = 0;
-  const std::uint8_t* at = read_uvarlong(bytes.data(), end, tag);
-  if (at == nullptr) return "the data ends";
-  field = {tag >> 3, static_cast<unsigned>(tag & 7), {}};
-  if (field.number == 0 || field.number > pb::FieldDescriptor::kMaxNumber || field.type > WireField::fixed32)
-    return "a tag is invalid";
-  if (field.type == WireField::varint || field.type == WireField::sized) at = read_uvarlong(at, end, size);
-  if (field.type != WireField::sized)
-    size = field.type == WireField::fixed64 ? 8 : field.type == WireField::fixed32 ? 4 : 0;
-  if (at == nullptr || size > static_cast<std::uint64_t>(end - at)) return "the data ends";
-  field.content = {at, size};
-  bytes = {at + size, end};
-  return nullptr;
 }
 
 /// "" unless it is a Timestamp or Duration outside its range, for which libprotobuf fails or invents a number.
@@ -149,8 +101,7 @@ std::string explicit_default(const pb::Descriptor& type) {
 
 }  // namespace
 
-MessageJson::MessageJson(const pb::DescriptorPool& pool)
-    : pool_(pool), factory_(&pool), resolver_(std::make_unique<LenientResolver>(pool)) {}
+MessageJson::MessageJson(const pb::DescriptorPool& pool) : pool_(pool), factory_(&pool), types_(pool) {}
 
 std::size_t MessageJson::longest_symbol(const pb::FieldDescriptor& field) {
   const pb::EnumDescriptor* const type = field.enum_type();
@@ -198,7 +149,7 @@ void MessageJson::inspect_any(pb::Message& any, int depth, Outcome& outcome) {
   const pb::Reflection& reflection = *any.GetReflection();
   const pb::FieldDescriptor* const url_field = any.GetDescriptor()->FindFieldByNumber(1);
   const pb::FieldDescriptor* const value_field = any.GetDescriptor()->FindFieldByNumber(2);
-  const std::string name = type_name_in(reflection.GetString(any, url_field));
+  const std::string name = ValueTypes::name_in(reflection.GetString(any, url_field));
   std::string value = reflection.GetString(any, value_field);
   elements_ += value.size() / 64;  // Each level of Any copies its content.
   if (const pb::Descriptor* const type = pool_.FindMessageTypeByName(name)) {
@@ -211,6 +162,42 @@ void MessageJson::inspect_any(pb::Message& any, int depth, Outcome& outcome) {
   pb::BytesValue wrapped;
   wrapped.set_value(std::move(value));
   reflection.SetString(&any, value_field, wrapped.SerializeAsString());
+}
+
+/// proto3 does not send an enum that has its first value. As an unknown field, it is serialized all the same.
+void MessageJson::add_default_enums(pb::Message& message, Outcome& outcome) {
+  const pb::Descriptor& type = *message.GetDescriptor();
+  const auto [entry, added] = implicit_enums_.try_emplace(&type);
+  for (int i = 0; added && i < type.field_count() && type.map_value() == nullptr; ++i) {
+    const pb::FieldDescriptor& field = *type.field(i);
+    if (field.enum_type() != nullptr && !field.is_repeated() && !field.has_presence()) entry->second.push_back(&field);
+  }
+  const pb::Reflection& reflection = *message.GetReflection();
+  for (const pb::FieldDescriptor* const field : entry->second) {
+    if (reflection.HasField(message, field)) continue;
+    outcome.has_readable = true;
+    if (!readable_) return;
+    name_bytes_ += field->name().size() + field->enum_type()->value(0)->name().size();
+    if (name_bytes_ > most_name_bytes_) fail(ValueProblem::limit, "its JSON is too large");
+    types_.use(*field);
+    reflection.MutableUnknownFields(&message)->AddVarint(field->number(), 0);
+  }
+}
+
+/// Its first field then holds the text, as that of a StringValue does.
+void MessageJson::make_readable_decimal(pb::Message& decimal, Outcome& outcome) const {
+  outcome.has_readable = true;
+  if (!readable_) return;
+  const pb::Descriptor& type = *decimal.GetDescriptor();
+  const pb::Reflection& reflection = *decimal.GetReflection();
+  const std::string unscaled = reflection.GetString(decimal, type.field(0));
+  JsonWriter quoted;
+  if (!write_scaled_decimal(quoted, {reinterpret_cast<const std::uint8_t*>(unscaled.data()), unscaled.size()},
+                            reflection.GetInt32(decimal, type.field(2))))
+    fail(ValueProblem::limit, "a decimal is too large");
+  if (!quoted.ok()) throw_no_memory();
+  decimal.Clear();
+  reflection.SetString(&decimal, type.field(0), std::string(quoted.view().substr(1, quoted.size() - 2)));
 }
 
 void MessageJson::inspect(pb::Message& message, int depth, Outcome& outcome) {
@@ -228,18 +215,29 @@ void MessageJson::inspect(pb::Message& message, int depth, Outcome& outcome) {
   reflection.ListFields(message, &fields);
   if (fields.empty() && type.well_known_type() == pb::Descriptor::WELLKNOWNTYPE_VALUE)
     reflection.SetEnumValue(&message, type.field(0), 0);
+  add_default_enums(message, outcome);
+  const auto inspect_field = [&](const pb::FieldDescriptor& field, pb::Message& inner) {
+    inspect(inner, depth + 1, outcome);
+    if (ValueTypes::is_decimal(field)) make_readable_decimal(inner, outcome);
+  };
   for (const pb::FieldDescriptor* field : fields) {
+    types_.use(*field);
     if (field->type() == pb::FieldDescriptor::TYPE_STRING) inspect_strings(message, *field, outcome);
+    if (const pb::EnumDescriptor* const symbols = field->enum_type()) {
+      for (int i = 0; field->is_repeated() && i < reflection.FieldSize(message, field); ++i)
+        types_.use(*symbols, reflection.GetRepeatedEnumValue(message, field, i));
+      if (!field->is_repeated()) types_.use(*symbols, reflection.GetEnumValue(message, field));
+    }
     if (field->message_type() == nullptr) continue;
     if (field->is_repeated()) {
       for (int i = 0; i < reflection.FieldSize(message, field); ++i)
-        inspect(*reflection.MutableRepeatedMessage(&message, field, i), depth + 1, outcome);
+        inspect_field(*field, *reflection.MutableRepeatedMessage(&message, field, i));
     } else if (const std::string wrong = invalid_time(reflection.GetMessage(message, field));
                !wrong.empty() && type.map_value() == nullptr) {
       warn(outcome, ValueProblem::incomplete, clipped(field->full_name()) + " is left out, because " + wrong);
       reflection.ClearField(&message, field);
     } else {
-      inspect(*reflection.MutableMessage(&message, field), depth + 1, outcome);
+      inspect_field(*field, *reflection.MutableMessage(&message, field));
     }
   }
 }
@@ -263,13 +261,15 @@ std::string MessageJson::normalized(const pb::Descriptor& type, Bytes bytes, int
   return result;
 }
 
-void MessageJson::decode(const pb::Descriptor& type, Bytes bytes, JsonWriter& out, Outcome& outcome) {
+void MessageJson::decode(const pb::Descriptor& type, Bytes bytes, bool readable, JsonWriter& out, Outcome& outcome) {
   elements_ = name_bytes_ = 0;
+  readable_ = readable;
+  types_.reset(readable);
   most_name_bytes_ = most_json_bytes(bytes.size());
   pb::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
   std::string json;
-  const pb::util::Status status = pb::util::BinaryToJsonString(resolver_.get(), type_url_of(type.full_name()),
+  const pb::util::Status status = pb::util::BinaryToJsonString(&types_, ValueTypes::url_of(type.full_name()),
                                                                normalized(type, bytes, 0, outcome), &json, options);
   if (!status.ok())
     fail(ValueProblem::incomplete, "it has no JSON form (" + clipped(status.message().ToString()) + ")");

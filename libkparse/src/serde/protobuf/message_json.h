@@ -3,12 +3,12 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <string>
+#include <vector>
 
 #include <google/protobuf/dynamic_message.h>
-#include <google/protobuf/util/type_resolver.h>
 
+#include "serde/protobuf/value_types.h"
 #include "serde/schema.h"
 
 namespace kparse::serde {
@@ -21,18 +21,22 @@ class MessageJson {
   explicit MessageJson(const google::protobuf::DescriptorPool& pool);
 
   /// As CompiledSchema::decode().
-  void decode(const google::protobuf::Descriptor& type, Bytes bytes, JsonWriter& out, Outcome& outcome);
+  void decode(const google::protobuf::Descriptor& type, Bytes bytes, bool readable, JsonWriter& out, Outcome& outcome);
 
  private:
   void measure(const google::protobuf::Descriptor& type, Bytes bytes, std::size_t offset, int depth);
   std::size_t longest_symbol(const google::protobuf::FieldDescriptor& field);
   std::string normalized(const google::protobuf::Descriptor& type, Bytes bytes, int depth, Outcome& outcome);
   void inspect(google::protobuf::Message& message, int depth, Outcome& outcome);
+  void add_default_enums(google::protobuf::Message& message, Outcome& outcome);
+  void make_readable_decimal(google::protobuf::Message& decimal, Outcome& outcome) const;
   void inspect_any(google::protobuf::Message& any, int depth, Outcome& outcome);
 
   const google::protobuf::DescriptorPool& pool_;
   google::protobuf::DynamicMessageFactory factory_;
-  std::unique_ptr<google::protobuf::util::TypeResolver> resolver_;
+  ValueTypes types_;
+  std::map<const google::protobuf::Descriptor*, std::vector<const google::protobuf::FieldDescriptor*>> implicit_enums_;
+  bool readable_ = false;
   std::map<const google::protobuf::EnumDescriptor*, std::size_t> longest_symbols_;
   std::size_t elements_ = 0;
   std::size_t name_bytes_ = 0, most_name_bytes_ = 0;  ///< Of the field names and enum symbols in the JSON.

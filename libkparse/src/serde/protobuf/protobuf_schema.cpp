@@ -7,6 +7,7 @@
 
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
+#include "serde/proto_wire.h"
 #include "serde/protobuf/descriptors.h"
 #include "serde/protobuf/message_json.h"
 
@@ -48,26 +49,29 @@ const pb::Descriptor* message_at(const pb::FileDescriptor& file, const MessageIn
 class ProtobufSchema final : public CompiledSchema {
  public:
   ProtobufSchema(const SchemaText& schema, Imports& imports, const std::string& message)
-      : file_(build_descriptors(schema, imports, pool_)), default_(find_message(message)), json_(pool_) {}
+      : file_(build_descriptors(schema, message, imports, pool_)), default_(find_message(message)), json_(pool_) {}
 
   [[nodiscard]] std::string_view type() const noexcept override { return "PROTOBUF"; }
 
   void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) override {
     const pb::LogSilencer quiet;
-    if (!payload.has_id || (payload.header_indexes && payload.header_indexes->empty()))
-      return decode_as({&default_, payload.bytes}, out, outcome);
+    readable_ = payload.readable;
+    if (!payload.has_id) return decode_as({&default_, payload.bytes}, out, outcome);
+    if (const std::optional<Reading> named = named_reading(payload)) return decode_as(*named, out, outcome);
     const std::vector<Reading> readings = readings_of(payload);
-    if (readings.empty()) fail(ValueProblem::mismatch, "its message indexes name no message");
     // Clients count in different ways, so the first reading that fits the bytes wins.
-    for (std::size_t i = 0; i < readings.size() && readings.size() > 1; ++i) {
-      try {
-        decode_as(readings[i], out, outcome);
-        if (outcome.problem == ValueProblem::none) return;
-      } catch (const Failure&) {  // NOLINT(bugprone-empty-catch): the first reading's failure is reported below
+    for (std::size_t i = 0; i < readings.size() && readings.size() > 1; ++i)
+      if (fits(readings[i], out, outcome)) return;
+    // No field has the number 0, so this byte can only be an index.
+    if (!payload.header_indexes && !payload.bytes.empty() && payload.bytes[0] != 0) {
+      if (readings.size() == 1 && fits(readings.front(), out, outcome)) return;
+      if (fits({&default_, payload.bytes}, out, outcome)) {
+        outcome.problem = ValueProblem::unknown_framing;
+        outcome.detail = "its message indexes are missing, which Confluent's deserializers reject";
+        return;
       }
-      out.truncate(0);
-      outcome = {};
     }
+    if (readings.empty()) fail(ValueProblem::mismatch, "its message indexes name no message");
     decode_as(readings.front(), out, outcome);
   }
 
@@ -76,6 +80,65 @@ class ProtobufSchema final : public CompiledSchema {
     const pb::Descriptor* type;
     Bytes bytes;
   };
+
+  bool fits(const Reading& reading, JsonWriter& out, Outcome& outcome) {
+    try {
+      decode_as(reading, out, outcome);
+      if (outcome.problem == ValueProblem::none) return true;
+    } catch (const Failure&) {  // NOLINT(bugprone-empty-catch): the caller reports the first reading's failure
+    }
+    out.truncate(0);
+    outcome = {};
+    return false;
+  }
+
+  /// By its full name, or by the last part of that or of a Java class's name. Null if there is none, or several.
+  [[nodiscard]] const pb::Descriptor* message_called(std::string_view name) {
+    if (const pb::Descriptor* const exact = pool_.FindMessageTypeByName(std::string(name))) return exact;
+    list_messages();
+    const auto found = by_short_name_.find(name.substr(name.find_last_of(".$") + 1));
+    return found != by_short_name_.end() ? found->second : nullptr;
+  }
+
+  void list_messages() {
+    if (!sorted_.empty()) return;
+    for (int i = 0; i < file_.descriptor->message_type_count(); ++i)
+      sorted_.push_back(file_.descriptor->message_type(i));
+    for (std::size_t n = 0; n < sorted_.size(); ++n) {
+      const pb::Descriptor* const type = sorted_[n];
+      for (int i = 0; i < type->nested_type_count(); ++i) sorted_.push_back(type->nested_type(i));
+      const auto [entry, added] = by_short_name_.try_emplace(type->name(), type);
+      if (!added && entry->second != nullptr && entry->second->containing_type() != nullptr) entry->second = nullptr;
+    }
+    std::ranges::sort(sorted_, {}, &pb::Descriptor::full_name);
+  }
+
+  /// For the writers that have no message indexes of Confluent's.
+  [[nodiscard]] std::optional<Reading> named_reading(const Payload& payload) {
+    const std::uint8_t* const end = payload.bytes.data() + payload.bytes.size();
+    std::uint32_t number = 0;
+    const std::uint8_t* const after = read_uvarint(payload.bytes.data(), end, number);
+    if (payload.writer == Payload::Writer::glue) {
+      // Glue numbers all messages of the file in the order of their full names.
+      list_messages();
+      if (after == nullptr || number >= sorted_.size()) fail(ValueProblem::mismatch, "its index names no message");
+      return Reading{sorted_[number], {after, end}};
+    }
+    // Apicurio writes a message with the type's name first, after its length.
+    if (after != nullptr && number > 2 && number <= end - after) {
+      Bytes reference(after, number);
+      WireField name;
+      if (take_wire_field(reference, name) == nullptr && reference.empty() && name.number == 1) {
+        if (const pb::Descriptor* const type = message_called(text(name.content)))
+          return Reading{type, {after + number, end}};
+      }
+    }
+    if (payload.writer == Payload::Writer::confluent && !(payload.header_indexes && payload.header_indexes->empty()))
+      return std::nullopt;
+    const pb::Descriptor* const type = payload.message_name.empty() ? &default_ : message_called(payload.message_name);
+    if (type == nullptr) fail(ValueProblem::unknown_framing, "it has no message " + clipped(payload.message_name));
+    return Reading{type, payload.bytes};
+  }
 
   [[nodiscard]] const pb::Descriptor& find_message(const std::string& name) const {
     const pb::FileDescriptor& file = *file_.descriptor;
@@ -105,13 +168,16 @@ class ProtobufSchema final : public CompiledSchema {
 
   void decode_as(const Reading& reading, JsonWriter& out, Outcome& outcome) {
     outcome.name = reading.type->full_name();
-    json_.decode(*reading.type, reading.bytes, out, outcome);
+    json_.decode(*reading.type, reading.bytes, readable_, out, outcome);
   }
 
   pb::DescriptorPool pool_;
   ProtoFile file_;
   const pb::Descriptor& default_;
   MessageJson json_;
+  std::vector<const pb::Descriptor*> sorted_;  ///< All messages of the file, once they are needed.
+  std::map<std::string, const pb::Descriptor*, std::less<>> by_short_name_;
+  bool readable_ = false;
 };
 
 }  // namespace
