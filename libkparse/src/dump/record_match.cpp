@@ -84,14 +84,16 @@ RecordMatcher::RecordMatcher(std::span<const std::string> keys, std::span<const 
   }
 }
 
-bool RecordMatcher::matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch,
-                            const Record& record) const {
+bool RecordMatcher::matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch, const Record& record,
+                            std::array<std::string_view, 2> internal) const {
   const auto part_matches = [&](const std::vector<Wanted>& wanted, RecordPart part, Bytes raw, auto test) {
     const auto found_in = [&](Bytes bytes) {
       return std::ranges::any_of(wanted, [&](const Wanted& one) { return (one.*test)(bytes); });
     };
     if (wanted.empty() || found_in(raw)) return true;
-    const DecodedValue decoded = decode_part(decoder, topic, batch, record, part);
+    const std::string_view own = internal[part == RecordPart::key ? 0 : 1];
+    const DecodedValue decoded =
+        own.empty() ? decode_part(decoder, topic, batch, record, part) : DecodedValue{.json = own};
     const std::string_view words = decoded.readable_text();
     const Bytes readable(reinterpret_cast<const std::uint8_t*>(words.data()), words.size());
     // "null" is for tombstones, and would be in nearly every decoded value.

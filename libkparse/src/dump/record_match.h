@@ -34,8 +34,9 @@ class RecordMatcher {
 
   [[nodiscard]] bool empty() const noexcept { return keys_.empty() && values_.empty() && headers_.empty(); }
   /// With a `decoder`, the decoded key and value are searched too.
-  [[nodiscard]] bool matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch,
-                             const Record& record) const;
+  /// `internal` is the JSON of the key and of the value, if the topic is one of Kafka's own.
+  [[nodiscard]] bool matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch, const Record& record,
+                             std::array<std::string_view, 2> internal = {}) const;
 
  private:
   /// As typed, and the bytes that it stands for if it starts with "0x".

@@ -43,6 +43,9 @@ HeaderTypes::HeaderTypes(std::span<const std::string> assignments) {
 }
 
 std::string HeaderTypes::check(std::string_view assignment) {
+  if (const std::size_t comma = assignment.find(',');
+      comma != std::string_view::npos && assigned_type(assignment.substr(0, comma)) != nullptr)
+    return "'" + std::string(assignment) + "' has several header types; give each one separately";
   if (assigned_type(assignment) != nullptr) return "";
   return "invalid header type '" + std::string(assignment) + "' (expected NAME=TYPE, with one of " +
          header_type_names() + ")";

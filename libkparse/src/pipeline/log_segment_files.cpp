@@ -151,7 +151,7 @@ std::optional<std::array<std::uint8_t, 16>> topic_id_in(const fs::path& folder) 
 }
 
 struct Folder {
-  std::vector<std::string> files, partitions;  ///< Paths, in order.
+  std::vector<std::string> files, partitions, other_folders;  ///< Paths, in order.
   std::error_code error;
 };
 
@@ -165,8 +165,11 @@ Folder read_folder(const std::string& name) {
       folder.files.push_back(it->path().string());
     } else if (const auto parsed = parse_folder_name(entry); parsed && it->is_directory(ignored)) {
       partitions.emplace_back(parsed->topic, parsed->partition, it->path().string());
+    } else if (it->is_directory(ignored) && !entry.starts_with('.') && entry != "lost+found") {
+      folder.other_folders.push_back(it->path().string());
     }
   }
+  std::ranges::sort(folder.other_folders);
   std::ranges::sort(folder.files);
   std::ranges::sort(partitions);
   for (auto& partition : partitions) folder.partitions.push_back(std::move(std::get<2>(partition)));
@@ -280,6 +283,8 @@ class Expander {
       const auto parsed = parse_folder_name(fs::path(path).filename().string());
       parsed && parsed->set_aside ? set_aside.push_back(path) : void(add_folder(path, false));
     }
+    warn(name, "folder that is not named TOPIC-PARTITION", "folders that are not named TOPIC-PARTITION",
+         folder.other_folders);
     warn(name, "file that is not a log segment", "files that are not log segments", others);
     warn(name, "snapshot or outdated copy, which is read only if you name it",
          "snapshots or outdated copies, which are read only if you name them", set_aside);

@@ -98,7 +98,18 @@ class PayloadWriter {
     }
     if (value.IsArray()) {
       out_.begin_array();
-      for (const Json& item : value.GetArray()) write(schema != nullptr ? member_of(*schema, "items") : nullptr, item);
+      const auto part = [schema](const char* name) { return schema != nullptr ? member_of(*schema, name) : nullptr; };
+      for (const Json& item : value.GetArray()) {
+        if (part("keys") == nullptr || !item.IsArray() || item.Size() != 2) {
+          write(part("items"), item);
+          continue;
+        }
+        // A map whose keys are not strings is a list of pairs.
+        out_.begin_array();
+        write(part("keys"), item[0]);
+        write(part("values"), item[1]);
+        out_.end_array();
+      }
       return out_.end_array();
     }
     if (value.IsString()) return (void)out_.string(string_of(&value));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kparse/convert.h"
+#include "kparse/text.h"
 #include "serde/decoder_impl.h"
 
 namespace kparse::serde {
@@ -275,7 +276,12 @@ DecodedValue SchemaDecoder::Impl::decode_framed(const Resolved& resolved, const 
 
 DecodedValue SchemaDecoder::Impl::decode_by_id(const Framed& framed, Part& part) {
   const Resolved& resolved = resolve(framed, part);
-  if (resolved.schemas.empty() && !framed.likely && resolved.failure.problem != ValueProblem::bad_schema) return {};
+  if (resolved.schemas.empty() && !framed.likely && resolved.failure.problem != ValueProblem::bad_schema) {
+    if (resolved.failure.problem == ValueProblem::unavailable)
+      warn(resolved.cause,
+           "a " + std::string(name_of(part.which)) + " that may have a prefix " + resolved.failure.detail);
+    return {};
+  }
   const DecodedValue value = decode_framed(resolved, framed, part);
   return framed.must_fit && value.problem == ValueProblem::mismatch ? DecodedValue() : value;
 }
@@ -301,16 +307,26 @@ DecodedValue SchemaDecoder::Impl::decode_framed_by_format(const Resolved& format
 }
 
 DecodedValue SchemaDecoder::Impl::decode_bytes(const Record& record, Bytes bytes, Part& part) {
-  std::optional<Framed> framed = find_header_framing(record, part.which, bytes, part.buffer);
-  DecodedValue whole;
-  if (!framed && part.format != nullptr) {
-    whole = decode_with(*part.format, {bytes}, part);
-    if (is_clean(whole)) return whole;
+  const auto by_framing = [&](const Framed& framed) {
+    return part.format != nullptr ? decode_framed_by_format(*part.format, bytes, framed, part)
+                                  : decode_by_id(framed, part);
+  };
+  const std::optional<Framed> header = find_header_framing(record, part.which, bytes, part.buffer);
+  DecodedValue value = header ? by_framing(*header) : DecodedValue();
+  if (is_clean(value)) return value;
+  // Streams and Connect pass headers on, also when they write the value in another way.
+  value = part.format != nullptr ? decode_with(*part.format, {bytes}, part) : DecodedValue();
+  if (is_clean(value)) return value;
+  if (const std::optional<Framed> prefix = find_prefix_framing(record, part.which, bytes, part.buffer))
+    value = by_framing(*prefix);
+  if (!header || is_clean(value)) return value;
+  value = by_framing(*header);
+  if (value.problem == ValueProblem::mismatch && value.type != "JSON" && !bytes.empty() &&
+      printable_utf8(text(bytes))) {
+    value = {.type = value.type, .id = value.id, .problem = ValueProblem::unknown_framing};
+    value.message = part.message += "; it is text, so the header may be left from an earlier topic";
   }
-  if (!framed) framed = find_prefix_framing(record, part.which, bytes, part.buffer);
-  if (!framed) return whole;
-  return part.format != nullptr ? decode_framed_by_format(*part.format, bytes, *framed, part)
-                                : decode_by_id(*framed, part);
+  return value;
 }
 
 DecodedValue SchemaDecoder::Impl::decode_in_topic(const Record& record, Bytes bytes, Part& part) {
@@ -332,7 +348,8 @@ DecodedValue SchemaDecoder::Impl::decode_in_topic(const Record& record, Bytes by
     value = decode_bytes(record, bytes, part);
   }
   // Streams has further layouts, and gets more with each release.
-  if (part.streams >= StreamsTopic::changelog && value.problem == ValueProblem::mismatch) {
+  const bool windowed = part.which == RecordPart::key && !layouts.empty();
+  if ((part.streams >= StreamsTopic::changelog || windowed) && value.problem == ValueProblem::mismatch) {
     value.problem = ValueProblem::unknown_framing;
     value.message = part.message += "; Kafka Streams may have wrapped it";
   }

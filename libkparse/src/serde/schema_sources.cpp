@@ -96,9 +96,13 @@ std::vector<const SchemaText*> SchemaSources::find(const Framed& framed, const s
   // Binary data gives ever new ids that are none, which must not flood the registry.
   constexpr std::size_t most_unlikely_requests = 16;
   std::string why;
-  if (registry && (framed.likely || (framed.id.number > 0 && unlikely_requests_++ < most_unlikely_requests))) {
+  const auto may_try = [&] {
+    if (unlikely_requests_.size() >= limits::schemas && !unlikely_requests_.contains(subject)) return false;
+    return framed.id.number > 0 && unlikely_requests_[subject]++ < most_unlikely_requests;
+  };
+  if (registry && (framed.likely || may_try())) {
     if (const SchemaText* const schema = ask_for_id(framed, subject, why)) {
-      if (!framed.likely) --unlikely_requests_;
+      if (!framed.likely) --unlikely_requests_[subject];
       return {schema};
     }
   }

@@ -54,7 +54,7 @@ class SchemaSources final : Imports {
   std::map<std::uint64_t, const SchemaText*> by_fingerprint_;
   std::set<const SchemaText*> fingerprinted_;
   std::optional<bool> has_contexts_;
-  std::size_t unlikely_requests_ = 0;
+  std::map<std::string, std::size_t> unlikely_requests_;  ///< By subject.
   std::size_t compiled_bytes_ = 0, compiling_bytes_ = 0;
 };
 

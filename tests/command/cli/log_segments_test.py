@@ -57,6 +57,12 @@ class LogSegments(KparseCase):
             self.assertEqual(self.offsets(*option, folder), [])
             self.assertRegex(self.said, f"No (records|segments) match.*{option[0]}")
 
+    def test_the_decoded_text_of_an_internal_topic_is_searched(self):
+        folder = DATA / "__consumer_offsets-0"
+        commits = [r["offset"] for r in self.records(folder) if "OffsetCommitValue" in str(r.get("valueDecoded"))]
+        self.assertTrue(commits)
+        self.assertEqual(self.offsets("--value", "OffsetCommitValue", folder), commits)
+
     def test_torn_last_batch(self):
         for end in (THIRD + 1, THIRD + 11, THIRD + 17, THIRD + 61, len(SEGMENT) - 20):
             self.assertEqual(self.offsets_in(SEGMENT[:end]), list(range(8)))

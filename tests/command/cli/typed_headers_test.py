@@ -126,6 +126,7 @@ class TypedHeaders(KparseCase):
         self.assertIn("int64=0x01 (not int64)", self.run_kparse("records", *types, capture))
         self.assertEqual(self.found(capture, "int-le=7", *types), ["0"])
         self.run_kparse("records", "--header-type", "a=int33", capture, status=2)
+        self.run_kparse("records", "--header-type", "a=int32,b=float", capture, status=2)
 
     def test_one_trace(self):
         low = ["x-datadog-trace-id", str(int(TRACE[16:], 16))]

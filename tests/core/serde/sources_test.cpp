@@ -206,6 +206,35 @@ TEST_F(Sources, EncryptedPayloadsAreNoMismatch) {
   EXPECT_EQ(value_.problem, ValueProblem::encrypted);
 }
 
+TEST_F(Sources, AHeaderMayBeLeftFromAnEarlierTopic) {
+  use("AVRO", point);
+  use("AVRO", R"("string")");
+  const std::string header =
+      "\x2e"
+      "apicurio.value.globalId" +
+      from_hex("10 0000000000000001");
+  const auto decode = [&](const std::string& value) {
+    return decoder_.decode("t", {.value = as_bytes(value), .header_count = 1, .headers = as_bytes(header)},
+                           RecordPart::value);
+  };
+  EXPECT_EQ(decode("\4").json, R"({"x":2})");
+  EXPECT_EQ(decode(from_hex("00 00000002 02 61")).json, R"("a")");
+  EXPECT_EQ(decode(R"({"x":1})").problem, ValueProblem::unknown_framing);
+  EXPECT_EQ(decode("\x80").problem, ValueProblem::mismatch);
+}
+
+TEST_F(Sources, AWindowedNumberIsNoMismatch) {
+  use("AVRO", point);
+  const std::string key = from_hex("0000000001312d00 0000019b76daa800");
+  EXPECT_NE(decoder_.decode("t", {.key = as_bytes(key)}, RecordPart::key).problem, ValueProblem::mismatch);
+}
+
+TEST_F(Sources, AMapOfConnectWithOtherKeysThanStrings) {
+  (void)whole(R"({"schema":{"type":"map","keys":{"type":"int32"},"values":{"type":"bytes",)"
+              R"("name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"}}},"payload":[[1,"B88="]]})");
+  EXPECT_EQ(value_.readable, R"([[1,"19.99"]])");
+}
+
 TEST_F(Sources, ProtobufWithoutASchema) {
   ASSERT_EQ(decoder_.set_format("t", RecordPart::value, "protobuf"), "");
   // The encoding guide's examples, and a fixed32.
@@ -219,6 +248,8 @@ TEST_F(Sources, BinaryDataDoesNotFloodARegistry) {
   decoder_.set_registry(std::make_unique<ListedRegistry>(asked));
   for (int n = 0; n < 256; ++n) EXPECT_EQ(whole(from_hex("00 7f 00 00") + char(n)), "");
   EXPECT_EQ(asked.size(), 16);
+  EXPECT_EQ(whole(from_hex("00 7f 00 00 00"), "other"), "");
+  EXPECT_EQ(asked.size(), 17);
   for (int n = 1; n < 3000; ++n) (void)whole(from_hex("00 00 00") + char(n / 256) + char(n));
   EXPECT_EQ(asked.size(), serde::limits::registry_misses);
   EXPECT_EQ(value_.problem, ValueProblem::unavailable);

@@ -45,13 +45,18 @@ bool RecordSelection::filters() const noexcept {
 void RecordSelection::begin_field(const RecordsPlace& place) {
   partition_matches_ = in_ranges(filter_.partitions, place.partition);
   topic_ = place.topic;
+  internal_.set_topic(topic_);
   next_.begin_field(place);
 }
 
 void RecordSelection::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
   if (batch.control && !control_records_) return;
   ++seen_;
-  if (!partition_matches_ || !content_.matches(decoder_, topic_, batch, record)) return;
+  if (!partition_matches_) return;
+  if (!content_.empty()) (void)internal_.decode(batch, record);
+  if (!content_.matches(decoder_, topic_, batch, record,
+                        {internal_.decoded(RecordPart::key), internal_.decoded(RecordPart::value)}))
+    return;
   if (!filter_.offsets.empty() && !offset) {
     ++without_offset_;
   } else if (in_ranges(filter_.offsets, offset.value_or(0)) && limit_.admit()) {

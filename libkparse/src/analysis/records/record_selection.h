@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "analysis/common/entry_limit.h"
+#include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
 #include "dump/record_match.h"
 #include "kparse/analysis/listing.h"
@@ -37,6 +38,7 @@ class RecordSelection final : public RecordOut {
   ValueDecoder* decoder_;
   std::string_view topic_;
   RecordMatcher content_;
+  InternalDecoder internal_{false};
   bool partition_matches_ = true;
   std::uint64_t seen_ = 0, without_offset_ = 0;
 };
