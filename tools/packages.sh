@@ -11,7 +11,7 @@ test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time val
   tcpdump iproute2 python3-venv python3-dev"
 browser_packages="chromium"
 static_packages="clang-tidy"
-style_packages="clang clang-format shellcheck python3-venv"  # ruff and mypy: tests/project/style/requirements.txt
+style_packages="clang clang-format shellcheck lua-check python3-venv"  # ruff and mypy: tests/project/style/requirements.txt
 interop_packages="default-jdk-headless maven"
 go_packages="golang-go"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces

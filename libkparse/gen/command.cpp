@@ -9,6 +9,7 @@
 
 #include "check.h"
 #include "emit.h"
+#include "lua.h"
 #include "parse.h"
 #include "print.h"
 #ifdef KSCHEMA_IMPORT
@@ -57,6 +58,25 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
                  write(*out / "include/kparse/api_key.h", e.api_keys, messages)
              ? 0
              : 2;
+}
+
+int lua(const fs::path& dir, const fs::path& severities, const fs::path& runtime, const fs::path& out,
+        std::string& messages) {
+  Diagnostics d;
+  const Schema schema = parse_folder(dir, d);
+  if (d.ok()) check(schema, d);
+  if (!d.ok()) return report(d, messages);
+  bool ok = false;
+  std::error_code failed;
+  std::map<std::string, std::string> modules;
+  for (const auto& entry : fs::directory_iterator(runtime, failed))
+    if (entry.path().extension() == ".lua") modules[entry.path().stem().string()] = read(entry.path(), ok);
+  const std::string rules = read(severities, ok);
+  if (!modules.contains("main") || rules.empty()) {
+    messages += "kschema: can't read " + (rules.empty() ? severities : runtime / "main.lua").string() + "\n";
+    return 2;
+  }
+  return write(fs::absolute(out), lua_dissector(schema, modules, rules), messages) ? 0 : 2;
 }
 
 #ifdef KSCHEMA_IMPORT
@@ -114,11 +134,12 @@ int run(const std::vector<std::string>& args, std::string& messages) {
     return compile(args[1], &out, messages);
   }
   if (args.size() == 2 && args[0] == "check") return compile(args[1], nullptr, messages);
+  if (args.size() == 5 && args[0] == "lua") return lua(args[1], args[2], args[3], args[4], messages);
 #ifdef KSCHEMA_IMPORT
   if (args.size() >= 4 && args[0] == "import" && args[args.size() - 2] == "--to")
     return import({args.begin() + 1, args.end() - 2}, args.back(), messages);
 #endif
-  messages += "kschema compile DIR OUT\nkschema check DIR\nkschema import IN... --to DIR\n";
+  messages += "kschema compile DIR OUT\nkschema check DIR\nkschema lua DIR SEVERITIES RUNTIME OUT\nkschema import IN... --to DIR\n";
   return 2;
 }
 

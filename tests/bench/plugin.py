@@ -20,6 +20,7 @@ from cluster import MINUTE, TILE
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "dissector"))
 from gui import Gui
+from lua_wireshark import LuaWireshark
 from speed import measure
 from traffic import fetch
 from wireshark import Wireshark
@@ -31,18 +32,20 @@ def print_ratio(what, first, second, runs):
 
 
 def header_filter(options):
-    with Wireshark(options.plugin) as plugin, Wireshark(None) as builtin:
+    with Wireshark(options.plugin) as plugin, Wireshark(None) as builtin, LuaWireshark() as lua:
         path = os.path.join(plugin.home, "cluster.pcap")
         subprocess.run([sys.executable, TILE, MINUTE, path, "5"], check=True, stdout=subprocess.DEVNULL)
 
-        def seconds(shark, protocol, output):
+        def seconds(shark, protocol, output, field="kafka.header_key"):
             # No record matches, so that both print the same.
-            selection = ("-d", f"tcp.port==9092-9099,{protocol}", "-Y", 'kafka.header_key == "absent"')
+            selection = ("-d", f"tcp.port==9092-9099,{protocol}", "-Y", f'{field} == "absent"')
             return measure(shark.line("-n", "-r", path, *selection, *output))[0]
 
         for name, output in (("packet list", ()), ("`-T fields`", ("-T", "fields", "-e", "frame.number"))):
             sides = partial(seconds, plugin, "kparse", output), partial(seconds, builtin, "kafka", output)
             print_ratio(f"header filter, {name}: plugin, built-in", *sides, options.runs)
+        sides = (partial(seconds, shark, "kparse", (), "kparse.record.header.name") for shark in (lua, plugin))
+        print_ratio("header filter, packet list: Lua, plugin", *sides, options.runs)
 
 
 def open_fetch(options):

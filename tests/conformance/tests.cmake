@@ -32,6 +32,11 @@ foreach(name cases deployments encrypted field mistakes spec ordinary)
   conformance_test(${name} cases.py captures/${name})
 endforeach()
 
+conformance_test(lua_golden lua.py golden golden)
+conformance_test(lua_real lua.py captures/real real --only k0)
+conformance_test(lua_real_all SLOW lua.py captures/real real)
+conformance_test(lua_mangled SLOW lua.py captures/mangled mangled)
+
 conformance_test(released_command released.py released)
 conformance_test(released_python_names released.py released --part python-names)
 

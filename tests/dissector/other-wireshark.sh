@@ -5,6 +5,7 @@
 # Wireshark shows with `kparse dump`, as compare.py does.
 #   tests/dissector/other-wireshark.sh trixie|sid [CAPTURE|FOLDER...]
 # KPARSE_WITH_COMMAND=1: builds the command in there instead, without optimisation, and compares its reports.
+# KPARSE_WITH_LUA=1: builds nothing, and runs the tests of the Lua dissector in there instead.
 # KPARSE_OTHER: the folder of the chroots, one for each suite (default: kparse/ in the user's cache folder).
 # KPARSE_COMMAND: the kparse command to compare with (default: build/release/bin/kparse).
 # Needs root. Where it can't be done, the last line is "skipped: ..." and the status 77.
@@ -28,6 +29,8 @@ root=${KPARSE_OTHER:-${XDG_CACHE_HOME:-$HOME/.cache}/kparse}/$suite
 kparse=${KPARSE_COMMAND:-build/release/bin/kparse}
 packages=tshark,wireshark-dev,g++,cmake,ninja-build,pkg-config,libisal-dev,libsnappy-dev,liblz4-dev,libzstd-dev,zlib1g-dev,libssl-dev
 
+[ -z "${KPARSE_WITH_LUA:-}" ] || { root=$root-tshark; packages=tshark; }
+
 [ "$(id -u)" -eq 0 ] || skip "a chroot needs root"
 [ -x "$kparse" ] || skip "$kparse isn't built (cmake --preset release && cmake --build --preset release)"
 
@@ -44,6 +47,14 @@ if [ ! -x "$root/usr/bin/tshark" ]; then
     skip "mmdebstrap could not make a chroot of $suite (no network?): see $root.log"
   fi
   mv "$root.part" "$root"
+fi
+
+if [ -n "${KPARSE_WITH_LUA:-}" ]; then
+  export KPARSE_WIRESHARK_ROOT=$root
+  KPARSE=$kparse python3 -B tests/dissector/lua_test.py
+  python3 -B tests/conformance/lua.py "$kparse" golden golden
+  python3 -B tests/conformance/lua.py "$kparse" captures/real real
+  exec python3 -B tests/conformance/lua.py "$kparse" captures/mangled mangled
 fi
 
 # With their times, so that the next build is short.

@@ -15,6 +15,13 @@ target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dis
     ${PROJECT_SOURCE_DIR}/dissector/stream)
 
 find_package(Python3 COMPONENTS Interpreter QUIET)
+if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
+  add_test(NAME wireshark_lua COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/lua_test.py)
+  set_tests_properties(wireshark_lua PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 ENVIRONMENT
+    "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_PLUGIN=$<$<TARGET_EXISTS:kparse_plugin>:${PROJECT_BINARY_DIR}/plugins/kparse.so>")
+endif()
+add_test(NAME lua_is_current COMMAND sh -c "\"$@\" kparse.lua && diff kparse.lua \"$0\" || ! echo 'Build the target kparse_lua.'"
+  ${PROJECT_SOURCE_DIR}/dissector/kparse.lua $<TARGET_FILE:kschema> lua ${KPARSE_LUA_INPUTS})
 if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
   set(tests loads fields_are_registered statistics_are_offered expert_list preferences nothing_is_said_of_other_traffic
       port_9092 other_port_by_preference other_port_by_heuristic decode_as give_way old_filters not_kafka secrets

@@ -3,7 +3,7 @@
 set(gen ${CMAKE_CURRENT_SOURCE_DIR}/gen)
 add_library(kschema_core STATIC
   ${gen}/command.cpp ${gen}/parse.cpp ${gen}/parse_lists.cpp ${gen}/check.cpp ${gen}/emit.cpp ${gen}/print.cpp
-  ${gen}/text.cpp)
+  ${gen}/text.cpp ${gen}/lua.cpp)
 target_include_directories(kschema_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})  # the tests see it as "gen/file.h"
 if(PROJECT_IS_TOP_LEVEL)
   find_package(RapidJSON QUIET)
@@ -16,6 +16,11 @@ endif()
 add_executable(kschema ${gen}/main.cpp)
 target_link_libraries(kschema PRIVATE kschema_core)
 set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/host)
+
+# The Lua dissector is committed, so that nobody needs a build for it. This target updates it.
+set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/lint/error_severity.txt
+    ${PROJECT_SOURCE_DIR}/dissector/lua CACHE INTERNAL "")
+add_custom_target(kparse_lua COMMAND kschema lua ${KPARSE_LUA_INPUTS} ${PROJECT_SOURCE_DIR}/dissector/kparse.lua VERBATIM)
 
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${generated}/include/kparse ${generated}/schema)

@@ -86,6 +86,7 @@ class Linters:
         )
         self.cpp = [file for file in files if file.suffix in (".c", ".cpp", ".h")]
         self.python = [file for file in files if file.suffix in (".py", ".pyi")]
+        self.lua = [file for file in files if file.suffix == ".lua" and file.is_relative_to("dissector/lua")]
         self.shell = [file for file in files if file.suffix == ".sh" or file.parent == Path(".ci")]
 
     def exempt_files(self) -> list[str]:
@@ -114,6 +115,9 @@ class Linters:
     def shellcheck(self) -> list[str]:
         return run(["shellcheck", "--external-sources", "--format=gcc"], self.shell)
 
+    def luacheck(self) -> list[str]:
+        return run(["luacheck", "--no-color", "--quiet", "--config", "dissector/lua/.luacheckrc"], self.lua)
+
     def clang_tidy(self) -> list[str]:
         build = self.options.build.resolve()
         if not (build / "compile_commands.json").exists():
@@ -129,6 +133,7 @@ STEPS: dict[str, Callable[[Linters], list[str]]] = {
     "ruff-check": Linters.ruff_check,
     "mypy": Linters.mypy,
     "shellcheck": Linters.shellcheck,
+    "luacheck": Linters.luacheck,
     "clang-tidy": Linters.clang_tidy,
 }
 

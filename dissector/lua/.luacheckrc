@@ -1,0 +1,7 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+std = "lua52"
+read_globals = {
+  "base", "bit", "ByteArray", "DESEGMENT_ONE_MORE_SEGMENT", "Dir", "DissectorTable", "expert", "ftypes", "gui_enabled",
+  "Int64", "MENU_TOOLS_UNSORTED", "new_dialog", "NSTime", "Pref", "Proto", "ProtoExpert", "ProtoField", "register_menu",
+  "reload_lua_plugins", "report_failure", "Struct", "UInt64",
+}

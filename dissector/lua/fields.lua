@@ -1,0 +1,119 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- The fields and expert items. Their names and types are those of the native plugin.
+local schema = require("schema")
+local fields, by_name = { all = {}, experts = {}, headers = {} }, {}
+
+local function field(name, label, kind, names, display)
+  local unsigned = {}
+  for value, text in pairs(names or {}) do unsigned[value % 4294967296] = text end
+  by_name[name] = ProtoField.new(label, "kparse." .. name, ftypes[kind], names and unsigned, display)
+  table.insert(fields.all, by_name[name])
+  return by_name[name]
+end
+
+local api_names = {}
+for key, api in pairs(schema.apis) do api_names[key] = api.name end
+fields.codecs = { [0] = "none", "gzip", "snappy", "lz4", "zstd" }
+
+for _, row in ipairs({
+  { "length", "Length", "INT32" }, { "api_key", "API Key", "INT16", api_names }, { "api", "API", "STRING" },
+  { "version", "API Version", "INT16" }, { "correlation_id", "Correlation ID", "INT32" },
+  { "client_id", "Client ID", "STRING" }, { "request", "Request", "BOOLEAN" }, { "response", "Response", "BOOLEAN" },
+  { "request_in", "Request In", "FRAMENUM" }, { "response_in", "Response In", "FRAMENUM" },
+  { "response_time", "Response Time", "RELATIVE_TIME" }, { "no_response", "No Response", "STRING" },
+  { "lost", "Bytes Lost", "UINT64" }, { "skipped", "Bytes Skipped", "UINT64" }, { "sasl_token", "SASL Token", "BYTES" },
+  { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
+  { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
+  { "errorCode", "The response has an error code", "NONE" },
+  { "element", "Element", "NONE" }, { "array", "Array", "NONE" }, { "header.tag", "Header Tagged Field", "UINT32" },
+  { "tag", "Unknown Tagged Field", "UINT32" }, { "tag_data", "Value", "BYTES" },
+
+  { "batch", "Batch", "NONE" }, { "batch.baseOffset", "Base Offset", "INT64" },
+  { "batch.batchLength", "Batch Length", "INT32" }, { "batch.partitionLeaderEpoch", "Partition Leader Epoch", "INT32" },
+  { "batch.magic", "Magic", "INT8" }, { "batch.crc", "CRC", "UINT32", nil, base.HEX },
+  { "batch.attributes", "Attributes", "UINT16", nil, base.HEX }, { "batch.codec", "Codec", "UINT8", fields.codecs },
+  { "batch.timestampType", "Timestamp Type", "INT8", { [-1] = "NoTimestampType", [0] = "CreateTime", "LogAppendTime" }},
+  { "batch.transactional", "Transactional", "BOOLEAN" }, { "batch.control", "Control", "BOOLEAN" },
+  { "batch.lastOffsetDelta", "Last Offset Delta", "INT32" }, { "batch.baseTimestamp", "Base Timestamp", "INT64" },
+  { "batch.maxTimestamp", "Max Timestamp", "INT64" }, { "batch.producerId", "Producer ID", "INT64" },
+  { "batch.producerEpoch", "Producer Epoch", "INT16" }, { "batch.baseSequence", "Base Sequence", "INT32" },
+  { "batch.count", "Record Count", "INT32" }, { "batch.partial", "Partial Batch", "UINT32" },
+
+  { "record", "Record", "NONE" }, { "record.offset", "Offset", "INT64" }, { "record.timestamp", "Timestamp", "INT64" },
+  { "record.key", "Key", "BYTES" }, { "record.key.text", "Key Text", "STRING" }, { "record.value", "Value", "BYTES" },
+  { "record.value.text", "Value Text", "STRING" }, { "record.control", "Control", "STRING" },
+  { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
+  { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
+  { "record.header.null", "Null Header", "STRING" },
+}) do
+  fields[row[1]:gsub("%.", "_")] = field(table.unpack(row, 1, 5))
+end
+
+-- So that the filter "kafka" keeps working.
+fields.kafka = ProtoField.new("Kafka", "kafka", ftypes.PROTOCOL)
+table.insert(fields.all, fields.kafka)
+
+for name, row in pairs({
+  malformed = { "MALFORMED", "ERROR", "Malformed: decoding stops here" },
+  remark = { "PROTOCOL", "NOTE", "Unusual, but known to occur" },
+  limit = { "UNDECODED", "NOTE", "Output truncated" },
+  bytesLost = { "SEQUENCE", "WARN", "Bytes missing from the capture" },
+  resync = { "SEQUENCE", "WARN", "Bytes skipped to find the next message" },
+  responseMissing = { "SEQUENCE", "NOTE", "The response is not in this capture" },
+  errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },
+  ["errorCode.serious"] = { "RESPONSE_CODE", "ERROR", "Error code that a retry does not fix" },
+  ["errorCode.transient"] = { "RESPONSE_CODE", "NOTE", "Error code that clients retry" },
+  ["errorCode.normal"] = { "RESPONSE_CODE", "CHAT", "Error code that is a normal step of the protocol" },
+  ["batch.crcBad"] = { "CHECKSUM", "ERROR", "The batch's CRC is wrong" },
+  ["batch.unreadable"] = { "MALFORMED", "ERROR", "The batch can't be read" },
+  ["batch.cut"] = { "PROTOCOL", "CHAT", "The last batch is cut off: normal in a Fetch response" },
+}) do
+  fields.experts[name] = ProtoExpert.new("kparse." .. name, row[3], expert.group[row[1]], expert.severity[row[2]])
+end
+-- The native plugin uses three names of Wireshark's own dissector for this.
+fields.experts.unknown = ProtoExpert.new("kparse.unknown", "Unknown API key or version, or a response to no request",
+  expert.group.UNDECODED, expert.severity.WARN)
+
+local SPELLINGS = { Acl = "ACL", Acls = "ACLs", Api = "API", Elr = "ELR", Hmac = "HMAC", Id = "ID", Ids = "IDs",
+  Isr = "ISR", Ms = "(ms)", Sasl = "SASL", Scram = "SCRAM", Uuid = "UUID", Zk = "ZK" }
+local TYPES = { bool = "BOOLEAN", float64 = "DOUBLE", uuid = "STRING", records = "UINT32", struct = "NONE" }
+
+local function label_of(name)
+  local words = name:gsub("([^A-Z])([A-Z])", "%1 %2"):gsub("([A-Z])([A-Z][a-z])", "%1 %2"):gsub("^.", string.upper)
+  return (words:gsub("[^ ]+", SPELLINGS):gsub("^K ", "K"))
+end
+
+-- Gives each row of the schema its `field` and `label`.
+local kinds = {}
+local function add_rows(rows, prefix)
+  for _, row in ipairs(rows) do
+    local name = prefix .. "." .. row.name
+    local kind = row.array and row.fields and "INT32" or TYPES[row.type] or row.type:upper()
+    -- Wireshark wants one type for a name, and an older layout of the same version may have another.
+    local own = (kinds[name] or kind) == kind and name or name .. "_" .. (row.array and "array" or row.type)
+    local names = row.mark == "error" and schema.errors or kind ~= "INT64" and schema.enums[row.enum] or nil
+    row.label = label_of(row.name)
+    row.field, kinds[own] = by_name[own] or field(own, row.label, kind, names), kind
+    add_rows(row.fields or {}, name)
+  end
+end
+
+for _, api in pairs(schema.apis) do
+  for _, side in ipairs({ "Request", "Response" }) do
+    local message = api[side:lower()]
+    message.field = field(api.name .. side, api.name .. " " .. side, "NONE")
+    add_rows(message.fields, api.name .. side)
+    for _, layout in ipairs(message.alternatives or {}) do add_rows(layout.fields, api.name .. side) end
+  end
+end
+
+-- Makes the field kparse.header.NAME. A header may have any name, but a field may not.
+function fields.add_header(header)
+  if fields.headers[header] then return end
+  local name = header:gsub("[^A-Za-z0-9.-]", "_"):gsub("^[.-]", "_"):gsub("[.-]$", "_")
+  name = "header." .. name:gsub("%.[.-]", "._")
+  while by_name[name] do name = name .. "_" end
+  fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
+end
+
+return fields

@@ -1,0 +1,161 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Splits the bytes of a connection into messages, and pairs requests with responses. Wireshark reads all packets in
+-- order once, and then any packet at any time. So each decision is made on the first pass, and kept as a `step`.
+local body = require("body")
+local boundaries = require("boundaries")
+local bytes = require("bytes")
+local fields = require("fields")
+local items = require("items")
+local messages = require("message")
+local stream = {}
+
+local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
+local connections, servers, server_ports, steps
+
+function stream.reset()
+  connections, servers, server_ports, steps = {}, {}, {}, {}
+  body.forget_topics()
+end
+
+local function endpoints(pinfo)
+  return tostring(pinfo.src) .. " " .. pinfo.src_port, tostring(pinfo.dst) .. " " .. pinfo.dst_port
+end
+
+-- Whether one end is a broker that was seen before. The ports spare other traffic the cost of the addresses.
+function stream.is_known(pinfo)
+  if not (server_ports[pinfo.src_port] or server_ports[pinfo.dst_port]) then return false end
+  local source, destination = endpoints(pinfo)
+  return servers[source] or servers[destination] or false
+end
+
+-- No message is large enough to begin like a TLS record, but a piece of one may.
+function stream.is_tls(tvb, pinfo)
+  if tvb:len() < 5 or not tvb:raw(0, 3):find("^[\20-\23]\3[\0-\4]") then return false end
+  local source, destination = endpoints(pinfo)
+  local connection = connections[source .. " " .. destination] or connections[destination .. " " .. source]
+  return not (connection and connection.has_requests)
+end
+
+-- Returns the connection, and whether the packet comes from its client.
+local function connection_of(pinfo, data)
+  local source, destination = endpoints(pinfo)
+  local there, back = source .. " " .. destination, destination .. " " .. source
+  if connections[there] then return connections[there], true end
+  if connections[back] then return connections[back], false end
+  local is_request = boundaries.is_request(data, 0, false)
+  if is_request then servers[destination], server_ports[pinfo.dst_port] = true, true end
+  local from_client = is_request or servers[destination] or (not servers[source] and pinfo.match_uint == pinfo.dst_port)
+  local connection = { pending = {}, in_step = {} }
+  connections[from_client and there or back] = connection
+  return connection, from_client
+end
+
+-- After SaslHandshake v0, and for Kerberos in Kafka 0.9, tokens have a size but no header.
+local function is_token(data, at, connection, from_client)
+  local size = bytes.int32(data, at)
+  if size < 0 or size > LARGEST_TOKEN then return false end
+  if not from_client then return connection.sasl and #connection.pending == 0 end
+  local kerberos = not connection.has_requests and size > 2 and data:sub(at + 5, at + 6) == "\96\130"
+  connection.sasl = (connection.sasl or kerberos) and not boundaries.is_request(data, at, false)
+  return connection.sasl
+end
+
+-- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`.
+local function decide(data, at, connection, from_client, can_wait)
+  local left, in_step = #data - at, connection.in_step[from_client]
+  local size = left >= 4 and bytes.int32(data, at) or math.huge
+  if left < math.min(4 + size, from_client and 15 or 8) and (left < 4 or size < 2 ^ 28) then
+    return can_wait and { more = DESEGMENT_ONE_MORE_SEGMENT } or { skip = left }
+  end
+  local kind = is_token(data, at, connection, from_client) and "token"
+  if not kind and from_client then
+    kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
+  elseif not kind then
+    kind = boundaries.is_response(data, at, connection, in_step) and "response"
+  end
+  kind = kind or (at > 0 and not in_step and connection.found == at and (from_client and "request" or "response"))
+  connection.in_step[from_client], connection.found = kind and true, nil
+  -- Without its request, only its end shows that a response begins here. A new request means that it did not.
+  local may_be_response = not from_client and at == 0 and #connection.pending == 0 and size <= LARGEST_UNCERTAIN
+  if not kind and may_be_response and left < 4 + size and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
+  if not kind then
+    connection.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
+    return { skip = connection.found - at }
+  end
+  return 4 + size > left and can_wait and { more = 4 + size - left } or { kind = kind }
+end
+
+local function pair_response(step, message, connection, pinfo)
+  local id = bytes.int32(message.data, message.start + 4)
+  connection.last_response_id = id
+  -- A broker responds in order, so the requests before it will get no response.
+  for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
+  local exchange = step.exchange
+  exchange.response_packet, exchange.seconds = pinfo.number, exchange.time and pinfo.rel_ts - exchange.time
+  connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
+end
+
+local function show(step, message, connection, pinfo, tree)
+  if step.kind == "response" and not pinfo.visited then pair_response(step, message, connection, pinfo) end
+  local exchange, tvb, at = step.exchange, message.tvb, message.start
+  items.add(tree, fields.length, tvb, at, 4)
+  local info = messages[step.kind](message, tree, exchange, pinfo.visited)
+  if message.cut then
+    local lost = message.stop - #message.data
+    local item = items.generated(tree, fields.lost, tvb, at, 0, UInt64(lost))
+    items.expert(item or tree, "bytesLost", lost .. " bytes of this message are not in this packet")
+  end
+  if step.kind == "request" and not pinfo.visited then
+    exchange.packet, exchange.time = pinfo.number, pinfo.rel_ts
+    connection.client_id, connection.has_requests = exchange.client_id or "", true
+    if not exchange.no_acks then table.insert(connection.pending, exchange) end
+    if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
+  end
+  return info
+end
+
+local function set_columns(pinfo, infos)
+  if #infos == 0 then return end
+  local separator = tostring(pinfo.cols.protocol) == "Kafka" and " | " or ""
+  pinfo.cols.protocol = "Kafka"
+  pinfo.cols.info = separator .. table.concat(infos, " | ")
+  pinfo.cols.info:fence()
+end
+
+function stream.dissect(proto, tvb, pinfo, root)
+  local data, at, infos, repeats, prefs = tvb:raw(), 0, {}, {}, proto.prefs
+  local connection, from_client = connection_of(pinfo, data)
+  local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
+  local budget = { bytes = prefs.max_uncompressed * 1048576 }
+  items.begin(root)
+  while at < #data do
+    local key = pinfo.number .. " " .. data:sub(at + 1, at + 12)
+    repeats[key] = (repeats[key] or 0) + 1
+    key = repeats[key] .. " " .. key
+    local step = pinfo.visited and (steps[key] or { skip = #data - at })
+      or decide(data, at, connection, from_client, can_wait)
+    steps[key] = step
+    local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
+    if step.more or (step.kind and stop > #data and can_wait) then
+      pinfo.desegment_offset, pinfo.desegment_len = at, step.more or stop - #data
+      break
+    end
+    local tree = root:add(proto, tvb(at, math.min(stop, #data) - at))
+    items.hidden(tree, fields.kafka, tvb, at, 0)
+    if step.skip then
+      local item = items.generated(tree, fields.skipped, tvb, at, 0, UInt64(step.skip))
+      infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
+      items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
+    else
+      step.exchange = step.exchange or {}
+      infos[#infos + 1] = show(step, { tvb = tvb, data = data, start = at, stop = stop, cut = stop > #data,
+        prefs = prefs, redacts = not prefs.show_secrets, learns = not pinfo.visited, budget = budget,
+        topics = {}, errors = {}, sensitive = {}, records = 0 }, connection, pinfo, tree)
+    end
+    at = stop
+  end
+  set_columns(pinfo, infos)
+  return #data
+end
+
+return stream

@@ -1,0 +1,203 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The Lua dissector in tshark. tests/conformance/lua.py compares its decoding with Kafka's."""
+
+import csv
+import gzip
+import json
+import os
+import random
+import re
+import shutil
+import struct
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+import craft
+import traffic
+from lua_wireshark import ROOT, LuaWireshark, field_types
+
+SAMPLES = ROOT / "samples/captures"
+PLUGIN = not os.environ.get("KPARSE_WIRESHARK_ROOT") and os.environ.get("KPARSE_PLUGIN")
+needs_plugin = unittest.skipUnless(PLUGIN, "there is no native plugin for this Wireshark")
+
+
+def batch(codec, payload, count=1):
+    body = struct.pack(">ibIhiqqqhii", 0, 2, 0, codec, 0, 0, 0, -1, -1, -1, count) + payload
+    return struct.pack(">qi", 0, len(body)) + body
+
+
+def produce(number, records):
+    topic = craft.text("t") + struct.pack(">iii", 1, 0, len(records)) + records
+    return craft.request(0, 3, number, struct.pack(">hhii", -1, 0, 0, 1) + topic)
+
+
+class Lua(unittest.TestCase):
+    def setUp(self):
+        self.shark = self.enterContext(LuaWireshark())
+        self.path = self.shark.folder("files") + "/test.pcap"
+
+    def crafted(self, *steps, **settings):
+        script = json.dumps({"steps": steps, **settings}).encode()
+        subprocess.run([os.environ["KPARSE"], "craft", "-", "-o", self.path], input=script, check=True)
+        os.chmod(self.path, 0o644)
+        return self.path
+
+    def send(self, *requests, port=9092):
+        pcap = craft.Pcap(self.path, port)
+        for request in requests:
+            pcap.send(0, request, 60000)
+        pcap.close()
+        return self.path
+
+    def messages(self, capture, *options):
+        return self.shark.values(capture, "_ws.expert.message", *options)
+
+    @needs_plugin
+    def test_fields_are_the_plugins(self):
+        with LuaWireshark(PLUGIN) as native:
+            theirs = field_types(native)
+        ours = field_types(self.shark)
+        self.assertGreater(len(ours), 2000)
+        self.assertEqual({name for name in ours if ours[name] != theirs.get(name)}, {"kparse.unknown"})
+
+    @needs_plugin
+    def test_values_are_the_plugins(self):
+        """With both installed, the Lua file stands aside without a word."""
+        own = {"kparse." + name for name in ("unknown", "batch.cut", "remark", "array", "element")}
+        names = [name for name in field_types(self.shark) if not name[7].isupper() and name not in own]
+        # The plugin also reads the consumer protocol in group messages, and shows messages that never end.
+        cut = {"kafka-0.10-logappendtime.pcap": "{78, 88}", "kafka-0.8-message-sets.pcap": "{189, 193}"}
+        whole = ["errors-unknown-topic", "java-4.3-headers-lz4", "librdkafka-share-group", "librdkafka-sasl-scram"]
+        with LuaWireshark(PLUGIN) as native:
+            for name in [*cut, *(name + ".pcap" for name in whole)]:
+                select = f"kparse.api && !(kparse.api_key in {{11, 14, 15}} || frame.number in {cut.get(name, '{0}')})"
+                ours, theirs = (
+                    {
+                        (packet["frame.number"][0], field, value)
+                        for packet in shark.packets(SAMPLES / name, ["frame.number", *names], "-2", "-Y", select)
+                        for field in names
+                        for value in packet.get(field, [])
+                    }
+                    for shark in (self.shark, native)
+                )
+                self.assertEqual(ours, theirs, name)
+            self.assertTrue(native.values(SAMPLES / name, "kparse.stream_offset"))
+
+    def test_the_profile_works(self):
+        profile = ROOT / "dissector/profile"
+        buttons = {row[1]: row[2] for row in csv.reader((profile / "dfilter_buttons").read_text().splitlines()[1:])}
+        colours = re.findall("^@.*?@(.*?)@", (profile / "colorfilters").read_text(), re.M)
+        capture = self.crafted(traffic.produce([{"records": [{"headers": [["a", "b"]]}]}], error=6))
+        self.shark.read(capture, "-Y", " || ".join(f"({text})" for text in [*buttons.values(), *colours]))
+        for text, side in [(buttons["Headers"], "Request"), (buttons["Errors"], "Response")]:
+            self.assertRegex(self.shark.read(capture, "-Y", f"({text}) && {buttons['Kafka']}"), f"^.*v7 {side}.*\n$")
+
+    def test_headers_as_fields(self):
+        config = Path(self.shark.folder("home/.config/wireshark"))
+        (config / "kparse_header_fields").write_text('\ufeff# Mine\r\n"traceparent","The trace"\r\n  tag \r\n"a b",""')
+        Path(self.shark.folder("home/.config/wireshark/profiles/Kafka"), "kparse_header_fields").write_text("x.y\n")
+        headers = [["traceparent", "00-ab"], ["tag", {"hex": "00ff"}], ["a b", None], ["x.y", "é"]]
+        capture = self.crafted(traffic.produce([{"records": [{"headers": headers}]}]))
+        names = [word for name in ("traceparent", "tag_", "a_b", "x.y") for word in ("-e", "kparse.header." + name)]
+        self.assertEqual(self.shark.read(capture, "-Y", "kparse.record", "-T", "fields", *names), "00-ab\t00ff\t\té\n")
+
+    def assert_redacted(self, capture, secret=craft.SECRET):
+        for shown in (False, True):
+            options = ("-o", f"kparse.show_secrets:{shown}")
+            text = "".join(self.shark.read(capture, *options, *form) for form in (["-T", "pdml", "-J", "kparse"], []))
+            self.assertEqual(secret in text or secret.encode().hex() in text, shown)
+
+    def test_sasl_tokens_are_redacted(self):
+        craft.sasl(self.path)
+        self.assert_redacted(self.path)
+        self.assert_redacted(self.path + ".raw")
+
+    def test_configs_are_redacted_as_documented(self):
+        words = re.search(r"whose name contains(.*?), in lower", (ROOT / "docs/security.md").read_text(), re.S)[1]
+        names = [f"a.{word}" for word in re.findall("`(.*?)`", words)] + ["SSL_KEYSTORE_KEY"]
+        configs = [{"name": name, "value": craft.SECRET} for name in names]
+        configs += [{"name": "b", "value": craft.SECRET, "isSensitive": True, "synonyms": [{"value": craft.SECRET}]}]
+        answer = {"results": [{"configs": [*configs, {"name": "DelegationTokenManager", "value": "INFO"}]}]}
+        capture = self.crafted({"request": "DescribeConfigs", "version": 4, "answer": answer})
+        self.assert_redacted(capture)
+        self.assertIn("INFO", self.shark.values(capture, "kparse.DescribeConfigsResponse.results.configs.value"))
+
+    def test_secrets_inside_other_bytes_are_redacted(self):
+        config = craft.text("ssl.key.password") + craft.text(craft.SECRET)
+        alter = struct.pack(">ib", 1, 4) + craft.text("1") + struct.pack(">i", 1) + config + b"\0"
+        inner = craft.request(33, 0, 1, alter)[4:]
+        self.assert_redacted(self.send(craft.request(58, 0, 1, b"\0" + bytes([len(inner) + 1]) + inner + b"\0\1\0")))
+        self.assert_redacted(self.send(craft.request(33, 0, 1, alter[:-1])))
+        record = b"\1\4\0\4\x021\x11ssl.key.password\x0a" + craft.SECRET.encode() + b"\0"
+        batches = [{"records": [{"value": {"hex": record.hex()}}]}]
+        self.assert_redacted(self.crafted(traffic.fetch(batches, topic="__cluster_metadata")))
+
+    def test_ports(self):
+        craft.metadata(self.path, 29092)
+        for options, count in [
+            ([], 6),
+            (["-o", "kparse.heuristic:FALSE"], 0),
+            (["-o", "kparse.heuristic:FALSE", "-o", "kparse.tcp.port:9092,29000-29100"], 6),
+            (["-o", "kparse.heuristic:FALSE", "-d", "tcp.port==29092,kparse"], 6),
+        ]:
+            self.assertEqual(len(self.shark.values(self.path, "kparse.api", *options)), count, options)
+        craft.metadata(self.path, 9092)
+        self.assertEqual(self.shark.values(self.path, "kparse.api", "-o", "kparse.give_way:TRUE"), [])
+        self.assertEqual(len(self.shark.values(self.path, "kafka.len", "-o", "kparse.give_way:TRUE", "-Y", "kafka")), 6)
+
+    def test_tls_on_any_port(self):
+        source = ROOT / "tests/data/captures/tls/tls13-kp-chacha20-poly1305-sha256"
+        keys = ("-o", "tls.keylog_file:" + self.shark.readable(f"{source}.keylog.txt"))
+        requests = len(gzip.decompress(Path(f"{source}.requests.jsonl.gz").read_bytes()).splitlines())
+        port = self.shark.values(f"{source}.pcap", "tcp.dstport", "-Y", "tls.handshake.type == 1")[0]
+        for options in ([], ["-2"], ["-o", f"kparse.tcp.port:{port}"]):
+            self.assertEqual(len(self.shark.values(f"{source}.pcap", "kparse.request", *keys, *options)), requests)
+
+    def test_a_connection_that_was_open(self):
+        """From any byte on, all later messages are found, and no others."""
+        rng = random.Random(1)
+        requests = [produce(n, batch(0, bytes(rng.choice(b"\0\0\0\1\7a") for _ in range(300)))) for n in range(4)]
+        for cut in (1, 4, 9, 30, 200, len(requests[0]) - 3):
+            stream = b"".join(requests)[cut:]
+            capture = self.send(*(stream[at : at + 500] for at in range(0, len(stream), 500)))
+            for passes in ([], ["-2"]):
+                self.assertEqual(self.shark.values(capture, "kparse.correlation_id", *passes), ["1", "2", "3"], cut)
+
+    def test_bombs_are_refused(self):
+        lz4 = b"\x1fa\1\0" + b"\xff" * 20000 + b"\0\0"
+        bombs = [
+            gzip.compress(bytes(5 << 20))[:-4] + b"\1\0\0\0",
+            b"\1\0a" + b"\xfe\1\0" * 50000,
+            b"\4\x22\x4d\x18\x60\x70\0" + struct.pack("<I", len(lz4)) + lz4 + bytes(4),
+            b"\x28\xb5\x2f\xfd\0\x58" + b"\2\0\x10a" * 10000 + b"\3\0\x10a",
+        ]
+        capture = self.send(*(produce(n, batch(n, bomb)) for n, bomb in enumerate(bombs, 1)))
+        found = self.messages(capture, "-o", "kparse.max_uncompressed:1", "-Y", "kparse.limit")
+        self.assertEqual(sum("kparse.max_uncompressed" in text for text in found), 4, found)
+
+    def test_bad_bytes_are_named(self):
+        for request, name, text in [
+            (craft.request(3, 1, 1, struct.pack(">i", 9)), "malformed", "Topics has 9 elements"),
+            (craft.request(3, 99, 1, b""), "unknown", "Version 99"),
+            (craft.request(999, 0, 1, b""), "unknown", "API key 999"),
+            (produce(1, batch(0, b"\x0c\0\0\0\x10\0\0")), "batch.unreadable", "Record 0: The key needs 8 bytes"),
+            (produce(1, batch(2, b"\5\0")), "batch.unreadable", "ends early"),
+            (produce(1, batch(7, b"x")), "batch.unreadable", "codec 7"),
+            (produce(1, batch(0, b"", 0)), "batch.crcBad", "CRC"),
+        ]:
+            found = self.messages(self.send(request), "-o", "kparse.verify_crc:TRUE", "-Y", "kparse." + name)
+            self.assertIn(text, str(found))
+
+    def test_random_damage(self):
+        self.assertGreater(craft.damage(sorted(map(str, SAMPLES.glob("*.pcap"))), self.path, 1, 3), 20)
+        self.assertTrue(self.messages(self.path, "-2", "-Y", "kparse.malformed"))
+        self.assertNotRegex(self.shark.read(self.path, "-O", "kparse"), "Lua Error|issector bug")
+
+
+if __name__ == "__main__":
+    if not shutil.which("tshark"):
+        print("skipped: tshark is not installed")
+        sys.exit(77)
+    unittest.main()
