@@ -665,25 +665,30 @@ local function zstd_bound(data)
   return bound
 end
 
-local function zstd(data, range, most)
-  if zstd_bound(data) > 4 * most then too_large() end
+local function zstd(data, range, budget)
+  local bound = zstd_bound(data)
+  if bound > 4 * budget.bytes then too_large() end
   local offered, uncompress = pcall(function() return range.uncompress_zstd end)
   if not (offered and uncompress) then fail("Not decompressed: this Wireshark offers no zstd to Lua", "limit") end
   local ok, plain = pcall(uncompress, range, "Decompressed records")
+  budget.bytes = budget.bytes - (ok and plain and plain:len() or math.floor(bound / 4))
   if not (ok and plain) then fail("The zstd data is broken") end
-  if plain:len() > most then too_large() end
+  if budget.bytes < 0 then too_large() end
   return plain:raw(), plain:tvb()
 end
 
 local CODECS = { require("inflate"), snappy, lz4 }
 
--- Returns the content of `range` as a string, and as a Tvb if there is one already. Calls bytes.fail().
-return function(codec, range, most)
+-- Returns the content of `range` as a string, and as a Tvb if there is one already. Its size is taken from
+-- `budget.bytes`. Calls bytes.fail().
+return function(codec, range, budget)
   local data = range:len() > 0 and range:raw() or ""
-  if codec == 4 then return zstd(data, range, most) end
-  local out = new_output(most)
-  local decompress = CODECS[codec] or fail("Unknown compression codec " .. codec)
-  decompress(data, out)
+  if codec == 4 then return zstd(data, range, budget) end
+  if budget.bytes <= 0 then too_large() end
+  local out = new_output(budget.bytes)
+  local failure = bytes.try(CODECS[codec] or fail("Unknown compression codec " .. codec), data, out)
+  budget.bytes = budget.bytes - out.size()
+  if failure then fail(failure.text, failure.kind) end
   return out.finish()
 end
 end
@@ -1085,7 +1090,7 @@ prefs.max_uncompressed = Pref.uint("MiB to decompress", 64, "The most for one pa
 prefs.show_secrets = Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values")
 
 function proto.dissector(tvb, pinfo, tree)
-  if tvb:len() == 0 or stream.is_tls(tvb, pinfo) then return 0 end -- Wireshark goes on to recognise TLS.
+  if tvb:len() == 0 or stream.is_other_protocol(tvb, pinfo) then return 0 end
   return stream.dissect(proto, tvb, pinfo, tree)
 end
 
@@ -1094,7 +1099,7 @@ local function heuristic(tvb, pinfo, tree)
   if not stream.is_known(pinfo) then
     if tvb:len() < 14 or tvb:raw(0, 1) > "\6" or not boundaries.is_request(tvb:raw(), 0, false) then return false end
   end
-  if stream.is_tls(tvb, pinfo) then return false end
+  if stream.is_other_protocol(tvb, pinfo) then return false end
   stream.dissect(proto, tvb, pinfo, tree)
   return true
 end
@@ -1172,6 +1177,9 @@ function messages.request(message, tree, exchange, visited)
   if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
   add(tree, fields.version, tvb, at + 6, 2)
   add(tree, fields.correlation_id, tvb, at + 8, 4)
+  -- With a wrong length, the client id takes in the body.
+  local may_leak = message.redacts and exchange.api and exchange.api.request.secrets and client_id
+  if may_leak and not bytes.is_text(client_id) then client_id = nil end
   if client_id and after <= math.min(message.stop, #data) then
     exchange.client_id = bytes.clean(client_id)
     add(tree, fields.client_id, tvb, at + 14, #client_id, exchange.client_id)
@@ -1366,10 +1374,7 @@ end
 
 -- Returns a Tvb, if `tree` is given, and the string.
 local function decompressed(message, tree, codec, range)
-  local most = message.budget.bytes
-  message.budget.bytes = most - math.min(most, 1024 * range:len()) -- What a failure may have cost.
-  local data, tvb = decompress(codec, range, most)
-  message.budget.bytes = most - #data
+  local data, tvb = decompress(codec, range, message.budget)
   return tree and (tvb or #data > 0 and ByteArray.new(data, true):tvb("Decompressed records")), data
 end
 
@@ -1563,18 +1568,25 @@ function stream.is_known(pinfo)
   return servers[source] or servers[destination] or false
 end
 
--- No message is large enough to begin like a TLS record, but a piece of one may.
-function stream.is_tls(tvb, pinfo)
-  if tvb:len() < 5 or not tvb:raw(0, 3):find("^[\20-\23]\3[\0-\4]") then return false end
+-- The keys of a connection in both directions, and its two ends.
+local function keys_of(pinfo)
   local source, destination = endpoints(pinfo)
-  local connection = connections[source .. " " .. destination] or connections[destination .. " " .. source]
-  return not (connection and connection.has_requests)
+  return source .. " " .. destination, destination .. " " .. source, source, destination
+end
+
+-- No message is large enough to begin like TLS or HTTP, but a piece of one may.
+function stream.is_other_protocol(tvb, pinfo)
+  local start = tvb:raw(0, math.min(tvb:len(), 200))
+  if not (start:find("^[\20-\23]\3[\0-\4]..") or start:find("^[A-Z]+ [!-~]+ HTTP/") or start:find("^HTTP/1")) then
+    return false
+  end
+  local there, back = keys_of(pinfo)
+  return not (connections[there] or connections[back] or {}).has_requests
 end
 
 -- Returns the connection, and whether the packet comes from its client.
 local function connection_of(pinfo, data)
-  local source, destination = endpoints(pinfo)
-  local there, back = source .. " " .. destination, destination .. " " .. source
+  local there, back, source, destination = keys_of(pinfo)
   if connections[there] then return connections[there], true end
   if connections[back] then return connections[back], false end
   local is_request = boundaries.is_request(data, 0, false)
@@ -1590,8 +1602,10 @@ local function is_token(data, at, connection, from_client)
   local size = bytes.int32(data, at)
   if size < 0 or size > LARGEST_TOKEN then return false end
   if not from_client then return connection.sasl and #connection.pending == 0 end
-  local kerberos = not connection.has_requests and size > 2 and data:sub(at + 5, at + 6) == "\96\130"
-  connection.sasl = (connection.sasl or kerberos) and not boundaries.is_request(data, at, false)
+  -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
+  local token = not connection.has_requests and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
+  local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
+  connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
   return connection.sasl
 end
 
@@ -1627,7 +1641,6 @@ local function pair_response(step, message, connection, pinfo)
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
   exchange.response_packet, exchange.seconds = pinfo.number, exchange.time and pinfo.rel_ts - exchange.time
-  connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
 end
 
 local function show(step, message, connection, pinfo, tree)
@@ -1643,6 +1656,10 @@ local function show(step, message, connection, pinfo, tree)
   if step.kind == "request" and not pinfo.visited then
     exchange.packet, exchange.time = pinfo.number, pinfo.rel_ts
     connection.client_id, connection.has_requests = exchange.client_id or "", true
+    connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
+    -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
+    local last = connection.pending[#connection.pending]
+    if last and exchange.id <= last.id and exchange.time - last.time >= 1 then connection.pending = {} end
     if not exchange.no_acks then table.insert(connection.pending, exchange) end
     if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
   end
@@ -1658,15 +1675,13 @@ local function set_columns(pinfo, infos)
 end
 
 function stream.dissect(proto, tvb, pinfo, root)
-  local data, at, infos, repeats, prefs = tvb:raw(), 0, {}, {}, proto.prefs
+  local data, at, infos, prefs = tvb:raw(), 0, {}, proto.prefs
   local connection, from_client = connection_of(pinfo, data)
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
   local budget = { bytes = prefs.max_uncompressed * 1048576 }
   items.begin(root)
   while at < #data do
-    local key = pinfo.number .. " " .. data:sub(at + 1, at + 12)
-    repeats[key] = (repeats[key] or 0) + 1
-    key = repeats[key] .. " " .. key
+    local key = pinfo.number .. " " .. tvb:offset() + at .. " " .. data:sub(at + 1, at + 12)
     local step = pinfo.visited and (steps[key] or { skip = #data - at })
       or decide(data, at, connection, from_client, can_wait)
     steps[key] = step

@@ -147,24 +147,29 @@ local function zstd_bound(data)
   return bound
 end
 
-local function zstd(data, range, most)
-  if zstd_bound(data) > 4 * most then too_large() end
+local function zstd(data, range, budget)
+  local bound = zstd_bound(data)
+  if bound > 4 * budget.bytes then too_large() end
   local offered, uncompress = pcall(function() return range.uncompress_zstd end)
   if not (offered and uncompress) then fail("Not decompressed: this Wireshark offers no zstd to Lua", "limit") end
   local ok, plain = pcall(uncompress, range, "Decompressed records")
+  budget.bytes = budget.bytes - (ok and plain and plain:len() or math.floor(bound / 4))
   if not (ok and plain) then fail("The zstd data is broken") end
-  if plain:len() > most then too_large() end
+  if budget.bytes < 0 then too_large() end
   return plain:raw(), plain:tvb()
 end
 
 local CODECS = { require("inflate"), snappy, lz4 }
 
--- Returns the content of `range` as a string, and as a Tvb if there is one already. Calls bytes.fail().
-return function(codec, range, most)
+-- Returns the content of `range` as a string, and as a Tvb if there is one already. Its size is taken from
+-- `budget.bytes`. Calls bytes.fail().
+return function(codec, range, budget)
   local data = range:len() > 0 and range:raw() or ""
-  if codec == 4 then return zstd(data, range, most) end
-  local out = new_output(most)
-  local decompress = CODECS[codec] or fail("Unknown compression codec " .. codec)
-  decompress(data, out)
+  if codec == 4 then return zstd(data, range, budget) end
+  if budget.bytes <= 0 then too_large() end
+  local out = new_output(budget.bytes)
+  local failure = bytes.try(CODECS[codec] or fail("Unknown compression codec " .. codec), data, out)
+  budget.bytes = budget.bytes - out.size()
+  if failure then fail(failure.text, failure.kind) end
   return out.finish()
 end

@@ -22,7 +22,7 @@ prefs.max_uncompressed = Pref.uint("MiB to decompress", 64, "The most for one pa
 prefs.show_secrets = Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values")
 
 function proto.dissector(tvb, pinfo, tree)
-  if tvb:len() == 0 or stream.is_tls(tvb, pinfo) then return 0 end -- Wireshark goes on to recognise TLS.
+  if tvb:len() == 0 or stream.is_other_protocol(tvb, pinfo) then return 0 end
   return stream.dissect(proto, tvb, pinfo, tree)
 end
 
@@ -31,7 +31,7 @@ local function heuristic(tvb, pinfo, tree)
   if not stream.is_known(pinfo) then
     if tvb:len() < 14 or tvb:raw(0, 1) > "\6" or not boundaries.is_request(tvb:raw(), 0, false) then return false end
   end
-  if stream.is_tls(tvb, pinfo) then return false end
+  if stream.is_other_protocol(tvb, pinfo) then return false end
   stream.dissect(proto, tvb, pinfo, tree)
   return true
 end

@@ -57,6 +57,9 @@ function messages.request(message, tree, exchange, visited)
   if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
   add(tree, fields.version, tvb, at + 6, 2)
   add(tree, fields.correlation_id, tvb, at + 8, 4)
+  -- With a wrong length, the client id takes in the body.
+  local may_leak = message.redacts and exchange.api and exchange.api.request.secrets and client_id
+  if may_leak and not bytes.is_text(client_id) then client_id = nil end
   if client_id and after <= math.min(message.stop, #data) then
     exchange.client_id = bytes.clean(client_id)
     add(tree, fields.client_id, tvb, at + 14, #client_id, exchange.client_id)

@@ -141,10 +141,7 @@ end
 
 -- Returns a Tvb, if `tree` is given, and the string.
 local function decompressed(message, tree, codec, range)
-  local most = message.budget.bytes
-  message.budget.bytes = most - math.min(most, 1024 * range:len()) -- What a failure may have cost.
-  local data, tvb = decompress(codec, range, most)
-  message.budget.bytes = most - #data
+  local data, tvb = decompress(codec, range, message.budget)
   return tree and (tvb or #data > 0 and ByteArray.new(data, true):tvb("Decompressed records")), data
 end
 

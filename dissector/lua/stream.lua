@@ -28,18 +28,25 @@ function stream.is_known(pinfo)
   return servers[source] or servers[destination] or false
 end
 
--- No message is large enough to begin like a TLS record, but a piece of one may.
-function stream.is_tls(tvb, pinfo)
-  if tvb:len() < 5 or not tvb:raw(0, 3):find("^[\20-\23]\3[\0-\4]") then return false end
+-- The keys of a connection in both directions, and its two ends.
+local function keys_of(pinfo)
   local source, destination = endpoints(pinfo)
-  local connection = connections[source .. " " .. destination] or connections[destination .. " " .. source]
-  return not (connection and connection.has_requests)
+  return source .. " " .. destination, destination .. " " .. source, source, destination
+end
+
+-- No message is large enough to begin like TLS or HTTP, but a piece of one may.
+function stream.is_other_protocol(tvb, pinfo)
+  local start = tvb:raw(0, math.min(tvb:len(), 200))
+  if not (start:find("^[\20-\23]\3[\0-\4]..") or start:find("^[A-Z]+ [!-~]+ HTTP/") or start:find("^HTTP/1")) then
+    return false
+  end
+  local there, back = keys_of(pinfo)
+  return not (connections[there] or connections[back] or {}).has_requests
 end
 
 -- Returns the connection, and whether the packet comes from its client.
 local function connection_of(pinfo, data)
-  local source, destination = endpoints(pinfo)
-  local there, back = source .. " " .. destination, destination .. " " .. source
+  local there, back, source, destination = keys_of(pinfo)
   if connections[there] then return connections[there], true end
   if connections[back] then return connections[back], false end
   local is_request = boundaries.is_request(data, 0, false)
@@ -55,8 +62,10 @@ local function is_token(data, at, connection, from_client)
   local size = bytes.int32(data, at)
   if size < 0 or size > LARGEST_TOKEN then return false end
   if not from_client then return connection.sasl and #connection.pending == 0 end
-  local kerberos = not connection.has_requests and size > 2 and data:sub(at + 5, at + 6) == "\96\130"
-  connection.sasl = (connection.sasl or kerberos) and not boundaries.is_request(data, at, false)
+  -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
+  local token = not connection.has_requests and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
+  local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
+  connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
   return connection.sasl
 end
 
@@ -92,7 +101,6 @@ local function pair_response(step, message, connection, pinfo)
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
   exchange.response_packet, exchange.seconds = pinfo.number, exchange.time and pinfo.rel_ts - exchange.time
-  connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
 end
 
 local function show(step, message, connection, pinfo, tree)
@@ -108,6 +116,10 @@ local function show(step, message, connection, pinfo, tree)
   if step.kind == "request" and not pinfo.visited then
     exchange.packet, exchange.time = pinfo.number, pinfo.rel_ts
     connection.client_id, connection.has_requests = exchange.client_id or "", true
+    connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
+    -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
+    local last = connection.pending[#connection.pending]
+    if last and exchange.id <= last.id and exchange.time - last.time >= 1 then connection.pending = {} end
     if not exchange.no_acks then table.insert(connection.pending, exchange) end
     if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
   end
@@ -123,15 +135,13 @@ local function set_columns(pinfo, infos)
 end
 
 function stream.dissect(proto, tvb, pinfo, root)
-  local data, at, infos, repeats, prefs = tvb:raw(), 0, {}, {}, proto.prefs
+  local data, at, infos, prefs = tvb:raw(), 0, {}, proto.prefs
   local connection, from_client = connection_of(pinfo, data)
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
   local budget = { bytes = prefs.max_uncompressed * 1048576 }
   items.begin(root)
   while at < #data do
-    local key = pinfo.number .. " " .. data:sub(at + 1, at + 12)
-    repeats[key] = (repeats[key] or 0) + 1
-    key = repeats[key] .. " " .. key
+    local key = pinfo.number .. " " .. tvb:offset() + at .. " " .. data:sub(at + 1, at + 12)
     local step = pinfo.visited and (steps[key] or { skip = #data - at })
       or decide(data, at, connection, from_client, can_wait)
     steps[key] = step

@@ -103,7 +103,7 @@ def check_real(entry):
     if any(line["kind"] == "response" and line["apiKey"] is None for line in lines):
         # Only the port marks a connection as Kafka before its first request.
         settings += ["-o", "kparse.tcp.port:" + ",".join(map(str, entry["ports"]))]
-    return differences(capture, expected, names, *settings)
+    return differences(capture, expected, names, *settings, *["-2"] * args.two_pass)
 
 
 def crafted(name, exchanges):
@@ -179,6 +179,7 @@ def check_damaged(capture):
 
 parser = common.parser(__doc__)
 parser.add_argument("check", choices=["real", "golden", "mangled"])
+parser.add_argument("--two-pass", action="store_true", help="read the real captures with tshark -2")
 args = parser.parse_args()
 tally = common.Tally(args)
 if not shutil.which("tshark"):

@@ -34,7 +34,7 @@ endforeach()
 
 conformance_test(lua_golden lua.py golden golden)
 conformance_test(lua_real lua.py captures/real real --only k0)
-conformance_test(lua_real_all SLOW lua.py captures/real real)
+conformance_test(lua_real_all SLOW lua.py captures/real real --two-pass)
 conformance_test(lua_mangled SLOW lua.py captures/mangled mangled)
 
 conformance_test(released_command released.py released)

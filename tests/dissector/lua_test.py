@@ -114,6 +114,35 @@ class Lua(unittest.TestCase):
         self.assert_redacted(self.path)
         self.assert_redacted(self.path + ".raw")
 
+    def test_a_misplaced_password_is_redacted(self):
+        token = struct.pack(">i", 14) + b"\0bob\0" + craft.SECRET.encode()
+        for requests in ([token], [craft.request(17, 0, 1, craft.text("PLAIN")), token]):
+            self.assert_redacted(self.send(*requests))
+            self.assertEqual(len(self.shark.values(self.path, "kparse.sasl_token")), 1)
+        self.assert_redacted(self.send(craft.request(36, 0, 1, b"", client="craft" + token.decode())))
+
+    def test_pairs_on_reused_ports_and_with_one_correlation_id(self):
+        pcap = craft.Pcap(self.path)
+        pcap.send(0, craft.request(18, 0, 1, b""))
+        pcap.seq, pcap.time = [900000, 700000], pcap.time + 5_000_000
+        pcap.packet(0, b"", 2)
+        pcap.packet(1, b"", 0x12)
+        for _ in range(2):
+            pcap.send(0, craft.request(16, 0, 1, b""))
+        responses = craft.response(1, bytes(6)) * 2
+        pcap.send(1, responses[:9])
+        pcap.send(1, responses[9:])
+        pcap.close()
+        self.assertEqual(self.shark.values(self.path, "kparse.request_in", "-2"), ["6", "7"])
+
+    def test_http_is_left_alone(self):
+        self.assertEqual(self.shark.values(self.send(b"GET / HTTP/1.1\r\n\r\n"), "http.request.method"), ["GET"])
+
+    def test_a_broken_batch_spares_the_next(self):
+        record = gzip.compress(b"\x0e\0\0\0\1\2v\0")
+        capture = self.send(produce(1, batch(1, bytes(70000)) + batch(1, record)))
+        self.assertEqual(self.shark.values(capture, "kparse.record.value.text"), ["v"])
+
     def test_configs_are_redacted_as_documented(self):
         words = re.search(r"whose name contains(.*?), in lower", (ROOT / "docs/security.md").read_text(), re.S)[1]
         names = [f"a.{word}" for word in re.findall("`(.*?)`", words)] + ["SSL_KEYSTORE_KEY"]

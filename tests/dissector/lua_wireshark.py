@@ -27,7 +27,7 @@ class LuaWireshark(Wireshark):
 
     def output(self, *arguments):
         done = self.run(*arguments)
-        if done.returncode or "Lua" in done.stderr:
+        if (done.returncode and "cut short" not in done.stderr) or "Lua" in done.stderr:
             raise ValueError(f"tshark: exit status {done.returncode}: {done.stderr[-600:]}")
         return done.stdout
 
