@@ -35,7 +35,8 @@ bool was_added_later(std::string_view command, std::string_view option) {
                 "value", "interface", "buffer", "user", "duration", "write", "ring", "decode-values", "schemas",
                 "value-schema", "key-schema", "save", "shard", "captured-on", "captured-hosts", "max-events",
                 "topic-ids"}) ||
-         option.starts_with("registry") ||
+         option.starts_with("registry") || option == "allow-injected" ||
+         (command == "proxy" && among({"deadline", "map", "properties", "require-faults"})) ||
          (command == "records" && among({"full", "header", "header-type", "key", "offset", "partition"})) ||
          (command == "report" && option == "all") || (command == "decode" && among({"frame", "fail-on"})) || (command != "extract" && option == "packet");
 }

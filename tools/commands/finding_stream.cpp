@@ -49,7 +49,8 @@ void FindingStream::release() {
     const Finding& finding = held.finding;
     const auto explains = [&](std::string_view rule) { return seen_.contains({finding.conversation, rule}); };
     if (std::ranges::any_of(finding.rule->instead, explains)) continue;
-    if (held.counts && worst_ < finding.severity()) worst_ = finding.severity();
+    std::optional<Severity>& worst = finding.injected ? worst_injected_ : worst_;
+    if (held.counts && worst < finding.severity()) worst = finding.severity();
     if (!held.prints) continue;
     print(finding);
     printed_ = true;

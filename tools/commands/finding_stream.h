@@ -2,6 +2,7 @@
 // Prints each finding when it first occurs, for traffic that is being captured now.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -32,7 +33,9 @@ class FindingStream final : public FindingListener {
   /// Whether anything was printed.
   [[nodiscard]] bool printed() const noexcept { return printed_; }
   /// The highest severity among the released findings, apart from requests that were only overdue.
-  [[nodiscard]] std::optional<Severity> worst() const noexcept { return worst_; }
+  [[nodiscard]] std::optional<Severity> worst(bool with_injected) const noexcept {
+    return with_injected ? std::max(worst_, worst_injected_) : worst_;
+  }
 
  private:
   static constexpr std::size_t max_remembered = 100'000;
@@ -54,7 +57,7 @@ class FindingStream final : public FindingListener {
   std::set<std::string> overdue_;                              ///< Fingerprints.
   std::set<std::pair<std::uint64_t, std::string_view>> seen_;  ///< The newest connections, and their rules.
   std::vector<Held> held_;
-  std::optional<Severity> worst_;
+  std::optional<Severity> worst_, worst_injected_;
 };
 
 }  // namespace kparse::cli

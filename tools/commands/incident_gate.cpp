@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/incidents/injected_faults.h"
 #include "commands/incident_gate.h"
 #include "commands/option_kinds.h"
 
@@ -16,6 +17,9 @@ void IncidentGate::add_option(CLI::App& app) {
       ->group(option_group::output)
       ->excludes("--brief")
       ->transform(CLI::IsMember({"low", "high"}, CLI::ignore_case).description(""));
+  app.add_flag("--allow-injected", allow_injected_,
+               "Leave the faults that kparse proxy injected out of --fail-on-incident")
+      ->group(option_group::output);
 }
 
 std::string IncidentGate::check(const std::vector<std::string>& inputs) const {
@@ -29,7 +33,11 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
   if (least_.empty() || status != status_done) return status;
   std::string unknown = "the summaries were saved with --brief";
   if (summary.observations) {
-    const auto counts = [this](const Incident& incident) { return least_ == "low" || incident.high_confidence(); };
+    const auto counts = [this](const Incident& incident) {
+      // A symptom may be the client's own mistake.
+      if (allow_injected_ && incident.cause == incidents::injected_fault && incident.symptoms.empty()) return false;
+      return least_ == "low" || incident.high_confidence();
+    };
     if (std::ranges::any_of(incidents::judge(summary).list, counts)) return status_findings;
     // A selection is the user's own choice.
     const bool selected = summary.observations->filtered && summary.run.merged.missing.empty() &&

@@ -18,6 +18,7 @@ class IncidentGate {
 
  private:
   std::string least_;  ///< "low" or "high". Empty without the option.
+  bool allow_injected_ = false;
 };
 
 }  // namespace kparse::cli

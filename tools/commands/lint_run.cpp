@@ -28,6 +28,8 @@ void LintRun::add_options(OptionTable& table) {
        "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never", "Findings"},
       fail_on_text_)
       .command_line_only();
+  add_flag(table, "--allow-injected", allow_injected_, "Leave the faults that kparse proxy injected out of --fail-on",
+           "Findings");
   add_flag(table, "--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)",
            "Output");
 }
@@ -67,7 +69,9 @@ bool LintRun::lists_infos() const noexcept { return !options_.select.empty() || 
 
 bool LintRun::fails(const Findings& found) const {
   const std::optional<Severity> least = fail_on_.at_least;
-  return least && std::ranges::any_of(found.findings, [&](const Finding& f) { return f.severity() >= *least; });
+  return least && std::ranges::any_of(found.findings, [&](const Finding& f) {
+           return f.severity() >= *least && !(f.injected && allow_injected_);
+         });
 }
 
 void LintRun::show(Context& context, Summary& summary) const {
@@ -114,7 +118,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   show(context, summary);
   const Findings& found = summary.shards.front().findings.value();
   // A finding that was printed counts even if it has expired since.
-  const bool failed = fails(found) || (found.left_out > 0 && stream.worst() >= fail_on_.at_least);
+  const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
 
   if (!write_baseline_.empty()) {
     if (!live && !baseline.open(write_baseline_)) return status_input;

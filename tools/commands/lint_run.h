@@ -38,7 +38,7 @@ class LintRun {
   ConfigOptions config_;
   std::string baseline_, write_baseline_;
   std::optional<std::string> fail_on_text_;
-  bool all_ = false;
+  bool all_ = false, allow_injected_ = false;
 
   LintOptions options_;
   findings::FailOn fail_on_;

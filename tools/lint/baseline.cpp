@@ -45,6 +45,9 @@ void add_text(JsonWriter& json, std::string_view name, std::string_view value) {
 }
 
 /// An entry as it is written. Entries are compared in this form too, because JSON replaces invalid UTF-8.
+/// An accepted injected fault must not hide the same finding from a real broker.
+bool is_harmless(const Finding& f) noexcept { return f.harmless || f.injected; }
+
 std::string entry_text(const FindingParts& parts, std::string_view message = {}, bool harmless = false) {
   JsonWriter json;
   json.begin_object();
@@ -152,7 +155,7 @@ bool Baseline::has_entry(const Finding& f, const std::string& topic) const {
   FindingParts parts = analysis::parts_of(f);
   parts.topic = topic;
   const std::string entry = entry_text(parts);
-  if (known_.contains(entry) || (f.harmless && harmless_.contains(entry))) return true;
+  if (known_.contains(entry) || (is_harmless(f) && harmless_.contains(entry))) return true;
   const auto old = version_1_.find(version_1_key(parts));
   return old != version_1_.end() && (old->second.contains(0) || old->second.contains(f.error_code));
 }
@@ -161,14 +164,14 @@ std::string baseline_text(std::span<const Finding> findings) {
   std::map<std::string, const Finding*> sorted;
   for (const Finding& f : findings) {
     const Finding*& entry = sorted[fingerprint(f)];
-    if (!entry || (entry->harmless && !f.harmless)) entry = &f;
+    if (!entry || (is_harmless(*entry) && !is_harmless(f))) entry = &f;
   }
   std::string text = fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\",\"findings\":[", baseline_version, KPARSE_VERSION_STRING);
   bool first = true;
   for (const auto& [key, f] : sorted) {
     text += first ? "\n" : ",\n";
     first = false;
-    text += entry_text(analysis::parts_of(*f), f->message, f->harmless);
+    text += entry_text(analysis::parts_of(*f), f->message, is_harmless(*f));
   }
   return text + "\n]}\n";
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/feed.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstring>
 #include <utility>
@@ -16,7 +17,8 @@ struct QueueEntry {
   std::uint32_t size;
   std::uint32_t wire_length;
   std::uint32_t link_type;
-  std::uint32_t is_note;
+  std::uint16_t is_note;
+  std::uint16_t comment_size;  ///< The comment follows the packet.
 
   [[nodiscard]] std::string_view bytes() const noexcept { return {reinterpret_cast<const char*>(this), sizeof *this}; }
 };
@@ -41,13 +43,17 @@ bool LiveFeed::record(const RecordingOptions& options, std::string_view comment)
 
 void LiveFeed::add(const capture::Packet& packet, std::string_view comment) {
   if (recorder_) recorder_->add(packet, comment);
-  const QueueEntry entry{packet.stamp.time_ns, static_cast<std::uint32_t>(packet.data.size()), packet.wire_length,
-                         packet.link_type, 0};
-  if (!queue_.push({entry.bytes(), text(packet.data)})) ++dropped_;
+  const QueueEntry entry{packet.stamp.time_ns,
+                         static_cast<std::uint32_t>(packet.data.size()),
+                         packet.wire_length,
+                         packet.link_type,
+                         0,
+                         static_cast<std::uint16_t>(std::min<std::size_t>(comment.size(), UINT16_MAX))};
+  if (!queue_.push({entry.bytes(), text(packet.data), comment.substr(0, entry.comment_size)})) ++dropped_;
 }
 
 void LiveFeed::note(std::string_view message) {
-  const QueueEntry entry{0, static_cast<std::uint32_t>(message.size()), 0, 0, 1};
+  const QueueEntry entry{0, static_cast<std::uint32_t>(message.size()), 0, 0, 1, 0};
   if (!queue_.push({entry.bytes(), message}, limit_for_notes)) ++notes_dropped_;
 }
 
@@ -90,12 +96,14 @@ LiveFeed::Next LiveFeed::next(capture::Packet& packet) {
     QueueEntry entry{};
     std::memcpy(&entry, unread_.data(), sizeof entry);
     const std::string_view bytes = unread_.substr(sizeof entry, entry.size);
-    unread_.remove_prefix(sizeof entry + entry.size);
+    const std::string_view comment = unread_.substr(sizeof entry + entry.size, entry.comment_size);
+    unread_.remove_prefix(sizeof entry + entry.size + entry.comment_size);
     if (entry.is_note == 0) {
       packet = {.data = {reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()},
                 .wire_length = entry.wire_length,
                 .link_type = static_cast<std::uint16_t>(entry.link_type),
-                .stamp = {.time_ns = entry.time_ns}};
+                .stamp = {.time_ns = entry.time_ns},
+                .comment = comment};
       return Next::packet;
     }
     on_note ? on_note(bytes) : diagnostics_.warning("", bytes);

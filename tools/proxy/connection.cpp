@@ -83,8 +83,10 @@ class ProxiedConnection : public std::enable_shared_from_this<ProxiedConnection>
       return true;
     }
     // With TLS 1.3, a broker rejects the proxy's certificate only after the handshake.
-    if (const std::string& error = end.peer.channel.tls_error(); !error.empty())
+    if (const std::string& error = end.peer.channel.tls_error(); !error.empty()) {
       context_.note_once(fmt::format("lost a connection to the broker {}: {}", broker_name_, error));
+      relay_.mark_tls_failure(error);
+    }
     last_activity_ = now;
     end.read_ended = true;
     end.was_reset = end.was_reset || state == Channel::State::failed;

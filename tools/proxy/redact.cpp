@@ -8,6 +8,7 @@
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
+#include "model/proxy_comments.h"
 
 namespace kparse::proxy {
 namespace {
@@ -83,6 +84,11 @@ std::size_t size_of_malformed_request(Bytes bytes) {
   return found.is_explained() && !may_hold_secrets(*found.message) ? found.size : 0;
 }
 
+void mark_overwritten(std::string& comment) {
+  if (!comment.empty()) comment += '\n';
+  comment += model::proxy_comment::overwritten;
+}
+
 void redact_all(MutableBytes bytes) noexcept { std::ranges::fill(bytes, 'x'); }
 
 void redact_token(std::string_view mechanism, MutableBytes token, bool from_client) {
@@ -96,8 +102,11 @@ void redact_token(std::string_view mechanism, MutableBytes token, bool from_clie
   redact_all(token.subspan(mechanism == "GSSAPI" && !token.empty() ? 1 : 0));
 }
 
-void redact_body(const Message& message, int version, std::string_view mechanism, MutableBytes bytes, Body& scratch) {
-  if (!scratch.decode(message, version, bytes) || scratch.has_unread_bytes()) return redact_all(bytes);
+bool redact_body(const Message& message, int version, std::string_view mechanism, MutableBytes bytes, Body& scratch) {
+  if (!scratch.decode(message, version, bytes) || scratch.has_unread_bytes()) {
+    redact_all(bytes);
+    return true;
+  }
   for (Body::Row row = 0; row < scratch.rows(); ++row) {
     const TreeNode& node = scratch[row];
     if (node.what != TreeNode::What::string && node.what != TreeNode::What::bytes) continue;
@@ -110,6 +119,7 @@ void redact_body(const Message& message, int version, std::string_view mechanism
       redact_all(value);
     }
   }
+  return false;
 }
 
 }  // namespace kparse::proxy

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "kparse/detect.h"
+#include "model/proxy_comments.h"
 #include "proxy/redact.h"
 
 namespace kparse::proxy {
@@ -72,6 +73,10 @@ void Relay::end(Side from, bool reset, Clock::time_point now) {
   if (from == Side::client) reset ? recorded_.reset(from) : recorded_.close(from);
 }
 
+void Relay::mark_tls_failure(std::string_view reason) {
+  recorded_.send(Side::broker, {}, fmt::format("{}{}", model::proxy_comment::tls_failed, reason));
+}
+
 void Relay::advance(Clock::time_point now) {
   read_requests(now);
   read_responses(now);
@@ -108,8 +113,10 @@ void Relay::record(Side from, Bytes bytes, std::string_view comment) {
 
 void Relay::record_passing(Side from, MutableBytes bytes) {
   Input& input = from == Side::client ? requests_ : responses_;
-  if (input.redact_passing && !context_.show_secrets) redact_all(bytes);
-  record(from, bytes);
+  if (bytes.empty()) return;
+  const bool redacts = input.redact_passing && !context_.show_secrets;
+  if (redacts) redact_all(bytes);
+  record(from, bytes, redacts ? model::proxy_comment::overwritten : std::exchange(input.comment, {}));
   input.passing -= bytes.size();
 }
 
@@ -118,6 +125,7 @@ void Relay::pass_foreign_protocol(Side from) {
   Input& input = from == Side::client ? requests_ : responses_;
   const std::string_view protocol = name_foreign(input.buffer.view()).what;
   if (protocol == "TLS") {
+    if (from == Side::client) input.comment = model::proxy_comment::tls_client;
     context_.note_once(from == Side::client ? "a client connected with TLS, so the proxy can neither read nor redirect "
                                               "it. Configure the client for plaintext, and give the proxy --tls"
                                             : "a broker responded with TLS; give the proxy --tls");
@@ -142,6 +150,8 @@ void Relay::mark_fault(const Pending& pending, const FaultRule& rule, std::strin
   const std::string line = fmt::format("fault: {}: {}, correlation id {} from {}: {}", rule.text, name_of(pending),
                                        pending.correlation_id, recorded_.client().text(), effect);
   context_.recording.sink.note(line);
+  const bool overtaken = effect.starts_with("forwarded") && effect.ends_with("before the response was due");
+  if (!effect.starts_with("no ") && !overtaken) context_.plan.count_effect(rule);
   comment += fmt::format("{}kparse {}", comment.empty() ? "" : "\n", line);
 }
 

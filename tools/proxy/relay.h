@@ -52,6 +52,8 @@ class Relay {
   void receive(Side from, Bytes bytes, Clock::time_point now);
   /// That side sends no more. `reset`: it did not close in order.
   void end(Side from, bool reset, Clock::time_point now);
+  /// Records why the TLS connection to the broker has failed. Call it before end().
+  void mark_tls_failure(std::string_view reason);
   /// Call it at wake_time().
   void advance(Clock::time_point now);
   [[nodiscard]] std::optional<Clock::time_point> wake_time() const noexcept;
@@ -75,6 +77,7 @@ class Relay {
     Buffer buffer;
     std::uint64_t passing = 0;    ///< How many of the next bytes are forwarded without being examined.
     bool redact_passing = false;  ///< They may hold a secret.
+    std::string_view comment;     ///< For the next of them that are recorded.
     bool ended = false, reset = false;
   };
 

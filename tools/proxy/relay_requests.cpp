@@ -6,6 +6,7 @@
 
 #include "kparse/api_key.h"
 #include "lint/sasl_tokens.h"
+#include "model/proxy_comments.h"
 #include "proxy/redact.h"
 #include "proxy/refusal.h"
 #include "proxy/relay.h"
@@ -68,6 +69,16 @@ bool Relay::take_request() {
     // A request with a wrong size field is recorded as it is, so that the analysis can name the mistake.
     const std::size_t readable = client_authenticates_ ? 0 : size_of_malformed_request(bytes);
     pass_foreign_protocol(Side::client);
+    if (readable == 0 && requests_.redact_passing && !context_.show_secrets && bytes.size() > 4) {
+      // The size field and the header of a request are no secret, and show what is wrong with the size.
+      const RequestHeader header = decode_request_header(bytes.subspan(4));
+      if (!looks_like_request(header)) return true;
+      const std::size_t count = bytes.size();
+      forward_request_bytes(count);
+      redact_all(bytes.subspan(4 + header.size));
+      record(Side::client, bytes, model::proxy_comment::overwritten);
+      consume_request_bytes(count);
+    }
     if (readable == 0) return true;
     forward_request_bytes(readable);
     record(Side::client, bytes.first(readable));
@@ -118,9 +129,13 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
       redact_token(mechanism_, content, true);
     } else if (may_hide_login) {
       redact_all(content);
-    } else if (requests_.redact_passing) {
-      header.error ? redact_all(body)
-                   : redact_body(*header.api->request, header.version, mechanism_, body, context_.body);
+      mark_overwritten(comment);
+    } else if (requests_.redact_passing && header.error) {
+      redact_all(body);
+      mark_overwritten(comment);
+    } else if (requests_.redact_passing &&
+               redact_body(*header.api->request, header.version, mechanism_, body, context_.body)) {
+      mark_overwritten(comment);
     }
   }
   record(Side::client, frame, comment);

@@ -244,9 +244,11 @@ void Relay::deliver(const Pending& pending, MutableBytes frame, std::size_t body
     }
   }
   // The client has its copy, so the secrets can be overwritten where they stand.
-  if (message != nullptr && !context_.show_secrets && may_hold_secrets(*message))
-    redact_body(*message, pending.version, mechanism_, body, context_.body);
-  record(Side::broker, frame, comment);
+  std::string marked(comment);
+  if (message != nullptr && !context_.show_secrets && may_hold_secrets(*message) &&
+      redact_body(*message, pending.version, mechanism_, body, context_.body))
+    mark_overwritten(marked);
+  record(Side::broker, frame, marked);
 }
 
 }  // namespace kparse::proxy

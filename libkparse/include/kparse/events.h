@@ -203,6 +203,8 @@ class Observer {
   virtual void on_segment(const ConversationInfo&, const SegmentSeen&) {}
   /// A record of a TLS connection of which nothing has been decrypted so far. Client and server may be a guess.
   virtual void on_tls_record(const ConversationInfo&, const TlsRecordSeen&) {}
+  /// With Wants::segments, after on_segment of its packet and before the messages that the packet completes.
+  virtual void on_comment(const ConversationInfo&, const CommentSeen&) {}
 
   /// Events of this connection will probably come soon: see prefetch.h. Also before on_conversation.
   virtual void prefetch(const ConversationInfo&, int /*step*/) const noexcept {}

@@ -110,6 +110,9 @@ struct Finding {
   /// For bytes that do not decode: up to three mistakes that would explain them, the likeliest first, or one that says
   /// where decoding stopped. Otherwise empty.
   std::vector<Mistake> mistakes{};
+  /// It is a fault that `kparse proxy` injected, such as the error code or the missing response, and not the client's
+  /// reaction to one. It is never combined with other occurrences.
+  bool injected = false;
 
   /// Severity::info if it is harmless, and otherwise the rule's severity.
   [[nodiscard]] Severity severity() const noexcept { return harmless ? Severity::info : rule->severity; }

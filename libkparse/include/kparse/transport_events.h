@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "kparse/stamp.h"
 
@@ -43,6 +44,12 @@ struct TlsRecordSeen {
   std::uint16_t size = 0;  ///< The length field: bytes after the header.
   std::uint8_t type = 0;   ///< The outer content type. 23 is application data.
   bool after_gap = false;  ///< Records of this direction may be missing before it.
+};
+
+/// The comment of a packet in a pcapng file. `kparse proxy` marks its faults this way.
+struct CommentSeen {
+  Stamp at;
+  std::string_view text;  ///< Any bytes.
 };
 
 }  // namespace kparse

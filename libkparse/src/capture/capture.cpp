@@ -15,6 +15,7 @@ namespace kparse::capture {
       segment_.stored = static_cast<std::uint32_t>(p.data.size());
       segment_.missing = p.wire_length - std::min(p.wire_length, segment_.stored);
       segment_.view = p.view;
+      segment_.comment = p.comment;
       tcp_.add(segment_, p.stamp, guess);
       break;
     case Decoded::other:

@@ -7,6 +7,7 @@
 #include "lint/engine.h"
 
 #include "kparse/api_key.h"
+#include "lint/injected.h"
 #include "lint/tallies.h"
 
 namespace kparse::lint {
@@ -84,6 +85,30 @@ std::vector<Finding> Engine::findings_so_far() const {
   const auto copy = std::make_unique<FindingTable>(findings_);
   copy->name_topics(names_);
   return copy->take();
+}
+
+bool Engine::add(FindingTable& table, const RuleInfo& rule, int n, const Place& p, const Conn* c, std::string_view api,
+                 const Stamp& at) {
+  if (!notes_.any()) [[likely]]
+    return table.add(rule, n, p, c, api, at);
+  Place marked = p;
+  const std::uint64_t connection = p.witness ? p.witness->conversation : c ? c->number : UINT64_MAX;
+  marked.injected = is_injected(notes_, rule.id, at, connection, p.error_code);
+  return table.add(rule, n, marked, c, api, at);
+}
+
+void Engine::hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) const {
+  const Frame* const frame = frames_.request    ? &frames_.request->frame
+                             : frames_.response ? &frames_.response->frame
+                                                : nullptr;
+  const Finding* const found = findings_.last();
+  if (!found || (notes_.of_packet(frame ? frame->completed : found_at_).kinds & model::ProxyEffects::overwritten) == 0)
+    return;
+  if (mistakes.empty() && sentence.find("xxxx") == std::string::npos) return;
+  mistakes.clear();
+  sentence = (found->api.empty() ? "A" : "The " + found->api) +
+             " message does not decode. It may hold a secret, so kparse proxy has overwritten it: run the proxy with "
+             "--secrets show to see the mistake.";
 }
 
 Wants Engine::wants() const noexcept { return wants_; }

@@ -15,6 +15,7 @@
 #include "lint/header_tags.h"
 #include "lint/record_pass.h"
 #include "lint/registry.h"
+#include "model/proxy_notes.h"
 
 namespace kparse::lint {
 
@@ -185,7 +186,7 @@ struct Engine final : Observer, Desk {
 
   // Desk.
   bool found(const RuleInfo& rule, int n, const Place& p) override {
-    if (checks_overdue_) return overdue_->add(rule, n, p, p.conn, p.api, *p.at);
+    if (checks_overdue_) return add(*overdue_, rule, n, p, p.conn, p.api, *p.at);
     if (mistakes_.hides(n, p.conn ? p.conn : conn())) return false;
     found_rule_ = n;
     if (p.instead) {
@@ -214,7 +215,7 @@ struct Engine final : Observer, Desk {
     }
     if (p.witness) at = p.witness->at;
     found_at_ = p.at ? *p.at : at;
-    const bool first = findings_.add(rule, n, p, c, api, found_at_);
+    const bool first = add(findings_, rule, n, p, c, api, found_at_);
     if (listener_ && !first) tell();
     return first;
   }
@@ -225,9 +226,15 @@ struct Engine final : Observer, Desk {
     }
     std::string sentence = std::move(t).take();
     std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
+    if (notes_.any()) hide_filler(sentence, mistakes);
     findings_.say(std::move(sentence), std::move(mistakes));
     if (listener_) tell();
   }
+  /// FindingTable::add(), with Place::injected set.
+  bool add(FindingTable& table, const RuleInfo& rule, int n, const Place& p, const Conn* c, std::string_view api,
+           const Stamp& at);
+  /// Replaces a message that describes the bytes with which `kparse proxy` has overwritten possible secrets.
+  void hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) const;
   void tell() noexcept {
     if (const Finding* const f = findings_.last()) listener_->on_finding(*f, found_at_);
   }
@@ -242,6 +249,7 @@ struct Engine final : Observer, Desk {
   std::string name_of(const TopicRef& t) const override { return names_.of(t); }
   bool compacted(std::string_view topic) const override { return compaction_.has(topic); }
 
+  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
   LintOptions options_;
   FindingListener* const listener_;
   Stamp found_at_;

@@ -109,7 +109,7 @@ bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const C
   if (recent.client == client) {
     const Row& r = rows_[recent.row];
     if (r.number == number && same_name(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause &&
-        r.finding.harmless == p.harmless)
+        r.finding.harmless == p.harmless && r.finding.injected == p.injected)
       return again(recent.row, p, at);
   }
   const bool first = look_up(rule, number, p, conn, api, at);
@@ -136,6 +136,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   part(p.group);
   part(p.cause);
   if (p.harmless) key_ += 'h';
+  if (p.injected) key_ += 'i';
   if (const auto known = places_.find(key_); known != places_.end()) return again(known->second, p, at);
   if (!make_room(p.harmless ? Severity::info : rule.severity)) {
     left_out_ += p.count;
@@ -163,6 +164,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   f.partition = p.partition;
   f.error_code = p.error_code;
   f.harmless = p.harmless;
+  f.injected = p.injected;
   f.cause = p.stable_cause.value_or(p.cause);
   if (w) {
     f.in_conversation = true;
@@ -221,7 +223,9 @@ std::vector<char> FindingTable::explained() const {
   std::vector<char> gone(rows_.size());
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     const Finding& b = rows_[i].finding;
-    const auto same_place = [&](const Finding* a) { return agree(a->topic, b.topic) && agree(a->group, b.group); };
+    const auto same_place = [&](const Finding* a) {
+      return agree(a->topic, b.topic) && agree(a->group, b.group) && (b.injected || !a->injected);
+    };
     const bool beyond = beyond_connections(b.rule->scope);
     const auto explains = [&](const Better& by) {
       if (!b.in_conversation) return std::ranges::any_of(by.all, same_place);
@@ -256,7 +260,7 @@ void FindingTable::name_topics(const TopicNames& names) {
 void FindingTable::fold(Row&& r) {
   Finding& f = r.finding;
   const std::string key = joined({f.rule->id, r.any_client ? "" : client_of(r.host, f), f.topic, f.group, r.cause,
-                                  name_of(f.severity())});
+                                  name_of(f.severity()), f.injected ? "i" : ""});
   const auto [place, first] = places_.try_emplace(key, rows_.size());
   if (first) return rows_.push_back(std::move(r));
   Row& kept = rows_[place->second];

@@ -9,7 +9,7 @@ endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc CONTENT "${lint_rules_text}" @ONLY)
 
 kparse_layer(lint
-  SOURCES body_pass.cpp check.cpp checker.cpp compaction.cpp diagnoses.cpp engine.cpp
+  SOURCES body_pass.cpp check.cpp checker.cpp compaction.cpp diagnoses.cpp engine.cpp injected.cpp
           finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
           partitioners.cpp record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
           stuck_fetches.cpp tallies.cpp ${lint_rule_files}

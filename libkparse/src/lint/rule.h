@@ -63,6 +63,7 @@ struct Place {
   std::optional<std::string_view> stable_cause{};
   std::int16_t error_code = 0;          ///< The Kafka error code that the message names.
   bool harmless = false;                ///< Report it as an info, whatever the rule's severity.
+  bool injected = false;                ///< See Finding::injected. The Desk sets it.
 };
 
 class Diagnoses;

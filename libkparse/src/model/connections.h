@@ -117,6 +117,7 @@ class Connections final : public Part,
   void on_conversation(const ConversationInfo& c) override;
   void on_other(const ConversationInfo& c, Side from, std::string_view what, Stamp stamp) override;
   void on_segment(const ConversationInfo& c, const SegmentSeen& segment) override;
+  void on_comment(const ConversationInfo& c, const CommentSeen& /*comment*/) override { enter(c); }
   void begin_request(const ConversationInfo& c, const Request& request) override;
   void on_acks(std::int16_t acks) override;
   void on_transactional_id(std::string_view id) override;

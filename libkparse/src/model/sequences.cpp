@@ -6,6 +6,7 @@
 #include "kparse/api_key.h"
 #include "kparse/schema.h"
 #include "model/error_code.h"
+#include "model/proxy_notes.h"
 
 namespace kparse::model {
 namespace {
@@ -33,6 +34,7 @@ Sequences::Sequences(Model& model)
     : traffic_(model.part<Connections>()),
       partitions_(model.part<Partitions>()),
       producers_(model.part<Producers>()),
+      notes_(model.part<ProxyNotes>()),
       senders_(model),
       in_flight_(model),
       first_attempts_(model),
@@ -153,7 +155,8 @@ void Sequences::check(const InFlight& flight, const BatchSent& sent, Unacknowled
   s.connection = sent.connection.number;
   s.at_ns = std::max(s.at_ns, at.time_ns);
 
-  if (resent && (changed || may_be_written(batch.error))) emit(BatchResent{sent});
+  if (resent && (changed || may_be_written(batch.error)))
+    emit(BatchResent{sent, batch.copies == 0 && !batch.written ? batch.error : std::int16_t{0}});
   if (!resent || freed) batch.expected = expected;
   if (batch.expected < 0) return;
   const OutOfSequence wrong{&sent.partition, flight.producer->id, epoch, range.base, batch.expected, at};
@@ -213,6 +216,7 @@ void Sequences::on_appended(const Appended& appended) {
       s->unacknowledged.erase(batch);
     } else if (found) {
       if (batch->order == flight->order) batch->error = appended.error;
+      batch->written = batch->written || notes_.of_packet(traffic_.first).forwarded;
       if (rejected && batch->copies > 0) other_copies = --batch->copies > 0;
     }
   }

@@ -10,6 +10,7 @@
 
 namespace kparse::model {
 
+class ProxyNotes;
 class Sequences;
 
 /// When a Produce request was on the wire.
@@ -33,6 +34,7 @@ struct BatchRejected : Appended {
 /// A batch that the broker will discard if it has the earlier one. `sequence` is `repeated` or `changed`.
 struct BatchResent : BatchSent {
   using Source = Sequences;
+  std::int16_t refusal;  ///< If the broker has certainly refused every earlier attempt, the newest error code. Else 0.
 };
 
 /// A batch on the current connection has a wrong sequence number, and nothing that the capture may lack explains it.
@@ -81,6 +83,7 @@ class Sequences final : public Part, public Channels<ProducerSent, BatchRejected
     std::int32_t expected = -1;  ///< If its sequence seemed wrong.
     std::int16_t error = 0;      ///< Of the newest attempt.
     std::uint64_t order = 0;     ///< Likewise.
+    bool written = false;        ///< A rejection was injected after the broker had handled the request.
   };
   /// What one client sends to one partition with one producer id. A proxy that forwards it is another client.
   struct Stream {
@@ -134,6 +137,7 @@ class Sequences final : public Part, public Channels<ProducerSent, BatchRejected
   const Connections& traffic_;
   const Partitions& partitions_;
   Producers& producers_;
+  const ProxyNotes& notes_;
   Slot<Producer, Sender> senders_;
   PerWrite<InFlight> in_flight_;
   PerWrite<Attempt> first_attempts_;

@@ -70,6 +70,11 @@ std::string clock_note(const RunStats& s, const std::vector<capture::ClockOffset
 
 std::vector<CaptureNote> list_capture_notes(const RunStats& summary) {
   std::vector<CaptureNote> notes;
+  if (const std::uint64_t n = summary.streams.injected; n > 0)
+    notes.push_back({fmt::format("kparse proxy injected faults, which are marked in the comments of {}. Errors, "
+                                 "latencies and missing responses include them",
+                                 plural(n, "packet")),
+                     false});
   const Paths& paths = summary.streams.paths;
   if (paths.translated_connections > 0) notes.push_back({translation_note(paths), false});
   if (!paths.proxies.empty()) notes.push_back({proxy_note(paths), true});

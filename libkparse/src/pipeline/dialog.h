@@ -56,6 +56,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
     update_wait();
   }
   void segment(const SegmentSeen& s) { emit(s); }
+  void comment(const CommentSeen& c) { emit(c); }
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, const Stamp& shown, const Stamp& now);
   void end(int direction, const Stamp&);
   const ConversationInfo& info() const noexcept { return info_; }
@@ -119,6 +120,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void analyse(const Resync& r) { interpreter_.on_resync(r.from, r.skipped, r.at); }
   void analyse(const SegmentSeen& s) { observer_.on_segment(observed_info(), s); }
   void analyse(const TlsRecordSeen& r) { observer_.on_tls_record(observed_info(), r); }
+  void analyse(const CommentSeen& c) { observer_.on_comment(observed_info(), c); }
   void analyse(const Closed& c) { interpreter_.on_close(c.at); }
   void analyse(const DelayedInfo::Change& c) { delayed_->apply(c); }
   void note_time(const Frame&) noexcept;

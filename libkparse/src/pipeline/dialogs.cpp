@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/ports.h"
+#include "model/proxy_comments.h"
 #include "pipeline/dialog.h"
 #include "pipeline/stream_tap.h"
 
@@ -42,6 +43,12 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     } else if (ports_.empty() || ports_.has(c.sender(0).port) || ports_.has(c.sender(1).port)) {
       other_shard_at_ = s.at;
     }
+  }
+  void on_comment(capture::Conn& c, const CommentSeen& comment) override {
+    Dialog* const d = dialog(c);
+    if (d == nullptr) return;
+    if (comment.text.starts_with(model::proxy_comment::fault)) ++shared_.facts.injected;
+    d->comment(comment);
   }
 
   void on_start(capture::Waits& waits) override {

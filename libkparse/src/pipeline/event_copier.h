@@ -29,6 +29,7 @@ class EventCopier {
     if constexpr (std::is_same_v<E, SaslToken>) size += event.mechanism.size();
     if constexpr (std::is_same_v<E, NotAFrame>) size += event.bytes.size();
     if constexpr (std::is_same_v<E, OtherProtocol>) size += event.what.size();
+    if constexpr (std::is_same_v<E, CommentSeen>) size += event.text.size();
     return size;
   }
 
@@ -47,6 +48,7 @@ class EventCopier {
   }
   void operator()(NotAFrame& event) { event.bytes = append(event.bytes); }
   void operator()(OtherProtocol& event) { event.what = copy_text(event.what); }
+  void operator()(CommentSeen& event) { event.text = copy_text(event.text); }
   void operator()(const auto& /*event*/) {}
 
  private:

@@ -30,7 +30,7 @@ class EventList {
     Entry(Dialog& of, const E& what) : dialog(&of), event(what) {}
     Dialog* dialog;
     std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen,
-                 TlsRecordSeen, Closed, DelayedInfo::Change>
+                 TlsRecordSeen, CommentSeen, Closed, DelayedInfo::Change>
         event;
   };
 

@@ -37,6 +37,7 @@ struct EventOrder::Placer {
   }
   std::uint64_t operator()(const SegmentSeen& s) const { return waits.position(s.at); }
   std::uint64_t operator()(const TlsRecordSeen& r) const { return waits.position(r.at); }
+  std::uint64_t operator()(const CommentSeen& c) const { return waits.position(c.at); }
   std::uint64_t operator()(const Closed& c) const { return std::max(order.last_, waits.position(c.at)); }
 
   [[nodiscard]] std::uint64_t frame(const Frame& f, std::uint64_t least) const {

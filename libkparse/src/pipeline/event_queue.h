@@ -41,7 +41,7 @@ struct Closed {
 };
 
 using Event = std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen,
-                           TlsRecordSeen, Closed>;
+                           TlsRecordSeen, CommentSeen, Closed>;
 
 /// Not thread-safe. Events with equal positions come out in the order in which they went in.
 class EventQueue {

@@ -91,6 +91,9 @@ void Filter::on_segment(const ConversationInfo& c, const SegmentSeen& s) {
 void Filter::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& r) {
   if (!by_frame_ && criteria_.time(r.at) && criteria_.connection(c)) next().on_tls_record(c, r);
 }
+void Filter::on_comment(const ConversationInfo& c, const CommentSeen& comment) {
+  if (criteria_.time(comment.at) && criteria_.connection(c)) next().on_comment(c, comment);
+}
 void Filter::on_failure(const ConversationInfo& c, const Error& e) { next().on_failure(c, e); }
 void Filter::on_close(const ConversationInfo& c, Stamp at) {
   awaited_.erase(c);

@@ -9,11 +9,13 @@ import subprocess
 import tempfile
 import threading
 import unittest
+from pathlib import Path
 
 import wire
 from harness import TIMEOUT, ProxyTest, need, receive, wait_until
 
 need("openssl")
+PASSWORD = "pa=sé#7"
 KEYS = tempfile.TemporaryDirectory()
 
 
@@ -69,10 +71,15 @@ class Tls(ProxyTest):
 
     def test_missing_client_certificate_is_reported(self):
         self.serve(BY_IP, "127.0.0.1")
-        self.start("--ca", BY_IP[0])
+        self.start("--ca", BY_IP[0], "-o", self.folder / "findings")
         self.context.verify_mode = ssl.CERT_REQUIRED
-        self.assertRaises(ssl.SSLError, self.connect)
+        self.dial().sendall(wire.request(wire.API_VERSIONS, 0, 0))
+        self.assertRaises(ssl.SSLError, self.accept)
         wait_until(lambda: "certificate required" in self.notes())
+        self.stop()
+        findings = (self.folder / "findings").read_text()
+        self.assertRegex(findings, "KP-TLS-ALERT.*certificate required")
+        self.assertNotIn("KP-APIV-NOREPLY", findings)
 
     def test_failed_verification(self):
         for files, host, options, reason in (
@@ -89,10 +96,70 @@ class Tls(ProxyTest):
                 self.assertEqual(self.proxy.wait(TIMEOUT), 3)
                 self.assertIn(f"{self.brokers}: its certificate cannot be verified: {reason}", self.notes())
 
+    def properties(self, text, protocol="SSL"):
+        (self.folder / "client.properties").write_text(f"\ufeff# Test\r\nsecurity.protocol : {protocol} \r\n{text}")
+        return "--properties", self.folder / "client.properties"
+
+    def openssl(self, words):
+        subprocess.run(["openssl", *words.split(), "-passout", "pass:" + PASSWORD], cwd=self.folder, check=True)
+
+    def test_stores_from_properties(self):
+        self.openssl(f"pkcs12 -export -nokeys -in {BY_IP[0]} -out trust.p12")
+        self.openssl(f"pkcs12 -export -in {CLIENT[0]} -inkey {CLIENT[1]} -out own.jks")
+        self.openssl(f"pkey -aes256 -in {CLIENT[1]} -out locked.key")
+        authority, chain, key = (Path(name).read_text() for name in (BY_IP[0], CLIENT[0], self.folder / "locked.key"))
+        (self.folder / "both.pem").write_text(key + chain)
+        typed = PASSWORD.replace("=", "\\=").replace("é", "\\u00e9")
+        inline = {"truststore.certificates": authority, "keystore.certificate.chain": chain, "keystore.key": key}
+        for text in (
+            f"ssl.truststore.location=trust.p12\nssl.truststore.password={typed}\n"
+            f"ssl.keystore.location=own.jks\nssl.keystore.password={typed}",
+            f"ssl.truststore.location={BY_IP[0]}\nssl.keystore.location=both.pem\nssl.key.password={PASSWORD}",
+            f"ssl.ca.location={BY_IP[0]}\nssl.certificate.location={CLIENT[0]}\nssl.key.location={CLIENT[1]}",
+            "".join(f"ssl.{name}=" + pem.strip().replace("\n", "\\\n   ") + "\n" for name, pem in inline.items())
+            + f"ssl.key.password {typed}",
+        ):
+            with self.subTest(text):
+                self.serve(BY_IP, "127.0.0.1")
+                self.context.verify_mode = ssl.CERT_REQUIRED
+                self.context.load_verify_locations(CLIENT[0])
+                self.start(*self.properties(text))
+                self.assertEqual(self.connect()[1].getpeercert()["subject"], ((("commonName", "client"),),))
+                self.stop()
+
+    def test_wrong_properties_quote_no_password(self):
+        self.openssl(f"pkcs12 -export -nokeys -in {BY_IP[0]} -out trust.p12")
+        self.openssl(f"pkey -aes256 -in {CLIENT[1]} -out locked.key")
+        (self.folder / "old.jks").write_bytes(bytes.fromhex("feedfeed00000002"))
+        for text, status, message in (
+            ("ssl.truststore.location=trust.p12\nssl.truststore.password=hunter2", 3, "password of this PKCS#12"),
+            ("ssl.truststore.location=old.jks\nssl.truststore.password=hunter2", 3, "keytool -importkeystore -src"),
+            ("ssl.keystore.location=trust.p12\nssl.keystore.password=" + PASSWORD, 3, "it has no private key"),
+            (
+                f"ssl.certificate.location={CLIENT[0]}\nssl.key.location=locked.key\nssl.key.password=hunter2",
+                3,
+                "ssl.key.password",
+            ),
+            ("ssl.truststore.certificates=hunter2", 3, "ssl.truststore.certificates: cannot be used"),
+            ("ssl.key.password=${file:/hunter2:key}", 2, "ssl.key.password uses a config provider"),
+        ):
+            done = self.run_proxy(*self.properties(text))
+            self.assertEqual(done.returncode, status, done.stderr)
+            self.assertIn(message, done.stderr)
+            self.assertNotRegex(done.stdout + done.stderr, "hunter2|" + PASSWORD)
+
+    def test_the_name_to_verify(self):
+        self.serve(BY_NAME, "127.0.0.1")
+        self.start(*self.properties(f"ssl.ca.location={BY_NAME[0]}\nssl.endpoint.identification.algorithm="))
+        self.stop()
+        self.serve(CLIENT, "SSL://client.invalid")
+        self.start("--ca", CLIENT[0], "--map", "client.invalid=127.0.0.1")
+        self.assertEqual(self.server_names, ["client.invalid"])
+
     def test_unusable_files(self):
         for options, message in (
             (["--ca", "missing.pem"], "No such file"),
-            (["--cert", CLIENT[0], "--key", BY_IP[1]], "cannot be used as the PEM key"),
+            (["--cert", CLIENT[0], "--key", BY_IP[1]], "cannot be used as the key of --cert"),
         ):
             done = self.run_proxy(*options)
             self.assertEqual(done.returncode, 3)

@@ -184,6 +184,8 @@ class EncodeOptions(TypedDict, total=False):
 class FindingsOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     baseline: _Path | None
     """Hide the findings listed in FILE; --fail-on ignores them too."""
+    allow_injected: bool | None
+    """Leave the faults that kparse proxy injected out of --fail-on."""
     all: bool | None
     """List every finding in text output (default: 5 per rule, and only a count of infos)."""
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "kparse/bytes.h"
 #include "kparse/stamp.h"
@@ -22,6 +23,7 @@ struct Packet {
   /// The capture point. Files and interfaces that have packets in common get different numbers, which grow in the order
   /// in which they were given; all others have 0.
   std::uint32_t view = 0;
+  std::string_view comment = {};  ///< Its first comment in a pcapng. Valid as long as `data`.
 
   /// Set in `view` for a file that has another's sequence numbers but not its content, as generated captures do.
   static constexpr std::uint32_t unrelated_view = 1u << 31;

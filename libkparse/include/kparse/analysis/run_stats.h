@@ -56,6 +56,7 @@ struct StreamFacts {
   Paths paths;
   std::uint64_t steps_back = 0;  ///< messages that are over a second older than the one before
   std::uint64_t unordered = 0;   ///< events that left the queue early, because it had grown too large
+  std::uint64_t injected = 0;    ///< packets that `kparse proxy` has marked with a fault
 };
 
 /// With Split::captured_hosts: the traffic that another host's capture should have too. Merging compares the two.

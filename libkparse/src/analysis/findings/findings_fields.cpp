@@ -34,6 +34,7 @@ void describe(Fields& f, const Finding& finding, bool every_member) {
   f.text_or_null("group", finding.group);
   f.text("message", finding.message);
   f.count("count", finding.count);
+  if (finding.injected && !every_member) f.flag("injected", true);
   f.rows("packets", packets_of(finding), [&](const Stamp& at) {
     f.capture("capture", at);
     f.count("packet", at.packet);
@@ -42,7 +43,7 @@ void describe(Fields& f, const Finding& finding, bool every_member) {
   if (!located && !every_member) return;
   f.text("field", located ? std::string_view(finding.mistakes.front().field) : "", located);
   f.count("offset", located ? finding.mistakes.front().offset : 0, located);
-  if (every_member) return;
+  if (every_member) return f.flag("injected", finding.injected);
   f.rows("mistakes", finding.mistakes, [&](const Mistake& mistake) {
     diagnose::each_member(mistake, [&f]<class T>(std::string_view name, const T& value) {
       if constexpr (std::is_same_v<T, std::string>) {

@@ -39,6 +39,8 @@ template <class L>
 /// Whether RuleInfo::fix adds anything to a finding. It does not if there is nothing to do, or if the advice depends on
 /// the error code and is in the message.
 [[nodiscard]] bool has_own_advice(const RuleInfo&);
+/// Finding::message for people: it also says whether the finding is an injected fault.
+[[nodiscard]] std::string marked_message(const Finding&);
 /// The first packets of a finding, each once: several frames may be in one.
 [[nodiscard]] std::vector<Stamp> packets_of(const Finding&);
 /// Sentences on the tables that were full.

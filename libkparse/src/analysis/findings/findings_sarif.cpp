@@ -151,7 +151,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   number(json, "ruleIndex", static_cast<std::int64_t>(rule_index));
   text(json, "kind", f.severity() == Severity::info ? "informational" : "fail");
   text(json, "level", level(f.severity()));
-  message(json, "message", f.message);
+  message(json, "message", marked_message(f));
   json.key("locations");
   json.begin_array();
   const std::vector<Stamp> packets = packets_of(f);
@@ -170,7 +170,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   const std::string hash = hash_of(fingerprint(f));
   text(json, "kparse/v2", hash);
   // A dismissed alert about a harmless finding must not hide a harmful one.
-  const std::string line_hash = f.harmless ? hash_of(hash + "harmless") : hash;
+  const std::string line_hash = f.injected ? hash_of(hash + "injected") : f.harmless ? hash_of(hash + "harmless") : hash;
   text(json, "primaryLocationLineHash", fmt::format("{}:{}", line_hash, ++hashes[line_hash]));
   json.end_object();
   json.key("properties");
@@ -188,6 +188,10 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   given("topic", f.topic);
   given("group", f.group);
   if (f.partition >= 0) number(json, "partition", f.partition);
+  if (f.injected) {
+    json.key("injected");
+    json.boolean(true);
+  }
   json.end_object();
   json.end_object();
 }

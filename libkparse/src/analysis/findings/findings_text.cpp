@@ -62,8 +62,9 @@ std::vector<std::string> excerpt_lines(const Finding& f) {
   return lines;
 }
 
-/// The rule's advice is then too general, or about another cause.
-bool names_its_mistake(const Finding* f) {
+/// For a finding that names its mistake, the rule's advice is too general, or about another cause.
+bool needs_no_advice(const Finding* f) {
+  if (f->injected) return true;
   return !f->mistakes.empty() && f->mistakes.front().kind != "unexplained" && f->mistakes.front().kind != "crc";
 }
 
@@ -84,6 +85,8 @@ Style style_of(Severity s) {
   }
   return Style::dim;
 }
+
+std::string marked_message(const Finding& f) { return f.injected ? "Injected fault: " + f.message : f.message; }
 
 bool has_own_advice(const RuleInfo& rule) {
   return rule.fix != "Nothing." && rule.id != "KP-ERR-REFUSED" && rule.id != "KP-ERR-DEGRADED";
@@ -140,7 +143,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
       for (const Finding* f : findings) {
         if (!all && shown == shown_of_a_rule) break;
         ++shown;
-        page.paragraph(printable(f->message), 9);
+        page.paragraph(printable(marked_message(*f)), 9);
         page.line(11, Style::dim, where(*f, found));
         for (const std::string& line : excerpt_lines(*f)) page.line(11, Style::plain, line);
       }
@@ -148,7 +151,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
         const std::size_t more = findings.size() - shown;
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (has_own_advice(*rule) && !findings.front()->harmless && !std::ranges::all_of(findings, names_its_mistake))
+      if (has_own_advice(*rule) && !findings.front()->harmless && !std::ranges::all_of(findings, needs_no_advice))
         page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
@@ -164,7 +167,7 @@ std::string finding_line(const Finding& f, bool color) {
   for (const std::string& line : excerpt_lines(f)) excerpts += fmt::format("{:14}{}\n", "", line);
   return fmt::format("{}  {}  {}  {} (packet {})\n{}", rfc3339(at.time_ns).substr(11, 12),
                      paint(style_of(f.severity()), name_of(f.severity())), paint(Style::bold, f.rule->id),
-                     printable(f.message), at.packet, excerpts);
+                     printable(marked_message(f)), at.packet, excerpts);
 }
 
 void compose_top(Page& page, const Found& found, const RunStats& run, const std::set<const Finding*>& explained) {
@@ -173,7 +176,8 @@ void compose_top(Page& page, const Found& found, const RunStats& run, const std:
     if (f.severity() < Severity::warning || explained.contains(&f)) continue;
     auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first->rule == f.rule; });
     if (at == rules.end()) at = rules.insert(rules.end(), {&f, 0});
-    if (f.places.front().time_ns < at->first->places.front().time_ns) at->first = &f;
+    if (std::pair(f.injected, f.places.front().time_ns) < std::pair(at->first->injected, at->first->places.front().time_ns))
+      at->first = &f;
     at->second += f.count;
   }
   std::vector<std::string_view> notices;
@@ -187,7 +191,7 @@ void compose_top(Page& page, const Found& found, const RunStats& run, const std:
     const auto& [f, times] = rules[i];
     page.line(2, "{}  {}{}", time_of_day(f->places.front().time_ns, run), styled(style_of(f->severity()), f->rule->id),
               times > 1 ? fmt::format(" ×{}, first occurrence:", human_count(times)) : "");
-    page.paragraph(printable(f->message), 6);
+    page.paragraph(printable(marked_message(*f)), 6);
     page.line(6, Style::dim, where(*f, found));
   }
   if (!notices.empty()) page.paragraph(fmt::format("Notices: {}", fmt::join(notices, ", ")), 2);

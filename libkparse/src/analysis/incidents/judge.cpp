@@ -6,6 +6,7 @@
 #include "analysis/incidents/claims.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/incidents/injected_faults.h"
 #include "analysis/incidents/root_causes.h"
 #include "analysis/incidents/signals.h"
 #include "model/error_code.h"
@@ -55,7 +56,7 @@ void explain_findings(const Facts& facts, const std::vector<Candidate>& all, con
   for (const Finding& finding : found.findings) {
     if (finding.severity() < Severity::warning) continue;
     for (std::size_t i = 0; i < std::min(all.size(), shown_in_full); ++i) {
-      if (!claims(facts, all[i], finding)) continue;
+      if (!claims(facts, all[i], finding) || (all[i].cause == injected_fault && !finding.injected)) continue;
       verdict.findings[i].push_back(&finding);
       verdict.explained.insert(&finding);
       break;
@@ -113,6 +114,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   }
   absorb_symptoms(facts, all, summary.run);
   excuse_restarts(facts, all);
+  attribute_to_faults(facts, all);
   std::erase_if(facts.operations, [&](const Operation& o) {
     return std::ranges::any_of(all, [&](const Candidate& c) {
       const bool stale = o.kind == "leader-election" && c.cause == "requests-refused" &&

@@ -51,7 +51,7 @@ KPARSE_STORED(capture::TcpStats, packets, duplicate_packets, late_copies, retran
 KPARSE_STORED(capture::CapturePoint, file, interface);
 KPARSE_STORED(capture::ClockOffset, point, series, reference, offset_ns);
 KPARSE_STORED(capture::Encapsulation, kind, number);
-KPARSE_STORED(StreamFacts, paths, steps_back, unordered);
+KPARSE_STORED(StreamFacts, paths, steps_back, unordered, injected);
 KPARSE_STORED(Paths, translated_connections, translations, repeated, proxies, rows_left_out);
 KPARSE_STORED(Translation, server, address, translated);
 KPARSE_STORED(ProxyRoute, front, source, server);
@@ -172,7 +172,7 @@ KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 
 KPARSE_STORED(Findings, findings, known, left_out, limits);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
-              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes);
+              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected);
 KPARSE_STORED(Mistake, kind, message, field, offset, length, decompressed, expected, excerpt, excerpt_offset, count,
               other_fields);
 KPARSE_STORED(Finding::Folding, key, peak, any_client, settled);

@@ -130,6 +130,17 @@ class PcapngReader final : public Reader {
     return true;
   }
 
+  /// The first opt_comment among a block's options.
+  [[nodiscard]] std::string_view comment_in(Bytes options) const noexcept {
+    while (options.size() >= 4) {
+      const std::size_t code = order_.u16(options.data()), length = order_.u16(options.data() + 2);
+      if (code == 0 || length > options.size() - 4) break;
+      if (code == 1) return text(options.subspan(4, length));
+      options = options.subspan(std::min(options.size(), 4 + (length + 3) / 4 * 4));
+    }
+    return {};
+  }
+
   bool read_packet(std::uint32_t type, Bytes b, std::uint64_t at, Packet& p) {
     const std::uint8_t* h = b.data();
     std::uint32_t interface = 0, caplen = 0, length = 0, head = 28;
@@ -155,6 +166,8 @@ class PcapngReader final : public Reader {
     }
     if (caplen > room) return stop("a packet length that can't be (" + std::to_string(caplen) + ")", at);
     p.data = b.subspan(head, caplen);
+    const std::uint32_t padded = (caplen + 3) & ~3u;
+    p.comment = padded < room && type != simple_packet ? comment_in(b.subspan(head + padded, room - padded)) : "";
     p.wire_length = std::max(length, caplen);
     p.link_type = i.link_type;
     p.interface = earlier_interfaces_ + interface;

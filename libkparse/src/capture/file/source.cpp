@@ -37,6 +37,7 @@ bool Source::open() {
 }
 
 bool Source::next_of_another(Packet& p) {
+  p.comment = {};  // Only the pcapng reader sets it.
   while (reader_->damage() && reader_->damage()->offset == window_->offset() && !window_->damage()) {
     if (!starts_capture(window_->rest())) (void)window_->need(head_size);
     const Bytes rest = window_->rest();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "capture/net/endpoint.h"
 #include "kparse/bytes.h"
@@ -24,6 +25,7 @@ struct Segment {
   std::uint32_t stored = 0;        ///< bytes of its packet that were captured, 0: not told
   std::uint32_t missing = 0;       ///< ... that weren't
   std::uint32_t view = 0;          ///< see Packet
+  std::string_view comment = {};   ///< likewise
 
   [[nodiscard]] bool has(Flag f) const noexcept { return (flags & f) != 0; }
 };

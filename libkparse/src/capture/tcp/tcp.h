@@ -55,6 +55,8 @@ class StreamHandler {
   virtual void on_translated(Conn&) {}
   /// Each segment of an open connection, before anything that it brings about. Strays aren't told of.
   virtual void on_segment(Conn&, const SegmentSeen&) {}
+  /// After on_segment, if the packet has a comment and is no duplicate.
+  virtual void on_comment(Conn&, const CommentSeen&) {}
   virtual void on_open(Conn&, const Stamp&) {}
   /// `direction` sent the SYN. At most once, before its data in all but odd cases.
   virtual void on_syn(Conn&, int /*direction*/, const Stamp&) {}

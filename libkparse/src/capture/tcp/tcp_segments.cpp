@@ -91,6 +91,7 @@ void TcpTable::tell(Conn& c, int d, const Segment& s, bool duplicate) {
     if (e.acknowledges) e.acknowledged = std::min(at, peer.fin) - peer.origin;
   }
   handler_.on_segment(c, e);
+  if (!s.comment.empty() && !duplicate) handler_.on_comment(c, {now_, s.comment});
 }
 
 /// What tell() comes to for a segment that is in_turn().
@@ -98,7 +99,8 @@ void TcpTable::tell_in_turn(Conn& c, int d, const Segment& s) {
   Direction& me = c.directions_[d];
   const Direction& peer = c.directions_[1 - d];
   const std::uint64_t acknowledged = peer.position(s.acknowledged);
-  if (!me.known || me.holding() || novelty_ == Novelty::copy || acknowledged < peer.origin) return tell(c, d, s, false);
+  if (!me.known || me.holding() || novelty_ == Novelty::copy || acknowledged < peer.origin || !s.comment.empty())
+    return tell(c, d, s, false);
   SegmentSeen e;
   e.at = now_;
   e.direction = d;

@@ -7,6 +7,7 @@
 #include "kparse/convert.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
+#include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_advertised {
 namespace {
@@ -26,7 +27,9 @@ std::string endpoint(std::string_view host, std::int32_t port) {
 
 class Advertised final : public Rule {
  public:
-  using Rule::Rule;
+  Advertised(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &Advertised::on_unreachable);
+  }
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
@@ -69,7 +72,7 @@ class Advertised final : public Rule {
     if (room_for_reached_.left_out() > 0) return;   // any of them may have been
     for (auto& [where, t] : told_) {
       const Tries* const n = failed_.find(where);
-      if (!n || reached_.contains(where)) continue;
+      if (!n || reached_.contains(where) || from_proxy_.find(where)) continue;
       hit({.cause = where, .witness = &t.witness, .any_client = true, .stable_cause = t.host}, [&, &t = t](Text& out) {
         out << t.witness.server << " advertises " << Quoted{t.host, 255} << ":" << t.port << ": "
             << (n->refused ? "connections there are refused" : "connection attempts there get no response")
@@ -88,6 +91,15 @@ class Advertised final : public Rule {
     std::string host;
     std::int32_t port = -1;
   };
+
+  void on_unreachable(const model::BrokerUnreachable& b) {
+    (void)from_proxy_.get(std::string(b.address), room_for_failed_);
+    const std::string cause = "proxy " + std::string(b.address);
+    hit({.cause = cause, .at = &b.at, .any_client = true, .stable_cause = without_port(b.address)}, [&](Text& t) {
+      t << "The cluster advertises " << Quoted{b.address, 261} << ", which kparse proxy cannot reach ("
+        << Quoted{b.reason, 200} << "): if the broker has another address, give the proxy --map ADVERTISED=REACHABLE.";
+    });
+  }
 
   void check_shared(const Conn& c, const Response& r, const BrokerSeen& b) {
     if (std::exchange(listed_in_, desk_.responses()) != desk_.responses()) listed_.clear();
@@ -121,6 +133,7 @@ class Advertised final : public Rule {
   Room room_for_reached_{*this, "reachable servers"};
   Bounded<std::string, Tries> failed_;
   Bounded<std::string, Told> told_;
+  Bounded<std::string, bool> from_proxy_;
   std::set<std::string, std::less<>> reached_;
 };
 
@@ -130,7 +143,7 @@ KPARSE_RULE(Advertised, .id = "KP-ADVERTISED", .severity = Severity::error, .sco
             .condition = "A Metadata, FindCoordinator or DescribeCluster response advertises a broker at 0.0.0.0, :: "
                          "or an empty host name; or at localhost, 127.* or ::1 although the responding server is "
                          "neither on loopback nor on the client's host; or at an address to which every connection "
-                         "attempt in the capture fails. Or one response advertises two brokers at the same host and port.",
+                         "attempt in the capture fails, or which kparse proxy cannot reach. Or one response advertises two brokers at the same host and port.",
             .why = "Bootstrapping works, but every later connection fails.",
             .fix = "Set advertised.listeners to an address that clients can reach, and that is different for each broker.",
             .example = "10.0.0.9:9092 advertises localhost:9092: that is the client's own host, but the broker is at "

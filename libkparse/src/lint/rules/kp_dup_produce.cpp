@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "kparse/crc.h"
+#include "kparse/varint.h"
 #include "lint/error_severity.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
@@ -21,6 +22,32 @@ constexpr RuleOption options[] = {{"dup-minutes", 5, "min",
 /// With a batch's own CRC this tells batches apart, also those of a client that doesn't compute one.
 Bytes beginning(Bytes payload) noexcept { return payload.first(std::min<std::size_t>(payload.size(), 1024)); }
 
+/// Of the records of a batch with magic 2 that has been read without an error, apart from their timestamps.
+std::uint64_t hash_without_times(Bytes records) noexcept {
+  std::uint64_t hash = 0;
+  const std::uint8_t* const end = records.data() + records.size();
+  for (const std::uint8_t* at = records.data(); at != end;) {
+    std::uint32_t zigzagged = 0;
+    at = read_uvarint(at, end, zigzagged);
+    if (!at || zigzagged / 2 < 2 || zigzagged / 2 > static_cast<std::size_t>(end - at)) break;
+    const std::uint8_t* const next = at + zigzagged / 2;
+    // The attributes and the timestamp delta come first.
+    const std::uint8_t* const rest = std::find_if(at + 1, next - 1, [](std::uint8_t byte) { return byte < 0x80; }) + 1;
+    hash = mixed(hash, crc32c(Bytes(rest, next)) | static_cast<std::uint64_t>(next - rest) << 32);
+    at = next;
+  }
+  return hash;
+}
+
+std::uint64_t exact_hash(const Batch& b, std::int32_t partition) noexcept {
+  std::uint64_t hash = b.crc_valid ? b.crc : mixed(crc32c(beginning(b.payload)), b.crc);
+  for (const std::int64_t n :
+       {std::int64_t{std::ssize(b.payload)}, b.base_timestamp, std::int64_t{b.count}, std::int64_t{partition}})
+    hash = mixed(hash, static_cast<std::uint64_t>(n));
+  return hash;
+}
+
+/// Each batch is followed twice: as it is, and as its client's records without their timestamps.
 class DupProduce final : public Rule {
  public:
   DupProduce(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
@@ -32,26 +59,45 @@ class DupProduce final : public Rule {
     for (const Asked* request : c.outstanding.all()) unanswered(c, *request, at);
   }
 
+  void end_batch(const RecordsSeen& field, const BatchFacts& facts, const Error&) override {
+    const Batch& b = facts.batch;
+    if (field.via != Via::produce || b.producer_id >= 0 || b.magic != 2 || b.draft || !facts.complete) return;
+    const model::Write* const write = b.opened.empty() ? nullptr : partitions_.write(field.topic, field.partition);
+    if (!write) return;
+    const std::uint64_t sender = mixed(client_hash(conn()), static_cast<std::uint64_t>(field.partition));
+    follow({mixed(hash_without_times(b.opened), sender), b.count, stamp_of(b)}, *write, *write->partition, *exchange());
+  }
+
  private:
   struct Sent {
     std::uint64_t hash = 0;  ///< Of its partition number and its contents.
     std::int32_t count = 0;
+    std::uint64_t stamp = 0;  ///< Not 0 if `hash` leaves the timestamps out. It then tells such batches apart.
   };
   struct Doubt {
     std::int16_t code = 0;  ///< 0: no answer
     Stamp at;
     std::int64_t sent_ns = 0;
+    std::uint64_t stamp = 0;
   };
   /// The newest batch with such contents. A client sends again before it closes the connection where nothing came, and
   /// that nothing comes shows later still.
   struct Newest {
-    std::uint64_t key = 0, serial = 0;
+    std::uint64_t key = 0, serial = 0, stamp = 0;
     std::shared_ptr<const Witness> sender;
     Stamp at;
     bool unanswered = false;
   };
   static constexpr double least_patience = 0.1;   ///< seconds: nobody sends again so soon what may yet be answered
-  static constexpr std::size_t max_newest = 1u << 13;
+  static constexpr std::size_t max_newest = 1u << 14, max_written = 1u << 17;
+
+  static std::uint64_t stamp_of(const Batch& b) noexcept {
+    return mixed(b.crc, static_cast<std::uint64_t>(b.base_timestamp)) | 1;
+  }
+  /// Equal records with other timestamps are no sign of a retry if the client has also had them acknowledged.
+  [[nodiscard]] bool may_repeat(const Sent& s, std::uint64_t other_stamp, std::uint64_t key) const noexcept {
+    return s.stamp == 0 || (s.stamp != other_stamp && (written_.empty() || written_[(key >> 32) % max_written] != key));
+  }
 
   void on_joined(const model::TopicsJoined& topics) { former_[topics.kept] = topics.merged.index; }
   /// The batch's key, and the one that it had before its topic's name and id were joined.
@@ -66,31 +112,39 @@ class DupProduce final : public Rule {
   }
 
   void on_sent(const model::BatchSent& sent) {
-    const Batch& b = sent.batch;
-    if (b.producer_id >= 0 || !sent.write) return;
-    Sent s{b.crc_valid ? b.crc : mixed(crc32c(beginning(b.payload)), b.crc), b.count};
-    for (const std::int64_t n : {std::int64_t{std::ssize(b.payload)}, b.base_timestamp, std::int64_t{b.count},
-                                 std::int64_t{sent.partition.number}})
-      s.hash = mixed(s.hash, static_cast<std::uint64_t>(n));
-    sent_[*sent.write].push_back(s);
-    const Stamp& at = sent.exchange.first;
-    const auto keys = keys_of(s, sent.partition);
+    if (sent.batch.producer_id >= 0 || !sent.write) return;
+    follow({exact_hash(sent.batch, sent.partition.number), sent.batch.count}, *sent.write, sent.partition, sent.exchange);
+  }
+
+  void follow(const Sent& s, const model::Write& write, const model::Partition& partition, const Asked& request) {
+    sent_[write].push_back(s);
+    const Stamp& at = request.first;
+    const auto keys = keys_of(s, partition);
     for (const std::uint64_t key : keys) {
       const Doubt* const d = doubts_.find(key);
       if (!d || at.time_ns < d->sent_ns) continue;  // A connection may be reported only at the end of the capture.
-      if (seconds_between(d->at, at) <= option(0) * 60) say(sent.partition, nullptr, s.count, d->code);
+      if (seconds_between(d->at, at) <= option(0) * 60 && may_repeat(s, d->stamp, key))
+        say(partition, nullptr, s, d->code);
       doubts_.erase(key);
     }
     Newest& n = newest_of(keys[0]);
     if (n.key == keys[0] && n.at.time_ns > at.time_ns) return;
     auto& sender = senders_[conn()];
     if (!sender || sender->client_id != conn().client_id) sender = std::make_shared<Witness>(witness_of(conn(), at));
-    n = {.key = keys[0], .serial = sent.exchange.serial, .sender = sender, .at = at};
+    n = {.key = keys[0], .serial = request.serial, .stamp = s.stamp, .sender = sender, .at = at};
   }
 
   void on_appended(const model::Appended& a) {
     if (a.error != 0 && a.write && model::may_be_written(a.error))
       settle(*a.exchange, *a.write, a.error, a.exchange->first);
+    const std::vector<Sent>* const batches = a.error == 0 && a.write ? sent_.find(*a.write) : nullptr;
+    if (!batches) return;
+    for (const Sent& s : *batches) {
+      if (s.stamp == 0) continue;
+      const std::uint64_t key = keys_of(s, a.partition)[0];
+      written_.resize(max_written);
+      written_[(key >> 32) % max_written] = key;
+    }
   }
 
   // Where the capture lacks answers, no answer proves nothing.
@@ -102,15 +156,16 @@ class DupProduce final : public Rule {
   void settle(const Asked& request, const model::Write& write, std::int16_t code, const Stamp& at) {
     for (const Sent& s : std::exchange(sent_[write], {})) {
       const auto [key, former] = keys_of(s, *write.partition);
-      if (Doubt* const d = doubts_.get(key, room_)) *d = {.code = code, .at = at, .sent_ns = request.first.time_ns};
+      if (Doubt* const d = doubts_.get(key, room_))
+        *d = {.code = code, .at = at, .sent_ns = request.first.time_ns, .stamp = s.stamp};
       Newest& n = newest_of(newest_of(key).key == key ? key : former);
       if (!n.sender || (n.key != key && n.key != former)) continue;
       if (n.sender->conversation == conn().number && n.serial == request.serial) {
         n.unanswered = code == 0;
-      } else if (is_retry(n, request)) {
+      } else if (is_retry(n, request) && may_repeat(s, n.stamp, key)) {
         Witness w = *n.sender;
         w.at = n.at;
-        say(*write.partition, &w, s.count, code);
+        say(*write.partition, &w, s, code);
       }
     }
   }
@@ -129,13 +184,15 @@ class DupProduce final : public Rule {
     return false;
   }
 
-  void say(const model::Partition& partition, const Witness* sender, std::int32_t count, std::int16_t code) {
+  void say(const model::Partition& partition, const Witness* sender, const Sent& s, std::int16_t code) {
+    const std::int32_t count = s.count;
     const std::string name = topic(partition.topic->ref());
     const Place place{.topic = name, .partition = partition.number, .witness = sender, .error_code = code};
     hit(place, [&](Text& t) {
       t << (sender ? who(*sender) : who(conn())) << " produced the same ";
       if (count > 1) t << count << " ";
-      t << (count == 1 ? "record" : "records") << " to " << Partition{place.topic, place.partition} << " again after ";
+      t << (count == 1 ? "record" : "records") << " to " << Partition{place.topic, place.partition}
+        << (s.stamp != 0 ? " again, with new timestamps, after " : " again after ");
       if (code == 0) {
         t << "getting no response.";
       } else {
@@ -144,13 +201,14 @@ class DupProduce final : public Rule {
     });
   }
 
-  const model::Partitions& partitions_ = model().part<model::Partitions>();
+  model::Partitions& partitions_ = model().part<model::Partitions>();
   model::Slot<model::Topic, std::uint32_t> former_{model()};
   model::PerWrite<std::vector<Sent>> sent_{model()};
   PerConnection<std::shared_ptr<const Witness>> senders_{model()};
-  ExpiringRoom room_{*this, "batches with an unknown outcome", 100'000};
+  ExpiringRoom room_{*this, "batches with an unknown outcome", 200'000};
   Bounded<std::uint64_t, Doubt> doubts_;
   std::vector<Newest> newest_;  ///< by their hash; a later one takes the place
+  std::vector<std::uint64_t> written_;  ///< Likewise, the keys of acknowledged records without their timestamps.
 };
 
 }  // namespace
@@ -161,7 +219,9 @@ KPARSE_RULE(DupProduce, .id = "KP-DUP-PRODUCE", .severity = Severity::warning,
                 "A batch without a producer id has the same partition, records, count and base timestamp as a batch "
                 "in the preceding dup-minutes that got no response, or got REQUEST_TIMED_OUT (7), NETWORK_EXCEPTION "
                 "(13), NOT_ENOUGH_REPLICAS_AFTER_APPEND (20), KAFKA_STORAGE_ERROR (56) or UNKNOWN_SERVER_ERROR (-1). "
-                "This includes a retry that is sent while the first attempt is still pending.",
+                "This includes a retry that is sent while the first attempt is still pending. A batch with magic 2 "
+                "from the same client also counts if only its timestamps differ, unless such records were "
+                "acknowledged before.",
             .why = "The first attempt may have been written, so records can be duplicated and reordered.",
             .fix = "Enable idempotence (enable.idempotence=true).",
             .example = "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after getting no "

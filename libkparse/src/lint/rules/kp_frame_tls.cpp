@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "lint/tls_handshakes.h"
+#include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_frame_tls {
 namespace {
@@ -27,6 +28,13 @@ class Tls final : public TlsHandshakeRule {
  private:
   void judge(const FailedHandshake& f, TlsFault fault) override {
     if (fault != TlsFault::plaintext_server) return;
+    if ((notes_.of_connection(f.witness.conversation) & model::ProxyEffects::tls_client) != 0) {
+      hit({.cause = "client", .witness = &f.witness}, [&](Text& t) {
+        t << "client " << f.witness.client << " uses TLS but kparse proxy expects plaintext: configure the client for "
+          << "plaintext, and give the proxy --tls if the broker uses TLS.";
+      });
+      return;
+    }
     hit({.cause = "client", .witness = &f.witness}, [&](Text& t) {
       t << "client " << f.witness.client << " uses TLS but the server does not: its ClientHello got no TLS response"
         << (!f.by_server ? ""
@@ -35,6 +43,8 @@ class Tls final : public TlsHandshakeRule {
         << ".";
     });
   }
+
+  const model::ProxyNotes& notes_ = model().part<model::ProxyNotes>();
 };
 
 }  // namespace

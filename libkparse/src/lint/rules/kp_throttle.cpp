@@ -3,6 +3,7 @@
 #include "lint/rule.h"
 #include "lint/subject.h"
 #include "lint/telling.h"
+#include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_throttle {
 namespace {
@@ -16,7 +17,8 @@ class Throttle final : public Rule {
   void on_throttle(std::int32_t ms) override {
     const Response* const r = frames().response;
     if (!r || !r->matched || !r->api || ms < option(0)) return;
-    Sum* const s = sums_.get(client_key(conn()) + '\0' + std::string(r->api->name), room_);
+    const bool injected = (notes_.of_packet(r->frame.first).kinds & model::ProxyEffects::throttle) != 0;
+    Sum* const s = sums_.get(client_key(conn()) + (injected ? '\1' : '\0') + std::string(r->api->name), room_);
     if (!s) return;
     if (s->answers++ == 0) {
       s->who = witness_of(conn(), r->frame.first);
@@ -43,6 +45,7 @@ class Throttle final : public Rule {
     Witness who;
     bool others = false;
   };
+  const model::ProxyNotes& notes_ = model().part<model::ProxyNotes>();
   ExpiringRoom room_{*this, "clients of an API"};
   Bounded<std::string, Sum> sums_;
 };

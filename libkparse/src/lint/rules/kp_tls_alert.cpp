@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "lint/tls_handshakes.h"
+#include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_tls_alert {
 namespace {
@@ -65,9 +66,21 @@ std::string_view advice_for(const FailedHandshake& h) {
 
 class Alert final : public TlsHandshakeRule {
  public:
-  using TlsHandshakeRule::TlsHandshakeRule;
+  Alert(Desk& desk, const RuleInfo& info, const double* values) : TlsHandshakeRule(desk, info, values) {
+    model().listen(this, &Alert::on_proxy_failure);
+  }
 
  private:
+  void on_proxy_failure(const model::BrokerTlsFailed& f) {
+    if (f.connection.responses > 0 || f.reason.find("alert") == std::string_view::npos) return;
+    const std::string cause = "proxy " + std::string(f.connection.server());
+    hit({.cause = cause, .at = &f.at, .stable_cause = "proxy"}, [&](Text& t) {
+      t << "The server " << f.connection.server() << " ended the TLS handshake of kparse proxy ("
+        << Quoted{f.reason, 200}
+        << "): if the listener requires a client certificate, check the proxy's --cert and --key.";
+    });
+  }
+
   void judge(const FailedHandshake& h, TlsFault fault) override {
     if (fault != TlsFault::alert) return;
     const Witness& w = h.witness;
@@ -93,7 +106,7 @@ KPARSE_RULE(Alert, .id = "KP-TLS-ALERT", .severity = Severity::error, .scope = R
                 "Either side sends a fatal TLS alert before the server has sent application data. TLS 1.3 "
                 "encrypts the alerts after the ServerHello: without a key log they are recognised by their "
                 "size and place, and cannot be named. In a capture with Kafka traffic, other servers on "
-                "port 8443 or below 1024 are not checked.",
+                "port 8443 or below 1024 are not checked. Also reported if a broker sends kparse proxy such an alert.",
             .why = "The TLS handshake fails, so the client cannot send any request.",
             .fix =
                 "See the log of the side that sent the alert, which has the exact reason (in Java, with "
