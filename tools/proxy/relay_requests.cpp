@@ -124,6 +124,8 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
 
   // The broker has its copy, so the secrets can be overwritten where they stand.
   requests_.redact_passing = !is_token && header.api != nullptr && may_hold_secrets(*header.api->request);
+  // A handshake with too large a size field takes in the token that follows it.
+  if (is_request && !whole && header.api_key == api_key::sasl_handshake) requests_.redact_passing = true;
   if (!context_.show_secrets) {
     if (is_token) {
       redact_token(mechanism_, content, true);

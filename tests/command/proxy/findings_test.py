@@ -131,7 +131,9 @@ class Findings(ProxyTest):
     def test_the_filler_is_never_the_clients_mistake(self):
         login = wire.request(wire.SASL_AUTHENTICATE, 1, 1, sized(b"\0user\0hunter2"))
         large = wire.request(wire.SASL_AUTHENTICATE, 1, 1, sized(b"\0user\0" + b"hunter2" * 20))
+        handshake = wire.request(wire.SASL_HANDSHAKE, 1, 5, string("PLAIN"))
         cases = {
+            "a token behind a wrong size": handshake[:4][::-1] + handshake[4:] + login,
             "a little-endian size": login[:4][::-1] + login[4:],
             "a little-endian size that is negative": large[:4][::-1] + large[4:],
             "a short length": wire.request(wire.SASL_AUTHENTICATE, 1, 1, string("\0user\0hunter2")),
