@@ -112,6 +112,7 @@ packages="$build_packages $plugin_packages $test_packages $check_packages $stati
 if wants slow; then
   packages+=" $browser_packages"
   { command -v javac && command -v mvn; } >/dev/null || packages+=" $interop_packages"
+  command -v npm >/dev/null || packages+=" $node_packages"
   command -v go >/dev/null || packages+=" $go_packages"
 fi
 # shellcheck disable=SC2086  # a list of words

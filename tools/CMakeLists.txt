@@ -9,7 +9,7 @@ if(TARGET yaml-cpp::yaml-cpp)  # from version 0.8
 endif()
 kparse_link_archives(${yaml_library})
 
-foreach(part cli decrypt craft extract lint live paste proxy top)
+foreach(part cli decrypt craft extract lint live paste proxy conform top)
   include(${part}/part.cmake)
 endforeach()
 if(KPARSE_COMMAND)

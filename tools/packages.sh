@@ -13,6 +13,7 @@ browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck lua-check python3-venv"  # ruff and mypy: tests/project/style/requirements.txt
 interop_packages="default-jdk-headless maven"
+node_packages="nodejs npm"
 go_packages="golang-go"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
 check_packages="python3 jq"  # for tests/conformance

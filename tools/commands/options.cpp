@@ -48,8 +48,7 @@ Option& add_enum(OptionTable& table, const OptionText& text, T& to, const Choice
 /// Adds the name as Kafka writes it; of a key that the tables don't have, the key.
 bool add_api(const std::string& text, std::vector<std::string>& to) {
   const SchemaMatch match = find_in_schema(text);
-  const bool on_wire = match.message && (match.message->kind == Kind::request || match.message->kind == Kind::response);
-  if (const Api* api = on_wire ? find_api(match.message->api_key) : match.api) {
+  if (const Api* api = find_named_api(text)) {
     to.emplace_back(api->name);
     return true;
   }

@@ -9,13 +9,15 @@
 #include <fmt/ranges.h>
 
 #include "cli/interrupt.h"
-#include "cli/words.h"
+#include "cli/time_text.h"
+#include "commands/broker_options.h"
 #include "commands/command.h"
 #include "commands/header_setup.h"
 #include "commands/lint_run.h"
 #include "commands/message_name.h"
 #include "commands/option_kinds.h"
 #include "commands/proxy_output.h"
+#include "commands/schema_find.h"
 #include "proxy/server.h"
 
 namespace kparse::cli {
@@ -49,15 +51,9 @@ class ProxyCommand final : public Command {
         .arguments = "BROKER[,...] [-- COMMAND...]"};
   }
 
-  void take_arguments(std::vector<std::string>& arguments) override {
-    const auto dashes = std::ranges::find(arguments, "--");
-    if (dashes == arguments.end()) return;
-    command_.emplace(dashes + 1, arguments.end());
-    arguments.erase(dashes, arguments.end());
-  }
+  void take_arguments(std::vector<std::string>& arguments) override { brokers_.take_command(arguments); }
 
   void declare(OptionTable& table) override {
-    add_repeated(table, {"broker", "BROKER", "The bootstrap brokers, each as HOST or HOST:PORT"}, append_to(brokers_));
     add_text(
         table,
         {"--listen", "HOST:PORT", "Loopback address for clients; port 0 picks a free one (default: 127.0.0.1:19092)"},
@@ -76,37 +72,25 @@ class ProxyCommand final : public Command {
                 return error == std::errc() && end == text.data() + text.size();
               });
 
-    proxy::TlsOptions& tls = server_.tls;
-    const char* const group = "TLS to the brokers";
-    add_flag(table, "--tls", tls.enabled, "Connect with TLS, and verify certificates and host names", group);
-    add_text(table, {"--ca", "FILE", "Trust these PEM certificates instead of the system's; implies --tls", group},
-             tls.ca_file);
-    add_text(table, {"--cert", "FILE", "Present this PEM client certificate; implies --tls", group},
-             tls.certificate_file);
-    add_text(table, {"--key", "FILE", "The PEM private key of --cert", group}, tls.key_file);
+    add_value(table,
+              {"--deadline", "TIME", "End COMMAND after this time, and then exit with status 1", option_group::own,
+               "a number and a unit, such as 30s"},
+              [this](const std::string& text) { return (deadline_ns_ = parse_duration(text)).value_or(0) > 0; });
+    add_flag(table, "--require-faults", requires_faults_, "Exit with status 1 if a --fault rule never had an effect");
+    brokers_.declare(table);
     lint_.add_options(table);
   }
 
   std::string check_arguments(CommonOptions& options) override {
-    if (brokers_.empty()) return "missing the broker, such as localhost:9092";
-    if (brokers_.size() > 1)
-      return fmt::format("unexpected '{}': put commas between brokers, and -- before a command", brokers_[1]);
-    if (command_ && command_->empty()) return "missing the command after --";
-    std::string_view list = brokers_[0];
-    do {
-      const std::string_view text = trimmed(take_while(list, [](char c) { return c != ','; }));
-      const std::optional<proxy::Address> broker = proxy::parse_broker(text);
-      if (!broker) return fmt::format("invalid broker '{}' (expected HOST or HOST:PORT)", text);
-      server_.brokers.push_back(*broker);
-    } while (take_prefix(list, ","));
+    if (std::string wrong = brokers_.check(); !wrong.empty()) return wrong;
+    if (deadline_ns_ && !command_) return "--deadline needs -- and a command";
+    if (deadline_ns_ && options.duration_ns) return "--deadline and --duration cannot be used together";
+    if (requires_faults_ && rules_.empty()) return "--require-faults needs --fault";
     if (const std::string wrong = listen_ ? parse_listen_address(*listen_, server_.listen) : ""; !wrong.empty())
       return "--listen: " + wrong;
 
-    proxy::TlsOptions& tls = server_.tls;
-    if (tls.certificate_file.empty() != tls.key_file.empty()) return "--cert and --key must be given together";
-    tls.enabled = tls.enabled || !tls.ca_file.empty() || !tls.certificate_file.empty();
     for (const std::string& text : rules_)
-      if (const auto wrong = parse_fault_rule(text, server_.faults.emplace_back()))
+      if (const auto wrong = parse_fault_rule(text, server_.faults.emplace_back(), find_named_api))
         return fmt::format("--fault '{}': {}{}", text, wrong->message, hint_for(*wrong));
     if (options.format == Format::json || options.format == Format::sarif) {
       if (listing_ && show_given_)
@@ -133,7 +117,7 @@ class ProxyCommand final : public Command {
     const std::vector<std::string> errors = server->open(stop_flag());
     for (const std::string& error : errors) diagnostics.error("", error);
     if (!errors.empty()) return status_input;
-    LiveFeed feed(*server, diagnostics, &stop_flag(), context.options.duration_ns);
+    LiveFeed feed(*server, diagnostics, &stop_flag(), deadline_ns_ ? deadline_ns_ : context.options.duration_ns);
     if (!feed.record(context.options.recording, "Recorded by kparse proxy. The IP and TCP headers are synthetic."))
       return status_input;
 
@@ -154,7 +138,18 @@ class ProxyCommand final : public Command {
     if (watch.gave_up()) diagnostics.warning("", "the rest of the output was dropped, because nothing read it");
     // Committed here, because main() would take a command's status 2 for a usage error and discard the output.
     const bool written = context.out.commit();
+    if (child.was_ended() && deadline_ns_) {
+      diagnostics.error("", "the command had not finished at its --deadline, and was ended");
+      return status_findings;
+    }
+    if (child.was_ended())
+      diagnostics.warning(
+          "", "the command had not finished after --duration, and was ended; with --deadline that is a failure");
     if (child.status() != 0) return child.status();
+    if (requires_faults_ && !server->applied_all_faults()) {
+      diagnostics.error("", "--require-faults: a fault never applied");
+      return status_findings;
+    }
     return recorded && written ? status : status_input;
   }
 
@@ -191,13 +186,15 @@ class ProxyCommand final : public Command {
     return status;
   }
 
-  std::vector<std::string> brokers_, rules_;
-  std::optional<std::vector<std::string>> command_;
+  BrokerOptions brokers_;
+  proxy::ServerOptions& server_ = brokers_.server;
+  const std::optional<std::vector<std::string>>& command_ = brokers_.command;
+  std::vector<std::string> rules_;
+  std::optional<std::int64_t> deadline_ns_;
   std::optional<std::string> listen_;
   std::optional<std::uint64_t> seed_;
   std::optional<Listing> listing_ = Listing::frames;
-  bool show_given_ = false;
-  proxy::ServerOptions server_;
+  bool show_given_ = false, requires_faults_ = false;
   LintRun lint_;
 };
 

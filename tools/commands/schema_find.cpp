@@ -57,4 +57,10 @@ SchemaMatch find_in_schema(std::string_view name) {
   return found;
 }
 
+const Api* find_named_api(std::string_view name) {
+  const SchemaMatch match = find_in_schema(name);
+  const bool on_wire = match.message && (match.message->kind == Kind::request || match.message->kind == Kind::response);
+  return on_wire ? find_api(match.message->api_key) : match.api;
+}
+
 }  // namespace kparse::cli

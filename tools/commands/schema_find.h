@@ -19,5 +19,7 @@ struct SchemaMatch {
 /// "Fetch", "FETCH", "1" and former names ("AlterIsr") are APIs; "FetchRequest", "offsetcommitkey" are messages.
 /// Case, underscores, hyphens and a Java package or class in front make no difference.
 [[nodiscard]] SchemaMatch find_in_schema(std::string_view name);
+/// The API that has this name, or whose request or response has it. nullptr: none.
+[[nodiscard]] const Api* find_named_api(std::string_view name);
 
 }  // namespace kparse::cli

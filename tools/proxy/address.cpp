@@ -46,6 +46,22 @@ bool split_address(std::string_view text, Address& address) {
   return text.empty() || (cli::take_prefix(text, ":") && parse_port(text, address.port));
 }
 
+/// Removes the name of a listener and "://", and returns the name.
+std::string_view take_listener(std::string_view& text) noexcept {
+  const std::size_t end = text.find("://");
+  if (end == std::string_view::npos) return "";
+  const std::string_view name = text.substr(0, end);
+  text.remove_prefix(end + 3);
+  return name;
+}
+
+std::optional<Address> parse_host_and_port(std::string_view text, std::uint16_t default_port) {
+  Address address{"", default_port};
+  // A host of digits alone is a port that lacks its host.
+  if (!split_address(text, address) || std::ranges::all_of(address.host, cli::is_digit)) return std::nullopt;
+  return address;
+}
+
 }  // namespace
 
 std::string Address::text() const {
@@ -53,11 +69,43 @@ std::string Address::text() const {
 }
 
 std::optional<Address> parse_broker(std::string_view text) {
-  Address address{"", 9092};
-  // A host of digits alone is a port that lacks its host.
-  if (!split_address(text, address) || std::ranges::all_of(address.host, cli::is_digit) || address.port == 0)
-    return std::nullopt;
-  return address;
+  const std::optional<Address> address = parse_host_and_port(text, 9092);
+  return address && address->port != 0 ? address : std::nullopt;
+}
+
+std::string parse_broker_list(std::string_view text, std::vector<ListedBroker>& brokers) {
+  text = cli::trimmed(text);
+  if (cli::take_prefix(text, "bootstrap.servers")) text = cli::trimmed(text, " =:");
+  if (text.starts_with('[') && text.ends_with(']') && !parse_broker(text)) text = text.substr(1, text.size() - 2);
+  while (!(text = cli::trimmed(text, ", \t\r\n\"'")).empty()) {
+    std::string_view item = cli::take_while(text, [](char c) { return !cli::contains(", \t\r\n\"'", {&c, 1}); });
+    const std::string_view listener = take_listener(item);
+    // It may be a URL with a password.
+    if (cli::contains(item, "@")) return "a broker's address cannot have a user or a password";
+    const std::optional<Address> address = parse_broker(item);
+    if (!address) return fmt::format("invalid broker '{}' (expected HOST or HOST:PORT)", item);
+    brokers.push_back({std::string(listener), *address});
+  }
+  return brokers.empty() ? "missing the broker, such as localhost:9092" : "";
+}
+
+bool AddressMap::add(std::string_view text) {
+  const auto parse = [](std::string_view side) {
+    side = cli::trimmed(side);
+    take_listener(side);
+    return parse_host_and_port(side, 0);
+  };
+  const std::optional<Address> from = parse(cli::take_while(text, [](char c) { return c != '='; }));
+  const std::optional<Address> to = cli::take_prefix(text, "=") ? parse(text) : std::nullopt;
+  if (from && to) entries_.emplace_back(*from, *to);
+  return from && to;
+}
+
+Address AddressMap::reachable(const Address& advertised) const {
+  for (const auto& [from, to] : entries_)
+    if (cli::equal_ignoring_case(from.host, advertised.host) && (from.port == 0 || from.port == advertised.port))
+      return {to.host, to.port != 0 ? to.port : advertised.port};
+  return advertised;
 }
 
 std::string parse_listen_address(std::string_view text, Address& address) {

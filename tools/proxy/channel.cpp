@@ -4,7 +4,6 @@
 #include <sys/socket.h>
 
 #include <cerrno>
-#include <cstring>
 #include <new>
 
 #include <fmt/format.h>
@@ -12,17 +11,10 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
+#include "proxy/tls_stores.h"
+
 namespace kparse::proxy {
 namespace {
-
-/// The first of OpenSSL's queued errors is the cause.
-std::string take_openssl_error() {
-  const unsigned long error = ERR_get_error();
-  ERR_clear_error();
-  if (ERR_SYSTEM_ERROR(error)) return std::strerror(ERR_GET_REASON(error));
-  const char* const reason = ERR_reason_error_string(error);
-  return reason != nullptr ? reason : "unknown TLS error";
-}
 
 bool would_block() noexcept { return errno == EAGAIN || errno == EINTR; }
 
@@ -40,24 +32,8 @@ std::string TlsContext::load(const TlsOptions& options) {
   SSL_CTX_set_options(context, SSL_OP_IGNORE_UNEXPECTED_EOF);
   // As in Java's trust stores, --ca may hold an intermediate certificate without its root.
   X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
-
-  const auto wrong = [](std::string_view option, const std::string& file) {
-    return fmt::format("{} {}: cannot be used as a PEM file: {}", option, file, take_openssl_error());
-  };
-  if (options.ca_file.empty()) {
-    if (SSL_CTX_set_default_verify_paths(context) != 1)
-      return "the system's certificates cannot be read: " + take_openssl_error();
-  } else if (SSL_CTX_load_verify_file(context, options.ca_file.c_str()) != 1) {
-    return wrong("--ca", options.ca_file);
-  }
-  if (options.certificate_file.empty()) return "";
-  if (SSL_CTX_use_certificate_chain_file(context, options.certificate_file.c_str()) != 1)
-    return wrong("--cert", options.certificate_file);
-  if (SSL_CTX_use_PrivateKey_file(context, options.key_file.c_str(), SSL_FILETYPE_PEM) != 1 ||
-      SSL_CTX_check_private_key(context) != 1)
-    return fmt::format("--key {}: cannot be used as the PEM key of {}: {}", options.key_file, options.certificate_file,
-                       take_openssl_error());
-  return "";
+  checks_name_ = options.checks_name;
+  return load_tls_stores(options, context);
 }
 
 void Channel::use_tls(const TlsContext& context, const std::string& host) {
@@ -67,9 +43,13 @@ void Channel::use_tls(const TlsContext& context, const std::string& host) {
   SSL_set_connect_state(tls);
   SSL_set_hostflags(tls, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
   // RFC 6066 allows no IP address as a server name.
-  if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(tls), host.c_str()) == 1) return;
-  if (SSL_set1_host(tls, host.c_str()) != 1 || SSL_set_tlsext_host_name(tls, host.c_str()) != 1)
+  X509_VERIFY_PARAM* const checks = SSL_get0_param(tls);
+  if (X509_VERIFY_PARAM_set1_ip_asc(checks, host.c_str()) != 1 &&
+      (SSL_set1_host(tls, host.c_str()) != 1 || SSL_set_tlsext_host_name(tls, host.c_str()) != 1))
     tls_error_ = "the host name cannot be verified: " + take_openssl_error();
+  if (context.checks_name()) return;
+  X509_VERIFY_PARAM_set1_ip(checks, nullptr, 0);
+  X509_VERIFY_PARAM_set1_host(checks, nullptr, 0);
 }
 
 Channel::State Channel::tls_state(int result) {
@@ -87,7 +67,9 @@ Channel::State Channel::tls_state(int result) {
         const bool wrong_name = verdict == X509_V_ERR_HOSTNAME_MISMATCH || verdict == X509_V_ERR_IP_ADDRESS_MISMATCH;
         const bool wrong_time = verdict == X509_V_ERR_CERT_HAS_EXPIRED || verdict == X509_V_ERR_CERT_NOT_YET_VALID;
         tls_error_ = fmt::format("its certificate cannot be verified: {}{}", X509_verify_cert_error_string(verdict),
-                                 wrong_name || wrong_time ? "" : "; --ca names the certificate of its authority");
+                                 wrong_name   ? "; for a forwarded port, give the broker's own name and add --map"
+                                 : wrong_time ? ""
+                                              : "; --ca names the certificate of its authority");
       } else if (tls_error_.empty()) {
         tls_error_ = "TLS failed: " + take_openssl_error();
       }

@@ -8,17 +8,12 @@
 #include <string>
 
 #include "proxy/buffer.h"
+#include "proxy/tls_options.h"
 
 struct ssl_st;
 struct ssl_ctx_st;
 
 namespace kparse::proxy {
-
-struct TlsOptions {
-  bool enabled = false;
-  std::string ca_file;  ///< Empty: the system's certificates.
-  std::string certificate_file, key_file;
-};
 
 class TlsContext {
  public:
@@ -27,8 +22,11 @@ class TlsContext {
   /// Null without TLS.
   [[nodiscard]] ssl_ctx_st* get() const noexcept { return context_.get(); }
 
+  [[nodiscard]] bool checks_name() const noexcept { return checks_name_; }
+
  private:
   std::shared_ptr<ssl_ctx_st> context_;
+  bool checks_name_ = true;
 };
 
 /// It does not own the socket. Asio's TLS stream is not used, because it cannot close one direction alone.
@@ -42,7 +40,7 @@ class Channel {
 
   explicit Channel(int socket = -1) noexcept : socket_(socket) {}
 
-  /// The peer's certificate must be valid for `host`, a name or an IP address.
+  /// The peer's certificate must be valid for `host`, a name or an IP address, if the context checks names.
   void use_tls(const TlsContext& context, const std::string& host);
   [[nodiscard]] State handshake();
   [[nodiscard]] Result read(MutableBytes buffer);

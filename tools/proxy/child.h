@@ -28,6 +28,8 @@ class Child {
   [[nodiscard]] bool supervise(bool should_end, cli::PacketSink& sink);
   /// As a shell gives it. A command that dies of the signal that `should_end` caused has not failed.
   [[nodiscard]] int status() const noexcept { return status_; }
+  /// Whether `should_end` came while it still ran.
+  [[nodiscard]] bool was_ended() const noexcept { return terminated_by_proxy_; }
   /// Whether the proxy has received SIGINT or SIGTERM since start().
   [[nodiscard]] static bool interrupted() noexcept;
 

@@ -16,10 +16,11 @@ namespace {
 class Dialer : public std::enable_shared_from_this<Dialer> {
  public:
   Dialer(asio::io_context& io, const TlsContext& tls, const std::set<Tcp::endpoint>& own_listeners, Address broker,
-         std::function<void(DialResult)> done)
+         const AddressMap& map, std::function<void(DialResult)> done)
       : tls_(tls),
         own_listeners_(own_listeners),
         broker_(std::move(broker)),
+        target_(map.reachable(broker_)),
         done_(std::move(done)),
         resolver_(io),
         timer_(io),
@@ -33,13 +34,13 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
                                connect_timeout.count()));
     });
     asio::error_code not_numeric;
-    const asio::ip::address numeric = asio::ip::make_address(broker_.host, not_numeric);
+    const asio::ip::address numeric = asio::ip::make_address(target_.host, not_numeric);
     if (!not_numeric) {
-      addresses_.emplace_back(numeric, broker_.port);
+      addresses_.emplace_back(numeric, target_.port);
       return connect_to_next();
     }
     resolver_.async_resolve(
-        broker_.host, std::to_string(broker_.port), Tcp::resolver::numeric_service,
+        target_.host, std::to_string(target_.port), Tcp::resolver::numeric_service,
         [self = shared_from_this()](const asio::error_code& error, const Tcp::resolver::results_type& results) {
           if (error) return self->fail("its name cannot be resolved: " + error.message());
           for (const auto& result : results) self->addresses_.push_back(result.endpoint());
@@ -80,7 +81,7 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
   void shake_hands() {
     if (!done_) return;
     const Channel::State state = peer_.channel.handshake();
-    if (state == Channel::State::done) return finish({std::move(peer_), "", {}});
+    if (state == Channel::State::done) return finish({std::move(peer_)});
     if (state == Channel::State::ended || state == Channel::State::failed) {
       const std::string& error = peer_.channel.tls_error();
       return fail(error.empty() ? "it closed the connection during the TLS handshake; does this port use TLS?" : error);
@@ -90,7 +91,12 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
   }
 
   void fail(const std::string& reason) {
-    finish({std::nullopt, fmt::format("cannot connect to the broker {}: {}", broker_.text(), reason), refused_by_});
+    const std::string mapped = target_ != broker_ ? " at " + target_.text() : "";
+    DialResult result{std::nullopt, reason,
+                      fmt::format("cannot connect to the broker {}{}: {}", broker_.text(), mapped, reason)};
+    if (!connected_) result.unreachable = refused_by_.value_or(Tcp::endpoint(peer_.address.address(), target_.port));
+    result.refused = refused_by_.has_value();
+    finish(std::move(result));
   }
 
   void finish(DialResult result) {
@@ -104,7 +110,7 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
 
   const TlsContext& tls_;
   const std::set<Tcp::endpoint>& own_listeners_;
-  const Address broker_;
+  const Address broker_, target_;         ///< The certificate must be that of the first.
   std::function<void(DialResult)> done_;  ///< Empty once it has been called.
   Tcp::resolver resolver_;
   asio::steady_timer timer_;
@@ -118,8 +124,8 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
 }  // namespace
 
 void dial(asio::io_context& io, const TlsContext& tls, const std::set<Tcp::endpoint>& own_listeners,
-          const Address& broker, std::function<void(DialResult)> done) {
-  std::make_shared<Dialer>(io, tls, own_listeners, broker, std::move(done))->start();
+          const Address& broker, const AddressMap& map, std::function<void(DialResult)> done) {
+  std::make_shared<Dialer>(io, tls, own_listeners, broker, map, std::move(done))->start();
 }
 
 }  // namespace kparse::proxy

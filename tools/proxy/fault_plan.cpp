@@ -98,12 +98,19 @@ Faults FaultPlan::match(const RequestHeader& header, int body_version, Bytes bod
   return faults;
 }
 
+void FaultPlan::count_effect(const FaultRule& rule) noexcept {
+  for (CountedRule& counted : rules_) counted.effects += &counted.rule == &rule ? 1 : 0;
+}
+
 std::vector<std::string> FaultPlan::unused_rules() const {
   std::vector<std::string> sentences;
-  for (const CountedRule& counted : rules_)
+  for (const CountedRule& counted : rules_) {
+    if (counted.applied > 0 && counted.effects == 0)
+      sentences.push_back(fmt::format("--fault '{}' never had an effect", counted.rule.text));
     if (counted.applied == 0)
       sentences.push_back(fmt::format("--fault '{}' was never applied; it matched {} request{}", counted.rule.text,
                                       counted.matched, counted.matched == 1 ? "" : "s"));
+  }
   return sentences;
 }
 

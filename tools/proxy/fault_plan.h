@@ -25,7 +25,9 @@ class FaultPlan {
   [[nodiscard]] bool withholds_requests() const noexcept;
   /// `forwarded`: it is too late to keep the request from the broker.
   [[nodiscard]] Faults match(const RequestHeader& header, int body_version, Bytes body, bool forwarded);
-  /// A sentence for each rule that has never applied.
+  /// A rule that applies to a request may still have no effect on it.
+  void count_effect(const FaultRule& rule) noexcept;
+  /// A sentence for each rule that has never applied, or never had an effect.
   [[nodiscard]] std::vector<std::string> unused_rules() const;
   /// Learns the ids of the rules' topics.
   void read_metadata_response(int version, Bytes body);
@@ -36,7 +38,7 @@ class FaultPlan {
   struct CountedRule {
     FaultRule rule;
     std::mt19937_64 random;
-    std::uint64_t matched = 0, applied = 0;
+    std::uint64_t matched = 0, applied = 0, effects = 0;
 
     [[nodiscard]] bool is_due();
   };

@@ -177,7 +177,7 @@ std::string contradiction_in(const FaultRule& rule) {
 
 }  // namespace
 
-std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule) {
+std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule, ApiFinder find_named) {
   rule.text = text;
   std::set<std::string, std::less<>> keys;
   do {
@@ -194,6 +194,8 @@ std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule
       return RuleError{fmt::format("'{}' has several parts: put commas between them", part.text)};
     if (part.value.size() >= 2 && (part.value[0] == '"' || part.value[0] == '\'') && part.value.back() == part.value[0])
       part.value = part.value.substr(1, part.value.size() - 2);
+    if (const Api* const api = key == "api" && find_named != nullptr ? find_named(part.value) : nullptr)
+      part.value = api->name;
     if (!keys.insert(key).second) return RuleError{fmt::format("'{}' is given twice", part.key)};
     if (Mistake mistake = read_part(part, rule)) return mistake;
   } while (cli::take_prefix(text, ","));

@@ -46,7 +46,10 @@ struct RuleError {
   std::vector<std::string> choices = {};  ///< What it could have been, in the same case.
 };
 
-/// Reads a rule such as "api=Produce,nth=2,cut" into a default `rule`.
-[[nodiscard]] std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule);
+using ApiFinder = const Api* (*)(std::string_view name);
+
+/// Reads a rule such as "api=Produce,nth=2,cut" into a default `rule`. `find_named` knows further spellings of an API.
+[[nodiscard]] std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule,
+                                                        ApiFinder find_named = nullptr);
 
 }  // namespace kparse::proxy

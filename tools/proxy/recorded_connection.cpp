@@ -76,9 +76,9 @@ void RecordedConnection::open() {
   emit(Side::client, Segment::ack);
 }
 
-void RecordedConnection::refuse() {
-  emit(Side::client, Segment::syn);
-  reset(Side::broker);
+void RecordedConnection::fail(bool refused, std::string_view comment) {
+  emit(Side::client, Segment::syn, {}, comment);
+  if (refused) reset(Side::broker);
 }
 
 void RecordedConnection::send(Side from, Bytes bytes, std::string_view comment, std::int64_t time_ns) {

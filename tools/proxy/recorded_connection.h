@@ -33,8 +33,8 @@ class RecordedConnection {
 
   /// Records the handshake.
   void open();
-  /// Records a connection that the broker refused.
-  void refuse();
+  /// Records a connection that the broker has refused or never answered.
+  void fail(bool refused, std::string_view comment);
   /// The comment goes on the last packet, where decoders show the message. Without bytes it goes on an empty packet.
   void send(Side from, Bytes bytes, std::string_view comment = {}, std::int64_t time_ns = cli::wall_clock_ns());
   void close(Side from, std::string_view comment = {});

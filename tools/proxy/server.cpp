@@ -16,20 +16,22 @@
 namespace kparse::proxy {
 namespace {
 
-constexpr std::chrono::milliseconds poll_interval{50};
+constexpr std::chrono::milliseconds poll_interval{50}, probe_interval{100};
 
 struct Listener {
   Tcp::acceptor acceptor;
   asio::steady_timer pause;
   std::vector<Address> brokers;
+  Tcp::endpoint address;
   std::size_t first_choice = 0;  ///< The broker that accepted the last connection.
+  bool refuses = false;          ///< The acceptor keeps its port, but does not listen.
 };
 
 /// An accepted connection while its broker is being dialled.
 struct WaitingClient {
   Peer peer;
   std::shared_ptr<void> slot;
-  std::size_t first_choice = 0, failures = 0;
+  std::size_t first_choice = 0, failures = 0, refusals = 0;
 };
 
 void raise_descriptor_limit() noexcept {
@@ -49,25 +51,26 @@ class AsioServer final : public Server {
       return {fmt::format("cannot listen on {}: {}; choose another port with --listen, or 0 for any free one",
                           options_.listen.text(), error.message())};
     for (const Address& broker : options_.brokers)
-      dial(*io_, tls_, own_addresses_, broker, [this](DialResult result) {
+      dial(*io_, tls_, own_addresses_, broker, options_.map, [this, broker](DialResult result) {
         if (result.peer) {
+          reached_.insert(broker);
           (void)result.peer->channel.shut_down();
-          reached_a_broker_ = true;
         } else if (context_) {
           context_->note_once(result.error);
         } else {
           start_errors_.push_back(std::move(result.error));
         }
       });
-    while (!reached_a_broker_ && start_errors_.size() < options_.brokers.size()) {
+    while (reached_.empty() && start_errors_.size() < options_.brokers.size()) {
       if (stop) return {"interrupted before a broker was reached"};
       io_->run_one_for(poll_interval);
     }
-    return reached_a_broker_ ? std::vector<std::string>() : start_errors_;
+    return !reached_.empty() ? std::vector<std::string>() : start_errors_;
   }
 
   [[nodiscard]] Address address() const override { return options_.listen; }
   void serve(Child& child) override { child_ = &child; }
+  [[nodiscard]] bool applied_all_faults() const override { return context_ && context_->plan.unused_rules().empty(); }
   [[nodiscard]] bool has_ended() const noexcept override { return ended_; }
   [[nodiscard]] std::uint16_t link_type() const override { return capture::raw_ip; }
 
@@ -106,11 +109,13 @@ class AsioServer final : public Server {
     if (!error && address.port != 0) acceptor.set_option(Tcp::acceptor::reuse_address(true), error);
     if (!error) acceptor.bind(endpoint, error);
     if (!error) acceptor.listen(Tcp::acceptor::max_listen_connections, error);
+    // Only now for a free port, which another socket with this option might otherwise get too. refuse() needs it.
+    if (!error) acceptor.set_option(Tcp::acceptor::reuse_address(true), error);
     if (!error) endpoint = acceptor.local_endpoint(error);
     if (error) return error;
     address.port = endpoint.port();
     own_addresses_.insert(endpoint);
-    listeners_.push_back({std::move(acceptor), asio::steady_timer(*io_), std::move(brokers)});
+    listeners_.push_back({std::move(acceptor), asio::steady_timer(*io_), std::move(brokers), endpoint});
     return {};
   }
 
@@ -139,13 +144,16 @@ class AsioServer final : public Server {
     auto client = std::make_shared<WaitingClient>(WaitingClient{{Tcp::socket(*io_), Channel(), {}}, nullptr});
     Peer& peer = client->peer;
     listener.acceptor.async_accept(peer.socket, peer.address, [this, &listener, client](const asio::error_code& error) {
+      if (error == asio::error::operation_aborted) return;
       if (error) {
         // The usual cause is a lack of descriptors, which an immediate retry would only repeat.
         note_once("cannot accept a connection: " + error.message());
         listener.pause.expires_after(poll_interval);
-        return listener.pause.async_wait([this, &listener](const asio::error_code&) { accept(listener); });
+        return listener.pause.async_wait([this, &listener](const asio::error_code& cancelled) {
+          if (!cancelled && !listener.refuses) accept(listener);
+        });
       }
-      accept(listener);
+      if (!listener.refuses) accept(listener);
       if (connections() >= max_connections)
         return note_once(
             fmt::format("new connections are closed while {} are open, which is the limit", max_connections));
@@ -158,19 +166,83 @@ class AsioServer final : public Server {
 
   void connect(Listener& listener, const std::shared_ptr<WaitingClient>& client) {
     const std::size_t choice = (client->first_choice + client->failures) % listener.brokers.size();
-    dial(*io_, tls_, own_addresses_, listener.brokers[choice], [this, &listener, client, choice](DialResult result) {
-      if (!context_) return;
-      if (result.peer) {
-        listener.first_choice = choice;
-        return start_connection(std::move(client->peer), std::move(*result.peer), listener.brokers[choice].text(),
-                                *context_, read_buffer_, std::move(client->slot));
-      }
-      context_->note_once(result.error);
-      if (++client->failures < listener.brokers.size()) return connect(listener, client);
-      if (result.refused_by)
-        RecordedConnection(context_->recording, recorded_address(client->peer.address),
-                           recorded_address(*result.refused_by))
-            .refuse();
+    dial(*io_, tls_, own_addresses_, listener.brokers[choice], options_.map,
+         [this, &listener, client, choice](DialResult result) {
+           if (!context_) return;
+           if (result.peer) {
+             listener.first_choice = choice;
+             reached_.insert(listener.brokers[choice]);
+             return start_connection(std::move(client->peer), std::move(*result.peer), listener.brokers[choice].text(),
+                                     *context_, read_buffer_, std::move(client->slot));
+           }
+           client->refusals += result.refused ? 1 : 0;
+           if (++client->failures < listener.brokers.size()) {
+             context_->note_once(result.error);
+             return connect(listener, client);
+           }
+           report_failure(listener, *client, result);
+           if (client->refusals == client->failures) refuse(listener);
+         });
+  }
+
+  void report_failure(const Listener& listener, const WaitingClient& client, const DialResult& result) {
+    // An address that has worked before has an outage, and needs no mapping.
+    const Address& broker = listener.brokers.front();
+    const bool wrongly_advertised =
+        result.unreachable && &listener != &listeners_.front() && !reached_.contains(broker);
+    context_->note_once(
+        result.error +
+        (wrongly_advertised
+             ? fmt::format(
+                   ". The cluster advertises that address; if another one reaches the broker, add --map {}=HOST:PORT",
+                   broker.text())
+             : ""));
+    if (!wrongly_advertised && !result.refused) return;
+    RecordedConnection(context_->recording, recorded_address(client.peer.address),
+                       recorded_address(result.unreachable.value_or(Tcp::endpoint())))
+        .fail(result.refused, wrongly_advertised
+                                  ? fmt::format("kparse proxy: unreachable broker {}: {}", broker.text(), result.reason)
+                                  : "");
+  }
+
+  /// Clients back off after a refused connection, but not after one that was accepted and then closed.
+  void refuse(Listener& listener) {
+    if (std::exchange(listener.refuses, true)) return;
+    asio::error_code ignored;
+    listener.acceptor.close(ignored);
+    (void)reserve_port(listener);
+    probe(listener);
+  }
+
+  static asio::error_code reserve_port(Listener& listener) {
+    asio::error_code error, ignored;
+    if (listener.acceptor.is_open()) return error;
+    listener.acceptor.open(listener.address.protocol(), error);
+    if (!error) listener.acceptor.set_option(Tcp::acceptor::reuse_address(true), error);
+    if (!error) listener.acceptor.bind(listener.address, error);
+    if (error) listener.acceptor.close(ignored);
+    return error;
+  }
+
+  /// Tries the brokers in turn, and listens again once one of them no longer refuses.
+  void probe(Listener& listener) {
+    listener.pause.expires_after(probe_interval);
+    listener.pause.async_wait([this, &listener](const asio::error_code& cancelled) {
+      if (cancelled) return;
+      listener.first_choice = (listener.first_choice + 1) % listener.brokers.size();
+      dial(*io_, tls_, own_addresses_, listener.brokers[listener.first_choice], options_.map,
+           [this, &listener](DialResult result) {
+             if (result.refused) return probe(listener);
+             if (result.peer) (void)result.peer->channel.shut_down();
+             asio::error_code error = reserve_port(listener);
+             if (!error) listener.acceptor.listen(Tcp::acceptor::max_listen_connections, error);
+             if (error) {
+               note_once(fmt::format("cannot listen on port {} again: {}", listener.address.port(), error.message()));
+               return probe(listener);
+             }
+             listener.refuses = false;
+             accept(listener);
+           });
     });
   }
 
@@ -178,7 +250,7 @@ class AsioServer final : public Server {
   TlsContext tls_;
   Child* child_ = nullptr;
   std::atomic<bool> ended_ = false;
-  bool reached_a_broker_ = false;
+  std::set<Address> reached_;  ///< Brokers that have accepted a connection.
   std::vector<std::string> start_errors_;
   std::set<Tcp::endpoint> own_addresses_;
   std::map<Address, Address> routes_;                            ///< From a broker to its listener.

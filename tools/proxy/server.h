@@ -18,6 +18,7 @@ namespace kparse::proxy {
 
 struct ServerOptions {
   std::vector<Address> brokers;
+  AddressMap map;
   Address listen{"127.0.0.1", 19092};
   TlsOptions tls;
   std::vector<FaultRule> faults;
@@ -35,6 +36,8 @@ class Server : public cli::PacketProducer {
   [[nodiscard]] virtual Address address() const = 0;
   /// Makes run() last as long as the child does, which must outlive it.
   virtual void serve(Child& child) = 0;
+  /// Whether every fault rule has had an effect. Call it on the thread of run(), or after that has returned.
+  [[nodiscard]] virtual bool applied_all_faults() const = 0;
   /// Whether run() has returned. It may be called from any thread.
   [[nodiscard]] virtual bool has_ended() const noexcept = 0;
 };

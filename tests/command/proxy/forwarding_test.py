@@ -159,8 +159,7 @@ class Streams(ProxyTest):
         self.connect()
         self.send(wire.heartbeat(1))
         self.listener.close()
-        for _ in range(3):
-            self.assertEqual(self.dial().recv(1), b"")
+        self.assertEqual(self.dial().recv(1), b"")
         self.stop()
         for broker in self.brokers.split(","):
             self.assertEqual(self.notes().count(f"cannot connect to the broker {broker}: Connection refused"), 1)

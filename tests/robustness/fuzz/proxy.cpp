@@ -5,7 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "conform/judge.h"
 #include "input.h"
+#include "proxy/properties.h"
 #include "proxy/relay.h"
 #include "targets.h"
 
@@ -77,6 +79,35 @@ void fault_rules(Bytes input) {
   KPARSE_HOLDS(rule.nth > 0 && rule.every > 0 && rule.chance.value_or(0) >= 0 && rule.chance.value_or(0) <= 1);
   KPARSE_HOLDS(rule.action != proxy::FaultRule::Action::none || rule.delay || rule.throttle_ms);
   KPARSE_HOLDS(rule.action != proxy::FaultRule::Action::max_version || rule.api != nullptr);
+}
+
+void broker_settings(Bytes input) {
+  proxy::TlsOptions tls;
+  const std::string wrong = proxy::read_tls_properties(proxy::parse_properties(text(input)), "", tls);
+  KPARSE_HOLDS(wrong.size() < 200);
+  std::vector<proxy::ListedBroker> brokers;
+  if (!proxy::parse_broker_list(text(input), brokers).empty()) brokers.clear();
+  for (const proxy::ListedBroker& broker : brokers)
+    KPARSE_HOLDS(proxy::parse_broker(broker.address.text()) == broker.address);
+  proxy::AddressMap map;
+  if (map.add(text(input))) KPARSE_HOLDS(map.reachable({"kafka", 9092}).port != 0);
+}
+
+// The first byte is the size of the pieces in which the rest arrives.
+void producer_results(Bytes input) {
+  constexpr std::size_t count = 5;
+  Input in(input);
+  const std::size_t piece = 1 + in.u8();
+  conform::Evidence evidence{conform::Results(count)};
+  conform::Results whole(count);
+  whole.read(text(input).substr(input.empty() ? 0 : 1));
+  while (!in.done()) evidence.results.read(text(in.take(piece)));
+  KPARSE_HOLDS(whole.other_line == evidence.results.other_line &&
+               whole.contradiction == evidence.results.contradiction);
+  for (std::size_t n = 0; n < count; ++n) KPARSE_HOLDS(whole.of(n) == evidence.results.of(n));
+  // With nothing stored and no fault applied, whatever it says is no pass.
+  for (const conform::Scenario& scenario : conform::scenarios)
+    KPARSE_HOLDS(judge(scenario, evidence, false).verdict() != conform::Verdict::pass);
 }
 
 // The input is a set of rules in two bytes, and then pieces: flags, a length of two bytes, and the bytes. Flag 1 means

@@ -11,7 +11,8 @@ std::span<const Target> targets() noexcept {
                                    {"pasted", pasted},         {"option_values", option_values}, {"containers", containers},
                                    {"fault_rules", fault_rules}, {"relay", relay}, {"saved_parts", saved_parts},
                                    {"avro_values", avro_values}, {"protobuf_values", protobuf_values},
-                                   {"json_values", json_values}, {"value_framings", value_framings}, {"registry_traffic", registry_traffic},
+                                   {"json_values", json_values}, {"value_framings", value_framings},
+                                   {"broker_settings", broker_settings}, {"producer_results", producer_results}, {"registry_traffic", registry_traffic},
                                    {"topic_list", topic_list}, {"log_segment", log_segment}, {"mistakes", mistakes}};
   return all;
 }

@@ -72,6 +72,10 @@ void relay(Bytes);
 void avro_values(Bytes);
 void protobuf_values(Bytes);
 void json_values(Bytes);
+/// A client.properties file, a list of brokers, and a mapping of addresses.
+void broker_settings(Bytes);
+/// What a producer prints for kparse conform.
+void producer_results(Bytes);
 /// Keys and values in each framing, in the layouts of Kafka Streams, and as Protobuf without a schema.
 void value_framings(Bytes);
 /// HTTP exchanges with schema registries, and values for their schemas.

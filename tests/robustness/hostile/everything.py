@@ -24,6 +24,7 @@ RUNS = {
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
     "merge": None,      # tests/analysis/parts has it
     "man": None, "completions": None,
+    "conform": None,    # reads no capture
     "proxy": None,      # reads no capture
     "decrypt": None,    # copies the inside of TLS: no text of its own
     "extract": [["--redact", "--from", "0"]],

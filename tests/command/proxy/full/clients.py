@@ -37,23 +37,34 @@ def download(what, command, **options):
     return done.stdout.strip()
 
 
-def build(folder):
-    """Returns the folder of Kafka's jars, the command of each client by name, and the admin program."""
-    for program in ("java", "javac", "mvn", "go", "kcat", "openssl"):
+def need(*programs):
+    for program in programs:
         if not shutil.which(program):
             raise Missing(f"{program} is not installed")
-    jars = download("Kafka", [SOURCES.parents[3] / "conformance/interop/broker_jars.sh", folder])
-    subprocess.run(["javac", "-proc:none", "-cp", f"{jars}/*", "-d", folder, SOURCES / "Client.java"], check=True)
 
-    download("franz-go", ["go", "mod", "download"], cwd=SOURCES / "go")
-    subprocess.run(["go", "build", "-buildvcs=false", "-o", f"{folder}/", "./..."], cwd=SOURCES / "go", check=True)
 
+def kafka_jars(folder):
+    return download("Kafka", [SOURCES.parents[3] / "conformance/interop/broker_jars.sh", folder])
+
+
+def python_with_librdkafka(folder):
     # Debian 12's librdkafka 2.0 is older than KIP-951.
     python, wanted, installed = folder / "venv/bin/python", SOURCES / "requirements.txt", folder / "requirements.txt"
     if not (python.exists() and installed.exists() and installed.read_text() == wanted.read_text()):
         download("pip", [sys.executable, "-m", "venv", "--clear", folder / "venv"])
         download("confluent-kafka", [python, "-m", "pip", "install", "--retries", "1", "-r", wanted])
         shutil.copy(wanted, installed)
+    return python
+
+
+def build(folder):
+    """Returns the folder of Kafka's jars, the command of each client by name, and the admin program."""
+    need("java", "javac", "mvn", "go", "kcat", "openssl")
+    jars, python = kafka_jars(folder), python_with_librdkafka(folder)
+    subprocess.run(["javac", "-proc:none", "-cp", f"{jars}/*", "-d", folder, SOURCES / "Client.java"], check=True)
+
+    download("franz-go", ["go", "mod", "download"], cwd=SOURCES / "go")
+    subprocess.run(["go", "build", "-buildvcs=false", "-o", f"{folder}/", "./..."], cwd=SOURCES / "go", check=True)
 
     quiet = "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"
     commands = {

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: MIT
+// A Kafka client's settings file, such as client.properties, with the keys of Java's client or of librdkafka.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "proxy/tls_options.h"
+
+namespace kparse::proxy {
+
+using Properties = std::map<std::string, std::string, std::less<>>;
+
+/// The format of java.util.Properties, in which any text is valid. As in Kafka, blanks around a value are dropped.
+[[nodiscard]] Properties parse_properties(std::string_view text);
+
+/// Sets what `tls` lacks. Relative paths count from the working directory, as in a client, or else from `folder`.
+/// Returns what is wrong, or "". That names keys, and never quotes a value.
+[[nodiscard]] std::string read_tls_properties(const Properties& properties, const std::string& folder, TlsOptions& tls);
+
+}  // namespace kparse::proxy
