@@ -73,6 +73,9 @@ std::string BrokerOptions::check() {
                entry.first == "bootstrap.servers";
       }))
     return of_file("it has neither security.protocol nor bootstrap.servers nor ssl settings");
+  if (const auto listed = properties.find("bootstrap.servers");
+      listed != properties.end() && proxy::has_taken_in_a_secret(listed->second))
+    return of_file(fmt::format("bootstrap.servers {}", proxy::stray_backslash));
   if (brokers_.empty() && properties.contains("bootstrap.servers")) brokers_.push_back(properties["bootstrap.servers"]);
   if (brokers_.empty()) return "missing the broker, such as localhost:9092";
   // The shell splits "a:9092, b:9092".

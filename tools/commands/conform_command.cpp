@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // kparse conform: runs a producer through faults, and compares what it reports with what the broker has stored.
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include <fmt/format.h>
@@ -45,8 +46,8 @@ class ConformCommand final : public Command {
                    });
     add_integer(table, {"--count", "N", "Records for each scenario, from 5 to 10000 (default: 40)"}, options_.count);
     add_value(table,
-              {"--timeout", "TIME", "How long the client may take until the fault, and again after it (default: 45s)",
-               option_group::own, "a number and a unit from 1s to 24h, such as 30s"},
+              {"--timeout", "TIME", "How long the client may go without a result (default: 45s)", option_group::own,
+               "a number and a unit from 1s to 24h, such as 30s"},
               [this](const std::string& text) {
                 options_.timeout = std::chrono::nanoseconds(parse_duration(text).value_or(0));
                 return options_.timeout >= std::chrono::seconds(1) && options_.timeout <= std::chrono::hours(24);
@@ -75,6 +76,9 @@ class ConformCommand final : public Command {
   }
 
   int run(Context& context) override {
+    // CI systems like to have all results in one folder.
+    if (std::error_code ignored; !junit_.empty())
+      std::filesystem::create_directories(std::filesystem::path(junit_).parent_path(), ignored);
     FileOutput junit(context.diagnostics);
     if (!junit_.empty() && !junit.open(junit_)) return status_input;
     const conform::Run result = conform::run(options_, context.diagnostics);

@@ -70,7 +70,7 @@ class Judge {
     }
     if (errors.empty()) return;
     const std::size_t last = results_.count() - 1;
-    const bool last_failed = errors.contains(last) && !traffic_.faulted_records.contains(last);
+    const bool last_failed = errors.contains(last) && !is_last_too_early();
     const std::string& reason = results_.reason(last_failed ? last : *errors.begin());
     const std::string said = reason.empty() ? "" : fmt::format(" The client said '{}'.", reason);
     if (!evidence_.fault_applied) {
@@ -98,10 +98,10 @@ class Judge {
                                      "Send the records 50 ms apart, or raise --count.",
                                      faulted_request, requests)
                        : "The fault had no effect on this client's Produce request.");
-    if (traffic_.faulted_records.contains(results_.count() - 1))
+    if (is_last_too_early())
       return doubt(
-          "The fault met the last record, so nothing shows a recovery. Send the records 50 ms apart, or raise "
-          "--count.");
+          "The last record did not come after the fault, so nothing shows a recovery. Send it last, send the records "
+          "50 ms apart, or raise --count.");
     if (!outcome.scenario->fault.starts_with("throttle")) return;
     constexpr int first_to_wait = 6;  // KIP-219
     outcome.observations.push_back({"throttle", traffic_.produce_version < first_to_wait
@@ -122,6 +122,11 @@ class Judge {
   }
   [[nodiscard]] Records with(Result result) const {
     return where([&](std::size_t n) { return results_.of(n) == result; });
+  }
+
+  [[nodiscard]] bool is_last_too_early() const {
+    const auto sent = traffic_.packets.find(results_.count() - 1);
+    return sent != traffic_.packets.end() && *sent->second.begin() <= traffic_.faulted_packet;
   }
 
   /// Does nothing without records.
@@ -145,13 +150,16 @@ class Judge {
     if (kind == Ending::Kind::signal) return fmt::format("died of signal {} ({})", number, ::strsignal(number));
     if (kind == Ending::Kind::flooded) return "was ended, because it printed too much";
     if (results_.complete()) return "did not exit, and was ended";
-    return fmt::format("was ended {} s after {}", number, evidence_.fault_applied ? "the fault" : "its start");
+    return fmt::format("was ended after {} s without a result", number);
   }
 
   [[nodiscard]] std::string other_line() const {
+    const Ending& ending = evidence_.ending;
+    if (ending.kind == Ending::Kind::exited && ending.number != 0 && !evidence_.last_error_line.empty())
+      return fmt::format(" Its standard error ends with '{}'.", evidence_.last_error_line);
     if (outcome.acknowledged + outcome.failed > 0) return "";
     return results_.other_line.empty()
-               ? " It printed nothing; each line must be flushed."
+               ? " It printed no line; is its output flushed?"
                : fmt::format(" It printed '{}', but results are 'ok N' or 'error N'.", results_.other_line);
   }
 

@@ -27,8 +27,7 @@ struct Traffic {
   int produce_version = 0;
   bool idempotent = false, transactional = false, without_acks = false, ignored_throttle = false;
   std::map<std::size_t, std::set<std::uint64_t>> packets;  ///< Of the requests that had each record.
-  std::set<std::size_t> faulted_records;
-  std::uint64_t faulted_packet = 0;  ///< Of the request that was to meet the fault, or 0.
+  std::uint64_t faulted_packet = 0;                        ///< Of the request that was to meet the fault, or 0.
   std::vector<Note> malformed;
 };
 
@@ -41,6 +40,7 @@ struct Ending {
 struct Evidence {
   Results results;
   Ending ending = {};
+  std::string last_error_line = {};
   bool fault_applied = false;
   Traffic traffic = {};
   std::vector<std::string> stored = {};  ///< The topic's values, in order.
@@ -57,7 +57,7 @@ struct Outcome {
   bool ran = false, idempotent = false;
   bool is_usable = false;  ///< The client has kept to the contract.
   double seconds = 0;
-  std::vector<std::string> files = {};  ///< What is kept of it. The recording is first.
+  std::string recording = {};  ///< Its path, if it is kept.
 
   [[nodiscard]] Verdict verdict() const noexcept {
     return !failures.empty() ? Verdict::fail : !doubts.empty() ? Verdict::inconclusive : Verdict::pass;
@@ -66,15 +66,15 @@ struct Outcome {
 
 [[nodiscard]] Outcome judge(const Scenario& scenario, const Evidence& evidence, bool promises_order);
 
-/// "record 3" or "records 3, 5-9". Long lists end in "...".
+/// "record 3" or "records 3, 5-9". Long lists end in "and more".
 template <class Number>
 [[nodiscard]] std::string numbered(std::string_view noun, const std::set<Number>& numbers) {
   constexpr int most_ranges = 8;
   std::string text = std::string(noun) + (numbers.size() == 1 ? " " : "s ");
   int ranges = 0;
   for (auto at = numbers.begin(); at != numbers.end();) {
+    if (ranges == most_ranges) return text + " and more";
     if (ranges++ > 0) text += ", ";
-    if (ranges > most_ranges) return text + "...";
     const Number first = *at;
     Number last = first;
     while (++at != numbers.end() && *at == last + 1) ++last;

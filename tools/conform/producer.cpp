@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "cli/words.h"
 #include "conform/admin.h"
 #include "proxy/spawn.h"
 
@@ -40,6 +41,15 @@ std::optional<Ending> Producer::poll() {
   std::error_code missing;
   const bool logs_too_much = std::filesystem::file_size(errors_path_, missing) > 4 * most_output && !missing;
   return bytes_read_ > most_output || logs_too_much ? Ending{Ending::Kind::flooded} : ending_;
+}
+
+std::string Producer::last_error_line() const {
+  std::string tail(200, '\0');
+  std::ifstream file(errors_path_, std::ios::binary | std::ios::ate);
+  file.seekg(std::max<std::streamoff>(file.tellg() - std::streamoff(std::ssize(tail)), 0));
+  tail.resize(static_cast<std::size_t>(file.read(tail.data(), std::ssize(tail)).gcount()));
+  const std::string_view lines = cli::trimmed(tail);
+  return std::string(cli::trimmed(lines.substr(lines.rfind('\n') + 1)));
 }
 
 void Producer::end() noexcept {

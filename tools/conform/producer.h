@@ -24,6 +24,8 @@ class Producer {
 
   /// Reads new results. Returns how it has ended, once it has or must.
   [[nodiscard]] std::optional<Ending> poll();
+  /// The last line of its standard error, or the end of that line.
+  [[nodiscard]] std::string last_error_line() const;
   /// Ends it and all that it has started, with SIGTERM and two seconds later with SIGKILL.
   void end() noexcept;
 

@@ -100,7 +100,7 @@ void write_text(const Run& run, cli::FileOutput& out, bool color) {
     for (const auto* notes : {&outcome.failures, &outcome.doubts, &outcome.observations})
       for (const Note& note : *notes)
         out.print("  {}{}\n", notes == &outcome.observations ? "Also seen. " : "", sentence_of(note));
-    out.print("  Kept: {}\n", printable(fmt::format("{}", fmt::join(outcome.files, ", "))));
+    out.print("  Kept: {}, and its .stdout and .stderr\n", printable(outcome.recording));
   }
   const bool idempotent = std::ranges::any_of(run.outcomes, &Outcome::idempotent);
   const bool stored = std::ranges::any_of(run.outcomes, [](const Outcome& outcome) { return outcome.stored > 0; });
@@ -134,7 +134,7 @@ void write_json(const Run& run, JsonWriter& json) {
     write_notes(json, "failures", outcome.failures);
     write_notes(json, "doubts", outcome.doubts);
     write_notes(json, "observations", outcome.observations);
-    write_text_member("recording", outcome.files.empty() ? "" : outcome.files.front());
+    write_text_member("recording", outcome.recording);
     json.end_object();
   }
   json.end_array();
@@ -150,7 +150,7 @@ void write_junit(const Run& run, cli::FileOutput& out) {
               outcome.seconds);
     std::string lines;
     for (const Note& note : reasons_of(outcome)) lines += xml_text(sentence_of(note)) + '\n';
-    if (!outcome.files.empty()) lines += "Recording: " + xml_text(outcome.files.front()) + '\n';
+    if (!outcome.recording.empty()) lines += "Recording: " + xml_text(outcome.recording) + '\n';
     if (outcome.verdict() != Verdict::pass)
       out.print("    <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n", outcome.failures.empty() ? "error" : "failure",
                 reasons_of(outcome).front().kind, xml_text(reasons_of(outcome).front().message), lines);

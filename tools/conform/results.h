@@ -28,6 +28,7 @@ class Results {
   [[nodiscard]] std::size_t count() const noexcept { return results_.size(); }
   [[nodiscard]] Result of(std::size_t record) const { return results_.at(record); }
   [[nodiscard]] const std::string& reason(std::size_t record) const { return reasons_.at(record); }
+  [[nodiscard]] std::size_t known() const noexcept { return known_; }
   [[nodiscard]] bool complete() const noexcept { return known_ == count(); }
 
   std::string other_line;     ///< The first line that is no result. Libraries log there too.

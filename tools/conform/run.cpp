@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <random>
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 #include "conform/admin.h"
@@ -64,6 +65,7 @@ class Runner {
     };
     attempt([&] { why_not = run_scenarios(result); });
     attempt([&] { admin_ ? admin_->delete_created() : void(); });
+    fs::remove(folder_, ignored);  // Only if it is empty.
     if (!had_folder) fs::remove(options_.folder, ignored);
     for (std::size_t i = result.outcomes.size(); i < options_.scenarios.size(); ++i)
       result.outcomes.push_back(
@@ -76,10 +78,22 @@ class Runner {
     if (interrupted) throw Obstacle("interrupted");
   }
 
+  /// Each run has a new one, so that it replaces no file.
+  void make_folder() {
+    const fs::path name =
+        fs::path(options_.folder) / fmt::format("{:%Y%m%d-%H%M%S}", fmt::localtime(std::time(nullptr)));
+    std::error_code error;
+    fs::create_directories(options_.folder, error);
+    for (int number = 1; !error && folder_.empty(); ++number) {
+      const fs::path path = number == 1 ? name.string() : fmt::format("{}-{}", name.string(), number);
+      if (fs::create_directory(path, error)) folder_ = path;
+    }
+    if (error) throw Obstacle(fmt::format("cannot create a folder in {}: {}", options_.folder, error.message()));
+  }
+
   /// Returns why it ended early.
   std::string run_scenarios(Run& result) {
-    if (std::error_code error; !fs::create_directories(options_.folder, error) && error)
-      throw Obstacle(fmt::format("cannot create the folder {}: {}", options_.folder, error.message()));
+    make_folder();
     Admin& admin = admin_.emplace(options_.server, interrupted);
     // Only a real topic shows whether the broker lets this user create, read and delete one.
     admin.create(topics_ + "check");
@@ -97,7 +111,7 @@ class Runner {
 
   Outcome run_scenario(const Scenario& scenario, Admin& admin) {
     const Clock::time_point start = Clock::now();
-    const std::string topic = topics_ + std::string(scenario.name), files = fs::path(options_.folder) / scenario.name;
+    const std::string topic = topics_ + std::string(scenario.name), files = folder_ / scenario.name;
     const std::vector<std::string> paths = {files + ".pcapng", files + ".stdout", files + ".stderr"};
     const auto remove_files = [&paths] {
       std::error_code ignored;
@@ -117,7 +131,7 @@ class Runner {
     evidence.traffic = std::move(*traffic);
     Outcome outcome = judge(scenario, evidence, options_.promises_order);
     outcome.seconds = std::chrono::duration<double>(Clock::now() - start).count();
-    outcome.verdict() == Verdict::pass ? remove_files() : void(outcome.files = paths);
+    outcome.verdict() == Verdict::pass ? remove_files() : void(outcome.recording = paths.front());
     return outcome;
   }
 
@@ -142,14 +156,15 @@ class Runner {
     std::optional<Ending> ending;
     (void)server->run(sink, [&] {
       if (ending || interrupted) return true;  // One more round has let its last bytes pass.
-      const bool was_complete = evidence.results.complete();
+      const std::size_t known = evidence.results.known();
       ending = producer.poll();
       // A busy machine may start the client late, so the time to recover counts from the fault.
       if (!evidence.fault_applied && !settings.faults.empty() && server->applied_all_faults()) {
         evidence.fault_applied = true;
         deadline = Clock::now() + options_.timeout;
       }
-      if (!was_complete && evidence.results.complete()) deadline = Clock::now() + exit_timeout;
+      if (evidence.results.known() > known)
+        deadline = Clock::now() + (evidence.results.complete() ? exit_timeout : options_.timeout);
       if (!ending && Clock::now() >= deadline)
         ending = {Ending::Kind::timeout,
                   static_cast<int>(std::chrono::ceil<std::chrono::seconds>(options_.timeout).count())};
@@ -158,6 +173,7 @@ class Runner {
     producer.end();
     check_interrupt();
     if (!sink.recorder.finish()) throw Obstacle("the recording is incomplete");
+    evidence.last_error_line = producer.last_error_line();
     evidence.ending = ending.value_or(Ending());
     if (evidence.ending.kind == Ending::Kind::exited) evidence.results.finish();
   }
@@ -165,6 +181,7 @@ class Runner {
   const RunOptions& options_;
   cli::Diagnostics& diagnostics_;
   const std::string topics_;  ///< How the names of this run's topics begin.
+  fs::path folder_;
   std::optional<Admin> admin_;
 };
 

@@ -29,9 +29,7 @@ class ProduceObserver final : public Observer, public RecordSink {
     traffic_.idempotent = traffic_.idempotent || batch.producer_id >= 0;
     traffic_.transactional = traffic_.transactional || batch.transactional;
     const std::optional<std::size_t> number = record_number(text(record.value), count_);
-    if (!number) return;
-    traffic_.packets[*number].insert(packet_);
-    if (packet_ == traffic_.faulted_packet) traffic_.faulted_records.insert(*number);
+    if (number) traffic_.packets[*number].insert(packet_);
   }
 
  private:

@@ -54,6 +54,9 @@ void Child::send(int signal) const noexcept { ::kill(own_group_ ? -pid_ : pid_, 
 bool Child::interrupted() noexcept { return signals_received > 0; }
 
 std::string Child::start(std::vector<std::string> command, const std::string& address) {
+  for (std::string& argument : command)
+    for (std::size_t at = 0; (at = argument.find("{}", at)) != std::string::npos; at += address.size())
+      argument.replace(at, 2, address);
   struct sigaction action {};
   action.sa_sigaction = on_signal;
   action.sa_flags = SA_SIGINFO | SA_RESTART;

@@ -74,6 +74,8 @@ class TlsProperties {
       const bool is_file = key.ends_with(".location");
       if (is_file && !std::filesystem::exists(text, ignored) && std::filesystem::exists(folder_ / text, ignored))
         text = folder_ / text;
+      if (is_file && has_taken_in_a_secret(text) && !std::filesystem::exists(text, ignored))
+        wrong = fmt::format("{} {}", key, stray_backslash);
       source = {.setting = std::string(key), .password = value(password_key)};
       (is_file ? source.file : source.text) = std::move(text);
     }
@@ -99,6 +101,11 @@ Properties parse_properties(std::string_view text) {
     if (!key.empty()) properties[key] = cli::trimmed(take_unescaped(rest, false));
   }
   return properties;
+}
+
+bool has_taken_in_a_secret(std::string_view value) noexcept {
+  return cli::contains(value, "=") || cli::contains(value, ".password") || cli::contains(value, ".secret") ||
+         cli::contains(value, ".jaas.");
 }
 
 std::string read_tls_properties(const Properties& properties, const std::string& folder, TlsOptions& tls) {

@@ -128,7 +128,7 @@ void Relay::pass_foreign_protocol(Side from) {
     if (from == Side::client) input.comment = model::proxy_comment::tls_client;
     context_.note_once(from == Side::client ? "a client connected with TLS, so the proxy can neither read nor redirect "
                                               "it. Configure the client for plaintext, and give the proxy --tls"
-                                            : "a broker responded with TLS; give the proxy --tls");
+                                            : "a broker responded with TLS; add --tls");
   } else {
     context_.note_once(fmt::format("a {} sent {}; the rest of that connection is forwarded unchanged",
                                    from == Side::client ? "client" : "broker",

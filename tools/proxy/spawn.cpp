@@ -60,9 +60,6 @@ int redirect_streams(posix_spawn_file_actions_t& actions, const SpawnOptions& op
 }  // namespace
 
 Spawned spawn(std::vector<std::string> command, const std::string& address, const SpawnOptions& options) {
-  for (std::string& argument : command)
-    for (std::size_t at = 0; (at = argument.find("{}", at)) != std::string::npos; at += address.size())
-      argument.replace(at, 2, address);
   std::vector<std::string> environment = environment_with(address);
   const std::vector<char*> arguments = pointers_to(command), variables = pointers_to(environment);
   (void)std::signal(SIGCHLD, SIG_DFL);  // If it was inherited as ignored, the exit status would be lost.

@@ -21,7 +21,7 @@ struct Spawned {
   int status = 0;     ///< What a shell would then give.
 };
 
-/// Gives the command `address` in its environment and in place of "{}".
+/// Gives the command `address` in its environment.
 [[nodiscard]] Spawned spawn(std::vector<std::string> command, const std::string& address, const SpawnOptions& options);
 
 }  // namespace kparse::proxy

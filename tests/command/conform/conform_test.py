@@ -41,7 +41,7 @@ class Conform(unittest.TestCase):
 
     def start(self, command, *options):
         address = "{}:{}".format(*self.broker.server_address)
-        words = [KPARSE, "conform", address, "--count", "8", *options, "--", *command]
+        words = [KPARSE, "conform", address, *["--count", "8"] * ("--count" not in options), *options, "--", *command]
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
         return self.enterContext(subprocess.Popen(words, cwd=self.folder, **pipes))
 
@@ -77,7 +77,7 @@ class Conform(unittest.TestCase):
         (number,) = self.notes[0]["packets"]
         self.assertTrue(read_packets(self.folder / self.result["recording"])[number - 1].payload.endswith(b"\x022\0"))
         self.assertEqual(self.scenario("not-leader", producer("no-retry"), "pass"), {"failed": [2]})
-        self.assertFalse((self.folder / "kparse-conform/not-leader.pcapng").exists())
+        self.assertEqual(len(list(self.folder.glob("kparse-conform/*/*.pcapng"))), 1)
 
     def test_duplicates_fail_only_with_idempotence(self):
         for name in ("timed-out", "cut", "black-hole"):
@@ -92,7 +92,10 @@ class Conform(unittest.TestCase):
         later = {"no-recovery": [2, 3, 4, 5, 6, 7]}
         self.assertEqual(self.scenario("invalid-record", producer("give-up"), "fail"), later)
         self.assertEqual(self.scenario("black-hole", producer("no-timeout"), "fail", "--timeout", "4s"), later)
-        self.assertIn("ended 4 s after the fault", self.notes[0]["message"])
+        self.assertIn("ended after 4 s without a result", self.notes[0]["message"])
+
+    def test_the_timeout_is_not_for_the_whole_run(self):
+        self.scenario("baseline", producer(), "pass", "--count", "80", "--timeout", "3s")
 
     def test_a_malformed_request_fails(self):
         self.assertEqual(list(self.scenario("baseline", producer("wrong-crc"), "fail")), ["malformed"])
@@ -105,6 +108,7 @@ class Conform(unittest.TestCase):
     def test_a_fault_that_never_applied_is_no_pass(self):
         self.assertEqual(list(self.scenario("cut", producer("one-batch"), "inconclusive", "--junit=a")), ["no-fault"])
         self.assertEqual(xml.parse(self.folder / "a").find("testcase/error").get("type"), "no-fault")
+        self.scenario("invalid-record", producer("last-first", "give-up"), "inconclusive")
         self.assertEqual(list(self.scenario("baseline", producer("no-acks"), "inconclusive")), ["contract"])
         direct = "{}:{}".format(*self.broker.server_address)
         bypass = shell(f'{" ".join(map(str, producer("none")))} {direct} "$2" "$3"')
@@ -113,7 +117,7 @@ class Conform(unittest.TestCase):
     def test_clients_that_break_the_contract(self):
         for command, text in [
             (shell("kill -SEGV $$"), "died of signal 11"),
-            (shell("exit 4"), "exited with status 4"),
+            (shell("echo a >&2; echo {} >&2; exit 4"), "exited with status 4. Its standard error ends with '{}'"),
             (shell(r"printf '<b>\033[2J\377 done\n'"), "but results are 'ok N'"),
             (shell("yes"), "printed too much"),
             (shell("seq 1 8 | sed 's/^/ok /'"), "the records are 0 to 7"),
@@ -136,7 +140,7 @@ class Conform(unittest.TestCase):
             wait_until(lambda pid=pid: not is_running(pid))
 
     def test_a_client_that_hangs_is_ended(self):
-        self.assertIn("was ended 2 s after its start", self.finish(self.start(self.HANGS, "--timeout", "2s"), 1))
+        self.assertIn("was ended after 2 s without a result", self.finish(self.start(self.HANGS, "--timeout", "2s"), 1))
         self.assert_no_process_is_left()
 
     def test_an_interrupt_leaves_nothing(self):

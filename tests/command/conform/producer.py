@@ -74,6 +74,8 @@ class Producer:
 
 producer = Producer()
 pending = [range(COUNT)] if "one-batch" in BUGS else [[value] for value in range(COUNT)]
+if "last-first" in BUGS:
+    pending.insert(0, pending.pop())
 print("A line of a library's log", flush=True)
 while pending:
     producer.send(pending.pop(0))

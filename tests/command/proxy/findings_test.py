@@ -122,6 +122,14 @@ class Findings(ProxyTest):
             receive_frame(self.client)
             self.assertEqual(self.marks(*options), [("KP-SLOW", injected)])
 
+    def test_injected_errors_are_no_election(self):
+        self.begin("--fault", "api=Produce,refuse=NOT_LEADER_OR_FOLLOWER")
+        for number in range(15):
+            self.client.sendall(wire.produce(number, {"t": [0]}))
+            receive_frame(self.client)
+        self.stop()
+        self.assertNotIn("leader-election", kparse("report", self.recording).stdout)
+
     def test_an_unreachable_broker(self):
         self.recording.write_bytes(commented_syn(b"kparse proxy: unreachable broker kafka:29092: Host not found"))
         (finding,) = json.loads(kparse("lint", "--format", "json", self.recording).stdout)["findings"]

@@ -140,6 +140,8 @@ class Tls(ProxyTest):
                 3,
                 "ssl.key.password",
             ),
+            ("ssl.truststore.location=trust.p12 \\\nssl.truststore.password=hunter2", 2, "backslash"),
+            ("bootstrap.servers=a,\\\nsasl.password hunter2", 2, "backslash"),
             ("ssl.truststore.certificates=hunter2", 3, "ssl.truststore.certificates: cannot be used"),
             ("ssl.key.password=${file:/hunter2:key}", 2, "ssl.key.password uses a config provider"),
         ):

@@ -68,7 +68,8 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
   label = "Findings";
   for (const auto& [finding, count] : by_rule(verdict.findings[index]))
     entry(std::exchange(label, ""),
-          fmt::format("{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "", finding->message));
+          fmt::format("{}{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
+                      finding->injected ? " (injected fault)" : "", finding->message));
 }
 
 }  // namespace

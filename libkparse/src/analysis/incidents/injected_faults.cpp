@@ -95,7 +95,7 @@ void attribute_to_faults(Facts& facts, std::vector<Candidate>& all) {
       continue;
     }
     c.summary = fmt::format(
-        "kparse proxy injected faults that look like {} to the client. The broker did not cause them.", c.cause);
+        "kparse proxy injected faults that would otherwise be reported as {}. The broker did not cause them.", c.cause);
     for (Candidate& effect : all)
       if (effect.caused_by == c.cause) effect.caused_by = injected_fault;
     c.cause = injected_fault;

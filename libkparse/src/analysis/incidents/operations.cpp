@@ -9,6 +9,7 @@
 #include "model/error_code.h"
 #include "model/operations.h"
 #include "model/partitions.h"
+#include "model/proxy_notes.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -43,10 +44,13 @@ class Watcher final : public Tracker {
     if (f.topic == nullptr ||
         (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
       return;
+    if (std::ranges::count(notes_.of_packet(f.at).errors, f.code) > 0) return;
     // A new client of a new topic gets the same errors.
     if (f.connection.responses > 10 || !f.connection.any_syn)
       log_.extend(electing, {.topic = f.topic->kept()}, f.at, f.at);
   }
+
+  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
 };
 
 class LeaderWatcher final : public Tracker {
