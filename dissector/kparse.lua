@@ -87,7 +87,7 @@ local function read_fixed(message, tree, row, scope, size)
     end
     return
   end
-  local item = add(tree, row.field, tvb, at, size)
+  local item = tree and items.wanted[row.field] and add(tree, row.field, tvb, at, size)
   if not (mark and tree) then return end
   if mark == "error" and bytes.int16(data, at) ~= 0 then
     add_error(message, item or tree, at, bytes.int16(data, at))
@@ -241,7 +241,11 @@ function read_struct(message, tree, all_rows, sensitive)
   local rows = rows_in(all_rows, message.version)
   local scope = { at = message.at, sensitive = sensitive or message.sensitive[message.at] }
   scope.sensitive = message.redacts and scope.sensitive
-  for i = 1, #rows do read_field(message, tree, rows[i], scope) end
+  for i = 1, #rows do
+    local row = rows[i]
+    local size = not row.array and SIZES[row.type]
+    if size then read_fixed(message, tree, row, scope, size) else read_field(message, tree, row, scope) end
+  end
   if message.flexible then read_tags(message, tree, rows.tags, scope) end
   if scope.topic_id and (scope.topic or "") ~= "" and message.learns then topic_names[scope.topic_id] = scope.topic end
   return scope.label
@@ -550,7 +554,12 @@ local function new_output(most)
   -- Returns the position after them.
   function out.literal(data, at, size)
     if at + size > #data then fail("The compressed data ends early") end
-    for i = at + 1, at + size do out.put(byte(data, i)) end
+    if count + size < 4 * WINDOW then
+      for i = 1, size do recent[count + i] = byte(data, at + i) end
+      count = count + size
+    else
+      for i = at + 1, at + size do out.put(byte(data, i)) end
+    end
     return at + size
   end
 
@@ -1302,6 +1311,8 @@ local function add_header(tree, tvb, at, name, name_at, value, value_at, stop)
 end
 
 local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  message.records = message.records + (batch.control and 0 or 1)
+  if not tree then return end
   local secret = batch.has_secrets and value and secrets.is_in_metadata_record(value)
   content(tree, fields.record_key, fields.record_key_text, "Key", tvb, key_at, key)
   if batch.control then
@@ -1313,10 +1324,9 @@ local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, 
   else
     content(tree, fields.record_value, fields.record_value_text, "Value", tvb, value_at, value)
   end
-  if tree and items.visible then
+  if items.visible then
     tree:append_text(": " .. bytes.shown(key, 40) .. " = " .. (secret and "(redacted)" or bytes.shown(value, 60)))
   end
-  message.records = message.records + (batch.control and 0 or 1)
 end
 
 local function open_record(batch, tree, tvb, at, stop, offset, timestamp)
@@ -1359,12 +1369,14 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
   return stop
 end
 
-local RECORD_FIELDS = { "", "_offset", "_timestamp", "_key", "_key_text", "_value", "_value_text", "_control",
-  "_header", "_header_name", "_header_value", "_header_value_text", "_header_null" }
+local RECORD_FIELDS = {}
+for name, field in pairs(fields) do
+  if name:find("^record") then RECORD_FIELDS[#RECORD_FIELDS + 1] = field end
+end
 
 local function wants_records()
-  for _, name in ipairs(RECORD_FIELDS) do
-    if items.wanted[fields["record" .. name]] then return true end
+  for _, field in ipairs(RECORD_FIELDS) do
+    if items.wanted[field] then return true end
   end
   for _, field in pairs(fields.headers) do
     if items.wanted[field] then return true end

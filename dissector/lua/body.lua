@@ -75,7 +75,7 @@ local function read_fixed(message, tree, row, scope, size)
     end
     return
   end
-  local item = add(tree, row.field, tvb, at, size)
+  local item = tree and items.wanted[row.field] and add(tree, row.field, tvb, at, size)
   if not (mark and tree) then return end
   if mark == "error" and bytes.int16(data, at) ~= 0 then
     add_error(message, item or tree, at, bytes.int16(data, at))
@@ -229,7 +229,11 @@ function read_struct(message, tree, all_rows, sensitive)
   local rows = rows_in(all_rows, message.version)
   local scope = { at = message.at, sensitive = sensitive or message.sensitive[message.at] }
   scope.sensitive = message.redacts and scope.sensitive
-  for i = 1, #rows do read_field(message, tree, rows[i], scope) end
+  for i = 1, #rows do
+    local row = rows[i]
+    local size = not row.array and SIZES[row.type]
+    if size then read_fixed(message, tree, row, scope, size) else read_field(message, tree, row, scope) end
+  end
   if message.flexible then read_tags(message, tree, rows.tags, scope) end
   if scope.topic_id and (scope.topic or "") ~= "" and message.learns then topic_names[scope.topic_id] = scope.topic end
   return scope.label

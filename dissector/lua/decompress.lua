@@ -32,7 +32,12 @@ local function new_output(most)
   -- Returns the position after them.
   function out.literal(data, at, size)
     if at + size > #data then fail("The compressed data ends early") end
-    for i = at + 1, at + size do out.put(byte(data, i)) end
+    if count + size < 4 * WINDOW then
+      for i = 1, size do recent[count + i] = byte(data, at + i) end
+      count = count + size
+    else
+      for i = at + 1, at + size do out.put(byte(data, i)) end
+    end
     return at + size
   end
 

@@ -69,6 +69,8 @@ local function add_header(tree, tvb, at, name, name_at, value, value_at, stop)
 end
 
 local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  message.records = message.records + (batch.control and 0 or 1)
+  if not tree then return end
   local secret = batch.has_secrets and value and secrets.is_in_metadata_record(value)
   content(tree, fields.record_key, fields.record_key_text, "Key", tvb, key_at, key)
   if batch.control then
@@ -80,10 +82,9 @@ local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, 
   else
     content(tree, fields.record_value, fields.record_value_text, "Value", tvb, value_at, value)
   end
-  if tree and items.visible then
+  if items.visible then
     tree:append_text(": " .. bytes.shown(key, 40) .. " = " .. (secret and "(redacted)" or bytes.shown(value, 60)))
   end
-  message.records = message.records + (batch.control and 0 or 1)
 end
 
 local function open_record(batch, tree, tvb, at, stop, offset, timestamp)
@@ -126,12 +127,14 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
   return stop
 end
 
-local RECORD_FIELDS = { "", "_offset", "_timestamp", "_key", "_key_text", "_value", "_value_text", "_control",
-  "_header", "_header_name", "_header_value", "_header_value_text", "_header_null" }
+local RECORD_FIELDS = {}
+for name, field in pairs(fields) do
+  if name:find("^record") then RECORD_FIELDS[#RECORD_FIELDS + 1] = field end
+end
 
 local function wants_records()
-  for _, name in ipairs(RECORD_FIELDS) do
-    if items.wanted[fields["record" .. name]] then return true end
+  for _, field in ipairs(RECORD_FIELDS) do
+    if items.wanted[field] then return true end
   end
   for _, field in pairs(fields.headers) do
     if items.wanted[field] then return true end

@@ -36,6 +36,7 @@ class ConformCommand final : public Command {
   void declare(OptionTable& table) override {
     add_flag(table, "--ordered", options_.promises_order, "The client promises to keep the order of its records");
     std::vector<std::string_view> names;
+    names.reserve(conform::scenarios.size());
     for (const conform::Scenario& scenario : conform::scenarios) names.push_back(scenario.name);
     const std::string choices = fmt::format("one of {}", fmt::join(names, ", "));
     add_comma_list(table, {"--scenario", "NAME", "Run only these, each " + choices, option_group::own, choices},

@@ -17,7 +17,7 @@ import kparse
 from python_case import CLUSTER, JAVA, SAMPLES, SHARED, PythonCase
 
 JSON_COLUMNS = {"error", "tls", "carrier", "key_decoded", "value_decoded", "key_schema", "value_schema"}
-DEFAULTS = {"role_guessed": False, "offset_exact": True}
+DEFAULTS = {"injected": False, "role_guessed": False, "offset_exact": True}
 EPOCH = datetime.fromtimestamp(0, UTC)
 
 
