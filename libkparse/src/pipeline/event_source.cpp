@@ -160,6 +160,10 @@ RunStats EventSource::finish() {
     if (stats.unmatched.empty())
       stats.unmatched =
           selection.unmatched(pass_->coverage.kafka_read(), pass_->filter && !pass_->filter->passed_any());
+    if (const Split& split = options_.split;
+        split.shards > 1 && stats.unmatched.empty() && stats.connections.all == 0 && stats.packets > 0)
+      stats.unmatched.push_back("No connections match --shard " + std::to_string(split.shard) + "/" +
+                                std::to_string(split.shards));
     stats.unmatched_names = selection.unmatched_names();
     complete(stats);
     // A closed pipe ends a command quietly.

@@ -22,9 +22,6 @@
 namespace kparse::analysis {
 namespace {
 
-/// Each member of a compressed tar file is decompressed from the archive's start, which must stay affordable.
-constexpr std::size_t most_compressed_members = 32, most_members = 1000;
-
 class InputExpander {
  public:
   explicit InputExpander(const PipelineOptions& options) : options_(options), diagnostics_(diagnostics_of(options)) {}
@@ -107,9 +104,6 @@ class InputExpander {
       return refuse(name, "is an archive of Kafka log segments. Extract it, and read the folder with kparse records");
     warn_of_others(name, listing.others);
     if (listing.captures.size() < 2) return names.push_back(name);
-    if (const std::size_t most = listing.compressed_whole ? most_compressed_members : most_members;
-        listing.captures.size() > most)
-      return refuse(name, fmt::format("has more than {} captures. Extract it, and name the directory", most));
     if (listing.damage)
       refuse(name, listing.damage->reason + "; captures after " + listing.captures.back() + " are not read");
     std::set<std::string> seen;

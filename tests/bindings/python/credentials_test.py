@@ -144,6 +144,21 @@ class Credentials(PythonCase):
                 self.assertEqual(set(table["capture"].to_pylist()), {name})
                 self.assert_clean([table.to_pydict(), table.schema.metadata])
 
+    def test_directories_and_patterns(self) -> None:
+        (self.folder / "day").mkdir()
+        for name in ("day/a.pcap", "day/b.pcap"):
+            shutil.copy(JAVA, self.folder / name)
+        for scheme, host, path in [
+            ("ftp", self.ftp, "day"),
+            ("ftp", self.ftp, "day/"),
+            ("ftp", self.ftp, "day/*.pcap"),
+            ("http", self.http, "day/"),
+        ]:
+            with self.subTest(scheme, path=path):
+                report = kparse.distributed.report(f"{scheme}://user:{SECRET}@{host}/{path}", self.client)
+                names = [f"{scheme}://{host}/day/{name}.pcap" for name in "ab"]
+                self.assertCountEqual([file["file"] for file in report["inputs"]], names)
+
     def test_urls_that_differ_only_in_their_queries(self) -> None:
         report = kparse.distributed.report([self.signed, self.signed + "&id=2"], self.client)
         names = [f"http://{self.http}/a.pcap", f"http://{self.http}/a.pcap#2"]

@@ -64,6 +64,41 @@ class Containers(KparseCase):
         self.assertEqual(self.counts("dir/*.pcap"), expected)
         self.assertEqual(self.counts("-", stdin=FIRST + SECOND), expected)
 
+    def test_many_captures_with_names_in_any_script(self):
+        class Stream(io.RawIOBase):
+            data = b""
+
+            def write(self, data):
+                self.data += data
+                return len(data)
+
+        def shifted(seconds):
+            """The capture's first packet, at another time."""
+            (size,) = struct.unpack_from("<I", FIRST, 32)
+            return FIRST[:24] + struct.pack("<I", seconds) + FIRST[28 : 40 + size]
+
+        members = {f"захват/日本-{n}-{'x' * (n % 3 * 60)}.pcap": shifted(10**9 - 100 * n) for n in range(1100)}
+        with zipfile.ZipFile(stream := Stream(), "w", zipfile.ZIP_DEFLATED) as archive:
+            for name, content in members.items():
+                archive.writestr(name, content)
+        tar = as_tar(members)
+        for suffix, content in {
+            "zip": as_zip(members),
+            "streamed": stream.data,
+            "tar": tar,
+            "tgz": gzip.compress(tar),
+        }.items():
+            with self.subTest(suffix):
+                path = self.file(suffix, content)
+                inputs = self.lines("report", "--brief", "--format", "json", path)[0]["inputs"]
+                self.assertEqual(
+                    {(one["file"], one["packets"]) for one in inputs}, {(f"{path}/{n}", 1) for n in members}
+                )
+
+    def test_an_empty_shard_is_named(self):
+        self.run_kparse("frames", "--shard", "999/1000", self.file("a.pcap", FIRST))
+        self.assertIn("No connections match --shard 999/1000", self.said)
+
     def test_limits(self):
         bomb = FIRST[:24] + (struct.pack("<IIII", 1, 0, 60000, 60000) + bytes(60000)) * 300
         for options in ([], ["--max-ratio", "1000000", "--max-batch", "2M"]):

@@ -6,6 +6,7 @@
 #include <dlfcn.h>
 
 #include <algorithm>
+#include <clocale>
 #include <exception>
 #include <vector>
 
@@ -15,7 +16,7 @@ namespace {
 // clang-format off
 #define KPARSE_ARCHIVE_FUNCTIONS(X) \
   X(entry_filetype) X(entry_pathname) X(entry_pathname_utf8) X(entry_size) X(entry_size_is_set) X(error_string) \
-  X(read_data) X(read_free) X(read_new) X(read_next_header) X(read_open2) X(read_support_filter_bzip2) \
+  X(read_data) X(read_free) X(read_header_position) X(read_new) X(read_next_header) X(read_open2) X(read_support_filter_bzip2) \
   X(read_support_filter_lz4) X(read_support_filter_xz) X(read_support_format_empty) X(read_support_format_raw) \
   X(read_support_format_tar) X(read_support_format_zip_streamable)
 // clang-format on
@@ -56,6 +57,24 @@ const Libarchive& libarchive() noexcept {
   static const Libarchive functions;
   return functions;
 }
+
+/// libarchive converts names to the character set of the thread's locale, and drops those that do not fit it.
+class Utf8Locale {
+ public:
+  Utf8Locale() noexcept {
+    static const locale_t utf8 = [] {                                       // NOLINT(misc-misplaced-const)
+      const locale_t found = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);  // NOLINT(misc-misplaced-const)
+      return found != nullptr ? found : newlocale(LC_CTYPE_MASK, "UTF-8", nullptr);
+    }();
+    before_ = uselocale(utf8);
+  }
+  ~Utf8Locale() { uselocale(before_); }
+  Utf8Locale(const Utf8Locale&) = delete;
+  Utf8Locale& operator=(const Utf8Locale&) = delete;
+
+ private:
+  locale_t before_;
+};
 
 /// False if libarchive lacks the codec. It would then start an external program.
 bool enable(const Libarchive& lib, archive* handle, Container container) noexcept {
@@ -121,6 +140,7 @@ void Archive::fail() {
 
 std::optional<Archive::Member> Archive::next_member() {
   const Libarchive& lib = libarchive();
+  const Utf8Locale locale;
   while (lib.loaded && !damage_) {
     archive_entry* entry = nullptr;
     const int result = lib.read_next_header(state_->handle, &entry);
@@ -130,7 +150,8 @@ std::optional<Archive::Member> Archive::next_member() {
     } else if (lib.entry_filetype(entry) == AE_IFREG) {
       const char* name = lib.entry_pathname(entry);
       if (name == nullptr) name = lib.entry_pathname_utf8(entry);
-      Member member{name != nullptr ? name : "", std::nullopt};
+      Member member{name != nullptr ? name : "", std::nullopt,
+                    static_cast<std::uint64_t>(lib.read_header_position(state_->handle))};
       if (lib.entry_size_is_set(entry) != 0) member.size = static_cast<std::uint64_t>(lib.entry_size(entry));
       return member;
     }

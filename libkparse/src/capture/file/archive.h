@@ -24,6 +24,7 @@ class Archive final : public ByteSource {
   struct Member {
     std::string name;
     std::optional<std::uint64_t> size;  ///< Uncompressed, if the archive says.
+    std::uint64_t offset = 0;           ///< Of its header, from where another Archive can start.
   };
   /// Moves to the next regular file. Nothing at the end, or after damage().
   [[nodiscard]] std::optional<Member> next_member();

@@ -48,6 +48,9 @@ class RawSource : public ByteSource {
   bool skip(std::uint64_t bytes) override;
   /// Bytes of the file that were read or skipped.
   [[nodiscard]] std::uint64_t offset() const noexcept { return offset_; }
+  /// Of the file itself, after open().
+  [[nodiscard]] const std::string& name() const noexcept { return name_; }
+  [[nodiscard]] const std::atomic<bool>* stop() const noexcept { return stop_; }
   /// The path within an archive, if the name goes on after that of a regular file. Set by open().
   [[nodiscard]] const std::string& member() const noexcept { return member_; }
   /// Gives these bytes again before any others.

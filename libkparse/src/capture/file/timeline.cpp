@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "capture/file/archive_index.h"
 #include "kparse/saturate.h"
 
 namespace kparse::capture {
@@ -19,7 +20,7 @@ Timeline::Timeline(std::vector<std::string> names, TimelineOptions options) : op
   for (std::size_t i = 0; i < names.size(); ++i) files_[i].name = std::move(names[i]);
 }
 
-Timeline::~Timeline() = default;
+Timeline::~Timeline() { forget_archive_indexes(); }
 
 void Timeline::open() {
   for (std::uint32_t i = 0; i < files_.size(); ++i) {

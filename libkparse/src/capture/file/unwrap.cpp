@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "capture/file/archive.h"
-#include "capture/file/head.h"
+#include "capture/file/archive_index.h"
 
 namespace kparse::capture {
 namespace {
@@ -35,6 +35,20 @@ bool is_metadata(std::string_view name) noexcept {
 }
 
 std::string_view without_dot(std::string_view name) noexcept { return name.substr(name.starts_with("./") ? 2 : 0); }
+
+class BytesInMemory final : public ByteSource {
+ public:
+  explicit BytesInMemory(Bytes bytes) noexcept : rest_(bytes) {}
+  std::size_t read(std::uint8_t* to, std::size_t room) override {
+    const std::size_t size = std::min(room, rest_.size());
+    std::copy_n(rest_.begin(), size, to);
+    rest_ = rest_.subspan(size);
+    return size;
+  }
+
+ private:
+  Bytes rest_;
+};
 
 }  // namespace
 
@@ -114,22 +128,26 @@ class UnpackedInput::OnlyCapture final : public ByteSource {
 
 UnpackedInput::UnpackedInput(RawSource& raw, const DecompressLimits& limits) : UnpackedInput(raw, limits, nullptr) {}
 
-UnpackedInput::UnpackedInput(RawSource& raw, const DecompressLimits& limits, Listing* listing)
+UnpackedInput::UnpackedInput(RawSource& raw, const DecompressLimits& limits, Listing* listing, bool opens_archive)
     : raw_(raw), limits_(limits) {
   constexpr int most_layers = 4;
   constexpr std::array<const char*, 8> suffixes{"", ".gz", ".zst", ".xz", ".bz2", ".lz4", ".zip", ".tar"};
   constexpr std::size_t tar_header = 262;
-  const std::vector<std::uint8_t> head = read_head(raw, tar_header);
-  raw.unread(head);
+  Container container = seek_member();
+  if (container == Container::none) {
+    const std::vector<std::uint8_t> head = read_head(raw, tar_header);
+    raw.unread(head);
+    container = container_of(head);
+  }
   bool in_archive = false;
-  Container container = container_of(head);
   for (int depth = 0; container != Container::none; ++depth) {
     if (depth == most_layers) {
       error_ = "is compressed or archived more than " + std::to_string(most_layers) + " times over. Extract it first";
       return;
     }
-    suffix_.insert(0, suffixes[static_cast<std::size_t>(container)]);
     if (top_ != nullptr) top_->limit(limits_);
+    if (!opens_archive && (container == Container::zip || container == Container::tar)) return;
+    suffix_.insert(0, suffixes[static_cast<std::size_t>(container)]);
     if (container == Container::gzip || container == Container::zstd) {
       push(unpacker(container == Container::gzip ? Packing::gzip : Packing::zstd, bytes()), depth > 0);
     } else {
@@ -137,7 +155,10 @@ UnpackedInput::UnpackedInput(RawSource& raw, const DecompressLimits& limits, Lis
       Archive& archive = *owned;
       push(std::move(owned), true);
       if (container == Container::zip || container == Container::tar) {
-        if (listing != nullptr) listing->compressed_whole = depth > 0;
+        if (listing != nullptr) {
+          listing->container = container;
+          listing->compressed_whole = depth > 0;
+        }
         open_member(archive, listing, std::exchange(in_archive, true) ? "" : raw.member());
         if (listing != nullptr || !error_.empty()) return;
         push(nullptr, false);
@@ -148,6 +169,26 @@ UnpackedInput::UnpackedInput(RawSource& raw, const DecompressLimits& limits, Lis
     container = container_of(top_->look());
   }
   if (!in_archive && !raw.member().empty()) error_ = "Not a directory";
+}
+
+Container UnpackedInput::seek_member() {
+  if (raw_.member().empty() || !raw_.regular() || raw_.offset() > 0) return Container::none;
+  index_ = index_of_archive(raw_, limits_);
+  const auto found = index_->offsets.find(without_dot(raw_.member()));
+  if (found == index_->offsets.end()) return Container::none;
+  if (index_->content.empty()) return raw_.skip(found->second) ? index_->container : Container::none;
+  layers_.push_back(std::make_unique<BytesInMemory>(Bytes(index_->content).subspan(found->second)));
+  suffix_ = index_->outer_suffix;
+  return index_->container;
+}
+
+std::string UnpackedInput::read_archive(RawSource& raw, const DecompressLimits& limits,
+                                        std::vector<std::uint8_t>& content) {
+  UnpackedInput input(raw, limits, nullptr, false);
+  std::vector<std::uint8_t> piece(std::size_t{64} << 10);
+  while (const std::size_t size = input.bytes().read(piece.data(), piece.size()))
+    content.insert(content.end(), piece.data(), piece.data() + size);
+  return input.suffix();
 }
 
 UnpackedInput::~UnpackedInput() {
@@ -168,7 +209,7 @@ void UnpackedInput::open_member(Archive& archive, Listing* listing, const std::s
     // What cannot be told, or is named like a capture, counts as one, so that reading it gives the reason.
     const bool capture = may_be_capture(top_->look()) || top_->damage() || is_named_like_capture(name);
     if (listing != nullptr) {
-      if (!member->size) listing->compressed_whole = true;  // It can be skipped only by decompressing it.
+      if (capture) listing->offsets.push_back(member->offset);
       (capture ? listing->captures : listing->others).emplace_back(name);
       continue;
     }

@@ -9,11 +9,13 @@
 #include <vector>
 
 #include "capture/file/byte_source.h"
+#include "capture/file/head.h"
 #include "kparse/compress.h"
 
 namespace kparse::capture {
 
 class Archive;
+struct ArchiveIndex;
 
 /// For a second reading of what a first one has limited.
 inline constexpr DecompressLimits any_size{.max_out = std::numeric_limits<std::uint64_t>::max()};
@@ -36,22 +38,30 @@ class UnpackedInput {
 
   struct Listing {
     std::vector<std::string> captures, others;
+    std::vector<std::uint64_t> offsets;  ///< See Archive::Member, for each capture.
+    Container container = Container::none;
     bool compressed_whole = false;  ///< Reaching a member means decompressing all before it.
     std::optional<Damage> damage;   ///< Why the list may be incomplete.
   };
   /// The members of the archive in `raw`, as far as they can be read. Empty if it is no archive.
   [[nodiscard]] static Listing list(RawSource& raw, const DecompressLimits& limits);
+  /// Appends the archive in `raw` without the compression around it, as far as it can be read. Returns the suffix of
+  /// that.
+  static std::string read_archive(RawSource& raw, const DecompressLimits& limits, std::vector<std::uint8_t>& content);
 
  private:
   class Layer;
   class OnlyCapture;
-  UnpackedInput(RawSource& raw, const DecompressLimits& limits, Listing* listing);
+  UnpackedInput(RawSource& raw, const DecompressLimits& limits, Listing* listing, bool opens_archive = true);
+  /// Moves to raw.member() if an index has it. Returns the kind of archive then, and else none.
+  Container seek_member();
   /// Adds `source`, if any, and a Layer that reads from it.
   void push(std::unique_ptr<ByteSource> source, bool limited);
   void open_member(Archive& archive, Listing* listing, const std::string& wanted);
 
   RawSource& raw_;
   DecompressLimits limits_;
+  std::shared_ptr<const ArchiveIndex> index_;
   std::vector<std::unique_ptr<ByteSource>> layers_;  ///< Each reads from the one before.
   Layer* top_ = nullptr;
   std::string error_, suffix_;

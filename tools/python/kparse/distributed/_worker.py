@@ -5,6 +5,7 @@ import json
 import logging
 import os
 import posixpath
+import re
 import shutil
 import tempfile
 import uuid
@@ -90,7 +91,8 @@ def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
     try:
         system, path = file_system(url, storage_options)
         with redacting_errors(url):
-            if system.isfile(path):
+            # An HTTP server's list of a directory is a file too.
+            if not (shown.endswith("/") and system.isdir(path)) and system.isfile(path):
                 return Outcome([Capture(shown, url, system.size(path) or 0)])
             if system.isdir(path):
                 found = {info["name"]: info for info in system.ls(path, detail=True)}
@@ -100,9 +102,15 @@ def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
         return Outcome(unreadable=[f"{shown}: {error}"])
     # A chained URL, such as zip://*.pcap::s3://bucket/day.zip, keeps its outer part.
     outer = "".join(url.partition("::")[1:])
+    # Some file systems, such as FTP's, leave the host out of their names.
+    origin = re.match(r"\w+://[^/]+", url) if path.startswith("/") and not outer else None
     outcome = Outcome()
     for name, info in sorted(found.items()):
-        location = system.unstrip_protocol(name) + outer
+        location = (
+            origin[0] + name
+            if origin and url[origin.end() :].startswith(path.rstrip("/"))
+            else system.unstrip_protocol(name) + outer
+        )
         if posixpath.basename(name).startswith("."):
             continue
         if info["type"] == "directory":

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+// Where the members of an archive begin, so that opening one need not pass all before it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "capture/file/byte_source.h"
+#include "capture/file/head.h"
+#include "kparse/compress.h"
+
+namespace kparse::capture {
+
+struct ArchiveIndex {
+  Container container = Container::none;
+  std::map<std::string, std::uint64_t, std::less<>> offsets =
+      {};  ///< Of each capture's header, in the file or in `content`.
+  /// An archive that is compressed as a whole cannot be entered in the middle, and is kept here without that layer.
+  std::vector<std::uint8_t> content = {};
+  std::string outer_suffix = {};  ///< Of that layer, such as ".gz".
+  std::uint64_t max_out = 0;      ///< The limit under which it was made.
+};
+
+/// Of the regular file that `raw` has opened. It has no offsets if they are not worth their cost. Many parts open
+/// members by name alone, so the process keeps the latest indexes. Thread-safe.
+[[nodiscard]] std::shared_ptr<const ArchiveIndex> index_of_archive(const RawSource& raw,
+                                                                   const DecompressLimits& limits);
+
+/// Frees those that are not in use.
+void forget_archive_indexes() noexcept;
+
+}  // namespace kparse::capture
