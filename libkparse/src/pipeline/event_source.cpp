@@ -160,12 +160,12 @@ RunStats EventSource::finish() {
     if (stats.unmatched.empty())
       stats.unmatched =
           selection.unmatched(pass_->coverage.kafka_read(), pass_->filter && !pass_->filter->passed_any());
-    if (const Split& split = options_.split;
-        split.shards > 1 && stats.unmatched.empty() && stats.connections.all == 0 && stats.packets > 0)
-      stats.unmatched.push_back("No connections match --shard " + std::to_string(split.shard) + "/" +
-                                std::to_string(split.shards));
     stats.unmatched_names = selection.unmatched_names();
     complete(stats);
+    if (const Split& split = options_.split;
+        split.shards > 1 && stats.unmatched.empty() && stats.connections.all == 0 && stats.tcp.conversations > 0)
+      stats.unmatched.push_back("No connections match --shard " + std::to_string(split.shard) + "/" +
+                                std::to_string(split.shards));
     // A closed pipe ends a command quietly.
     if (options_.warns_of_not_seen && (options_.output == nullptr || options_.output->wanted()))
       warn_of_not_seen(stats, true, diagnostics);
