@@ -26,8 +26,7 @@ mkdir -p "$out"
 
 git archive --prefix="kparse-$version/" -o "$out/kparse-$version.tar.gz" HEAD
 
-cmake --preset release -B build/packages -DKPARSE_TESTS=OFF \
-  ${KPARSE_MAINTAINER:+"-DKPARSE_MAINTAINER=$KPARSE_MAINTAINER"} >/dev/null
+tools/profile.sh build/packages -DKPARSE_TESTS=OFF ${KPARSE_MAINTAINER:+"-DKPARSE_MAINTAINER=$KPARSE_MAINTAINER"}
 cpack --config build/packages/CPackConfig.cmake -B "$out"
 compgen -G "$out/kparse-wireshark_*.deb" >/dev/null || die "the plugin was not built"
 rm -r "$out/_CPack_Packages"

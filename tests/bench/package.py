@@ -94,9 +94,9 @@ def main(capture, *hosts):
         print(f"{2 * len(hosts)} hosts, {sum(file.stat().st_size for file in Path(name).iterdir()) / 1e6:.0f} MB")
         medians(
             {
+                "kparse report, one thread": lambda: command("report", "--threads", "1", name),
                 "one worker": lambda: kparse.distributed.report(name, one, progress=False),
                 "two workers": lambda: kparse.distributed.report(name, two, progress=False),
-                "kparse report, one thread": lambda: command("report", "--threads", "1", name),
             }
         )
 

@@ -30,7 +30,8 @@ void ReportSetup::add_options(OptionTable& table) {
   add_flag(table, "--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)", "Output");
   add_value(table,
             {"--max-events", "SIZE",
-             "How much of a saved summary its events may take (default: 64M). Without them, a merge is less exact",
+             "How much of a saved summary the events for shards and --details may take (default: 64M). A larger value "
+             "also keeps that much of the offsets unsampled",
              option_group::split, "a size such as 64M or 1G"},
             [this](const std::string& text) {
               const auto size = parse_size(text);
@@ -84,7 +85,7 @@ int ReportSetup::analyze(Context& context, Part& part) const {
   part.selection = selection();
   if (status != status_usage && !part.events_complete) {
     context.diagnostics.warning(
-        "", fmt::format("the events take more than {} and are not saved, so a merge will be less exact (raise "
+        "", fmt::format("the events take more than {} and are not all saved, so a merge will be less exact (raise "
                         "--max-events, or use more shards)",
                         human_bytes(max_event_bytes_)));
   }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // kparse._native: the C interface, one function for each. kparse/_native.pyi has the types.
+#include <cstring>
 #include <memory>
 #include <string>
 #include <utility>
@@ -52,6 +53,38 @@ struct Released : T {
   ~Released() {
     if (this->release != nullptr) this->release(this);
   }
+};
+
+/// `read(offset, size)` returns bytes, and None after an error.
+class File {
+ public:
+  File(std::uint64_t size, nb::callable read) : read_(std::move(read)), handle_(kparse_file_new(size, read_at, this)) {
+    if (handle_ == nullptr) throw std::bad_alloc();
+  }
+  File(const File&) = delete;
+  File& operator=(const File&) = delete;
+  ~File() {
+    const nb::gil_scoped_release released;  // A read that it waits for needs the GIL.
+    kparse_file_free(handle_);
+  }
+
+  [[nodiscard]] std::string path() const { return kparse_file_path(handle_); }
+
+ private:
+  static std::int64_t read_at(void* context, std::uint64_t offset, void* to, std::size_t size) noexcept {
+    const nb::gil_scoped_acquire held;
+    try {
+      const auto data = nb::cast<nb::bytes>(static_cast<File*>(context)->read_(offset, size));
+      if (data.size() > size) return -1;
+      std::memcpy(to, data.c_str(), data.size());
+      return static_cast<std::int64_t>(data.size());
+    } catch (const std::exception&) {
+      return -1;
+    }
+  }
+
+  nb::callable read_;
+  kparse_file* handle_;
 };
 
 struct Summary {
@@ -157,6 +190,7 @@ void define_classes(nb::module_& m) {
         return run(
             [&, old = from.c_str(), name = to.c_str()] { return kparse_summary_rename(self.handle, old, name); });
       });
+  nb::class_<File>(m, "File").def(nb::init<std::uint64_t, nb::callable>()).def("path", &File::path);
   nb::class_<Warnings>(m, "Warnings").def(nb::init<>()).def("messages", [](const Warnings& self) {
     return self.log->messages();
   });

@@ -35,7 +35,7 @@ void Capture::add(const Packet& p) {
 }
 
 const Packet* Capture::step() {
-  Flow* const guess = tcp_.live() >= look_ahead_from_ ? lookahead_.step() : nullptr;
+  Flow* const guess = tcp_.live() >= look_ahead_from_ && lookahead_.pays(segment_) ? lookahead_.step() : nullptr;
   const Packet* p = timeline_.next();
   if (p == nullptr) return nullptr;
   process(*p, guess);

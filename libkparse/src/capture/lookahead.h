@@ -4,7 +4,9 @@
 #pragma once
 
 #include <array>
+#include <bitset>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "capture/tcp/tcp.h"
@@ -20,6 +22,13 @@ class Lookahead {
   Lookahead(const Timeline& timeline, const TcpTable& tcp, StreamHandler& handler)
       : timeline_(timeline), tcp_(tcp), handler_(handler) {}
 
+  /// Whether so many connections have had packets lately that they do not stay in the cache. Idle ones do not count.
+  /// Call it before each packet, with the segment of the previous one.
+  [[nodiscard]] bool pays(const Segment& last) noexcept {
+    active_[(last.source.port * 0x9e3779b1U + last.destination.port * 0x85ebca6bU + last.seq / (1U << 24) * 0x27d4eb2fU) >> 22] = true;
+    if (++counted_ % 4096 == 0) pays_ = std::exchange(active_, {}).count() >= 2 * worth_from;
+    return pays_;
+  }
   /// Before each packet is read. The guess for it, or nullptr; valid until the next call.
   Flow* step();
 
@@ -51,6 +60,9 @@ class Lookahead {
   std::vector<Flow> data_;      ///< beside them, from choose() on: for the handler, where it has something to do
   std::size_t next_ = 0, count_ = 0, evicted_ = 0;
   Bucket nobody_;
+  std::bitset<1024> active_;  ///< by a hash of each direction's ports and sequence numbers
+  std::uint32_t counted_ = 0;
+  bool pays_ = true;
 };
 
 }  // namespace kparse::capture

@@ -13,10 +13,9 @@ constexpr auto address_of_input = [](const auto& entry) { return entry.in.data()
 
 }  // namespace
 
-DecompressedAhead::InUse::InUse(DecompressedAhead& ahead) noexcept {
-  std::ranges::sort(ahead.entries_, std::less(), address_of_input);
-  ahead_in_use = &ahead;
-}
+void DecompressedAhead::finish() noexcept { std::ranges::sort(entries_, std::less(), address_of_input); }
+
+DecompressedAhead::InUse::InUse(const DecompressedAhead& ahead) noexcept { ahead_in_use = &ahead; }
 
 DecompressedAhead::InUse::~InUse() { ahead_in_use = nullptr; }
 

@@ -11,7 +11,8 @@
 namespace kparse {
 
 /// Results of decompress() that were computed early. They are found by the address of their input, never by its
-/// content. Only successes are kept, so a caller cannot tell whether its result came from here. Not thread-safe.
+/// content. Only successes are kept, so a caller cannot tell whether its result came from here. One thread fills it,
+/// and after finish() several may use it.
 class DecompressedAhead {
  public:
   static constexpr std::size_t max_bytes = 8U << 20;  ///< of all outputs together
@@ -19,7 +20,7 @@ class DecompressedAhead {
   /// While it lives, decompress() on this thread returns the results of `ahead` where it has them.
   class InUse {
    public:
-    explicit InUse(DecompressedAhead& ahead) noexcept;
+    explicit InUse(const DecompressedAhead& ahead) noexcept;
     ~InUse();
     InUse(const InUse&) = delete;
     InUse& operator=(const InUse&) = delete;
@@ -31,6 +32,8 @@ class DecompressedAhead {
   /// `in` must stay unchanged until clear(). False: it is damaged or there is no room. Add no more then, which bounds
   /// the work that is thrown away.
   bool add(Codec codec, Bytes in);
+  /// After the last add().
+  void finish() noexcept;
   void clear() noexcept;
   /// The size of all outputs.
   [[nodiscard]] std::size_t bytes() const noexcept { return outputs_.size(); }

@@ -98,7 +98,7 @@ void Brokers::attach(Connection& on, std::int64_t now_ns) {
 }
 
 void Brokers::report(const Server& server, std::int32_t broker) const {
-  emit(ServerIdentified{server, server.cluster_known ? cluster_ids_[server.cluster] : std::string_view(), broker});
+  emit(ServerIdentified{server, cluster_id(server), broker});
 }
 
 void Brokers::identify(Server& listener, const Connection& on) {

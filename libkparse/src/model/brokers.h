@@ -61,6 +61,10 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
   [[nodiscard]] bool is_another_broker(std::int32_t broker, std::string_view address) const {
     return listing_at(address) != nullptr && serves(broker, address) == Serves::no;
   }
+  /// Empty if it is not known.
+  [[nodiscard]] std::string_view cluster_id(const Server& server) const noexcept {
+    return server.cluster_known ? cluster_ids_[server.cluster] : std::string_view();
+  }
   /// It changes whenever open connections may have to move to another Server.
   [[nodiscard]] std::uint32_t epoch() const noexcept { return epoch_; }
 

@@ -76,6 +76,10 @@ class Connections final : public Part,
   /// The model's clock: the newest event. Its time decreases only if the clock was set back by over a second.
   Stamp now;
 
+  /// For saved series: 0 if they have every point, and else the length of the intervals of which they keep the last.
+  /// Within such an interval, one series may be further on than another.
+  std::int64_t sample_ns = 0;
+
   // The current event, for other parts and for observers of messages.
   const Connection* connection = nullptr;
   const Exchange* exchange = nullptr;      ///< Null for a response without its request.
@@ -89,6 +93,10 @@ class Connections final : public Part,
   /// See Server::cluster.
   [[nodiscard]] std::uint32_t cluster() const noexcept {
     return connection != nullptr && connection->to != nullptr ? connection->to->cluster : 0;
+  }
+  /// Whether both times are in one interval of `sample_ns`.
+  [[nodiscard]] bool in_one_sample(std::int64_t a_ns, std::int64_t b_ns) const noexcept {
+    return sample_ns != 0 && a_ns / sample_ns == b_ns / sample_ns;
   }
   /// See Responded::overdue_ns.
   [[nodiscard]] std::int64_t overdue_ns() const noexcept;

@@ -21,7 +21,7 @@ Wants ObserverSet::wants() const noexcept {
 }
 
 void ObserverSet::prefetch(const ConversationInfo& connection, int step) const noexcept {
-  for (const Entry& entry : all_) entry.observer->prefetch(connection, step);
+  for (const Entry& entry : prefetching_) entry.observer->prefetch(connection, step);
 }
 
 #define KPARSE_EVENT(name, parameters, arguments)                      \

@@ -24,6 +24,8 @@ class ObserverSet final : public Observer {
   template <class T>
   void add(T& observer, Stage stage = Stage::read) {
     insert(all_, {&observer, stage});
+    if constexpr (!std::is_final_v<T> || !std::is_same_v<decltype(&T::prefetch), decltype(&Observer::prefetch)>)
+      insert(prefetching_, {&observer, stage});
 #define KPARSE_EVENT(name, parameters, arguments)                                                      \
   if constexpr (!std::is_final_v<T> || !std::is_same_v<decltype(&T::name), decltype(&Observer::name)>) \
     insert(name##_, {&observer, stage});
@@ -48,7 +50,7 @@ class ObserverSet final : public Observer {
   };
   static void insert(std::vector<Entry>& list, const Entry& entry);
 
-  std::vector<Entry> all_;
+  std::vector<Entry> all_, prefetching_;
 #define KPARSE_EVENT(name, parameters, arguments) std::vector<Entry> name##_;
 #include "kparse/events.def"
 };

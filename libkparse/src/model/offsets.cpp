@@ -62,7 +62,17 @@ void Offsets::measure(Progress& progress) {
   progress.lag = std::clamp<std::int64_t>(end - progress.committed.offset, 0, max_lag);
   sum.lag += progress.lag;
   ++sum.known;
-  if (!sum.moved_ns) emit(LagMeasured{progress, progress.lag, sum.lag, traffic_.now});
+  if (sum.moved_ns) return;
+  if (traffic_.sample_ns == 0) return emit(LagMeasured{progress, progress.lag, sum.lag, traffic_.now});
+  if (!std::exchange(progress.unsampled, true)) unsampled_.push_back(&progress);
+}
+
+void Offsets::sample() {
+  for (Progress* progress : std::exchange(unsampled_, {})) {
+    progress->unsampled = false;
+    if (const std::optional<std::int64_t> of_group = lag_of(*progress->group); of_group && progress->lag >= 0)
+      emit(LagMeasured{*progress, progress->lag, *of_group, traffic_.now});
+  }
 }
 
 void Offsets::set(Progress& progress, std::int64_t offset) {
@@ -136,6 +146,7 @@ void Offsets::on_offset_fetched(const OffsetFetched& fetched) {
     by_group_[*progress->group].unpaired[{topic.has_id, fetched.partition, progress->index}] = progress;
   progress->if_aborted = fetched.offset;
   set(*progress, fetched.offset);
+  emit(OffsetSettled{traffic_.origin(), *progress, nullptr});
 }
 
 void Offsets::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
@@ -149,6 +160,7 @@ void Offsets::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
     if (progress.group->cluster != traffic_.cluster() || progress.committed.at.time_ns > call.at.time_ns) continue;
     set(progress, call.committed ? progress.if_committed : progress.if_aborted);
     set_producer(progress, -1);
+    emit(OffsetSettled{traffic_.origin(), progress, &call});
   }
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <tuple>
+#include <vector>
 
 #include "model/groups.h"
 #include "model/partitions.h"
@@ -24,6 +25,7 @@ struct Progress : Entity {
   SeenOffset replaced;     ///< The offset before that, and when it was replaced.
   bool by_commit = false;  ///< `committed` is from a commit, and not only from OffsetFetch.
   bool outdated = true;    ///< See Offsets::is_current().
+  bool unsampled = false;  ///< Its lag waits for Offsets::sample().
   std::int64_t lag = -1;   ///< -1 if it is not known.
   std::uint64_t commits = 0, failed = 0;
   // While a transaction that has committed an offset is open.
@@ -41,6 +43,13 @@ struct Committed : Origin {
   std::int64_t previous;  ///< The committed offset when the request was sent, or -1.
 };
 
+/// An OffsetFetch response or the end of a transaction has set the committed offset.
+struct OffsetSettled : Origin {
+  using Source = Offsets;
+  const Progress& progress;
+  const TxnCall* ending;  ///< Null for OffsetFetch.
+};
+
 /// A commit or a new end has given a partition this lag.
 struct LagMeasured {
   using Source = Offsets;
@@ -49,7 +58,7 @@ struct LagMeasured {
   Stamp at;
 };
 
-class Offsets final : public Part, public Channels<Committed, LagMeasured> {
+class Offsets final : public Part, public Channels<Committed, OffsetSettled, LagMeasured> {
  public:
   explicit Offsets(Model& model);
 
@@ -58,6 +67,8 @@ class Offsets final : public Part, public Channels<Committed, LagMeasured> {
   /// False if the capture may lack later commits.
   [[nodiscard]] bool is_current(const Progress& progress) const noexcept;
   [[nodiscard]] const Pool<Progress>& all() const noexcept { return progress_; }
+  /// With Connections::sample_ns, lag is only right at the end of each interval, and this must be called then.
+  void sample();
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets | Wants::transactions; }
   void expire(std::int64_t before_ns) override;
@@ -96,6 +107,7 @@ class Offsets final : public Part, public Channels<Committed, LagMeasured> {
   Groups& groups_;
   Partitions& partitions_;
   Pool<Progress> progress_;
+  std::vector<Progress*> unsampled_;
   /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
   Quota without_offset_{10'000};
   Slot<Group, OfGroup> by_group_;

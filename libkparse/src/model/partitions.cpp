@@ -145,11 +145,9 @@ void Partitions::on_batch(const BatchSeen& seen) {
   if (partition == nullptr) return;
   const std::int64_t records = std::max(seen.batch.count, 1);
   const Write* const sent = add_write(partition);
-  if (sent != nullptr) {
-    in_flight_.edit(*sent).records += records;
-    in_flight_.edit(*sent).may_be_resent =
-        seen.sequence == Sequence::repeated || seen.sequence == Sequence::changed || seen.sequence == Sequence::behind;
-  }
+  const bool may_be_resent =
+      seen.sequence == Sequence::repeated || seen.sequence == Sequence::changed || seen.sequence == Sequence::behind;
+  if (sent != nullptr) add_batch(*sent, records, may_be_resent);
   emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent});
 }
 

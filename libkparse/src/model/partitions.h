@@ -107,6 +107,11 @@ class Partitions final : public Part,
   [[nodiscard]] const Pool<Partition>& all() const noexcept { return partitions_; }
   /// For the current records field of a Produce request. Null if no response is expected, and beyond the limit.
   const Write* write(const TopicRef& topic, std::int32_t number) { return add_write(get(topic, number)); }
+  /// Adds a batch to such a write. Saved series call it, since they count the batches that were sent separately.
+  void add_batch(const Write& write, std::int64_t records, bool may_be_resent) noexcept {
+    in_flight_.edit(write).records += records;
+    in_flight_.edit(write).may_be_resent = may_be_resent;
+  }
   [[nodiscard]] std::span<const Write* const> writes_of(const Exchange& request) const noexcept;
 
   [[nodiscard]] Wants wants() const noexcept override;

@@ -9,11 +9,10 @@
 namespace kparse::analysis {
 
 Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1,
-               const ConnectionOptions& options, TlsShared& tls, Cluster& cluster, InterpreterPrograms& programs,
-               Observer& observer, const InterpreterOptions& interpreter_options, DialogShared& shared)
-    : delayed_(shared.stages != nullptr ? std::make_unique<DelayedInfo>() : nullptr),
-      observer_(observer),
-      interpreter_(observed_info(), cluster, programs, observer, interpreter_options),
+               const ConnectionOptions& options, TlsShared& tls, std::span<LaneEnd> lanes,
+               const InterpreterOptions& interpreter_options, DialogShared& shared)
+    : second_(lanes.size() > 1 ? std::make_unique<Lane>(nullptr, lanes[1], interpreter_options) : nullptr),
+      first_(shared.stages != nullptr ? nullptr : &info_, lanes[0], interpreter_options),
       info_{.number = number, .client = {}, .server = {}, .proxied = {}, .role_guessed = true, .slot = slot},
       connection_(options, static_cast<ConnectionHandler&>(*this)),
       coverage_(shared.coverage),
@@ -25,8 +24,8 @@ Dialog::Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::
 }
 
 void Dialog::publish_info() {
-  if (!delayed_) return;
-  const DelayedInfo::Change change = delayed_->change_to(info_);
+  if (!first_.delayed()) return;
+  const DelayedInfo::Change change = first_.delayed()->change_to(info_);
   if (!shared_.stages->add(*this, change)) analyse(change);
 }
 
@@ -144,10 +143,6 @@ void Dialog::deliver(const Closed& closed) {
 
 void Dialog::deliver_queued(const Event& event) {
   std::visit([this](const auto& e) { deliver(e); }, event);
-}
-
-void Dialog::analyse_listed(const EventList::Entry& entry) {
-  std::visit([this](const auto& e) { analyse(e); }, entry.event);
 }
 
 void Dialog::on_oriented(int client_direction, bool guessed) {

@@ -5,16 +5,16 @@
 #include <array>
 #include <forward_list>
 #include <memory>
+#include <span>
 #include <string>
 
 #include "kparse/connection.h"
 #include "kparse/events.h"
-#include "kparse/interpreter.h"
 #include "kparse/prefetch.h"
 #include "pipeline/coverage.h"
-#include "pipeline/delayed_info.h"
 #include "pipeline/dialog_shared.h"
 #include "pipeline/event_order.h"
+#include "pipeline/lane.h"
 #include "pipeline/later_stages.h"
 #include "pipeline/tls_gate.h"
 
@@ -22,13 +22,13 @@ namespace kparse::analysis {
 
 /// Owns what a connection needs: what opens its TLS, its framer and tracker, its interpreter, and its name. Sits
 /// between them so that the interpreter's observer sees client and server already told apart. While any connection holds
-/// data back, events go through the shared queue on their way to the interpreter. With LaterStages, the analyse
-/// functions may run on another thread than the rest, and alone use the interpreter and the observer.
+/// data back, events go through the shared queue on their way to the interpreter. With LaterStages, each Lane
+/// may run on another thread than the rest.
 class Dialog final : ConnectionHandler, InnerStreams {
  public:
   /// `slot`: of ConversationInfo. `ends`: "ip:port" of direction 0 and 1.
-  Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1, const ConnectionOptions&, TlsShared&, Cluster&,
-         InterpreterPrograms&, Observer&, const InterpreterOptions&, DialogShared&);
+  Dialog(std::uint64_t number, std::uint32_t slot, std::string end0, std::string end1, const ConnectionOptions&, TlsShared&,
+         std::span<LaneEnd>, const InterpreterOptions&, DialogShared&);
   Dialog(const Dialog&) = delete;
   Dialog& operator=(const Dialog&) = delete;
 
@@ -64,7 +64,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void prefetch(int direction, int step) const noexcept {
     if (step == 0) return prefetch_bytes<256>(this);
     connection_.prefetch(direction, step - 1);
-    if (!delayed_) interpreter_.prefetch(step - 1);
+    if (!first_.delayed()) first_.prefetch(step - 1);
   }
   /// The connection is over. False: its Closed event is in the queue, and it must live until that is delivered.
   [[nodiscard]] bool close(const Closed&, const capture::Conn&);
@@ -75,7 +75,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   /// Hands an event from the queue to the interpreter.
   void deliver_queued(const Event&);
   /// The same for one from LaterStages.
-  void analyse_listed(const EventList::Entry&);
+  void analyse_listed(const EventList::Entry& entry, unsigned lane) { std::visit(lane == 0 ? first_ : *second_, entry.event); }
 
  private:
   template <class E>
@@ -95,7 +95,7 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void deliver(const auto& event) { pass_on(event); }
   template <class E>
   void pass_on(const E& event) {
-    if (delayed_) {
+    if (first_.delayed()) {
       publish_tls();
       if (shared_.stages->add(*this, event)) return;
     }
@@ -109,20 +109,11 @@ class Dialog final : ConnectionHandler, InnerStreams {
       publish_info();
   }
 
-  [[nodiscard]] const ConversationInfo& observed_info() const noexcept { return delayed_ ? delayed_->info() : info_; }
-  void analyse(const Request& r) { interpreter_.on_request(r); }
-  void analyse(const Response& r) { interpreter_.on_response(r); }
-  void analyse(const SaslToken& t) { interpreter_.on_sasl(t); }
-  void analyse(const Gap& g) { interpreter_.on_gap(g); }
-  void analyse(const OtherProtocol& o) { interpreter_.on_other(o.from, o.what, o.at); }
-  void analyse(const NotAFrame& n) { interpreter_.on_not_a_frame(n); }
-  void analyse(const Unanswered& u) { interpreter_.on_unanswered(u.serial); }
-  void analyse(const Resync& r) { interpreter_.on_resync(r.from, r.skipped, r.at); }
-  void analyse(const SegmentSeen& s) { observer_.on_segment(observed_info(), s); }
-  void analyse(const TlsRecordSeen& r) { observer_.on_tls_record(observed_info(), r); }
-  void analyse(const CommentSeen& c) { observer_.on_comment(observed_info(), c); }
-  void analyse(const Closed& c) { interpreter_.on_close(c.at); }
-  void analyse(const DelayedInfo::Change& c) { delayed_->apply(c); }
+  void analyse(const auto& event) {
+    first_(event);
+    if (second_) [[unlikely]]
+      (*second_)(event);
+  }
   void note_time(const Frame&) noexcept;
 
   /// After each call into connection_, which cannot throw. Observers may be half updated, so the whole run must end.
@@ -166,10 +157,9 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void inner_foreign(int direction, Bytes, Stamp carried) override;
   void inner_sealed(Stamp) override;
 
-  // These three share no cache line with what the reading writes for each message.
-  std::unique_ptr<DelayedInfo> delayed_;  ///< with LaterStages: what observers get in place of info_
-  Observer& observer_;
-  Interpreter interpreter_;
+  // The lanes share no cache line with what the reading writes for each message.
+  std::unique_ptr<Lane> second_;
+  Lane first_;
   ConversationInfo info_;
   Connection connection_;
   bool plain_ = false;  ///< what comes needs no gate

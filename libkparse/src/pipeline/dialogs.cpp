@@ -15,15 +15,14 @@ namespace {
 /// TCP streams to dialogs.
 class DialogTable final : public Dialogs, capture::Waits::Owner {
  public:
-  DialogTable(const PipelineOptions& options, TlsShared& tls, Cluster& cluster, Coverage& coverage, Observer& observer,
+  DialogTable(const PipelineOptions& options, TlsShared& tls, Coverage& coverage, std::vector<LaneEnd> lanes,
               StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
               bool reads_drafts)
       : split_(split),
         follows_other_shards_(split != nullptr && options.split.shards > 1 && !options.filter.any()),
         ports_(options.ports),
         tls_(tls),
-        cluster_(cluster),
-        observer_(observer),
+        lanes_(std::move(lanes)),
         shared_(coverage, facts) {
     shared_.stages = stages;
     if (streams != nullptr) tap_.emplace(*streams, tls);
@@ -32,7 +31,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     connection_options_.short_cut = interpreter_options_.short_cut = options.short_cuts;
   }
 
-  bool wants_segments() const noexcept override { return observer_.wants() & Wants::segments; }
+  bool wants_segments() const noexcept override { return lanes_.front().observer.wants() & Wants::segments; }
   void on_segment(capture::Conn& c, const SegmentSeen& s) override {
     Dialog* const d = dialog(c);
     if (d != nullptr) d->segment(s);
@@ -73,10 +72,9 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
       slot = free_slots_.back();
       free_slots_.pop_back();
     }
-    slots_[slot] = {
-        std::make_unique<Dialog>(c.number(), slot, c.sender(0).text(), c.sender(1).text(), connection_options_, tls_,
-                                 cluster_, programs_, observer_, interpreter_options_, shared_),
-        &c};
+    slots_[slot] = {std::make_unique<Dialog>(c.number(), slot, c.sender(0).text(), c.sender(1).text(),
+                                             connection_options_, tls_, lanes_, interpreter_options_, shared_),
+                    &c};
     Dialog* const d = slots_[slot].dialog.get();
     c.user = reinterpret_cast<std::uintptr_t>(d);
     if (c.sender(0).port != c.sender(1).port) d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
@@ -176,24 +174,21 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   std::optional<Stamp> other_shard_at_;  ///< of the newest segment, if that is in another shard
   const PortSet& ports_;
   TlsShared& tls_;
-  Cluster& cluster_;
-  Observer& observer_;
+  std::vector<LaneEnd> lanes_;
   std::optional<StreamTap> tap_;
   DialogShared shared_;
   InterpreterOptions interpreter_options_;
   ConnectionOptions connection_options_;
-  InterpreterPrograms programs_;
   std::vector<Slot> slots_;  ///< by ConversationInfo::slot
   std::vector<std::uint32_t> free_slots_;
 };
 
 }  // namespace
 
-std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Cluster& cluster,
-                                      Coverage& coverage, Observer& observer, StreamFacts& facts,
-                                      StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
-                                      bool reads_drafts) {
-  return std::make_unique<DialogTable>(options, tls, cluster, coverage, observer, facts, streams, split, stages,
+std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions& options, TlsShared& tls, Coverage& coverage,
+                                      std::vector<LaneEnd> lanes, StreamFacts& facts, StreamListener* streams,
+                                      const ConnectionSplit* split, LaterStages* stages, bool reads_drafts) {
+  return std::make_unique<DialogTable>(options, tls, coverage, std::move(lanes), facts, streams, split, stages,
                                        reads_drafts);
 }
 

@@ -11,6 +11,7 @@
 #include "kparse/events.h"
 #include "pipeline/connection_split.h"
 #include "pipeline/coverage.h"
+#include "pipeline/lane.h"
 #include "pipeline/tls_gate.h"
 
 namespace kparse::analysis {
@@ -26,8 +27,8 @@ class Dialogs : public capture::StreamHandler {
   [[nodiscard]] virtual bool holds_events() const noexcept = 0;
 };
 
-/// The arguments must outlive the result.
-[[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Cluster&, Coverage&, Observer&,
+/// The arguments must outlive the result. A second lane needs `stages`, and an observer that wants the same events.
+[[nodiscard]] std::unique_ptr<Dialogs> make_dialogs(const PipelineOptions&, TlsShared&, Coverage&, std::vector<LaneEnd>,
                                                     StreamFacts&, StreamListener* streams = nullptr,
                                                     const ConnectionSplit* split = nullptr,
                                                     LaterStages* stages = nullptr, bool reads_drafts = false);

@@ -15,6 +15,21 @@
 #include "session/cluster_state.h"
 
 namespace kparse::analysis {
+namespace {
+
+void prepare(Cluster& cluster, const PipelineOptions& options) {
+  for (const NamedTopicId& topic : options.topic_ids) cluster.learn_topic(topic.id.data(), topic.name);
+  throw_if_no_memory(cluster.take_error());
+  static_assert(model::Budget::of_bytes(default_memory_budget).mib == model::Budget::default_mib);
+  const auto budget = model::Budget::of_bytes(options.memory_budget);
+  ClusterState& shared = cluster.state();
+  shared.sessions.session_limit = budget.rows(FetchSessions::max_sessions);
+  shared.sessions.partition_limit = budget.rows(FetchSessions::max_partitions);
+  shared.producers.entry_limit = budget.rows(Producers::limit);
+  shared.leader_limit = budget.rows(Leaders::limit);
+}
+
+}  // namespace
 
 /// One reading of the packets.
 struct EventSource::Pass {
@@ -27,14 +42,23 @@ struct EventSource::Pass {
                    : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
         stages(selects && source.more_.in_stages
-                   ? std::make_unique<LaterStages>(filter ? std::nullopt : source.more_.opens)
+                   ? std::make_unique<LaterStages>(filter ? std::nullopt : source.more_.opens,
+                                                   source.more_.second_observer != nullptr ? 2 : 1)
                    : nullptr),
-        dialogs(make_dialogs(source.options_, tls, source.cluster_, coverage, filter ? *filter : observer, facts,
+        dialogs(make_dialogs(source.options_, tls, coverage, lanes_of(source, filter ? *filter : observer), facts,
                              selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(),
                              stages.get(), source.more_.reads_drafts)),
         reading(source.options_, source.files_, *dialogs, tls, stages.get()) {
     if (stages) coverage.selection().before_lookups = [this] { stages->catch_up(); };
     if (split && split->by_host()) reading.keep_only([this](const capture::Segment& s) { return split->keeps(s); });
+  }
+
+  [[nodiscard]] std::vector<LaneEnd> lanes_of(const EventSource& source, Observer& first) const {
+    std::vector<LaneEnd> lanes;
+    lanes.push_back({source.cluster_, first});
+    if (stages && source.more_.second_observer != nullptr)
+      lanes.push_back({*source.more_.second_cluster, *source.more_.second_observer});
+    return lanes;
   }
 
   ReadingTls tls;
@@ -54,15 +78,8 @@ EventSource::EventSource(const PipelineOptions& options, const std::vector<std::
       cluster_(cluster),
       more_(more),
       secrets_(std::make_unique<SecretStore>(options, files)) {
-  for (const NamedTopicId& topic : options.topic_ids) cluster.learn_topic(topic.id.data(), topic.name);
-  throw_if_no_memory(cluster.take_error());
-  static_assert(model::Budget::of_bytes(default_memory_budget).mib == model::Budget::default_mib);
-  const auto budget = model::Budget::of_bytes(options.memory_budget);
-  ClusterState& shared = cluster.state();
-  shared.sessions.session_limit = budget.rows(FetchSessions::max_sessions);
-  shared.sessions.partition_limit = budget.rows(FetchSessions::max_partitions);
-  shared.producers.entry_limit = budget.rows(Producers::limit);
-  shared.leader_limit = budget.rows(Leaders::limit);
+  prepare(cluster, options);
+  if (more.second_cluster != nullptr) prepare(*more.second_cluster, options);
   pass_ = std::make_unique<Pass>(*this, observer, true);
   if (more.source != nullptr) pass_->tls.met = [source = more.source] { return source->secrets(); };
   pass_->reading.on_tick = more.on_tick;
@@ -164,7 +181,7 @@ RunStats EventSource::finish() {
     complete(stats);
     if (const Split& split = options_.split;
         split.shards > 1 && stats.unmatched.empty() && stats.connections.all == 0 && stats.tcp.conversations > 0)
-      stats.unmatched.push_back("No connections match --shard " + std::to_string(split.shard) + "/" +
+      stats.unmatched.push_back(std::string(empty_shard) + std::to_string(split.shard) + "/" +
                                 std::to_string(split.shards));
     // A closed pipe ends a command quietly.
     if (options_.warns_of_not_seen && (options_.output == nullptr || options_.output->wanted()))

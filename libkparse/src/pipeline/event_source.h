@@ -27,6 +27,10 @@ struct EventOptions {
   /// The observer and the Cluster may be used by other threads, one at a time, while the files are read further: see
   /// LaterStages. The observer's wants() must not depend on its events.
   bool in_stages = false;
+  /// With `in_stages`, and without a filter or names that are read first: a second observer that wants the same
+  /// events, and the Cluster for it. The two may run at the same time.
+  Observer* second_observer = nullptr;
+  Cluster* second_cluster = nullptr;
   std::optional<RecordOptions> opens = {};         ///< How it opens every record batch, if it does.
   bool needs_names = false;                        ///< It uses topic names while it reads, so `names_first` applies.
   bool reads_drafts = false;                       ///< It has a decoder for KIP-82 drafts.

@@ -14,6 +14,7 @@
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/unwrap.h"
+#include "capture/file/virtual_file.h"
 #include "pipeline/log_segment_files.h"
 #include "pipeline/reading.h"
 #include "render/guard.h"
@@ -30,7 +31,7 @@ class InputExpander {
     std::error_code ignored;
     const std::filesystem::file_status kind = std::filesystem::status(name, ignored);
     if (name != "-" && is_directory(kind)) return add_directory(name);
-    if (name != "-" && is_regular_file(kind)) return add_file(name);
+    if (capture::regular_file_size(name)) return add_file(name);
     if (!exists(kind) && name.find_first_of("*?[") != std::string::npos && add_matches(name)) return;
     names.push_back(name);
   }

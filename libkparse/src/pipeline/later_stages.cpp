@@ -61,7 +61,7 @@ struct alignas(64) LaterStages::Job {
   Scratch unused;  ///< read_records() needs one
 };
 
-LaterStages::LaterStages(const std::optional<RecordOptions>& opens) : opens_(opens) {}
+LaterStages::LaterStages(const std::optional<RecordOptions>& opens, unsigned lanes) : opens_(opens), lanes_(lanes) {}
 LaterStages::~LaterStages() = default;
 
 void LaterStages::retire(std::unique_ptr<Dialog> dialog) {
@@ -73,14 +73,17 @@ void LaterStages::retire(std::unique_ptr<Dialog> dialog) {
 void LaterStages::catch_up() {
   if (job_ == nullptr) return;
   std::unique_lock lock(mutex_);
-  analysed_.wait(lock, [this] { return due_.front() == job_; });
-  analyse(*job_, lock);
+  complete_before(job_->turn, 0, lock);
+  for (unsigned lane = 0; lane < lanes_.size(); ++lane) analyse(*job_, lane, lock);
   job_->list.clear();
   job_->retired.clear();
   if (failure_) std::rethrow_exception(failure_);
 }
 
-void LaterStages::stop() noexcept {
+void LaterStages::stop() {
+  std::unique_lock lock(mutex_);
+  complete_before(turns_, 0, lock);
+  if (failure_) std::rethrow_exception(failure_);
   job_ = nullptr;
   list_ = nullptr;
   idle_.clear();
@@ -117,21 +120,43 @@ bool LaterStages::work(unsigned thread) {
 
   std::unique_lock lock(mutex_);
   job->ready = true;
+  changed_.notify_all();
   const std::uint64_t turn = job->turn;
-  if (due_.front() == job) {
-    while (!due_.empty() && due_.front()->ready) {
-      analyse(*due_.front(), lock);
-      idle_.push_back(due_.front());
-      due_.pop_front();
-      analysed_.notify_all();
-    }
+  const unsigned own_lane = thread % static_cast<unsigned>(lanes_.size());
+  while (run_lane(own_lane, lock)) {
   }
-  // One list in reserve keeps the analysis busy. More would only take memory.
-  const auto near_enough = [&] { return due_.empty() || due_.front()->turn + 1 >= turn; };
-  const bool waits = !near_enough();
-  analysed_.wait(lock, near_enough);
+  // A few lists in reserve keep the lanes busy. More would only take memory.
+  const std::uint64_t reserve = lanes_.size() == 1 ? 1 : 4;
+  const bool waited = complete_before(turn - std::min(turn, reserve), own_lane, lock);
   if (failure_) std::rethrow_exception(failure_);
-  return waits;
+  return waited;
+}
+
+bool LaterStages::run_lane(unsigned lane, std::unique_lock<std::mutex>& lock) noexcept {
+  Progress& progress = lanes_[lane];
+  if (progress.busy || due_.empty() || progress.next_turn > due_.back()->turn) return false;
+  Job& job = *due_[progress.next_turn - due_.front()->turn];
+  if (!job.ready) return false;
+  progress.busy = true;
+  analyse(job, lane, lock);
+  progress = {.next_turn = job.turn + 1};
+  if (std::ranges::min(lanes_, {}, &Progress::next_turn).next_turn > job.turn) {
+    idle_.push_back(&job);
+    due_.pop_front();
+  }
+  changed_.notify_all();
+  return true;
+}
+
+bool LaterStages::complete_before(std::uint64_t turn, unsigned own_lane, std::unique_lock<std::mutex>& lock) {
+  const auto other_lane = (own_lane + 1) % static_cast<unsigned>(lanes_.size());
+  bool waited = false;
+  while (!due_.empty() && due_.front()->turn < turn) {
+    if (run_lane(own_lane, lock) || run_lane(other_lane, lock)) continue;
+    changed_.wait(lock);
+    waited = true;
+  }
+  return waited;
 }
 
 unsigned LaterStages::affordable_threads() const noexcept {
@@ -147,11 +172,12 @@ void LaterStages::decompress(Job& job) const noexcept try {
     for (const PartitionData& partition : job.body.parts())
       read_records(partition.records, {.verify_crc = false, .open = false}, job.unused, batches);
   }
+  job.ahead.finish();
 } catch (const std::bad_alloc&) {
   job.ahead.clear();
 }
 
-void LaterStages::analyse(Job& job, std::unique_lock<std::mutex>& lock) noexcept {
+void LaterStages::analyse(Job& job, unsigned lane, std::unique_lock<std::mutex>& lock) noexcept {
   if (failure_) return;
   lock.unlock();
   std::exception_ptr failure;
@@ -160,13 +186,13 @@ void LaterStages::analyse(Job& job, std::unique_lock<std::mutex>& lock) noexcept
     const std::span entries = job.list.entries();
     for (std::size_t i = 0; i < entries.size(); ++i) {
       if (i + entries_ahead < entries.size()) prefetch_object(&entries[i + entries_ahead]);
-      entries[i].dialog->analyse_listed(entries[i]);
+      entries[i].dialog->analyse_listed(entries[i], lane);
     }
   } catch (...) {
     failure = std::current_exception();
   }
   lock.lock();
-  failure_ = failure;
+  if (failure) failure_ = failure;
 }
 
 }  // namespace kparse::analysis

@@ -16,6 +16,9 @@ void explain(RunStats& stats);
 /// Warns of the summary's `not_seen`, `notes` and `unmatched`. With `expects_kafka`, also if no Kafka traffic was read.
 void warn_of_not_seen(const RunStats& summary, bool expects_kafka, DiagnosticHandler& diagnostics);
 
+/// Begins the entry of RunStats::unmatched for a shard without connections.
+inline constexpr std::string_view empty_shard = "No connections match --shard ";
+
 /// What a command prints in place of "Nothing found" and the like when RunStats::analysed_nothing().
 [[nodiscard]] std::string_view nothing_analysed_line(const RunStats& summary) noexcept;
 

@@ -2,10 +2,10 @@
 #include "pipeline/reading.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <thread>
 
 #include "capture/turns.h"
+#include "capture/file/virtual_file.h"
 #include "kparse/analysis/output.h"
 #include "pipeline/selection_check.h"
 
@@ -46,10 +46,9 @@ unsigned threads_of(const PipelineOptions& options) {
 std::uint64_t size_of(const std::vector<std::string>& captures) {
   std::uint64_t total = 0;
   for (const std::string& name : captures) {
-    std::error_code unknown;
-    const std::uint64_t size = name == "-" ? 0 : std::filesystem::file_size(name, unknown);
-    if (name == "-" || unknown) return 0;
-    total += size;
+    const std::optional<std::uint64_t> size = capture::regular_file_size(name);
+    if (!size) return 0;
+    total += *size;
   }
   return total;
 }

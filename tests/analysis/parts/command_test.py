@@ -5,6 +5,7 @@ import json
 import random
 import socket
 import subprocess
+import sys
 import unittest
 from pathlib import Path
 
@@ -76,6 +77,23 @@ class Merging(PartsCase):
             self.assertIn("0.kps had more events than --max-events", merged["merged"]["caveats"][0])
             self.assertEqual(merged["apis"], self.report(CLUSTER)["apis"])
             self.assertEqual(causes(merged)[0][0], "broker-stall")
+            self.assert_same(merged["peakLag"], self.report(CLUSTER)["peakLag"], PLACES)
+
+    def test_size_does_not_follow_the_messages(self):
+        def saved_bytes(copies):
+            capture = self.folder / "tiled.pcap"
+            subprocess.run(
+                [sys.executable, HERE.parents[1] / "bench/tile.py", CLUSTER, capture, str(copies)], check=True
+            )
+            return (self.folder / self.save("a.kps", "--no-lint", capture)).stat().st_size
+
+        self.assertLess(saved_bytes(24), 2 * saved_bytes(6))
+
+    def test_lag_is_exact_whatever_max_events_says(self):
+        files = split_by_host(CLUSTER, self.folder)
+        merged, single = self.merged(*self.hosts(files, "--max-events", "1K")), self.report(*files)
+        self.assert_same(merged["peakLag"], single["peakLag"], PLACES)
+        self.assertEqual(causes(merged), causes(single))
 
     def test_waiting_ends_with_the_capture(self):
         cut = self.folder / "cut.pcap"

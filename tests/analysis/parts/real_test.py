@@ -35,6 +35,15 @@ class RealCaptures(PartsCase):
                 self.assertEqual(causes(merged), causes(single))
                 self.assert_same(merged, self.report(*files), PLACES, tolerance=WAITING)
 
+    def test_open_transaction_between_client_hosts(self):
+        files = split_by_host(
+            SHARED / "incidents/open-transaction-a.pcap.zst", self.folder, ["10.20.1.12", "10.20.2.31"]
+        )
+        merged, single = self.merged(*self.hosts(files)), self.report(*files)
+        self.assertEqual(*([c for c in causes(report) if c[0] == "open-transaction"] for report in (merged, single)))
+        self.assertIn("open-transaction", str(causes(merged)))
+        self.assertIn("each judged the broker", str(merged["merged"]))
+
 
 if __name__ == "__main__":
     if not SHARED.is_dir():

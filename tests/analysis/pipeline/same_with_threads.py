@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 
 SUFFIXES = (".pcap", ".pcapng", ".gz", ".zst")
-REPORTS = ["--details", "--brief", "--topic orders --topic absent"]
+REPORTS = ["", "--memory-budget 1M", "--details", "--brief", "--topic orders --topic absent"]
 
 
 def report(kparse, capture, options, threads):

@@ -2,6 +2,8 @@
 #include "kparse/c.h"
 
 #include <cerrno>
+#include <fstream>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -194,6 +196,29 @@ TEST(CInterface, BatchOutlivesItsStream) {
   batch.release(&batch);
   EXPECT_EQ(std::string(static_cast<const char*>(kinds.buffers[2]), 2), "re");
   kinds.release(&kinds);
+}
+
+TEST(CFiles, AreReadThroughTheCallersFunction) {
+  std::ifstream source(cluster[0], std::ios::binary);
+  std::string content(std::istreambuf_iterator<char>(source), {});
+  const kparse_read_at read = [](void* context, uint64_t offset, void* to, size_t size) -> int64_t {
+    const auto& bytes = *static_cast<std::string*>(context);
+    return offset > bytes.size() ? -1 : static_cast<int64_t>(bytes.copy(static_cast<char*>(to), size, offset));
+  };
+  kparse_file* const file = kparse_file_new(content.size(), read, &content);
+  const std::string path = kparse_file_path(file);
+  const char* const paths[] = {path.c_str(), nullptr};
+  const char* const two_passes[] = {"--topic", "orders", nullptr};
+  kparse_summary *own = nullptr, *plain = nullptr;
+  EXPECT_EQ(Taken(kparse_analyze(paths, two_passes, nullptr, &own)).status, KPARSE_OK);
+  EXPECT_EQ(Taken(kparse_analyze(cluster, two_passes, nullptr, &plain)).status, KPARSE_OK);
+  EXPECT_EQ(Taken(kparse_summary_rename(own, path.c_str(), cluster[0])).status, KPARSE_OK);
+  EXPECT_TRUE(json_of(own) == json_of(plain));
+
+  kparse_file_free(file);
+  EXPECT_EQ(Taken(kparse_analyze(paths, nullptr, nullptr, &own)).status, KPARSE_UNREADABLE_INPUT);
+  kparse_summary_free(own);
+  EXPECT_EQ(kparse_file_new(0, nullptr, nullptr), nullptr);
 }
 
 }  // namespace

@@ -7,7 +7,12 @@ import os
 import signal
 import subprocess
 import sys
+import threading
+import time
 import unittest
+import zipfile
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from unittest import mock
 
 import duckdb
 
@@ -15,6 +20,8 @@ import dask
 import kparse
 import kparse.distributed
 from kparse.distributed._cluster import connected
+from kparse.distributed._plan import Capture, Task
+from kparse.distributed._worker import summarize
 from python_case import CLUSTER, PLACES, SHARED, PythonCase, causes, split_by_host
 
 KEY = 'client, server, via, topic, partition, "offset", time_ns, key, value'
@@ -94,6 +101,44 @@ class Distributed(PythonCase):
         self.assertEqual(names, [(file.as_uri(),) for file in self.files])
         connections = duckdb.sql(f"select count(distinct conversation) from '{out}/*.parquet'").fetchall()
         self.assertEqual(connections, [(merged["seen"]["kafkaConversations"],)])
+
+    def test_urls_need_no_room_on_disk(self):
+        with zipfile.ZipFile(self.folder / "day.zip", "w") as archive:
+            for file in self.files:
+                archive.write(file, file.name)
+        task = Task("all", (Capture("day.zip", (self.folder / "day.zip").as_uri()),), {}, 0, 0)
+        with mock.patch("tempfile.tempdir", str(self.folder / "absent")):
+            outcome = summarize(task, {}, {})
+        self.assertEqual(self.merged(self.file("a.kps", outcome.summary))["apis"], self.report(*self.files)["apis"])
+
+    def test_http_resumes_where_a_response_broke_off(self):
+        content, offsets = self.files[0].read_bytes(), []
+
+        class Handler(BaseHTTPRequestHandler):
+            def do_GET(self):
+                offsets.append(offset := int(self.headers["Range"][len("bytes=") : -1]))
+                self.send_response(206 if offset < len(content) else 416)
+                self.send_header("Content-Length", str(max(len(content) - offset, 0)))
+                self.end_headers()
+                with contextlib.suppress(ConnectionError):
+                    self.wfile.write(content[offset : offset + len(content) // 3])
+                    time.sleep(0.5)
+
+            def log_message(self, *_):
+                pass
+
+        server = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), Handler))
+        threading.Thread(target=server.serve_forever, args=(0.05,)).start()
+        self.addCleanup(server.shutdown)
+        capture = Capture("a.pcap", f"http://127.0.0.1:{server.server_port}/a.pcap", len(content))
+        outcome = summarize(Task("all", (capture,), {}, 0, 0), {}, {})
+        self.assertEqual(self.merged(self.file("a.kps", outcome.summary))["apis"], self.report(self.files[0])["apis"])
+        self.assertGreater(max(offsets), len(content) // 2)
+
+    def test_url_that_ends_early_fails_its_task(self):
+        capture = Capture("a.pcap", self.files[0].as_uri(), self.files[0].stat().st_size + 1)
+        with self.assertRaisesRegex(kparse.InputError, "a.pcap: it ended after"):
+            summarize(Task("all", (capture,), {}, 0, 0), {}, {})
 
     def test_configuration_is_the_callers(self):
         self.file(".kparse.toml", 'select = ["KP-SLOW"]\n')

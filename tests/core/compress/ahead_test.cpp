@@ -18,6 +18,7 @@ TEST(DecompressedAhead, IsFoundByAddressWhileInUse) {
   DecompressedAhead ahead({}, Lz4Header::checked);
   ASSERT_TRUE(ahead.add(Codec::zstd, with_zstd));
   ASSERT_TRUE(ahead.add(Codec::snappy, with_xerial));
+  ahead.finish();
   const auto find = [](Codec codec, Bytes in, const DecompressLimits& limits = {}) {
     return DecompressedAhead::find(codec, in, limits, Lz4Header::checked);
   };
@@ -46,6 +47,7 @@ TEST(DecompressedAhead, KeepsNeitherErrorsNorMoreThanItsLimit) {
   EXPECT_TRUE(ahead.add(Codec::lz4, large));
   EXPECT_FALSE(ahead.add(Codec::lz4, another));
   EXPECT_EQ(ahead.bytes(), plain.size());
+  ahead.finish();
 
   const DecompressedAhead::InUse in_use(ahead);
   Scratch scratch;

@@ -25,7 +25,7 @@ void release_events(analysis::DialogShared& shared) {
 }  // namespace
 
 void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_cuts, const std::function<void()>& halfway) {
-  static InterpreterPrograms programs;
+  static const auto programs = std::make_shared<InterpreterPrograms>();
   static NoSecrets tls;
   const analysis::PipelineOptions everything;
   analysis::Coverage coverage(everything, cluster);
@@ -36,8 +36,9 @@ void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_
   analysis::DialogShared shared(coverage, facts);
   shared.waits = &waits;
   shared.owner = &owner;
+  analysis::LaneEnd lane{cluster, observer, programs};
   analysis::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
-                     {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, cluster, programs, observer,
+                     {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, {&lane, 1},
                      {.short_cut = short_cuts}, shared);
   std::uint64_t offset[2] = {};
   dialog.set_higher_port(0);

@@ -74,6 +74,8 @@ void saved_parts(Bytes input) {
   std::vector<Part> parts = {empty_part(0), empty_part(1)};
   parts[0].events.emplace_back(bytes.substr(0, middle));
   if (middle != std::string_view::npos) parts[1].events.emplace_back(bytes.substr(middle + separator.size()));
+  // As for parts that have only their changes.
+  if (bytes.starts_with('s')) parts[0].events_complete = false;
   merge_and_render(std::move(parts));
 }
 

@@ -15,12 +15,14 @@ import tempfile
 import time
 from pathlib import Path
 
+CLUSTER = Path(__file__).resolve().parents[3] / "samples/incidents/broker-stall.pcap.zst"
 # Analyses work in stages on all threads. Listings read ahead on a second thread.
 RUNS = [
     "report --format json whole.pcapng",
     "report --format json whole.pcapng.gz",
     "report --format json whole.pcapng other.pcapng",
     "report --format json -",
+    "report --format json cluster.pcap.zst",
     "report --brief --format json whole.pcapng",
     "report --details --format json whole.pcapng",
     "report --topic topic-1 --topic absent --format json whole.pcapng",
@@ -84,6 +86,7 @@ def main():
         craft(kparse, folder / "whole.pcapng", seed=1)
         craft(kparse, folder / "other.pcapng", seed=2)
         (folder / "whole.pcapng.gz").write_bytes(gzip.compress((folder / "whole.pcapng").read_bytes(), 1))
+        (folder / "cluster.pcap.zst").symlink_to(CLUSTER)
         for line in RUNS:
             problem = problem_of([kparse, *line.split()], folder)
             print(f"{line}: {problem or 'ok'}", flush=True)

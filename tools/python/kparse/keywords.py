@@ -270,4 +270,5 @@ class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     no_lint: bool | None
     """The opposite of lint."""
     max_events: _Number | None
-    """How much of a saved summary its events may take (default: 64M). Without them, a merge is less exact."""
+    """How much of a saved summary the events for shards and --details may take (default: 64M). A larger value also
+    keeps that much of the offsets unsampled."""

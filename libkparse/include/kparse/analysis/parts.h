@@ -6,7 +6,7 @@
 //   if (status.ok()) status = save_part(part, out);
 //
 // Counts and percentiles add up. Lag, groups, transactions, delays and some incidents cross connections, so a part also
-// has a log of the events behind them, which the merge replays in time order. See docs/large-captures.md.
+// has a log of the changes behind them, which the merge replays in time order. See docs/large-captures.md.
 #pragma once
 
 #include <atomic>
@@ -32,12 +32,15 @@ struct Part {
   /// The options on which the parts of one analysis must agree, by their names on the command line.
   std::map<std::string, std::string> settings;
   std::vector<std::string> events;  ///< Compressed blocks. They have no keys, values or headers of records.
-  bool events_complete = false;     ///< False if they exceeded the limit. `events` is empty then.
+  /// False if they exceeded the limit. `events` then has only the changes of offsets, groups, leaders and transactions,
+  /// or nothing if these exceeded it too.
+  bool events_complete = false;
 };
 
 /// Runs a Pipeline on the files, with the same results and errors, and replaces `part` unless Pipeline::run() would
 /// leave its summary unchanged. `analyzers` may have report, incidents, timeline, details, audit, lint and your own.
-/// `max_event_bytes` limits the size of Part::events, which are kept in memory.
+/// Part::events are kept in memory. With shards or details, they have every event, up to `max_event_bytes`. Otherwise
+/// long series are sampled; a value above the default keeps them whole up to about that size.
 Status analyze_part(const std::vector<std::string>& files, const PipelineOptions& options,
                     const AnalyzerOptions& analyzers, Part& part,
                     std::uint64_t max_event_bytes = Part::default_max_event_bytes) noexcept;

@@ -121,20 +121,38 @@ class CommitWatcher final : public Tracker {
     Rhythm& rhythm = rhythms_[*c.progress.group];
     if (c.progress.commits > 1) rhythm.interval_ns = std::max(rhythm.interval_ns, c.at.time_ns - rhythm.last_ns);
     rhythm.last_ns = c.at.time_ns;
-    sample(c.progress);
+    if (seen_.sample_ns == 0) sample(c.progress);
   }
 
   // Between two commits the lag always grows, so it counts only when a commit is overdue.
   void on_lag(const model::LagMeasured& m) {
+    if (seen_.sample_ns != 0 && estimate_at_commit(m.progress)) return;
     const std::int64_t age_ns = m.at.time_ns - m.progress.committed.at.time_ns;
     const Rhythm* const rhythm =
         age_ns >= 6 * second && m.progress.by_commit ? rhythms_.find(*m.progress.group) : nullptr;
     if (rhythm != nullptr && m.progress.commits > 1 && age_ns / 2 >= rhythm->interval_ns) sample(m.progress);
   }
 
-  void sample(const model::Progress& progress) {
+  /// Sampled series lack the end of the log at the time of a commit, so it is interpolated. Returns false if the
+  /// interval had no commit.
+  bool estimate_at_commit(const model::Progress& progress) {
+    const model::SeenOffset &commit = progress.committed, &end = progress.partition->end;
+    const std::int64_t before = std::exchange(sampled_ends_[progress], end.offset);
+    if (!progress.by_commit || !seen_.in_one_sample(commit.at.time_ns, seen_.now.time_ns)) return false;
+    if (before == 0 || before > end.offset) return true;
+    const std::int64_t start_ns = commit.at.time_ns / seen_.sample_ns * seen_.sample_ns;
+    const double later = commit.at.time_ns >= end.at.time_ns ? 0
+                                                             : seconds(end.at.time_ns - commit.at.time_ns) /
+                                                                   std::max(seconds(end.at.time_ns - start_ns), 1e-9);
+    const double growth = std::min(static_cast<double>(end.offset - before) * std::min(later, 1.0), 1e18);
+    sample(progress, commit.at, std::max(before, end.offset - static_cast<std::int64_t>(growth)));
+    return true;
+  }
+
+  void sample(const model::Progress& progress) { sample(progress, seen_.now, progress.partition->end.offset); }
+  void sample(const model::Progress& progress, const Stamp& at, std::int64_t end) {
     if (progress.lag < 0 || (progress.lag < LagTrend::least_lag && trends_.find(progress) == nullptr)) return;
-    trends_[progress].add({seen_.now, progress.committed.offset, progress.partition->end.offset},
+    trends_[progress].add({at, progress.committed.offset, end},
                           [&](const LagTrend::Run& run) { add(log_, progress, run); });
   }
 
@@ -145,6 +163,7 @@ class CommitWatcher final : public Tracker {
 
   model::Slot<model::Progress, LagTrends> trends_{model_};
   model::Slot<model::Group, Rhythm> rhythms_{model_};
+  model::Slot<model::Progress, std::int64_t> sampled_ends_{model_};
 };
 
 /// A group, or a client whose group is not known.

@@ -91,7 +91,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace starved_readers_detail
 
 const Detector starved_readers{
-    start<starved_readers_detail::Watcher>, starved_readers_detail::judge, harm::lag, 0, Detector::Scope::cluster,
+    start<starved_readers_detail::Watcher>, starved_readers_detail::judge, harm::lag, 0, Detector::Scope::server,
     {starved_readers_detail::starving.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -49,7 +49,7 @@ struct Detector {
   enum class Scope : std::uint8_t {
     connection,
     server,   ///< All connections of a server, with their TCP segments.
-    cluster,  ///< All connections, without segments.
+    cluster,  ///< All connections, but only what parts::ChangeRecorder saves of them.
   };
   Scope scope = Scope::connection;
   std::array<std::string_view, 4> signals = {};  ///< For the wider scopes: the names of all that it records.

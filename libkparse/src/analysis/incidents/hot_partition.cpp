@@ -39,6 +39,7 @@ class Watcher final : public Tracker {
     std::map<std::int32_t, Partition> partitions;
     std::vector<Partition*> active;  ///< In the current window.
     Stamp window;
+    std::int64_t newest_ns = 0;
     std::int64_t records = 0;
     Slot written;
     TopicKept name;
@@ -68,11 +69,17 @@ class Watcher final : public Tracker {
       topic.name = partition.topic->kept();
       topic.written = log_.slot(signals::written, {.name = std::string(source), .topic = topic.name});
     }
-    Episode& written = log_.extend(topic.written, seen_.now, seen_.now);
+    // With sampled series, a window is a whole number of their intervals.
+    Stamp since = seen_.now;
+    since.time_ns -= seen_.sample_ns;
+    Episode& written = log_.extend(topic.written, since, seen_.now);
     written.total = saturated_sum(written.total, records);
-    const std::int64_t age = seen_.now.time_ns - topic.window.time_ns;
-    if (topic.active.empty() || age > longest_window || (age >= least_window && topic.records >= least_records)) {
-      if (!topic.active.empty() && age <= longest_window) judge_window(topic, source);
+    const std::int64_t age = seen_.now.time_ns - topic.window.time_ns, longest = longest_window + 2 * seen_.sample_ns;
+    const bool complete = age >= least_window - seen_.sample_ns && topic.records >= least_records &&
+                          !seen_.in_one_sample(topic.newest_ns, seen_.now.time_ns);
+    topic.newest_ns = seen_.now.time_ns;
+    if (topic.active.empty() || age > longest || complete) {
+      if (!topic.active.empty() && age <= longest) judge_window(topic, source);
       for (Partition* active : topic.active) active->records = active->lead = 0;
       topic.active.clear();
       topic.records = 0;

@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -31,31 +32,33 @@ constexpr SignalType idle{"idle-transaction", 0, 8 * second};
 constexpr SignalType endings{"transaction-endings", 60 * second};
 constexpr std::int64_t least_hold = 2 * second;
 
-class Watcher final : public Tracker {
+Subject subject_of(const model::TransactionalId& id, const Client& client) {
+  return {.client_id = client.id, .host = client.host, .name = id.name};
+}
+
+void count(Log& log, const Slot& slot, const Stamp& now, std::int64_t length_ns) {
+  Episode& totals = log.extend(slot, now, now);
+  ++totals.count;
+  totals.total = saturated_sum(totals.total, std::max<std::int64_t>(0, length_ns));
+}
+
+/// Follows the last stable offsets, which a partition's leader shows together with the writes.
+class HoldWatcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_writing, &Watcher::on_written, &Watcher::on_request, &Watcher::on_hold,
-                 &Watcher::on_hold_ended);
+  HoldWatcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &HoldWatcher::on_written, &HoldWatcher::on_hold, &HoldWatcher::on_hold_ended);
   }
 
   void add_unfinished(Log& copy) const override {
     holders_.each([&](const model::Hold& hold, const Write& /*holder*/) {
       if (hold.state != model::Hold::State::held)
-        count(copy, copy.slot(holds, {.topic = hold.partition->topic->kept()}), hold.since, hold.until);
+        count(copy, copy.slot(holds, {.topic = hold.partition->topic->kept()}), seen_.now,
+              hold.until.time_ns - hold.since.time_ns);
       add_hold(copy, hold);
-    });
-    producers_.each([&](const model::TransactionalId& id, const Producer& producer) {
-      if (producer.last_write.packet != 0) add_idle(copy, id, producer, true);
     });
   }
 
  private:
-  struct Producer {
-    model::Ref<Client> client, ended_by;
-    model::Ref<model::Topic> topic;
-    Stamp last_write;  ///< In the open transaction.
-    Slot endings;      ///< Those of `ended_by`.
-  };
   struct Write {
     model::Ref<model::TransactionalId> id;
     model::Ref<Client> client;
@@ -64,52 +67,21 @@ class Watcher final : public Tracker {
   using Position = std::pair<std::int32_t, std::int64_t>;
   static constexpr std::size_t max_examined = 64;
 
-  static Subject subject_of(const model::TransactionalId& id, const Client& client) {
-    return {.client_id = client.id, .host = client.host, .name = id.name};
-  }
-  void count(Log& log, const Slot& slot, const Stamp& from, const Stamp& to) const {
-    Episode& totals = log.extend(slot, seen_.now, seen_.now);
-    ++totals.count;
-    totals.total = saturated_sum(totals.total, std::max<std::int64_t>(0, to.time_ns - from.time_ns));
-  }
-
-  // Another client is a proxy or has been fenced, unless the broker acknowledges its write.
-  void on_writing(const model::TxnWriting& request) {
-    if (request.client == nullptr) return;
-    Producer& producer = producers_[request.transactional_id];
-    if (producer.last_write.packet == 0) producer.client = request.client;
-    if (producer.client == request.client) producer.last_write = request.at;
-  }
   void on_written(const model::TxnWritten& write) {
     if (write.client == nullptr) return;
-    Producer& producer = producers_[write.transactional_id];
-    producer.client = write.client;
-    producer.topic = write.partition.topic;
-    if (producer.last_write.packet != 0) producer.last_write = write.at;
     if (recent_.size() == max_recent_) {
       writes_.erase(recent_.front());
       recent_.pop_front();
     }
     recent_.push_back(writes_.emplace(Position(write.partition.number, write.offset),
-                                      Write{&write.transactional_id, write.client, producer.topic}));
-  }
-  void on_request(const model::TxnRequested& request) {
-    const bool restarts = request.call.kind == TxnCall::Kind::init;
-    if (request.transactional_id == nullptr || (!restarts && request.call.kind != TxnCall::Kind::end)) return;
-    const model::TransactionalId& id = *request.transactional_id;
-    Producer* const producer = producers_.find(id);
-    if (producer == nullptr || producer->last_write.packet == 0) return;
-    add_idle(log_, id, *producer, false);
-    if (std::exchange(producer->ended_by, producer->client) != producer->client)
-      producer->endings = log_.slot(endings, subject_of(id, *producer->client));
-    count(log_, producer->endings, std::exchange(producer->last_write, {}), request.at);
+                                      Write{&write.transactional_id, write.client, write.partition.topic}));
   }
   void on_hold(const model::HoldSeen& seen) { holders_[seen.hold] = holder_of(seen.hold); }
   void on_hold_ended(const model::HoldEnded& ended) {
     const model::Topic& topic = *ended.hold.partition->topic;
     Slot& totals = totals_[topic];
     if (!totals) totals = log_.slot(holds, {.topic = topic.kept()});
-    count(log_, totals, ended.hold.since, ended.hold.until);
+    count(log_, totals, seen_.now, ended.hold.until.time_ns - ended.hold.since.time_ns);
     add_hold(log_, ended.hold);
   }
 
@@ -151,6 +123,62 @@ class Watcher final : public Tracker {
     subject.number = hold.partition->number;
     log.add(held, std::move(subject), e);
   }
+
+  model::Slot<model::Hold, Write> holders_{model_};
+  model::Slot<model::Topic, Slot> totals_{model_};
+  std::multimap<Position, Write> writes_;
+  std::deque<std::multimap<Position, Write>::iterator> recent_;
+  std::size_t max_recent_ = model_.budget().rows(50'000);
+};
+
+/// Follows each producer between its writes and its EndTxn, which go to different brokers.
+class IdleWatcher final : public Tracker {
+ public:
+  IdleWatcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &IdleWatcher::on_writing, &IdleWatcher::on_written, &IdleWatcher::on_request);
+  }
+
+  void add_unfinished(Log& copy) const override {
+    producers_.each([&](const model::TransactionalId& id, const Producer& producer) {
+      if (producer.last_write.packet != 0) add_idle(copy, id, producer, true);
+    });
+  }
+
+ private:
+  struct Producer {
+    model::Ref<Client> client, ended_by;
+    model::Ref<model::Topic> topic;
+    Stamp last_write;  ///< In the open transaction.
+    Slot endings;      ///< Those of `ended_by`.
+  };
+
+  // Another client is a proxy or has been fenced, unless the broker acknowledges its write.
+  void on_writing(const model::TxnWriting& request) {
+    if (request.client == nullptr) return;
+    Producer& producer = producers_[request.transactional_id];
+    if (producer.last_write.packet == 0) producer.client = request.client;
+    if (producer.client == request.client) producer.last_write = request.at;
+  }
+  void on_written(const model::TxnWritten& write) {
+    if (write.client == nullptr) return;
+    Producer& producer = producers_[write.transactional_id];
+    producer.client = write.client;
+    producer.topic = write.partition.topic;
+    if (producer.last_write.packet != 0) producer.last_write = write.at;
+  }
+  void on_request(const model::TxnRequested& request) {
+    const bool restarts = request.call.kind == TxnCall::Kind::init;
+    if (request.transactional_id == nullptr || (!restarts && request.call.kind != TxnCall::Kind::end)) return;
+    const model::TransactionalId& id = *request.transactional_id;
+    Producer* const producer = producers_.find(id);
+    if (producer == nullptr || producer->last_write.packet == 0) return;
+    // Sampled series may lack later writes of the same interval.
+    if (seen_.in_one_sample(producer->last_write.time_ns, request.at.time_ns)) producer->last_write = request.at;
+    add_idle(log_, id, *producer, false);
+    if (std::exchange(producer->ended_by, producer->client) != producer->client)
+      producer->endings = log_.slot(endings, subject_of(id, *producer->client));
+    count(log_, producer->endings, seen_.now, request.at.time_ns - std::exchange(producer->last_write, {}).time_ns);
+  }
   // Without an earlier EndTxn, the capture may just lack the coordinator.
   void add_idle(Log& log, const model::TransactionalId& id, const Producer& producer, bool open) const {
     Episode e;
@@ -165,11 +193,6 @@ class Watcher final : public Tracker {
   }
 
   model::Slot<model::TransactionalId, Producer> producers_{model_};
-  model::Slot<model::Hold, Write> holders_{model_};
-  model::Slot<model::Topic, Slot> totals_{model_};
-  std::multimap<Position, Write> writes_;
-  std::deque<std::multimap<Position, Write>::iterator> recent_;
-  std::size_t max_recent_ = model_.budget().rows(50'000);
 };
 
 constexpr double least_incident = 8;
@@ -226,11 +249,27 @@ Candidate begin(Facts& facts, const Row& all, const Subject& who) {
   return incident;
 }
 
+/// If the hold's summary lacks the write, as one from a consumer's host does, the producer that alone left a
+/// transaction on that topic idle meanwhile.
+Subject with_producer(Facts& facts, const Row& hold) {
+  Subject who = *hold.subject;
+  if (!who.name.empty()) return who;
+  const RowList waits = facts.rows(idle, [&](const Row& row) {
+    return row.period().overlap(hold.period()) >= hold.period().length() * 3 / 4 &&
+           facts.topic(*row.subject).shown() == facts.topic(who).shown();
+  });
+  if (waits.size() == 1) {
+    const Subject& producer = *waits.front()->subject;
+    std::tie(who.client_id, who.host, who.name) = std::tie(producer.client_id, producer.host, producer.name);
+  }
+  return who;
+}
+
 Candidate describe_holds(Facts& facts, const RowList& rows, double usual) {
   const Row all = joined(rows);
   const Row& main = **std::ranges::max_element(
       rows, {}, [](const Row* row) { return std::pair(!row->subject->name.empty(), row->total); });
-  const Subject& who = *main.subject;
+  const Subject who = with_producer(facts, main);
   Candidate incident = begin(facts, all, who);
   if (facts.topic(who).name.empty() && !main.note.empty()) incident.culprit.topic = main.note;
   incident.culprit.partition = who.number;
@@ -321,12 +360,16 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace open_transaction_detail
 
-const Detector open_transaction{start<open_transaction_detail::Watcher>,
+const Detector open_transaction{start<open_transaction_detail::HoldWatcher>,
                                 open_transaction_detail::judge,
                                 harm::stuck_client,
                                 harm::lag | harm::retries,
-                                Detector::Scope::cluster,
-                                {open_transaction_detail::held.name, open_transaction_detail::holds.name,
-                                 open_transaction_detail::idle.name, open_transaction_detail::endings.name}};
+                                Detector::Scope::server,
+                                {open_transaction_detail::held.name, open_transaction_detail::holds.name}};
+const Detector idle_transactions{
+    .start = start<open_transaction_detail::IdleWatcher>,
+    .judge = nullptr,
+    .scope = Detector::Scope::cluster,
+    .signals = {open_transaction_detail::idle.name, open_transaction_detail::endings.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <memory>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/parts/change_recorder.h"
 #include "analysis/parts/recorder.h"
+#include "analysis/run/analyzers.h"
 #include "render/guard.h"
 #include "render/human.h"
 
@@ -54,6 +59,31 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
   return settings;
 }
 
+/// Sets Part::events and events_complete at the end.
+class PartRecorder final : public Analyzer {
+ public:
+  PartRecorder(Model& model, const AnalyzerOptions& analyzers, const Split& split, std::uint64_t max_bytes, Part& part)
+      : changes_(model, std::max(max_bytes, Part::default_max_event_bytes),
+                 max_bytes > Part::default_max_event_bytes ? max_bytes / bytes_of_point : usual_exact_points),
+        part_(part) {
+    if (parts::Recorder::is_needed(analyzers, split))
+      model.events().add(events_.emplace(analyzers, split, max_bytes), model::Stage::caller);
+  }
+
+  void snapshot(Summary& /*summary*/) const override {}
+  void finish(Summary& /*summary*/) override {
+    if (events_ && events_->move_to(part_.events)) return;
+    part_.events_complete = changes_.move_to(part_.events) && !events_;
+  }
+
+ private:
+  static constexpr std::uint64_t usual_exact_points = 50'000, bytes_of_point = 12;
+
+  parts::ChangeRecorder changes_;
+  std::optional<parts::Recorder> events_;
+  Part& part_;
+};
+
 }  // namespace
 
 Status analyze_part(const std::vector<std::string>& files, const PipelineOptions& options,
@@ -61,15 +91,20 @@ Status analyze_part(const std::vector<std::string>& files, const PipelineOptions
   return guarded([&]() -> Status {
     if (analyzers.groups || analyzers.transactions || analyzers.trace)
       return {Failure::bad_argument, "a part cannot have `groups`, `transactions` or `trace`; use `details`"};
-    parts::Recorder recorder(analyzers, options.split, max_event_bytes);
-    AnalyzerOptions all = analyzers;
-    if (analyzers.incidents || analyzers.timeline || analyzers.details) all.observers.push_back(&recorder);
     Part made;
-    Status status = Pipeline(options, all).run(files, made.summary);
+    made.events_complete = true;
+    Extension recorder;
+    if (analyzers.incidents || analyzers.timeline || analyzers.details) {
+      recorder = [&](Model& model) {
+        return std::make_unique<PartRecorder>(model, analyzers, options.split, max_event_bytes, made);
+      };
+    }
+    AnalyzerOptions without_expiry = analyzers;
+    without_expiry.expires_after_ns = 0;
+    Status status = run_extended(files, options, without_expiry, recorder, made.summary);
     if (!status.ok() && status.failure != Failure::unreadable_input) return status;
     made.split = options.split;
     made.settings = settings_of(options, analyzers);
-    recorder.finish(made);
     part = std::move(made);
     return status;
   });

@@ -2,8 +2,8 @@
 // The events in a saved part, and their members. The order of types and of members is the file format: to change
 // either, raise Part::format_version and keep reading the old one. A list that lacks a member does not compile.
 //
-// The log is a series of steps. Each is a Step, one of the types up to Closed or a TlsRecordSeen, and the events that
-// belong to it.
+// A log is a list of steps. Each is a Step, one of the types up to Closed, a TlsRecordSeen, a Point or a Sampled, and
+// the events that belong to it.
 #pragma once
 
 #include <cstdint>
@@ -124,13 +124,49 @@ struct Rack {
   std::string_view name;
 };
 
+/// Follows Ends in the log of series. There, a connection stands for all from one client to one server.
+struct Peer {
+  std::string_view client_id, cluster_id;
+  bool follower = false;
+};
+/// What one request or response adds to a series.
+struct Point {
+  enum class Kind : std::uint8_t {
+    sent,          ///< `count` records were sent to the partition.
+    written,       ///< `count` records have got offsets from `value` on. `name`: their transactional id.
+    watermark,     ///< A Fetch response has the high watermark `value`.
+    listed,        ///< A ListOffsets response has it.
+    committed,     ///< The group `name` has committed `value`, with a `producer_id` in a transaction.
+    looked_up,     ///< An OffsetFetch response has `value` for the group `name`.
+    txn_writing,   ///< A Produce request has the transactional id `name`.
+    txn_ending,    ///< An EndTxn or InitProducerId request has it.
+    txn_finished,  ///< The transaction of `producer_id` has ended.
+  };
+  Kind kind = Kind::sent;
+  TopicRef topic = {};
+  std::int32_t partition = -1;
+  std::string_view name = {}, member = {};
+  std::int64_t value = 0, count = 0, producer_id = -1;
+  std::int64_t waited_ns = 0;  ///< Since the request, where that matters.
+  bool leader_acks = false, may_be_resent = false, aborted = false;
+};
+/// From here on, the series lack points. See model::Connections::sample_ns.
+struct Sampled {
+  static constexpr std::int64_t least_ns = 1'000'000'000, most_ns = least_ns << 24;
+  std::int64_t interval_ns = least_ns;
+};
+
+/// The blocks of the log of series begin with this, and those of the other log do not.
+inline constexpr char series_mark = 's';
+
 /// An event is saved as its index here, followed by its members.
-using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse,
-                           BytesMissing, BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle,
-                           ErrorCode, ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange,
-                           OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
-                           ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
-                           trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen>;
+using Event =
+    std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing,
+                 BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode,
+                 ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange, OffsetCommit,
+                 OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched, ShareAcquired,
+                 ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen, ClusterId,
+                 ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen, Peer, Point, Sampled>;
 
 template <class T>
 struct Members;
@@ -198,6 +234,10 @@ KPARSE_MEMBERS(LeaderTold, source, topic, partition, leader, leader_epoch, error
 KPARSE_MEMBERS(ClusterId, id);
 KPARSE_MEMBERS(ServerName, name);
 KPARSE_MEMBERS(Rack, name);
+KPARSE_MEMBERS(Peer, client_id, cluster_id, follower);
+KPARSE_MEMBERS(Point, kind, topic, partition, name, member, value, count, producer_id, waited_ns, leader_acks,
+               may_be_resent, aborted);
+KPARSE_MEMBERS(Sampled, interval_ns);
 KPARSE_MEMBERS(BrokerSeen, id, host, port);
 KPARSE_MEMBERS(CoordinatorTold, of, key, node, host, port, error);
 KPARSE_MEMBERS(trace::OffsetRange, from, to);
@@ -213,6 +253,7 @@ struct Members<T> {
 
 // The highest value of each enum.
 constexpr Side highest(Side /*of*/) { return Side::server; }
+constexpr Point::Kind highest(Point::Kind /*of*/) { return Point::Kind::txn_finished; }
 constexpr Via highest(Via /*of*/) { return Via::snapshot; }
 constexpr GroupKind highest(GroupKind /*of*/) { return GroupKind::streams; }
 constexpr GroupCall::Kind highest(GroupCall::Kind /*of*/) { return GroupCall::Kind::leave; }

@@ -74,28 +74,47 @@ void renumber_stuck_fetches(Shard& shard, std::uint32_t first_file) {
     for (Stamp* stamp : {&stuck.fetch.first, &stuck.fetch.last}) stamp->file += first_file;
 }
 
-/// Joins the shards into one, unless they have details and `unreplayed` says why there are no events for these.
-Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, const TopicNames& given,
-                   std::string unreplayed, const std::atomic<bool>* stop) {
+/// Why the logs lack something. Both are empty if they have all that their options ask for.
+struct Lacking {
+  std::string events;   ///< A part has only its changes, or nothing.
+  std::string changes;  ///< A part has nothing.
+};
+
+/// Joins the shards into one, unless they have details and there are no events for these.
+Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, const TopicNames& given, Lacking lacking,
+                   const std::atomic<bool>* stop) {
   const Shard& first = summary.shards.front();
   const bool has_details = first.details.has_value(), has_findings = first.findings.has_value();
   std::vector<std::string>& caveats = summary.run.merged.caveats;
   Shard whole;
   for (const capture::FileInfo& file : summary.run.inputs) whole.captures.push_back(file.name);
-  if (unreplayed.empty() && (summary.timeline || summary.observations || has_details)) {
-    for (std::size_t i = 0; i < logs.size(); ++i) renumber_stuck_fetches(summary.shards[i], logs[i].first_file);
-    if (Status status = parts::replay(logs, given, summary, whole, stop); !status.ok()) return status;
-    if (stop != nullptr && *stop && (!has_details || !whole.details)) {
-      unreplayed = "The merge was stopped";
-      for (std::size_t i = 0; i < logs.size(); ++i) renumber_stuck_fetches(summary.shards[i], 0 - logs[i].first_file);
+  if (lacking.changes.empty() && (summary.timeline || summary.observations || has_details)) {
+    const bool with_details = has_details && lacking.events.empty();
+    const auto renumber = [&](std::uint32_t factor) {
+      for (std::size_t i = 0; with_details && i < logs.size(); ++i)
+        renumber_stuck_fetches(summary.shards[i], factor * logs[i].first_file);
+    };
+    renumber(1);
+    if (Status status = parts::replay(logs, given, summary, with_details ? &whole : nullptr, stop); !status.ok())
+      return status;
+    if (stop != nullptr && *stop && !whole.details) {
+      lacking.changes = "The merge was stopped";
+      renumber(UINT32_MAX);
     }
   }
-  if (!unreplayed.empty()) {
+  const bool lists_each = has_details && !whole.details;
+  const char* const each = lists_each ? " Findings and details are listed for each summary." : "";
+  if (!lacking.changes.empty()) {
     caveats.insert(caveats.begin(),
                    fmt::format("{}, so events were not compared across summaries. Lag may be too low, rebalances and "
                                "leader changes may count more than once, and hot partitions and open transactions may "
                                "be missed or misjudged.{}",
-                               unreplayed, has_details ? " Findings and details are listed for each summary." : ""));
+                               lacking.changes, each));
+  } else if (!lacking.events.empty()) {
+    caveats.insert(caveats.begin(),
+                   fmt::format("{}, so only its offsets, groups, leaders and transactions were compared with those of "
+                               "other summaries.{}",
+                               lacking.events, each));
   }
   const bool several = logs.size() > 1;
   if (several && summary.run.streams.paths.proxies.empty())
@@ -103,7 +122,7 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, c
   if (several && summary.observations)
     caveats.emplace_back(
         "Some incidents are joined from the episodes of each summary, so their times and figures may differ a little.");
-  if (has_details && !unreplayed.empty()) return {};
+  if (lists_each) return {};
   if (has_findings) whole.findings = fold_findings(summary, logs);
   if (has_findings && several) {
     caveats.emplace_back(
@@ -144,13 +163,15 @@ Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId
     MergeFacts facts = parts::judge_sets(sets);
     Summary all;
     std::vector<parts::EventLog> logs;
-    std::string unreplayed;
+    Lacking lacking;
     for (const parts::PartSet& set : sets) {
       std::vector<parts::EventLog> own;
       for (Part* part : set) {
+        if (!part->events_complete) {
+          std::string& why = part->events.empty() ? lacking.changes : lacking.events;
+          if (why.empty()) why = printable(part->name) + " had more events than --max-events allows";
+        }
         own.push_back({part->name, std::move(part->events)});
-        if (!part->events_complete && unreplayed.empty())
-          unreplayed = printable(part->name) + " had more events than --max-events allows";
       }
       Summary of_set;
       if (Status status = merge_shards(set, of_set); !status.ok()) return status;
@@ -168,7 +189,7 @@ Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId
     all.run.merged = std::move(facts);
     const TopicNames given = add_topic_names(topic_ids, all);
     if (parts.size() > 1 || !given.empty())
-      if (Status status = join_shards(all, logs, given, std::move(unreplayed), stop); !status.ok()) return status;
+      if (Status status = join_shards(all, logs, given, std::move(lacking), stop); !status.ok()) return status;
     explain(all.run);
     summary = std::move(all);
     return {};

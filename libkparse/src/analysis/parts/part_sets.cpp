@@ -97,8 +97,9 @@ void find_missing_hosts(const std::vector<PartSet>& sets, MergeFacts& facts) {
        printable(fmt::format("the connections of {}: no saved summary was given", fmt::join(hosts, ", ")))});
 }
 
-/// A server that has connections in the captures of two sets, without an owner for them. Empty if there is none.
-std::string shared_server(const std::vector<PartSet>& sets) {
+/// A server that has connections in the captures of two sets. `owned`: they are from different hosts, so that each
+/// connection is in only one. Empty if there is none.
+std::string shared_server(const std::vector<PartSet>& sets, bool owned) {
   std::map<std::string_view, const PartSet*> seen_by;
   for (const PartSet& set : sets) {
     for (const Part* part : set) {
@@ -106,7 +107,7 @@ std::string shared_server(const std::vector<PartSet>& sets) {
       for (const auto& [key, row] : part->summary.traffic->servers.by_key) {
         const PartSet& other = *seen_by.try_emplace(row.address, &set).first->second;
         const auto& host = part->split.captured_on;
-        if (&other != &set && (host.empty() || host == other.front()->split.captured_on)) return row.address;
+        if (&other != &set && (host.empty() || host == other.front()->split.captured_on) != owned) return row.address;
       }
     }
   }
@@ -185,7 +186,14 @@ MergeFacts judge_sets(const std::vector<PartSet>& sets) {
   }
   find_missing_hosts(sets, facts);
   if (sets.size() == 1) return facts;
-  if (const std::string server = shared_server(sets); !server.empty()) {
+  if (const std::string server = shared_server(sets, true);
+      !server.empty() && sets.front().front()->summary.observations) {
+    facts.caveats.push_back(fmt::format(
+        "The clients of {} are in several summaries, and each judged the broker by its own share. An incident of a "
+        "slow broker or of slow replication may have been added or missed. A capture on the broker avoids that.",
+        printable(server)));
+  }
+  if (const std::string server = shared_server(sets, false); !server.empty()) {
     facts.caveats.push_back(fmt::format(
         "Connections to {} are in summaries of different captures. A connection that is in two of them counts twice, "
         "and a message that continues in another is lost. Save the files of one host together, with --captured-on and "

@@ -10,7 +10,9 @@
 
 #include "analysis/parts/block_reader.h"
 #include "analysis/parts/packing.h"
+#include "analysis/parts/point_player.h"
 #include "capture/hash_table.h"
+#include "model/offsets.h"
 #include "session/producers.h"
 
 namespace kparse::analysis::parts {
@@ -22,7 +24,9 @@ struct Stage {
   Observer& observer;
   model::Connections& traffic;
   trace::TraceObserver* delays;
+  PointPlayer points;
   Producers producers = {};
+  std::uint64_t peers = 0;
   std::uint32_t slots = 0;
   std::vector<std::uint32_t> free_slots = {};
 };
@@ -36,11 +40,14 @@ Frame frame_of(const Framed& message, Side from) {
   return frame;
 }
 
-/// Plays one log. Analyzers rely on the order of events, so it rejects any that a Recorder cannot have written.
+/// Plays one of a part's two logs. Analyzers rely on the order of events, so it rejects any that the recorders cannot
+/// have written.
 class Player {
  public:
-  Player(const EventLog& log, Stage& stage) noexcept : log_(log), stage_(stage), to_(stage.observer) {}
+  Player(const EventLog& log, bool series, Stage& stage) noexcept
+      : log_(log), series_(series), stage_(stage), to_(stage.observer) {}
 
+  [[nodiscard]] const std::string& name() const noexcept { return log_.name; }
   [[nodiscard]] bool ok() const noexcept { return valid_ && reader_.ok(); }
   /// The step that advance() plays next. Nothing at the end.
   [[nodiscard]] const std::optional<Step>& next() const noexcept { return next_; }
@@ -53,7 +60,9 @@ class Player {
     if (state_ == State::request) to_.end_request(*info_, request_, {});
     if (state_ == State::response) to_.end_response(*info_, response_, {});
     state_ = State::other;
-    if (ok() && !next_ && blocks_read_ < log_.blocks.size()) begin_block();
+    while (ok() && !next_ && blocks_read_ < log_.blocks.size())
+      if (const std::string_view block = log_.blocks[blocks_read_++]; block.starts_with(series_mark) == series_)
+        begin_block(block.substr(series_ ? 1 : 0));
   }
 
   void operator()(const Step& step) { next_ = step; }
@@ -64,7 +73,7 @@ class Player {
     if (added) entry = std::make_unique<Open>();
     Open& c = *entry;
     if (added) {
-      c.info.number = step_->connection + log_.first_connection;
+      c.info.number = series_ ? ~stage_.peers++ : step_->connection + log_.first_connection;
       c.info.slot = stage_.free_slots.empty() ? stage_.slots++ : stage_.free_slots.back();
       if (!stage_.free_slots.empty()) stage_.free_slots.pop_back();
     }
@@ -130,6 +139,18 @@ class Player {
     stage_.free_slots.push_back(info_->slot);
     open_.erase(step_->connection);
   }
+  void operator()(const Peer& e) {
+    if (!begin(State::beginning)) return;
+    current_->follower = e.follower;
+    stage_.points.introduce(*info_, e, step_->at);
+  }
+  void operator()(const Point& e) {
+    if (begin(State::other)) expect(stage_.points.play(*info_, current_->follower, e, step_->at));
+  }
+  void operator()(const Sampled& e) {
+    if (expect(e.interval_ns >= Sampled::least_ns && e.interval_ns <= Sampled::most_ns))
+      stage_.traffic.sample_ns = std::max(stage_.traffic.sample_ns, e.interval_ns);
+  }
   void operator()(const LimitReached& e) { to_.on_limit(e); }
   void operator()(const OffsetCommit& e) {
     if (expect(in_message() || (state_ == State::no_response && !e.answered))) to_.on_offset_commit(e);
@@ -148,6 +169,7 @@ class Player {
     ConversationInfo info;
     std::string client, server, proxied;
     std::unique_ptr<TlsInfo> tls;
+    bool follower = false;  ///< Of a Peer.
   };
 
   bool expect(bool condition) noexcept { return valid_ = valid_ && condition; }
@@ -155,12 +177,13 @@ class Player {
   bool begin(State state) {
     const auto found = state_ == State::beginning ? open_.find(step_->connection) : open_.end();
     if (!expect(found != open_.end())) return false;
-    info_ = &found->second->info;
+    current_ = found->second.get();
+    info_ = &current_->info;
     state_ = state;
     return true;
   }
-  void begin_block() {
-    std::optional<std::string> block = unpack(log_.blocks[blocks_read_++]);
+  void begin_block(std::string_view packed) {
+    std::optional<std::string> block = unpack(packed);
     if (!expect(block.has_value())) return;
     block_ = std::move(*block);
     reader_ = BlockReader(block_, log_.first_file, &stage_.cluster);
@@ -235,6 +258,7 @@ class Player {
   }
 
   const EventLog& log_;
+  const bool series_;
   Stage& stage_;
   Observer& to_;
   std::size_t blocks_read_ = 0;
@@ -244,6 +268,7 @@ class Player {
   std::optional<Step> step_, next_;
   State state_ = State::other;
   capture::HashMap<std::uint64_t, std::unique_ptr<Open>> open_;
+  Open* current_ = nullptr;
   const ConversationInfo* info_ = nullptr;
   Request request_;
   Response response_;
@@ -254,7 +279,8 @@ class Player {
 
 Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
             const std::atomic<bool>* stop) {
-  Stage stage{cluster, model.events(), model.part<model::Connections>(), delays};
+  Stage stage{cluster, model.events(), model.part<model::Connections>(), delays, PointPlayer(model)};
+  model::Offsets& offsets = model.part<model::Offsets>();
   stage.producers.entry_limit = model.budget().rows(Producers::limit);
   std::deque<Player> players;
   using Turn = std::pair<Stamp, std::size_t>;
@@ -263,18 +289,24 @@ Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, t
   };
   std::priority_queue<Turn, std::vector<Turn>, decltype(later)> turns(later);
   for (const EventLog& log : logs) {
-    turns.emplace(Stamp{.time_ns = INT64_MIN}, players.size());
-    players.emplace_back(log, stage);
+    for (const bool series : {false, true}) {
+      turns.emplace(Stamp{.time_ns = INT64_MIN}, players.size());
+      players.emplace_back(log, series, stage);
+    }
   }
   while (!turns.empty() && (stop == nullptr || !*stop)) {
-    const std::size_t index = turns.top().second;
+    const auto [at, index] = turns.top();
     turns.pop();
+    if (stage.traffic.sample_ns != 0 && at.time_ns > stage.traffic.now.time_ns &&
+        !stage.traffic.in_one_sample(at.time_ns, stage.traffic.now.time_ns))
+      offsets.sample();
     Player& player = players[index];
     player.advance();
     throw_if_no_memory(cluster.take_error());
-    if (!player.ok()) return {Failure::bad_summary, logs[index].name + ": the saved summary has damaged events"};
+    if (!player.ok()) return {Failure::bad_summary, player.name() + ": the saved summary has damaged events"};
     if (const std::optional<Step>& next = player.next()) turns.emplace(next->at, index);
   }
+  offsets.sample();
   return {};
 }
 

@@ -6,14 +6,10 @@
 
 #include "analysis/common/model.h"
 #include "analysis/common/topic_index.h"
-#include "analysis/parts/packing.h"
 #include "kparse/crc.h"
 
 namespace kparse::analysis::parts {
 namespace {
-
-/// The replay holds one block of each part uncompressed.
-constexpr std::size_t block_bytes = std::size_t{256} << 10;
 
 Framed framed(std::int16_t api_key, std::uint64_t serial, const Frame& frame) {
   return {api_key, serial, frame.first, time_of(frame), frame.whole()};
@@ -25,7 +21,7 @@ Recorder::Recorder(const AnalyzerOptions& analyzers, const Split& split, std::ui
     : details_(analyzers.details),
       segments_(analyzers.incidents && split.shards > 1),
       limits_{.max_batch = analyzers.records.max_batch, .max_ratio = analyzers.records.max_ratio},
-      room_(max_bytes) {
+      log_(max_bytes) {
   limits_.verify_crc = false;
 }
 
@@ -34,25 +30,10 @@ Wants Recorder::wants() const noexcept {
          Wants::segments | (details_ ? Wants::share : Wants::basics);
 }
 
-void Recorder::end_block() {
-  std::string packed = pack(block_.take());
-  complete_ = packed.size() <= room_;
-  if (!complete_) return blocks_.clear();
-  room_ -= packed.size();
-  blocks_.push_back(std::move(packed));
-}
-
-void Recorder::finish(Part& part) {
-  if (block_.size() > 0) end_block();
-  part.events = std::move(blocks_);
-  part.events_complete = complete_;
-}
-
 void Recorder::begin_step(const ConversationInfo& c) {
-  if (block_.size() >= block_bytes) end_block();
-  in_step_ = complete_;
+  in_step_ = log_.complete();
   if (!in_step_) return;
-  add(Step{now_, c.number});
+  log_.begin_step(now_, c.number);
   current_ = &logged_[c];
   const Ends ends{c.client, c.server, c.proxied, c.client_direction == 1, c.proxy_leg};
   const auto identity = [](const Ends& e) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Logs the events that replay() needs.
+// Logs every event, for the details and for the detectors that need all connections of a server.
 #pragma once
 
 #include <array>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/parts/block_writer.h"
+#include "analysis/parts/log_writer.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/connection_map.h"
 #include "model/cluster_id.h"
@@ -19,8 +19,12 @@ class Recorder final : public Observer {
  public:
   Recorder(const AnalyzerOptions& analyzers, const Split& split, std::uint64_t max_bytes);
 
-  /// After the last event: sets Part::events and events_complete.
-  void finish(Part& part);
+  /// Whether a part with these options needs more than ChangeRecorder saves.
+  [[nodiscard]] static bool is_needed(const AnalyzerOptions& analyzers, const Split& split) noexcept {
+    return analyzers.details || (analyzers.incidents && split.shards > 1);
+  }
+  /// See LogWriter::move_to().
+  bool move_to(std::vector<std::string>& blocks) { return log_.move_to(blocks); }
 
   [[nodiscard]] Wants wants() const noexcept override;
   void on_segment(const ConversationInfo& c, const SegmentSeen& segment) override;
@@ -72,7 +76,7 @@ class Recorder final : public Observer {
 
   template <class T>
   void add(const T& event) {
-    if (in_step_) block_.event(event);
+    if (in_step_) log_.add(event);
   }
   template <class T>
   void step(const ConversationInfo& c, const T& event) {
@@ -80,15 +84,12 @@ class Recorder final : public Observer {
     add(event);
   }
   void begin_step(const ConversationInfo& c);
-  void end_block();
 
   const bool details_;
   const bool segments_;  ///< Only shards need them: a host has all connections of its servers.
   RecordOptions limits_;
-  std::uint64_t room_;
-  BlockWriter block_;
-  std::vector<std::string> blocks_;
-  bool complete_ = true, in_step_ = false;
+  LogWriter log_;
+  bool in_step_ = false;
   Stamp now_;
   ConnectionMap<Logged> logged_;
   Logged* current_ = nullptr;

@@ -6,9 +6,12 @@
 #include <optional>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "analysis/details/detail_observer.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/detector.h"
+#include "analysis/parts/events.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/transactions/txn_observer.h"
@@ -108,10 +111,10 @@ Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const
   return status;
 }
 
-Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard& whole,
+Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard* whole,
               const std::atomic<bool>* stop) {
   Analysis a(summary.run);
-  const auto details = summary.shards.front().details ? std::make_unique<Details>(a.model) : nullptr;
+  const auto details = whole != nullptr ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
   timeline::PartitionTracker partitions(a.model, timeline);
   if (summary.observations) a.add_trackers(Scope::cluster);
@@ -123,13 +126,19 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
   throw_if_no_memory(a.cluster.take_error());
   a.model.part<model::Topics>().learn_names();
-  if (details) finish_details(*details, summary, whole);
+  if (details) finish_details(*details, summary, *whole);
   if (summary.timeline) {
     partitions.add_results(timeline);
     timeline.limits = limits_of(a.model);
     replace_partitions(*summary.timeline, std::move(timeline), summary.run.memory_budget);
   }
   if (summary.observations) a.replace_signals(*summary.observations);
+  if (a.traffic.sample_ns > 0) {
+    summary.run.merged.caveats.push_back(fmt::format(
+        "Offsets were saved as samples, up to {} s apart. A peak of lag between two of them is missed, and so "
+        "may be a hot partition that lasted only a few of them. A --max-events above 64M keeps more.",
+        a.traffic.sample_ns / Sampled::least_ns));
+  }
   return {};
 }
 

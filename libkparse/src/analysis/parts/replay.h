@@ -11,9 +11,10 @@ namespace kparse::analysis::parts {
 Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop);
 
 /// `summary` has the added results and the shards of all parts. Replaces its lag, rebalances, leader changes and the
-/// signals of Detector::Scope::cluster, and gives `whole` the details if the shards have them. After an error, or if
-/// `stop` became true, neither has changed. The `given` names hold from the first event. Throws std::bad_alloc.
-Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard& whole,
+/// signals of Detector::Scope::cluster. `whole`, which needs logs with every event, gets the details unless it is null.
+/// After an error, or if `stop` became true, neither has changed. The `given` names hold from the first event. Throws
+/// std::bad_alloc.
+Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard* whole,
               const std::atomic<bool>* stop);
 
 }  // namespace kparse::analysis::parts

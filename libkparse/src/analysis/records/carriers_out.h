@@ -15,7 +15,6 @@ namespace kparse::analysis {
 struct RecordExtras {
   bool recognise = false;
   const DraftDecoder* draft = nullptr;  ///< that reads the records; nullptr: none
-  bool short_cuts = true;               ///< false, for tests: no HeaderWriter
   ValueDecoder* values = nullptr;       ///< decodes keys and values; nullptr: none
   const HeaderTypes* header_types = nullptr;
   bool full = false;  ///< text cuts nothing

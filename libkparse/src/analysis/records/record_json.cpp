@@ -52,8 +52,7 @@ RecordJson::RecordJson(Output& out, const std::vector<std::string>& captures, By
       captures_(captures),
       bytes_(bytes),
       extras_(extras),
-      internal_(show_secrets),
-      headers_(bytes, extras.draft) {}
+      internal_(show_secrets) {}
 
 RecordJson::~RecordJson() {
   try {
@@ -223,7 +222,7 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     }
   }
   w.append(R"(,"headers":)");
-  extras_.short_cuts ? headers_.write(w, b, r) : write_headers(w, b, r, bytes_, extras_.draft);
+  write_headers(w, b, r, bytes_, extras_.draft);
   if (extras_.recognise) {
     w.key("carrier");
     if (b.control || internal_.internal()) {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kparse/decimal.h"
-#include "kparse/header_writer.h"
+#include "kparse/json.h"
 #include "kparse/json.h"
 #include "render/human.h"
 #include "kparse/analysis/output.h"
@@ -41,7 +41,6 @@ class RecordJson final : public RecordOut {
   const BytesAs bytes_;
   const RecordExtras extras_;
   InternalDecoder internal_;
-  HeaderWriter headers_;
   struct Place {
     std::uint64_t packet = 0;
     std::string_view topic;

@@ -19,6 +19,8 @@
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
 #include "model/brokers.h"
+#include "model/estimates.h"
+#include "model/routing.h"
 #include "pipeline/reading.h"
 
 namespace kparse::analysis {
@@ -51,6 +53,13 @@ bool selects_messages(const FilterOptions& filter) noexcept {
 bool shares_with_caller(const AnalyzerOptions& o, const PipelineOptions& pipeline) noexcept {
   return !o.custom.empty() || !o.observers.empty() || o.finding_listener != nullptr || o.records.draft != nullptr ||
          o.records.values != nullptr || pipeline.streams != nullptr || pipeline.cluster != nullptr;
+}
+
+/// Whether lint can run beside the other analyzers, and gains from that. It then has a model of its own for any number
+/// of threads: analyzers that share a model also share its limits, and the results must not depend on the threads.
+bool lint_runs_apart(const AnalyzerOptions& o, const PipelineOptions& pipeline) noexcept {
+  return o.lint && (o.incidents || o.timeline) && o.expires_after_ns == 0 && !shares_with_caller(o, pipeline) &&
+         !pipeline.filter.any() && !pipeline.from_ns && !pipeline.to_ns && !pipeline.names_first;
 }
 
 Stamp last_packet(const RunStats& run) noexcept {
@@ -95,13 +104,13 @@ T& Analyzers::add(Arguments&&... arguments) {
 }
 
 Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
-                     bool threads)
+                     bool reads_files, const Extension& extension)
     : reading_(pipeline), model_(cluster, model::Budget::of_bytes(pipeline.memory_budget)) {
   model_.expiry().idle_ns = options.expires_after_ns;
   event_options_.as_given = &pipeline;
-  event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty();
+  event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty() || extension;
   event_options_.reads_drafts = options.records.draft != nullptr;
-  event_options_.in_stages = threads && !shares_with_caller(options, pipeline);
+  event_options_.in_stages = reads_files && threads_of(pipeline) > 1 && !shares_with_caller(options, pipeline);
 
   // The order matters. Your own observers, linters and trace must know which field the records are in before the
   // report passes on its batches.
@@ -111,7 +120,9 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.lint) {
     LintOptions rules = *options.lint;
     rules.records = options.records;
-    linter_.emplace(model_, rules, options.finding_listener);
+    // Saved parts are made by many runs at once, which leave no processor free.
+    const bool apart = reads_files && !extension && lint_runs_apart(options, pipeline);
+    linter_.emplace(apart ? add_lint_model(options) : model_, rules, options.finding_listener);
   }
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.lint || options.incidents || options.timeline || options.details)
@@ -137,14 +148,37 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
         &add<incidents::IncidentAnalyzer>(model_, selects_messages(reading_.filter) || reading_.split.shards > 1);
   if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
     event_options_.opens = options.records;
+  if (extension) all_.push_back(own_.emplace_back(extension(model_)).get());
+  if (lint_model_) connect_lint_model();
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
+}
+
+Model& Analyzers::add_lint_model(const AnalyzerOptions& options) {
+  Model& own =
+      lint_model_.emplace(event_options_.in_stages ? lint_cluster_.emplace() : model_.cluster(), model_.budget());
+  own.part<model::Brokers>().set_given_ports(reading_.ports.ranges());
+  // These tell the rules which servers there are, and which broker is behind an address.
+  own.part<model::Estimates>();
+  if (options.incidents) own.part<model::Routing>();
+  return own;
+}
+
+void Analyzers::connect_lint_model() {
+  model::ObserverSet& events = lint_model_->events();
+  if (!lint_cluster_) return model_.events().add(events, model::Stage::caller);
+  all_wanted_.events = model_.events().wants() | events.wants();
+  model_.events().add(all_wanted_);
+  events.add(all_wanted_);
+  event_options_.second_observer = &events;
+  event_options_.second_cluster = &*lint_cluster_;
 }
 
 void Analyzers::add_report(const AnalyzerOptions& options) {
   auto& report = add<report::ReportObserver>(options.records,
                                              options.headers != nullptr ? *options.headers : report::no_register(),
                                              reading_.short_cuts, model_.budget());
-  if (RecordListener* const listener = linter_ ? linter_->record_listener() : nullptr) report.share_records(*listener);
+  if (RecordListener* const listener = linter_ && !lint_cluster_ ? linter_->record_listener() : nullptr)
+    report.share_records(*listener);
   if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records, model_.budget());
   if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
   if (options.timeline) add<report::EstimateAnalyzer>(model_);

@@ -2,6 +2,7 @@
 // The analyzers that AnalyzerOptions asks for, and how they are wired to each other.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,10 +23,18 @@ class IncidentAnalyzer;
 /// Why these analyzers cannot run with this filter. Empty if they can.
 [[nodiscard]] std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter);
 
+/// Makes a further analyzer, which adds itself to the model that it is given.
+using Extension = std::function<std::unique_ptr<Analyzer>(Model&)>;
+
+/// Pipeline::run() with such an analyzer. Throws std::bad_alloc.
+Status run_extended(const std::vector<std::string>& files, const PipelineOptions& options,
+                    const AnalyzerOptions& analyzers, const Extension& extension, Summary& summary);
+
 class Analyzers {
  public:
-  /// `pipeline` and `cluster` must outlive this object. `threads`: several threads may read the files.
-  Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool threads);
+  /// `pipeline` and `cluster` must outlive this object. `reads_files`: the packets are neither live nor fed.
+  Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool reads_files,
+            const Extension& extension = {});
   Analyzers(const Analyzers&) = delete;
   Analyzers& operator=(const Analyzers&) = delete;
 
@@ -43,14 +52,25 @@ class Analyzers {
   [[nodiscard]] Summary finish(RunStats run);
 
  private:
+  /// Makes a model want further events.
+  struct Wanting final : Observer {
+    [[nodiscard]] Wants wants() const noexcept override { return events; }
+    Wants events = Wants::basics;
+  };
+
   template <class T, class... Arguments>
   T& add(Arguments&&... arguments);
+  Model& add_lint_model(const AnalyzerOptions& options);
+  void connect_lint_model();
   void add_report(const AnalyzerOptions& options);
   [[nodiscard]] Summary begin_summary(RunStats run) const;
 
   PipelineOptions reading_;
   EventOptions event_options_;
   Model model_;
+  std::optional<Cluster> lint_cluster_;  ///< If lint has a lane of its own.
+  std::optional<Model> lint_model_;      ///< If it could have one, given more threads.
+  Wanting all_wanted_;
   model::Connections* traffic_ = nullptr;  ///< Only for analyzers that follow the clock.
   std::optional<lint::Engine> linter_;
   std::optional<lint::StuckFetches> stuck_fetches_;

@@ -143,7 +143,6 @@ Status write_records(const ListingInput& input, const ListingSetup& setup, Entry
   const bool is_data = setup.format != Format::text || setup.rows != nullptr;
   const RecordExtras extras{.recognise = setup.recognise || (is_data && !header_types.empty()),
                             .draft = setup.records.draft,
-                            .short_cuts = pipeline.short_cuts,
                             .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values,
                             .header_types = &header_types,
                             .full = setup.full};

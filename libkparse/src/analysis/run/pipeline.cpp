@@ -12,30 +12,11 @@
 
 namespace kparse::analysis {
 
-class Pipeline::Impl {
+/// A Pipeline whose functions may throw.
+class PipelineRun {
  public:
-  Impl(PipelineOptions options, AnalyzerOptions analyzers)
-      : options_(std::move(options)), wanted_(std::move(analyzers)) {}
-
-  /// Runs one step. An error that leaves the state unusable frees it, and is the result of all later steps.
-  template <class Step>
-  static Status attempt(Pipeline& pipeline, const Step& step) noexcept {
-    if (!pipeline.impl_) return earlier_failure(pipeline);
-    if (std::exchange(pipeline.impl_->busy_, true))
-      return guarded([] { return Status{Failure::bad_argument, "a callback cannot run or feed its own pipeline"}; });
-    Status status = guarded([&] { return step(*pipeline.impl_); });
-    pipeline.impl_->busy_ = false;
-    if (was_thrown(status.failure) || pipeline.impl_->over_) {
-      pipeline.impl_.reset();
-      pipeline.failure_ = status.failure;
-    }
-    return status;
-  }
-
-  static Status earlier_failure(const Pipeline& pipeline) noexcept {
-    if (was_thrown(pipeline.failure_)) return {pipeline.failure_};
-    return guarded([] { return Status{Failure::bad_argument, "the pipeline has finished"}; });
-  }
+  PipelineRun(PipelineOptions options, AnalyzerOptions analyzers, Extension extension = {})
+      : options_(std::move(options)), wanted_(std::move(analyzers)), extension_(std::move(extension)) {}
 
   Status run(const std::vector<std::string>& files, Summary& summary) {
     if (events_) return {Failure::bad_argument, "run() cannot follow feed() or advance()"};
@@ -99,7 +80,7 @@ class Pipeline::Impl {
     return {};
   }
 
- private:
+ protected:
   static constexpr std::uint32_t max_files = 1 << 16;
 
   [[nodiscard]] Cluster& cluster() noexcept { return options_.cluster != nullptr ? *options_.cluster : own_cluster_; }
@@ -133,8 +114,8 @@ class Pipeline::Impl {
   Status start(const PacketSource* source) {
     if (events_) return {};
     if (Status status = check_options(); !status.ok()) return status;
-    analyzers_ = std::make_unique<Analyzers>(wanted_, options_, cluster(),
-                                             !files_.empty() && options_.live == nullptr && threads_of(options_) > 1);
+    analyzers_ = std::make_unique<Analyzers>(wanted_, options_, cluster(), !files_.empty() && options_.live == nullptr,
+                                             extension_);
     EventOptions more = analyzers_->event_options();
     more.source = source;
     more.on_tick = [this](std::int64_t time_ns) {
@@ -148,6 +129,7 @@ class Pipeline::Impl {
 
   const PipelineOptions options_;
   const AnalyzerOptions wanted_;
+  const Extension extension_;
   std::vector<std::string> files_;
   Cluster own_cluster_;
   std::unique_ptr<Analyzers> analyzers_;
@@ -157,6 +139,36 @@ class Pipeline::Impl {
   bool busy_ = false;  ///< A step is running, so any call comes from one of its callbacks.
   bool ticking_ = false;
   bool over_ = false;
+};
+
+Status run_extended(const std::vector<std::string>& files, const PipelineOptions& options,
+                    const AnalyzerOptions& analyzers, const Extension& extension, Summary& summary) {
+  return PipelineRun(options, analyzers, extension).run(files, summary);
+}
+
+class Pipeline::Impl : public PipelineRun {
+ public:
+  using PipelineRun::PipelineRun;
+
+  /// Runs one step. An error that leaves the state unusable frees it, and is the result of all later steps.
+  template <class Step>
+  static Status attempt(Pipeline& pipeline, const Step& step) noexcept {
+    if (!pipeline.impl_) return earlier_failure(pipeline);
+    if (std::exchange(pipeline.impl_->busy_, true))
+      return guarded([] { return Status{Failure::bad_argument, "a callback cannot run or feed its own pipeline"}; });
+    Status status = guarded([&] { return step(*pipeline.impl_); });
+    pipeline.impl_->busy_ = false;
+    if (was_thrown(status.failure) || pipeline.impl_->over_) {
+      pipeline.impl_.reset();
+      pipeline.failure_ = status.failure;
+    }
+    return status;
+  }
+
+  static Status earlier_failure(const Pipeline& pipeline) noexcept {
+    if (was_thrown(pipeline.failure_)) return {pipeline.failure_};
+    return guarded([] { return Status{Failure::bad_argument, "the pipeline has finished"}; });
+  }
 };
 
 Pipeline::Pipeline(const PipelineOptions& options, const AnalyzerOptions& analyzers) noexcept {

@@ -38,6 +38,8 @@ void merge_unmatched(RunStats& to, RunStats& from) {
   if (!to.analysed_nothing() || !from.analysed_nothing()) return to.unmatched.clear();
   for (std::string& sentence : from.unmatched)
     if (std::ranges::count(to.unmatched, sentence) == 0) to.unmatched.push_back(std::move(sentence));
+  if (to.connections.all + from.connections.all > 0)
+    std::erase_if(to.unmatched, [](const std::string& sentence) { return sentence.starts_with(empty_shard); });
 }
 
 void merge_run(RunStats& to, RunStats& from) {

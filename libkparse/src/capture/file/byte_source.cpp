@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "capture/file/virtual_file.h"
+
 namespace kparse::capture {
 
 std::string text_of(const Damage& d) {
@@ -21,7 +23,12 @@ RawSource::~RawSource() {
 }
 
 std::string RawSource::open() {
-  if (fd_ >= 0) return {};
+  if (fd_ >= 0 || virtual_) return {};
+  virtual_ = find_virtual_file(name_, member_);
+  if (virtual_) {
+    regular_ = true;
+    return {};
+  }
   fd_ = name_ == "-" ? 0 : ::open(name_.c_str(), O_RDONLY | O_CLOEXEC);
   // "captures.zip/broker1/a.pcap"
   for (std::size_t slash = name_.size(); fd_ < 0 && errno == ENOTDIR && (slash = name_.rfind('/', slash - 1)) != std::string::npos && slash > 0;) {
@@ -67,6 +74,11 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
   ssize_t n = 0;
   do {
     if (!wait_for_data()) return 0;
+    if (virtual_) {
+      n = virtual_->read(offset_, to, room);
+      errno = EIO;
+      break;
+    }
     // Outside Linux, all who open /dev/fd/N share one position.
     n = regular_ ? ::pread(fd_, to, room, static_cast<off_t>(offset_)) : ::read(fd_, to, room);
   } while (n < 0 && errno == EINTR);
@@ -75,7 +87,7 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
     n = 0;
   }
   offset_ += static_cast<std::uint64_t>(n);
-  if (close_between_reads_ && regular_) {
+  if (close_between_reads_ && regular_ && !virtual_) {
     ::close(fd_);
     fd_ = -1;
   }

@@ -16,6 +16,8 @@
 
 namespace kparse::capture {
 
+struct VirtualFile;
+
 class ByteSource {
  public:
   virtual ~ByteSource() = default;
@@ -69,6 +71,7 @@ class RawSource : public ByteSource {
   const std::atomic<bool>* stop_;
   const OnWait* on_wait_ = nullptr;
   int fd_ = -1;
+  std::shared_ptr<const VirtualFile> virtual_;  ///< In place of fd_.
   bool regular_ = false;
   bool close_between_reads_ = false;
   std::uint64_t offset_ = 0;

@@ -2,13 +2,13 @@
 #include "capture/file/clocks.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <limits>
 #include <map>
 #include <utility>
 
 #include "capture/file/clock_links.h"
 #include "capture/file/source.h"
+#include "capture/file/virtual_file.h"
 #include "capture/hash_table.h"
 #include "capture/net/decoder.h"
 #include "capture/net/fingerprint.h"
@@ -118,10 +118,7 @@ class Comparer {
 ClockComparison compare_clocks(std::span<const ClockFile> files, std::uint64_t bytes, const std::atomic<bool>* stop) {
   // Small files first: a sample of a client's capture is found in its broker's, but hardly the other way round.
   std::multimap<std::uintmax_t, const ClockFile*> by_size;
-  for (const ClockFile& file : files) {
-    std::error_code unknown;
-    by_size.emplace(std::filesystem::file_size(file.name, unknown), &file);
-  }
+  for (const ClockFile& file : files) by_size.emplace(regular_file_size(file.name).value_or(UINTMAX_MAX), &file);
   Comparer comparer(files.size(), stop);
   ClockComparison result;
   std::vector<FileSpan> spans(files.size());

@@ -125,6 +125,21 @@ KPARSE_C_API kparse_result* kparse_merge(const kparse_saved* saved, size_t count
  * for each, with "file", "host" (null if none stands out) and "tcp" (false if it is unreadable or has no TCP). */
 KPARSE_C_API kparse_result* kparse_find_hosts(const char* const* paths);
 
+/* Files that you read yourself, such as objects in remote storage */
+
+typedef struct kparse_file kparse_file;
+
+/* Copies up to `size` bytes from `offset` on to `to`, and returns their number: 0 at the end, and -1 after an error.
+ * It may be called on any thread. Most reads continue the one before, but some go back to the start or jump. */
+typedef int64_t (*kparse_read_at)(void* context, uint64_t offset, void* to, size_t size);
+
+/* `size` is that of the file in bytes, or 0 if it is not known. Returns NULL if `read` is NULL or memory ran out. */
+KPARSE_C_API kparse_file* kparse_file_new(uint64_t size, kparse_read_at read, void* context);
+/* A path for `paths`, and the name of the file in results. It is valid in this process until the file is freed. */
+KPARSE_C_API const char* kparse_file_path(const kparse_file* file);
+/* Waits for the reads that have begun. Later ones, as by a table that is still open, fail. NULL is ignored. */
+KPARSE_C_API void kparse_file_free(kparse_file* file);
+
 /* Packets */
 
 typedef struct kparse_packet {

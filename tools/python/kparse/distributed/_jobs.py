@@ -20,13 +20,16 @@ from .._urls import public_name, redacted, redacting_errors
 from . import _worker
 from ._cluster import Progress, Runner, connected
 from ._plan import Capture, Task, group_by_host, make_tasks, with_distinct_names
-from ._worker import Outcome, is_url
+from ._remote import file_system, is_url
+from ._worker import Outcome
 
 Inputs: TypeAlias = Paths | Mapping[str, Paths]
 
 _FILE_OPTIONS = ("keylog", "schemas", "config", "header_register", "topic_ids")
 # What a pass needs that only looks for the names of topic ids.
 _READING_OPTIONS = ("port", "port_only", "keylog", "filter", "topic_id", "topic_ids")
+_LEAST_EVENT_BYTES = 65 << 20  # Only a value above the default keeps more offsets.
+_EVENT_BYTES = 2 << 30
 # A task may rightly find nothing.
 _EMPTY_RESULT = re.compile(r"(^|: )No (Kafka traffic was read|\w+ match)")
 
@@ -192,6 +195,8 @@ def report(
         job.plan(paths, shards)
         if "topic" in options or options.get("names") == "all":
             options, _ = job.with_topic_names(options)
+        # The summaries are not kept, so they may have every offset while all of them fit into the merge's memory.
+        options = {"max_events": max(_LEAST_EVENT_BYTES, min(_EVENT_BYTES // len(job.tasks), 256 << 20)), **options}
         outcomes = job.note(job.run("analysing", _worker.summarize, lambda _: (options,)))
     merged, result = job.merge(outcomes, options)
     checked(result)
@@ -238,7 +243,7 @@ def export(
     given = path_text(directory).rstrip("/") or "/"
     shown = public_name(given)
     url = given if is_url(given) else os.path.abspath(given)
-    system, folder = _worker.file_system(url, storage_options or {})
+    system, folder = file_system(url, storage_options or {})
     with redacting_errors(url):
         earlier = _files_in(system, folder, r"part-\d{5,}\.parquet|_SUCCESS")
     if earlier and not overwrite:

@@ -2,15 +2,12 @@
 """What runs on the workers. Dask may run a task twice, even at the same time."""
 
 import json
-import logging
 import os
 import posixpath
 import re
-import shutil
-import tempfile
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -18,8 +15,9 @@ from .. import _native
 from .._options import option_words, path_words
 from .._results import Status, exception, warnings_of
 from .._tables import Batches, Table, write_parquet
-from .._urls import public_name, redact_log_record, redacting_errors
+from .._urls import public_name, redacting_errors
 from ._plan import Capture, Task
+from ._remote import RemoteFiles, file_system
 
 TEMPORARY_PREFIX = ".kparse-"
 # Enough of a remote capture to find its host.
@@ -54,35 +52,6 @@ class Outcome:
         elif status != Status.OK:
             raise exception(status, error)
         return data
-
-
-def is_url(path: str) -> bool:
-    return "://" in path
-
-
-def file_system(url: str, storage_options: Mapping[str, Any]) -> tuple[Any, str]:
-    import fsspec
-
-    if not is_url(url):
-        return fsspec.filesystem("file"), url
-    if public_name(url) != url:
-        # These log whole URLs at the level DEBUG.
-        for logger in ("fsspec", "fsspec.http", "fsspec.cached"):
-            logging.getLogger(logger).addFilter(redact_log_record)
-    with redacting_errors(url):
-        system, path = fsspec.core.url_to_fs(url, **storage_options)
-    return system, path
-
-
-def _download(url: str, folder: str, storage_options: Mapping[str, Any], limit: int | None = None) -> str:
-    system, path = file_system(url, storage_options)
-    copy = os.path.join(tempfile.mkdtemp(dir=folder), "capture")
-    with redacting_errors(url), system.open(path, "rb") as source, open(copy, "wb") as target:
-        if limit is None:
-            shutil.copyfileobj(source, target, 8 << 20)
-        else:
-            target.write(source.read(limit))
-    return copy
 
 
 def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
@@ -124,20 +93,19 @@ def list_url(url: str, storage_options: Mapping[str, Any]) -> Outcome:
 
 def survey_url(capture: Capture, is_named: bool, storage_options: Mapping[str, Any]) -> Outcome:
     """Finds the host of a remote file. One that was only listed is left out if it is no capture."""
-    with tempfile.TemporaryDirectory(prefix="kparse-") as folder:
-        try:
-            copy = _download(capture.location, folder, storage_options, _SAMPLE_BYTES)
-        except OSError as error:
-            return Outcome(unreadable=[f"{capture.name}: {error}"])
-        sample = Outcome(names={copy: capture.name})
-        members = [json.loads(line) for line in sample.take(_native.find_hosts(path_words(copy))).splitlines()]
+    with closing(RemoteFiles(storage_options)) as remote:
+        path = remote.path_of(capture, _SAMPLE_BYTES)
+        sample = Outcome(names={path: capture.name})
+        members = [json.loads(line) for line in sample.take(_native.find_hosts(path_words(path))).splitlines()]
+    if remote.error is not None:
+        return Outcome(unreadable=[remote.error])
     if sample.unreadable and capture.size <= _SAMPLE_BYTES and not any(member["tcp"] for member in members):
         if is_named:
             return Outcome(unreadable=sample.unreadable)
         return Outcome(warnings=[f"left out: {why}" for why in sample.unreadable])
     hosts = {member["host"] for member in members if member["tcp"]}
     # The rest of a large archive may be from other hosts.
-    is_partial_archive = capture.size > _SAMPLE_BYTES and [member["file"] for member in members] != [copy]
+    is_partial_archive = capture.size > _SAMPLE_BYTES and [member["file"] for member in members] != [path]
     host = hosts.pop() if len(hosts) == 1 and not is_partial_archive else None
     return Outcome([replace(capture, host=host, has_tcp=bool(host or hosts) or capture.size > _SAMPLE_BYTES)])
 
@@ -155,23 +123,17 @@ def survey_path(name: str, path: str) -> Outcome:
 
 
 @contextmanager
-def _local_files(captures: Sequence[Capture], storage_options: Mapping[str, Any]) -> Iterator[Outcome]:
-    """The outcome's names have a local path for each capture that could be fetched."""
-    outcome = Outcome()
-    with tempfile.TemporaryDirectory(prefix="kparse-") as folder:
-        for capture in captures:
-            location = capture.location
-            try:
-                path = _download(location, folder, storage_options) if is_url(location) else location
-            except OSError as error:
-                # Shards of one host must read the same files, so this cannot be passed over.
-                raise exception(Status.UNREADABLE_INPUT, f"{capture.name}: {error}") from error
-            outcome.names[path] = capture.name
-        yield outcome
+def _opened(captures: Sequence[Capture], storage_options: Mapping[str, Any]) -> Iterator[Outcome]:
+    """The outcome's names have a path for each capture."""
+    with closing(RemoteFiles(storage_options)) as remote:
+        yield Outcome(names={remote.path_of(capture): capture.name for capture in captures})
+    if remote.error is not None:
+        # Shards of one host must read the same files, so this cannot be passed over.
+        raise exception(Status.UNREADABLE_INPUT, remote.error)
 
 
 def summarize(task: Task, options: Mapping[str, object], storage_options: Mapping[str, Any]) -> Outcome:
-    with _local_files(task.captures, storage_options) as outcome:
+    with _opened(task.captures, storage_options) as outcome:
         words = option_words({"threads": 1, **options, **task.options})
         outcome.summary = outcome.take(_native.save(path_words(outcome.names), words))
     if not outcome.summary:
@@ -205,7 +167,7 @@ def write_table(
 ) -> Outcome:
     """Writes to a new temporary name in the directory. The caller renames the file of the run that counts."""
     system, folder = file_system(url, storage_options)
-    with _local_files(task.captures, storage_options) as outcome:
+    with _opened(task.captures, storage_options) as outcome:
         outcome.file = posixpath.join(folder, TEMPORARY_PREFIX + uuid.uuid4().hex)
         rows = Table(table, outcome.names, {"threads": 1, **options, **task.options}, announce=False)
         batches = Batches(rows)

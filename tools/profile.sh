@@ -1,0 +1,25 @@
+#!/bin/bash
+# SPDX-License-Identifier: MIT
+# Configures a build folder for profile-guided optimisation with gcc: builds an instrumented command there, and trains
+# it on the captures of the repository, except for the benchmark's. The next build in that folder uses the profile.
+# usage: tools/profile.sh FOLDER [CMAKE OPTION...]
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+folder=${1:?usage: tools/profile.sh FOLDER [CMAKE OPTION...]}
+shift
+
+cmake --preset release -B "$folder" -DCMAKE_CXX_FLAGS=-fprofile-generate "$@" >/dev/null
+cmake --build "$folder" -j "$(nproc)" --target kparse_command
+find "$folder" -name '*.gcda' -delete # the build has run its own generator
+
+commands=("report --threads 1" "report --threads 2" "report --brief --format json" "report --details" "lint --fail-on never"
+  "records --format ndjson" "frames")
+while read -r capture; do
+  for command in "${commands[@]}"; do
+    # shellcheck disable=SC2086  # a list of words
+    "$folder/bin/kparse" $command "$capture" >/dev/null 2>&1 || [ $? -le 2 ]
+  done
+done < <(find samples tests/data/captures -name '*.pcap*' ! -name '*.json*' ! -name '*.txt' ! -name 'healthy-a.*')
+
+# Code that the training has not run, such as TLS and the proxy, is optimised as usual. Two threads miscount a little.
+cmake "$folder" "-DCMAKE_CXX_FLAGS=-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile" >/dev/null
