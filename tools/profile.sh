@@ -17,9 +17,14 @@ commands=("report --threads 1" "report --threads 2" "report --brief --format jso
 while read -r capture; do
   for command in "${commands[@]}"; do
     # shellcheck disable=SC2086  # a list of words
-    "$folder/bin/kparse" $command "$capture" >/dev/null 2>&1 || [ $? -le 2 ]
+    "$folder/bin/kparse" $command "$capture" >/dev/null 2>&1 && continue
+    # Some captures are unreadable on purpose.
+    [ $? -le 3 ] || {
+      echo "tools/profile.sh: kparse $command $capture failed" >&2
+      exit 1
+    }
   done
-done < <(find samples tests/data/captures -name '*.pcap*' ! -name '*.json*' ! -name '*.txt' ! -name 'healthy-a.*')
+done < <(find samples tests/data/captures -name '*.pcap*' ! -name '*.json*' ! -name '*.txt' ! -name 'healthy-a.*' ! -path '*/ordinary/*')
 
 # Code that the training has not run, such as TLS and the proxy, is optimised as usual. Two threads miscount a little.
 cmake "$folder" "-DCMAKE_CXX_FLAGS=-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile" >/dev/null
