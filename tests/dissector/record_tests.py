@@ -96,6 +96,9 @@ def test_tls(c):
             continue
         with open(truth) as f:
             conversations = json.load(f)
+        if os.path.basename(path) == 'tls13-midstream.pcap':
+            # Wireshark itself cannot decrypt this connection, which lacks its ClientHello.
+            conversations = [each for each in conversations if each['tcpStream'] != 0]
         problems += [f'{os.path.basename(path)}: {p}' for p in compare_tls(c, path, conversations)]
     assert not problems, '\n'.join(problems[:20])
 

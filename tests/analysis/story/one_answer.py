@@ -77,9 +77,7 @@ class RealCaptures(unittest.TestCase):
 
     def test_all(self):
         lags = 0
-        for capture in sorted(
-            p for p in Path(self.folder).rglob("*") if p.suffix in (".pcap", ".pcapng", ".gz", ".zst")
-        ):
+        for capture in sorted(p for p in Path(self.folder).rglob("*.pcap*") if ".json" not in p.name):
             with self.subTest(capture.name):
                 lags += sum(group["lag"] is not None for group in agreed_groups(self, self.kparse, capture))
         self.assertGreater(lags, 3)
