@@ -1,14 +1,15 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Configures a build folder for profile-guided optimisation with gcc: builds an instrumented command there, and trains
-# it on the captures of the repository, except for the benchmark's. The next build in that folder uses the profile.
+# it on the captures of the repository, except for the benchmark's. The next build in that folder uses the profile,
+# and optimises the packaged command at link time.
 # usage: tools/profile.sh FOLDER [CMAKE OPTION...]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 folder=${1:?usage: tools/profile.sh FOLDER [CMAKE OPTION...]}
 shift
 
-cmake --preset release -B "$folder" -DCMAKE_CXX_FLAGS=-fprofile-generate "$@" >/dev/null
+cmake --preset release -B "$folder" -DCMAKE_CXX_FLAGS=-fprofile-generate -DMOLD=OFF "$@" >/dev/null
 cmake --build "$folder" -j "$(nproc)" --target kparse_command
 find "$folder" -name '*.gcda' -delete # the build has run its own generator
 
@@ -27,4 +28,6 @@ while read -r capture; do
 done < <(find samples tests/data/captures -name '*.pcap*' ! -name '*.json*' ! -name '*.txt' ! -name 'healthy-a.*' ! -path '*/ordinary/*')
 
 # Code that the training has not run, such as TLS and the proxy, is optimised as usual. Two threads miscount a little.
-cmake "$folder" "-DCMAKE_CXX_FLAGS=-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile" >/dev/null
+flags="-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile"
+# The objects also hold machine code, for the static libraries and for each link but that of the packaged command.
+cmake "$folder" "-DCMAKE_CXX_FLAGS=$flags -flto -ffat-lto-objects" -DCMAKE_{EXE,SHARED,MODULE}_LINKER_FLAGS=-fno-lto >/dev/null

@@ -36,7 +36,9 @@ foreach(group ${groups})
     if(IS_SYMLINK ${file})
       continue()
     elseif(file MATCHES "\\.a$")
-      run(${CPACK_KPARSE_STRIP} --strip-debug --enable-deterministic-archives ${file})
+      # Only the compiler that wrote the sections for link-time optimisation can read them.
+      run(${CPACK_KPARSE_STRIP} --strip-debug --remove-section=.gnu.lto_* --remove-section=.gnu.debuglto_*
+          --enable-deterministic-archives ${file})
     elseif(file MATCHES "(/bin/kparse|\\.so[0-9.]*)$")
       run(${CPACK_KPARSE_STRIP} --strip-unneeded --remove-section=.comment ${file})
     endif()
