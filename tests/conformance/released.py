@@ -138,14 +138,14 @@ def reported_rules(kparse, *options):
     return {finding["rule"] for finding in findings}
 
 
-def merged(kparse, folder):
+def merged(kparse, folder, name):
     """What the saved summaries of a release still say, if it had any."""
     parts = sorted(folder.glob("*.kps"))
     if not parts:
         return {}
     report = json.loads(run(kparse, "merge", "--format", "json", *parts).stdout or "null")
     return {
-        "saved summaries": report
+        name: report
         and [
             [report["seen"][k] for k in ("requests", "matched", "records")],
             sorted([a["api"], a["requests"]] for a in report["apis"]),
@@ -166,7 +166,8 @@ def stored(kparse, folder):
     lint = run(kparse, "lint", "--config", folder / "config.toml", "--format", "ndjson", CAPTURES[0])
     diff = run(kparse, "diff", "--format", "json", folder / "report.json", folder / "report.json")
     return {
-        **merged(kparse, folder),
+        **merged(kparse, folder, "saved summaries"),
+        **merged(kparse, folder / "whole", "saved summary without shards"),
         "script.yaml": [[r[k] for k in ("time", "topic", "key", "value", "headers")] for r in made],
         "config.toml": [lint.returncode, any(f["rule"] == "KP-SLOW" for f in documents(lint.stdout))],
         "register.txt": "acme.tenant"
@@ -278,6 +279,8 @@ def record(args, release):
     output_of(kparse, "lint", "--no-config", "--write-baseline", folder / "baseline.json", *CAPTURES)
     for shard in (0, 1):
         output_of(kparse, "report", "--shard", f"{shard}/2", "--save", folder / f"{shard}.kps", INCIDENTS[0])
+    (folder / "whole").mkdir(exist_ok=True)  # Shards save events, and a whole capture saves changes and series.
+    output_of(kparse, "report", "--save", folder / "whole/0.kps", INCIDENTS[0])
     commands = re.findall(r"^  ([a-z]+)  ", output_of(kparse, "--help"), re.M)
     facts = {
         "options": {command: listed_options(kparse, command) for command in commands},

@@ -1,0 +1,3 @@
+#include "kparse/encode.h"
+#include "probe.h"
+USE(std::declval<::kparse::Encoder&>().fill_defaults(true))

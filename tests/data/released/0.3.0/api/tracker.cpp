@@ -1,0 +1,3 @@
+#include "kparse/tracker.h"
+#include "probe.h"
+USE(::kparse::Tracker(1, true))
