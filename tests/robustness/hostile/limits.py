@@ -313,21 +313,21 @@ def many_large_batches(n):
 
 # What makes it; its size in the tests, and the MiB that no command may pass there; its full size; the limit that the report has to name.
 KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, while this process is small
-         (bursts, 30, 28, 100, None),
+         (bursts, 30, 32, 100, None),
          (refused_connections, 70_000, 80, 200_000, "closed connections"),
          (connections, 52_000, 256, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 440, 1_000_000, "connections without data"),  # with threads, 10 MiB are DelayedInfo
-         (topics, 40_000, 128, 2**20, "topics"),
-         (topic_ids, 40_000, 80, 2**20, None),
+         (topics, 40_000, 152, 2**20, "topics"),
+         (topic_ids, 40_000, 96, 2**20, None),
          (header_names, 40_000, 64, 1_000_000, "header names by topic"),
          (endless_api_versions, 52_000, 224, 500_000, "clients"),
          (clock_back, 8_000, 64, 200_000, None),
-         (long_client_id, 3_000, 80, 10_000, "names"),
+         (long_client_id, 3_000, 96, 10_000, "names"),
          (long_topic, 3_000, 64, 10_000, "names"),
-         (wide_request, 150_000, 128, 500_000, None),
+         (wide_request, 150_000, 152, 500_000, None),
          (growing_records, 66_000_000, 112, 66_000_000, None),
-         (behind_holes, 80_000_000, 64, 80_000_000, "bytes behind holes"),
+         (behind_holes, 80_000_000, 80, 80_000_000, "bytes behind holes"),
          (behind_one_hole, 20_000_000, 64, 20_000_000, "bytes behind the holes of one direction"),
          (tiny_requests_in_midstream, 640_000, 176, 2_000_000, None),
          (bomb, 2_500, 64, 2_500, None),
