@@ -39,7 +39,7 @@ bool runs_past_the_end(const Error& e) noexcept {
 
 /// Empty if the rule of its symptom finds it without help.
 std::string_view rule_of_message(const Diagnosis& d) {
-  if (d.mistakes.empty()) return {};
+  if (d.message == nullptr || d.mistakes.empty()) return {};
   const bool response = d.message->kind == Kind::response, versions = d.message->api_key == api_key::api_versions;
   const auto is_header_tags = [](const Mistake& m) {
     return m.kind.ends_with("tag-buffer") && m.field == "header" && m.count == 1;
@@ -186,7 +186,9 @@ void Diagnoses::report(const Diagnosis& diagnosis, std::string_view rule, const 
 }
 
 void Diagnoses::report_message() {
-  if (const std::string_view rule = frame_rule(); !rule.empty()) report(message(), rule, nullptr);
+  const Diagnosis& diagnosis = message();
+  if (diagnosis.message == nullptr) return;
+  if (const std::string_view rule = frame_rule(); !rule.empty()) report(diagnosis, rule, nullptr);
 }
 
 void Diagnoses::report_unframed(const Diagnosis& diagnosis, const Stamp& at) {

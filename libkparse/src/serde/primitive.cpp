@@ -80,7 +80,8 @@ std::unique_ptr<CompiledSchema> make_primitive(std::string_view name) {
   std::ranges::transform(upper, upper.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
   for (const PrimitiveFormat& format : primitive_formats)
     if (upper == format.type || upper == format.java_name) return std::make_unique<Primitive>(format);
-  return upper == "PROTOBUF" ? make_raw_protobuf() : nullptr;
+  if (upper == "PROTOBUF") return make_raw_protobuf();
+  return nullptr;
 }
 
 }  // namespace kparse::serde
