@@ -19,7 +19,7 @@ changes=$(git status --porcelain) || die "this is not a git checkout"
 grep -qxF "## $version" CHANGELOG.md || die "CHANGELOG.md has no section for $version"
 
 # shellcheck disable=SC2086  # a list of words
-install_packages $build_packages $plugin_packages python3-venv python3-dev
+install_packages $build_packages $plugin_packages mold python3-venv python3-dev
 out=$PWD/build/artifacts
 rm -rf "$out" build/packages build/static-{x86_64,arm64} build/wheel  # no earlier options or libraries
 mkdir -p "$out"

@@ -8,7 +8,7 @@ set_target_properties(kparse_packaged_command PROPERTIES OUTPUT_NAME kparse KPAR
 target_link_libraries(kparse_packaged_command PRIVATE kparse_main)
 target_link_options(kparse_packaged_command PRIVATE LINKER:--as-needed)
 if(CMAKE_CXX_FLAGS MATCHES "-ffat-lto-objects")  # from tools/profile.sh
-  target_link_options(kparse_packaged_command PRIVATE -flto -flto=auto)  # only the first one cancels -fno-lto
+  target_link_options(kparse_packaged_command PRIVATE -flto -flto=auto -fuse-ld=bfd)  # -flto cancels -fno-lto
 endif()
 add_custom_target(kparse_package_contents)
 add_dependencies(kparse_package_contents kparse_packaged_command kparse_manual kparse_c kparse_shared kparse_tls_shared
