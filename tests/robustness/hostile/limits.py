@@ -330,7 +330,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (behind_holes, 80_000_000, 80, 80_000_000, "bytes behind holes"),
          (behind_one_hole, 20_000_000, 64, 20_000_000, "bytes behind the holes of one direction"),
          (tiny_requests_in_midstream, 640_000, 176, 2_000_000, None),
-         (bomb, 2_500, 64, 2_500, None),
+         (bomb, 2_500, 80, 2_500, None),
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))
 WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "out-of-order TCP",
