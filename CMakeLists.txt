@@ -33,7 +33,8 @@ set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")  # -O0 makes the sanitizer runs of the whole test data too slow
 add_compile_options(-Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wnon-virtual-dtor)
 include(cmake/platform.cmake)
-if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF")
+# -fno-plt takes a GOT entry for each function that is called, and arm64's libc.a can address only 4,096 entries.
+if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF" AND NOT (KPARSE_STATIC AND CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64"))
   add_compile_options(-fno-plt)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
