@@ -70,10 +70,18 @@ endif()
 
 # Conveniences for people who build often; none is needed.
 if(PROJECT_IS_TOP_LEVEL)
+  include(cmake/jobs.cmake)
+  set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${kparse_jobs})
+  set(CMAKE_JOB_POOL_COMPILE compilers)
+  set(CMAKE_JOB_POOL_LINK compilers)
   find_program(CCACHE ccache)
   if(CCACHE)
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+    # It caches what uses a precompiled header only with this setting and -fpch-preprocess.
+    set(ccache_with_pch env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
   endif()
+  # gcc collects garbage from 128 MiB on, which frees little.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
   find_program(MOLD mold)
   if(MOLD)
     kparse_linker_flags(linker -fuse-ld=mold)

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: MIT
 # Shortens the build. Include it after the product's targets are defined.
 
-# kparse_optimise(LEVEL TARGET...): for code that runs once for each command or result, not for each message.
+# kparse_optimise(LEVEL TARGET...): -Og is for code that runs once for each command or result. -O1 compiles in a quarter
+# less time than -O2, and is for code that takes a small share of the time for a message.
 function(kparse_optimise level)
   foreach(target ${ARGN})
     if(TARGET ${target})
@@ -10,8 +11,14 @@ function(kparse_optimise level)
   endforeach()
 endfunction()
 kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_shared kparse_tool_lint
-  kparse_analysis_findings kparse_analysis_html kparse_analysis_summary)
-kparse_optimise(-O1 kparse_analysis_audit kparse_analysis_diff kparse_tool_craft kparse_tool_paste)
+  kparse_analysis_findings kparse_analysis_html kparse_analysis_summary kparse_tool_conform kparse_tool_verdicts)
+kparse_optimise(-O1 kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
+  kparse_analysis_harm kparse_analysis_incidents kparse_analysis_parts kparse_analysis_trace kparse_analysis_transactions
+  kparse_tool_cli kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_paste kparse_tool_proxy
+  kparse_tool_relay kparse_tool_top)
+
+# Each unit of rules compiles the model's templates again.
+set_target_properties(kparse_lint PROPERTIES UNITY_BUILD_BATCH_SIZE 72)
 
 # Only gcc accepts a precompiled header under other macros and optimisation levels. A build without unity shows that
 # each file has its own includes.
@@ -34,16 +41,20 @@ function(kparse_precompile owner folder pattern)
       target_precompile_headers(${target} REUSE_FROM ${owner})
     endif()
     target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
-    if(CCACHE)  # It caches what uses a precompiled header only with these.
-      set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    if(CCACHE)
+      set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER ${ccache_with_pch})
       target_compile_options(${target} PRIVATE -fpch-preprocess)
     endif()
   endforeach()
 endfunction()
 
-kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|session|model|lint")
-kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <absl/container/flat_hash_map.h> <fmt/format.h>
+kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|lint|tls|capture|serde.*")
+set(fmt_header <fmt/format.h>)
+if(TARGET kparse_fmt_definitions)
+  set(fmt_header ${PROJECT_SOURCE_DIR}/libkparse/fmt/instances.h)
+endif()
+kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <absl/container/flat_hash_map.h> ${fmt_header}
   <kparse/events.h>)
 if(KPARSE_TOOLS)
-  kparse_precompile(kparse_tool_cli tools "main|tool_.*" <filesystem> <fmt/format.h> <kparse/events.h>)
+  kparse_precompile(kparse_tool_cli tools "main|tool_.*" <filesystem> ${fmt_header} <kparse/events.h>)
 endif()

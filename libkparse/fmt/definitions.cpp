@@ -11,3 +11,6 @@ template char parts::decimal_point_impl<char>(parts::locale_ref);
 template parts::thousands_sep_result<char> parts::thousands_sep_impl<char>(parts::locale_ref);
 template parts::dragonbox::decimal_fp<float> parts::dragonbox::to_decimal<float>(float) noexcept;
 template parts::dragonbox::decimal_fp<double> parts::dragonbox::to_decimal<double>(double) noexcept;
+
+// See instances.h.
+template void parts::vformat_to<char>(parts::buffer<char>&, fmt::string_view, fmt::format_args, parts::locale_ref);

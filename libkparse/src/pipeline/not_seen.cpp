@@ -9,6 +9,7 @@
 
 #include "pipeline/capture_notes.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 #include "render/text.h"
 
 namespace kparse::analysis {
@@ -18,7 +19,7 @@ constexpr std::size_t encapsulations_named = 8;
 
 void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
   std::vector<std::pair<capture::Encapsulation, std::uint64_t>> unread(s.unread.begin(), s.unread.end());
-  std::stable_sort(unread.begin(), unread.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  sort_rows(unread, [](const auto& a, const auto& b) { return a.second > b.second; });
   std::uint64_t malformed = s.undecodable;
   std::uint64_t unnamed = 0;
   for (std::size_t i = 0; i < unread.size(); ++i) {

@@ -7,6 +7,7 @@
 
 #include "kparse/convert.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 #include "render/text.h"
 
 namespace kparse::analysis {
@@ -71,7 +72,7 @@ std::string SelectionCheck::Option::values_seen() const {
     return most;
   };
   std::vector<std::string_view> values(seen.begin(), seen.end());
-  std::stable_sort(values.begin(), values.end(), [&](auto a, auto b) { return likeness(a) > likeness(b); });
+  sort_rows(values, [&](auto a, auto b) { return likeness(a) > likeness(b); });
   return fmt::format("{} seen: {}", noun, first_few(values, more));
 }
 

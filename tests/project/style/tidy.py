@@ -8,7 +8,6 @@ unit are checked as one unit too, and a result is kept until a file that the uni
 import functools
 import hashlib
 import json
-import os
 import re
 import shlex
 import subprocess
@@ -125,7 +124,8 @@ class Tidy:
             unit = self.unit_of(file)
             groups[unit if file in self.units or file.suffix == ".h" else Unit(str(file), unit.flags)].append(file)
         units = sorted(groups, key=lambda unit: -len(groups[unit]))
-        with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        jobs = int(subprocess.check_output(["cmake", "-P", ROOT / "cmake/jobs.cmake"]))
+        with ThreadPoolExecutor(jobs) as pool:
             return list(pool.map(lambda unit: self.check_unit(unit, groups[unit]), units))
 
     def findings(self, files: set[Path]) -> list[str]:

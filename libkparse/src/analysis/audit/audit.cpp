@@ -7,6 +7,7 @@
 
 #include "kparse/releases.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::audit {
 namespace {
@@ -124,7 +125,7 @@ Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns) {
   Audit audit;
   audit.target = target;
   for (const Client& client : seen.clients) audit.clients.push_back(judge_one(client, target));
-  std::stable_sort(audit.clients.begin(), audit.clients.end(), [](const JudgedClient& a, const JudgedClient& b) {
+  sort_rows(audit.clients, [](const JudgedClient& a, const JudgedClient& b) {
     const bool a_broker = a.client->who.inter_broker, b_broker = b.client->who.inter_broker;
     return a_broker != b_broker ? b_broker : a.verdict > b.verdict;
   });

@@ -8,6 +8,8 @@
 #include <numeric>
 #include <vector>
 
+#include "render/sort_rows.h"
+
 namespace kparse::analysis {
 
 /// The positions of the `most` items with the highest `weight(item)`, in ascending order. Earlier items win ties.
@@ -16,7 +18,7 @@ template <class Items, class Weight>
   std::vector<std::size_t> positions(items.size());
   std::iota(positions.begin(), positions.end(), std::size_t{0});
   if (positions.size() <= most) return positions;
-  std::ranges::stable_sort(positions, std::greater(), [&](std::size_t i) { return weight(items[i]); });
+  sort_rows(positions, std::greater(), [&](std::size_t i) { return weight(items[i]); });
   positions.resize(most);
   std::ranges::sort(positions);
   return positions;

@@ -9,6 +9,7 @@
 #include "analysis/trace/trace_out.h"
 #include "kparse/convert.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::details {
 namespace {
@@ -66,7 +67,7 @@ struct Printer {
     page.title("Delay from Produce request to Fetch response");
     const std::size_t total = rows.size();
     if (total > shown) {
-      std::ranges::stable_sort(rows, std::greater{}, [](const trace::Delay* d) { return d->ns.max(); });
+      sort_rows(rows, std::greater{}, [](const trace::Delay* d) { return d->ns.max(); });
       rows.resize(shown);
     }
     trace::compose_delay_table(page, all.trace, rows);

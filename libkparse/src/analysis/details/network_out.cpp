@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::details {
 namespace {
@@ -84,7 +85,7 @@ void compose_client_hosts(Page& page, const Network& network, std::size_t most) 
   for (const auto& [host, row] : network.clients)
     if (stands_out(row)) rows.emplace_back(host, &row);
   if (rows.empty()) return;
-  std::ranges::stable_sort(rows, std::greater(), [](const auto& entry) { return retransmitted_share(*entry.second); });
+  sort_rows(rows, std::greater(), [](const auto& entry) { return retransmitted_share(*entry.second); });
   Table table({{"Network by client host"}, {"segments", Align::right}, {"retransmitted", Align::right}, related_column("by brokers"),
                {"zero windows", Align::right}, {"reset by broker", Align::right}, {"dropped when idle", Align::right}});
   const auto count = [](std::uint64_t n) { return n == 0 ? std::string("–") : human_count(n); };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/diff/compare.h"
+#include "render/sort_rows.h"
 
 #include <algorithm>
 #include <cmath>
@@ -239,8 +240,7 @@ std::vector<Difference> compare(const Side& before, const Side& after) {
   c.codecs(at(before.report, "topics"), at(after.report, "topics"));
   c.clients(at(before.report, "clients"), at(after.report, "clients"));
   c.loss(at(before.report, "seen"), at(after.report, "seen"));
-  std::stable_sort(c.out.begin(), c.out.end(),
-                   [](const Difference& a, const Difference& b) { return a.significance > b.significance; });
+  sort_rows(c.out, [](const Difference& a, const Difference& b) { return a.significance > b.significance; });
   return std::move(c.out);
 }
 

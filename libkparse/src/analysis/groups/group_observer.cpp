@@ -5,6 +5,7 @@
 
 #include "analysis/common/members.h"
 #include "kparse/analysis/summary.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 namespace {
@@ -99,7 +100,7 @@ void GroupObserver::finish(Summary& summary) {
     done.generations = of.rebalances;
     for (Member& m : done.members) settle(m, known_.find(of, m.member), context_.now.time_ns);
   });
-  std::ranges::stable_sort(out.groups, {}, &Group::name);
+  sort_rows(out.groups, {}, &Group::name);
   out.limits = {limit_of("members of groups", budget_.members),
                 limit_of("clients of groups", budget_.people),
                 limit_of("events of groups", budget_.events),

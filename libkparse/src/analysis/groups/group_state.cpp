@@ -7,6 +7,7 @@
 #include "kparse/saturate.h"
 
 #include "kparse/enums.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 
@@ -337,10 +338,8 @@ Group GroupState::finish(Budget& budget) {
         group_.members, [](const Member& m) { return m.assigned_known || m.joined.packet != 0 || m.heartbeats == 0; });
     if (sum > 0 || owners_known) group_.standstill_ns = std::max<std::int64_t>(group_.standstill_ns, 0) + sum;
   }
-  std::stable_sort(group_.events.begin(), group_.events.end(),
-                   [](const Event& a, const Event& b) { return earlier(a.at, b.at); });
-  std::stable_sort(group_.commits.begin(), group_.commits.end(),
-                   [](const Commit& a, const Commit& b) { return earlier(a.at, b.at); });
+  sort_rows(group_.events, [](const Event& a, const Event& b) { return earlier(a.at, b.at); });
+  sort_rows(group_.commits, [](const Commit& a, const Commit& b) { return earlier(a.at, b.at); });
   return std::move(group_);
 }
 

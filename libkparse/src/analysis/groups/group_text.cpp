@@ -13,6 +13,7 @@
 #include "kparse/events.h"
 #include "kparse/saturate.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 namespace {
@@ -335,7 +336,7 @@ OverviewRow overview_of(const Group& g, const GroupsSeen& seen) {
 std::vector<OverviewRow> worst_groups(const GroupsSeen& seen, bool all) {
   std::vector<OverviewRow> rows;
   for (const Group& g : seen.groups) rows.push_back(overview_of(g, seen));
-  std::ranges::stable_sort(rows, std::greater(), [](const OverviewRow& row) {
+  sort_rows(rows, std::greater(), [](const OverviewRow& row) {
     return std::tuple(std::max<std::int64_t>(row.lag, 0), row.errors, row.rebalances);
   });
   if (all || rows.size() <= groups_shown) return rows;

@@ -13,6 +13,7 @@
 #include "model/estimates.h"
 #include "model/tcp.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 namespace broker_stall_detail {
@@ -288,7 +289,7 @@ struct ListenerStall {
 /// Describes the stalls of one broker at one time once, by the listener that has the most applications.
 void describe_by_broker(Facts& facts, std::vector<ListenerStall> stalls, const RowList& suspects,
                         std::vector<Candidate>& found) {
-  std::ranges::stable_sort(stalls, std::greater(), [](const ListenerStall& s) { return s.all.period().length(); });
+  sort_rows(stalls, std::greater(), [](const ListenerStall& s) { return s.all.period().length(); });
   for (auto first = stalls.begin(); first != stalls.end();) {
     const Row& longest = first->all;
     const auto end = std::stable_partition(first + 1, stalls.end(), [&](const ListenerStall& s) {

@@ -16,6 +16,7 @@
 #include "model/offsets.h"
 #include "model/tcp.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 namespace consumer_stopped_detail {
@@ -172,7 +173,7 @@ struct Stop {
 /// The gaps of at least `least` seconds, unless they are the client's habit.
 void add_stops(Facts& facts, const Consumer& consumer, RowList activity, double least, std::vector<Stop>& stops,
                bool fetches_go_on) {
-  std::ranges::stable_sort(activity, {}, [](const Row* row) { return row->first.time_ns; });
+  sort_rows(activity, {}, [](const Row* row) { return row->first.time_ns; });
   std::vector<Row> gaps;
   const Row* latest = activity.front();
   for (std::size_t i = 1; i <= activity.size(); ++i) {

@@ -15,6 +15,7 @@
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
 #include "model/ports.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 
@@ -91,7 +92,7 @@ class Facts {
   template <class T, class Weight>
   void keep_largest(std::vector<T>& items, const Weight& weight) {
     if (items.size() <= max_judged) return;
-    std::ranges::stable_sort(items, std::greater(), weight);
+    sort_rows(items, std::greater(), weight);
     not_judged_ += items.size() - max_judged;
     items.erase(items.begin() + max_judged, items.end());
   }
@@ -184,7 +185,7 @@ class Facts {
 template <class Related>
 [[nodiscard]] std::vector<RowList> bursts(const RowList& unsorted, std::int64_t gap_ns, const Related& related) {
   RowList rows = unsorted;
-  std::ranges::stable_sort(rows, {}, [](const Row* row) { return row->first.time_ns; });
+  sort_rows(rows, {}, [](const Row* row) { return row->first.time_ns; });
   std::vector<RowList> sets;
   std::vector<std::int64_t> ends;
   for (const Row* row : rows) {
@@ -204,7 +205,7 @@ template <class Related>
 template <class Key>
 [[nodiscard]] std::vector<RowList> bursts_by(const RowList& unsorted, std::int64_t gap_ns, const Key& key) {
   RowList rows = unsorted;
-  std::ranges::stable_sort(rows, {}, [](const Row* row) { return row->first.time_ns; });
+  sort_rows(rows, {}, [](const Row* row) { return row->first.time_ns; });
   std::vector<RowList> sets;
   std::map<std::invoke_result_t<Key, const Row&>, std::pair<std::size_t, std::int64_t>> newest;
   for (const Row* row : rows) {

@@ -11,6 +11,7 @@
 #include "analysis/incidents/signals.h"
 #include "model/error_code.h"
 #include "render/guard.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis {
 namespace incidents {
@@ -84,7 +85,7 @@ void tidy(Incident& incident) {
   std::ranges::sort(affected);
   affected.erase(std::unique(affected.begin(), affected.end()), affected.end());
   std::ranges::sort(incident.symptoms);
-  std::ranges::stable_sort(incident.evidence, earlier, &Evidence::packet);
+  sort_rows(incident.evidence, earlier, &Evidence::packet);
 }
 
 }  // namespace
@@ -99,7 +100,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
       if (c.kind == 0) c.kind = detector->kind;
       if (c.claims == 0) c.claims = detector->claims;
     }
-    std::ranges::stable_sort(found, std::greater(), [](const Candidate& c) { return c.period().length(); });
+    sort_rows(found, std::greater(), [](const Candidate& c) { return c.period().length(); });
     std::ranges::move(found, std::back_inserter(all));
   }
   for (Candidate& c : all) {
@@ -123,11 +124,11 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
              c.period().touches({o.first.time_ns, o.end_ns});
     });
   });
-  std::ranges::stable_sort(all, std::greater(),
-                           [](const Candidate& c) { return std::pair(c.high_confidence(), c.caused_by.empty()); });
+  sort_rows(all, std::greater(),
+            [](const Candidate& c) { return std::pair(c.high_confidence(), c.caused_by.empty()); });
   Verdict incidents;
   incidents.operations = std::move(facts.operations);
-  std::ranges::stable_sort(incidents.operations, earlier, &Operation::first);
+  sort_rows(incidents.operations, earlier, &Operation::first);
   incidents.findings.resize(all.size());
   if (summary.shards.size() == 1)
     if (const auto& found = summary.shards.front().findings) explain_findings(facts, all, *found, incidents);

@@ -7,6 +7,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "kparse/saturate.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 namespace {
@@ -34,7 +35,7 @@ void shrink(Signal& signal, Track& track) {
 void merge_track(Signal& signal, Track& to, Track& from) {
   std::vector<Episode> all = std::exchange(to.episodes, {});
   std::ranges::move(from.episodes, std::back_inserter(all));
-  std::ranges::stable_sort(all, {}, [](const Episode& e) { return e.first.time_ns; });
+  sort_rows(all, {}, [](const Episode& e) { return e.first.time_ns; });
   for (Episode& episode : all) {
     if (!to.episodes.empty() && distance_ns(to.episodes.back(), episode.first) <= to.join_ns) {
       join(to.episodes.back(), episode);

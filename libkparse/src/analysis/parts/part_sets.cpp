@@ -11,6 +11,7 @@
 #include <fmt/ranges.h>
 
 #include "render/human.h"
+#include "render/sort_rows.h"
 #include "render/text.h"
 
 namespace kparse::analysis::parts {
@@ -54,7 +55,7 @@ Status check_settings(const Part& a, const Part& b) {
 }
 
 Status check_set(PartSet& set) {
-  std::ranges::stable_sort(set, {}, [](const Part* part) { return part->split.shard; });
+  sort_rows(set, {}, [](const Part* part) { return part->split.shard; });
   for (std::size_t i = 1; i < set.size(); ++i) {
     const Part &a = *set[i - 1], &b = *set[i];
     if (a.split.shards != b.split.shards)

@@ -6,6 +6,7 @@
 
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -67,7 +68,7 @@ std::vector<NamedBroker> named_brokers(const Rows<ServerRow>& servers, const Row
     }
     if (!broker.server) out.push_back(broker);
   }
-  std::stable_sort(out.begin(), out.end(), [](const NamedBroker& a, const NamedBroker& b) { return a.id < b.id; });
+  sort_rows(out, [](const NamedBroker& a, const NamedBroker& b) { return a.id < b.id; });
   for (const auto& [key, server] : servers.by_key) {
     if (!named.contains(&server)) out.push_back({.id = {}, .host = {}, .port = -1, .server = &server});
   }

@@ -7,6 +7,7 @@
 
 #include "analysis/common/people.h"
 #include "analysis/common/topic_index.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 
@@ -33,7 +34,7 @@ std::vector<NamedError> named_errors(const Rows<ErrorRow>& table, const TopicNam
   std::vector<NamedError> out;
   out.reserve(together.size());
   for (auto& [key, error] : together) out.push_back(std::move(error));
-  std::stable_sort(out.begin(), out.end(), [](const NamedError& a, const NamedError& b) { return a.row.count > b.row.count; });
+  sort_rows(out, [](const NamedError& a, const NamedError& b) { return a.row.count > b.row.count; });
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 /// "v13 ×12,600 · v3 ×18", most used first; the count is left out where there is just one version.
 std::string versions_shown(const ApiRow& a) {
   std::vector<std::pair<std::int16_t, std::uint64_t>> versions(a.versions.begin(), a.versions.end());
-  std::stable_sort(versions.begin(), versions.end(), [](const auto& x, const auto& y) { return x.second > y.second; });
+  sort_rows(versions, [](const auto& x, const auto& y) { return x.second > y.second; });
   std::string out;
   constexpr std::size_t most = 3;
   for (std::size_t i = 0; i < std::min(most, versions.size()); ++i) {
@@ -71,7 +72,7 @@ namespace {
 
 void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> rows) {
   if (rows.empty()) return;
-  std::stable_sort(rows.begin(), rows.end(), [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
+  sort_rows(rows, [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
   const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
   std::vector<Column> columns = {{title}, {"requests", Align::right}, {"errors", Align::right}, {"p50", Align::right},
                                              related_column("p99"), related_column("max"), list_column("versions")};

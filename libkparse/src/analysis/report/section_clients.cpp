@@ -10,6 +10,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -27,7 +28,7 @@ std::string calls_shown(const Calls& calls, std::size_t most) {
     }
     apis.emplace_back(total, std::move(text));
   }
-  std::stable_sort(apis.begin(), apis.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
+  sort_rows(apis, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::vector<std::string> names;
   for (auto& [n, name] : apis) names.push_back(std::move(name));
   return listed(names, most);
@@ -85,7 +86,7 @@ std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
       out.back().merge(ClientRow(*c));
     }
   }
-  std::stable_sort(out.begin(), out.end(), [](const ClientRow& a, const ClientRow& b) { return a.calls.total() > b.calls.total(); });
+  sort_rows(out, [](const ClientRow& a, const ClientRow& b) { return a.calls.total() > b.calls.total(); });
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -57,7 +58,7 @@ std::vector<Kind> kinds(const Report& r) {
   }
   std::vector<Kind> out;
   for (auto& [code, kind] : by_code) out.push_back(std::move(kind));
-  std::stable_sort(out.begin(), out.end(), [](const Kind& a, const Kind& b) { return a.count > b.count; });
+  sort_rows(out, [](const Kind& a, const Kind& b) { return a.count > b.count; });
   return out;
 }
 

@@ -7,6 +7,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -41,7 +42,7 @@ void text_groups(Page& page, const Report& r) {
   const std::size_t all = rows.size();
   std::erase_if(rows, [](const GroupRow* g) { return g->calls.total() == 0; });
   if (rows.empty()) return;
-  std::stable_sort(rows.begin(), rows.end(), [](const GroupRow* a, const GroupRow* b) { return a->calls.total() > b->calls.total(); });
+  sort_rows(rows, [](const GroupRow* a, const GroupRow* b) { return a->calls.total() > b->calls.total(); });
   Table table({{"Group"}, {"requests", Align::right}, {"joins", Align::right}, {"commits", Align::right}, {"errors", Align::right},
                     {"members", Align::right}, {"coordinator"}, list_column("clients")});
   const std::size_t most = r.rows_shown(12);

@@ -7,6 +7,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -43,7 +44,7 @@ std::string validity(const NamedHeader& h) {
 /// Names of one convention that equally many records carry are one word: "CloudEvents: ce_id ce_source ce_type 100 %".
 std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records, bool all_names) {
   constexpr std::size_t most_columns = 60;
-  std::stable_sort(headers.begin(), headers.end(), [](const NamedHeader* a, const NamedHeader* b) { return a->records > b->records; });
+  sort_rows(headers, [](const NamedHeader* a, const NamedHeader* b) { return a->records > b->records; });
   std::vector<std::string> out;
   std::vector<bool> done(headers.size());
   for (std::size_t i = 0; i < headers.size(); ++i) {
@@ -95,7 +96,7 @@ void text_headers(Page& page, const Report& r) {
     const auto found = r.headers_by_topic.find(t.label.shown());
     if (found != r.headers_by_topic.end()) rows.emplace_back(&t, &found->second);
   }
-  std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.first->row.with_headers > b.first->row.with_headers; });
+  sort_rows(rows, [](const auto& a, const auto& b) { return a.first->row.with_headers > b.first->row.with_headers; });
   title(page, "Headers", "share of each topic's records that have the header");
   const std::size_t n = std::min(most_topics, rows.size());
   for (std::size_t i = 0; i < n; ++i) width = std::max(width, width_of(shown(rows[i].first->label.shown())));

@@ -7,6 +7,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -26,7 +27,7 @@ std::vector<SlowExchange> with_unanswered(const Report& r) {
     e.client = {.null = false, .id = u.client_id};
     e.server = u.server;
   }
-  std::ranges::stable_sort(rows, std::greater(), &SlowExchange::latency_ns);
+  sort_rows(rows, std::greater(), &SlowExchange::latency_ns);
   return rows;
 }
 

@@ -6,6 +6,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -42,8 +43,7 @@ void describe_tls(Fields& f, const Report& r) {
 void text_tls(Page& page, const Report& r) {
   std::vector<const TlsRow*> rows = rows_of(r.data.tls);
   if (rows.empty()) return;
-  std::stable_sort(rows.begin(), rows.end(),
-                   [](const TlsRow* a, const TlsRow* b) { return a->conversations > b->conversations; });
+  sort_rows(rows, [](const TlsRow* a, const TlsRow* b) { return a->conversations > b->conversations; });
   Table table({{"TLS"},
                     {"conns", Align::right},
                     {"decrypted", Align::right},

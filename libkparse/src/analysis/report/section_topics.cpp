@@ -8,6 +8,7 @@
 #include "render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -44,7 +45,7 @@ std::string codecs_shown(const TopicRow& row) {
   }
   if (used.empty()) return std::string(none);
   if (used.size() == 1) return used[0].second;
-  std::stable_sort(used.begin(), used.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
+  sort_rows(used, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::string out;
   for (const auto& [n, name] : used) out += fmt::format("{}{} ×{}", out.empty() ? "" : ", ", name, human_count(n));
   return out;
@@ -157,7 +158,7 @@ void text_topics(Page& page, const Report& r) {
     page.items(0, "Topics with no records in the capture: ", first_of(std::move(silent), r.rows_shown(12)));
     return;
   }
-  std::stable_sort(rows.begin(), rows.end(), [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
+  sort_rows(rows, [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
   const std::size_t most = r.rows_shown(15);
   std::map<std::string, std::uint64_t> replicated = replicated_records(r);
   const bool replicas = !replicated.empty();

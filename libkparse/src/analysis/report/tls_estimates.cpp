@@ -8,6 +8,7 @@
 
 #include "analysis/report/text_parts.h"
 #include "render/human.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis {
 
@@ -103,7 +104,7 @@ void compose(Page& page, const TlsEstimates& estimates, std::size_t most) {
     others += has_kafka_role(entry.first) ? 0 : entry.second.connections;
   }
   if (rows.empty()) return;
-  std::ranges::stable_sort(rows, std::greater(), [](const auto* entry) { return entry->second.requests; });
+  sort_rows(rows, std::greater(), [](const auto* entry) { return entry->second.requests; });
   Table table({{"Estimates for encrypted clients"},
                {"server"},
                {"role"},

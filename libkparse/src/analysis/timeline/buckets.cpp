@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "kparse/saturate.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 namespace {
@@ -99,12 +100,12 @@ Row& api_row(Timeline& timeline, std::int16_t key) {
 }
 
 void keep_worst(Timeline& timeline) {
-  std::ranges::stable_sort(timeline.lags, std::greater(), &PartitionLag::peak);
+  sort_rows(timeline.lags, std::greater(), &PartitionLag::peak);
   std::set<std::tuple<std::string, TopicKept, std::int32_t>> seen;
   std::erase_if(timeline.lags, [&](const PartitionLag& lag) {
     return seen.size() >= Timeline::max_lags || !seen.emplace(lag.group, lag.topic, lag.partition).second;
   });
-  std::ranges::stable_sort(timeline.unanswered, std::greater(), &Unanswered::waited_ns);
+  sort_rows(timeline.unanswered, std::greater(), &Unanswered::waited_ns);
   if (timeline.unanswered.size() > Timeline::max_unanswered) timeline.unanswered.resize(Timeline::max_unanswered);
 }
 

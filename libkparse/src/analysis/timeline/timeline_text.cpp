@@ -8,6 +8,7 @@
 #include "analysis/report/text_parts.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/timeline_view.h"
+#include "render/sort_rows.h"
 #include "render/sparkline.h"
 
 namespace kparse::analysis::timeline {
@@ -85,7 +86,7 @@ void compose_topics(Page& page, const View& view) {
   for (const TopicRow& topic : view.topics)
     if (topic.row.latency.count() > 0) rows.emplace_back(topic.row.latency.percentile(99), &topic);
   if (rows.empty()) return;
-  std::ranges::stable_sort(rows, std::greater(), [](const auto& entry) { return entry.first; });
+  sort_rows(rows, std::greater(), [](const auto& entry) { return entry.first; });
   const std::size_t most = view.report.rows_shown(10);
   Table table =
       table_with_sparklines(view, latency_columns("Produce latency by topic"), {"max over time", "records over time"});

@@ -9,6 +9,7 @@
 
 #include "analysis/common/topic_index.h"
 #include "analysis/timeline/buckets.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 
@@ -23,7 +24,7 @@ View::View(const Summary& of, const report::Report& names) : summary(of), report
     if (broker.server != nullptr) ids.try_emplace(broker.server->address, broker.id);
   for (const auto& [address, row] : timeline.brokers)
     brokers.push_back({address, ids[address], report.controllers.contains(address), &row});
-  std::ranges::stable_sort(brokers, {}, [](const BrokerRow& b) { return std::tuple(b.controller, !b.id, b.id); });
+  sort_rows(brokers, {}, [](const BrokerRow& b) { return std::tuple(b.controller, !b.id, b.id); });
 
   std::map<std::string, std::pair<TopicLabel, std::vector<const Row*>>> by_name;
   for (const auto& [kept, row] : timeline.topics) {
@@ -42,7 +43,7 @@ View::View(const Summary& of, const report::Report& names) : summary(of), report
   std::map<std::string_view, const PartitionLag*> worst;
   for (const PartitionLag& lag : timeline.lags) worst.try_emplace(lag.group, &lag);
   for (const auto& [name, lag] : timeline.groups) groups.push_back({name, &lag, worst[name]});
-  std::ranges::stable_sort(groups, std::greater(), [](const GroupRow& group) { return group.lag->peak; });
+  sort_rows(groups, std::greater(), [](const GroupRow& group) { return group.lag->peak; });
 }
 
 Values View::counts(const Row& row, std::uint64_t Counts::*member) const {

@@ -10,6 +10,7 @@
 #include "render/human.h"
 #include "analysis/trace/ways.h"
 #include "analysis/trace/trace_out.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::trace {
 namespace {
@@ -39,7 +40,7 @@ void print_delays(Page& page, const TraceSeen& seen, bool all) {
                (seen.delays.size() > 1 ? ", longest first" : ""));
   std::vector<const Delay*> rows;
   for (const Delay& d : seen.delays) rows.push_back(&d);
-  std::ranges::stable_sort(rows, std::greater(), [](const Delay* d) {
+  sort_rows(rows, std::greater(), [](const Delay* d) {
     return std::pair(d->ns.count() == 0 ? std::numeric_limits<std::int64_t>::min() : d->ns.max(), d->records);
   });
   if (!all) rows.resize(std::min(rows.size(), ranked_rows_shown));
@@ -61,7 +62,7 @@ void print_topics(Page& page, const TraceSeen& seen, bool all) {
                     {"valid", Align::right}});
   const auto side_of = [](const TopicShare& t) { return t.written.records > 0 ? t.written : t.read; };
   std::vector<std::pair<TopicNumber, TopicShare>> rows(seen.topics.begin(), seen.topics.end());
-  std::ranges::stable_sort(rows, std::greater(), [&](const auto& row) {
+  sort_rows(rows, std::greater(), [&](const auto& row) {
     const TopicShare::Side s = side_of(row.second);
     return std::pair(s.with_context - s.valid, s.records);
   });
@@ -142,7 +143,7 @@ std::vector<MarkedRecords> ranked_marks(const TraceSeen& seen, Selection show) {
     m.fetched += w.read.empty() ? 0 : 1;
     m.longest_ns = std::max(m.longest_ns, longest_delay(w));
   });
-  std::ranges::stable_sort(marks, std::greater(), &MarkedRecords::longest_ns);
+  sort_rows(marks, std::greater(), &MarkedRecords::longest_ns);
   return marks;
 }
 

@@ -6,6 +6,7 @@
 
 #include "analysis/transactions/txn_observer.h"
 #include "kparse/analysis/summary.h"
+#include "render/sort_rows.h"
 
 namespace kparse::analysis::txns {
 
@@ -132,7 +133,7 @@ void TxnObserver::match_remaining_markers(Producer& p, const TopicLabels& topics
     for (const auto& [key, part] : t.partitions)
       if (part.last_offset >= 0) by_last_offset[{key, part.last_offset}] = &t;
   }
-  std::ranges::stable_sort(p.markers, {}, &Marker::offset);
+  sort_rows(p.markers, {}, &Marker::offset);
   std::set<std::pair<PartitionKey, std::int64_t>> met;
   std::erase_if(p.markers, [&](const Marker& m) {
     const PartitionKey key = topics.same(m.partition);
@@ -159,8 +160,7 @@ void TxnObserver::finish(Summary& summary) {
   topics_.learn_names();
   out.topics = labels_of(topics_);
   model_.part<model::Holds>().all().each([this](const model::Hold& hold) { on_hold({hold}); });
-  std::stable_sort(held_.begin(), held_.end(),
-                   [](const Held& a, const Held& b) { return earlier(a.since, b.since); });
+  sort_rows(held_, [](const Held& a, const Held& b) { return earlier(a.since, b.since); });
   out.held = std::move(held_);
   for (Producer& p : producers_) {
     doubt(p);
@@ -168,7 +168,7 @@ void TxnObserver::finish(Summary& summary) {
     match_remaining_markers(p, out.topics);
   }
   out.producers.assign(std::make_move_iterator(producers_.begin()), std::make_move_iterator(producers_.end()));
-  std::stable_sort(out.producers.begin(), out.producers.end(), [](const Producer& a, const Producer& b) {
+  sort_rows(out.producers, [](const Producer& a, const Producer& b) {
     if (a.transactional != b.transactional) return a.transactional;
     return std::tie(a.transactional_id, a.id) < std::tie(b.transactional_id, b.id);
   });
