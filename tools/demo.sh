@@ -4,9 +4,19 @@
 # report on a capture of a frozen broker, or on those that are named:  tools/demo.sh [CAPTURE...]
 set -euo pipefail
 captures=()
-for capture; do captures+=("$(realpath "$capture")"); done
+for capture; do
+  case $capture in -h | --help) sed -n '3,4s/^# //p' "${BASH_SOURCE[0]}"; exit ;; esac
+  [ -e "$capture" ] || { echo "tools/demo.sh: $capture: No such file or directory" >&2; exit 3; }
+  captures+=("$(realpath -- "$capture")")
+done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/packages.sh
+
+if [ -x build/release/bin/kparse ]; then
+  echo "kparse is already built. This takes a few seconds, or minutes if its sources have changed."
+else
+  echo "Building kparse takes 7 to 12 minutes on two cores, and less on more."
+fi
 
 # With ccache and -Werror, the compiler's commands are those of tests/run.sh, which then reuses this build.
 # Other compilers may have other warnings, and these must not stop the demo.
@@ -15,12 +25,5 @@ strict=OFF
 if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *'(Debian 12.2.'* ]]; then strict=ON; fi
 cmake --preset release -DKPARSE_TESTS=OFF -DKPARSE_WERROR=$strict >/dev/null
 cmake --build --preset release --target kparse_command
-kparse=build/release/bin/kparse
-
-[ ${#captures[@]} -gt 0 ] || captures=(samples/incidents/broker-stall.pcap.zst)
 echo
-echo "\$ kparse report ${captures[*]}"
-$kparse report "${captures[@]}"
-$kparse report --quiet --format html --output build/report.html "${captures[@]}"
-echo
-echo "The same with charts, for a browser: $PWD/build/report.html"
+tools/demo-report.sh build/release/bin/kparse build "${captures[@]}"

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: MIT
+"""demo_screen.py KPARSE: the demo ends with one screen about the sample, or with the whole report on a capture."""
+
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+
+
+def demo(folder, *captures):
+    command = ["tools/demo-report.sh", Path(sys.argv[1]).resolve(), folder, *captures]
+    text = subprocess.check_output(command, cwd=ROOT, encoding="utf-8")
+    return text.replace(str(command[1]), "build/release/bin/kparse")
+
+
+with tempfile.TemporaryDirectory() as name:
+    screen = demo(name)
+    assert sum(max(len(line) - 1, 0) // 80 + 1 for line in screen.splitlines()) <= 23, screen
+    assert re.search(r"broker-stall\n  Broker 2 ", screen), screen
+    assert len(re.findall(r"traceparent=00-[0-9a-f]{32}-", screen)) == 3, screen
+    assert "tools/install-plugin.sh" in screen, screen
+    for report in Path(name, "report.txt"), Path(name, "report.html"):
+        assert str(report) in screen and "broker-stall" in report.read_text("utf-8"), report
+
+    own = demo(name, "samples/captures/java-4.3-headers-lz4.pcap")
+    assert Path(name, "report.txt").read_text("utf-8") in own and "broker-stall" not in own, own
