@@ -18,8 +18,8 @@ endfunction()
 # GoogleTest and the standard library are parsed once for all test programs. Only with gcc, which accepts a precompiled
 # header under other macros and include paths. Without unity builds each file has to bring its own includes.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND KPARSE_UNITY)
-  if(CCACHE)  # it caches what uses a precompiled header only with these
-    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  if(CCACHE)
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${ccache_with_pch})
     add_compile_options(-fpch-preprocess)
   endif()
   add_compile_options(-Wno-error=invalid-pch)  # a program with other flags parses the headers itself
@@ -32,9 +32,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND KPARSE_UNITY)
   kparse_unoptimised(test_headers)
 endif()
 
-# These loop over much data in their own code, and would lose more time at -O0 than the compiler saves.
-set(busy_tests capture_hostile_test compress_test decode_test dump_test encode_test headers_test lint_fixtures_test
-               records_test report_test session_test)
+# What the default run of tests/run.sh builds.
+add_custom_target(quick_tests)
 
 function(kparse_test name)
   cmake_parse_arguments(arg "" "" "SOURCES;USES" ${ARGN})
@@ -43,14 +42,11 @@ function(kparse_test name)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${arg_USES} GTest::gtest_main)
   target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
-  if(name IN_LIST busy_tests AND NOT KPARSE_FUZZ AND NOT KPARSE_SANITIZE_THREADS)
-    target_compile_options(${name} PRIVATE -Og)
-  else()
-    kparse_unoptimised(${name})
-    if(TARGET test_headers)
-      target_precompile_headers(${name} REUSE_FROM test_headers)
-    endif()
+  kparse_unoptimised(${name})
+  if(TARGET test_headers)
+    target_precompile_headers(${name} REUSE_FROM test_headers)
   endif()
+  add_dependencies(quick_tests ${name})
   gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600)
 endfunction()
 
@@ -93,11 +89,4 @@ if(KPARSE_FUZZ AND TARGET kparse_fuzz_targets)
   include(robustness/fuzz/byte_readers.cmake)
 endif()
 
-# tests/run.sh leaves these to --full: each takes over ten seconds, or needs Java.
-foreach(test craft_round_trip extract_real hostile_limits incidents_browser incidents_bursty_groups incidents_real_captures
-             interop_kafka_clients networks_copies wireshark_big_batches
-             wireshark_comparison_can_fail wireshark_damaged_copies wireshark_expert_list wireshark_lint wireshark_odd_captures)
-  if(TEST ${test})
-    set_property(TEST ${test} APPEND PROPERTY LABELS slow)
-  endif()
-endforeach()
+include(labels.cmake)

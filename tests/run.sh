@@ -2,25 +2,28 @@
 # SPDX-License-Identifier: MIT
 # Builds and tests kparse on Debian 12, and installs the packages that are missing.
 # usage: tests/run.sh [--full | PART...]
-#   quick       the default: the optimised build, its tests without the label "slow", the linters on new files, and the
-#               byte readers under ASan and UBSan
+#   quick       the default: the unit tests, the conformance tests on the repository's data, and a few tests of the
+#               command, the library and both dissectors. It reuses the build of tools/demo.sh
+#   extended    what CI runs after that: the longer tests, Python, the optional data, the linters and the type checker,
+#               and the byte readers under ASan and UBSan
 #   slow        the other tests: Chromium, Java interop, real brokers and a registry, the released C++ API, and the
 #               plugin on real captures
 #   analyzer    clang's static analyzer
 #   sanitizers  the tests under ASan and UBSan, and fuzzing
 #   threads     ThreadSanitizer
-#   --full      all five
-# KPARSE_SHARED (default ../shared) may name a folder with more test data.
+#   --full      all six
+# KPARSE_SHARED (default ../shared) may name a folder with more test data, for all parts but quick.
+# KPARSE_JOBS sets how many jobs run at once (default: one for each processor, if the memory allows).
 # The last line is "N passed, N failed, N skipped". Exit status: 0 if nothing failed, 1 otherwise, 2 for wrong usage.
 set -uo pipefail
 
 usage() { sed -n '3,/^set /s/^# //p' "${BASH_SOURCE[0]}"; }
-all_parts=(quick slow analyzer sanitizers threads)
+all_parts=(quick extended slow analyzer sanitizers threads)
 parts=()
 for option; do
   case $option in
     --full) parts=("${all_parts[@]}") ;;
-    quick | slow | analyzer | sanitizers | threads) parts+=("$option") ;;
+    quick | extended | slow | analyzer | sanitizers | threads) parts+=("$option") ;;
     -h | --help) usage; exit 0 ;;
     *) echo "unknown option or part: $option" >&2; usage >&2; exit 2 ;;
   esac
@@ -32,9 +35,10 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 2
 # shellcheck source=tools/packages.sh
 . tools/packages.sh
 
-jobs=$(nproc)
 passed=0 failed=0 skipped=0
-export CTEST_PARALLEL_LEVEL=$jobs GTEST_COLOR=no PYTHONDONTWRITEBYTECODE=1
+KPARSE_SHARED=${KPARSE_SHARED:-../shared}
+[[ $KPARSE_SHARED == /* ]] || KPARSE_SHARED=$PWD/$KPARSE_SHARED # the tests run in other folders
+export KPARSE_SHARED GTEST_COLOR=no PYTHONDONTWRITEBYTECODE=1
 
 stage_name='' stage_start=0 stage_times=''
 end_stage() {
@@ -75,7 +79,7 @@ quietly() { "$@" >/dev/null; }
 # configure PRESET [CMAKE OPTION...]
 configure() { require "configuring $1" quietly cmake --preset "$@" -DKPARSE_TESTS=ON -DKPARSE_WERROR=ON; }
 # build PRESET [BUILD OPTION...]
-build() { require "building $1" cmake --build --preset "$@" -j "$jobs"; }
+build() { require "building $1" cmake --build --preset "$@"; }
 
 # A number out of the first line of CTest's JUnit file.
 count() { sed -n "s/^[[:space:]]*$1=\"\([0-9]*\)\"\$/\1/p" "build/$2/tests.xml" | head -n 1; }
@@ -108,7 +112,8 @@ add_result() {
 }
 
 stage "packages"
-packages="$build_packages $plugin_packages $test_packages $check_packages $static_packages $style_packages $fuzz_packages"
+packages="$build_packages $plugin_packages $quick_packages"
+[ "${parts[*]}" = quick ] || packages+=" $test_packages $static_packages $style_packages $fuzz_packages"
 if wants slow; then
   packages+=" $browser_packages"
   { command -v javac && command -v mvn; } >/dev/null || packages+=" $interop_packages"
@@ -117,16 +122,30 @@ if wants slow; then
 fi
 # shellcheck disable=SC2086  # a list of words
 require "installing packages" install_packages $packages
+KPARSE_JOBS=$(cmake -P cmake/jobs.cmake) || exit 2
+export KPARSE_JOBS CTEST_PARALLEL_LEVEL=$KPARSE_JOBS
 
-if wants quick || wants slow || wants analyzer; then
+if wants quick || wants extended || wants slow || wants analyzer; then
   stage "optimised build"
   configure release
-  build release
+  if [ "${parts[*]}" = quick ]; then build release --target quick_tests; else build release; fi
 fi
 
 if wants quick; then
-  stage "tests"
-  run_tests release --label-exclude slow
+  stage "quick tests"
+  KPARSE_SHARED=$PWD/tests/data run_tests release --label-exclude 'slow|extended'
+fi
+
+if wants extended; then
+  if [ -d "$KPARSE_SHARED/captures" ]; then
+    stage "extended tests, and the quick tests on the optional data"
+    run_tests release --label-exclude slow
+  else
+    stage "extended tests"
+    echo "skipped: the optional data, because $KPARSE_SHARED/captures does not exist"
+    skipped=$((skipped + 1))
+    run_tests release --label-regex extended
+  fi
 fi
 
 if wants slow; then
@@ -134,7 +153,7 @@ if wants slow; then
   run_tests release --label-regex slow
 fi
 
-if wants quick || wants analyzer; then
+if wants extended || wants analyzer; then
   stage "linters on new files"
   style=(--build build/release)
   if wants analyzer; then style+=(--analyzer); fi
@@ -149,7 +168,7 @@ fi
 
 # With clang, so that one build serves the sanitizers, the fuzzers and a second compiler's warnings.
 # What reads bytes of strangers, not what prints: sanitizers more than double what a build takes.
-if wants quick || wants sanitizers; then
+if wants extended || wants sanitizers; then
   stage "build with ASan and UBSan"
   configure fuzz \
     -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;serde;session;tls"

@@ -7,8 +7,8 @@ library_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev lib
 build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev
   libcli11-dev libyaml-cpp-dev libtomlplusplus-dev dpkg-dev file"  # the last two for cpack
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
-test_packages="libgtest-dev libbenchmark-dev ccache mold tshark python3 time valgrind zstd librdkafka-dev kcat openssl
-  tcpdump iproute2 python3-venv python3-dev"
+quick_packages="libgtest-dev ccache mold tshark python3 jq zstd"  # the default run of tests/run.sh
+test_packages="libbenchmark-dev time valgrind librdkafka-dev kcat openssl tcpdump iproute2 python3-venv python3-dev"
 browser_packages="chromium"
 static_packages="clang-tidy"
 style_packages="clang clang-format shellcheck lua-check python3-venv"  # ruff and mypy: tests/project/style/requirements.txt
@@ -16,7 +16,6 @@ interop_packages="default-jdk-headless maven"
 node_packages="nodejs npm"
 go_packages="golang-go"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
-check_packages="python3 jq"  # for tests/conformance
 
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# Runs the README's two commands on a bare Debian 12. They install the packages that they need.
+# Runs the README's two commands on a bare Debian 12, and then the extended tests. They install the packages that they need.
 name: CI
 
 on:
@@ -31,9 +31,11 @@ jobs:
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The style check compares its list of exempt files with the history.
           persist-credentials: false
       - run: tools/demo.sh
       - run: tests/run.sh
+      - run: tests/run.sh extended
+        if: ${{ !cancelled() }}

@@ -62,7 +62,7 @@ mingw() {
 
 [ $# -gt 0 ] || set -- fallbacks libc++ mingw
 # shellcheck disable=SC2086  # a list of words
-install_packages $build_packages $plugin_packages $test_packages jq
+install_packages $build_packages $plugin_packages $quick_packages $test_packages
 for check; do
   case $check in
     fallbacks) fallbacks ;;

@@ -152,7 +152,7 @@ TEST(OutOfMemory, EachSample) {
 
 // These reach tables and rules that the samples do not.
 TEST(OutOfMemory, OtherCaptures) {
-  const std::filesystem::path folder = KPARSE_SHARED_DIR "/captures/cases";
+  const std::filesystem::path folder = kparse::test::data_folder() / "captures/cases";
   if (!std::filesystem::exists(folder)) GTEST_SKIP() << "there are no captures in " << folder;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     if (!entry.path().extension().string().starts_with(".pcap")) continue;

@@ -64,7 +64,7 @@ TEST(Merge, ShardsOfSamplesGiveTheWholeReport) {
 }
 
 TEST(Merge, ShardsOfRealCapturesGiveTheWholeReport) {
-  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " KPARSE_SHARED_DIR;
+  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " << kparse::test::data_folder();
   for (const std::string& file : real_captures()) expect_exact_merges(file);
 }
 

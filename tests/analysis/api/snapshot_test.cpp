@@ -49,7 +49,7 @@ TEST(Snapshot, AfterEveryPacket) {
 }
 
 TEST(Snapshot, OfRealCaptures) {
-  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " KPARSE_SHARED_DIR;
+  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " << kparse::test::data_folder();
   for (const std::string& file : real_captures())
     expect_snapshots_change_nothing(file, Recording(file).packets.size() / 5);
 }

@@ -35,7 +35,7 @@ std::string with_first(std::string text, const std::string& from, const std::str
 TEST(Storage, SamplesRenderAlikeAfterARoundTrip) { expect_round_trips(all_samples()); }
 
 TEST(Storage, RealCapturesRenderAlikeAfterARoundTrip) {
-  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " KPARSE_SHARED_DIR;
+  if (real_captures().empty()) GTEST_SKIP() << "there are no captures in " << kparse::test::data_folder();
   expect_round_trips(real_captures());
 }
 

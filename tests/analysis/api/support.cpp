@@ -87,7 +87,7 @@ std::vector<std::string> all_samples() {
 }
 
 std::vector<std::string> real_captures() {
-  const std::string folder = KPARSE_SHARED_DIR "/captures/";
+  const std::string folder = kparse::test::data_folder() / "captures/";
   if (!std::filesystem::exists(folder)) return {};
   std::vector<std::string> files = {folder + "real/kafka4/b-cluster-broker-restart.pcap",
                                     folder + "real/kafka4/b-lossy-large.pcap",

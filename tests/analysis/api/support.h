@@ -11,6 +11,7 @@
 
 #include <gtest/gtest.h>
 
+#include "../../data_folder.h"
 #include "kparse/analysis.h"
 
 #define ASSERT_OK(call) ASSERT_TRUE(api_test::succeeded(call))

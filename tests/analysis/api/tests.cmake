@@ -11,6 +11,3 @@ kparse_test(api_test
 # A program of its own, because it replaces operator new.
 kparse_test(api_memory_test SOURCES support.cpp failing_new.cpp memory_test.cpp USES kparse::analysis)
 target_link_options(api_memory_test PRIVATE LINKER:--wrap=realloc)
-foreach(target api_test api_memory_test)
-  target_compile_definitions(${target} PRIVATE KPARSE_SHARED_DIR="${shared}")
-endforeach()

@@ -7,6 +7,7 @@ function(kparse_sample name source)
   set_target_properties(sample_${name} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/samples)
   cmake_parse_arguments(arg "" "INPUT;EXPECTED" "USES" ${ARGN})
   target_link_libraries(sample_${name} PRIVATE kparse::kparse ${arg_USES})
+  kparse_unoptimised(sample_${name})
   add_test(NAME sample_${name} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:sample_${name}> -DINPUT=${arg_INPUT}
            -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/project/samples/compare.cmake
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: MIT
+# Divides the tests among the parts of tests/run.sh. GoogleTest's tests have no label, which puts them in the part "quick".
+# Every other test gets the label "extended", unless it is slow or is listed here as quick.
+
+# These may need only the quick_packages of tools/packages.sh, the target quick_tests and the repository's data.
+set(quick conformance_.* cli_overview cli_search cli_typed_headers lint_command report_wording docs_references
+          sample_readme_example sample_report_pcap wireshark_loads wireshark_header_fields wireshark_record_links
+          wireshark_secrets lua_is_current build_jobs demo_screen)
+set(not_quick conformance_plugin_cases conformance_plugin_statistics conformance_lua_golden conformance_released_python_tables)
+foreach(target kparse_command kparse_plugin sample_readme_example sample_report_pcap)
+  if(TARGET ${target})
+    add_dependencies(quick_tests ${target})
+  endif()
+endforeach()
+
+# Too long for each change, or in need of Java or a browser. A tests.cmake may set this label too.
+set(slow craft_round_trip extract_real hostile_limits incidents_browser incidents_bursty_groups incidents_real_captures
+         interop_kafka_clients networks_copies wireshark_big_batches wireshark_comparison_can_fail wireshark_damaged_copies
+         wireshark_expert_list wireshark_lint wireshark_odd_captures)
+
+list(JOIN quick "|" quick)
+get_directory_property(tests TESTS)
+foreach(test ${tests})
+  get_test_property(${test} LABELS labels)
+  if(test IN_LIST slow)
+    set_property(TEST ${test} APPEND PROPERTY LABELS slow)
+  elseif(NOT "slow" IN_LIST labels AND (test IN_LIST not_quick OR NOT test MATCHES "^(${quick})$"))
+    set_property(TEST ${test} APPEND PROPERTY LABELS extended)
+  endif()
+endforeach()
