@@ -14,7 +14,7 @@ kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_sh
   kparse_analysis_findings kparse_analysis_html kparse_analysis_summary kparse_tool_conform kparse_tool_verdicts)
 kparse_optimise(-O1 kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
   kparse_analysis_harm kparse_analysis_incidents kparse_analysis_parts kparse_analysis_trace kparse_analysis_transactions
-  kparse_tool_cli kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_paste kparse_tool_proxy
+  kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_paste kparse_tool_proxy
   kparse_tool_relay kparse_tool_top)
 
 # Each unit of rules compiles the model's templates again.
@@ -27,6 +27,7 @@ if(NOT (PROJECT_IS_TOP_LEVEL AND TARGET kparse_analysis AND KPARSE_UNITY AND CMA
 endif()
 
 # kparse_precompile(OWNER FOLDER PATTERN HEADER...): OWNER compiles the headers for the folder's matching libraries.
+# It must be at -O2: gcc 12 can crash on a header that was precompiled at a lower level.
 function(kparse_precompile owner folder pattern)
   target_precompile_headers(${owner} PRIVATE <algorithm> <array> <charconv> <deque> <functional> <map> <memory>
     <optional> <set> <span> <string> <unordered_map> <variant> <vector> ${ARGN})

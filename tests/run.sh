@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 # Builds and tests kparse on Debian 12, and installs the packages that are missing.
 # usage: tests/run.sh [--full | PART...]
-#   quick       the default: the unit tests, the conformance tests on the repository's data, and a few tests of the
+#   quick       the default: the unit tests, the command's conformance tests on the repository's data, and a few tests of the
 #               command, the library and both dissectors. It reuses the build of tools/demo.sh
 #   extended    what CI runs after that: the longer tests, Python, the optional data, the linters and the type checker,
 #               and the byte readers under ASan and UBSan
@@ -77,7 +77,7 @@ tally() { if "$@"; then passed=$((passed + 1)); else failed=$((failed + 1)); fi;
 # shellcheck disable=SC2317  # called through require
 quietly() { "$@" >/dev/null; }
 # configure PRESET [CMAKE OPTION...]
-configure() { require "configuring $1" quietly cmake --preset "$@" -DKPARSE_TESTS=ON -DKPARSE_WERROR=ON; }
+configure() { require "configuring $1" quietly cmake --preset "$@" -DKPARSE_TESTS=ON -DKPARSE_WERROR="$(warnings_are_errors)"; }
 # build PRESET [BUILD OPTION...]
 build() { require "building $1" cmake --build --preset "$@"; }
 
@@ -137,12 +137,12 @@ if wants quick; then
 fi
 
 if wants extended; then
-  if [ -d "$KPARSE_SHARED/captures" ]; then
+  if [ -d "$KPARSE_SHARED" ]; then
     stage "extended tests, and the quick tests on the optional data"
     run_tests release --label-exclude slow
   else
     stage "extended tests"
-    echo "skipped: the optional data, because $KPARSE_SHARED/captures does not exist"
+    echo "skipped: the optional data, because $KPARSE_SHARED does not exist"
     skipped=$((skipped + 1))
     run_tests release --label-regex extended
   fi

@@ -9,8 +9,11 @@ shift 2
 sample=samples/incidents/broker-stall.pcap.zst
 
 echo "\$ $kparse report ${*:-$sample}"
-[ $# -eq 0 ] || "$kparse" report --no-pager "$@"
-"$kparse" report --quiet --output "$folder/report.txt" "${@:-$sample}"
+if [ $# -eq 0 ]; then
+  "$kparse" report --quiet --output "$folder/report.txt" $sample
+else
+  "$kparse" report "$@" | tee "$folder/report.txt"
+fi
 "$kparse" report --quiet --format html --output "$folder/report.html" "${@:-$sample}"
 
 if [ $# -eq 0 ]; then

@@ -6,7 +6,7 @@ set -euo pipefail
 captures=()
 for capture; do
   case $capture in -h | --help) sed -n '3,4s/^# //p' "${BASH_SOURCE[0]}"; exit ;; esac
-  [ -e "$capture" ] || { echo "tools/demo.sh: $capture: No such file or directory" >&2; exit 3; }
+  [ -f "$capture" ] || [ -d "$capture" ] || { echo "tools/demo.sh: $capture is neither a file nor a directory" >&2; exit 3; }
   captures+=("$(realpath -- "$capture")")
 done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -15,15 +15,15 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 if [ -x build/release/bin/kparse ]; then
   echo "kparse is already built. This takes a few seconds, or minutes if its sources have changed."
 else
-  echo "Building kparse takes 7 to 12 minutes on two cores, and less on more."
+  echo "Building kparse takes about 12 minutes on two cores, and less on more."
 fi
 
 # With ccache and -Werror, the compiler's commands are those of tests/run.sh, which then reuses this build.
-# Other compilers may have other warnings, and these must not stop the demo.
 install_packages $build_packages ccache
-strict=OFF
-if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *'(Debian 12.2.'* ]]; then strict=ON; fi
-cmake --preset release -DKPARSE_TESTS=OFF -DKPARSE_WERROR=$strict >/dev/null
+[ "$(cmake -P cmake/jobs.cmake)" != 1 ] || echo "Only one compiler runs at a time here, so a first build takes twice as long."
+tests=OFF
+if grep -qs '^KPARSE_TESTS:BOOL=ON' build/release/CMakeCache.txt && [ -d build/release/tests ]; then tests=ON; fi
+cmake --preset release -DKPARSE_TESTS=$tests -DKPARSE_WERROR="$(warnings_are_errors)" >/dev/null
 cmake --build --preset release --target kparse_command
 echo
 tools/demo-report.sh build/release/bin/kparse build "${captures[@]}"

@@ -17,6 +17,11 @@ node_packages="nodejs npm"
 go_packages="golang-go"
 fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
 
+# Prints the value for KPARSE_WERROR. Other compilers may have other warnings, and these must not stop a build.
+warnings_are_errors() {
+  if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *'(Debian 12.2.'* ]]; then echo ON; else echo OFF; fi
+}
+
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {
   local package missing=() as_root=()

@@ -10,7 +10,6 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=tools/packages.sh
 . tools/packages.sh
-jobs=$(nproc)
 
 configure() {
   local build=$1
@@ -63,6 +62,7 @@ mingw() {
 [ $# -gt 0 ] || set -- fallbacks libc++ mingw
 # shellcheck disable=SC2086  # a list of words
 install_packages $build_packages $plugin_packages $quick_packages $test_packages
+jobs=$(cmake -P cmake/jobs.cmake)
 for check; do
   case $check in
     fallbacks) fallbacks ;;

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # The corpora of the targets that read raw bytes, in a program that links no analysis: a sixth of the sanitizer build,
-# which is little enough for every run of tests/run.sh.
+# which is little enough for every run of CI.
 set(folder ${CMAKE_CURRENT_LIST_DIR})
 get_target_property(json_source kparse_fuzz_targets SOURCES)
 list(FILTER json_source INCLUDE REGEX "/json_source\\.cpp$")

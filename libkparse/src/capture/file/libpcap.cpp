@@ -64,7 +64,7 @@ struct Loaded {
   template <class Function>
   void find(void* library, const char* name, Function& to) {
     to = reinterpret_cast<Function>(dlsym(library, name));
-    if (to == nullptr) why = std::string("libpcap has no ") + name;
+    if (to == nullptr) why = std::string("libpcap has no ").append(name);
   }
 #endif
 };
