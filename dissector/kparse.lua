@@ -108,11 +108,14 @@ end
 local function read_string(message, tree, row, scope)
   local size, tvb, mark = length(message, 2, row.label), message.tvb, row.mark
   local at = take(message, math.max(size, 0), row.label)
+  if mark == "configValue" and secrets.is_secret_config(scope.config or "", message.data:sub(at + 1, at + size)) then
+    message.sensitive[scope.at] = true
+  end
   if size < 0 then return set_text(add(tree, row.field, tvb, at, 0, ""), row.label, ": null") end
   if message.api.name == "FindCoordinator" and is_group_key(message, scope) then mark = "group" end
   if not (mark or (tree and items.wanted[row.field])) then return end
   local text = message.data:sub(at + 1, at + size)
-  if mark == "configName" and secrets.is_sensitive_config(text) then message.sensitive[scope.at] = true end
+  if mark == "configName" then scope.config = text end
   if not tree then return end
   text = bytes.clean(text)
   if mark == "configValue" and scope.sensitive and size > 0 then size, text = 0, "(redacted)" end
@@ -216,8 +219,13 @@ local function read_tags(message, tree, known, scope)
       read_field(message, tree, known[tag], scope, true)
       message.at, message.stop = at + size, stop
     else
-      local item = add(tree, known and fields.tag or fields.header_tag, message.tvb, at, size, tag)
-      add(item or tree, fields.tag_data, message.tvb, at, size)
+      local field = known and fields.tag or fields.header_tag
+      local item = add(tree, field, message.tvb, at, message.hides and 0 or size, tag)
+      if message.hides then
+        items.absent(item or tree, fields.tag_data, message.tvb, at, "Data", "(redacted)")
+      else
+        add(item or tree, fields.tag_data, message.tvb, at, size)
+      end
     end
   end
 end
@@ -255,14 +263,14 @@ local function use(message, layout)
   message.version, message.flexible = layout.version, layout.flexible
 end
 
--- Whether the body decodes to its last byte, and else the failure, if any. It adds nothing to the tree.
+-- Whether the body decodes to its last byte, the failure if any, and the bytes left. It adds nothing to the tree.
 local function fits(message, layout)
   local at, stop = message.at, message.stop
   use(message, layout)
   local failure = bytes.try(read_struct, message, nil, layout.fields)
-  local exact = not failure and message.at == stop
+  local surplus = stop - message.at
   message.at, message.stop = at, stop
-  return exact, failure
+  return not failure and surplus == 0, failure, surplus
 end
 
 -- Preview releases had other layouts under the same version. A broker answers in version 0 if it lacks the version of
@@ -304,15 +312,18 @@ function body.read(message, tree, version)
   local kind = kind_of(message)
   local layouts = layouts_of(message, kind, version)
   if #layouts == 0 or version < 0 then fail("Version " .. version .. " is not known here", "unknown") end
+  message.hides = message.redacts and kind.secrets
   read_header_tags(message, tree, version)
   local layout, start = layouts[1], message.at
   for _, other in ipairs(#layouts > 1 and layouts or {}) do
     if fits(message, other) then layout = other break end
   end
-  message.hides = message.redacts and (kind.secrets or message.api == schema.apis[ENVELOPE])
   if message.hides then
     -- This pass finds the sensitive configs. And a wrong length can put a secret in any field.
-    local _, failure = fits(message, layout)
+    local _, failure, left = fits(message, layout)
+    if not failure and left > schema.harmless_surplus then
+      failure = { text = left .. " bytes follow the last field", kind = "remark" }
+    end
     if failure then fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind) end
   end
   use(message, layout)
@@ -1529,13 +1540,14 @@ local bytes = require("bytes")
 local schema = require("schema")
 local secrets = { METADATA_TOPIC = "__cluster_metadata" }
 
-local WORDS = { "password", "secret", "jaas", "credential", "token", "private", "keystore.key",
-  "truststore.certificates", "user.info", "account.key", "connection.string" }
-
--- Mixed case is in the names of loggers, whose values are only levels.
-function secrets.is_sensitive_config(name)
-  for _, word in ipairs(WORDS) do
-    if name:find(word, 1, true) or name:find((word:upper():gsub("%.", "[._]"))) then return true end
+-- As is_secret_config() of libkparse. `value` may be nil.
+function secrets.is_secret_config(name, value)
+  local lower = name:lower()
+  for _, word in ipairs(schema.secret_words) do
+    for from, to in lower:gmatch("()" .. word:gsub("%.", "[._-]?") .. "()") do
+      local found = name:sub(from, to - 1)
+      if not (schema.log_levels[value] and found:find("%l") and found:find("%u")) then return true end
+    end
   end
   return false
 end
@@ -1544,7 +1556,7 @@ end
 function secrets.is_in_metadata_record(value)
   local _, at = bytes.uvarint(value, 0, #value)
   local kind = schema.secret_records[at and bytes.uvarint(value, at, #value)]
-  return kind == "always" or (kind == "config" and secrets.is_sensitive_config(value))
+  return kind == "always" or (kind == "config" and secrets.is_secret_config(value))
 end
 
 return secrets
@@ -3274,12 +3286,12 @@ schema.apis[57].response = { fields = {
   } },
 } }
 schema.apis[58] = { name = "Envelope", last = 0, flexible = 0 }
-schema.apis[58].request = { fields = {
+schema.apis[58].request = { secrets = true, fields = {
   { name = "requestData", type = "bytes", first = 0, last = 0 },
   { name = "requestPrincipal", type = "bytes", first = 0, last = 0 },
   { name = "clientHostAddress", type = "bytes", first = 0, last = 0 },
 } }
-schema.apis[58].response = { fields = {
+schema.apis[58].response = { secrets = true, fields = {
   { name = "responseData", type = "bytes", first = 0, last = 0 },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
 } }
@@ -4661,6 +4673,9 @@ schema.errors[133] = "SHARE_SESSION_LIMIT_REACHED"
 schema.errors[134] = "GROUP_DELETION_FAILED"
 schema.errors[135] = "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED"
 schema.errors[136] = "CONTROLLER_ID_NOT_REGISTERED"
+schema.secret_words = { "password", "passwd", "passphrase", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates", "user.info", "account.key", "api.key", "connection.string", }
+schema.log_levels = { ALL = true, TRACE = true, DEBUG = true, INFO = true, WARN = true, ERROR = true, FATAL = true, OFF = true, }
+schema.harmless_surplus = 4
 schema.severities[-1] = { "error" }
 schema.severities[1] = { "warning" }
 schema.severities[1].OffsetForLeaderEpoch = "notice"

@@ -143,17 +143,4 @@ bool is_time(const Field& f) noexcept {
                                    f.name == "transactionStartTimeMs" || f.name == "logAppendTimeMs");
 }
 
-bool may_hold_secrets(NodeId root) {
-  static std::vector<std::int8_t>& known = *new std::vector<std::int8_t>(kparse::fields().size(), -1);
-  std::int8_t& answer = known[root];
-  if (answer < 0) {
-    answer = 0;
-    for (int n = root; n <= root + field(root).below; ++n) {
-      const Field& f = field(static_cast<NodeId>(n));
-      if (f.secret || f.mark == Mark::config_value) answer = 1;
-    }
-  }
-  return answer > 0;
-}
-
 }  // namespace kparse::dissector

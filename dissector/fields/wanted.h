@@ -35,7 +35,5 @@ void forget_wanted();
 /// The field holds milliseconds since 1970.
 [[nodiscard]] bool is_time(const Field&) noexcept;
 
-/// The message has fields whose values may be secrets.
-[[nodiscard]] bool may_hold_secrets(NodeId root);
 
 }  // namespace kparse::dissector

@@ -4,13 +4,14 @@ local bytes = require("bytes")
 local schema = require("schema")
 local secrets = { METADATA_TOPIC = "__cluster_metadata" }
 
-local WORDS = { "password", "secret", "jaas", "credential", "token", "private", "keystore.key",
-  "truststore.certificates", "user.info", "account.key", "connection.string" }
-
--- Mixed case is in the names of loggers, whose values are only levels.
-function secrets.is_sensitive_config(name)
-  for _, word in ipairs(WORDS) do
-    if name:find(word, 1, true) or name:find((word:upper():gsub("%.", "[._]"))) then return true end
+-- As is_secret_config() of libkparse. `value` may be nil.
+function secrets.is_secret_config(name, value)
+  local lower = name:lower()
+  for _, word in ipairs(schema.secret_words) do
+    for from, to in lower:gmatch("()" .. word:gsub("%.", "[._-]?") .. "()") do
+      local found = name:sub(from, to - 1)
+      if not (schema.log_levels[value] and found:find("%l") and found:find("%u")) then return true end
+    end
   end
   return false
 end
@@ -19,7 +20,7 @@ end
 function secrets.is_in_metadata_record(value)
   local _, at = bytes.uvarint(value, 0, #value)
   local kind = schema.secret_records[at and bytes.uvarint(value, at, #value)]
-  return kind == "always" or (kind == "config" and secrets.is_sensitive_config(value))
+  return kind == "always" or (kind == "config" and secrets.is_secret_config(value))
 end
 
 return secrets

@@ -19,6 +19,7 @@
 #include "record_items.h"
 #include "record_names.h"
 #include "record_set.h"
+#include "schema/secrets.h"
 #include "tree_plan.h"
 
 namespace kparse::dissector {
@@ -149,12 +150,13 @@ void add_partial(const SetItems& s, const BatchPlaces& p) {
   if (p.partial == 0) return;
   const ItemWriter out{s.tree, s.tvb, s.pinfo, s.wants.all};
   const int at = s.at + static_cast<int>(p.partial_at), size = static_cast<int>(p.partial);
-  proto_item* const item = out.number(fields.batch.partial, at, size, size);
+  const bool hides = s.set.name == metadata_log_name && !preferences.show_secrets;
+  proto_item* const item = out.number(fields.batch.partial, at, hides ? 0 : size, size);
   if (item && p.need > 0) proto_item_append_text(item, " of %" G_GUINT64_FORMAT " bytes", static_cast<guint64>(p.need));
   ItemWriter inside = out;
   if (item && out.all) inside.tree = proto_item_add_subtree(item, subtrees.batch);
   if (p.need > 0) (void)inside.made_up(fields.batch.partial_need, at, 0, static_cast<std::int64_t>(p.need));
-  out.twin_bytes(old_record_names().truncated_content, at, size, s.set.bytes.subspan(p.partial_at));
+  if (!hides) out.twin_bytes(old_record_names().truncated_content, at, size, s.set.bytes.subspan(p.partial_at));
   if (s.set.produced() && !s.set.cut) {
     decoding_trouble = true;
     expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.records, "The request's last batch is incomplete");

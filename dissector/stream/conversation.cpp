@@ -159,6 +159,7 @@ const Shown* Conversation::end() {
   if (d.fed > d.done && !foreign_ && s.rest == Shown::Rest::none) {
     s.rest = Shown::Rest::waiting;
     s.rest_bytes = static_cast<std::uint32_t>(std::min<std::uint64_t>(d.fed - d.done, bytes_.size()));
+    s.without_secrets = rest_is_without_secrets(d);
   }
   return &s;
 }

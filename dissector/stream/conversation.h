@@ -45,6 +45,7 @@ struct Shown {
   bool malformed : 1 = false;  ///< a message should begin here, but its size or header is impossible
   bool begins_message : 1 = false;  ///< malformed: that message starts at its first byte, and nothing was lost before it
   bool begins_stream : 1 = false;   ///< it has the first bytes after the handshake
+  bool without_secrets : 1 = false;  ///< The rest is known to be part of a message that cannot hold a secret.
   bool tells : 1 = false;    ///< with this packet it became clear that it is Conversation::foreign_name()
 };
 
@@ -117,6 +118,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
     Pdu* skipped = nullptr;                 // goes to the packet of the next frame
     std::uint64_t fed = 0;                  // stream bytes given to the library
     std::uint64_t done = 0;                 // those that frames and gaps have claimed
+    std::uint64_t without_secrets = 0;      // the end of the latest message that is known to hold none
     bool disturbed = false;                 // it has had a gap, or bytes that were no frame
   };
 
@@ -133,6 +135,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   [[nodiscard]] Frame as_shown(const Frame&) const noexcept;
   void place(Pdu&, const Frame&);
   void find_pieces(Kept&, const Frame&, int direction, std::uint32_t length);
+  [[nodiscard]] bool rest_is_without_secrets(Direction&) const noexcept;
   void claim(const Pdu&);
   void learn(Pdu&, const Message*, int version, Bytes body);
   [[nodiscard]] int direction_of(Side s) const noexcept { return s == Side::client ? client_ : 1 - client_; }

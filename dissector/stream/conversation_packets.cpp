@@ -4,7 +4,9 @@
 #include <cstring>
 
 #include "conversation.h"
+#include "kparse/decode.h"
 #include "open_capture.h"
+#include "schema/secrets.h"
 
 namespace kparse::dissector {
 
@@ -27,6 +29,28 @@ void Conversation::claim(const Pdu& pdu) {
     }
   }
   std::erase_if(d.arrived, [&](const Arrived& a) { return a.offset + a.bytes <= d.done; });
+}
+
+/// The first pass must decide before the message is whole, so only a start that names the message proves this.
+bool Conversation::rest_is_without_secrets(Direction& d) const noexcept {
+  const std::int64_t at = static_cast<std::int64_t>(d.done) - bytes_offset_;
+  if (at >= 0 && static_cast<std::size_t>(at) + bytes_that_show_secrets <= bytes_.size()) {
+    const Bytes start = bytes_.subspan(static_cast<std::size_t>(at));
+    const Message* message = nullptr;
+    if (has_request_ && bytes_direction_ != client_) {
+      const auto oldest =
+          std::ranges::find_if(open_, [](const Open& o) { return o.exchange && o.exchange->answer_expected; });
+      const Pdu* const request = oldest != open_.end() ? oldest->exchange->request : nullptr;
+      if (request && request->api() && request->correlation_id == load_be<std::int32_t>(start.data() + 4))
+        message = request->api()->response;
+    } else if (const RequestHeader header = decode_request_header(start.subspan(4));
+               header.known && !header.error && (has_request_ || !header.client_id.empty())) {
+      message = header.api->request;
+    }
+    if (message && !may_hold_secrets(*message, start))
+      d.without_secrets = d.done + 4 + load_be<std::uint32_t>(start.data());
+  }
+  return d.fed <= d.without_secrets;
 }
 
 namespace {

@@ -4,8 +4,10 @@
 #include <array>
 #include <cstring>
 
+#include "decode/misread.h"
 #include "items.h"
 #include "listeners.h"
+#include "preferences.h"
 #include "topics.h"
 #include "wanted.h"
 
@@ -41,7 +43,7 @@ BodyContext context_of(const Pdu& p) noexcept {
 /// Meets each topic of a body once, also where an entry has name and id, and each group, partition and error.
 class Reading {
  public:
-  explicit Reading(const Body& b) noexcept : body_(b), rows_(b.tree ? b.tree->nodes() : std::span<const TreeNode>{}) {}
+  explicit Reading(const Body& b) noexcept : body_(b), rows_(b.tree && !b.withheld ? b.tree->nodes() : std::span<const TreeNode>{}) {}
 
   struct Meaning {
     enum class Of : std::uint8_t { topic, partition, group, error, records } of = Of::topic;
@@ -125,6 +127,12 @@ void count_error(BodySummary& s, std::int16_t code) noexcept {
 
 }  // namespace
 
+bool hides_undecoded(const Pdu& pdu, Bytes start) noexcept {
+  const Api* const api = pdu.api();
+  const Message* const message = !api ? nullptr : pdu.kind == Pdu::Kind::request ? api->request : pdu.matched ? api->response : nullptr;
+  return !preferences.show_secrets && (!message || may_hold_secrets(*message, start));
+}
+
 Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pdu, int depth) {
   Body body;
   body.message = &message;
@@ -140,6 +148,9 @@ Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pd
   body.error = tree.fill(programs(), layout, bytes);
   throw_if_no_memory(body.error);
   body.tree = &tree;
+  const bool header = message.kind == Kind::header;
+  body.may_hide = header ? hides_undecoded(pdu, {}) : !preferences.show_secrets && may_hold_secrets(message, bytes);
+  body.withheld = body.may_hide && !header && may_misplace_secret(programs(), message, version, bytes, depth > 0 || pdu.whole());
   return body;
 }
 

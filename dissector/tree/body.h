@@ -47,10 +47,15 @@ struct Body {
   const Pdu* pdu = nullptr;
   int depth = 0;
   BodyContext context{};
+  bool may_hide = false;  ///< It may hold a secret, and secrets are not shown.
+  bool withheld = false;  ///< It is malformed too, so that any field may have the secret.
 };
 
 /// Messages inside messages (Envelope, group protocols) are depth 1, 2, ...
 inline constexpr int max_depth = 4;
+
+/// Whether bytes of this message that were not decoded must be redacted. `start` are its first bytes.
+[[nodiscard]] bool hides_undecoded(const Pdu&, Bytes start) noexcept;
 
 /// Calls nothing of Wireshark's.
 [[nodiscard]] Body decode_body(const Message&, int version, Bytes, const Pdu&, int depth);

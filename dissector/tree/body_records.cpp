@@ -50,7 +50,7 @@ const RecordSet* RecordSetFinder::next(const Body& body, const TreeNode& row) no
 }
 
 void visit_record_sets(const Body& body, void* with, void (*visit)(void*, const RecordSet&)) {
-  if (!body.tree) return;
+  if (!body.tree || body.withheld) return;
   RecordSetFinder finder;
   for (const TreeNode& row : body.tree->nodes())
     if (const RecordSet* const set = finder.next(body, row)) visit(with, *set);

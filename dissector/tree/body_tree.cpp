@@ -4,9 +4,10 @@
 #include "element_label.h"
 #include "experts.h"
 #include "fields.h"
+#include "item_writer.h"
 #include "items.h"
 #include "kparse/payload.h"
-#include "preferences.h"
+#include "schema/secrets.h"
 #include "schema_fields.h"
 #include "wanted.h"
 
@@ -32,6 +33,7 @@ bool expects_sensitive(NodeId n, int version) noexcept {
 bool says_sensitive(const BodyItems& b, std::uint32_t row) noexcept {
   const TreeNode& t = b.rows[row];
   bool told = false;
+  std::string_view name;
   for (std::uint32_t i = row + 1; i < t.end; i = b.rows[i].end) {
     const TreeNode& child = b.rows[i];
     if (!child.leaf() || child.node == no_node) continue;
@@ -40,7 +42,8 @@ bool says_sensitive(const BodyItems& b, std::uint32_t row) noexcept {
       if (child.integer != 0) return true;
       told = true;
     }
-    if (mark == Mark::config_name && child.what == What::string && sensitive_config(text(b.value(child)))) return true;
+    if (mark == Mark::config_name && child.what == What::string) name = text(b.value(child));
+    if (mark == Mark::config_value && is_secret_config(name, child.what == What::string ? text(b.value(child)) : "")) return true;
   }
   return !told && expects_sensitive(t.node, b.body.version);
 }
@@ -49,6 +52,7 @@ bool says_sensitive(const BodyItems& b, std::uint32_t row) noexcept {
 bool holds_secret(const BodyItems& b) noexcept {
   if (b.body.error) return true;
   for (const TreeNode& t : b.rows) {
+    if (t.what == What::unknown_tag || t.what == What::rest || (t.what == What::records && t.value_length > 0)) return true;
     if (!t.leaf() || t.node == no_node) continue;
     const Field& f = field(t.node);
     if (f.secret && t.value_length > 0) return true;
@@ -168,12 +172,14 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
               .old_names = all || old_name_asked_for(),
               .wanted = wanted,
               .guide = PayloadGuide(*body.message, body.context),
-              .may_hide = may_hold_secrets(root.node) && !preferences.show_secrets,
+              .may_hide = body.may_hide,
               .hides = false,
               .framing = all || framing_asked_for(),
               .outline = outline};
   b.hides = b.may_hide && holds_secret(b);
-  if (body.message->kind == Kind::header) {
+  if (body.withheld) {
+    b.rest = ItemWriter{tree, tvb, pinfo, all}.redacted(fields.undecoded, at);
+  } else if (body.message->kind == Kind::header) {
     add_below(b, 0, tree, false);
   } else {
     add_struct(b, 0, tree, false);

@@ -15,6 +15,7 @@
 #include "payload_tree.h"
 #include "preferences.h"
 #include "record_tree.h"
+#include "schema/secrets.h"
 #include "schema_fields.h"
 #include "topics.h"
 
@@ -147,6 +148,7 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
   const Field& f = field(t.node);
   const Place p = place_of(b, t);
   const std::string_view value = text(b.value(t));
+  if (b.body.message->kind == Kind::header && b.may_hide && client_id_without_secrets(b.body.pdu->api(), value) != value) return;
   b.guide.string(f, value);
   if ((f.secret || (f.mark == Mark::config_value && sensitive)) && !preferences.show_secrets && !value.empty()) {
     add_redacted(b, t, tree);
@@ -257,7 +259,7 @@ void add_record_set(const BodyItems& b, const TreeNode& t, const RecordSet* set,
   const Place p = place_of(b, t);
   proto_item* item = nullptr;
   if (b.wants(t.node, Want::item))
-    item = proto_tree_add_uint(tree, schema_field(t.node), b.tvb, p.at, p.length, t.value_length);
+    item = proto_tree_add_uint(tree, schema_field(t.node), b.tvb, p.at, b.hides ? 0 : p.length, t.value_length);
   if (item && b.all) proto_item_append_text(item, " byte%s", t.value_length == 1 ? "" : "s");
   if (!b.wants(t.node, Want::content) || !set) return;
   proto_tree* const inside = b.all || b.outline ? proto_item_add_subtree(item, subtrees.array) : tree;
@@ -270,10 +272,11 @@ void add_unknown_tag(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
   const auto number = static_cast<guint32>(t.integer);
   proto_tree* inside = tree;
   if (b.all || asked_for(fields.tag)) {
-    proto_item* const item = proto_tree_add_uint(tree, fields.tag, b.tvb, p.at, p.length, number);
+    proto_item* const item = proto_tree_add_uint(tree, fields.tag, b.tvb, p.at, b.hides ? 0 : p.length, number);
     if (b.all) inside = proto_item_add_subtree(item, subtrees.tag);
   }
-  if (b.all || asked_for(fields.tag_data)) proto_tree_add_item(inside, fields.tag_data, b.tvb, p.at, p.length, ENC_NA);
+  if (b.hides) (void)ItemWriter{inside, b.tvb, b.pinfo, b.all}.redacted(fields.tag_data, p.at);
+  else if (b.all || asked_for(fields.tag_data)) proto_tree_add_item(inside, fields.tag_data, b.tvb, p.at, p.length, ENC_NA);
 }
 
 /// Where decoding stopped because the capture stops there: the batches of a record set of which that is the beginning.
@@ -315,7 +318,7 @@ void add_framing(const BodyItems& b, std::uint32_t row, bool& in_tags, proto_tre
 void add_old_tag(BodyItems& b, const TreeNode& t, proto_tree* tree) {
   static const int number = legacy_field("kafka.tagged_field_tag"), data = legacy_field("kafka.tagged_field_data");
   const bool unknown = t.what == What::unknown_tag;
-  if (!unknown && field(t.node).secret && b.hides) return;
+  if (b.hides && (unknown || field(t.node).secret)) return;
   const Place p = place_of(b, t);
   const auto tag = static_cast<guint64>(unknown ? t.integer : field(t.node).tag);
   if (wants_twin(number, tree)) hidden(proto_tree_add_uint64(tree, number, b.tvb, p.at, p.length, tag));
@@ -353,9 +356,10 @@ void add_value(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive
       add_unknown_tag(b, t, tree);
       break;
     case What::rest:
-      if (b.all || asked_for(fields.undecoded))
-        b.rest = proto_tree_add_item(tree, fields.undecoded, b.tvb, place_of(b, t).at,
-                                     b.hides ? 0 : place_of(b, t).length, ENC_NA);
+      if (b.hides)
+        b.rest = ItemWriter{tree, b.tvb, b.pinfo, b.all}.redacted(fields.undecoded, place_of(b, t).at);
+      else if (b.all || asked_for(fields.undecoded))
+        b.rest = proto_tree_add_item(tree, fields.undecoded, b.tvb, place_of(b, t).at, place_of(b, t).length, ENC_NA);
       add_cut_records(b, set, tree);
       break;
     case What::framing:

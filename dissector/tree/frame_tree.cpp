@@ -10,6 +10,7 @@
 #include "experts.h"
 #include "facts.h"
 #include "fields.h"
+#include "item_writer.h"
 #include "items.h"
 #include "kept_bytes.h"
 #include "kparse/decode.h"
@@ -19,6 +20,7 @@
 #include "mistake_items.h"
 #include "message_text.h"
 #include "payload_tree.h"
+#include "preferences.h"
 #include "protocol.h"
 #include "record_tree.h"
 #include "subdissectors.h"
@@ -112,7 +114,7 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
 /// "" when it is null.
 const char* client_id_of(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo) {
   if (p.client_id_null) return "";
-  return reinterpret_cast<const char*>(tvb_get_string_enc(pinfo->pool, tvb, 14, tvb_get_ntohs(tvb, 12), ENC_UTF_8));
+  return reinterpret_cast<const char*>(tvb_get_string_enc(pinfo->pool, tvb, 14, static_cast<int>(p.words->client_id.size()), ENC_UTF_8));
 }
 
 void add_header(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
@@ -129,7 +131,7 @@ void add_header(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tre
     hidden(proto_tree_add_int(tree, old.correlation_id, tvb, 8, 4, p.correlation_id));
     if (p.header_version >= 1 && here >= 14) {
       const char* const text = client_id_of(p, tvb, pinfo);
-      const int length = p.client_id_null ? 2 : 2 + tvb_get_ntohs(tvb, 12);
+      const int length = p.client_id_null ? 2 : 2 + static_cast<int>(p.words->client_id.size());
       if (p.client_id_null)
         proto_tree_add_string_format_value(tree, fields.client_id, tvb, 12, length, text, "null");
       else
@@ -181,9 +183,9 @@ void add_what_is_wrong(const Pdu& p, packet_info* pinfo, proto_item* top) {
                            api_name(p, pinfo), p.version);
 }
 
-void add_undecoded(tvbuff_t* tvb, std::uint32_t at, proto_tree* tree) {
-  const int left = static_cast<int>(tvb_captured_length(tvb)) - static_cast<int>(at);
-  if (left > 0) proto_tree_add_item(tree, fields.undecoded, tvb, static_cast<int>(at), left, ENC_NA);
+void add_undecoded(const Pdu& p, tvbuff_t* tvb, std::uint32_t at, packet_info* pinfo, proto_tree* tree) {
+  const ItemWriter out{tree, tvb, pinfo, visible(tree), hides_undecoded(p, bytes_at(tvb, 0))};
+  if (tree) out.undecoded(static_cast<int>(at), static_cast<int>(bytes_at(tvb, at).size()));
 }
 
 void add_missing(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
@@ -245,7 +247,7 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbu
   add_lint(p, tvb, pinfo, sub);
   decoding_trouble = false;
   if (!message)
-    add_undecoded(tvb, p.header_whole ? body_at : 4, sub);
+    add_undecoded(p, tvb, p.header_whole ? body_at : 4, pinfo, sub);
   else if (wants_body(tree, *message))
     add_body(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb, static_cast<int>(body_at), pinfo, sub,
              top);
@@ -355,7 +357,10 @@ void show_rest(const PacketContent& content, bool alone, tvbuff_t* tvb, packet_i
   // tshark marks dependencies on its first pass only, which did not see this frame.
   if (s.at_end && builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, length - size, size, ENC_NA));
   proto_tree* const sub = proto_item_add_subtree(item, subtrees.frame);
-  proto_tree_add_item(sub, fields.segment_data, tvb, length - size, size, ENC_NA);
+  if (!s.without_secrets && !preferences.show_secrets)
+    (void)ItemWriter{sub, tvb, pinfo, visible(sub)}.redacted(fields.segment_data, length - size);
+  else
+    proto_tree_add_item(sub, fields.segment_data, tvb, length - size, size, ENC_NA);
   if (s.completed_in > 0) generated(proto_tree_add_uint(sub, fields.reassembled_in, tvb, 0, 0, s.completed_in));
 }
 

@@ -82,8 +82,9 @@ const char* sentence_of(const Diagnosis& diagnosis) noexcept try {
 
 void add_mistake(const Mistake& m, tvbuff_t* tvb, proto_tree* tree) {
   const std::uint64_t size = tvb_captured_length(tvb), from = m.decompressed ? 0 : std::min(m.offset, size);
-  const auto at = static_cast<int>(from),
-             length = static_cast<int>(m.decompressed ? 0 : std::min(m.length, size - from));
+  // Some outputs print the bytes that an item covers.
+  const bool no_bytes = m.decompressed || m.excerpt.find('*') != std::string::npos;
+  const auto at = static_cast<int>(from), length = static_cast<int>(no_bytes ? 0 : std::min(m.length, size - from));
   const MistakeFields& f = mistake_fields;
   proto_item* const item = generated(
       proto_tree_add_string_format(tree, f.kind, tvb, at, length, m.kind.c_str(), "Mistake: %s", m.message.c_str()));

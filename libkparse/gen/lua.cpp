@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "src/schema/secret_names.h"
+
 namespace kschema {
 namespace {
 
@@ -30,7 +32,8 @@ bool has_field(const std::vector<Field>& fields, const Test& test) {
 
 /// "always", "config" if that depends on the name of a config, or "".
 std::string secrets_in(const Message& message) {
-  if (has_field(message.fields, [](const Field& f) { return f.secret; })) return "always";
+  if (message.name.starts_with("Envelope") || has_field(message.fields, [](const Field& f) { return f.secret; }))
+    return "always";
   return has_field(message.fields, [](const Field& f) { return f.mark == "configValue"; }) ? "config" : "";
 }
 
@@ -55,6 +58,11 @@ class LuaTables {
     }
     for (const ErrorCode& error : schema_.errors)
       out_ << "schema.errors[" << error.code << "] = " << lua_string(error.name) << '\n';
+    out_ << "schema.secret_words = {";
+    for (const std::string_view word : kparse::secret_config_words) out_ << " \"" << word << "\",";
+    out_ << " }\nschema.log_levels = {";
+    for (const std::string_view level : kparse::log_levels) out_ << ' ' << level << " = true,";
+    out_ << " }\nschema.harmless_surplus = " << kparse::harmless_surplus_bytes << '\n';
     write_severities(severities);
     out_ << "return schema\n";
     return out_.str();

@@ -3,8 +3,8 @@
 #include "kparse/check.h"
 
 #include "c/check_options.h"
-#include "c/option_words.h"
 #include "c/result.h"
+#include "commands/command_line.h"
 #include "commands/message_name.h"
 #include "commands/option_kinds.h"
 #include "commands/schema_find.h"
@@ -51,7 +51,7 @@ kparse_result* kparse_check(const void* bytes, size_t size, const char* const* o
     cli::OptionTable table;
     chosen.declare(table);
     std::vector<Finding> findings;
-    std::string wrong = c::parse_option_words(table, "check", c::words_of(options));
+    std::string wrong = cli::parse_binding_options(table, "check", c::words_of(options));
     if (wrong.empty()) wrong = c::check({static_cast<const std::uint8_t*>(bytes), size}, chosen, findings);
     if (!wrong.empty()) return {KPARSE_BAD_ARGUMENT, wrong};
     JsonWriter json;

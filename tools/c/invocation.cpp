@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "c/option_words.h"
+#include "commands/command_line.h"
 #include "commands/inputs.h"
 #include "commands/topic_id_files.h"
 #include "pipeline/connection_split.h"
@@ -19,9 +19,7 @@ namespace kparse::c {
 using cli::status_done, cli::status_input, cli::status_usage;
 
 Invocation::Invocation(const cli::CommandRow& command) : command_(command.make()), name_(command.name) {
-  const cli::CommandInfo info = command_->info();
-  command_->declare(table_);
-  cli::add_common_options(table_, options_, info.takes, info.formats);
+  declare_options(table_, *command_, options_);
   set_up();
 }
 
@@ -49,7 +47,8 @@ int Invocation::refuse(std::string_view why) {
 }
 
 int Invocation::parse(const Words& options) {
-  if (const std::string wrong = parse_option_words(table_, name_, options); !wrong.empty()) return refuse(wrong);
+  if (const std::string wrong = cli::parse_binding_options(table_, name_, options); !wrong.empty())
+    return refuse(wrong);
   if (std::ranges::count(options_.topic_id_files, "-") > 0)
     return refuse("standard input is only for the command line");
   if (const std::string wrong = wrong_with(options_.split); !wrong.empty()) return refuse(wrong);
@@ -58,7 +57,6 @@ int Invocation::parse(const Words& options) {
   diagnostics_.set_quiet(options_.quiet);
   diagnostics_.set_verbose(options_.verbose);
   if (const char* const key_log = std::getenv("SSLKEYLOGFILE")) options_.fallback_key_log = key_log;
-  options_.archive_limits = {.max_out = options_.max_batch, .max_ratio = options_.max_ratio};
   return status_done;
 }
 

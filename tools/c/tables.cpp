@@ -10,6 +10,7 @@
 
 #include "c/arrow_builder.h"
 #include "c/invocation.h"
+#include "commands/output_guard.h"
 
 using namespace kparse;
 using namespace kparse::c;
@@ -25,6 +26,7 @@ constexpr TableName table_names[] = {{"records", RowKind::records, {"records", c
                                      {"frames", RowKind::frames, {"frames", cli::make_frames_command}},
                                      {"findings", RowKind::findings, {"lint", cli::make_lint_command}},
                                      {"timeline", RowKind::timeline, {}}};
+constexpr const char* unknown_table = "the table must be records, frames, findings or timeline";
 
 int error_number(kparse_status status) noexcept {
   constexpr int numbers[] = {0, EINVAL, EIO, EIO, ENOMEM, ECANCELED, ENOTRECOVERABLE};
@@ -153,8 +155,7 @@ kparse_result* kparse_table(const char* table, const char* const* paths, const c
   return entry([&]() -> Result {
     if (table == nullptr || stream == nullptr) return null_argument();
     const auto* const found = std::ranges::find(table_names, table, &TableName::name);
-    if (found == std::end(table_names))
-      return {KPARSE_BAD_ARGUMENT, "the table must be records, frames, findings or timeline"};
+    if (found == std::end(table_names)) return {KPARSE_BAD_ARGUMENT, unknown_table};
     auto made = std::make_unique<TableStream>(*found, std::move(own));
     Invocation& call = made->call();
     if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
@@ -170,5 +171,22 @@ kparse_result* kparse_table(const char* table, const char* const* paths, const c
     };
     stream->private_data = made.release();
     return {};
+  });
+}
+
+kparse_result* kparse_check_output(const char* output, const char* table, const char* const* paths,
+                                   const char* const* options) {
+  return entry([&]() -> Result {
+    if (output == nullptr) return null_argument();
+    // The timeline has the options of a report.
+    const auto* const found = std::ranges::find(table_names, table != nullptr ? table : "timeline", &TableName::name);
+    if (found == std::end(table_names)) return {KPARSE_BAD_ARGUMENT, unknown_table};
+    TableStream unread(*found, Callbacks(nullptr));
+    Invocation& call = unread.call();
+    if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
+    call.options().captures = words_of(paths);
+    call.options().output_file = std::string_view(output) == "-" ? "./-" : output;
+    const std::string why = cli::check_outputs(call.table());
+    return {why.empty() ? KPARSE_OK : KPARSE_BAD_ARGUMENT, why};
   });
 }

@@ -8,10 +8,13 @@
 namespace kparse::cli {
 namespace {
 
-std::atomic<bool> stopped{false};
+std::atomic<bool> stopped{false}, by_keyboard{false};
 static_assert(std::atomic<bool>::is_always_lock_free, "used in a signal handler");
 
-void stop(int) { stopped.store(true, std::memory_order_relaxed); }
+void stop(int signal) {
+  by_keyboard = signal == SIGINT;
+  stopped = true;
+}
 
 }  // namespace
 
@@ -32,5 +35,7 @@ void handle_hangup() noexcept {
 }
 
 const std::atomic<bool>& stop_flag() noexcept { return stopped; }
+
+bool stopped_by_keyboard() noexcept { return by_keyboard; }
 
 }  // namespace kparse::cli

@@ -15,5 +15,7 @@ void handle_hangup() noexcept;
 
 /// True once a signal came: for PipelineOptions::stop.
 [[nodiscard]] const std::atomic<bool>& stop_flag() noexcept;
+/// Whether SIGINT, and no other signal, has set it.
+[[nodiscard]] bool stopped_by_keyboard() noexcept;
 
 }  // namespace kparse::cli

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/words.h"
+
 namespace kparse::cli {
 namespace {
 
@@ -26,29 +28,28 @@ std::size_t distance(std::string_view a, std::string_view b) {
   return row.back();
 }
 
-/// An abbreviation that was unique in a release keeps its meaning, so these options lose against the others.
-bool was_added_later(std::string_view command, std::string_view option) {
-  const auto among = [option](std::initializer_list<std::string_view> names) {
-    return std::ranges::find(names, option) != names.end();
+/// The option that `typed` stood for in a release, or "".
+std::string released_meaning(std::string_view command, std::string_view typed) {
+  constexpr std::pair<std::string_view, std::string_view> released[] = {
+#include "commands/abbreviations.inc"
   };
-  return among({"annotate", "binary", "brief", "count", "errors", "no-pager", "recognize", "slower-than", "template",
-                "value", "interface", "buffer", "user", "duration", "write", "ring", "decode-values", "schemas",
-                "value-schema", "key-schema", "save", "shard", "captured-on", "captured-hosts", "max-events",
-                "topic-ids"}) ||
-         option.starts_with("registry") || option == "allow-injected" ||
-         (command == "proxy" && among({"deadline", "map", "properties", "require-faults"})) ||
-         (command == "records" && among({"full", "header", "header-type", "key", "offset", "partition"})) ||
-         (command == "report" && option == "all") || (command == "decode" && among({"frame", "fail-on"})) || (command != "extract" && option == "packet");
+  for (auto [name, options] : released) {
+    for (; name == command && !options.empty(); take_prefix(options, " ")) {
+      std::string option(take_while(options, [](char c) { return c != ' '; }));
+      const std::size_t shortest = option.find('|');
+      if (option.erase(shortest, 1).starts_with(typed) && typed.size() >= shortest) return option;
+    }
+  }
+  return "";
 }
 
 std::vector<std::string> completions_of(std::string_view command, const std::vector<std::string>& names,
                                         std::string_view typed) {
+  if (const std::string option = released_meaning(command, typed); std::ranges::count(names, option) > 0) return {option};
   std::vector<std::string> meant;
   std::ranges::copy_if(names, std::back_inserter(meant), [typed](const auto& name) { return name.starts_with(typed); });
   std::ranges::sort(meant);
-  std::vector<std::string> earlier = meant;
-  std::erase_if(earlier, [command](const std::string& name) { return was_added_later(command, name); });
-  return earlier.size() == 1 ? earlier : meant;
+  return meant;
 }
 
 /// --key and --header are rarely meant as abbreviations of --keylog and --header-register.

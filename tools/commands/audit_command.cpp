@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "commands/check_status.h"
 #include "commands/command.h"
 #include "commands/lint_setup.h"
 #include "commands/option_kinds.h"
@@ -63,11 +64,11 @@ class AuditCommand final : public Command {
         exit_status(Pipeline(context.options, {.report = false, .audit = true}).run(context.options.captures, summary));
     if (status == status_usage || read_nothing(summary.run)) return status;
     context.show(summary, {.view = View::audit, .audit_target = release});
-    if (status != status_done || !on_refused) return status;
+    if (!on_refused) return status;
     audit::Verdict bad = audit::Verdict::ok;
     (void)exit_status(audit_verdict(summary, release, bad));
     const bool fails = bad == audit::Verdict::refused || (on_unknown && bad == audit::Verdict::unknown);
-    return fail_on_status(context, summary.run, fails);
+    return check_status(context, {.failure = fails ? "a client with that verdict" : ""}, summary.run, status);
   }
 
  private:

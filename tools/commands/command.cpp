@@ -26,6 +26,12 @@ int exit_status(const Status& status) {
   throw std::runtime_error(std::string(status.message()));
 }
 
+void declare_options(OptionTable& table, Command& command, CommonOptions& options) {
+  const CommandInfo info = command.info();
+  command.declare(table);
+  add_common_options(table, options, info.takes, info.formats, info.writes);
+}
+
 std::size_t Context::width() const noexcept { return out.is_terminal() ? terminal_size(1).columns : 0; }
 
 void Context::show(const Summary& summary, RenderOptions how) const {

@@ -13,10 +13,6 @@
 #include "cli/diagnostics.h"
 #include "cli/file_output.h"
 
-namespace CLI {
-class App;
-}
-
 namespace kparse::cli {
 
 /// The process's exit status (docs/output-formats.md).
@@ -31,6 +27,7 @@ struct CommandInfo {
   std::vector<Format> formats;   ///< what --format may be; the first is the default
   Takes takes = Takes::nothing;  ///< groups of common options
   std::string_view arguments = {};  ///< For the usage line, where the declared arguments do not say enough.
+  Content writes = Content::result;  ///< To --output.
 };
 
 struct Context {
@@ -41,6 +38,7 @@ struct Context {
   // For a command that runs inside another program.
   std::optional<std::string_view> input = {};  ///< What decode and encode read, in place of their arguments.
   FieldVisitor* rows = nullptr;                ///< Gets the rows of records, frames and lint, in place of `out`.
+  std::string failed_check = {};               ///< What made check_status() fail, or "".
 
   [[nodiscard]] bool color() const noexcept { return wants_color(options.color, out.is_terminal()); }
   /// Columns of the terminal that the output goes to, or 0 if it goes elsewhere.
@@ -59,9 +57,6 @@ class Command {
   [[nodiscard]] virtual CommandInfo info() const = 0;
   /// The command's own options; values go to members. C and Python take them from the same table.
   virtual void declare(OptionTable&) {}
-  /// Further options that only the command line has. Those that take a list need `allow_extra_args(false)`, or they
-  /// swallow the captures.
-  virtual void add_options(CLI::App&) {}
   /// Called before parsing. It may remove arguments that are not its own, such as another program's after "--".
   virtual void take_arguments(std::vector<std::string>&) {}
   /// Called before the captures are looked at. It may take the name of its result out of them. Returns what is wrong
@@ -78,13 +73,16 @@ class Command {
   virtual int run(Context&) = 0;
 };
 
+/// Adds all options of `command`. `table` keeps references to the other two.
+void declare_options(OptionTable& table, Command& command, CommonOptions& options);
+
 /// One row of the table of commands, in the order of `kparse --help`.
 struct CommandRow {
   std::string_view name;
   std::unique_ptr<Command> (*make)();
 };
 [[nodiscard]] const std::vector<CommandRow>& command_table();
-// The commands that the C interface runs too. They must not use CLI11: see part.cmake.
+// The commands that the C interface runs too.
 [[nodiscard]] std::unique_ptr<Command> make_decode_command();
 [[nodiscard]] std::unique_ptr<Command> make_encode_command();
 [[nodiscard]] std::unique_ptr<Command> make_frames_command();

@@ -1,23 +1,27 @@
 // SPDX-License-Identifier: MIT
-// Gives a table of options to CLI11, which parses the command line.
+// The parser of options, for the command and for the C interface.
 #pragma once
 
-#include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "commands/command.h"
 #include "commands/option_table.h"
 
 namespace kparse::cli {
 
-/// Declares the rows from `first` on. `app` keeps references to them.
-void feed_options(CLI::App& app, OptionTable& table, std::size_t first = 0);
+struct ParsedLine {
+  std::string error = {};  ///< What is wrong, in one line, or "".
+  bool wants_help = false;
+};
 
-/// Declares all options of `command`. `app` keeps references to the other three.
-void declare_options(CLI::App& app, OptionTable& table, Command& command, CommonOptions& options);
+/// Calls the setters of `table`. `words` are those after the name of `command`.
+[[nodiscard]] ParsedLine parse_command_line(OptionTable& table, std::string_view command,
+                                            std::vector<std::string> words);
 
-/// expand_options() of arguments.h for the options of `app`, whose name is that of the command.
-[[nodiscard]] std::string expand_options(const CLI::App& app, std::vector<std::string>& args);
+/// The same for C and Python, which refuse abbreviations, arguments, and options that are not Option::for_bindings.
+/// Returns what is wrong, or "". `command` may be empty.
+[[nodiscard]] std::string parse_binding_options(OptionTable& table, std::string_view command,
+                                                const std::vector<std::string>& words);
 
 }  // namespace kparse::cli

@@ -5,10 +5,8 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <CLI/App.hpp>
 
 #include "cli/words.h"
-#include "commands/command_line.h"
 #include "kparse/draft_headers.h"
 #include "kparse/payload.h"
 #include "kparse/schema.h"
@@ -38,15 +36,6 @@ std::vector<ExampleLine> parse_examples(std::string_view text) {
     }
   }
   return lines;
-}
-
-OptionSpec spec_of_option(const CLI::Option& option) {
-  OptionSpec spec{.names = {}, .value = "", .help = option.get_description()};
-  for (const std::string& name : option.get_snames()) spec.names.push_back("-" + name);
-  for (const std::string& name : option.get_lnames()) spec.names.push_back("--" + name);
-  if (option.get_items_expected_max() > 0) spec.value = option.get_type_name();
-  if (spec.names.empty() && (spec.value.empty() || spec.value == "TEXT")) spec.value = option.get_name(true);
-  return spec;
 }
 
 std::vector<OptionSpec>& section_for(std::vector<OptionSection>& sections, const std::string& title) {
@@ -84,20 +73,21 @@ CommandSpec spec_of(const CommandRow& row) {
   const CommandInfo info = command->info();
   CommonOptions options;
   OptionTable table;
-  CLI::App app;
-  declare_options(app, table, *command, options);
+  declare_options(table, *command, options);
+  table.rows.push_back({{"--help,-h", "", "Show this help", option_group::output}, Option::Kind::flag});
   CommandSpec spec{std::string(row.name),
                    std::string(info.summary),
                    "[OPTION]...",
                    {{"Arguments", {}}},
                    parse_examples(info.examples)};
-  for (const CLI::Option* option : app.get_options()) {
-    OptionSpec entry = spec_of_option(*option);
+  for (const Option& option : table.rows) {
+    OptionSpec entry{option.spellings(), option.is_argument() && option.type.empty() ? option.names : option.type,
+                     option.help};
     if (entry.names.empty())
       spec.usage += entry.value == "CAPTURE"
                         ? " CAPTURE..."
-                        : fmt::format(" [{}]{}", entry.value, option->get_items_expected_max() > 1 ? "..." : "");
-    section_for(spec.sections, entry.names.empty() ? "Arguments" : option->get_group()).push_back(std::move(entry));
+                        : fmt::format(" [{}]{}", entry.value, option.kind == Option::Kind::repeated ? "..." : "");
+    section_for(spec.sections, entry.names.empty() ? "Arguments" : option.group).push_back(std::move(entry));
   }
   if (!info.arguments.empty()) spec.usage = fmt::format("[OPTION]... {}", info.arguments);
   std::erase_if(spec.sections, [](const OptionSection& section) { return section.options.empty(); });

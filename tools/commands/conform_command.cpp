@@ -53,9 +53,10 @@ class ConformCommand final : public Command {
                 options_.timeout = std::chrono::nanoseconds(parse_duration(text).value_or(0));
                 return options_.timeout >= std::chrono::seconds(1) && options_.timeout <= std::chrono::hours(24);
               });
-    add_text(table, {"--junit", "FILE", "Also write the result as JUnit XML"}, junit_);
+    add_text(table, {"--junit", "FILE", "Also write the result as JUnit XML"}, junit_).output();
     add_text(table, {"--recordings", "DIR", "Where to keep what did not pass (default: kparse-conform)"},
-             options_.folder);
+             options_.folder)
+        .output(Content::capture, [] { return Paths(); });  // Each run creates a new folder in it.
     add_text(table, {"--topic-prefix", "TEXT", "How the topics' names begin (default: kparse-conform-)"},
              options_.topic_prefix);
     brokers_.declare(table);

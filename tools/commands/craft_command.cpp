@@ -6,13 +6,12 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "capture/file/pcapng_writer.h"
 #include "commands/byte_input.h"
 #include "commands/command.h"
+#include "commands/option_kinds.h"
 #include "kparse/convert.h"
-#include "commands/own_input.h"
 #include "craft/item.h"
 #include "craft/script.h"
 #include "craft/timeline.h"
@@ -52,12 +51,14 @@ class CraftCommand final : public Command {
                 ">         - {name: orders, partitionResponses: [{index: 0, baseOffset: 7}]}\n"
                 "docs/commands/craft.md describes the rest: several connections, old record formats, loss, SASL, raw bytes.\n",
             .formats = {},
-            .takes = Takes::nothing};
+            .takes = Takes::nothing,
+            .writes = Content::capture};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("script", script_, "The script, or - for standard input")->type_name("SCRIPT|-");
-    app.add_option("out", to_, "The capture to write (pcapng); --output does the same")->type_name("OUT");
+  void declare(OptionTable& table) override {
+    add_text(table, {"script", "SCRIPT|-", "The script, or - for standard input"}, script_).input();
+    add_text(table, {"out", "OUT",
+                     "The capture to write (pcapng); --output does the same"}, to_).output(Content::capture);
   }
 
   int run(Context& context) override {
@@ -85,7 +86,6 @@ class CraftCommand final : public Command {
     FileOutput* out = &context.out;
     if (!named && to_ != "-") {
       own.emplace(context.diagnostics);
-      if (is_own_input(to_, {script_}, context.diagnostics)) return status_usage;
       if (!own->open(to_)) return status_input;
       out = &*own;
     }

@@ -13,6 +13,7 @@
 
 #include "capture/file/log_segment.h"
 #include "commands/byte_input.h"
+#include "commands/check_status.h"
 #include "commands/command.h"
 #include "commands/decode_input.h"
 #include "commands/decode_printer.h"
@@ -82,6 +83,7 @@ class Decode final : public Command {
               });
     add_repeated(table, {"input", "BYTES|FILE", "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)"},
                  append_to(inputs_))
+        .input([this] { return inputs_.empty() ? Paths{"-"} : inputs_; })
         .kind = Option::Kind::remaining;
   }
 
@@ -121,7 +123,11 @@ class Decode final : public Command {
     }
     DecodeFindings findings(json.record_limits, fail_on_);
     const int status = batch_ ? many(context, decoder, findings) : one(context, decoder, findings, json.record_limits);
-    return status == status_done && findings.failed() ? status_findings : status;
+    if (!fail_on_) return status;
+    Check check{.failure = findings.failed() ? "a finding" : ""};
+    if (batch_ && (!context.out.wanted() || (o.stop != nullptr && *o.stop))) check.doubt = "reading was stopped";
+    if (!batch_ && decoder.found_no_batch()) check.doubt = "there is no whole batch to check";
+    return check_status(context, check, status);
   }
 
  private:

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kparse/decode.h"
 #include "kparse/json.h"
 #include "cli/file_output.h"
 #include "commands/decode_findings.h"
@@ -40,6 +41,10 @@ class JobDecoder {
   /// There was an error, also one that stands in the JSON already (of a record batch).
   [[nodiscard]] bool failed() const noexcept { return failed_ || error_; }
   [[nodiscard]] const std::vector<Note>& notes() const noexcept { return notes_; }
+  /// Whether the last message was left out, because any of its fields may have a secret.
+  [[nodiscard]] bool withheld() const noexcept { return withheld_; }
+  /// Whether the last records had bytes, but no whole batch.
+  [[nodiscard]] bool found_no_batch() const noexcept { return found_no_batch_; }
 
  private:
   std::string message(const DecodeJob&, Bytes, JsonWriter&);
@@ -47,8 +52,9 @@ class JobDecoder {
   std::string with_header(const Message&, int version, Bytes, JsonWriter&);
 
   JsonDump dump_;
+  ProgramSet checks_{Interest::nothing()};
   Error error_;
-  bool failed_ = false, shifted_ = false;
+  bool failed_ = false, withheld_ = false, found_no_batch_ = false;
   std::vector<Note> notes_;
 };
 

@@ -5,21 +5,33 @@
 
 #include "commands/decode_command.h"
 #include "commands/message_name.h"
+#include "decode/misread.h"
+#include "dump/internal_log.h"
 #include "kparse/payload.h"
 
 namespace kparse::cli {
+namespace {
+
+std::string_view topic_of(const DecodeJob& job, Bytes batches, const RecordOptions& options) {
+  if (!job.topic.empty()) return job.topic;
+  return InternalLogDetector().add(batches, {.max_batch = options.max_batch, .max_ratio = options.max_ratio});
+}
+
+}  // namespace
 
 std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) {
   error_ = {};
   failed_ = false;
-  shifted_ = job.shifted;
   notes_.clear();
   switch (job.what) {
     case DecodeWhat::message:
       return message(job, bytes, out);
-    case DecodeWhat::records:
-      failed_ = static_cast<bool>(dump_.records(out, bytes, job.topic));
+    case DecodeWhat::records: {
+      const std::size_t before = out.size();
+      failed_ = static_cast<bool>(dump_.records(out, bytes, topic_of(job, bytes, dump_.options().record_limits)));
+      found_no_batch_ = !bytes.empty() && out.view().substr(before).starts_with("{\"batches\":[]");
       return "";
+    }
     case DecodeWhat::payload: {
       const auto kinds = payload_kinds();
       if (std::find(kinds.begin(), kinds.end(), job.name) == kinds.end()) {
@@ -38,16 +50,17 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
 std::string JobDecoder::message(const DecodeJob& job, Bytes bytes, JsonWriter& out) {
   const Message* m = nullptr;
   if (std::string wrong = resolve_message(job.name, job.version, m); !wrong.empty()) return wrong;
+  withheld_ = job.shifted && !dump_.options().show_secrets && may_hold_secrets(*m, bytes);
   if (job.header) return with_header(*m, job.version, bytes, out);
   body(*m, job.version, bytes, out);
   return "";
 }
 
 void JobDecoder::body(const Message& m, int version, Bytes bytes, JsonWriter& out) {
-  const bool withheld = shifted_ && !dump_.options().show_secrets && diagnose::may_hold_secrets(m);
+  withheld_ = withheld_ || (!dump_.options().show_secrets && may_misplace_secret(checks_, m, version, bytes));
   JsonWriter unseen;
-  error_ = dump_.body(withheld ? unseen : out, m, version, bytes);
-  if (withheld) out.begin_object(), out.end_object();
+  error_ = dump_.body(withheld_ ? unseen : out, m, version, bytes);
+  if (withheld_) out.begin_object(), out.end_object();
   notes_.assign(dump_.notes().begin(), dump_.notes().end());
   // A tag whose size is wrong makes Kafka read on at another place than we do.
   const auto refused = std::find_if(notes_.begin(), notes_.end(), [](const Note& n) {
@@ -67,6 +80,7 @@ std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, 
   if (std::string wrong = resolve_header(m, version, header_of); !wrong.empty()) return wrong;
   std::uint32_t size = 0;
   Error broken;
+  bool overlong = false;  // The header has more than its usual fields, and may have taken in the body.
   if (header_of.request) {
     const RequestHeader h = decode_request_header(bytes);
     if (!h.error && (h.api_key != m.api_key || h.version != version))
@@ -74,17 +88,21 @@ std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, 
                          version);
     size = h.size;
     broken = h.error;
+    overlong = size > 11 + h.client_id.size();
   } else {
     const ResponseHeader h = decode_response_header(bytes, header_of.version);
     size = h.size;
     broken = h.error;
+    overlong = size > 5;
   }
   const Message* header = find_message(header_of.request ? "RequestHeader" : "ResponseHeader");
   out.begin_object();
   out.key("headerVersion");
   out.integer(header_of.version);
   out.key("header");
+  const bool body_withheld = std::exchange(withheld_, withheld_ && (broken || overlong));
   body(*header, header_of.version, bytes.first(broken ? bytes.size() : size), out);
+  withheld_ = body_withheld;
   const Error in_header = error_ ? error_ : broken;
   const std::vector<Note> header_notes = notes_;
   if (!in_header) {

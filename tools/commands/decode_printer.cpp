@@ -130,10 +130,12 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
-  if (annotate_) {
-    view_.message(found, redacts && (contains(json.view(), "(redacted)") ||
-                                     ((job.shifted || decoder_.failed() || !decoder_.notes().empty()) &&
-                                      diagnose::may_hold_secrets(*found.message))));
+  const bool has_secrets = redacts && may_hold_secrets(*found.message, found.bytes);
+  if (annotate_ && decoder_.withheld()) {
+    view_.withheld(found.bytes, label);
+  } else if (annotate_) {
+    view_.message(found, (redacts && contains(json.view(), "(redacted)")) ||
+                             (has_secrets && (decoder_.failed() || !decoder_.notes().empty())));
   } else if (with_name && json.size() > 0) {
     const std::string object =
         fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,
@@ -158,7 +160,7 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
   const Paste* best = nullptr;
   for (const Paste& paste : pastes) {
     if (pastes.size() == 1 || !run(paste).empty() || decoder_.failed() || contains(json.view(), "\"crcValid\":false") ||
-        json.view().starts_with("{\"batches\":[]"))
+        decoder_.found_no_batch())
       continue;
     if (best != nullptr && paste.chunks.size() == best->chunks.size()) warn_of_other(*best, paste);
     if (best == nullptr) best = &paste;
@@ -168,7 +170,10 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
   if (const std::string wrong = run(*best); !wrong.empty()) return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
   if (job.what == DecodeWhat::records) findings_.check_records(bytes_of(bytes));
-  if (annotate_) {
+  if (annotate_ && !context_.options.show_secrets && contains(json.view(), "\"valueDecoded\"") &&
+      contains(json.view(), "\"(redacted)\"")) {
+    view_.withheld(bytes_of(bytes), "records");
+  } else if (annotate_) {
     view_.record_batches(bytes_of(bytes));
   } else if (json.size() > 0) {
     context_.out.print("{}\n", findings_.added_to(json.view()));

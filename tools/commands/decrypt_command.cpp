@@ -5,12 +5,13 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "capture/file/pcapng_writer.h"
 #include "capture/file/secrets.h"
 #include "capture/net/segment_writer.h"
 #include "commands/command.h"
+#include "commands/option_kinds.h"
+#include "commands/output_guard.h"
 #include "commands/result_name.h"
 #include "decrypt/embed.h"
 #include "decrypt/inner_capture.h"
@@ -98,14 +99,15 @@ class DecryptCommand final : public Command {
                 "  Without --output or --streams, the last name is that of the result.\n",
             .formats = {Format::text},
             .takes = Takes::captures,
-            .arguments = "CAPTURE... [RESULT]"};
+            .arguments = "CAPTURE... [RESULT]",
+            .writes = Content::capture};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("--streams", streams_,
-                   "Write the plaintext of connection N to DIR/N-client.bin and DIR/N-server.bin")
-        ->type_name("DIR");
-    app.add_flag("--embed-secrets", embed_, "Copy the capture, and embed the TLS secrets of its connections");
+  void declare(OptionTable& table) override {
+    add_text(table, {"--streams", "DIR",
+                     "Write the plaintext of connection N to DIR/N-client.bin and DIR/N-server.bin"}, streams_)
+        .output(Content::bytes, [this] { return existing_files(streams_, "[0-9]*-[cs]?????.bin"); });
+    add_flag(table, "--embed-secrets", embed_, "Copy the capture, and embed the TLS secrets of its connections");
   }
 
   std::string check_arguments(CommonOptions& options) override {

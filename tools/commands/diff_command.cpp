@@ -4,9 +4,9 @@
 #include <string>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/command.h"
+#include "commands/option_kinds.h"
 #include "kparse/analysis/diff.h"
 
 namespace kparse::cli {
@@ -24,10 +24,9 @@ class DiffCommand final : public Command {
             .takes = Takes::captures | Takes::limits};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("--significance", least_, "Hide differences below this significance (default: low)")
-        ->type_name("low|medium|high")
-        ->group("Output");
+  void declare(OptionTable& table) override {
+    add_text(table, {"--significance", "low|medium|high",
+                     "Hide differences below this significance (default: low)", "Output"}, least_);
   }
 
   bool reads_twice() const noexcept override { return true; }

@@ -28,7 +28,8 @@ class Encode final : public Command {
                 "FetchRequest --version 12 --frame\n"
                 "  kparse encode --batch < messages.ndjson\n",
             .formats = {Format::text},
-            .takes = Takes::nothing};
+            .takes = Takes::nothing,
+            .writes = Content::bytes};
   }
 
   void declare(OptionTable& table) override {
@@ -47,7 +48,8 @@ class Encode final : public Command {
              "Accepted as in kparse decode; members \"$tags\" are always written back");
     add_text(table,
              {"input", "JSON|FILE|-", "A file with JSON, - for standard input, or the JSON object itself"},
-             input_);
+             input_)
+        .input([this] { return Paths{input_.empty() ? "-" : input_}; });
   }
 
   int run(Context& context) override {

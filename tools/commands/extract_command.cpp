@@ -53,7 +53,8 @@ class ExtractCommand final : public Command {
                 "compressed batches, and corrects the checksums.\n",
             .formats = {},
             .takes = Takes::captures | Takes::limits | Takes::headers,
-            .arguments = "CAPTURE... [RESULT]"};
+            .arguments = "CAPTURE... [RESULT]",
+            .writes = Content::capture};
   }
 
   void declare(OptionTable& table) override {

@@ -2,10 +2,9 @@
 // kparse groups: the story of each group.
 #include <memory>
 
-#include <CLI/App.hpp>
-
 #include "commands/command.h"
 #include "commands/has_result.h"
+#include "commands/option_kinds.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
@@ -23,8 +22,9 @@ class GroupsCommand final : public Command {
             .takes = Takes::captures};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_flag("--all", all_, "List every group, event, member and partition, not only the most important")->group("Output");
+  void declare(OptionTable& table) override {
+    add_flag(table, "--all", all_,
+             "List every group, event, member and partition, not only the most important", "Output");
   }
 
   int run(Context& context) override {

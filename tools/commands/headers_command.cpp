@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // kparse headers: header names and wrappers that are recognised, with their rules; the register of integer keys.
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/command.h"
 #include "commands/header_setup.h"
+#include "commands/option_kinds.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
 #include "render/table.h"
@@ -46,8 +46,8 @@ class HeadersCommand final : public Command {
             .takes = Takes::register_file};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_flag("--register", register_, "List the integer header keys of KIP-82's drafts, and your own");
+  void declare(OptionTable& table) override {
+    add_flag(table, "--register", register_, "List the integer header keys of KIP-82's drafts, and your own");
   }
 
   int run(Context& context) override {

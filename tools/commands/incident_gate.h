@@ -10,7 +10,10 @@ namespace kparse::cli {
 
 class IncidentGate {
  public:
-  void add_option(CLI::App& app);
+  void declare(OptionTable& table);
+  [[nodiscard]] bool given() const noexcept { return !least_.empty(); }
+  /// lint's --fail-on abbreviates this option, and its severity is then taken for a file.
+  void explain_missing_files(Context& context, const std::vector<std::string>& inputs) const;
   /// Returns why the level seems to be among the inputs, or "".
   [[nodiscard]] std::string check(const std::vector<std::string>& inputs) const;
   /// The exit status, given that of reading the input. It prints the reason for a status of its own.

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
+#include "commands/check_status.h"
 #include "commands/finding_stream.h"
 #include "commands/live_input.h"
 #include "commands/option_kinds.h"
-#include "commands/own_input.h"
 #include "kparse/analysis/rows.h"
 
 namespace kparse::cli {
@@ -18,10 +18,12 @@ void LintRun::add_options(OptionTable& table) {
   rules_.add(table);
   config_.add(table);
   add_text(table, {"--baseline", "FILE", "Hide the findings listed in FILE; --fail-on ignores them too", "Findings"},
-           baseline_);
+           baseline_)
+      .input([this] { return Paths{baseline_.empty() ? config_.baseline() : baseline_}; });
   add_text(table, {"--write-baseline", "FILE", "Save the findings to FILE, for use with --baseline", "Findings"},
            write_baseline_)
-      .command_line_only();
+      .output()
+      .updates = "--baseline";
   add_text(
       table,
       {"--fail-on", "SEVERITY",
@@ -60,8 +62,6 @@ int LintRun::load(Context& context, std::string_view command) {
     context.diagnostics.error("", "--write-baseline needs a file name, because the findings go to standard output");
     return status_usage;
   }
-  if (is_own_input(write_baseline_, context.options.captures, context.diagnostics)) return status_usage;
-  if (is_own_input(write_baseline_, context.options.topic_id_files, context.diagnostics)) return status_usage;
   return status_done;
 }
 
@@ -110,7 +110,8 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     options.cluster = &cluster;
     options.output = &context.out;
   }
-  const int status = exit_status(analyze(options, analyzers, summary));
+  int status = exit_status(analyze(options, analyzers, summary));
+  const bool ended_by_output = streams && !live && !context.out.wanted();
   if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
   stream.release();
   if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
@@ -121,13 +122,15 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
 
   if (!write_baseline_.empty()) {
-    if (!live && !baseline.open(write_baseline_)) return status_input;
-    baseline.write(findings::baseline_text(found.findings));
-    if (!baseline.commit()) return status_input;
+    const bool opened = live || baseline.open(write_baseline_);
+    if (opened) baseline.write(findings::baseline_text(found.findings));
+    if (!opened || !baseline.commit()) status = status_input;
   }
-  if (status != status_done) return status;
-  if (live) summary.run.drops = context.feed->drops();
-  return fail_on_.at_least ? fail_on_status(context, summary.run, failed) : status_done;
+  if (!fail_on_.at_least) return status;
+  const Check check{
+      .failure = failed ? "a finding" : "",
+      .doubt = ended_by_output ? "the output was closed before the end of the input" : skipped_batches(found)};
+  return check_status(context, check, summary.run, status);
 }
 
 }  // namespace kparse::cli

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/memory_file.h"
 #include "cli/words.h"
 #include "commands/option_kinds.h"
 
@@ -27,13 +28,21 @@ void ConfigOptions::add(OptionTable& table) {
   add_text(table,
            {"--config", "FILE",
             "Read FILE instead of the nearest .kparse.toml (in this or a parent directory)", rules_group},
-           file_);
+           file_)
+      .input([this] { return Paths{file()}; });
   add_flag(table, "--no-config", none_, "Do not read .kparse.toml", rules_group);
 }
 
+std::string ConfigOptions::file() const { return none_ ? "" : file_.empty() ? findings::find_config(".") : file_; }
+
+std::string ConfigOptions::baseline() const {
+  findings::Config config;
+  if (const std::string name = file(); !name.empty() && !is_pipe(name)) (void)findings::read_config(name, config);
+  return config.baseline;
+}
+
 bool ConfigOptions::load(Context& context, findings::Config& config) const {
-  if (none_) return true;
-  const std::string file = file_.empty() ? findings::find_config(".") : file_;
+  const std::string file = this->file();
   if (file.empty()) return true;
   context.diagnostics.detail(file, "using this configuration file");
   const findings::ConfigError error = findings::read_config(file, config);
@@ -60,18 +69,6 @@ int RuleOptions::load(Context& context, std::string_view command, const findings
       return usage_error(context, command, "--set: " + wrong);
   if (const std::string wrong = wrong_with(to); !wrong.empty()) return usage_error(context, command, wrong);
   return status_done;
-}
-
-int fail_on_status(Context& context, const RunStats& summary, bool fails) {
-  if (fails) return status_findings;
-  if (summary.drops.by_kernel + summary.drops.by_analysis > 0) {
-    context.diagnostics.error("", "--fail-on: packets were dropped, so not all traffic was checked");
-    return status_input;
-  }
-  if (!summary.analysed_nothing() && summary.connections.with_requests > 0) return status_done;
-  context.diagnostics.error("", summary.analysed_nothing() ? "--fail-on: there is no Kafka traffic to check"
-                                                           : "--fail-on: there is no Kafka request to check");
-  return status_input;
 }
 
 }  // namespace kparse::cli

@@ -9,7 +9,6 @@
 #include "kparse/lint.h"
 #include "lint/baseline.h"
 #include "lint/settings.h"
-#include "kparse/analysis/run_stats.h"
 
 namespace kparse::cli {
 
@@ -19,8 +18,12 @@ class ConfigOptions {
   void add(OptionTable&);
   /// False: what is wrong was said.
   [[nodiscard]] bool load(Context&, findings::Config&) const;
+  /// The baseline that the configuration names, or "".
+  [[nodiscard]] std::string baseline() const;
 
  private:
+  [[nodiscard]] std::string file() const;
+
   std::string file_;
   bool none_ = false;
 };
@@ -37,9 +40,5 @@ class RuleOptions {
  private:
   std::vector<std::string> select_, ignore_, set_, compacted_;
 };
-
-/// The exit status under --fail-on. `fails`: a finding is at or above the threshold. Without one, a check that read no
-/// Kafka traffic, or dropped some, must not pass either; that error is printed also with --quiet.
-[[nodiscard]] int fail_on_status(Context&, const RunStats&, bool fails);
 
 }  // namespace kparse::cli

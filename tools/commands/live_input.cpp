@@ -2,7 +2,6 @@
 #include "commands/live_input.h"
 
 #include <algorithm>
-#include <filesystem>
 
 #include <fmt/format.h>
 
@@ -23,12 +22,6 @@ bool parse_ring(std::string_view text, RecordingOptions& recording) {
   recording.files = static_cast<std::uint32_t>(*files);
   recording.file_bytes = *bytes;
   return true;
-}
-
-std::filesystem::path resolved(const std::string& name) {
-  std::error_code error;
-  const std::filesystem::path path = std::filesystem::weakly_canonical(std::filesystem::absolute(name, error), error);
-  return error ? std::filesystem::path(name) : path;
 }
 
 }  // namespace
@@ -65,7 +58,11 @@ void add_recording_options(OptionTable& table, CommonOptions& o) {
             {"--write,-w", "FILE", "Also record the packets in a pcapng file", option_group::live,
              "a file name; standard output has the results"},
             [&o](const std::string& text) { return !(o.recording.path = text).empty() && text != "-"; })
-      .command_line_only();
+      .output(Content::capture, [&o] {
+        Paths files{o.recording.path};
+        for (std::uint32_t i = 0; i < o.recording.files; ++i) files.push_back(ring_file(o.recording.path, i));
+        return files;
+      });
   add_value(
       table,
       {"--ring", "NxSIZE", "With -w, keep only the newest N files of SIZE each, such as 10x100M", option_group::live,
@@ -76,8 +73,6 @@ void add_recording_options(OptionTable& table, CommonOptions& o) {
 }
 
 std::string check_input_arguments(const OptionTable& table, Command& command, CommonOptions& o) {
-  if (!o.recording.path.empty() && resolved(o.recording.path) == resolved(o.output_file))
-    return "-w and -o name the same file";
   if (!(command.info().takes & Takes::captures)) return command.check_arguments(o);
   if (std::string wrong = wrong_with(o.split); !wrong.empty()) return wrong;
   for (const auto& time : {o.from, o.to})

@@ -13,18 +13,18 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
-#include <CLI/Config.hpp>
-#include <CLI/Formatter.hpp>
 
+#include "capture/file/archive_index.h"
 #include "commands/arguments.h"
+#include "commands/check_status.h"
 #include "commands/command.h"
 #include "commands/command_line.h"
 #include "commands/help.h"
 #include "commands/inputs.h"
 #include "commands/live_input.h"
 #include "commands/option_kinds.h"
-#include "commands/own_input.h"
+#include "commands/output_guard.h"
+#include "commands/result_name.h"
 #include "commands/topic_id_files.h"
 #include "commands/usage.h"
 #include "commands/version.h"
@@ -68,8 +68,9 @@ int say_version(const std::vector<std::string>& args) {
   return say(version_text());
 }
 
-/// Usage errors of CLI11 in one line.
-std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
+bool has_template(const OptionTable& table) {
+  return std::ranges::any_of(table.rows, [](const Option& row) { return row.name() == "--template" && !row.given.empty(); });
+}
 
 /// Commands that write bytes or scripts have at most one format.
 bool is_for_reading(const CommandInfo& info) { return info.formats.size() > 1; }
@@ -84,28 +85,27 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
   if (const char* cpu = std::getenv("KPARSE_CPU"); cpu && std::string_view(cpu) == "baseline") use_baseline_cpu();
   OptionTable table;
-  CLI::App app("", name);
-  declare_options(app, table, *command, options);
+  declare_options(table, *command, options);
 
   const bool has_dashes = std::ranges::count(args, "--") > 0;
   command->take_arguments(args);
-  if (const std::string wrong = expand_options(app, args); !wrong.empty()) {
+  const auto [error, wants_help] = parse_command_line(table, name, args);
+  if (const std::string& wrong = error; !wrong.empty()) {
     const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
     return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : wrong);
   }
-  try {
-    std::vector<std::string> reversed(args.rbegin(), args.rend());
-    app.parse(std::move(reversed));
-  } catch (const CLI::CallForHelp&) {
-    return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
-  } catch (const CLI::ParseError& error) {
-    return usage(name, first_line(error.what()));
+  if (wants_help) return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
+  Diagnostics diagnostics;
+  // It may find further names of files, so it comes before the guard.
+  const std::string wrong_arguments = check_input_arguments(table, *command, options);
+  if (const std::string refusal = check_outputs(table); !refusal.empty()) {
+    diagnostics.error("", refusal);
+    return status_usage;
   }
-  if (const std::string wrong = check_input_arguments(table, *command, options); !wrong.empty()) return usage(name, wrong);
+  if (!wrong_arguments.empty()) return usage(name, wrong_arguments);
   if (std::ranges::count(options.captures, "-") + std::ranges::count(options.topic_id_files, "-") > 1)
     return usage(name, "- (standard input) can be given only once");
 
-  Diagnostics diagnostics;
   diagnostics.set_quiet(options.quiet);
   diagnostics.set_verbose(options.verbose);
   diagnostics.set_progress(options.progress);
@@ -113,23 +113,18 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   options.stop = &stop_flag();
   options.memory_hook = tune_heap;
   if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = key_log;
-  options.archive_limits = {.max_out = options.max_batch, .max_ratio = options.max_ratio};
   handle_interrupts();
   const bool interface = !options.interface.name.empty();
   const std::vector<std::string> named(options.captures.begin(), options.captures.end() - (interface ? 1 : 0));
   const bool live = interface || (info.takes & Takes::recording);
   if (live) handle_hangup();
   const bool streams = !command->reads_twice() && (live || std::ranges::any_of(named, is_pipe));
+  const capture::KeepArchiveIndexes keep_indexes;  // A command may read an archive many times.
   const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command.get(), diagnostics);
   if (!inputs.readable) return inputs.status;
   FileOutput out(diagnostics);
-  if (is_own_input(options.output_file, named, diagnostics) ||
-      (!interface && is_own_input(options.output_file, options.captures, diagnostics)) ||
-      is_own_input(options.output_file, options.key_logs, diagnostics) ||
-      is_own_input(options.output_file, options.topic_id_files, diagnostics) ||
-      is_own_input(options.recording.path, options.topic_id_files, diagnostics) ||
-      is_own_input(options.recording.path, named, diagnostics) || is_own_input(options.recording.path, options.key_logs, diagnostics))
-    return status_usage;
+  if (const std::string hint = format_hint(options, info.formats); !hint.empty() && !has_template(table))
+    diagnostics.warning(options.output_file, hint);
   ValueSetup values;
   if (const int wrong = values.load(options, diagnostics)) return wrong;
   TopicIdFiles topic_ids(options, diagnostics);
@@ -151,8 +146,9 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
     out.discard();
     return status;
   }
-  if (out.closed()) return status;  // the command had nothing to write
-  return out.commit() ? status : status_input;
+  if (!out.closed() && !out.commit()) status = status_input;  // closed: the command had nothing to write
+  mention_hidden_failure(context, status);
+  return status;
 }
 
 /// A file that is missing counts too, so that the error is about the file.

@@ -5,10 +5,10 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/command_spec.h"
 #include "commands/help.h"
+#include "commands/option_kinds.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {
@@ -75,8 +75,8 @@ class ManCommand final : public Command {
             .formats = {}};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("command", name_, "Without it, the page of kparse itself")->type_name("COMMAND");
+  void declare(OptionTable& table) override {
+    add_text(table, {"command", "COMMAND", "Without it, the page of kparse itself"}, name_);
   }
 
   int run(Context& context) override {

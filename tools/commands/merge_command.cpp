@@ -7,12 +7,12 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/byte_input.h"
 #include "commands/has_result.h"
 #include "commands/incident_gate.h"
-#include "commands/own_input.h"
+#include "commands/option_kinds.h"
+#include "commands/output_guard.h"
 #include "commands/report_setup.h"
 
 namespace kparse::cli {
@@ -32,17 +32,18 @@ class MergeCommand final : public Command {
             .arguments = "FILE..."};
   }
 
-  void add_options(CLI::App& app) override {
-    app_ = &app;
-    app.add_option("FILE", files_, "A saved summary, a directory of them, or - for standard input")->type_name("");
-    app.add_flag("--brief", brief_, "Print only the counts, without incidents, findings or the timeline")
-        ->group("Output");
-    app.add_flag("--details", details_, "Require the sections of report --details (default: shown if they were saved)")
-        ->group("Output");
-    app.add_flag("--all", all_, "List every table row and header name, not only the first few")->group("Output");
-    app.add_flag("--lint,!--no-lint", lint_, "Include lint findings (default: if they were saved, except with --brief)")
-        ->group("Output");
-    gate_.add_option(app);
+  void declare(OptionTable& table) override {
+    table_ = &table;
+    add_repeated(table, {"FILE", "", "A saved summary, a directory of them, or - for standard input"},
+                 append_to(files_))
+        .input([this] { return with_files_inside(files_); });
+    add_flag(table, "--brief", brief_, "Print only the counts, without incidents, findings or the timeline", "Output");
+    add_flag(table, "--details", details_,
+             "Require the sections of report --details (default: shown if they were saved)", "Output");
+    add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
+    add_flag(table, "--lint,!--no-lint", lint_,
+             "Include lint findings (default: if they were saved, except with --brief)", "Output");
+    gate_.declare(table);
   }
 
   std::string check_arguments(CommonOptions& options) override {
@@ -53,12 +54,11 @@ class MergeCommand final : public Command {
 
   int run(Context& context) override {
     std::vector<Part> parts;
-    const bool all_read = read_parts(context, parts);
-    if (is_own_input(context.options.output_file, files_, context.diagnostics)) return status_usage;
-    if (!all_read) return fail(context);
+    gate_.explain_missing_files(context, files_);
+    if (!read_parts(context, parts)) return fail(context);
     for (Part& part : parts)
       if (const std::string wrong = trim(part); !wrong.empty()) return usage_error(context, "merge", wrong);
-    if (app_->count("--memory-budget") > 0)
+    if (table_->was_given("--memory-budget"))
       for (Part& part : parts) part.summary.run.memory_budget = context.options.memory_budget;
     const RenderOptions how{.all = all_,
                             .without_findings = parts.front().summary.timeline ? "" : brief_report_note,
@@ -131,7 +131,7 @@ class MergeCommand final : public Command {
   /// Removes what was not asked for. Returns what the part lacks, or "".
   std::string trim(Part& part) const {
     Summary& summary = part.summary;
-    const bool lint_given = app_->count("--lint") > 0;
+    const bool lint_given = table_->was_given("--lint");
     if (!summary.traffic) return part.name + " has no report";
     for (Shard& shard : summary.shards) {
       if (details_ && !shard.details) return part.name + " was saved without --details";
@@ -153,7 +153,7 @@ class MergeCommand final : public Command {
     return "";
   }
 
-  const CLI::App* app_ = nullptr;
+  const OptionTable* table_ = nullptr;
   IncidentGate gate_;
   std::vector<std::string> files_;
   bool brief_ = false, details_ = false, all_ = false, lint_ = false;

@@ -23,6 +23,16 @@ ValueParser throwing(const OptionText& text, ValueParser parse) {
 
 }  // namespace
 
+std::vector<std::string> Option::spellings() const {
+  std::vector<std::string> all;
+  for (std::string_view rest = names; !is_argument() && !rest.empty(); take_prefix(rest, ",")) {
+    take_prefix(rest, "!");
+    const std::string_view one = take_while(rest, [](char c) { return c != ','; });
+    all.emplace(one.starts_with("--") ? all.end() : all.begin(), one);
+  }
+  return all;
+}
+
 std::string invalid_value(std::string_view option, std::string_view value, std::string_view expected) {
   return fmt::format("invalid value '{}' for {} (expected {})", value, option, expected);
 }
@@ -49,15 +59,19 @@ Option& add_text(OptionTable& table, const OptionText& text, std::optional<std::
   return add_value(table, text, [&to](const std::string& value) { return (to = value).has_value(); });
 }
 
-Option& add_integer(OptionTable& table, const OptionText& text, int& to) {
+template <class Integer>
+Option& add_integer(OptionTable& table, const OptionText& text, Integer& to) {
   const auto parse = [&to](const std::string& value) {
     char* end = nullptr;
     const auto number = std::strtoll(value.c_str(), &end, 0);
-    to = static_cast<int>(number);
-    return *end == '\0' && to == number;
+    to = static_cast<Integer>(number);
+    return *end == '\0' && static_cast<std::int64_t>(to) == number;
   };
   return table.rows.emplace_back(Option{text, Option::Kind::value, parse});
 }
+template Option& add_integer(OptionTable&, const OptionText&, int&);
+template Option& add_integer(OptionTable&, const OptionText&, std::int64_t&);
+template Option& add_integer(OptionTable&, const OptionText&, std::uint64_t&);
 
 Option& add_value(OptionTable& table, const OptionText& text, ValueParser parse) {
   return table.rows.emplace_back(Option{text, Option::Kind::value, throwing(text, std::move(parse))});

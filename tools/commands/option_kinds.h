@@ -18,7 +18,8 @@ Option& add_flag(OptionTable& table, std::string names, bool& to, std::string he
 Option& add_text(OptionTable& table, const OptionText& text, std::string& to);
 Option& add_text(OptionTable& table, const OptionText& text, std::optional<std::string>& to);
 /// An integer as C writes it.
-Option& add_integer(OptionTable& table, const OptionText& text, int& to);
+template <class Integer>
+Option& add_integer(OptionTable& table, const OptionText& text, Integer& to);
 Option& add_value(OptionTable& table, const OptionText& text, ValueParser parse);
 /// May be given any number of times.
 Option& add_repeated(OptionTable& table, const OptionText& text, ValueParser parse);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// The options of one command or function as data. The command feeds CLI11 from the table (command_line.h), the C
-// interface parses its words with it (c/option_words.h), and Python's typed keywords are generated from it.
+// The options of one command or function as data. The parser (command_line.h), the help, the guard of outputs
+// (output_guard.h) and Python's typed keywords all read this table.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +9,7 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace kparse::cli {
@@ -42,23 +43,54 @@ struct WrongValue : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// What an output holds. It decides which existing files the output may replace.
+enum class Content : std::uint8_t {
+  result,  ///< Text, data or a saved summary.
+  capture,
+  bytes,  ///< Bytes of Kafka's formats, which may look like a log segment.
+};
+
+using Paths = std::vector<std::string>;
+
 struct Option : OptionText {
+  enum class Access : std::uint8_t { none, input, output };
   enum class Kind : std::uint8_t {
     flag,
     value,           ///< At most once.
     optional_value,  ///< The same, but `set` gets "" if no value follows.
     repeated,
-    remaining,  ///< All arguments, exactly as they were typed. CLI11 splits a repeated argument such as "[0, 3]".
+    remaining,       ///< All arguments, exactly as they were typed. CLI11 splits a repeated argument such as "[0, 3]".
+    attached_value,  ///< It takes a value only after "=", so that a file may follow it. The last one counts.
   };
 
   Kind kind = Kind::value;
-  ValueParser set = {};    ///< Called for each value, in the order of the table. Empty for a flag.
-  bool* flag = nullptr;    ///< Of a flag.
-  std::string needs = {};  ///< An earlier option that must be given with this one.
-  bool required = false;   ///< Only for arguments.
+  ValueParser set = {};       ///< Called for each value, in the order of the table. Empty for a flag.
+  bool* flag = nullptr;       ///< Of a flag.
+  std::string needs = {};     ///< An earlier option that must be given with this one.
+  std::string excludes = {};  ///< An option that must not be given with this one.
+  std::string implied = {};   ///< The value of an attached_value that has none.
+  bool required = false;      ///< Only for arguments.
   bool for_bindings = true;
   std::vector<std::string> given = {};  ///< After parsing: the values as typed, or an entry for each use of a flag.
 
+  Access access = Access::none;
+  Content content = Content::result;  ///< Of an output.
+  std::function<Paths()> files = {};  ///< Of an input or output, where they are not simply the given values.
+  std::string updates = {};           ///< The one input option whose file this output may replace.
+
+  /// Marks an option whose files the run reads. They may be patterns, or "-" for standard input.
+  Option& input(std::function<Paths()> list = {}) {
+    access = Access::input;
+    files = std::move(list);
+    return *this;
+  }
+  /// Marks an option whose files the run writes.
+  Option& output(Content what = Content::result, std::function<Paths()> list = {}) {
+    access = Access::output;
+    content = what;
+    files = std::move(list);
+    return command_line_only();
+  }
   /// For an option that chooses an input or an output. C and Python refuse it.
   Option& command_line_only() noexcept {
     for_bindings = false;
@@ -67,6 +99,8 @@ struct Option : OptionText {
   [[nodiscard]] bool is_argument() const noexcept { return !names.starts_with('-'); }
   /// The first of its names.
   [[nodiscard]] std::string_view name() const noexcept { return std::string_view(names).substr(0, names.find(',')); }
+  /// All names with their dashes, the short ones first. Empty for an argument.
+  [[nodiscard]] std::vector<std::string> spellings() const;
 };
 
 /// option_kinds.h has the functions that add rows. The rows refer to the variables that get their values.

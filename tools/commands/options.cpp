@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "commands/options.h"
 
+#include <cstdlib>
 #include <limits>
 
 #include <fmt/format.h>
 
 #include "commands/live_input.h"
 #include "commands/option_kinds.h"
+#include "commands/output_guard.h"
 #include "commands/parse.h"
 #include "commands/schema_find.h"
 #include "commands/split_options.h"
@@ -60,7 +62,7 @@ bool add_api(const std::string& text, std::vector<std::string>& to) {
   return true;
 }
 
-void add_output_options(OptionTable& table, CommonOptions& o, const std::vector<Format>& formats) {
+void add_output_options(OptionTable& table, CommonOptions& o, const std::vector<Format>& formats, Content writes) {
   if (!formats.empty()) {
     std::vector<Choice<Format>> choices;
     for (const Format f : formats) choices.push_back({name_of(f), f});
@@ -73,7 +75,7 @@ void add_output_options(OptionTable& table, CommonOptions& o, const std::vector<
            {"--output,-o", "FILE",
             "Write to FILE. Unless traffic is live, it is replaced only when the output is complete", output},
            o.output_file)
-      .command_line_only();
+      .output(writes, [&o] { return Paths{o.output_file}; });
   add_enum(table, {"--color", "", "Use colours (default: auto, on a terminal unless NO_COLOR is set)", output}, o.color,
            whens)
       .command_line_only();
@@ -99,7 +101,8 @@ void add_topic_id_options(OptionTable& table, CommonOptions& o, const char* grou
                {"--topic-ids", "FILE",
                 "Name topic ids from the output of kafka-topics --describe, ID=NAME lines, or another capture", group,
                 "a file name"},
-               [&o](const std::string& text) { return append_to(o.topic_id_files)(text) && !text.empty(); });
+               [&o](const std::string& text) { return append_to(o.topic_id_files)(text) && !text.empty(); })
+      .input([&o] { return with_captures_inside(o.topic_id_files); });
 }
 
 void add_reading_options(OptionTable& table, CommonOptions& o) {
@@ -107,7 +110,15 @@ void add_reading_options(OptionTable& table, CommonOptions& o) {
                {"CAPTURE", "",
                 "A pcap or pcapng file (also compressed), an archive, a directory, or - for standard input. Multiple "
                 "files are merged into one timeline"},
-               append_to(o.captures));
+               append_to(o.captures))
+      .input([&o] {
+        Paths files = with_captures_inside(o.captures);
+        std::erase(files, o.interface.name);
+        for (const std::string& name : o.captures)  // A log segment's topic id is in this file.
+          for (const std::string& folder : {name.substr(0, name.rfind('/') + 1), name + "/", name + "/*/"})
+            files.push_back(folder + "partition.metadata");
+        return files;
+      });
   add_comma_list(table,
            {"--port", "PORTS", "Read only these TCP ports, such as 9092,19092-19094", reading,
             "a port or a range of ports, from 1 to 65535"},
@@ -121,7 +132,12 @@ void add_reading_options(OptionTable& table, CommonOptions& o) {
   add_repeated(table,
                {"--keylog", "FILE", "Decrypt TLS with this key log. SSLKEYLOGFILE and secrets in pcapng files are used too",
                 reading, "a file name"},
-               [&o](const std::string& text) { return append_to(o.key_logs)(text) && !text.empty(); });
+               [&o](const std::string& text) { return append_to(o.key_logs)(text) && !text.empty(); })
+      .input([&o] {
+        Paths files = o.key_logs;
+        if (const char* name = std::getenv("SSLKEYLOGFILE")) files.emplace_back(name);
+        return files;
+      });
   add_value(table, {"--threads", "N", "Number of threads (default: 0, one for each processor)", reading, "a number from 0 to 1024"},
             [&o](const std::string& text) {
               const auto n = parse_size(text);
@@ -172,11 +188,11 @@ void add_capture_filters(OptionTable& table, CommonOptions& o) {
 
 void add_limit_options(OptionTable& table, CommonOptions& o) {
   add_value(table,
-            {"--max-batch", "SIZE", "Skip batches, and stop reading archives, that expand beyond SIZE (default: 256M)",
+            {"--max-batch", "SIZE", "Skip batches that expand beyond SIZE (default: 256M). If given, it also limits archives",
              limits, "a size such as 4096, 64K, 256M or 1G"},
             [&o](const std::string& text) {
               const auto size = parse_size(text);
-              if (size) o.max_batch = *size;
+              if (size) o.archive_limits.max_out = o.max_batch = *size;
               return size.has_value();
             });
   add_value(table,
@@ -185,7 +201,7 @@ void add_limit_options(OptionTable& table, CommonOptions& o) {
             [&o](const std::string& text) {
               const auto n = parse_size(text);
               if (!n || *n == 0 || *n > std::numeric_limits<std::uint32_t>::max()) return false;
-              o.max_ratio = static_cast<std::uint32_t>(*n);
+              o.archive_limits.max_ratio = o.max_ratio = static_cast<std::uint32_t>(*n);
               return true;
             });
 }
@@ -210,7 +226,8 @@ void add_header_options(OptionTable& table, CommonOptions& o, Takes takes) {
   if (!(takes & Takes::register_file)) return;
   add_text(table,
            {"--header-register", "FILE", "Read the names of your own headers and header keys from FILE", output},
-           o.header_register);
+           o.header_register)
+      .input();
 }
 
 }  // namespace
@@ -221,8 +238,8 @@ std::string_view name_of(Format format) noexcept {
   return "";
 }
 
-void add_common_options(OptionTable& table, CommonOptions& options, Takes takes, const std::vector<Format>& formats) {
-  add_output_options(table, options, formats);
+void add_common_options(OptionTable& table, CommonOptions& options, Takes takes, const std::vector<Format>& formats, Content writes) {
+  add_output_options(table, options, formats, writes);
   if (takes & Takes::bytes)
     add_enum(table, {"--bytes", "", "How to show keys, values and header values (default: auto, text where possible)", output},
              options.bytes, bytes_modes);

@@ -82,7 +82,8 @@ constexpr bool operator&(Takes a, Takes b) noexcept {
 
 /// Declares the options. `formats`: what --format may be, the first is the default. Every command with formats has
 /// --format, all have --output, --color, --quiet and -v. `table` keeps references to `options`.
-void add_common_options(OptionTable& table, CommonOptions& options, Takes takes, const std::vector<Format>& formats);
+void add_common_options(OptionTable& table, CommonOptions& options, Takes takes, const std::vector<Format>& formats,
+                        Content writes = Content::result);
 
 [[nodiscard]] std::string_view name_of(Format) noexcept;
 

@@ -26,20 +26,23 @@ const std::vector<CommandRow>& command_table() {
 ]] @ONLY)
 
 # Libraries, so that tests can call what is in them; the executable is main.cpp alone.
-# kparse_tool_shared is what the C interface uses too, and has no CLI11. kparse_tool_commands is the rest.
+# kparse_tool_shared is what the C interface uses too. kparse_tool_commands is the rest.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.cpp)
 list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/commands/main.cpp)
 set(command_only ${sources})
 list(FILTER command_only INCLUDE REGEX
-  "/([a-z_]+_command|broker_options|command_line|command_spec|help|incident_gate|proxy_output|version)[.]cpp$")
+  "/([a-z_]+_command|broker_options|command_spec|help|incident_gate|proxy_output|version)[.]cpp$")
 list(FILTER command_only EXCLUDE REGEX "/(decode|encode|frames|lint|records)_command[.]cpp$")
 list(REMOVE_ITEM sources ${command_only})
 add_library(kparse_tool_shared STATIC ${sources})
 target_include_directories(kparse_tool_shared PUBLIC ${PROJECT_SOURCE_DIR}/tools)
-target_link_libraries(kparse_tool_shared PUBLIC kparse_encode kparse_tool_lint kparse_tool_live kparse_tool_paste kparse_serde)
+target_link_libraries(kparse_tool_shared PUBLIC kparse_encode kparse_tool_lint kparse_tool_live kparse_tool_paste kparse_serde
+  PRIVATE CLI11::CLI11)
+# CLI11 takes long to compile, and its one user seldom changes.
+set_source_files_properties(commands/command_line.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_library(kparse_tool_commands STATIC ${command_only} ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp)
 target_link_libraries(kparse_tool_commands PUBLIC kparse_tool_shared kparse_tool_decrypt kparse_tool_craft kparse_tool_extract
-  kparse_tool_conform kparse_tool_proxy kparse_tool_top CLI11::CLI11)
+  kparse_tool_conform kparse_tool_proxy kparse_tool_top)
 
 set(libraries ${KPARSE_BUILT_LIBRARIES} "CLI11=${CLI11_VERSION}" "yaml-cpp=${yaml-cpp_VERSION}")
 list(TRANSFORM KPARSE_BUILT_FEATURES REPLACE "(.*)=(.*)" [[{"\1", \2}]] OUTPUT_VARIABLE feature_rows)

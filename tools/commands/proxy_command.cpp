@@ -181,6 +181,7 @@ class ProxyCommand final : public Command {
                        .width = context.width()},
                       context.out, analyzers, summary);
         });
+    outer.failed_check = context.failed_check;
     // If the analysis has ended early, the client still needs the proxy.
     for (capture::Packet packet; !feed.ended();) (void)feed.next(packet);
     return status;

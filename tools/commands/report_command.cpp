@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -13,7 +12,6 @@
 #include "commands/has_result.h"
 #include "commands/incident_gate.h"
 #include "commands/option_kinds.h"
-#include "commands/own_input.h"
 #include "commands/report_setup.h"
 #include "render/json_renderer.h"
 
@@ -39,10 +37,11 @@ class ReportCommand final : public Command {
     add_value(table,
               {"--save", "FILE", "Also save the summary, for kparse merge. With -, it is written in place of the report",
                option_group::split, "a file name"},
-              [this](const std::string& text) { return !(save_ = text).empty(); });
+              [this](const std::string& text) { return !(save_ = text).empty(); })
+        .output();
     setup_.add_options(table);
+    gate_.declare(table);
   }
-  void add_options(CLI::App& app) override { gate_.add_option(app); }
 
   std::string check_arguments(CommonOptions& options) override {
     if (std::string wrong = gate_.check(options.captures); !wrong.empty()) return wrong;
@@ -50,12 +49,6 @@ class ReportCommand final : public Command {
     if (options.separate) return "--save and --separate cannot be used together";
     if (save_ == "-" && !options.output_file.empty()) return "--save - writes no report for -o";
     if (save_ == "-" && ::isatty(STDOUT_FILENO) == 1) return "--save - writes binary data: redirect it to a file";
-    std::error_code ignored;
-    const auto resolved = [&](const std::string& name) {
-      return std::filesystem::weakly_canonical(std::filesystem::absolute(name, ignored), ignored);
-    };
-    for (const std::string& other : {options.output_file, options.recording.path})
-      if (!other.empty() && resolved(other) == resolved(save_)) return "--save names the same file as another output";
     return "";
   }
 
@@ -64,6 +57,7 @@ class ReportCommand final : public Command {
       context.diagnostics.error("", "--format html writes one page: leave out --separate, or run kparse once for each capture");
       return status_usage;
     }
+    gate_.explain_missing_files(context, context.options.captures);
     if (const int wrong = setup_.load(context)) return wrong;
     if (context.options.separate) return run_separately(context);
     if (!save_.empty()) return run_and_save(context);
@@ -87,20 +81,7 @@ class ReportCommand final : public Command {
     return gate_.status_for(context, summary, status);
   }
 
-  /// `--save a.pcap b.pcap` is an easy slip.
-  [[nodiscard]] bool would_replace_capture(Context& context) const {
-    std::error_code ignored;
-    if (!std::filesystem::is_regular_file(save_, ignored)) return false;
-    CaptureFiles file({save_});
-    if (Packet packet; !file.next(packet)) return false;
-    context.diagnostics.error(save_, "is a capture, which --save would replace; name a file for the summary");
-    return true;
-  }
-
   int run_and_save(Context& context) {
-    if (is_own_input(save_, context.options.key_logs, context.diagnostics) ||
-        is_own_input(save_, context.options.topic_id_files, context.diagnostics) || would_replace_capture(context))
-      return status_usage;
     FileOutput file(context.diagnostics);
     if (!file.open(save_)) return status_input;
     Part part;
@@ -127,7 +108,7 @@ class ReportCommand final : public Command {
     }
     bool first = true;
     for (const std::string& capture : context.options.captures) {
-      if (!context.out.wanted()) break;
+      if (!context.out.wanted() && !gate_.given()) break;
       Summary summary;
       const int of_capture = analyze(context, {capture}, summary);
       if (of_capture == status_usage) return status_usage;

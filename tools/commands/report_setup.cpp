@@ -83,6 +83,8 @@ int ReportSetup::analyze(Context& context, Part& part) const {
   const int status =
       exit_status(analyze_part(context.options.captures, report_reading(context), analyzers_, part, max_event_bytes_));
   part.selection = selection();
+  // A directory or archive that could not be listed is not among the inputs, but a merge must know of it.
+  if (context.diagnostics.errors() > 0) part.summary.run.unreadable = true;
   if (status != status_usage && !part.events_complete) {
     context.diagnostics.warning(
         "", fmt::format("the events take more than {} and are not all saved, so a merge will be less exact (raise "

@@ -30,18 +30,32 @@ std::string take_result_name(CommonOptions& options) {
   options.output_file = options.captures.back();
   options.captures.pop_back();
   const std::string head = head_of_file(options.output_file);
-  // That the result is also an input has an error of its own.
-  const auto is_result = [&options](const std::string& input) {
-    std::error_code ignored;
-    return std::filesystem::equivalent(input, options.output_file, ignored);
-  };
-  if (std::ranges::any_of(options.captures, is_result) ||
-      !capture::may_be_capture({reinterpret_cast<const std::uint8_t*>(head.data()), head.size()}) ||
+  if (!capture::may_be_capture({reinterpret_cast<const std::uint8_t*>(head.data()), head.size()}) ||
       contains(head, "Written by kparse"))
     return "";
   return fmt::format(
       "the last name is that of the result, but {} is a capture that kparse did not write. Name the result with -o",
       options.output_file);
+}
+
+std::string format_hint(const CommonOptions& options, const std::vector<Format>& formats) {
+  constexpr std::pair<std::string_view, Format> extensions[] = {
+      {".html", Format::html},    {".htm", Format::html},    {".json", Format::json}, {".ndjson", Format::ndjson},
+      {".jsonl", Format::ndjson}, {".sarif", Format::sarif}, {".csv", Format::csv},   {".md", Format::markdown}};
+  if (formats.size() < 2) return "";
+  const std::string gets = fmt::format("gets the format {}", name_of(options.format));
+  if (capture::is_named_like_capture(options.output_file))
+    return gets + ", not packets. kparse extract copies packets, and -w records live traffic";
+  const std::string extension = std::filesystem::path(options.output_file).extension();
+  const auto offered = [&formats](Format format) { return std::ranges::count(formats, format) > 0; };
+  for (auto [known, format] : extensions) {
+    if (!equal_ignoring_case(known, extension) || format == options.format) continue;
+    if (format == Format::json && (options.format == Format::ndjson || options.format == Format::sarif)) return "";
+    if (format == Format::json && !offered(format) && offered(Format::ndjson)) format = Format::ndjson;
+    return offered(format) ? fmt::format("{}; did you mean --format {}?", gets, name_of(format))
+                           : fmt::format("{}; this command cannot write {}", gets, name_of(format));
+  }
+  return "";
 }
 
 }  // namespace kparse::cli

@@ -4,10 +4,9 @@
 #include <string>
 #include <vector>
 
-#include <CLI/App.hpp>
-
 #include "commands/arguments.h"
 #include "commands/command.h"
+#include "commands/option_kinds.h"
 #include "render/json_renderer.h"
 #include "lint/catalogue.h"
 
@@ -25,7 +24,7 @@ class RulesCommand final : public Command {
             .formats = {Format::text, Format::json, Format::markdown}};
   }
 
-  void add_options(CLI::App& app) override { app.add_option("RULE", rule_, "Explain this rule"); }
+  void declare(OptionTable& table) override { add_text(table, {"RULE", "", "Explain this rule"}, rule_); }
 
   int run(Context& context) override {
     std::vector<const RuleInfo*> rules(rule_catalogue().begin(), rule_catalogue().end());

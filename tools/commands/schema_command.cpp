@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 // kparse schema: the table of APIs; the layout of one message.
-#include <CLI/CLI.hpp>
 #include <charconv>
 #include <optional>
 #include <string>
 
 #include "commands/command.h"
+#include "commands/option_kinds.h"
 #include "commands/schema_find.h"
 #include "commands/schema_json.h"
 #include "commands/schema_text.h"
@@ -26,9 +26,9 @@ class SchemaCommand final : public Command {
             .formats = {Format::text, Format::json}};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("name", name_, "An API, by name or key, or a message")->type_name("NAME");
-    app.add_option("version", version_, "Only this version")->type_name("VERSION");
+  void declare(OptionTable& table) override {
+    add_text(table, {"name", "NAME", "An API, by name or key, or a message"}, name_);
+    add_text(table, {"version", "VERSION", "Only this version"}, version_);
   }
 
   int run(Context& context) override {

@@ -3,10 +3,10 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/command.h"
 #include "commands/has_result.h"
+#include "commands/option_kinds.h"
 #include "commands/parse.h"
 #include "kparse/analysis/pipeline.h"
 
@@ -26,20 +26,17 @@ class TraceCommand final : public Command {
             .takes = Takes::captures | Takes::limits | Takes::schemas};
   }
 
-  void add_options(CLI::App& app) override {
+  void declare(OptionTable& table) override {
     constexpr const char* group = "What to look at";
-    app.add_option("--partition", partition_, "Only this partition")->type_name("N")->group(group);
-    app.add_option("--offset", offset_, "Only this offset")->type_name("N")->group(group);
-    app.add_option("--key", key_, "Only records with this key, in any topic")->type_name("KEY")->group(group);
-    app.add_option("--trace-id", trace_id_,
-                   "Only records with this trace id in a traceparent, B3, Jaeger, Datadog, X-Ray or SkyWalking header")
-        ->type_name("ID")
-        ->group(group);
-    app.add_option("--by", by_, "Group records by offset, key or trace id (default: offset)")
-        ->type_name("offset|key|trace")
-        ->group("Output");
-    app.add_flag("--list", list_, "List every table row and each record")->group("Output");
-    app.add_option("--limit", limit_, "List at most N records (default: 100000)")->type_name("N")->group("Output");
+    add_integer(table, {"--partition", "N", "Only this partition", group}, partition_);
+    add_integer(table, {"--offset", "N", "Only this offset", group}, offset_);
+    add_text(table, {"--key", "KEY", "Only records with this key, in any topic", group}, key_);
+    add_text(table, {"--trace-id", "ID",
+                     "Only records with this trace id in a traceparent, B3, Jaeger, Datadog, X-Ray or SkyWalking header", group}, trace_id_);
+    add_text(table, {"--by", "offset|key|trace",
+                     "Group records by offset, key or trace id (default: offset)", "Output"}, by_);
+    add_flag(table, "--list", list_, "List every table row and each record", "Output");
+    add_integer(table, {"--limit", "N", "List at most N records (default: 100000)", "Output"}, limit_);
   }
 
   int run(Context& context) override {

@@ -2,18 +2,44 @@
 #include "commands/value_setup.h"
 
 #include <cstdlib>
+#include <filesystem>
 #include <sstream>
 
 #include <fmt/format.h>
 
+#include "cli/whole_file.h"
 #include "commands/command.h"
 #include "commands/option_kinds.h"
+#include "serde/schema_folder.h"
 
 namespace kparse::cli {
 namespace {
 
 ValueParser store_text(std::string& to) {
   return [&to](const std::string& text) { return !(to = text).empty(); };
+}
+
+/// A schema may refer to others of its kind, beside it or in the folders below.
+Paths files_of_formats(const SchemaOptions& options) {
+  Paths files;
+  for (const auto& [topics, part, format] : options.formats) {
+    const std::filesystem::path file = format.substr(0, format.rfind(':'));
+    files.insert(files.end(), {format, file});
+    if (file.extension() != ".proto" && file.extension() != ".avsc") continue;
+    for (const char* below : {"*", "*/*", "*/*/*", "*/*/*/*"})
+      files.push_back(file.parent_path() / (below + file.extension().string()));
+  }
+  return files;
+}
+
+/// An earlier JSON result may lie among the schemas.
+Paths files_of_folders(const SchemaOptions& options) {
+  Paths files = options.folders;
+  for (const std::string& folder : options.folders)
+    for (std::string& file : serde::files_of_schema_folder(folder))
+      if (std::string text; !read_whole(file, text).empty() || !text.starts_with("{\"schemaVersion\":"))
+        files.push_back(std::move(file));
+  return files;
 }
 
 void add_format_option(OptionTable& table, SchemaOptions& options, RecordPart part, const char* help) {
@@ -30,15 +56,17 @@ void add_format_option(OptionTable& table, SchemaOptions& options, RecordPart pa
                    format.replace(0, 1, home);
                  options.formats.push_back({has_topic ? text.substr(0, end) : "*", part, format});
                  return !format.empty() && !options.formats.back().topics.empty();
-               });
+               })
+      .input([&options] { return files_of_formats(options); });
 }
 
 void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) {
   const char* const group = option_group::values;
   add_value(table, {"--registry", "URL", "Ask this schema registry for schemas", group, "a URL"},
             store_text(registry.url));
-  const auto add = [&](const char* name, const char* type, const char* help, std::string& to) {
+  const auto add = [&](const char* name, const char* type, const char* help, std::string& to) -> Option& {
     add_value(table, {name, type, help, group, "a value that is not empty"}, store_text(to)).needs = "--registry";
+    return table.rows.back();
   };
   add("--registry-user", "USER:PASSWORD", "Basic authentication (default: $KPARSE_REGISTRY_USER)", registry.user);
   add("--registry-token", "TOKEN", "Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)", registry.token);
@@ -48,9 +76,9 @@ void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) 
        "Send this header with each request (default: the lines of $KPARSE_REGISTRY_HEADERS)", group, "NAME: VALUE"},
       [&registry](const std::string& text) { return !registry.headers.emplace_back(text).empty(); })
       .needs = "--registry";
-  add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file);
-  add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file);
-  add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file);
+  add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file).input();
+  add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file).input();
+  add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file).input();
   add_value(table,
             {"--registry-timeout", "DURATION", "Give up a request after this time (default: 10s)", group,
              "a duration such as 500ms or 30s"},
@@ -86,7 +114,8 @@ void add_schema_options(OptionTable& table, SchemaOptions& options, bool reads_t
   }
   add_repeated(
       table, {"--schemas", "DIR", "Read saved registry responses, .avsc and .proto files from DIR", group, "a folder"},
-      [&options](const std::string& text) { return !options.folders.emplace_back(text).empty(); });
+      [&options](const std::string& text) { return !options.folders.emplace_back(text).empty(); })
+      .input([&options] { return files_of_folders(options); });
   add_format_option(
       table, options, RecordPart::value,
       "Decode a topic's values by an .avsc, .proto[:MESSAGE], .desc[:MESSAGE] or .json schema, or as int32, int64, "

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <CLI/App.hpp>
 
 #include "commands/byte_input.h"
 #include "commands/command.h"
+#include "commands/option_kinds.h"
 #include "commands/parse.h"
 #include "diagnose/diagnoser.h"
 #include "kparse/compress.h"
@@ -32,18 +32,19 @@ class XerialCommand final : public Command {
                 "  kparse xerial encode --block-size 1K < in > out    as Java producers 0.8.2 to 0.10.2 did\n"
                 "  kparse xerial decode --hex <<< '82534e415050590000000001000000010000000705 10 68656c6c6f'\n",
             .formats = {},
-            .takes = Takes::limits};
+            .takes = Takes::limits,
+            .writes = Content::bytes};
   }
 
-  void add_options(CLI::App& app) override {
-    app.add_option("what", what_, "encode or decode")->type_name("encode|decode");
-    app.add_option("input", input_, "A file, or - for standard input (the default)")->type_name("FILE|-");
-    app.add_option("--block-size", block_size_, "The largest block before compression (default: 32K)")
-        ->type_name("SIZE");
-    app.add_flag("--raw", raw_, "Write one block without framing, as librdkafka does");
-    app.add_flag("--little-endian", little_endian_,
-                 "Write the version fields in little-endian order, as Redpanda once did");
-    app.add_flag("--hex", hex_, "Input and output are hex digits");
+  void declare(OptionTable& table) override {
+    add_text(table, {"what", "encode|decode", "encode or decode"}, what_);
+    add_text(table, {"input", "FILE|-", "A file, or - for standard input (the default)"}, input_)
+        .input([this] { return Paths{input_}; });
+    add_text(table, {"--block-size", "SIZE", "The largest block before compression (default: 32K)"}, block_size_);
+    add_flag(table, "--raw", raw_, "Write one block without framing, as librdkafka does");
+    add_flag(table, "--little-endian", little_endian_,
+             "Write the version fields in little-endian order, as Redpanda once did");
+    add_flag(table, "--hex", hex_, "Input and output are hex digits");
   }
 
   int run(Context& context) override {

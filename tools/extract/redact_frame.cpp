@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "decode/misread.h"
 #include "extract/redact_frame.h"
 
 #include <algorithm>
@@ -149,6 +150,7 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
   context.protocol_type = protocol;
   PayloadGuide guide(*m, context);
   const bool compact = layout.alt != nullptr ? layout.alt->flexible : layout.message->flexible.has(layout.version);
+  if (may_misplace_secret(programs_, *m, version, body, !cut)) return;
   (void)part(programs_.require(layout), body, to, guide, compact, &replacements, base, cut);
   if (!guide.protocol_type().empty() && guide.protocol_type() != protocol) protocol = std::string(guide.protocol_type());
 }
@@ -181,6 +183,9 @@ void FrameRedactor::request(std::uint64_t conversation, const Request& r, Writer
     PayloadGuide guide(header, {});
     const std::size_t size = r.frame.data.size() - r.body.size();
     (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
+    // A client id with a wrong length may hold a secret after the zero byte at which Request::client_id ends.
+    const std::size_t id_size = r.client_id_null ? 0 : load_be<std::uint16_t>(r.frame.data.data() + 8);
+    if (id_size > r.client_id.size()) std::fill_n(copy_.data() + 11 + r.client_id.size(), id_size - r.client_id.size() - 1, filling);
     body(conversation, r.api != nullptr ? r.api->request : nullptr, r.body_version(), r.known, r.body, copy_.data() + size, size,
          !r.frame.whole(), replacements);
   } else {  // API, version, correlation id

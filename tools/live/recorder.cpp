@@ -41,11 +41,11 @@ std::uint64_t count_blocks(std::string_view blocks) noexcept {
   return count;
 }
 
+}  // namespace
+
 std::string ring_file(const std::filesystem::path& path, std::uint32_t number) {
   return path.parent_path() / fmt::format("{}-{:02}{}", path.stem().string(), number, path.extension().string());
 }
-
-}  // namespace
 
 std::string recording_header(std::string_view comment, std::uint16_t link_type) {
   std::string header;

@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -23,6 +24,9 @@ struct RecordingOptions {
   std::uint32_t files = 0;       ///< Of a ring. 0: one file without a limit.
   std::uint64_t file_bytes = 0;  ///< The size at which a ring moves on to its next file.
 };
+
+/// The name of a ring's file, counted from 0.
+[[nodiscard]] std::string ring_file(const std::filesystem::path& path, std::uint32_t number);
 
 /// The section and interface blocks that begin a recording.
 [[nodiscard]] std::string recording_header(std::string_view comment, std::uint16_t link_type);

@@ -236,6 +236,11 @@ void HexView::leaf(const TreeNode& node, Bytes bytes, std::size_t depth, const s
   }
 }
 
+void HexView::withheld(Bytes bytes, std::string_view name) {
+  offset_ = 0;
+  row(bytes, 0, fmt::format("{} (redacted): may hold a secret; see --secrets show", name), true);
+}
+
 void HexView::record_batches(Bytes bytes) {
   offset_ = 0;
   batches(bytes, 0);

@@ -24,6 +24,8 @@ class HexView {
   /// With `hide_secrets`, fields that may hold one are shown as "**". Offsets count from the size prefix, if any.
   void message(const FoundMessage& found, bool hide_secrets);
   void record_batches(Bytes bytes);
+  /// In place of bytes that may hold a secret in any field.
+  void withheld(Bytes bytes, std::string_view name);
 
  private:
   void fields(const Message& message, int version, Bytes bytes, bool hide_secrets);

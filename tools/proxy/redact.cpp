@@ -72,7 +72,8 @@ bool is_sensitive_config(const Body& body, Body::Row value) {
   for (Body::Row row = body[value].parent; row != 0; row = body[row].parent) {
     if (body[row].what != TreeNode::What::structure) continue;
     const auto name = body.find(row, Mark::config_name), flag = body.find(row, Mark::config_sensitive);
-    if ((name && sensitive_config(body.text(*name))) || (flag && body[*flag].integer != 0)) return true;
+    if ((name && is_secret_config(body.text(*name), body.text(value))) || (flag && body[*flag].integer != 0))
+      return true;
   }
   return false;
 }
@@ -109,6 +110,10 @@ bool redact_body(const Message& message, int version, std::string_view mechanism
   }
   for (Body::Row row = 0; row < scratch.rows(); ++row) {
     const TreeNode& node = scratch[row];
+    if (node.what == TreeNode::What::records && node.value_length > 0) {  // Those of the metadata log.
+      redact_all(bytes);
+      return true;
+    }
     if (node.what != TreeNode::What::string && node.what != TreeNode::What::bytes) continue;
     const Field& f = field(node.node);
     const MutableBytes value = bytes.subspan(node.value_offset, node.value_length);

@@ -11,8 +11,6 @@
 
 namespace kparse::proxy {
 
-using diagnose::may_hold_secrets;
-
 /// The size of the request that these bytes start with, if a known mistake explains it and it cannot hold a secret.
 /// Otherwise 0.
 [[nodiscard]] std::size_t size_of_malformed_request(Bytes bytes);

@@ -137,6 +137,9 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
       mark_overwritten(comment);
     } else if (requests_.redact_passing &&
                redact_body(*header.api->request, header.version, mechanism_, body, context_.body)) {
+      // With a wrong length, the client id or a tagged field takes in a part of the body.
+      const std::size_t usual_header = 10 + header.client_id.size() + 1;
+      if (header.size > usual_header) redact_all(content.subspan(usual_header));
       mark_overwritten(comment);
     }
   }

@@ -132,7 +132,11 @@ bool Relay::take_response(Clock::time_point now) {
 
   Pending& pending = pending_.front();
   const Message* const message = pending.api != nullptr ? pending.api->response : nullptr;
-  const bool has_secrets = message != nullptr && may_hold_secrets(*message);
+  if (message != nullptr && message->api_key == api_key::fetch && !responses_.ended &&
+      bytes.size() < std::min<std::size_t>(size, bytes_that_show_secrets))
+    return false;
+  const bool has_secrets =
+      message != nullptr && may_hold_secrets(*message, bytes.first(std::min<std::size_t>(size, bytes.size())));
   if (message != nullptr && message->api_key != api_key::sasl_handshake && message->api_key != api_key::api_versions)
     broker_authenticates_ = false;
   const bool examined = !pending.faults.empty() || has_secrets ||
@@ -245,7 +249,7 @@ void Relay::deliver(const Pending& pending, MutableBytes frame, std::size_t body
   }
   // The client has its copy, so the secrets can be overwritten where they stand.
   std::string marked(comment);
-  if (message != nullptr && !context_.show_secrets && may_hold_secrets(*message) &&
+  if (message != nullptr && !context_.show_secrets && may_hold_secrets(*message, frame) &&
       redact_body(*message, pending.version, mechanism_, body, context_.body))
     mark_overwritten(marked);
   record(Side::broker, frame, marked);

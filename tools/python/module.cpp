@@ -172,6 +172,13 @@ void define_functions(nb::module_& m) {
     const kparse_callbacks callbacks = make_callbacks();
     return run([&] { return kparse_save(c_paths.data(), c_options.data(), &callbacks); });
   });
+  m.def("check_output",
+        [](const nb::bytes& output, const std::string& table, const Words& paths, const Words& options) {
+          const auto c_paths = c_list(paths), c_options = c_list(options);
+          return run([&, name = output.c_str()] {
+            return kparse_check_output(name, table.empty() ? nullptr : table.c_str(), c_paths.data(), c_options.data());
+          });
+        });
   m.def("find_hosts",
         [](const Words& paths) { return run([list = c_list(paths)] { return kparse_find_hosts(list.data()); }); });
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/decode.h"
 #include "kparse/reader.h"
+#include "schema/secrets.h"
 
 namespace kparse {
 namespace {
@@ -31,7 +32,7 @@ RequestHeader decode_request_header(Bytes frame) noexcept {
     const auto size = in.be<std::int16_t>();
     if (in.ok() && size >= 0) {
       h.client_id_null = false;
-      h.client_id = text(in.take(static_cast<std::uint64_t>(size)));
+      h.client_id = client_id_without_secrets(h.api, text(in.take(static_cast<std::uint64_t>(size))));
     }
   }
   if (!h.api && in.left() > 0 && *in.at() == 0) h.header_version = 2;

@@ -106,8 +106,12 @@ std::optional<std::size_t> header_size(const Message& message, int version, Byte
 Source source_of(const MessageBytes& input, const Message* message) noexcept {
   if (message != nullptr && !may_hold_secrets(*message, input.bytes)) return {input.bytes};
   // Where the header ends is in doubt, so only its fixed fields are shown.
-  const std::size_t fixed = message != nullptr && message->kind == Kind::request ? 8 : 4;
-  return {input.bytes, 0, input.start == Start::body ? 0 : fixed + (input.start == Start::size ? size_field : 0)};
+  const bool request = message != nullptr && message->kind == Kind::request;
+  const std::size_t header = input.start == Start::size ? size_field : 0;
+  // With another API key, these bytes are no header.
+  if (request && input.bytes.size() >= header + 2 && load_be<std::int16_t>(&input.bytes[header]) != message->api_key)
+    return {input.bytes, 0, header};
+  return {input.bytes, 0, input.start == Start::body ? 0 : header + (request ? 8 : 4)};
 }
 
 }  // namespace
@@ -132,22 +136,6 @@ class Diagnoser::Steps {
  public:
   std::uint64_t left;
 };
-
-bool may_hold_secrets(const Message& message) noexcept {
-  const auto rows = fields().subspan(message.root, field(message.root).below + 1U);
-  return message.name.starts_with("Envelope") ||
-         std::ranges::any_of(rows, [](const Field& f) { return f.secret || f.mark == Mark::config_value; });
-}
-
-bool may_hold_secrets(const Message& message, Bytes bytes) noexcept {
-  using namespace std::string_view_literals;
-  constexpr std::string_view metadata_topic_id = "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\1"sv;
-  constexpr std::size_t first_topic = 48;  // A controller's response has one topic, which follows three numbers.
-  const std::string_view start = text(bytes).substr(0, first_topic);
-  return may_hold_secrets(message) || message.name == "FetchSnapshotResponse" ||
-         (message.name == "FetchResponse" &&
-          (start.find("__cluster_metadata") != start.npos || start.find(metadata_topic_id) != start.npos));
-}
 
 Habit habit_of(const Message& message, int version, Bytes body, std::size_t surplus) noexcept {
   if (message.kind != Kind::request || surplus > body.size()) return Habit::none;

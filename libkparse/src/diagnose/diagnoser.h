@@ -14,6 +14,7 @@
 #include "kparse/json.h"
 #include "kparse/mistake.h"
 #include "kparse/records.h"
+#include "schema/secrets.h"
 
 namespace kparse::diagnose {
 
@@ -115,11 +116,6 @@ class Diagnoser {
 
 /// The start of Snappy's own framing format, which Kafka does not use.
 inline constexpr std::string_view snappy_stream_magic("\xff\x06\0\0sNaPpY", 10);
-
-/// Whether the message has a field that is redacted, or can carry a message that has one.
-[[nodiscard]] bool may_hold_secrets(const Message& message) noexcept;
-/// The same for these bytes of it: the records of the metadata log hold credentials too.
-[[nodiscard]] bool may_hold_secrets(const Message& message, Bytes bytes) noexcept;
 
 /// Whether the decoder may have read one field's bytes as another's, so that a secret would escape redaction.
 [[nodiscard]] inline bool may_shift_fields(const Mistake& mistake) noexcept {

@@ -3,8 +3,11 @@
 // MetadataRecordSerde (KIP-631: three uvarints, then the message), ControlRecordUtils.
 #include <array>
 
+#include "dump/internal_log.h"
 #include "dump/plain_reader.h"
 #include "kparse/payload.h"
+#include "kparse/record_walk.h"
+#include "schema/secrets.h"
 
 namespace kparse {
 namespace {
@@ -26,16 +29,6 @@ const Topic* find_topic(std::string_view name) noexcept {
   return nullptr;
 }
 
-/// What can't be read of such a message may be a secret.
-bool may_hold_secrets(const PayloadOut& to, const Message& m) noexcept {
-  if (to.shared.options.show_secrets) return false;
-  for (int n = m.root; n <= m.root + field(m.root).below; ++n) {
-    const Field& f = field(static_cast<NodeId>(n));
-    if (f.secret || f.mark == Mark::config_value) return true;
-  }
-  return false;
-}
-
 /// {"message","apiKey","messageVersion","json"}
 PayloadResult named(const PayloadOut& to, const Message& m, int version, Bytes b) {
   JsonWriter& out = to.json;
@@ -46,7 +39,6 @@ PayloadResult named(const PayloadOut& to, const Message& m, int version, Bytes b
   out.key("json");
   PayloadResult result = message_payload(to, m, version, b);
   if (result.error) {
-    result.secret = result.secret || may_hold_secrets(to, m);
     if (!result.any) out.raw("{}");
     out.key("error");
     write_error(out, result.error);
@@ -77,6 +69,36 @@ PayloadResult by_area(const PayloadOut& to, Kind kind, std::string_view area, in
 
 bool is_internal_topic(std::string_view topic) noexcept { return find_topic(topic) != nullptr; }
 
+std::string_view InternalLogDetector::add(const Batch& batch, const Record& record) {
+  if (gave_up() || batch.control || record.value.empty()) return {};
+  for (const Topic& topic : internal_topics) {
+    if (topic.name == metadata_log_name && !record.key.empty()) continue;
+    JsonWriter json;
+    const PayloadOut to{dump_.impl(), json};
+    if (!topic.framed && !internal_key(to, topic.name, record.key).exact()) continue;
+    if (!internal_value(to, topic.name, record.key, record.value).exact()) continue;
+    // An application's integer may look like one of the shortest records.
+    return record.value.size() > sizeof(std::int64_t) ? topic.name : std::string_view();
+  }
+  ++misses_;
+  return {};
+}
+
+std::string_view InternalLogDetector::add(Bytes batches, const RecordOptions& options) {
+  struct FirstMatch : RecordSink {
+    InternalLogDetector* detector = nullptr;
+    std::string_view topic;
+    bool begin_batch(const Batch&) const noexcept { return topic.empty() && !detector->gave_up(); }
+    void record(const Batch& batch, const Record& record) {
+      if (topic.empty()) topic = detector->add(batch, record);
+    }
+  } sink;
+  sink.detector = this;
+  Scratch scratch;
+  read_records(batches, options, scratch, sink);
+  return sink.topic;
+}
+
 PayloadResult coordinator_key(const PayloadOut& to, std::string_view area, Bytes b) {
   Reader in(b, Limit::payload);
   const auto type = in.be<std::int16_t>();
@@ -100,7 +122,7 @@ PayloadResult framed_record(const PayloadOut& to, std::string_view area, Bytes b
   const Message* m = find_message(Kind::metadata, static_cast<int>(type), area);
   if (!m) return {.error = {.code = Code::unknownApi, .limit = Limit::payload, .have = type}};
   if (!m->versions.has(static_cast<int>(version)))
-    return {.secret = may_hold_secrets(to, *m),
+    return {.secret = !to.shared.options.show_secrets && may_hold_secrets(*m),
             .error = {.code = Code::unknownVersion, .limit = Limit::payload, .have = version}};
   return named(to, *m, static_cast<int>(version), Bytes(in.at(), static_cast<std::size_t>(in.left())));
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <new>
 
+#include "decode/misread.h"
 #include "dump/json_sink.h"
 #include "dump/records_json.h"
 
@@ -63,8 +64,15 @@ PayloadResult message_payload(const PayloadOut& to, const Message& m, int versio
   const Layout layout = layout_for(m, version, b);
   if (to.shared.programs.require(layout).error()) return {.error = to.shared.programs.require(layout).error()};
   JsonSink sink(to, {.message = m, .version = layout.version, .body = b, .context = {.protocol_name = protocol_name}});
+  const std::size_t before = to.json.size();
   const Error error = walk(to.shared.programs, layout, b, sink, Limit::payload);
-  return {.any = !error || sink.leaves() > 0, .secret = sink.secret(), .rest = sink.surplus(), .error = error};
+  if (!to.shared.options.show_secrets && may_misplace_secret(to.shared.programs, m, version, b)) {
+    to.json.truncate(before);
+    to.json.raw("{}");
+    return {.any = true, .secret = true, .rest = sink.surplus(), .error = error};
+  }
+  const bool unread_secret = sink.surplus() > 0 && !to.shared.options.show_secrets && may_hold_secrets(m);
+  return {.any = !error || sink.leaves() > 0, .secret = sink.secret() || unread_secret, .rest = sink.surplus(), .error = error};
 }
 
 }  // namespace kparse

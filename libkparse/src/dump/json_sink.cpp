@@ -4,6 +4,7 @@
 #include "dump/records_json.h"
 #include "kparse/api_key.h"
 #include "schema/defaults.h"
+#include "schema/secrets.h"
 
 namespace kparse {
 
@@ -61,6 +62,8 @@ void JsonSink::end_array(NodeId, const std::uint8_t*) noexcept {
 void JsonSink::null(NodeId n, Bytes) noexcept {
   leaf(n, field(n).default_value == "null");
   out_.null();
+  // Its synonyms may have values.
+  if (field(n).mark == Mark::config_value && is_secret_config(top().config_name, {})) top().sensitive = true;
 }
 
 void JsonSink::boolean(NodeId n, bool v, Bytes) noexcept {
@@ -96,6 +99,7 @@ void JsonSink::string(NodeId n, std::string_view v, Bytes span) noexcept {
   leaf(n, f.default_value == "null" ? false : v == f.default_value);
   Scope& s = top();
   guide_.string(f, v);
+  if (f.mark == Mark::config_value && is_secret_config(s.config_name, v)) s.sensitive = true;
   const bool secret = f.secret || (f.mark == Mark::config_value && s.sensitive);
   if (secret && !shared_.options.show_secrets && !v.empty()) {
     secret_ = true;
@@ -110,9 +114,8 @@ void JsonSink::string(NodeId n, std::string_view v, Bytes span) noexcept {
   if (f.mark == Mark::config_value && !v.empty()) {
     s.value_from = from;
     s.value_to = out_.size();
-  } else if (f.mark == Mark::config_name && sensitive_config(v)) {
-    s.sensitive = true;
-    redact_config();
+  } else if (f.mark == Mark::config_name) {
+    s.config_name = v;
   }
 }
 

@@ -52,6 +52,7 @@ class JsonSink : public Sink {
     bool differs = false;    ///< something in it is not at its default
     bool sensitive = false;  ///< configs: the broker or the name says so
     bool sensitive_told = false;
+    std::string_view config_name = {};
     std::size_t begin = 0;                     ///< tag: text before it
     std::size_t tags = 0;                      ///< struct: where its "$tags" begin in the common buffer
     std::size_t value_from = 0, value_to = 0;  ///< config value as written, to be taken back

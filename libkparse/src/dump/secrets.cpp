@@ -1,34 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include <algorithm>
-#include <array>
-
 #include "dump/json_sink.h"
 #include "kparse/payload.h"
+#include "schema/secrets.h"
 
 namespace kparse {
 
-bool sensitive_config(std::string_view name) noexcept {
-  static constexpr std::array<std::string_view, 11> words{"password",
-                                                          "secret",
-                                                          "jaas",
-                                                          "credential",
-                                                          "token",
-                                                          "private",
-                                                          "keystore.key",
-                                                          "truststore.certificates",
-                                                          "user.info",
-                                                          "account.key",
-                                                          "connection.string"};
-  // In lower case, or in upper case as in an environment. Mixed case is in the names of loggers
-  // (DelegationTokenManager), whose values are levels.
-  const auto upper = [](char given, char c) {
-    return c == '.' ? given == '.' || given == '_' : given == c - 'a' + 'A';
-  };
-  return std::any_of(words.begin(), words.end(), [&](std::string_view word) {
-    return name.find(word) != name.npos ||
-           std::search(name.begin(), name.end(), word.begin(), word.end(), upper) != name.end();
-  });
-}
+bool sensitive_config(std::string_view name) noexcept { return is_secret_config(name, {}); }
 
 bool JsonSink::secret_bytes(const Field& f, Bytes v) noexcept {
   if (!f.secret || v.empty()) return false;

@@ -13,6 +13,7 @@
 #include "kparse/decode.h"
 #include "kparse/same.h"
 #include "kparse/varint.h"
+#include "schema/secrets.h"
 
 namespace kparse {
 
@@ -150,7 +151,11 @@ struct Tracker::State {
     const bool same = h.client_id_null || same_text(h.client_id, client_id);
     r.same_client = same && named_before && h.client_id_null == last_null;
     last_null = h.client_id_null;
-    if (!same) client_id.assign(h.client_id);
+    if (!same) {
+      r.client_id = client_id_without_secrets(h.api, h.client_id);
+      last_named = last_named && r.client_id.size() == h.client_id.size();
+      client_id.assign(r.client_id);
+    }
   }
   if (r.header_whole) r.body = f.data.subspan(h.length);
   if (h.key == api_key::produce && h.api && r.header_whole && h.version >= 0)

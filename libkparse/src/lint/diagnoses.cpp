@@ -233,7 +233,7 @@ diagnose::BatchBytes Diagnoses::bytes_of_batch(std::uint64_t position, std::int3
           .records = records,
           .index = index,
           .hidden = start_ == diagnose::Start::size ? 4U : 0U,
-          .secret = response != nullptr && diagnose::may_hold_secrets(*response->api->response, content)};
+          .secret = response != nullptr && may_hold_secrets(*response->api->response, content)};
 }
 
 void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const Batch* batch, const Error& error) {

@@ -59,6 +59,7 @@ std::vector<LintLimit> Engine::limits() const {
     if (quota->left_out() > 0) all.push_back({{}, name, quota->limit(), quota->left_out()});
   if (const std::uint64_t cut = diagnoses_->diagnoser().cut_short(); cut > 0)
     all.push_back({"KP-ENCODING", "search steps", diagnose::Diagnoser::steps_of_message, cut});
+  if (const LintLimit batches = record_pass_.skipped_batches(); batches.left_out > 0) all.push_back(batches);
   std::ranges::sort(all, {}, [](const LintLimit& l) { return std::tuple(l.rule, l.what); });
   return all;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "decode/misread.h"
 #include "kparse/decode.h"
 
 namespace kparse::lint {
@@ -17,7 +18,7 @@ class TextFields {
 
   /// "" where it is null, empty, or couldn't be read. At most `most` bytes.
   [[nodiscard]] std::string read(const Message& m, int version, Bytes body, std::size_t most = 500) {
-    if (!m.versions.has(version)) return {};
+    if (!m.versions.has(version) || may_misplace_secret(programs_, m, version, body)) return {};
     Found found(most);
     (void)walk(programs_.require(m, version), body, found);
     return std::move(found.text);

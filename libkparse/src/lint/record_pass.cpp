@@ -149,8 +149,10 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
   for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
   if (b.codec != Codec::none)
     for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
-  if (bad) [[unlikely]]
+  if (bad) [[unlikely]] {
+    if (e.code == Code::tooLarge || e.code == Code::tooDense) ++skipped_batches_;
     for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
+  }
   desk_.diagnoses().end_batch();
 } catch (const std::bad_alloc&) {
   fail();

@@ -40,6 +40,8 @@ class RecordPass final : public RecordListener, public RecordSummary {
   /// Memory has run out, so no rule is called any more. A RecordListener cannot throw: the linter asks after each frame.
   void fail() noexcept { failed_ = true; }
   [[nodiscard]] bool failed() const noexcept { return failed_; }
+  /// Those that the limits for decompression kept from being checked.
+  [[nodiscard]] LintLimit skipped_batches() const noexcept { return {{}, "decompressed bytes of a batch", options_.max_batch, skipped_batches_}; }
 
  private:
   void out_of_step(std::int64_t offset) noexcept override;
@@ -49,6 +51,7 @@ class RecordPass final : public RecordListener, public RecordSummary {
   void tell_alike();
   bool look_at_numbers() noexcept;
 
+  std::uint64_t skipped_batches_ = 0;
   Roster& rules_;
   const Desk& desk_;
   const RecordOptions options_;

@@ -67,12 +67,9 @@ class InputExpander {
     capture::RawSource raw(name, nullptr);
     if (!raw.open().empty()) return true;
     capture::UnpackedInput unwrapped(raw, {});
-    std::vector<std::uint8_t> head(capture::head_size);
-    std::size_t size = 0;
-    for (std::size_t got = 1; got > 0 && size < head.size(); size += got)
-      got = unwrapped.bytes().read(&head[size], head.size() - size);
-    return !unwrapped.error().empty() || (size == 0 && unwrapped.bytes().damage()) ||
-           capture::may_be_capture(Bytes(head).first(size)) || capture::is_named_like_capture(name);
+    const std::vector<std::uint8_t> head = first_bytes(unwrapped.bytes(), capture::head_size);
+    return !unwrapped.error().empty() || (head.empty() && unwrapped.bytes().damage()) ||
+           capture::may_be_capture(head) || capture::is_named_like_capture(name);
   }
 
   void add_directory(const std::string& name) {

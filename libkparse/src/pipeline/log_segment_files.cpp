@@ -17,11 +17,13 @@
 
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
+#include "dump/internal_log.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 #include "pipeline/reading.h"
 #include "pipeline/selection_values.h"
 #include "render/human.h"
+#include "schema/secrets.h"
 
 namespace kparse::analysis {
 namespace log_files {
@@ -37,15 +39,6 @@ enum class Kind : std::uint8_t {
   other,
 };
 
-std::string first_bytes(capture::ByteSource& source, std::size_t most) {
-  std::vector<std::uint8_t> head(most);
-  std::size_t size = 0;
-  for (std::size_t got = 1; got > 0 && size < most; size += got) got = source.read(&head[size], most - size);
-  return std::string(text(Bytes(head).first(size)));
-}
-
-Bytes view_of(const std::string& bytes) { return {reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()}; }
-
 bool is_companion(std::string_view path) {
   const std::string_view suffix = capture::log_file_suffix(path), name = path.substr(path.rfind('/') + 1);
   return std::ranges::any_of(std::array{".index", ".timeindex", ".txnindex", ".snapshot"},
@@ -59,12 +52,11 @@ Kind kind_of_file(const std::string& name) {
   SegmentSource source(name, nullptr);
   const bool named = capture::log_file_suffix(name).starts_with(".log");
   if (!source.error().empty()) return named ? Kind::segment : Kind::unread;
-  const std::string head = first_bytes(source.bytes(), capture::head_size);
-  const bool starts_segment = capture::starts_log_segment(view_of(head));
-  if (!starts_segment && (capture::may_be_capture(view_of(head)) || capture::is_named_like_capture(name)))
-    return Kind::capture;
+  const std::vector<std::uint8_t> head = first_bytes(source.bytes(), capture::head_size);
+  const bool starts_segment = capture::starts_log_segment(head);
+  if (!starts_segment && (capture::may_be_capture(head) || capture::is_named_like_capture(name))) return Kind::capture;
   if (is_companion(name)) return Kind::companion;
-  const bool not_text = head.empty() || head.find('\0') != std::string::npos;
+  const bool not_text = head.empty() || std::ranges::count(head, 0) > 0;
   return starts_segment || named || (name.ends_with(".log") && not_text) ? Kind::segment : Kind::other;
 }
 
@@ -142,12 +134,25 @@ std::optional<std::array<std::uint8_t, 16>> topic_id_in(const fs::path& folder) 
   const fs::path path = folder / "partition.metadata";
   if (std::error_code ignored; !fs::is_regular_file(path, ignored)) return std::nullopt;
   SegmentSource file(path.string(), nullptr);
-  const std::string content = first_bytes(file.bytes(), 256);
+  const std::string content(text(first_bytes(file.bytes(), 256)));
   constexpr std::string_view label = "topic_id: ";
   const std::size_t at = content.find(label);
   if (at == std::string::npos) return std::nullopt;
   const std::string_view rest = std::string_view(content).substr(at + label.size());
   return topic_id_of(rest.substr(0, rest.find_first_of("\r\n")));
+}
+
+/// Empty for a pipe, which cannot be read twice.
+std::string_view internal_topic_by_content(const std::string& name) {
+  if (std::error_code ignored; !fs::is_regular_file(name, ignored)) return {};
+  SegmentSource source(name, nullptr);
+  if (!source.error().empty()) return {};
+  capture::LogSegmentReader reader(source.bytes(), largest_stored_batch({}));
+  InternalLogDetector detector;
+  std::string_view topic;
+  for (std::optional<capture::LogPiece> piece; topic.empty() && !detector.gave_up() && (piece = reader.next());)
+    topic = detector.add(piece->bytes, {});
+  return topic;
 }
 
 struct Folder {
@@ -346,11 +351,21 @@ SegmentOrigin origin_of_segment(const std::string& name) {
     break;
   }
   origin.snapshot = name.ends_with(".checkpoint");
-  if (origin.snapshot) {
-    origin.topic = "__cluster_metadata";
-    origin.partition = 0;
-  }
+  if (origin.snapshot || (origin.topic_id && text(*origin.topic_id) == metadata_log_id))
+    origin.set_internal(metadata_log_name);
+  if (is_internal_topic(origin.topic)) return origin;
+  // In a broker's own log directory, the name is right, and the topic is a mirror. Only secrets matter more.
+  const bool named_by_broker =
+      !origin.topic.empty() && fs::exists(fs::path(name).parent_path() / "../meta.properties", ignored);
+  const std::string_view by_content = log_files::internal_topic_by_content(name);
+  if (!named_by_broker || by_content == metadata_log_name) origin.set_internal(by_content);
   return origin;
+}
+
+void SegmentOrigin::set_internal(std::string_view internal_topic) {
+  if (internal_topic.empty()) return;
+  topic = internal_topic;
+  partition = internal_topic == metadata_log_name ? 0 : -1;
 }
 
 SegmentSource::SegmentSource(const std::string& name, const std::atomic<bool>* stop, const capture::OnWait* on_wait)
@@ -358,9 +373,9 @@ SegmentSource::SegmentSource(const std::string& name, const std::atomic<bool>* s
   if (error_.empty() && !raw_.member().empty()) error_ = "is in an archive. Extract it first";
   if (!error_.empty()) return;
   raw_.set_on_wait(on_wait);
-  const std::string head = log_files::first_bytes(raw_, 4);
-  raw_.unread(log_files::view_of(head));
-  if (const capture::Packing packing = capture::packing_of(log_files::view_of(head)); packing != capture::Packing::none)
+  const std::vector<std::uint8_t> head = first_bytes(raw_, 4);
+  raw_.unread(head);
+  if (const capture::Packing packing = capture::packing_of(head); packing != capture::Packing::none)
     unpacked_ = capture::unpacker(packing, raw_);
 }
 

@@ -26,12 +26,16 @@ namespace kparse::analysis {
 /// Replaces each partition folder, log directory and pattern by its segments. It reports as expand_inputs() does.
 Status expand_log_segments(std::vector<std::string>& names, const PipelineOptions& options);
 
-/// What the name of a segment's folder and the file partition.metadata say.
+/// What the name of a segment's folder and the file partition.metadata say. An internal topic is also recognised
+/// by its records, whatever the folder is called.
 struct SegmentOrigin {
   std::string topic = {};       ///< Empty if unknown.
   std::int32_t partition = -1;  ///< -1 if unknown.
   std::optional<std::array<std::uint8_t, 16>> topic_id = {};
   bool snapshot = false;  ///< The file is a KRaft snapshot, which has the format of a segment.
+
+  /// Overrides what the folder's name says, unless `internal_topic` is empty.
+  void set_internal(std::string_view internal_topic);
 };
 [[nodiscard]] SegmentOrigin origin_of_segment(const std::string& name);
 

@@ -120,6 +120,7 @@ void Reading::read_files(bool loud) {
   DiagnosticHandler& diagnostics = diagnostics_of(options_);
   if ((started_ = loud)) diagnostics.on_start(size_);
   const auto go_on = [&](std::uint64_t bytes) {
+    if (size_ > 0) bytes = std::min(reader_.timeline().bytes_read(), size_);
     if ((reports_progress_ = loud)) diagnostics.on_progress(bytes, reader_.stats().packets);
     reports_progress_ = false;
     return !loud || !options_.output || options_.output->wanted();  // `stop` ends the reading itself

@@ -40,7 +40,7 @@ add_dependencies(kparse_wire kparse_generated_headers)
 target_include_directories(kparse_wire PUBLIC ${generated}/include)
 
 kparse_layer(schema
-  SOURCES defaults.cpp lookup.cpp header_version.cpp enums.cpp releases.cpp
+  SOURCES defaults.cpp lookup.cpp header_version.cpp enums.cpp releases.cpp secrets.cpp
   USES wire
 )
 target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp ${generated}/include/kparse/node.h)

@@ -11,6 +11,7 @@
 
 #include "kparse/convert.h"
 #include "serde/avro_schema.h"
+#include "serde/schema_folder.h"
 #include "serde/schema_ids.h"
 
 namespace kparse::serde {
@@ -130,6 +131,13 @@ std::vector<fs::path> schema_files_in(const fs::path& folder) {
 }
 
 }  // namespace
+
+std::vector<std::string> files_of_schema_folder(const std::string& folder) try {
+  const std::vector<fs::path> files = schema_files_in(folder);
+  return {files.begin(), files.end()};
+} catch (const Failure&) {
+  return {};
+}
 
 std::string extension_of(const fs::path& file) {
   std::string extension = file.extension().string();

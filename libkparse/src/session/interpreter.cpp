@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "decode/misread.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/payload.h"
@@ -227,6 +228,13 @@ template <bool response, class R>
                                                                         Error& error) {
   if (!options_.bodies) return nullptr;
   if (!options_.short_cut || !programs_.routine.read(message, body_version_of(r), r.body)) {
+    // Of the messages with secrets, only CreateTopics has names that would become events.
+    if (r.api_key == api_key::create_topics && may_misplace_secret(programs_.programs, message, r.version, r.body, r.frame.whole())) {
+      Sink unseen;
+      error = both(error, walk(programs_.programs, layout_for(message, r.version, r.body), r.body, unseen));
+      if (response) state_->errors = false;
+      return nullptr;
+    }
     error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, response));
     return nullptr;
   }

@@ -124,7 +124,8 @@ TEST(Pcapng, ContradictionsAreDamageAtTheirPlace) {
   EXPECT_EQ(reason(bad), "a packet length that can't be (200)");
   EXPECT_EQ(reason(ng.block(10, ng.n(1, 4) + ng.n(5, 4))), "a secrets length that can't be (5)");
   EXPECT_EQ(reason(ng.n(6, 4) + ng.n(8, 4) + zeros(20)), "a block length that can't be (8)");
-  EXPECT_EQ(reason(ng.n(77, 4) + ng.n(4000, 4) + zeros(20)), "cut off inside a block");
+  EXPECT_EQ(reason(ng.n(77, 4) + ng.n(400, 4) + zeros(20)), "cut off inside a block");
+  EXPECT_EQ(reason(ng.n(77, 4) + ng.n(4000, 4) + zeros(20)), "a block that goes beyond the end of the file");
   bad = ng.section();
   bad[8] = 0;
   EXPECT_EQ(reason(bad), "a section header with an unknown byte order");

@@ -12,7 +12,7 @@ namespace {
 using namespace kparse;
 
 void print(std::string_view python_type, const cli::OptionTable& table) {
-  constexpr std::array kinds{"flag", "value", "optional_value", "repeated", "remaining"};
+  constexpr std::array kinds{"flag", "value", "optional_value", "repeated", "remaining", "attached_value"};
   for (const cli::Option& row : table.rows) {
     if (!row.for_bindings || row.is_argument()) continue;
     std::cout << python_type << '\t' << row.names << '\t' << kinds.at(static_cast<std::size_t>(row.kind)) << '\t'

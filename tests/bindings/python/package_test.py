@@ -94,10 +94,20 @@ class Reports(PythonCase):
         self.assertGreater(pyarrow.parquet.read_table(file).num_rows, 0)
         self.assertEqual(os.listdir(self.folder), ["a.parquet"])
 
+    def test_no_input_or_key_log_is_replaced(self):
+        text = b"CLIENT_RANDOM " + b"a" * 64 + b" " + b"b" * 96
+        keys, config = self.file("keys", text), self.file("config", b"")
+        self.assertRaisesRegex(kparse.UsageError, "key log", kparse.save, JAVA, keys)
+        self.assertRaisesRegex(kparse.UsageError, "also an input", kparse.save, JAVA, config, config=config)
+        self.assertRaisesRegex(
+            kparse.UsageError, "also an input", kparse.findings(JAVA, config=config).to_parquet, config
+        )
+        self.assertEqual((keys.read_bytes(), config.read_bytes()), (text, b""))
+
     def test_no_capture_is_replaced(self):
         capture = self.file("a.pcap", JAVA.read_bytes())
         self.assertRaisesRegex(kparse.UsageError, "is a capture", kparse.save, JAVA, capture)
-        self.assertRaisesRegex(kparse.UsageError, "is a capture", kparse.frames(self.folder).to_parquet, capture)
+        self.assertRaisesRegex(kparse.UsageError, "also an input", kparse.frames(self.folder).to_parquet, capture)
         self.assertEqual(capture.read_bytes(), JAVA.read_bytes())
 
     def test_what_was_not_seen_is_a_warning(self):

@@ -134,6 +134,18 @@ class LogSegments(KparseCase):
             self.assertIn("(redacted)", text)
             self.assertNotRegex(text, "|".join(map(re.escape, (salt, raw.hex(), raw.decode()))))
 
+    def test_internal_logs_are_recognised_under_any_name(self):
+        def contents(*args, **how):
+            return [(r["topic"], r["value"], r.get("valueDecoded")) for r in self.records(*args, **how)]
+
+        for folder in DATA.glob("__*-0"):
+            expected, segment = contents(folder), (folder / FIRST).read_bytes()
+            for name in f"host-1/{FIRST}", "copy.bin":
+                self.assertEqual(contents(self.file(name, segment)), expected)
+            self.assertEqual([row[1:] for row in contents("-", stdin=segment)], [row[1:] for row in expected])
+            decoded = self.run_kparse("decode", "--records", folder / FIRST)
+            self.assertEqual(self.run_kparse("decode", "--records", segment.hex()), decoded)
+
     def test_refusals(self):
         for option in (("--client", "a"), ("--port", "9092"), ("--api", "Fetch"), ("--shard", "0/2")):
             self.assertEqual(self.run_kparse("records", "--format", "csv", *option, DATA / "orders-0", status=2), "")

@@ -3,9 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include <CLI/App.hpp>
-#include <CLI/Config.hpp>
-#include <CLI/Formatter.hpp>
 #include <string>
 #include <vector>
 
@@ -22,15 +19,7 @@ std::string parse(Strings args, CommonOptions& options) {
   OptionTable table;
   add_common_options(table, options, Takes::captures | Takes::values | Takes::secrets | Takes::records | Takes::headers,
                      {Format::text, Format::json});
-  CLI::App app("test", "kparse test");
-  feed_options(app, table);
-  if (const std::string wrong = expand_options(app, args); !wrong.empty()) return wrong;
-  try {
-    app.parse(Strings(args.rbegin(), args.rend()));
-  } catch (const CLI::ParseError& error) {
-    return error.what();
-  }
-  return "";
+  return parse_command_line(table, "report", args).error;
 }
 
 std::string wrong_with(const Strings& args) {
@@ -43,14 +32,7 @@ TEST(Options, WhatACommandDoesNotTakeIsUnknownToIt) {
     CommonOptions options;
     OptionTable table;
     add_common_options(table, options, t, {Format::text});
-    CLI::App app("test", "kparse test");
-    feed_options(app, table);
-    try {
-      app.parse(Strings(args.rbegin(), args.rend()));
-      return true;
-    } catch (const CLI::ParseError&) {
-      return false;
-    }
+    return parse_command_line(table, "test", args).error.empty();
   };
   EXPECT_TRUE(takes(Takes::limits, {"--max-ratio", "7"}));
   EXPECT_FALSE(takes(Takes::limits, {"--bytes", "hex"}));

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: MIT
 # The command as its callers see it: process in, text and exit status out.
 if(KPARSE_TOOLS)
-  kparse_test(cli_options_test SOURCES parse_test.cpp options_test.cpp USES kparse_tool_commands)
+  kparse_test(cli_options_test SOURCES parse_test.cpp options_test.cpp option_files_test.cpp process.cpp USES kparse_tool_commands)
+  add_dependencies(cli_options_test kparse_command)
+  target_compile_definitions(cli_options_test PRIVATE KPARSE_COMMAND="$<TARGET_FILE:kparse_command>")
+  kparse_script_test(cli_abbreviations abbreviations.py)
 
   foreach(test inputs outputs large encode headers carriers tls)
     kparse_test(cli_${test}_test SOURCES ${test}_test.cpp captures.cpp process.cpp USES kparse)
@@ -11,7 +14,8 @@ if(KPARSE_TOOLS)
   find_package(Python3 COMPONENTS Interpreter)
   if(Python3_FOUND)
     add_test(NAME python_kafka_xerial COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/python_kafka_xerial.py $<TARGET_FILE:kparse_command>)
-    foreach(test budget paste containers search terminal assignments draft_produce topic_ids log_segments typed_headers overview)
+    foreach(test budget paste containers search terminal assignments draft_produce topic_ids log_segments typed_headers overview
+                 overwriting unfinished large_archives)
       add_test(NAME cli_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
       set_tests_properties(cli_${test} PROPERTIES ENVIRONMENT KPARSE=$<TARGET_FILE:kparse_command>)
     endforeach()

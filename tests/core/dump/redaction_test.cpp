@@ -3,6 +3,7 @@
 
 #include "json_check.h"
 #include "kparse/payload.h"
+#include "schema/secrets.h"
 
 namespace kparse::test {
 namespace {
@@ -54,7 +55,10 @@ TEST(Secrets, ByTheName) {
 TEST(Secrets, LevelsOfLoggersAreNone) {
   // "kafka.server.DelegationTokenManager": of a resource of type BROKER_LOGGER
   const std::string name = "0023 6b61666b612e7365727665722e44656c65676174696f6e546f6b656e4d616e61676572";
-  EXPECT_TRUE(has(dump("DescribeConfigsResponse", 1, from_hex(configs(name, "00"))).json, R"("value":"abc")"));
+  std::string body = configs(name, "00");
+  EXPECT_FALSE(has(dump("DescribeConfigsResponse", 1, from_hex(body)).json, "abc"));
+  body.replace(body.find("0003 616263"), 11, "0004 494e464f");
+  EXPECT_TRUE(has(dump("DescribeConfigsResponse", 1, from_hex(body)).json, R"("value":"INFO")"));
 }
 
 TEST(Secrets, SynonymsOfASensitiveConfig) {
@@ -88,6 +92,15 @@ TEST(Secrets, ConfigNamesOfPlugins) {
     EXPECT_TRUE(sensitive_config(name)) << name;
   for (const char* name : {"rsm.config.storage.azure.account.name", "connections.max.idle.ms"})
     EXPECT_FALSE(sensitive_config(name)) << name;
+}
+
+TEST(Secrets, NamesInAnyCaseButNotTheLevelsOfLoggers) {
+  for (const char* name : {"oauth.clientSecret", "Db-Password", "azureAccountKey", "ssl_keystore_key"})
+    EXPECT_TRUE(is_secret_config(name, "x") && !only_describes_secret(name, "x")) << name;
+  EXPECT_FALSE(is_secret_config("kafka.server.DelegationTokenManager", "DEBUG"));
+  EXPECT_TRUE(is_secret_config("ssl.key.password", "DEBUG"));
+  EXPECT_TRUE(only_describes_secret("oauth.tokenUrl", "x"));
+  EXPECT_FALSE(only_describes_secret("secret.params", "x"));
 }
 
 TEST(Secrets, EnvelopeAroundOne) {

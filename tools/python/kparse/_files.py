@@ -9,18 +9,22 @@ from typing import BinaryIO
 
 from . import _native
 from ._options import Path, local, path_words
-from ._results import Status, UsageError
+from ._results import checked
+
+
+def check_output(path: Path, captures: list[bytes], options: list[bytes], table: str = "") -> None:
+    """Raises UsageError if the result of a report, or of this table, must not replace `path`."""
+    checked(_native.check_output(path_words(path)[0], table, captures, options))
 
 
 @contextmanager
-def replaced(path: Path) -> Iterator[BinaryIO]:
-    """A file that takes the name `path` when the block ends without an exception. It never replaces a capture."""
+def replaced(path: Path, captures: list[bytes], options: list[bytes], table: str = "") -> Iterator[BinaryIO]:
+    """A file that passes check_output(), and takes the name `path` when the block ends without an exception."""
+    check_output(path, captures, options, table)
     if os.path.exists(path) and not os.path.isfile(path):
         with open(path, "wb") as file:
             yield file
         return
-    if os.path.isfile(path) and _native.find_hosts(path_words(path))[0] == Status.OK:
-        raise UsageError(f"{os.fspath(path)} is a capture, and would be replaced")
     target = os.path.realpath(local(path))
     temporary = os.path.join(os.path.dirname(target), f".kparse-{uuid.uuid4().hex}")
     try:

@@ -62,8 +62,9 @@ def save(paths: Paths, file: Path, **options: Unpack[ReportOptions]) -> None:
 
     Raises InputError, and writes nothing, if a capture cannot be read.
     """
-    with replaced(file) as output:
-        output.write(checked(_native.save(path_words(paths), option_words(options))))
+    captures, words = path_words(paths), option_words(options)
+    with replaced(file, captures, words) as output:
+        output.write(checked(_native.save(captures, words)))
 
 
 def _expanded(names: list[str]) -> Iterator[str]:

@@ -115,7 +115,8 @@ class Table:
         and InputError is raised afterwards.
         """
         batches = Batches(self)
-        with replaced(path) as file:
+        captures = [os.path.join(self._folder, name) for name in self._paths]
+        with replaced(path, captures, self._options, self._name) as file:
             rows = write_parquet(file, batches.schema, batches, parquet_options)
             if batches.unreadable and rows == 0:
                 raise batches.unreadable

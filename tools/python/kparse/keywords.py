@@ -55,7 +55,7 @@ class _CaptureOptions(TypedDict, total=False):
     threads: _Number | None
     """Number of threads (default: 0, one for each processor)."""
     max_batch: _Number | None
-    """Skip batches, and stop reading archives, that expand beyond SIZE (default: 256M)."""
+    """Skip batches that expand beyond SIZE (default: 256M). If given, it also limits archives."""
     max_ratio: _Number | None
     """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
     memory_budget: _Number | None
@@ -155,7 +155,7 @@ class DecodeOptions(_ValueOptions, total=False):
     secrets: Literal["show"] | None
     """Show passwords, tokens and keys instead of redacting them."""
     max_batch: _Number | None
-    """Skip batches, and stop reading archives, that expand beyond SIZE (default: 256M)."""
+    """Skip batches that expand beyond SIZE (default: 256M). If given, it also limits archives."""
     max_ratio: _Number | None
     """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
 

@@ -33,7 +33,8 @@ class DiagnosticHandler {
   virtual void warning(std::string_view /*file*/, std::string_view /*message*/) {}
   /// Files are about to be read. `total_bytes` is their size on disk, or 0 if that is unknown.
   virtual void on_start(std::uint64_t /*total_bytes*/) {}
-  /// Called about every thousand packets, possibly on one of the Pipeline's threads.
+  /// Called about every thousand packets, possibly on one of the Pipeline's threads. `bytes` counts towards
+  /// `total_bytes`. If that is 0, it is about the size of the packets so far.
   virtual void on_progress(std::uint64_t /*bytes*/, std::uint64_t /*packets*/) {}
   /// The files have been read.
   virtual void on_end() {}
@@ -125,7 +126,8 @@ struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): d
   Cluster* cluster = nullptr;
   capture::MemoryHook memory_hook = nullptr;
   /// How far an archive, or a file compressed with xz, bzip2 or lz4, may expand. Plain .gz and .zst files are exempt.
-  DecompressLimits archive_limits = {};
+  /// By default only the ratio is limited.
+  DecompressLimits archive_limits = {.max_out = INT64_MAX};
 
   /// If set, Pipeline::run() and list() read this in place of their one file, which only gives the input its name. The
   /// source's clock then advances as by Pipeline::advance().

@@ -60,6 +60,7 @@ bool follows_budget(const TableLimit& limit) {
                                                "translations and proxies",
                                                "requests kept for their answer",
                                                "list of one message",
+                                               "bytes of a batch",
                                                " of a connection",
                                                "servers that hold back one partition",
                                                "a Fetch request's partitions",

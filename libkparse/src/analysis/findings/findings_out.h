@@ -45,6 +45,8 @@ template <class L>
 [[nodiscard]] std::vector<Stamp> packets_of(const Finding&);
 /// Sentences on the tables that were full.
 [[nodiscard]] std::vector<std::string> unsaid(const Findings&);
+/// Says how many batches were too large to decompress, or returns "".
+[[nodiscard]] std::string skipped_batches(const Findings& found);
 
 void describe(Fields&, const Finding&, bool every_member = false);
 /// The member "findings".

@@ -92,6 +92,14 @@ bool has_own_advice(const RuleInfo& rule) {
   return rule.fix != "Nothing." && rule.id != "KP-ERR-REFUSED" && rule.id != "KP-ERR-DEGRADED";
 }
 
+static bool counts_skipped_batches(const TableLimit& limit) { return limit.name.ends_with("bytes of a batch"); }
+
+std::string skipped_batches(const Findings& found) {
+  const auto limit = std::ranges::find_if(found.limits, counts_skipped_batches);
+  if (limit == found.limits.end()) return "";
+  return plural(limit->left_out, "batch was", "batches were") + " not checked (raise --max-batch or --max-ratio)";
+}
+
 std::vector<std::string> unsaid(const Findings& found) {
   std::vector<std::string> all;
   std::vector<TableLimit> limits = found.limits;
@@ -99,6 +107,10 @@ std::vector<std::string> unsaid(const Findings& found) {
   if (std::string full = beyond_budget(limits); !full.empty()) all.push_back(std::move(full));
   for (const TableLimit& l : found.limits) {
     if (follows_budget(l)) continue;
+    if (counts_skipped_batches(l)) {
+      all.push_back(skipped_batches(found) + ".");
+      continue;
+    }
     if (l.name.ends_with("search steps")) {
       all.push_back(fmt::format("The search for mistakes reached its limit, so {} may lack an explanation.",
                                 plural(l.left_out, "malformed message")));

@@ -52,7 +52,7 @@ class Dump final : public Observer {
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
     if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
     Context& context = contexts_[c];
-    withheld_ = r.known && hides_secrets(*r.api->request) && is_shifted(diagnoser().request(r, context.lossy));
+    withheld_ = r.known && hides_secrets(*r.api->request, r.body) && is_shifted(diagnoser().request(r, context.lossy));
     body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.body_version(), r.body, context, {},
          error);
     if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
@@ -74,7 +74,8 @@ class Dump final : public Observer {
     std::pair<int, int> inner{-1, -1};
     if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
     if (r.matched) {
-      withheld_ = r.known && hides_secrets(*r.api->response) && is_shifted(diagnoser().response(r, context.lossy));
+      withheld_ =
+          r.known && hides_secrets(*r.api->response, r.body) && is_shifted(diagnoser().response(r, context.lossy));
       body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
            error);
       if (shown_ && r.known && is_suspect(error, r.header_whole, false))
@@ -202,8 +203,8 @@ class Dump final : public Observer {
     return *diagnoser_;
   }
 
-  bool hides_secrets(const Message& message) const {
-    return !options_.show_secrets && diagnose::may_hold_secrets(message);
+  bool hides_secrets(const Message& message, Bytes body) const {
+    return !options_.show_secrets && may_hold_secrets(message, body);
   }
   static bool is_shifted(const diagnose::Diagnosis& d) {
     return !d.mistakes.empty() && diagnose::may_shift_fields(d.mistakes[0]);

@@ -8,7 +8,9 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/report/text_parts.h"
+#include "capture/file/damage.h"
 #include "render/human.h"
+#include "render/text.h"
 
 namespace kparse::analysis::incidents {
 namespace {
@@ -80,11 +82,19 @@ std::string period_text(const Incident& incident, const RunStats& run) {
   return start == end ? start : fmt::format("{}–{}", start, end);
 }
 
+std::string unfinished_file(const RunStats& run) {
+  for (const capture::FileInfo& file : run.inputs)
+    if (!file.error.empty() || (file.damage && !capture::is_cut_last_packet(*file.damage)))
+      return (file.name == "-" ? "standard input" : printable(file.name)) + " was not read to its end";
+  return run.unreadable ? "an input was not read to its end" : "";
+}
+
 std::string blind_spot(const Summary& summary) {
   const ConnectionCounts& connections = summary.run.connections;
   if (connections.kafka == 0 && !connections.encrypted.empty())
     return "encrypted traffic hides errors, lag and rebalances, and its response times are estimates";
   if (summary.run.analysed_nothing() || connections.with_requests == 0) return "no Kafka request was read";
+  if (std::string file = unfinished_file(summary.run); !file.empty()) return file;
   if (summary.observations && summary.observations->filtered) return "only the selected messages were analysed";
   if (summary.observations &&
       coverage_count(summary, "summaries") < std::max<std::uint64_t>(summary.run.merged.parts, 1))

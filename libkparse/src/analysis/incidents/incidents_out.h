@@ -25,6 +25,8 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
 [[nodiscard]] std::string period_text(const Incident& incident, const RunStats& run);
 /// Why an empty list proves little. Empty if enough was seen.
 [[nodiscard]] std::string blind_spot(const Summary& summary);
+/// Names the first input that damage or a limit kept from being read to its end, or returns "".
+[[nodiscard]] std::string unfinished_file(const RunStats& run);
 /// What to say if the list is empty.
 [[nodiscard]] std::string no_incident_text(const Summary& summary);
 /// What was measured, and what this capture cannot show.

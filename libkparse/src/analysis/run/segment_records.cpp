@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "capture/file/log_segment.h"
+#include "dump/internal_log.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 #include "pipeline/log_segment_files.h"
@@ -140,14 +141,15 @@ class SegmentRecords : public RecordSink {
     if (!source.error().empty()) return fail(source.error());
     SegmentOrigin& origin = file_.origin;
     for (const NamedTopicId& named : pipeline_.topic_ids)
-      if (origin.topic_id == named.id) origin.topic = named.name;
+      if (origin.topic_id == named.id && !is_internal_topic(origin.topic)) origin.topic = named.name;
+    if (is_selected(origin)) {
+      ++selected_files_;
+      read_batches(source.bytes());
+    }
     if (origin.topic.empty() && !std::exchange(warned_of_origin_, true))
       diagnostics_.warning(file_.name,
-                           "the topic and partition are unknown. To select them or to decode an internal topic, keep "
+                           "the topic and partition are unknown. To select them, keep "
                            "the segment's name and put it in a folder named TOPIC-PARTITION");
-    if (!is_selected(origin)) return;
-    ++selected_files_;
-    read_batches(source.bytes());
     if (file_.problems > most_warnings)
       diagnostics_.warning(file_.name, plural(file_.problems - most_warnings, "more damaged place"));
     if (file_.without_time > 0)
@@ -159,9 +161,12 @@ class SegmentRecords : public RecordSink {
     using Kind = capture::LogPiece::Kind;
     capture::LogSegmentReader reader(source, largest_stored_batch(listing_.records));
     bool any_batch = false, damaged = false;
+    InternalLogDetector detector;  // For a pipe, which origin_of_segment() cannot look into.
     while (const std::optional<capture::LogPiece> piece = reader.next()) {
       if (!wanted()) return;
       file_.position = piece->position;
+      if (file_.origin.topic.empty() && !detector.gave_up())
+        file_.origin.set_internal(detector.add(piece->bytes, listing_.records));
       any_batch = any_batch || piece->kind == Kind::batch;
       damaged = damaged || piece->kind == Kind::damaged;
       piece->kind == Kind::batch ? read_records(piece->bytes, listing_.records, scratch_, *this)

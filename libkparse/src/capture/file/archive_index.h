@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <cstdio>
 #include <map>
 #include <memory>
 #include <string>
-#include <vector>
 
 #include "capture/file/byte_source.h"
 #include "capture/file/head.h"
@@ -17,11 +17,15 @@ namespace kparse::capture {
 struct ArchiveIndex {
   Container container = Container::none;
   std::map<std::string, std::uint64_t, std::less<>> offsets =
-      {};  ///< Of each capture's header, in the file or in `content`.
-  /// An archive that is compressed as a whole cannot be entered in the middle, and is kept here without that layer.
-  std::vector<std::uint8_t> content = {};
+      {};  ///< Of each capture's header, in the file or in `copy`.
+  /// An archive that is compressed as a whole cannot be entered in the middle. This nameless temporary file has it
+  /// without that layer.
+  std::shared_ptr<std::FILE> copy = {};
   std::string outer_suffix = {};  ///< Of that layer, such as ".gz".
-  std::uint64_t max_out = 0;      ///< The limit under which it was made.
+  std::uint64_t outer_ratio = 1;
+  DecompressLimits limits = {};  ///< Under which it was made.
+
+  [[nodiscard]] std::string copy_name() const;
 };
 
 /// Of the regular file that `raw` has opened. It has no offsets if they are not worth their cost. Many parts open
@@ -29,7 +33,12 @@ struct ArchiveIndex {
 [[nodiscard]] std::shared_ptr<const ArchiveIndex> index_of_archive(const RawSource& raw,
                                                                    const DecompressLimits& limits);
 
-/// Frees those that are not in use.
-void forget_archive_indexes() noexcept;
+/// When the last of these objects ends, the indexes that are not in use are freed.
+struct KeepArchiveIndexes {
+  KeepArchiveIndexes() noexcept;
+  ~KeepArchiveIndexes();
+  KeepArchiveIndexes(const KeepArchiveIndexes&) = delete;
+  KeepArchiveIndexes& operator=(const KeepArchiveIndexes&) = delete;
+};
 
 }  // namespace kparse::capture

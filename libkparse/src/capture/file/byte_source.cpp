@@ -18,6 +18,14 @@ std::string text_of(const Damage& d) {
   return d.reason + " at byte " + std::to_string(d.offset) + (d.compressed ? " of the compressed file" : "");
 }
 
+std::vector<std::uint8_t> first_bytes(ByteSource& source, std::size_t most) {
+  std::vector<std::uint8_t> head(most);
+  std::size_t size = 0;
+  for (std::size_t got = 1; got > 0 && size < most; size += got) got = source.read(&head[size], most - size);
+  head.resize(size);
+  return head;
+}
+
 RawSource::~RawSource() {
   if (fd_ > 0) ::close(fd_);
 }

@@ -32,6 +32,9 @@ class ByteSource {
   std::optional<Damage> damage_;
 };
 
+/// Reads `most` bytes, or fewer at the end.
+[[nodiscard]] std::vector<std::uint8_t> first_bytes(ByteSource& source, std::size_t most);
+
 /// See PipelineOptions::on_wait.
 using OnWait = std::function<void(std::int64_t)>;
 
@@ -48,7 +51,7 @@ class RawSource : public ByteSource {
   [[nodiscard]] std::string open();
   std::size_t read(std::uint8_t* to, std::size_t room) override;
   bool skip(std::uint64_t bytes) override;
-  /// Bytes of the file that were read or skipped.
+  /// Bytes of the file that were read or skipped. Any thread may ask.
   [[nodiscard]] std::uint64_t offset() const noexcept { return offset_; }
   /// Of the file itself, after open().
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
@@ -74,7 +77,7 @@ class RawSource : public ByteSource {
   std::shared_ptr<const VirtualFile> virtual_;  ///< In place of fd_.
   bool regular_ = false;
   bool close_between_reads_ = false;
-  std::uint64_t offset_ = 0;
+  std::atomic<std::uint64_t> offset_ = 0;
   std::vector<std::uint8_t> again_;
   std::size_t again_at_ = 0;
 };

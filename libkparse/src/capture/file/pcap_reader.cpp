@@ -55,6 +55,8 @@ class PcapReader final : public Reader {
     if (minor_ < 3 || (minor_ == 3 && caplen > length)) std::swap(caplen, length);
     if (caplen > limit_) return bad_length(caplen, at);
     const std::uint8_t* all = w_.need(std::size_t{16} + caplen);
+    // A damaged length may point beyond the end of the file too, and would hide the packets up to there.
+    if (all == nullptr && caplen > length && !w_.damage()) return bad_length(caplen, at);
     if (all == nullptr) return cut(w_, "a packet", at);
     return give(all, caplen, length, p);
   }

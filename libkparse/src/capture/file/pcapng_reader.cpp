@@ -38,12 +38,12 @@ class PcapngReader final : public Reader {
       if (length < 12 || length % 4 != 0) return bad_length(length, at);
       const std::uint32_t fixed = fixed_part(type);
       if (fixed == 0) {  // nothing we need, and it may be large
-        if (!w_.skip(length)) return cut(w_, "a block", at);
+        if (!w_.skip(length)) return ends_inside(type, length, at);
         continue;
       }
       if (length < fixed || length > max_packet) return bad_length(length, at);
       h = w_.need(length);
-      if (h == nullptr) return cut(w_, is_packet(type) ? "a packet" : "a block", at);
+      if (h == nullptr) return ends_inside(type, length, at);
       if (order_.u32(h + length - 4) != length) return stop("two lengths of a block differ", at);
       const bool packet = is_packet(type);
       if (!(packet ? read_packet(type, {h, length}, at, p) : read_other(type, {h, length}, at))) return false;
@@ -88,6 +88,15 @@ class PcapngReader final : public Reader {
   }
 
  private:
+  /// A damaged length may point beyond the end of the file too, and would hide the packets up to there.
+  [[gnu::cold]] bool ends_inside(std::uint32_t type, std::uint32_t length, std::uint64_t at) {
+    constexpr std::uint64_t usual_extras = 1024;  // A block's fixed part and options.
+    const std::size_t size_at = type == simple_packet ? 8 : type == decryption_secrets ? 12 : is_packet(type) ? 20 : 0;
+    const Bytes rest = w_.rest();
+    const std::uint64_t data = size_at == 0 ? 0 : rest.size() < size_at + 4 ? length : order_.u32(rest.data() + size_at);
+    if (length > data + usual_extras && !w_.damage()) return stop("a block that goes beyond the end of the file", at);
+    return cut(w_, is_packet(type) ? "a packet" : "a block", at);
+  }
   static constexpr bool is_packet(std::uint32_t type) noexcept {
     return type == old_packet || type == simple_packet || type == enhanced_packet;
   }

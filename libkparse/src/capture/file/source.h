@@ -34,6 +34,8 @@ class Source {
   [[nodiscard]] const FileInfo& info() const noexcept { return info_; }
   /// Secrets blocks of a pcapng met so far: a TLS stage asks after each packet, or once at the end.
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return reader_->secrets(); }
+  /// How much of the file, as it is on disk, has been read.
+  [[nodiscard]] std::uint64_t file_offset() const noexcept { return raw_.offset(); }
   /// Can be read again from its start.
   [[nodiscard]] bool regular() const noexcept { return raw_.regular(); }
   [[nodiscard]] bool packed() const noexcept { return unwrapped_ && !unwrapped_->suffix().empty(); }

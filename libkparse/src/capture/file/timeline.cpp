@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "capture/file/archive_index.h"
 #include "kparse/saturate.h"
 
 namespace kparse::capture {
@@ -20,7 +19,7 @@ Timeline::Timeline(std::vector<std::string> names, TimelineOptions options) : op
   for (std::size_t i = 0; i < names.size(); ++i) files_[i].name = std::move(names[i]);
 }
 
-Timeline::~Timeline() { forget_archive_indexes(); }
+Timeline::~Timeline() = default;
 
 void Timeline::open() {
   for (std::uint32_t i = 0; i < files_.size(); ++i) {
@@ -115,7 +114,20 @@ void Timeline::copy_secrets(Input& in) {
   for (const auto& s = in.source->secrets(); in.secrets < s.size(); ++in.secrets) secrets_.push_back(s[in.secrets]);
 }
 
+void Timeline::count_read(const Input& in) noexcept {
+  std::uint64_t& counted = offsets_[in.number];
+  const std::uint64_t offset = in.source ? std::max(in.source->file_offset(), counted) : counted;
+  bytes_read_ += offset - std::exchange(counted, offset);
+}
+
+std::uint64_t Timeline::bytes_read() noexcept {
+  if (current_ != nullptr) count_read(*current_);
+  for (const Input* in : open_) count_read(*in);
+  return bytes_read_;
+}
+
 void Timeline::close(Input& in) {
+  count_read(in);
   store_info(in);
   if (in.source->holds()) --holding_;
   in.source.reset();

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "capture/file/archive_index.h"
 #include "capture/file/clocks.h"
 #include "capture/file/filter.h"
 #include "capture/file/source.h"
@@ -18,7 +19,7 @@ struct TimelineOptions {
   const std::atomic<bool>* stop = nullptr;  ///< see Source
   std::size_t max_open = 64;                ///< files held open at once; more that overlap are opened for each read
   bool read_ahead = false;                  ///< by a thread for a file, at most two at a time
-  DecompressLimits archive_limits = {};
+  DecompressLimits archive_limits = default_archive_limits;
   const OnWait* on_wait = nullptr;          ///< see RawSource
 };
 
@@ -59,6 +60,8 @@ class Timeline {
   [[nodiscard]] const std::vector<FileInfo>& files() const noexcept { return files_; }
   /// The same while files are still being read.
   [[nodiscard]] std::vector<FileInfo> files_so_far() const;
+  /// How much of all files, as they are on disk, has been read.
+  [[nodiscard]] std::uint64_t bytes_read() noexcept;
   /// The files and interfaces that have packets in common. Pipes are never among them: they cannot be read ahead.
   [[nodiscard]] const std::vector<ClockOffset>& clocks() const noexcept { return clocks_; }
   /// Secrets blocks of all pcapng files read so far, in the order of reading. For a TLS stage: those of a file stand in
@@ -87,6 +90,7 @@ class Timeline {
   bool advance(Input&);
   void peek(Input&);
   void close(Input&);
+  void count_read(const Input&) noexcept;
   bool one_instant(const Input&) const;
   void sort_unopened();
 
@@ -101,9 +105,12 @@ class Timeline {
   /// Corrects `head`, and skips packets while it is another Input's. False: the file has ended.
   [[gnu::noinline]] bool adjust(Input&);
 
+  KeepArchiveIndexes keep_indexes_;
   TimelineOptions options_;
   Filter filter_;
   std::vector<FileInfo> files_;
+  std::vector<std::uint64_t> offsets_ = std::vector<std::uint64_t>(files_.size());  // Several Inputs may read one file.
+  std::uint64_t bytes_read_ = 0;
   std::vector<std::unique_ptr<Input>> inputs_;  // by time of the first packet; index = rank
   std::size_t unopened_ = 0;                    // the first of inputs_ that is not open yet
   std::vector<Input*> open_;                    // heap: its front has the earliest packet

@@ -36,27 +36,13 @@ bool is_metadata(std::string_view name) noexcept {
 
 std::string_view without_dot(std::string_view name) noexcept { return name.substr(name.starts_with("./") ? 2 : 0); }
 
-class BytesInMemory final : public ByteSource {
- public:
-  explicit BytesInMemory(Bytes bytes) noexcept : rest_(bytes) {}
-  std::size_t read(std::uint8_t* to, std::size_t room) override {
-    const std::size_t size = std::min(room, rest_.size());
-    std::copy_n(rest_.begin(), size, to);
-    rest_ = rest_.subspan(size);
-    return size;
-  }
-
- private:
-  Bytes rest_;
-};
-
 }  // namespace
 
 /// Lets the first bytes be looked at, and enforces the limits.
 class UnpackedInput::Layer final : public ByteSource {
  public:
-  Layer(ByteSource& from, const RawSource& raw, const DecompressLimits* limits)
-      : from_(from), raw_(raw), limits_(limits) {}
+  Layer(ByteSource& from, const RawSource& raw, std::uint64_t start, const DecompressLimits* limits)
+      : from_(from), raw_(raw), start_(start), limits_(limits) {}
 
   void limit(const DecompressLimits& limits) noexcept { limits_ = &limits; }
 
@@ -83,10 +69,11 @@ class UnpackedInput::Layer final : public ByteSource {
 
  private:
   bool exceeds_limits() {
-    if (limits_ == nullptr || total_ <= raw_.offset()) return false;
+    const std::uint64_t consumed = raw_.offset() - start_;
+    if (limits_ == nullptr || total_ <= consumed) return false;
     if (total_ > limits_->max_out)
       damage_ = Damage{too_large(*limits_), raw_.offset(), true};
-    else if (total_ > limits_->ratio_from && total_ / std::max<std::uint64_t>(raw_.offset(), 1) > limits_->max_ratio)
+    else if (total_ > limits_->ratio_from && total_ / std::max<std::uint64_t>(consumed, 1) > limits_->max_ratio)
       damage_ =
           Damage{"the archive expands more than " + std::to_string(limits_->max_ratio) + " times (raise --max-ratio)",
                  raw_.offset(), true};
@@ -95,6 +82,7 @@ class UnpackedInput::Layer final : public ByteSource {
 
   ByteSource& from_;
   const RawSource& raw_;
+  std::uint64_t start_;
   const DecompressLimits* limits_;
   std::vector<std::uint8_t> head_;
   std::size_t head_at_ = 0;
@@ -176,19 +164,18 @@ Container UnpackedInput::seek_member() {
   index_ = index_of_archive(raw_, limits_);
   const auto found = index_->offsets.find(without_dot(raw_.member()));
   if (found == index_->offsets.end()) return Container::none;
-  if (index_->content.empty()) return raw_.skip(found->second) ? index_->container : Container::none;
-  layers_.push_back(std::make_unique<BytesInMemory>(Bytes(index_->content).subspan(found->second)));
-  suffix_ = index_->outer_suffix;
+  if (index_->copy) {
+    auto copy = std::make_unique<RawSource>(index_->copy_name(), raw_.stop());
+    if (!copy->open().empty()) return Container::none;
+    copy->close_between_reads();
+    input_ = copy.get();
+    layers_.push_back(std::move(copy));
+    suffix_ = index_->outer_suffix;
+    limits_.max_ratio = static_cast<std::uint32_t>(std::max<std::uint64_t>(limits_.max_ratio / index_->outer_ratio, 1));
+  }
+  if (!input_->skip(found->second)) return Container::none;
+  start_ = found->second;
   return index_->container;
-}
-
-std::string UnpackedInput::read_archive(RawSource& raw, const DecompressLimits& limits,
-                                        std::vector<std::uint8_t>& content) {
-  UnpackedInput input(raw, limits, nullptr, false);
-  std::vector<std::uint8_t> piece(std::size_t{64} << 10);
-  while (const std::size_t size = input.bytes().read(piece.data(), piece.size()))
-    content.insert(content.end(), piece.data(), piece.data() + size);
-  return input.suffix();
 }
 
 UnpackedInput::~UnpackedInput() {
@@ -197,7 +184,7 @@ UnpackedInput::~UnpackedInput() {
 
 void UnpackedInput::push(std::unique_ptr<ByteSource> source, bool limited) {
   if (source) layers_.push_back(std::move(source));
-  auto layer = std::make_unique<Layer>(bytes(), raw_, limited ? &limits_ : nullptr);
+  auto layer = std::make_unique<Layer>(bytes(), *input_, start_, limited ? &limits_ : nullptr);
   top_ = layer.get();
   layers_.push_back(std::move(layer));
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Removes the compression and the archive around a capture while it is read. Nothing is written to disk.
+// Removes the compression and the archive around a capture while it is read.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +17,8 @@ namespace kparse::capture {
 class Archive;
 struct ArchiveIndex;
 
+/// As in PipelineOptions: only the ratio is limited.
+inline constexpr DecompressLimits default_archive_limits{.max_out = INT64_MAX};
 /// For a second reading of what a first one has limited.
 inline constexpr DecompressLimits any_size{.max_out = std::numeric_limits<std::uint64_t>::max()};
 
@@ -45,9 +47,10 @@ class UnpackedInput {
   };
   /// The members of the archive in `raw`, as far as they can be read. Empty if it is no archive.
   [[nodiscard]] static Listing list(RawSource& raw, const DecompressLimits& limits);
-  /// Appends the archive in `raw` without the compression around it, as far as it can be read. Returns the suffix of
-  /// that.
-  static std::string read_archive(RawSource& raw, const DecompressLimits& limits, std::vector<std::uint8_t>& content);
+  /// Its bytes() are the archive in `raw` itself, without the compression around it.
+  [[nodiscard]] static UnpackedInput whole_archive(RawSource& raw, const DecompressLimits& limits) {
+    return {raw, limits, nullptr, false};
+  }
 
  private:
   class Layer;
@@ -60,6 +63,8 @@ class UnpackedInput {
   void open_member(Archive& archive, Listing* listing, const std::string& wanted);
 
   RawSource& raw_;
+  RawSource* input_ = &raw_;  ///< Ratios count the bytes read from this, from `start_` on.
+  std::uint64_t start_ = 0;
   DecompressLimits limits_;
   std::shared_ptr<const ArchiveIndex> index_;
   std::vector<std::unique_ptr<ByteSource>> layers_;  ///< Each reads from the one before.

@@ -1,31 +1,16 @@
 // SPDX-License-Identifier: MIT
-#include <algorithm>
 #include <string>
 #include <vector>
 
+#include "decode/misread.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "kparse/payload.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_cred_in_clear {
 namespace {
 
 bool has(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
-
-/// Endings of names whose values are redacted as a precaution, but only say where a secret is or how it is used.
-constexpr std::string_view harmless_endings[] = {
-    ".url",  ".uri",  ".endpoint", ".class", ".provider", ".source", ".type",    ".algorithm",
-    ".file", ".path", ".location", ".ms",    ".seconds",  ".enable", ".enabled", ".certificates"};
-
-/// The names that are redacted everywhere, without those that only look like secrets.
-bool secret_name(std::string_view given) {
-  std::string name(given.substr(0, 256));
-  std::ranges::transform(name, name.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  if (name.starts_with("password.encoder.") && !name.ends_with("secret")) return false;
-  const auto ends_name = [&](std::string_view ending) { return name.ends_with(ending); };
-  return sensitive_config(name) && std::ranges::none_of(harmless_endings, ends_name);
-}
 
 bool hidden(std::string_view value) {
   if (value.starts_with("${") && value.ends_with('}') && has(value, ":"))
@@ -70,7 +55,7 @@ struct SecretSink : Sink {
     if (field(n).mark == Mark::config_name) {
       flush();
       name = v;
-    } else if (!hidden(v)) {
+    } else if (!hidden(v) && is_secret_config(name, v) && !only_describes_secret(name, v)) {
       value = n;
     }
   }
@@ -82,7 +67,7 @@ struct SecretSink : Sink {
   void end_struct(NodeId, const std::uint8_t*) { flush(); }
 
   void flush() {
-    if (value != no_node && secret_name(name)) keep(value, name);
+    if (value != no_node) keep(value, name);
     value = no_node;
   }
   void keep(NodeId n, std::string_view of) noexcept {
@@ -154,7 +139,9 @@ class CredInClear final : public Rule {
     SecretSink sink;
     (void)walk(programs_.require(m, version), body, sink);
     if (sink.found == no_node) return;
-    const std::string what = sink.config.empty() ? path(sink.found) : std::string(sink.config);
+    const bool whole = frames().request != nullptr ? frames().request->frame.whole() : frames().response->frame.whole();
+    const std::string what = sink.config.empty() || may_misplace_secret(programs_, m, version, body, whole)
+                                 ? path(sink.found) : std::string(sink.config);
     const std::string cause = std::string(api.name) + ' ' + what;
     hit({.cause = cause},
         [&](Text& t) { t << api.name << where << " carries a secret in cleartext (" << Quoted{what} << ")."; });

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "decode/misread.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
@@ -93,10 +94,12 @@ class DupTopic final : public Rule {
     if (topics_.size() < 2) return;
     std::ranges::sort(topics_, [](Bytes a, Bytes b) { return compare(a, b) < 0; });
     partitions_.clear();
+    bool checked = false;
     for (std::size_t i = 0; i < topics_.size();) {
       std::size_t same = i + 1;
       while (same < topics_.size() && compare(topics_[i], topics_[same]) == 0) ++same;
       if (same - i > 1) {
+        if (!std::exchange(checked, true) && may_misplace_secret(programs_, m, version, body)) return;
         const bool harmless = api.key == api_key::fetch && !repeats_partition(m, version, body, text(topics_[i]));
         say(topics_[i], same - i, api, kind, version, harmless);
       }

@@ -2,6 +2,7 @@
 #include "diagnose/diagnoser.h"
 #include "lint/rule.h"
 #include "lint/telling.h"
+#include "schema/secrets.h"
 
 namespace kparse::lint::kp_frame_trail {
 namespace {
@@ -17,13 +18,15 @@ class Trail final : public Rule {
     const Bytes rest = body.last(static_cast<std::size_t>(n.have));
     const Subject s = subject(frames());
     if (s.api == nullptr) return;
-    const diagnose::Habit habit = diagnose::habit_of(*(s.answer ? s.api->response : s.api->request), s.version, body, rest.size());
+    const Message& message = *(s.answer ? s.api->response : s.api->request);
+    const diagnose::Habit habit = diagnose::habit_of(message, s.version, body, rest.size());
     if (habit == diagnose::Habit::api_versions_zeros) return;
     const std::string what = s.text(), cause = what + (s.answer ? " response" : "");
     const bool harmless = habit == diagnose::Habit::all_topics;
     hit({.cause = cause, .stable_cause = field_cause(s, {}), .harmless = harmless}, [&](Text& t) {
-      t << what << (s.answer ? " response" : "") << " has " << rest.size() << " bytes left over after its last field: "
-        << Hex{rest} << (harmless ? ", as librdkafka sends when it asks for all topics." : ".");
+      t << what << (s.answer ? " response" : "") << " has " << rest.size() << " bytes left over after its last field: ";
+      may_hold_secrets(message, body) ? t << "(redacted)" : t << Hex{rest};
+      t << (harmless ? ", as librdkafka sends when it asks for all topics." : ".");
     });
   }
 };

@@ -3,6 +3,7 @@
 
 #include "kparse/text.h"
 #include "lint/telling.h"
+#include "schema/secrets.h"
 
 namespace kparse::lint::kp_utf8 {
 namespace {
@@ -33,6 +34,8 @@ class Utf8 final : public Rule {
 
   void on_note(const Note& n, Bytes body) override {
     if (n.rule != Note::Rule::badUtf8 || n.node == no_node) return;
+    if (const Subject s = subject(frames()); s.api == nullptr || may_hold_secrets(*(s.answer ? s.api->response : s.api->request)))
+      return say(path(n.node), {});
     // The note tells where the value begins with its length, and the bytes of text in it.
     const std::size_t at = std::min<std::size_t>(body.size(), static_cast<std::size_t>(n.offset));
     Bytes value = body.subspan(at);
@@ -54,7 +57,7 @@ class Utf8 final : public Rule {
     const std::string what = subject(frames()).text(), cause = what + ' ' + where;
     hit({.topic = topic_name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
-        [&](Text& t) { t << what << ": " << where << " is not valid UTF-8: " << Hex{value, 32} << "."; });
+        [&](Text& t) { t << what << ": " << where << " is not valid UTF-8: " << (value.empty() ? "(redacted)" : "") << Hex{value, 32} << "."; });
   }
 };
 

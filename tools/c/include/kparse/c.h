@@ -112,6 +112,12 @@ KPARSE_C_API void kparse_summary_free(kparse_summary* summary);
 KPARSE_C_API kparse_result* kparse_save(const char* const* paths, const char* const* options,
                                         const kparse_callbacks* callbacks);
 
+/* No function here writes a file. Before you write a result to `output`, this applies the command's guard: it gives
+ * KPARSE_BAD_ARGUMENT if that would replace a capture, a key log, a log segment, or a file that the call with these
+ * `paths` and `options` reads. `table` is as for kparse_table, or NULL for kparse_analyze and kparse_save. */
+KPARSE_C_API kparse_result* kparse_check_output(const char* output, const char* table, const char* const* paths,
+                                                const char* const* options);
+
 typedef struct kparse_saved {
   const char* name; /* For error messages. */
   const void* bytes;

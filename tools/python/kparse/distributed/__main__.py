@@ -3,12 +3,14 @@
 
 import argparse
 import json
+import os
 import sys
 import warnings
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
 from .._files import replaced
+from .._options import option_words
 from .._reports import Report
 from .._results import Error, InputError, UsageError
 from .._urls import redacted
@@ -25,6 +27,7 @@ _OWN_VALUES = {
     "export": "key value header partition offset bytes secrets slower-than",
 }
 _OWN_FLAGS = {"report": "brief details all lint no-lint no-config", "export": "recognise errors"}
+_CLUSTER_OPTIONS = ("client", "workers", "shards", "progress")
 
 
 class _Parser(argparse.ArgumentParser):
@@ -103,8 +106,14 @@ def _render(result: Report, form: str) -> bytes:
 
 def _report(parsed: argparse.Namespace, options: dict[str, Any]) -> None:
     failure = None
+    captures = [os.fsencode(name) for name in [*parsed.captures, *(name for _, name in parsed.captured_on or ())]]
+    words = option_words({name: value for name, value in options.items() if name not in _CLUSTER_OPTIONS})
     # The file is opened first, so that a wrong name shows before the work.
-    with replaced(parsed.output) if parsed.output else open(sys.stdout.fileno(), "wb", closefd=False) as output:
+    with (
+        replaced(parsed.output, captures, words)
+        if parsed.output
+        else open(sys.stdout.fileno(), "wb", closefd=False) as output
+    ):
         try:
             result = report(_inputs(parsed), **options)
         except InputError as error:

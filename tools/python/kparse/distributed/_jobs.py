@@ -12,6 +12,7 @@ from datetime import datetime
 from typing import Any, Literal, TypeAlias
 
 from .. import _native
+from .._files import check_output
 from .._options import Path, Paths, local, option_words, path_list, path_text
 from .._reports import Report
 from .._results import Status, UsageError, checked, exception, warn
@@ -248,6 +249,8 @@ def export(
         earlier = _files_in(system, folder, r"part-\d{5,}\.parquet|_SUCCESS")
     if earlier and not overwrite:
         raise FileExistsError(f"{shown} has the files of an earlier export; use another directory, or overwrite them")
+    for name in () if is_url(given) else earlier:
+        check_output(name, [], option_words(options), table)
     with connected(client, workers) as cluster:
         job = _Job(Runner(cluster, progress), storage_options)
         job.plan(paths, shards)
