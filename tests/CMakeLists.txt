@@ -47,7 +47,15 @@ function(kparse_test name)
     target_precompile_headers(${name} REUSE_FROM test_headers)
   endif()
   add_dependencies(quick_tests ${name})
-  gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600)
+  # The part "extended" repeats only the programs that can read the optional data.
+  set(label LABELS self_contained)
+  foreach(source ${arg_SOURCES})
+    file(STRINGS ${source} uses REGEX "data_folder|KPARSE_SHARED")
+    if(uses)
+      set(label "")
+    endif()
+  endforeach()
+  gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 ${label})
 endfunction()
 
 # kparse_script_test(NAME SCRIPT ARGUMENT...): a Python script of the caller's folder with the command as its first argument.

@@ -139,7 +139,7 @@ fi
 if wants extended; then
   if [ -d "$KPARSE_SHARED" ]; then
     stage "extended tests, and the quick tests on the optional data"
-    run_tests release --label-exclude slow
+    run_tests release --label-exclude 'slow|self_contained'
   else
     stage "extended tests"
     echo "skipped: the optional data, because $KPARSE_SHARED does not exist"
