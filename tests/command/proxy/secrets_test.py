@@ -109,6 +109,19 @@ class Secrets(ProxyTest):
         self.passes(renew, wire.response(3, numbers("hqi", 0, 1, 0)))
         self.check(b"hunter2", b"flagged", b"inherited", b"token-hmac")
 
+    def test_mixed_case_the_metadata_log_and_a_long_client_id(self):
+        self.start()
+        self.connect()
+        body = array([b"\4" + string("1") + array([string("oauth.clientSecret") + string("hunter2")])]) + b"\0"
+        self.passes(wire.request(wire.ALTER_CONFIGS, 1, 1, body), wire.response(1, numbers("i", 0) + array([])))
+        for number, topic, records in (2, "__cluster_metadata", b"hunter2"), (3, "orders", b"ordinary"):
+            fetched = array([string(topic) + array([numbers("ihq", 0, 0, 1) + sized(records)])])
+            self.passes(wire.request(1, 0, number, numbers("iii", 1, 0, 0) + array([])), wire.response(number, fetched))
+        self.send(sized(numbers("hhih", wire.ALTER_CONFIGS, 1, 4, 2 + len(body)) + b"app" + body))
+        self.stop()
+        self.assertNotIn(b"hunter2", self.recording.read_bytes())
+        self.assertIn(b"ordinary", self.recording.read_bytes())
+
     def test_tokens_without_a_handshake(self):
         self.start()
         for token in (b"\0alice\0hunter2", b"n,,\1auth=Bearer hunter2\1\1"):
