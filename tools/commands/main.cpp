@@ -89,12 +89,12 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
 
   const bool has_dashes = std::ranges::count(args, "--") > 0;
   command->take_arguments(args);
-  const auto [error, wants_help] = parse_command_line(table, name, args);
-  if (const std::string& wrong = error; !wrong.empty()) {
+  const ParsedLine line = parse_command_line(table, name, args);
+  if (const std::string& wrong = line.error; !wrong.empty()) {
     const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
     return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : wrong);
   }
-  if (wants_help) return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
+  if (line.wants_help) return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
   Diagnostics diagnostics;
   // It may find further names of files, so it comes before the guard.
   const std::string wrong_arguments = check_input_arguments(table, *command, options);

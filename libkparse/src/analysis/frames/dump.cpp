@@ -8,6 +8,7 @@
 #include "analysis/frames/frame_line.h"
 #include "analysis/frames/frame_rows.h"
 #include "analysis/frames/message_selection.h"
+#include "decode/misread.h"
 #include "diagnose/diagnoser.h"
 #include "dump/shared.h"
 #include "kparse/api_key.h"
@@ -177,6 +178,8 @@ class Dump final : public Observer {
       };
       const BodyContext given{
           context.protocol_type, context.protocol_name, context.mechanism, inner.first, inner.second, name, &cluster_};
+      withheld_ = withheld_ || (!options_.show_secrets &&
+                                may_misplace_secret(json_.impl().programs, *message, version, bytes, frame.whole()));
       JsonWriter unseen;
       const Error stopped = json_.body(withheld_ ? unseen : w_, *message, version, bytes, given);
       throw_if_no_memory(stopped);
