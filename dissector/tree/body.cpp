@@ -150,7 +150,7 @@ Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pd
   body.tree = &tree;
   const bool header = message.kind == Kind::header;
   body.may_hide = header ? hides_undecoded(pdu, {}) : !preferences.show_secrets && may_hold_secrets(message, bytes);
-  body.withheld = body.may_hide && !header && may_misplace_secret(programs(), message, version, bytes, depth > 0 || pdu.whole());
+  body.withheld = body.may_hide && !header && may_misplace_secret(programs(), message, version, bytes);
   return body;
 }
 

@@ -17,12 +17,11 @@ struct ShiftSink : Sink {
 
 }  // namespace
 
-bool may_misplace_secret(ProgramSet& programs, const Message& message, int version, Bytes body, bool whole) {
+bool may_misplace_secret(ProgramSet& programs, const Message& message, int version, Bytes body) {
   if (!may_hold_secrets(message, body)) return false;
   ShiftSink sink;
   const Error error = walk(programs.require(layout_for(message, version, body)), body, sink);
-  const bool ends_early = error.code == Code::truncated || error.code == Code::badCount;
-  return sink.shifted || (error && (whole || !ends_early));
+  return sink.shifted || error;
 }
 
 }  // namespace kparse

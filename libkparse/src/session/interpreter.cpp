@@ -229,7 +229,7 @@ template <bool response, class R>
   if (!options_.bodies) return nullptr;
   if (!options_.short_cut || !programs_.routine.read(message, body_version_of(r), r.body)) {
     // Of the messages with secrets, only CreateTopics has names that would become events.
-    if (r.api_key == api_key::create_topics && may_misplace_secret(programs_.programs, message, r.version, r.body, r.frame.whole())) {
+    if (r.api_key == api_key::create_topics && may_misplace_secret(programs_.programs, message, r.version, r.body)) {
       Sink unseen;
       error = both(error, walk(programs_.programs, layout_for(message, r.version, r.body), r.body, unseen));
       if (response) state_->errors = false;

@@ -52,6 +52,11 @@ class Unfinished(KparseCase):
         self.run_kparse("report", file, "--save", "saved", status=3)
         self.run_kparse("merge", "saved", "--fail-on-incident", status=3)
 
+    def test_a_tar_that_is_cut_between_members(self):
+        archive = as_tar({"a.pcap": FIRST, "second.pcap": FIRST})
+        self.run_kparse(*CHECKS[0], self.file("cut.tar", archive[: archive.index(b"second.pcap")]), status=3)
+        self.assertIn("no end marker", self.said)
+
     def test_records_without_a_whole_batch(self):
         records = (SAMPLES / "../code/records.bin").read_bytes()
         self.run_kparse("decode", "--records", "--fail-on", "error", records[:40].hex(), status=3)

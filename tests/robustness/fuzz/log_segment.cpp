@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "dump/internal_log.h"
 #include "kparse/analysis/listing.h"
 #include "memory_file.h"
 #include "targets.h"
@@ -49,6 +50,8 @@ std::vector<std::uint64_t> log_pieces(Bytes input, std::size_t step) {
 
 void log_segment(Bytes input) {
   KPARSE_HOLDS(log_pieces(input, SIZE_MAX) == log_pieces(input, 7));
+  const std::string_view topic = InternalLogDetector().add(input, {});
+  KPARSE_HOLDS(topic.empty() || topic.starts_with("__"));
   if (!capture::starts_log_segment(input)) return;
   const MemoryFile file(input);
   analysis::StringOutput out;

@@ -123,6 +123,7 @@ def scripts(cases):
     yield "unmatched", script(steps[1:] for steps in whole if len(steps) > 1)
     yield "wrong headers", script([{"frame": frame.hex()}] for frame in headers)
     yield "malformed", script(broken)
+    yield "malformed and cut", script(broken, snaplen=150)
     yield (
         "malformed after a gap",
         script([{"gap": 40}, {"request": "Metadata", "version": 1, "answer": {}}, *steps] for steps in broken[::3]),

@@ -106,7 +106,7 @@ void ProfileObserver::begin_request(const ConversationInfo& c, const Request& r)
     }
   }
   if (!r.known || !r.api->request) return;
-  if (may_misplace_secret(programs_, *r.api->request, r.body_version(), r.body, r.frame.whole())) return;
+  if (may_misplace_secret(programs_, *r.api->request, r.body_version(), r.body)) return;
   FieldSink sink(by_node_, profile_, *r.api);
   (void)walk(programs_.require(layout_for(*r.api->request, r.body_version(), r.body)), r.body, sink);
 }

@@ -91,6 +91,7 @@ bool enable(const Libarchive& lib, archive* handle, Container container) noexcep
 
 struct Archive::State {
   ByteSource& from;
+  bool is_tar;
   std::vector<std::uint8_t> input = std::vector<std::uint8_t>(std::size_t{64} << 10);
   archive* handle = nullptr;
   std::uint64_t consumed = 0;
@@ -117,7 +118,7 @@ struct Archive::State {
   }
 };
 
-Archive::Archive(Container container, ByteSource& from) : state_(new State{from}) {
+Archive::Archive(Container container, ByteSource& from) : state_(new State{from, container == Container::tar}) {
   const Libarchive& lib = libarchive();
   if (lib.loaded) state_->handle = lib.read_new();
   if (!lib.loaded || state_->handle == nullptr || !enable(lib, state_->handle, container))
@@ -144,7 +145,12 @@ std::optional<Archive::Member> Archive::next_member() {
   while (lib.loaded && !damage_) {
     archive_entry* entry = nullptr;
     const int result = lib.read_next_header(state_->handle, &entry);
-    if (result == ARCHIVE_EOF) break;
+    if (result == ARCHIVE_EOF) {
+      // libarchive accepts a tar that was cut between two members.
+      if (state_->is_tar && static_cast<std::uint64_t>(lib.read_header_position(state_->handle)) == state_->consumed)
+        damage_ = Damage{"the archive has no end marker, so members may be missing", state_->consumed, true};
+      break;
+    }
     if (result != ARCHIVE_OK && result != ARCHIVE_WARN) {
       fail();
     } else if (lib.entry_filetype(entry) == AE_IFREG) {

@@ -139,8 +139,7 @@ class CredInClear final : public Rule {
     SecretSink sink;
     (void)walk(programs_.require(m, version), body, sink);
     if (sink.found == no_node) return;
-    const bool whole = frames().request != nullptr ? frames().request->frame.whole() : frames().response->frame.whole();
-    const std::string what = sink.config.empty() || may_misplace_secret(programs_, m, version, body, whole)
+    const std::string what = sink.config.empty() || may_misplace_secret(programs_, m, version, body)
                                  ? path(sink.found) : std::string(sink.config);
     const std::string cause = std::string(api.name) + ' ' + what;
     hit({.cause = cause},
