@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
-#include "lint/sasl_tokens.h"
 #include "model/proxy_comments.h"
 #include "proxy/redact.h"
 #include "proxy/refusal.h"
@@ -107,7 +107,7 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
   }
   const bool is_request = looks_like_request(header);
   // A client may wrongly send its token without a handshake.
-  if (const std::string_view guess = is_request || client_authenticates_ ? "" : lint::guess_mechanism(content);
+  if (const std::string_view guess = is_request || client_authenticates_ ? "" : guess_mechanism(content);
       !guess.empty()) {
     mechanism_ = guess;
     client_authenticates_ = broker_authenticates_ = true;

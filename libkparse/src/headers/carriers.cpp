@@ -42,13 +42,13 @@ constexpr CarrierInfo table[] = {
      "header _lm of LinkedIn's client: 25 or 29 bytes whose numbers hold"},
     {C::content_type, "content-type", "", false, weak, false, "header content-type: told by name, never as a carrier"},
     {C::confluent, "confluent", "Confluent schema prefix", true, likely, true,
-     "00 and an id from 1 to 1,000,000; not of 8 bytes, not a length, not the record's own time, no key of a "
+     "00 and an id from 1 to 10,000,000; not of 8 bytes, not a length, not the record's own time, no key of a "
      "coordinator"},
     {C::confluent_guid, "confluent-guid", "Confluent schema GUID", true, weak, true,
      "01 and 16 bytes, and JSON after them; else only by agreement"},
     {C::glue, "glue", "AWS Glue schema prefix", true, likely, true, "03, 00 or 05 (and then zlib), and a random UUID"},
     {C::apicurio, "apicurio", "Apicurio schema prefix", true, weak, true,
-     "00 and an id of 8 bytes from 1 to 1,000,000, and JSON after it; else only by agreement"},
+     "00 and an id of 8 bytes from 1 to 10,000,000, and JSON after it; else only by agreement"},
     {C::cloudevents_structured, "cloudevents-structured", "CloudEvents, structured", true, certain, false,
      "a JSON object with the strings specversion, id, source and type"},
     {C::connect_json, "connect-json", "Connect's JSON with schema", true, certain, false,
@@ -124,6 +124,7 @@ constexpr HeaderConvention header_names[] = {
     {"contenttype", C::content_type, 0},
     {"content-encoding", C::content_type, 0},
 };
+static_assert(std::size(header_names) <= 64, "their positions are used as bits");
 
 constexpr char lower(char c) noexcept { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; }
 

@@ -15,7 +15,7 @@ namespace kparse {
 
 namespace {
 
-constexpr std::int64_t largest_id = 1'000'000;
+constexpr std::int64_t largest_id = 10'000'000;
 constexpr std::int64_t day_ms = 86'400'000;
 constexpr std::string_view event_sign = "\"specversion\"";
 

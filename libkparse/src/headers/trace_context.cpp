@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "headers/trace_context.h"
 
+#include <algorithm>
 #include <charconv>
 #include <cstddef>
 #include <cstring>
@@ -9,6 +10,7 @@
 #include "headers/marks.h"
 #include "kparse/carriers.h"
 #include "kparse/convert.h"
+#include "kparse/same.h"
 
 namespace kparse {
 
@@ -52,6 +54,46 @@ std::string_view part(std::string_view& rest, std::string_view separator) noexce
   const std::string_view out = rest.substr(0, at);
   rest.remove_prefix(at == std::string_view::npos ? rest.size() : at + separator.size());
   return out;
+}
+
+/// In the order of preference.
+constexpr std::array tracing_systems{Carrier::traceparent, Carrier::elastic, Carrier::b3, Carrier::jaeger,
+                                     Carrier::datadog, Carrier::xray, Carrier::skywalking};
+constexpr std::uint64_t tracing_marks = [] {
+  std::uint64_t marks = 0;
+  for (const Carrier system : tracing_systems) marks |= bit_of(system);
+  return marks;
+}();
+
+constexpr std::size_t xray_size = 35;  // 1-TIME-RANDOM
+std::optional<TraceId> xray_id(std::string_view root) {
+  if (root.size() != xray_size || !root.starts_with("1-") || root[10] != '-') return std::nullopt;
+  return TraceId::from_hex(std::string(root.substr(2, 8)).append(root.substr(11)));
+}
+
+/// "" if the value has no valid id.
+std::string trace_id_in(const HeaderConvention& header, Bytes value, const Record& record) {
+  std::string_view v = text(value);
+  std::optional<TraceId> id;
+  TraceParts parts;
+  if (header.carrier == Carrier::skywalking) {
+    std::array<std::string_view, 8> sw8;
+    return std::string(read_sw8(v, sw8) ? sw8[1] : "");
+  } else if (header.carrier == Carrier::datadog) {
+    id = datadog_trace_id(record);
+  } else if (header.carrier == Carrier::xray) {
+    (void)part(v, "Root=");
+    id = xray_id(v.substr(0, xray_size));
+  } else if (header.carrier == Carrier::jaeger) {
+    if (read_uber(v, parts)) id = TraceId::from_hex(parts.trace);
+  } else if (header.carrier == Carrier::b3) {
+    if (header.pattern == "b3" ? read_b3(v, parts) : is_b3_trace_id(parts.trace = v)) id = TraceId::from_hex(parts.trace);
+  } else if (valid_traceparent(value)) {
+    return std::string(v.substr(3, 32));
+  } else if (header.carrier == Carrier::elastic && is_elastic(value)) {
+    return to_hex(value.subspan(2, 16));
+  }
+  return id && (id->high | id->low) != 0 ? std::string(id->hex().data(), 32) : std::string();
 }
 
 }  // namespace
@@ -146,6 +188,46 @@ std::optional<TraceId> datadog_trace_id(const Record& record) noexcept {
     if (part(tag, "=") == "_dd.p.tid" && tag.size() == 16) id->high = TraceId::from_hex(tag).value_or(TraceId{}).low;
   }
   return id;
+}
+
+int trace_header(std::string_view name) noexcept {
+  const auto all = header_conventions();
+  if (same_text(name, all[0].pattern)) return 0;
+  for (std::size_t i = all.size(); i-- > 0;)
+    if ((bit_of(all[i].carrier) & tracing_marks) != 0 && fits_pattern(name, all[i].pattern)) return static_cast<int>(i);
+  return -1;
+}
+
+TraceContext trace_context_of(const Record& record) {
+  TraceContext context;
+  const auto all = header_conventions();
+  std::array<Bytes, 64> last{};
+  HeaderReader headers(record);
+  for (RecordHeader h; headers.next(h);) {
+    const HeaderConvention* const convention = find_header_convention(h.name);
+    if (convention == nullptr || (convention->marks & tracing_marks) == 0) continue;
+    context.any = true;
+    last[convention - all.data()] = h.value;
+  }
+  for (const Carrier system : tracing_systems) {
+    for (std::size_t i = 0; i < all.size() && context.any && !context.valid; ++i) {
+      if (all[i].carrier != system || last[i].empty() || last[i].size() > 512) continue;
+      context.id = trace_id_in(all[i], without_amqp_prefix(last[i]), record);
+      context.valid = !context.id.empty();
+    }
+  }
+  return context;
+}
+
+bool is_trace(std::string_view typed, std::string_view id) {
+  if (typed == id) return true;
+  const std::optional<TraceId> seen = TraceId::from_hex(id);
+  if (!seen) return false;
+  const auto is_seen = [&](const std::optional<TraceId>& wanted) {
+    return wanted && wanted->low == seen->low && (wanted->high == seen->high || wanted->high == 0 || seen->high == 0);
+  };
+  if (typed.size() == traceparent_size) return is_seen(TraceId::from_hex(typed.substr(3, 32)));
+  return is_seen(xray_id(typed)) || is_seen(TraceId::from_hex(typed)) || is_seen(TraceId::from_decimal(typed));
 }
 
 }  // namespace kparse

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "kparse/records.h"
@@ -41,5 +42,20 @@ struct TraceId {
 };
 /// The low half is in x-datadog-trace-id, and the high half, if any, in the tag _dd.p.tid of x-datadog-tags.
 [[nodiscard]] std::optional<TraceId> datadog_trace_id(const Record&) noexcept;
+
+/// The position in header_conventions() of the widest pattern of a tracing system that fits the name, or -1.
+[[nodiscard]] int trace_header(std::string_view name) noexcept;
+
+struct TraceContext {
+  bool any = false;  ///< A header should hold a trace id.
+  bool valid = false;
+  /// 32 hex digits in lower case, or SkyWalking's id as sent. W3C's header is preferred, and of one name the last.
+  std::string id;
+};
+[[nodiscard]] TraceContext trace_context_of(const Record&);
+
+/// Whether TraceContext::id is the trace that the user typed: in hex, in Datadog's decimal, or as X-Ray or traceparent
+/// writes it. If either id has only 64 bits, the low halves are compared.
+[[nodiscard]] bool is_trace(std::string_view typed, std::string_view id);
 
 }  // namespace kparse

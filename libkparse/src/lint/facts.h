@@ -6,7 +6,7 @@
 
 #include "kparse/records.h"
 #include "lint/odd_varints.h"
-#include "lint/schema_prefix.h"
+#include "lint/schema_ids.h"
 
 namespace kparse::lint {
 

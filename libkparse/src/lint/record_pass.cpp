@@ -139,8 +139,8 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
                      .empty_values = empty_values_,
                      .largest_record = static_cast<std::int64_t>(largest_),
                      .largest_headers = largest_headers_,
-                     .key_ids = key_ids_.found() > 0 ? &key_ids_ : nullptr,
-                     .value_ids = value_ids_.found() > 0 ? &value_ids_ : nullptr,
+                     .key_ids = key_ids_.found() + key_ids_.doubtful() > 0 ? &key_ids_ : nullptr,
+                     .value_ids = value_ids_.found() + value_ids_.doubtful() > 0 ? &value_ids_ : nullptr,
                      .odd_varints = numbers ? odd_varints(b.opened, b.count) : OddVarints{}};
   const bool bad = e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0;
   if (e) [[unlikely]]

@@ -45,8 +45,8 @@ class RecordPass final : public RecordListener, public RecordSummary {
 
  private:
   void out_of_step(std::int64_t offset) noexcept override;
-  void key_begins_with_zero(Bytes b) noexcept override { key_ids_.add(b); }
-  void value_begins_with_zero(Bytes b) noexcept override { value_ids_.add(b); }
+  void key_begins_with_zero(Bytes b) noexcept override { key_ids_.add(b, max_time_); }
+  void value_begins_with_zero(Bytes b) noexcept override { value_ids_.add(b, max_time_); }
   void headers(const Record&) noexcept override;
   void tell_alike();
   bool look_at_numbers() noexcept;

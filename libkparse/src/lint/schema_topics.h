@@ -6,7 +6,7 @@
 
 #include "lint/batch_rule.h"
 #include "lint/family.h"
-#include "lint/schema_prefix.h"
+#include "lint/schema_ids.h"
 
 namespace kparse::lint {
 
@@ -27,7 +27,7 @@ class SchemaTopics : public BatchRule {
     std::uint64_t all = 0;  ///< that aren't null
     SchemaIds ids;
     void add(const SchemaIds* more, std::int32_t n) noexcept {
-      all += static_cast<std::uint64_t>(n);
+      all += static_cast<std::uint64_t>(n) - (more ? more->doubtful() : 0);
       if (more) ids.add(*more);
     }
     [[nodiscard]] double share() const noexcept {

@@ -5,8 +5,8 @@
 
 #include <array>
 
+#include "kparse/carriers.h"
 #include "kparse/wrappers.h"
-#include "lint/schema_prefix.h"
 #include "serde/avro_container.h"
 #include "serde/inflate.h"
 #include "serde/schema_ids.h"
@@ -43,20 +43,9 @@ std::optional<Framed> confluent_id(Bytes bytes) noexcept {
   return std::nullopt;
 }
 
-/// A time in milliseconds, or a MirrorMaker heartbeat, which is a version and the time of its record.
-bool holds_time(Bytes bytes, const Record& record) noexcept {
-  if (bytes.size() == 8) return lint::is_time(bytes.data());
-  if (bytes.size() != 10 || !lint::is_time(bytes.data() + 2)) return false;
-  constexpr std::int64_t hour_ms = 3'600'000;
-  const auto time = load_be<std::int64_t>(bytes.data() + 2);
-  return record.timestamp > time - hour_ms && record.timestamp < time + hour_ms;
-}
-
 std::optional<Framed> read_confluent_prefix(const Wrapped& in) {
   std::optional<Framed> framed = confluent_id(in.bytes);
-  if (framed)
-    framed->likely =
-        framed->id.number > 0 && framed->id.number < lint::schema_id_limit && !holds_time(in.bytes, in.record);
+  if (framed) framed->likely = recognise_value(in.bytes, in.record.timestamp).carrier == Carrier::confluent;
   return framed;
 }
 

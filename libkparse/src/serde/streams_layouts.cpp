@@ -8,7 +8,6 @@
 #include <optional>
 
 #include "kparse/varint.h"
-#include "lint/schema_prefix.h"
 
 namespace kparse::serde {
 namespace {
@@ -38,14 +37,19 @@ struct LayoutReader {
   }
 };
 
+/// Milliseconds of the years 2001 to 2100. A window may be far older than its record.
+bool is_window_time(const std::uint8_t* bytes) {
+  const auto ms = load_be<std::int64_t>(bytes);
+  return ms >= 1'000'000'000'000 && ms < 4'102'444'800'000;
+}
 std::string time_at(const std::uint8_t* bytes) { return std::to_string(load_be<std::int64_t>(bytes)); }
 
 /// A window's start, then perhaps a sequence number; or a session's end and start.
 void add_windows(Bytes key, Layouts& all) {
   for (const std::size_t size : {16U, 12U, 8U}) {
-    if (key.size() < size || !lint::is_time(key.last(size).data())) continue;
+    if (key.size() < size || !is_window_time(key.last(size).data())) continue;
     const std::uint8_t* const times = key.last(size).data();
-    const std::string window = size == 16 && lint::is_time(times + 8)
+    const std::string window = size == 16 && is_window_time(times + 8)
                                    ? "session of Kafka Streams from " + time_at(times + 8) + " to " + time_at(times)
                                    : "window of Kafka Streams at " + time_at(times);
     all.push_back({key.first(key.size() - size), "ends in the " + window + " ms, which is left out", false});

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "decode/misread.h"
+#include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/payload.h"
@@ -39,15 +40,6 @@ Error unread(const Api* api, std::int16_t key, std::int16_t version, bool known)
   if (known) return {.code = Code::badLength, .limit = Limit::header};
   if (!api) return {.code = Code::unknownApi, .have = static_cast<std::uint64_t>(key)};
   return {.code = Code::unknownVersion, .have = static_cast<std::uint64_t>(version)};
-}
-
-/// The mechanism that a client's first token is of, where no handshake named it; "" where the token doesn't tell.
-std::string_view mechanism_of(Bytes token) noexcept {
-  if (!token.empty() && token[0] == 0x60) return "GSSAPI";
-  const std::string_view t = text(token);
-  if (t.find("auth=Bearer") != t.npos) return "OAUTHBEARER";
-  if (t.starts_with("n,") || t.starts_with("y,")) return "SCRAM";
-  return t.find('\0') != t.npos ? "PLAIN" : "";
 }
 
 /// Bytes that the capture lacks are the cause; where decoding ran into that is what the walk tells.
@@ -270,7 +262,7 @@ void Interpreter::asked(int api_key, std::uint64_t serial, const BodyFindings& f
   if (api_key == api_key::sasl_authenticate && found.has_auth &&
       s.mechanism.empty()) {  // the handshake wasn't captured
     // It may be a later token: those of GSSAPI are binary.
-    const std::string_view guess = mechanism_of(found.auth_bytes);
+    const std::string_view guess = guess_mechanism(found.auth_bytes);
     if (guess != "PLAIN" || std::ranges::count_if(found.auth_bytes, [](std::uint8_t b) { return b < ' '; }) == 2)
       s.mechanism = guess;
     s.token_awaited = !s.mechanism.empty();
@@ -357,7 +349,7 @@ void Interpreter::on_sasl(const SaslToken& t) {
   State& s = *state_;
   if (t.frame.from == Side::client && (s.token_awaited || s.mechanism.empty()) && t.frame.whole()) {
     s.token_awaited = false;
-    s.mechanism = t.mechanism.empty() ? mechanism_of(t.frame.data) : t.mechanism;
+    s.mechanism = mechanism_of(t);
     s.user = sasl_user(s.mechanism, t.frame.data);
     s.user_known = true;
     routine_observer_ = nullptr;

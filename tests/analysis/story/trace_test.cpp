@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
+#include "headers/trace_context.h"
 #include "kparse/record_walk.h"
 #include "rig.h"
 #include "support.h"
-#include "analysis/trace/context.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/trace/ways.h"
 
@@ -58,10 +58,10 @@ std::vector<std::uint8_t> batch(std::int64_t base, int count, std::string_view n
   return out;
 }
 
-Context of(std::string_view name, std::string_view value) {
+TraceContext of(std::string_view name, std::string_view value) {
   struct Take : RecordSink {
-    Context c;
-    void record(const Batch&, const Record& r) noexcept { c = context_of(r); }
+    TraceContext c;
+    void record(const Batch&, const Record& r) noexcept { c = trace_context_of(r); }
   } take;
   const auto bytes = batch(0, 1, name, value);
   Scratch scratch;
@@ -86,7 +86,7 @@ TEST(TraceContext, WrongOnesAreNotValid) {
   for (const auto& [name, value] : {std::pair{"traceparent", "00-00000000000000000000000000000000-b7ad6b7169203331-01"},
                                     std::pair{"b3", "0"}, std::pair{"uber-trace-id", "x:1:0:1"},
                                     std::pair{"x-datadog-trace-id", "12a"}, std::pair{"X-Amzn-Trace-Id", "Self=1"}}) {
-    const Context c = of(name, value);
+    const TraceContext c = of(name, value);
     EXPECT_TRUE(c.any) << name;
     EXPECT_FALSE(c.valid) << name;
   }

@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
+#include "headers/trace_context.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
-#include "analysis/trace/context.h"
 
 namespace kparse::analysis::trace {
 
@@ -104,7 +104,7 @@ struct RecordTaker : OffsetSink {
   }
 
   void note_context(const Batch& b, const Record& r) {
-    const Context context = context_of(r);
+    const TraceContext context = trace_context_of(r);
     TopicShare::Side& side = produced ? share->written : share->read;
     ++side.records;
     side.with_context += context.any;

@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
+#include "headers/marks.h"
 #include "lint/batch_rule.h"
-#include "lint/trace_headers.h"
 
 namespace kparse::lint::kp_hdr_ce {
 namespace {
@@ -68,7 +68,7 @@ class HdrCe final : public ContentRule {
   static bool is_misspelt(std::string_view name) noexcept {
     for (const std::string_view other :
          {"ce-specversion", "ce_specversion", "cloudEvents_specversion", "cloudEvents:specversion"})
-      if (same_letters(name, other)) return !name.starts_with("ce_");
+      if (fits_pattern(name, other)) return !name.starts_with("ce_");
     return false;
   }
   static std::string_view wrong_prefix(const Record& record) noexcept {

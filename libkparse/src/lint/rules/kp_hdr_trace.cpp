@@ -2,10 +2,12 @@
 #include <array>
 
 #include <bit>
+#include <map>
 #include <utility>
 
+#include "headers/trace_context.h"
+#include "kparse/carriers.h"
 #include "lint/batch_rule.h"
-#include "lint/trace_headers.h"
 
 namespace kparse::lint::kp_hdr_trace {
 namespace {
@@ -16,7 +18,7 @@ class HdrTrace final : public BatchRule {
 
   bool wants_header(std::string_view name) override { return trace_header(name) >= 0; }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {
-    if (const int n = trace_header(h.header.name); n >= 0) here_ |= 1u << n;
+    if (const int n = trace_header(h.header.name); n >= 0) here_ |= std::uint64_t{1} << n;
   }
   void end_record(const RecordsSeen&, const Batch&, const Record&) override {
     newest_ = std::exchange(here_, 0);
@@ -37,16 +39,16 @@ class HdrTrace final : public BatchRule {
   }
   void on_finish(const Stamp&) override {
     topics_.each([&](const Usage& topic, const Topic& it) {
-      for (std::size_t n = 0; n < it.with.size(); ++n) {
-        if (it.with[n].count == 0) continue;
+      for (const auto& with : it.with) {
+        std::string_view pattern = header_conventions()[with.first].pattern;
+        if (pattern == "x-b3-*") pattern = "X-B3-*";  // as in released baselines
         found_in_topic(
             topic,
             [&](Text& t, const Quoted& name) {
-              t << Percent{static_cast<double>(it.with[n].count), static_cast<double>(it.records)}
-                << " of the records in " << name << " carry " << trace_headers[n].name
-                << (trace_headers[n].beginning ? "*." : ".");
+              t << Percent{static_cast<double>(with.second.count), static_cast<double>(it.records)}
+                << " of the records in " << name << " carry " << pattern << ".";
             },
-            it.with[n].count, trace_headers[n].name);
+            with.second.count, pattern.substr(0, pattern.find('*')));
       }
     });
   }
@@ -54,18 +56,18 @@ class HdrTrace final : public BatchRule {
  private:
   struct Topic {
     std::uint64_t records = 0;
-    std::array<Tally, trace_headers.size()> with;
+    std::map<int, Tally> with;
     void merge(const Topic& other) {
       records += other.records;
-      for (std::size_t n = 0; n < with.size(); ++n) with[n].merge(other.with[n]);
+      for (const auto& [n, tally] : other.with) with[n].merge(tally);
     }
   };
   void count(std::uint64_t records) noexcept {
-    for (std::uint32_t left = newest_; left != 0; left &= left - 1) batch_[std::countr_zero(left)] += records;
+    for (std::uint64_t left = newest_; left != 0; left &= left - 1) batch_[std::countr_zero(left)] += records;
   }
 
-  std::uint32_t here_ = 0, newest_ = 0, in_batch_ = 0;  ///< bits: of the record at hand, the one before, any
-  std::array<std::uint64_t, trace_headers.size()> batch_{};
+  std::uint64_t here_ = 0, newest_ = 0, in_batch_ = 0;  ///< bits: of the record at hand, the one before, any
+  std::array<std::uint64_t, 64> batch_{};
   Tallies<Topic> topics_{*this};
 };
 
@@ -73,8 +75,8 @@ class HdrTrace final : public BatchRule {
 
 KPARSE_RULE(HdrTrace, .id = "KP-HDR-TRACE", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
-                "Records have a trace context header: traceparent, tracestate, baggage, b3, X-B3-*, uber-trace-id, "
-                "elasticapmtraceparent, x-datadog-* or sw8. Counted by topic, with the share of records that have it.",
+                "Records have a trace context header of W3C, B3, Jaeger, Elastic APM, Datadog, X-Ray or SkyWalking. "
+                "Counted by topic, with the share of records that have it.",
             .why = "This shows in which topics traces can be followed.", .fix = "Nothing.",
             .example = "50 % of the records in orders carry traceparent.",
             .sources = "apm#747; opentelemetry-java-instrumentation", .healthy = true);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
+#include "headers/trace_context.h"
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 #include "lint/flat_table.h"
-#include "lint/trace_headers.h"
 
 namespace kparse::lint::kp_hdr_trace_lost {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
+#include "frame/sasl_mechanism.h"
 #include "kparse/payload.h"
-#include "lint/sasl_tokens.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_closed {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "kparse/payload.h"
-#include "lint/sasl_tokens.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_sasl_plaintext {

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/carriers.h"
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
 #include "lint/schema_headers.h"
-#include "lint/schema_prefix.h"
 
 namespace kparse::lint::kp_sr_header_mixed {
 namespace {
@@ -62,7 +62,7 @@ class SrHeaderMixed final : public BatchRule {
       std::int64_t time = 0;
       std::int32_t delta = 0;
       at = detail::read_record(at, end, record, time, delta);
-      if (!at || schema_prefix(record.value) == 0) continue;
+      if (!at || recognise_value(record.value, f.batch.max_timestamp).carrier != Carrier::confluent) continue;
       HeaderReader reader(record);
       RecordHeader h;
       bool named = false;

@@ -5,13 +5,15 @@
 #include <algorithm>
 #include <string_view>
 
+#include "frame/sasl.h"
 #include "kparse/connection.h"
 
-namespace kparse::lint {
+namespace kparse {
 
-/// The mechanism that a client's first token looks like: PLAIN (RFC 4616), OAUTHBEARER (RFC 7628) or SCRAM (RFC 5802).
-/// Empty if none.
+/// The mechanism that a client's first token looks like: PLAIN (RFC 4616), OAUTHBEARER (RFC 7628), SCRAM (RFC 5802)
+/// or GSSAPI (RFC 2743). Empty if none.
 [[nodiscard]] inline std::string_view guess_mechanism(Bytes token) {
+  if (frame::is_gssapi_token(token, static_cast<std::uint32_t>(token.size()))) return "GSSAPI";
   const std::string_view s = text(token);
   if (s.find("auth=Bearer") != std::string_view::npos) return "OAUTHBEARER";
   if (std::ranges::count(s, '\0') == 2) return "PLAIN";
@@ -24,4 +26,4 @@ namespace kparse::lint {
   return token.mechanism.empty() ? guess_mechanism(token.frame.data) : token.mechanism;
 }
 
-}  // namespace kparse::lint
+}  // namespace kparse
