@@ -19,19 +19,22 @@ class BrokenRecordReader {
   }
 
   void read_record() {
-    read_length(Encoding::varint);
-    number(Kind::attributes, Encoding::int8);
-    number(Kind::timestamp_delta, Encoding::varlong);
-    number(Kind::offset_delta, Encoding::varint);
-    sized(Kind::key_length, Kind::key, Encoding::varint);
-    sized(Kind::value_length, Kind::value, Encoding::varint);
-    read_headers(Encoding::varint);
+    RecordCursor cursor(bytes_, next_, [this](const RecordField& field) {
+      add(field.kind, field.bytes.size(), field.number);
+      if (field.kind == Kind::header_value) ++header_;
+    });
+    const Error error = cursor.read();
+    result_.end = cursor.end();
+    if (!error || error.code == Code::surplus) return;
+    if (cursor.field().bytes.empty()) return blame_unread(cursor.field().kind);
+    blame_length(cursor.field().kind, cursor.field().number);
   }
 
   /// The fields up to the attributes, for a message inside a compressed one.
   void read_message_header() {
     number(Kind::offset_delta, Encoding::int64);
-    read_length(Encoding::int32);
+    const std::int64_t size = length(Kind::length, Encoding::int32);
+    if (!stopped() && size >= 0) result_.end = std::clamp(next_ + static_cast<std::size_t>(size), stop_, bytes_.size());
     number(Kind::crc, Encoding::int32);
     number(Kind::magic, Encoding::int8);
     number(Kind::attributes, Encoding::int8);
@@ -61,7 +64,7 @@ class BrokenRecordReader {
   }
 
  private:
-  enum class Encoding : std::uint8_t { int8 = 1, int32 = 4, int64 = 8, varint, varlong, messagepack, tfile };
+  enum class Encoding : std::uint8_t { int8 = 1, int32 = 4, int64 = 8, messagepack, tfile };
 
   [[nodiscard]] bool stopped() const noexcept { return !problem_.empty(); }
 
@@ -100,11 +103,8 @@ class BrokenRecordReader {
       value = size == 1 ? *at : size == 4 ? load_be<std::int32_t>(at) : load_be<std::int64_t>(at);
       return at + size;
     }
-    if (encoding == Encoding::varlong) return read_varlong(at, end, value);
     std::int32_t narrow = 0;
-    const std::uint8_t* const after = encoding == Encoding::varint        ? read_varint(at, end, narrow)
-                                      : encoding == Encoding::messagepack ? read_messagepack_int(at, end, narrow)
-                                                                          : read_tfile_int(at, end, narrow);
+    const std::uint8_t* const after = encoding == Encoding::messagepack ? read_messagepack_int(at, end, narrow) : read_tfile_int(at, end, narrow);
     value = narrow;
     return after;
   }
@@ -114,7 +114,13 @@ class BrokenRecordReader {
     std::int64_t value = 0;
     if (const std::uint8_t* const after = decode(encoding, value))
       add(kind, static_cast<std::size_t>(after - bytes_.data()) - next_, value);
-    else if (error_.code == Code::surplus)
+    else
+      blame_unread(kind);
+    return value;
+  }
+
+  void blame_unread(Kind kind) {
+    if (error_.code == Code::surplus)
       blame_surplus("header");
     else if (error_.code == Code::badLength)
       blame(Kind::length, " is " + std::to_string(static_cast<std::int64_t>(error_.need)));
@@ -122,25 +128,22 @@ class BrokenRecordReader {
       blame(kind, error_.have == 0 ? " is missing" : " is cut off");
     else
       blame(kind, error_.code == Code::badVarint ? " is not a valid varint" : " has a value that is not allowed");
-    return value;
   }
 
   /// The library reports a bad length or count at the position after it.
   std::int64_t length(Kind kind, Encoding encoding) {
     const std::int64_t value = number(kind, encoding);
-    if (stopped() || next_ != stop_ || static_cast<std::int64_t>(error_.need) != value) return value;
+    if (!stopped() && next_ == stop_ && static_cast<std::int64_t>(error_.need) == value) blame_length(kind, value);
+    return value;
+  }
+
+  void blame_length(Kind kind, std::int64_t value) {
     const std::string is = " is " + std::to_string(value);
     if (value < 0 || error_.code == Code::badLength)
       blame(kind, is);
     else if (error_.code == Code::truncated || error_.code == Code::badCount)
       blame(kind, is + ", but only " + std::to_string(error_.have) +
                       (error_.have == 1 ? " byte is left" : " bytes are left"));
-    return value;
-  }
-
-  void read_length(Encoding encoding) {
-    const std::int64_t size = length(Kind::length, encoding);
-    if (!stopped() && size >= 0) result_.end = std::clamp(next_ + static_cast<std::size_t>(size), stop_, bytes_.size());
   }
 
   void sized(Kind length_kind, Kind kind, Encoding encoding) {
@@ -153,10 +156,7 @@ class BrokenRecordReader {
 
   void read_headers(Encoding encoding) {
     for (const std::int64_t count = length(Kind::header_count, encoding); header_ < count && !stopped(); ++header_) {
-      if (encoding == Encoding::varint)
-        sized(Kind::header_key_length, Kind::header_name, encoding);
-      else
-        number(Kind::header_key, encoding);
+      number(Kind::header_key, encoding);
       sized(Kind::header_value_length, Kind::header_value, encoding);
     }
   }

@@ -10,31 +10,12 @@
 
 #include "kparse/draft_headers.h"
 #include "record_set.h"
+#include "records/record_cursor.h"
 
 namespace kparse::dissector {
 
 struct BrokenRecord {
-  enum class Kind : std::uint8_t {
-    length,
-    crc,
-    magic,
-    attributes,
-    timestamp,
-    timestamp_delta,
-    offset_delta,
-    key_length,
-    key,
-    value_length,
-    value,
-    headers_length,
-    header_map,
-    header_count,
-    header_key_length,
-    header_name,
-    header_key,
-    header_value_length,
-    header_value
-  };
+  using Kind = RecordField::Kind;
   struct Field {
     Kind kind;
     std::size_t at, size;

@@ -7,6 +7,7 @@
 
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
+#include "records/record_cursor.h"
 
 namespace kparse::lint {
 
@@ -28,78 +29,21 @@ struct Broken {
 
 namespace broken {
 
-[[nodiscard]] inline bool skip(const std::uint8_t*& at, const std::uint8_t* end) noexcept {
-  Bytes b;
-  const auto* const next = detail::read_nullable(at, end, b);
-  return next ? (at = next, true) : false;
-}
-
-/// The fields before the headers; false: they don't fit.
-[[nodiscard]] inline bool fields(const std::uint8_t*& at, const std::uint8_t* end) noexcept {
-  std::int64_t time = 0;
-  std::int32_t delta = 0;
-  if (at == end) return false;
-  const auto* next = read_varlong(at + 1, end, time);
-  if (next) next = read_varint(next, end, delta);
-  if (!next) return false;
-  at = next;
-  return skip(at, end) && skip(at, end);
-}
-
-/// The record in [at, end), without regard to its length. `b` gets what is wrong with its headers.
-[[nodiscard]] inline bool whole(const std::uint8_t*& at, const std::uint8_t* end, Broken& b) noexcept {
-  if (!fields(at, end)) return false;
-  std::int32_t n = 0;
-  const auto* next = read_varint(at, end, n);
-  if (!next) return false;
-  at = next;
-  if (n < 0 || n > end - at) {
-    b = {Broken::Fault::header, Broken::What::header_count, b.record, n, static_cast<std::uint64_t>(end - at)};
-    return false;
+[[nodiscard]] inline Broken in_record(Bytes rest, std::int32_t record, bool packed) noexcept {
+  using Kind = RecordField::Kind;
+  using enum Broken::What;
+  std::int64_t length = 0;
+  RecordCursor cursor(rest, 0, [&length](const RecordField& f) { length = f.kind == Kind::length ? f.number : length; });
+  const Error e = cursor.read();
+  const RecordField wrong = cursor.field();
+  if (wrong.kind == Kind::length) {
+    const bool cut = packed && e.code == Code::truncated && (wrong.bytes.empty() || !cursor.read_after_length());
+    return {cut ? Broken::Fault::cut : Broken::Fault::length, length < 0 ? negative : too_long, record, length, e.have};
   }
-  for (; n > 0; --n) {
-    std::int32_t length = 0;
-    next = read_varint(at, end, length);
-    if (!next) return false;
-    if (length < 0 || length > end - next) {
-      b = {Broken::Fault::header, Broken::What::name_length, b.record, length, static_cast<std::uint64_t>(end - next)};
-      return false;
-    }
-    at = next + length;
-    if (!skip(at, end)) return false;
-  }
-  return true;
-}
-
-[[nodiscard]] inline Broken in_record(const std::uint8_t* at, const std::uint8_t* end, std::int32_t record,
-                                      bool packed) noexcept {
-  Broken b{.fault = Broken::Fault::length, .record = record, .have = static_cast<std::uint64_t>(end - at)};
-  std::int32_t length = 0;
-  const auto* const next = read_varint(at, end, length);
-  if (!next) {
-    b.fault = packed && varint_error(at, end, max_varint_bytes) == Code::truncated ? Broken::Fault::cut : b.fault;
-    b.what = Broken::What::too_long;
-    return b;
-  }
-  b.value = length;
-  b.have = static_cast<std::uint64_t>(end - next);
-  at = next;
-  if (length < 0) {
-    b.what = Broken::What::negative;
-    return b;
-  }
-  Broken headers{.record = record};
-  if (length > end - at) {
-    b.what = Broken::What::too_long;
-    if (packed && !whole(at, end, headers)) b.fault = Broken::Fault::cut;
-    return b;
-  }
-  const auto* const stop = at + length;
-  const bool fits = whole(at, stop, headers);
-  if (headers.fault != Broken::Fault::none) return headers;
-  b.what = fits ? Broken::What::fields_short : Broken::What::fields_long;
-  b.have = fits ? static_cast<std::uint64_t>(stop - at) : 0;
-  return b;
+  if (e.code == Code::surplus) return {Broken::Fault::length, fields_short, record, length, e.have};
+  if (e.code == Code::badCount || (wrong.kind == Kind::header_key_length && !wrong.bytes.empty()))
+    return {Broken::Fault::header, e.code == Code::badCount ? header_count : name_length, record, wrong.number, e.have};
+  return {Broken::Fault::length, fields_long, record, length, 0};
 }
 
 [[nodiscard]] inline Broken in_batch(const BatchFacts& f, const Error& e) noexcept {
@@ -119,7 +63,7 @@ namespace broken {
   };
   while (n < b.count && step()) {
   }
-  if (n < b.count && at < end) return in_record(at, end, n, b.codec != Codec::none);
+  if (n < b.count && at < end) return in_record({at, end}, n, b.codec != Codec::none);
   if (n == b.count) {  // bytes are left: more records, perhaps
     while (n < 0x7fffffff && step()) {
     }
