@@ -6,34 +6,13 @@
 
 #include <fmt/format.h>
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
+#include "schema/defaults.h"
 
 namespace kparse::proxy {
-namespace {
 
-Interest topic_fields() {
-  Interest interest = Interest::nothing();
-  interest.add(Mark::topic);
-  interest.add(Mark::topic_id);
-  return interest;
-}
-
-/// In a Metadata response, each topic's id follows its name.
-struct TopicIdSink : Sink {
-  std::map<std::string, std::string, std::less<>>& ids;
-  std::string_view name = {};
-
-  void null(NodeId, Bytes) noexcept { name = {}; }
-  void string(NodeId, std::string_view value, Bytes) noexcept { name = value; }
-  void uuid(NodeId, Bytes id) {
-    const bool unknown = std::ranges::all_of(id, [](std::uint8_t byte) { return byte == 0; });
-    if (const auto found = ids.find(name); found != ids.end() && !unknown) found->second = text(id);
-  }
-};
-
-}  // namespace
-
-FaultPlan::FaultPlan(std::vector<FaultRule> rules, std::uint64_t seed) : topic_programs_(topic_fields()) {
+FaultPlan::FaultPlan(std::vector<FaultRule> rules, std::uint64_t seed) : topic_programs_(interest_in({}, {Mark::topic, Mark::topic_id})) {
   // Each rule has its own generator, so that its choices do not depend on the traffic that other rules match.
   std::mt19937_64 seeds(seed);
   for (FaultRule& rule : rules) {
@@ -116,8 +95,11 @@ std::vector<std::string> FaultPlan::unused_rules() const {
 
 void FaultPlan::read_metadata_response(int version, Bytes body) {
   if (topic_ids_.empty()) return;
-  TopicIdSink sink{{}, topic_ids_};
-  (void)walk(topic_programs_.require(*find_api(api_key::metadata)->response, version), body, sink);
+  auto topic = topic_ids_.end();  // Each topic's id follows its name.
+  (void)read_fields(topic_programs_.require(*find_api(api_key::metadata)->response, version), body, [&](const FieldValue& value) {
+    if (field(value.node).mark == Mark::topic) topic = topic_ids_.find(text(value.bytes));
+    else if (topic != topic_ids_.end() && !is_zero(value.bytes)) topic->second = text(value.bytes);
+  });
 }
 
 }  // namespace kparse::proxy

@@ -6,21 +6,12 @@
 
 #include <fmt/format.h>
 
+#include "decode/read_fields.h"
 #include "kparse/detect.h"
 #include "model/proxy_comments.h"
 #include "proxy/redact.h"
 
 namespace kparse::proxy {
-namespace {
-
-Interest fields_that_steer() {
-  Interest interest = Interest::nothing();
-  interest.add(Mark::acks);
-  interest.add(Mark::mechanism);
-  return interest;
-}
-
-}  // namespace
 
 RelayContext::RelayContext(cli::PacketSink& sink, std::vector<FaultRule> rules, std::uint64_t seed, bool shows_secrets,
                            Router route)
@@ -28,7 +19,7 @@ RelayContext::RelayContext(cli::PacketSink& sink, std::vector<FaultRule> rules, 
       plan(std::move(rules), seed),
       show_secrets(shows_secrets),
       router(std::move(route)),
-      request_programs(fields_that_steer()) {}
+      request_programs(interest_in({}, {Mark::acks, Mark::mechanism})) {}
 
 void RelayContext::note_once(const std::string& message) {
   constexpr std::size_t max_remembered = 1000;

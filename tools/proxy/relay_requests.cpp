@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "decode/read_fields.h"
 #include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "model/proxy_comments.h"
@@ -13,14 +14,6 @@
 
 namespace kparse::proxy {
 namespace {
-
-struct SteeringSink : Sink {
-  bool no_acks = false;
-  std::string_view mechanism;
-
-  void integer(NodeId, std::int64_t acks, Bytes) noexcept { no_acks = acks == 0; }
-  void string(NodeId, std::string_view value, Bytes) noexcept { mechanism = value; }
-};
 
 /// Tells a request from a raw SASL token, whose text gives a large key or version.
 bool looks_like_request(const RequestHeader& header) noexcept {
@@ -150,16 +143,16 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
   int body_version = header.version;
   if (context_.reads_drafts && header.known)
     body_version = draft_body_version(*header.api->request, header.version, body);
-  SteeringSink steering;
+  FieldValue steering;
   if (header.api_key == api_key::produce || header.api_key == api_key::sasl_handshake) {
     // A newer version most likely begins like the newest known one.
     const Message& request = *header.api->request;
     if (!header.error)
-      (void)walk(context_.request_programs.require(request, std::min<int>(body_version, request.versions.hi)), body,
-                 steering);
+      steering = read_field(context_.request_programs.require(request, std::min<int>(body_version, request.versions.hi)), body);
   }
+  const bool no_acks = header.api_key == api_key::produce && steering.node != no_node && steering.number == 0;
   if (header.api_key == api_key::sasl_handshake) {
-    mechanism_ = steering.mechanism;
+    mechanism_ = text(steering.bytes);
     client_authenticates_ = broker_authenticates_ = true;
   } else if (!is_part_of_login(header.api_key)) {
     client_authenticates_ = false;
@@ -172,11 +165,11 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
   std::erase_if(pending.faults, [&](const FaultRule* rule) {
     if (rule->action == FaultRule::Action::cut || rule->action == FaultRule::Action::blackhole) {
       pending.replacement = rule;
-      pending.is_local = rule->before_forwarding || steering.no_acks;
+      pending.is_local = rule->before_forwarding || no_acks;
       drops_requests_ = rule->before_forwarding;
       return false;
     }
-    if (steering.no_acks) {
+    if (no_acks) {
       if (rule->before_forwarding) pending.replacement = rule;
       mark_fault(pending, *rule,
                  rule->before_forwarding ? "not forwarded; with acks=0 there is no response"
@@ -205,7 +198,7 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
   // Messages with an unknown key may never get a response, and must not use up the limit.
   const bool has_room = header.api != nullptr || pending_.size() < max_pending_requests / 2;
   const bool responses_are_read = responses_.passing <= 4 + std::uint64_t{INT32_MAX};
-  if (pending.is_local || (!steering.no_acks && has_room && responses_are_read)) pending_.push_back(std::move(pending));
+  if (pending.is_local || (!no_acks && has_room && responses_are_read)) pending_.push_back(std::move(pending));
   return forwards;
 }
 

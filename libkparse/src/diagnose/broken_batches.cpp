@@ -2,6 +2,7 @@
 // Finds and diagnoses the broken batches of a message, for callers that do not read its records themselves.
 #include <algorithm>
 
+#include "decode/read_fields.h"
 #include "diagnose/diagnoser.h"
 #include "kparse/record_walk.h"
 
@@ -49,11 +50,6 @@ struct BrokenBatches : RecordSink {
   }
 };
 
-struct RecordFields : Sink {
-  std::vector<Bytes> all;
-  void records(NodeId /*node*/, Bytes value, Bytes /*span*/) { all.push_back(value); }
-};
-
 }  // namespace
 
 std::vector<Diagnosis> Diagnoser::batches_in(const Message& message, int version, Bytes content, Bytes body,
@@ -61,11 +57,13 @@ std::vector<Diagnosis> Diagnoser::batches_in(const Message& message, int version
   std::vector<Diagnosis> found;
   // A slice of a snapshot may begin anywhere.
   if (message.name == "FetchSnapshotResponse") return found;
-  RecordFields fields;
-  (void)walk(programs_.require(layout_for(message, version, body)), body, fields);
+  std::vector<Bytes> sets;
+  (void)read_fields(programs_.require(layout_for(message, version, body)), body, [&sets](const FieldValue& value) {
+    if (field(value.node).type == Type::records) sets.push_back(value.bytes);
+  });
   Scratch scratch;  // The search uses the other one.
   const BatchBytes input{.message = content, .records = {}, .hidden = 4, .secret = may_hold_secrets(message, content)};
-  for (const Bytes field : fields.all) {
+  for (const Bytes field : sets) {
     BrokenBatches sink{{}, *this, found, input, field, message.kind == Kind::request};
     read_records(field, options, scratch, sink);
   }

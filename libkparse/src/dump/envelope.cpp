@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Envelope (KIP-590): a request inside a request, header and body without a size.
+#include "decode/read_fields.h"
 #include "dump/json_sink.h"
 #include "dump/plain_reader.h"
 #include "kparse/api_key.h"
@@ -47,21 +48,11 @@ void write_header(JsonWriter& out, const RequestHeader& h) noexcept {
   member(out, "innerHeaderVersion", h.header_version);
 }
 
-/// Catches the three fields of an Envelope request.
-struct Fields : Sink {
-  Bytes data, principal;
-  void bytes(NodeId n, Bytes v, Bytes) noexcept {
-    if (field(n).name == "requestData") data = v;
-    if (field(n).name == "requestPrincipal") principal = v;
-  }
-};
-
-struct Name : Sink {
-  std::string_view name;
-  void string(NodeId n, std::string_view v, Bytes) noexcept {
-    if (field(n).name == "name") name = v;
-  }
-};
+Bytes field_named(std::string_view name, const Program& program, Bytes body) {
+  Bytes found;
+  (void)read_fields(program, body, [&](const FieldValue& v) { found = field(v.node).name == name ? v.bytes : found; });
+  return found;
+}
 
 const Message* principal_message() noexcept { return find_message("DefaultPrincipalData"); }
 
@@ -114,20 +105,18 @@ PayloadResult envelope_request(const PayloadOut& to, Bytes b) {
   out.begin_object();
   out.key("envelope");
   PayloadResult result = message_payload(to, *api->request, 0, b);
-  Fields found;
-  (void)walk(to.shared.programs.require(*api->request, 0), b, found);
-  const RequestHeader h = decode_request_header(found.data);
-  if (!h.error && found.data.data()) {
+  const Program& program = to.shared.programs.require(*api->request, 0);
+  const Bytes data = field_named("requestData", program, b), who = field_named("requestPrincipal", program, b);
+  const RequestHeader h = decode_request_header(data);
+  if (!h.error && data.data()) {
     write_header(out, h);
     out.key("innerBodyHex");
-    out.hex(found.data.subspan(h.size));
+    out.hex(data.subspan(h.size));
   }
   const Message* principal = principal_message();
-  if (principal && found.principal.size() > 2) {
-    Name name;
-    (void)walk(to.shared.programs.require(*principal, load_be<std::int16_t>(found.principal.data())),
-               found.principal.subspan(2), name);
-    member(out, "principalName", name.name);
+  if (principal && who.size() > 2) {
+    const Program& inner = to.shared.programs.require(*principal, load_be<std::int16_t>(who.data()));
+    member(out, "principalName", text(field_named("name", inner, who.subspan(2))));
   }
   out.end_object();
   return result;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lint/compaction.h"
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
@@ -35,16 +36,11 @@ struct PolicySink : Sink {
 };
 
 Interest created() {
-  Interest i = Interest::nothing();
-  for (const NodeId n : {create::name, create::configs::name, create::configs::value}) i.add(n);
-  return i;
+  return interest_in({create::name, create::configs::name, create::configs::value});
 }
 
 Interest described() {
-  Interest i = Interest::nothing();
-  for (const NodeId n : {config::resource_type, config::resource_name, config::configs::name, config::configs::value})
-    i.add(n);
-  return i;
+  return interest_in({config::resource_type, config::resource_name, config::configs::name, config::configs::value});
 }
 
 }  // namespace

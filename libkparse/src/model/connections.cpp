@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/connections.h"
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
 #include "kparse/node.h"
@@ -8,7 +9,6 @@
 #include "kparse/walker.h"
 #include "model/brokers.h"
 #include "model/error_code.h"
-#include "model/largest_number.h"
 #include "model/tcp.h"
 
 namespace kparse::model {
@@ -20,16 +20,6 @@ constexpr std::size_t max_software_name = 128;
 bool is_metadata_log(const TopicRef& topic) noexcept {
   if (topic.id == nullptr) return topic.name == "__cluster_metadata";
   return topic.id[15] == 1 && std::all_of(topic.id, topic.id + 15, [](std::uint8_t byte) { return byte == 0; });
-}
-
-Interest number_interest() {
-  Interest interest = Interest::nothing();
-  interest.add(node::fetch_request::replica_id);
-  interest.add(node::fetch_request::replica_state::replica_id);
-  interest.add(node::join_group_request::session_timeout_ms);
-  interest.add(node::join_group_request::rebalance_timeout_ms);
-  interest.add(node::share_fetch_request::max_wait_ms);
-  return interest;
 }
 
 SaslLogin& login_of(Connection& on) {
@@ -68,7 +58,7 @@ Connections::Connections(Model& model)
       brokers_(model.part<Brokers>()),
       tcp_(model.part<Tcp>()),
       clients_(model, "clients", 50'000),
-      numbers_(number_interest()) {
+      numbers_(interest_in({node::fetch_request::replica_id, node::fetch_request::replica_state::replica_id, node::join_group_request::session_timeout_ms, node::join_group_request::rebalance_timeout_ms, node::share_fetch_request::max_wait_ms})) {
   model.add_limit("pending requests of a connection", outstanding_quota_);
   events_.add(closer_, Stage::release);
 }
@@ -213,9 +203,8 @@ void Connections::classify(Connection& on, Exchange& sent, const Request& reques
   if (sent.purpose != Purpose::application) on.inter_broker = on.inter_broker || between_brokers(request);
   // Rules must know a follower before the events of its first Fetch, and on_fetch_asked() comes after them.
   if (request.api_key == api_key::fetch && request.known && !on.fetched && !on.inter_broker) {
-    LargestNumber sink;
-    on.fetched = !walk(numbers_.require(*request.api->request, request.version), request.body, sink);
-    on.inter_broker = sink.number >= 0;
+    on.fetched = !read_fields(numbers_.require(*request.api->request, request.version), request.body,
+                              [&on](const FieldValue& replica) { on.inter_broker = on.inter_broker || replica.number >= 0; });
   }
   // An admin client may send a broker's request later on, so the first request decides what a connection is for.
   if (!std::exchange(on.purpose_known, true)) on.purpose = sent.purpose;
@@ -224,12 +213,13 @@ void Connections::classify(Connection& on, Exchange& sent, const Request& reques
 
 void Connections::read_wait(Connection& on, Exchange& sent, const Request& request) {
   if (!request.known || !request.header_whole) return;
-  LargestNumber ms;
-  (void)walk(numbers_.require(*request.api->request, request.version), request.body, ms);
+  std::int64_t ms = -1;
+  (void)read_fields(numbers_.require(*request.api->request, request.version), request.body,
+                    [&ms](const FieldValue& value) { ms = std::max(ms, value.number); });
   if (request.api_key == api_key::join_group) {
-    on.rebalance_ms = std::max(on.rebalance_ms, static_cast<std::int32_t>(ms.number));
-  } else if (ms.number >= 0) {
-    sent.wait_ns = ms.number * ns_per_ms;
+    on.rebalance_ms = std::max(on.rebalance_ms, static_cast<std::int32_t>(ms));
+  } else if (ms >= 0) {
+    sent.wait_ns = ms * ns_per_ms;
   }
 }
 

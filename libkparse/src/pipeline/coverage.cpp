@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "pipeline/coverage.h"
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 
@@ -15,25 +16,9 @@ constexpr std::uint64_t first_samples_if_newer = 16;
 constexpr int newest_draft_version = 3;
 constexpr std::int32_t sample_distance = 1000;
 
-Interest record_fields() {
-  Interest interest = Interest::nothing();
-  for (std::size_t node = 0; node < fields().size(); ++node) {
-    if (fields()[node].type == Type::records) interest.add(static_cast<NodeId>(node));
-  }
-  return interest;
-}
-
 struct DraftBatches : RecordSink {
   bool found = false;
   void end_batch(const Batch& batch, const Error& /*error*/) noexcept { found = found || batch.draft; }
-};
-
-struct RecordSets : Sink {
-  DraftBatches drafts;
-  Scratch scratch;
-  void records(NodeId /*node*/, Bytes set, Bytes /*span*/) noexcept {
-    read_records(set, {.verify_crc = false, .open = false}, scratch, drafts);
-  }
 };
 
 }  // namespace
@@ -60,11 +45,14 @@ void Coverage::schedule(bool sampled, int version) noexcept {
 
 void Coverage::look_for_drafts(const ConversationInfo& connection, const Message& message, int version, Bytes body) {
   if (counts_.draft_messages || !selection_.criteria().connection(connection)) return;
-  if (!record_programs_) record_programs_.emplace(record_fields());
-  RecordSets sets;
+  if (!record_programs_) record_programs_.emplace(interest_in_records());
+  DraftBatches drafts;
+  Scratch scratch;
   const Layout layout = layout_for(message, draft_body_version(message, version, body), body);
-  (void)walk(record_programs_->require(layout), body, sets);
-  counts_.draft_messages = sets.drafts.found;
+  (void)read_fields(record_programs_->require(layout), body, [&](const FieldValue& set) {
+ read_records(set.bytes, {.verify_crc = false, .open = false}, scratch, drafts);
+});
+  counts_.draft_messages = drafts.found;
 }
 
 void ConnectionCoverage::gap(const Gap& gap) noexcept {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "decode/read_fields.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis {
@@ -11,14 +12,6 @@ namespace {
 
 bool lists(const std::vector<std::string>& list, std::string_view what) {
   return std::ranges::find(list, kept_name(what), kept_name) != list.end();
-}
-
-Interest content_interest() {
-  Interest i = Interest::nothing();
-  i.add(Mark::topic);
-  i.add(Mark::topic_id);
-  i.add(Mark::group);
-  return i;
 }
 
 bool has(const std::vector<std::array<std::uint8_t, 16>>& ids, const std::uint8_t* id) {
@@ -68,6 +61,6 @@ bool Criteria::topic(const TopicRef& topic) const {
 
 bool Criteria::group(std::string_view group) const { return options_.groups.empty() || lists(options_.groups, group); }
 
-NameWalker::NameWalker() : programs_(content_interest()) {}
+NameWalker::NameWalker() : programs_(interest_in({}, {Mark::topic, Mark::topic_id, Mark::group})) {}
 
 }  // namespace kparse::analysis

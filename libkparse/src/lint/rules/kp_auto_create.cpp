@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/keys.h"
@@ -16,17 +17,6 @@ constexpr std::int16_t unknown_topic = 3, leader_not_available = 5;
 constexpr double max_creation_s = 5;
 /// The client may take longer than that to ask again.
 constexpr double max_confirmation_s = 60;
-
-struct AutoCreationFlag : Sink {
-  bool allowed = true;  ///< Before version 4 there is no flag, and the broker's setting alone decides.
-  void boolean(NodeId /*id*/, bool value, Bytes /*span*/) noexcept { allowed = value; }
-};
-
-Interest flag_field() {
-  Interest interest = Interest::nothing();
-  interest.add(node::metadata_request::allow_auto_topic_creation);
-  return interest;
-}
 
 /// A broker creates topics by sending CreateTopics to the controller, with its node id as the client id.
 bool is_broker(const Conn& connection) {
@@ -56,8 +46,9 @@ class AutoCreate final : public Rule {
     if (request.api_key != api_key::metadata || error || !request.known || !request.header_whole ||
         frames().partitions == 0)
       return;
-    AutoCreationFlag flag;
-    if (walk(programs_.require(*request.api->request, request.version), request.body, flag) || !flag.allowed) return;
+    bool allowed = true;  // Before version 4 there is no flag, and the broker's setting alone decides.
+    const auto keep = [&allowed](const FieldValue& flag) { allowed = flag.number != 0; };
+    if (read_fields(programs_.require(*request.api->request, request.version), request.body, keep) || !allowed) return;
     std::vector<std::uint64_t>& serials = allowing_[connection];
     if (serials.size() == max_pending) serials.erase(serials.begin());
     serials.push_back(request.serial);
@@ -131,7 +122,7 @@ class AutoCreate final : public Rule {
   }
 
   static constexpr std::size_t max_pending = 32;
-  ProgramSet programs_{flag_field()};
+  ProgramSet programs_{interest_in({node::metadata_request::allow_auto_topic_creation})};
   PerConnection<std::vector<std::uint64_t>> allowing_{
       model()};  ///< Serials of the latest requests that allow creation.
   ExpiringRoom room_{*this, "topics"};

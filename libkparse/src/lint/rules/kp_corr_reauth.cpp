@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
@@ -8,19 +9,9 @@ namespace {
 
 namespace answer = node::sasl_authenticate_response;
 
-struct LifetimeSink : Sink {
-  std::int64_t ms = -1;
-  void integer(NodeId, std::int64_t v, Bytes) noexcept { ms = v; }
-};
-Interest lifetime_interest() {
-  Interest i = Interest::nothing();
-  i.add(answer::session_lifetime_ms);
-  return i;
-}
-
 class Reauth final : public Rule {
  public:
-  Reauth(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), lifetime_(lifetime_interest()) {}
+  Reauth(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), lifetime_(interest_in({answer::session_lifetime_ms})) {}
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
@@ -46,9 +37,8 @@ class Reauth final : public Rule {
     if (load_be<std::int16_t>(r.body.data()) != 0) return;
     State& s = state_[c];
     s.authenticated = true;
-    LifetimeSink sink;
-    (void)walk(lifetime_.require(*r.api->response, r.version), r.body, sink);
-    if (sink.ms > 0) s.lifetime_ms = sink.ms;
+    const std::int64_t ms = read_field(lifetime_.require(*r.api->response, r.version), r.body).number;
+    if (ms > 0) s.lifetime_ms = ms;
   }
   void on_sasl(const Conn& c, const SaslToken& t) override {
     if (t.frame.from == Side::server) state_[c].authenticated = true;

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "decode/misread.h"
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/telling.h"
@@ -81,23 +82,11 @@ struct SecretSink : Sink {
   NodeId value = no_node;
 };
 
-Interest envelope_interest() {
-  Interest i = Interest::nothing();
-  i.add(node::envelope_request::request_data);
-  i.add(node::envelope_response::response_data);
-  return i;
-}
-
-/// The header and body of the request or response inside an Envelope.
-struct EnvelopeSink : Sink {
-  Bytes data;
-  void bytes(NodeId, Bytes v, Bytes) noexcept { data = v; }
-};
-
 class CredInClear final : public Rule {
  public:
   CredInClear(Desk& d, const RuleInfo& i, const double* o)
-      : Rule(d, i, o), carriers_(carriers(interest())), programs_(interest()), envelopes_(envelope_interest()) {}
+      : Rule(d, i, o), carriers_(carriers(interest())), programs_(interest()),
+        envelopes_(interest_in({node::envelope_request::request_data, node::envelope_response::response_data})) {}
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
@@ -129,9 +118,7 @@ class CredInClear final : public Rule {
   static constexpr std::string_view forwarded = " inside an Envelope";
 
   Bytes inside(const Message& envelope, int version, Bytes body) {
-    EnvelopeSink sink;
-    (void)walk(envelopes_.require(envelope, version), body, sink);
-    return sink.data;
+    return read_field(envelopes_.require(envelope, version), body).bytes;
   }
 
   void look(const Message& m, int version, Bytes body, const Api& api, std::string_view where) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "decode/misread.h"
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
@@ -13,14 +14,10 @@ namespace kparse::lint::kp_dup_topic {
 namespace {
 
 Interest interest() {
-  Interest i = Interest::nothing();
-  for (const NodeId n :
-       {node::produce_request::topic_data::name, node::produce_request::topic_data::topic_id,
-        node::produce_response::responses::name, node::produce_response::responses::topic_id,
-        node::fetch_request::topics::topic, node::fetch_request::topics::topic_id,
-        node::fetch_response::responses::topic, node::fetch_response::responses::topic_id})
-    i.add(n);
-  return i;
+  return interest_in({node::produce_request::topic_data::name, node::produce_request::topic_data::topic_id,
+                      node::produce_response::responses::name, node::produce_response::responses::topic_id,
+                      node::fetch_request::topics::topic, node::fetch_request::topics::topic_id,
+                      node::fetch_response::responses::topic, node::fetch_response::responses::topic_id});
 }
 
 Interest interest_with_partitions() {

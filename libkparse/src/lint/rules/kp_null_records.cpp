@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/rule.h"
@@ -12,13 +13,10 @@ namespace fetched = node::fetch_response::responses;
 namespace shared = node::share_fetch_response::responses;
 
 Interest interest() {
-  Interest i = Interest::nothing();
-  for (const NodeId n : {fetched::topic, fetched::topic_id, fetched::partitions::partition_index,
-                         fetched::partitions::error_code, fetched::partitions::records, shared::topic_id,
-                         shared::partitions::partition_index, shared::partitions::error_code,
-                         shared::partitions::records, shared::partitions::acquired_records::first_offset})
-    i.add(n);
-  return i;
+  return interest_in({fetched::topic, fetched::topic_id, fetched::partitions::partition_index,
+                      fetched::partitions::error_code, fetched::partitions::records, shared::topic_id,
+                      shared::partitions::partition_index, shared::partitions::error_code,
+                      shared::partitions::records, shared::partitions::acquired_records::first_offset});
 }
 
 /// Calls `found(topic, partition)` where records are null without an error.

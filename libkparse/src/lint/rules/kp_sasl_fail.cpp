@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
+#include "decode/misread.h"
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/one_field.h"
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_sasl_fail {
@@ -20,7 +21,8 @@ class SaslFail final : public Rule {
     if (load_be<std::int16_t>(r.body.data()) != authentication_failed) return;
     const std::string cause = c.mechanism + ' ' + c.user;
     hit({.cause = cause}, [&](Text& t) {
-      const std::string message = message_.read(*r.api->response, r.version, r.body);
+      std::string_view message = text(read_field(message_.require(*r.api->response, r.version), r.body).bytes);
+      if (message.size() > 500 || may_misplace_secret(message_, *r.api->response, r.version, r.body)) message = {};
       t << c.server() << " refused to authenticate ";
       if (c.user.empty()) {
         t << c.client();
@@ -34,7 +36,7 @@ class SaslFail final : public Rule {
   }
 
  private:
-  TextFields message_{node::sasl_authenticate_response::error_message};
+  ProgramSet message_{interest_in({node::sasl_authenticate_response::error_message})};
 };
 
 }  // namespace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/one_field.h"
 #include "lint/rule.h"
 
 namespace kparse::lint::kp_sasl_mech {
@@ -17,7 +17,7 @@ class SaslMechanism final : public Rule {
 
   void begin_request(const Conn& c, const Request& r) override {
     if (r.api_key == api_key::sasl_handshake && r.known && r.header_whole)
-      asked_[c] = request_.read(*r.api->request, r.version, r.body, 64);
+      asked_[c] = text(read_field(request_.require(*r.api->request, r.version), r.body).bytes).substr(0, 64);
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
@@ -26,15 +26,18 @@ class SaslMechanism final : public Rule {
     const std::string* const asked = asked_.find(c);
     const std::string mechanism = asked ? *asked : std::string("?");
     hit({.cause = mechanism}, [&](Text& t) {
-      const std::string offered = response_.read(*r.api->response, r.version, r.body);
+      std::string offered;
+      (void)read_fields(response_.require(*r.api->response, r.version), r.body, [&offered](const FieldValue& name) {
+        if (offered.size() + name.bytes.size() < 500) offered.append(offered.empty() ? "" : ", ").append(text(name.bytes));
+      });
       t << c.server() << " does not offer SASL mechanism " << Quoted{mechanism} << "; it offers "
         << Quoted{offered.empty() ? "none" : offered, 200} << ".";
     });
   }
 
  private:
-  TextFields request_{node::sasl_handshake_request::mechanism};
-  TextFields response_{node::sasl_handshake_response::mechanisms};
+  ProgramSet request_{interest_in({node::sasl_handshake_request::mechanism})};
+  ProgramSet response_{interest_in({node::sasl_handshake_response::mechanisms})};
   PerConnection<std::string> asked_{model()};
 };
 

@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/telling.h"
@@ -22,24 +23,6 @@ bool is_valid(std::string_view value) noexcept {
          std::ranges::all_of(value, [](char c) { return is_letter_or_digit(c) || c == '.' || c == '-'; });
 }
 
-/// The first field with an invalid value.
-struct InvalidField : Sink {
-  NodeId id = no_node;
-  std::string value;
-  void string(NodeId field, std::string_view text, Bytes /*span*/) {
-    if (id != no_node || is_valid(text)) return;
-    id = field;
-    value = text.substr(0, max_kept);
-  }
-};
-
-Interest software_fields() {
-  Interest interest = Interest::nothing();
-  interest.add(node::api_versions_request::client_software_name);
-  interest.add(node::api_versions_request::client_software_version);
-  return interest;
-}
-
 class SoftwareInvalid final : public Rule {
  public:
   using Rule::Rule;
@@ -49,9 +32,12 @@ class SoftwareInvalid final : public Rule {
   void end_request(const Conn& connection, const Request& request, const Error& error) override {
     if (request.api_key != api_key::api_versions || !request.known || !request.header_whole) return;
     pending_.erase(connection);
-    InvalidField field;
-    if (error || walk(programs_.require(*request.api->request, request.version), request.body, field)) return;
-    if (field.id != no_node) pending_[connection] = {std::move(field), request.frame.first};
+    FieldValue invalid;
+    const auto keep_first = [&invalid](const FieldValue& value) {
+      if (invalid.node == no_node && value.bytes.data() != nullptr && !is_valid(text(value.bytes))) invalid = value;
+    };
+    if (error || read_fields(programs_.require(*request.api->request, request.version), request.body, keep_first)) return;
+    if (invalid.node != no_node) pending_[connection] = {invalid.node, std::string(text(invalid.bytes).substr(0, max_kept)), request.frame.first};
   }
 
   void on_error(const ErrorSeen& error) override {
@@ -68,26 +54,27 @@ class SoftwareInvalid final : public Rule {
 
  private:
   struct Pending {
-    InvalidField field;
+    NodeId id = no_node;
+    std::string value;
     Stamp at;
   };
 
   void report(const Conn& connection, bool rejected) {
     const Pending* const pending = pending_.find(connection);
     if (pending == nullptr) return;
-    const std::string name = path(pending->field.id);
+    const std::string name = path(pending->id);
     hit({.api = "ApiVersions",
          .cause = name,
          .conn = &connection,
          .at = &pending->at,
          .error_code = rejected ? invalid_request : std::int16_t{0}},
         [&](Text& t) {
-          t << who(connection) << " sends " << name << " \"" << Quoted{pending->field.value} << "\", which "
+          t << who(connection) << " sends " << name << " \"" << Quoted{pending->value} << "\", which "
             << (rejected ? "the broker rejects with INVALID_REQUEST (42)." : "Kafka rejects.");
         });
   }
 
-  ProgramSet programs_{software_fields()};
+  ProgramSet programs_{interest_in({node::api_versions_request::client_software_name, node::api_versions_request::client_software_version})};
   PerConnection<Pending> pending_{model()};
 };
 

@@ -1,29 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "lint/telling.h"
+#include "schema/defaults.h"
 
 namespace kparse::lint::kp_topic_id_zero {
 namespace {
 
 Interest interest() {
-  Interest i = Interest::nothing();
-  i.add(node::produce_request::topic_data::topic_id);
-  i.add(node::fetch_request::topics::topic_id);
-  i.add(node::fetch_request::forgotten_topics_data::topic_id);
-  return i;
+  return interest_in({node::produce_request::topic_data::topic_id, node::fetch_request::topics::topic_id,
+                      node::fetch_request::forgotten_topics_data::topic_id});
 }
-
-struct ZeroSink : Sink {
-  std::uint64_t zeros = 0;
-  NodeId first = no_node;
-  void uuid(NodeId n, Bytes id) noexcept {
-    if (!std::ranges::all_of(id, [](std::uint8_t b) { return b == 0; })) return;
-    if (zeros++ == 0) first = n;
-  }
-};
 
 class TopicIdZero final : public Rule {
  public:
@@ -32,10 +22,12 @@ class TopicIdZero final : public Rule {
   void end_request(const Conn& c, const Request& r, const Error&) override {
     if (frames().parts.data()) return;  // a routine body has no zero topic id
     if (r.api_key < 0 || r.api_key > api_key::fetch || r.version < 13 || !r.known || !r.header_whole) return;
-    ZeroSink sink;
-    (void)walk(programs_.require(*r.api->request, r.version), r.body, sink);
-    if (sink.zeros == 0) return;
-    const std::string what = subject(frames()).text(), where = path(sink.first), cause = what + ' ' + where;
+    NodeId first = no_node;
+    (void)read_fields(programs_.require(*r.api->request, r.version), r.body, [&first](const FieldValue& id) {
+      if (first == no_node && is_zero(id.bytes)) first = id.node;
+    });
+    if (first == no_node) return;
+    const std::string what = subject(frames()).text(), where = path(first), cause = what + ' ' + where;
     hit({.cause = cause},
         [&](Text& t) { t << what << " from " << who(c) << " has an all-zero topic id (" << where << ")."; });
   }
