@@ -3,12 +3,17 @@
 // stops at 1,024 tokens. This code calls nothing of Wireshark's.
 #pragma once
 
-#include "kparse/bytes.h"
+#include "kparse/text.h"
+#include "wire/json_scan.h"
 
 namespace kparse::dissector {
 
 /// True for a JSON object or array within the limits of Wireshark's dissector, which calls deep nesting malformed and
 /// copies a member's whole path for each item: at most 16 levels, and 1,024 bytes of names in a path.
-[[nodiscard]] bool is_dissectable_json(Bytes value) noexcept;
+[[nodiscard]] inline bool is_dissectable_json(Bytes value) noexcept {
+  if (!is_json(value, {.levels = 16, .name_bytes = 1024})) return false;
+  const std::uint8_t first = *skip_json_blanks(value.data(), value.data() + value.size());
+  return (first == '{' || first == '[') && plain_utf8(text(value));
+}
 
 }  // namespace kparse::dissector

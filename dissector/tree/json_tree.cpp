@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A reader of JSON that the library wrote: well-formed, no blanks. Bounded in depth and number all the same.
+#include <algorithm>
 #include <cstring>
 #include <string_view>
 
 #include "experts.h"
 #include "fields.h"
 #include "items.h"
-#include "kparse/convert.h"
 #include "payload_tree.h"
+#include "wire/json_scan.h"
 
 namespace kparse::dissector {
 namespace {
@@ -36,52 +37,18 @@ struct JsonItems {
   }
 };
 
-/// UTF-8 of what \uXXXX stands for: no more bytes than the escape has. NUL, which would end the text, as its picture.
-char* put_code(unsigned code, char* out) noexcept {
-  if (code == 0) code = 0x2400;
-  if (code < 0x80) {
-    *out++ = static_cast<char>(code);
-    return out;
-  }
-  if (code < 0x800) {
-    *out++ = static_cast<char>(0xc0 | code >> 6);
-  } else {
-    *out++ = static_cast<char>(0xe0 | code >> 12);
-    *out++ = static_cast<char>(0x80 | (code >> 6 & 63));
-  }
-  *out++ = static_cast<char>(0x80 | (code & 63));
-  return out;
-}
-
-/// The string that begins here, in packet scope; escapes undone.
-const char* read_string(JsonItems& j) {
-  if (!j.take('"')) return "";
-  const char* stop = j.next;
-  while (stop < j.end && *stop != '"') stop += *stop == '\\' ? 2 : 1;
-  if (stop > j.end) stop = j.end;
-  auto* text = static_cast<char*>(wmem_alloc(j.pinfo->pool, static_cast<std::size_t>(stop - j.next) + 1));
-  char* out = text;
-  while (j.next < stop) {
-    char c = *j.next++;
-    if (c == '\\' && j.next < stop) {
-      c = *j.next++;
-      if (c == 'n') c = '\n';
-      if (c == 't') c = '\t';
-      if (c == 'r') c = '\r';
-      if (c == 'b') c = '\b';
-      if (c == 'f') c = '\f';
-      if (c == 'u' && stop - j.next >= 4) {
-        unsigned code = 0;
-        for (int n = 0; n < 4; ++n) code = code << 4 | static_cast<unsigned>(hex_digit_value(*j.next++));
-        out = put_code(code, out);
-        continue;
-      }
-    }
-    *out++ = c;
-  }
-  *out = 0;
-  (void)j.take('"');
-  return text;
+/// The string that begins here, in packet scope. NUL, which would end it, becomes its picture.
+const char* unescaped(JsonItems& j) {
+  const auto* const from = reinterpret_cast<const std::uint8_t*>(j.next);
+  const auto* const stop = j.peek() == '"' ? skip_json(from, from + (j.end - j.next)) : nullptr;
+  if (stop == nullptr) return "";
+  j.next += stop - from;
+  auto* const result = static_cast<char*>(wmem_alloc0(j.pinfo->pool, static_cast<std::size_t>(stop - from)));
+  Writer plain;
+  unescape_json(text({from + 1, stop - 1}), plain);
+  char* out = result;
+  for (const char c : text(plain.view())) out = c != 0 ? std::copy_n(&c, 1, out) : std::copy_n("\u2400", 3, out);
+  return result;
 }
 
 /// A number, true, false or null.
@@ -101,7 +68,7 @@ const char* path_below(const JsonItems& j, const char* path, const char* name) {
 
 void add_members(JsonItems& j, const char* path, proto_tree* tree, int depth) {
   while (!j.stopped && j.peek() != '}' && j.next < j.end) {
-    const char* const name = read_string(j);
+    const char* const name = unescaped(j);
     if (!j.take(':')) break;
     add_any(j, name, path_below(j, path, name), tree, depth);
     if (!j.take(',')) break;
@@ -134,7 +101,7 @@ void add_any(JsonItems& j, const char* name, const char* path, proto_tree* tree,
       add_elements(j, path, inside, depth + 1);
     return;
   }
-  const char* const value = c == '"' ? read_string(j) : read_word(j);
+  const char* const value = c == '"' ? unescaped(j) : read_word(j);
   const char* const filtered = !j.paths ? name : *path == '\0' ? "value" : path;
   proto_tree_add_string_format(tree, j.field, j.tvb, j.at, j.length,
                                wmem_strdup_printf(j.pinfo->pool, "%s: %s", filtered, value), "%s: %s", name, value);

@@ -10,7 +10,6 @@
 #include "lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
 #include "kparse/analysis/render.h"
-#include "render/wrap.h"
 #include "cli/diagnostics.h"
 
 namespace kparse::findings {
@@ -194,13 +193,6 @@ TEST(Sarif, TheSecondFingerprintSurvivesRewording) {
   other = finding();
   other.error_code = 6;
   EXPECT_NE(print(finding(), "v2"), print(other, "v2"));
-}
-
-TEST(Wrap, BreaksAtBlanks) {
-  EXPECT_EQ(wrapped("one two three", 2, {}, 9), "  one two\n  three\n");
-  EXPECT_EQ(wrapped("one", 4, "- ", 9), "- one\n");
-  EXPECT_EQ(wrapped("averylongword x", 0, {}, 5), "averylongword\nx\n");
-  EXPECT_EQ(wrapped("", 2, {}, 9), "  \n");
 }
 
 TEST(Rules, OneExplained) {

@@ -6,7 +6,6 @@
 #include <random>
 
 #include "lint/finding_table.h"
-#include "lint/flat_table.h"
 
 namespace kparse::lint {
 namespace {
@@ -22,40 +21,14 @@ struct EmptyDesk final : Desk {
   LintOptions chosen;
 };
 
-TEST(LintTables, AFlatTableLosesNothingWhereKeysFallTogether) {
-  struct Poor {
-    std::size_t operator()(std::size_t k) const noexcept { return k % 13; }
-  };
-  const Cluster cluster;
-  model::Model model(cluster);
-  EmptyDesk desk(model);
-  Room room(desk, "things", 60);
-  FlatTable<std::size_t, int, Poor> table;
-  std::map<std::size_t, int> plain;
-  std::mt19937 random(1);
-  for (int n = 0; n < 20'000; ++n) {
-    const std::size_t key = random() % 120;
-    ASSERT_EQ(table.find(key) != nullptr, plain.contains(key));
-    if (random() % 2) {
-      table.erase(key);
-      plain.erase(key);
-    } else if (int* const value = table.get(key, room)) {
-      ASSERT_EQ(++*value, ++plain[key]);
-    }
-    ASSERT_EQ(table.size(), plain.size());
-  }
-  EXPECT_GT(room.left_out(), 0u);
-}
-
 /// Each step has a new key, and key 0 stays in use.
-template <class Table>
-void expect_idle_keys_to_expire() {
+TEST(LintTables, IdleEntriesExpire) {
   const Cluster cluster;
   model::Model model(cluster);
   model.expiry().idle_ns = 20;
   EmptyDesk desk(model);
   ExpiringRoom room(desk, "things", 60);
-  Table table;
+  Bounded<int, int> table;
   for (int n = 1; n <= 1000; ++n) {
     ASSERT_TRUE(model.expiry().advance(n));
     ASSERT_NE(table.get(n, room), nullptr);
@@ -63,11 +36,6 @@ void expect_idle_keys_to_expire() {
   }
   for (int n = 980; n <= 1000; ++n) EXPECT_NE(table.find(n), nullptr);
   EXPECT_EQ(model.expiry().dropped + table.size(), 1001u);
-}
-
-TEST(LintTables, IdleEntriesExpire) {
-  expect_idle_keys_to_expire<Bounded<int, int>>();
-  expect_idle_keys_to_expire<FlatTable<int, int>>();
 }
 
 TEST(LintTables, TheMostSevereFindingsStay) {

@@ -3,7 +3,12 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
+
+#include "kparse/convert.h"
 
 namespace kparse::cli {
 
@@ -43,6 +48,15 @@ constexpr std::string_view take_line(std::string_view& text) noexcept {
   const std::string_view line = text.substr(0, text.find('\n'));
   text.remove_prefix(std::min(line.size() + 1, text.size()));
   return line;
+}
+
+/// Pairs of hex digits, with white space anywhere.
+[[nodiscard]] inline std::optional<std::vector<std::uint8_t>> parse_hex(std::string_view text) {
+  std::string digits(text);
+  std::erase_if(digits, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
+  std::vector<std::uint8_t> bytes(digits.size() / 2);
+  if (!read_hex(digits, bytes.data())) return std::nullopt;
+  return bytes;
 }
 
 }  // namespace kparse::cli

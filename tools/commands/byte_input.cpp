@@ -37,23 +37,4 @@ bool LineReader::next(std::string_view& line) {
   return true;
 }
 
-std::optional<std::vector<std::uint8_t>> parse_hex(std::string_view text) {
-  std::vector<std::uint8_t> out;
-  out.reserve(text.size() / 2);
-  int high = -1;
-  for (const char c : text) {
-    if (c == ' ' || c == '\t' || c == '\r' || c == '\n') continue;
-    const int v = hex_digit_value(c);
-    if (v < 0) return std::nullopt;
-    if (high < 0) {
-      high = v;
-    } else {
-      out.push_back(static_cast<std::uint8_t>(high << 4 | v));
-      high = -1;
-    }
-  }
-  if (high >= 0) return std::nullopt;
-  return out;
-}
-
 }  // namespace kparse::cli

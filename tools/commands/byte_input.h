@@ -44,7 +44,5 @@ class LineReader {
   std::string_view pending_;
 };
 
-/// Bytes of hex digits, blanks between them ignored; nothing if it is something else.
-[[nodiscard]] std::optional<std::vector<std::uint8_t>> parse_hex(std::string_view);
 
 }  // namespace kparse::cli

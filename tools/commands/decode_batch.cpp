@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "cli/words.h"
 #include "commands/batch.h"
 #include "commands/byte_input.h"
 #include "commands/decode_command.h"

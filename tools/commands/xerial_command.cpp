@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/words.h"
 #include "commands/byte_input.h"
 #include "commands/command.h"
 #include "commands/option_kinds.h"

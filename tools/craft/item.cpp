@@ -15,7 +15,6 @@ namespace kparse::craft {
 Item Item::of_bytes(Bytes b, int line) {
   return {.kind = Kind::bytes, .line = line, .text = std::string(kparse::text(b))};
 }
-Item Item::of_integer(std::int64_t v, int line) { return {.kind = Kind::integer, .line = line, .integer = v}; }
 Item Item::of_text(std::string t, int line) { return {.kind = Kind::text, .line = line, .text = std::move(t)}; }
 
 const Item* Item::find(std::string_view name) const noexcept {

@@ -40,7 +40,6 @@ struct Item {
   std::vector<std::string> names{};///< of a map's values
 
   [[nodiscard]] static Item of_bytes(Bytes, int line);
-  [[nodiscard]] static Item of_integer(std::int64_t, int line);
   [[nodiscard]] static Item of_text(std::string, int line);
   [[nodiscard]] static Item of_list(int line) { return {.kind = Kind::list, .line = line}; }
 

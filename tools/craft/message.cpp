@@ -3,51 +3,16 @@
 
 #include <algorithm>
 #include <charconv>
-#include <unordered_set>
 
 #include <fmt/format.h>
 
 #include "craft/base64.h"
 #include "craft/yaml.h"
-#include "wire/read_number.h"
 
 namespace kparse::craft {
 namespace {
 
 constexpr std::size_t max_bytes = 1u << 30;
-
-Item default_of(const Field& f, int version, int line) {
-  const std::string_view text = f.default_value;
-  Item i{.line = line};
-  if (text == "null" && f.nullable.has(version)) return i;
-  if (f.array) return Item::of_list(line);
-  switch (f.type) {
-    case Type::structure:
-      i.kind = Item::Kind::map;
-      break;
-    case Type::boolean:
-      i.kind = Item::Kind::boolean;
-      i.boolean = text == "true";
-      break;
-    case Type::float64:
-      i.kind = Item::Kind::real;
-      if (!text.empty()) read_number(text.data(), text.data() + text.size(), i.real);
-      break;
-    case Type::uuid:
-      return Item::of_bytes(std::array<std::uint8_t, 16>{}, line);
-    case Type::string:
-      return Item::of_text(text == "null" ? "" : std::string(text), line);
-    case Type::bytes:
-      return Item::of_bytes({}, line);
-    case Type::records:
-      if (!f.nullable.has(version)) return Item::of_bytes({}, line);
-      break;
-    default:
-      i.kind = Item::Kind::integer;
-      if (!text.empty()) std::from_chars(text.data(), text.data() + text.size(), i.integer);
-  }
-  return i;
-}
 
 /// What dump adds to Kafka's JSON.
 bool added_by_dump(std::string_view name) { return name.ends_with(".decoded"); }
@@ -74,7 +39,6 @@ void MessageBuilder::complete(Item& map, NodeId node, int version, std::string_v
   const NodeId end = static_cast<NodeId>(node + 1 + field(node).below);
   for (NodeId n = static_cast<NodeId>(node + 1); n < end; n = static_cast<NodeId>(n + 1 + field(n).below)) fields.push_back(n);
 
-  std::unordered_set<std::string_view> there;
   for (std::size_t i = map.names.size(); i-- > 0;) {
     if (added_by_dump(map.names[i])) {
       map.remove(i);
@@ -89,14 +53,6 @@ void MessageBuilder::complete(Item& map, NodeId node, int version, std::string_v
       throw ScriptError(map.items[i].line, fmt::format("{} has no field '{}': {}", of, map.names[i], known));
     }
     prepare(map.items[i], field(*f), *f, version);
-    there.insert(field(*f).name);
-  }
-  for (const NodeId n : fields) {
-    const Field& f = field(n);
-    if (there.contains(f.name) || !f.versions.has(version) || f.tagged.has(version)) continue;
-    Item value = default_of(f, version, map.line);
-    prepare(value, f, n, version);
-    map.add(std::string(f.name), std::move(value));
   }
 }
 
@@ -156,7 +112,7 @@ std::string MessageBuilder::bytes(const Item& i) {
     } else if (!v.scalar() || v.is(Item::Kind::null)) {
       throw ScriptError(v.line, "a text is needed");
     } else {
-      once = i.names[n] == "hex" ? parse_hex(v.text, v.line) : i.names[n] == "base64" ? decode_base64(v.text, v.line) : v.text;
+      once = i.names[n] == "hex" ? hex_bytes(v.text, v.line) : i.names[n] == "base64" ? decode_base64(v.text, v.line) : v.text;
     }
   }
   if (forms != 1) throw ScriptError(i.line, "one of text, hex, base64, records and message is needed");

@@ -15,7 +15,7 @@ namespace kparse::craft {
 class MessageBuilder {
  public:
   /// `now_ms`: the timestamp of records that have none.
-  explicit MessageBuilder(std::int64_t now_ms) : now_ms_(now_ms), encoder_(source_) {}
+  explicit MessageBuilder(std::int64_t now_ms) : now_ms_(now_ms), encoder_(source_) { encoder_.fill_defaults(true); }
   MessageBuilder(const MessageBuilder&) = delete;
 
   /// Appends the message. `body` is a map, or null for one that has nothing but defaults. What it says stays as it is,

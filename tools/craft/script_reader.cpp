@@ -159,8 +159,8 @@ class StepReader {
       return;
     }
     // Of a frame or bytes without a word about their form: hex digits. A token is text.
-    const std::string data = what.is(Item::Kind::text) && kind != "token" ? parse_hex(what.text, what.line)
-                             : what.is(Item::Kind::integer) && kind != "token" ? parse_hex(what.text, what.line)
+    const std::string data = what.is(Item::Kind::text) && kind != "token" ? hex_bytes(what.text, what.line)
+                             : what.is(Item::Kind::integer) && kind != "token" ? hex_bytes(what.text, what.line)
                                                                                : messages_.bytes(what);
     if (kind == "bytes") {
       s.send.data = data;

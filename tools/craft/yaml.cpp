@@ -10,6 +10,7 @@
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
 
+#include "cli/words.h"
 #include "craft/base64.h"
 #include "kparse/convert.h"
 #include "wire/read_number.h"
@@ -51,7 +52,7 @@ void scalar(const YAML::Node& node, Item& to) {
   const std::string& tag = node.Tag();
   if (tag == "!hex") {
     to.kind = Item::Kind::bytes;
-    to.text = parse_hex(to.text, to.line);
+    to.text = hex_bytes(to.text, to.line);
   } else if (tag == "tag:yaml.org,2002:binary") {
     to.kind = Item::Kind::bytes;
     to.text = decode_base64(to.text, to.line);  // YAML::DecodeBase64 reads beyond its table
@@ -149,22 +150,10 @@ class Documents final : public YAML::EventHandler {
 
 }  // namespace
 
-std::string parse_hex(const std::string& text, int line) {
-  std::string out;
-  int high = -1;
-  for (const char c : text) {
-    if (c == ' ' || c == '\n' || c == '\t' || c == '\r') continue;
-    const int v = hex_digit_value(c);
-    if (v < 0) throw ScriptError(line, "hex digits are needed, two for each byte");
-    if (high < 0) {
-      high = v;
-    } else {
-      out += static_cast<char>(high << 4 | v);
-      high = -1;
-    }
-  }
-  if (high >= 0) throw ScriptError(line, "hex digits are needed, two for each byte");
-  return out;
+std::string hex_bytes(const std::string& text, int line) {
+  const auto bytes = cli::parse_hex(text);
+  if (!bytes) throw ScriptError(line, "hex digits are needed, two for each byte");
+  return {bytes->begin(), bytes->end()};
 }
 
 Item parse_script(const std::string& text) {

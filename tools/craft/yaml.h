@@ -14,6 +14,6 @@ namespace kparse::craft {
 [[nodiscard]] Item parse_script(const std::string& text);
 
 /// Hex digits in pairs, blanks between them ignored. Throws.
-[[nodiscard]] std::string parse_hex(const std::string& text, int line);
+[[nodiscard]] std::string hex_bytes(const std::string& text, int line);
 
 }  // namespace kparse::craft

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "render/wrap.h"
+#include "render/reflow.h"
 #include "render/table.h"
 
 namespace kparse::findings {
@@ -49,8 +49,8 @@ void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rul
   for (const RuleInfo* r : rules) {
     const std::string head = fmt::format("{}{}  {}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
                                          paint(style_of(r->severity), name_of(r->severity)));
-    out.write(side_by_side ? analysis::wrapped(r->condition, id + 11, head + std::string(9 - name_of(r->severity).size(), ' '), width)
-                           : head + '\n' + analysis::wrapped(r->condition, 4, {}, width));
+    out.write(side_by_side ? analysis::hanging(head + std::string(9 - name_of(r->severity).size(), ' '), r->condition, id + 11, width)
+                           : head + '\n' + analysis::hanging("    ", r->condition, 4, width));
   }
   out.print("\n{} rules. For details of one, run: kparse rules RULE\n", rules.size());
 }
@@ -58,7 +58,7 @@ void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rul
 void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const RuleInfo& rule, std::size_t width) {
   const auto part = [&](std::string_view name, std::string_view text) {
     if (text.empty()) return;
-    out.write(analysis::wrapped(text, 11, fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' ')),
+    out.write(analysis::hanging(fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' ')), text, 11,
                                 prose_width(width)));
   };
   out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));

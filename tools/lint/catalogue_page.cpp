@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "lint/catalogue.h"
-#include "render/wrap.h"
+#include "render/reflow.h"
 
 namespace kparse::findings {
 namespace {
@@ -140,15 +140,15 @@ std::string rules_page(Rules rules) {
     for (const RuleInfo* r : rules)
       if (r->severity == severity)
         list += fmt::format("{}[{}](#{})", list.empty() ? "" : ", ", r->id.substr(3), anchor(r->id));
-    if (!list.empty()) page += analysis::wrapped(list, 0, fmt::format("**{}** ", name_of(severity)), 120) + "\n";
+    if (!list.empty()) page += analysis::hanging(fmt::format("**{}** ", name_of(severity)), list, 0, 120) + "\n";
   }
   for (const RuleInfo* r : rules) {
     page += fmt::format("## {}\n\n**{}**, per {}{}. ", r->id, name_of(r->severity), scope_text(*r),
                         r->healthy ? "; can occur in healthy traffic" : "");
-    page += analysis::wrapped(escaped(r->condition), 0, " ", 120).substr(1);
+    page += analysis::hanging({}, escaped(r->condition), 0, 120);
     page += fmt::format("\n> {}\n\n", escaped(r->example));
-    page += analysis::wrapped(escaped(r->why), 0, "**Why:** ", 120) + "\n";
-    page += analysis::wrapped(escaped(r->fix), 0, "**To do:** ", 120);
+    page += analysis::hanging("**Why:** ", escaped(r->why), 0, 120) + "\n";
+    page += analysis::hanging("**To do:** ", escaped(r->fix), 0, 120);
     if (!r->options.empty()) {
       page += "\n| option | default | meaning |\n|---|---|---|\n";
       for (const RuleOption& o : r->options)
@@ -157,7 +157,7 @@ std::string rules_page(Rules rules) {
     if (!r->instead.empty()) {
       const std::string ids = more_specific_rules(*r, rules);
       page +=
-          "\n" + analysis::wrapped(fmt::format("Not reported if a more specific rule applies: {}.", ids), 0, {}, 120);
+          "\n" + analysis::hanging({}, fmt::format("Not reported if a more specific rule applies: {}.", ids), 0, 120);
     }
     page += fmt::format("\nSources: {}\n\n", linked_sources(r->sources));
   }

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "cli/words.h"
+#include "wire/utf8_of.h"
 
 namespace kparse::proxy {
 namespace {
@@ -28,12 +29,6 @@ std::string take_logical_line(std::string_view& text) {
   }
 }
 
-void append_utf8(std::string& text, unsigned code) {
-  if (code >= 0x800) text += static_cast<char>(0xe0 | code >> 12);
-  if (code >= 0x80) text += static_cast<char>(code >= 0x800 ? 0x80 | (code >> 6 & 0x3f) : 0xc0 | code >> 6);
-  text += static_cast<char>(code >= 0x80 ? 0x80 | (code & 0x3f) : code);
-}
-
 std::string take_unescaped(std::string_view& line, bool is_key) {
   constexpr std::string_view letters = "tnrf", controls = "\t\n\r\f";
   std::string text;
@@ -44,7 +39,7 @@ std::string take_unescaped(std::string_view& line, bool is_key) {
     unsigned code = 0;
     if (escaped && c == 'u' && line.size() >= 4 &&
         std::from_chars(line.data(), line.data() + 4, code, 16).ptr == line.data() + 4) {
-      append_utf8(text, code);
+      text += utf8_of(code);
       line.remove_prefix(4);
     } else {
       text += escaped && letters.find(c) != std::string_view::npos ? controls[letters.find(c)] : c;

@@ -14,6 +14,7 @@
 #include "analysis/timeline/partition_tracker.h"
 #include "capture/tcp/waits.h"
 #include "model/brokers.h"
+#include "pipeline/filter.h"
 #include "pipeline/reading.h"
 #include "render/human.h"
 
@@ -22,10 +23,6 @@ namespace {
 
 /// How long an incident stays after its end. Some are only recognised when they are over.
 constexpr std::int64_t incident_linger_ns = 10 * second_ns;
-
-bool selects_messages(const FilterOptions& filter) noexcept {
-  return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
-}
 
 void name_brokers(std::vector<Row>& rows, const report::Traffic& traffic) {
   std::map<std::string_view, std::int32_t> ids;

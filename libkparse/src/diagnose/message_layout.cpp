@@ -8,6 +8,7 @@
 #include "diagnose/layout.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
+#include "schema/defaults.h"
 
 namespace kparse::diagnose {
 namespace {
@@ -16,12 +17,6 @@ constexpr Encoding plain_varint{Encoding::Format::unsigned_varint};
 constexpr std::uint32_t size_id = no_node;
 /// socket.request.max.bytes
 constexpr std::int64_t largest_message = 104'857'600;
-
-std::int64_t default_of(const Field& f) noexcept {
-  std::int64_t value = f.default_value == "true" ? 1 : 0;
-  std::from_chars(f.default_value.data(), f.default_value.data() + f.default_value.size(), value);
-  return value;
-}
 
 NodeId next_sibling(NodeId node) noexcept { return static_cast<NodeId>(node + field(node).below + 1); }
 
@@ -69,7 +64,7 @@ class StructReader {
                                               .mark = f.type == Type::uint16 ? Mark::none : f.mark,
                                               .integer = integer,
                                               .in_other_version = written,
-                                              .default_value = f.type == Type::float64 ? 0 : default_of(f)});
+                                              .default_value = f.type == Type::float64 ? 0 : default_boolean(f) ? 1 : default_integer(f)});
     if (f.type == Type::boolean) probe_.expect(value == 0 || value == 1);
     return value;
   }

@@ -73,7 +73,6 @@ class Probe {
   [[nodiscard]] std::size_t position() const noexcept { return at_; }
   [[nodiscard]] Bytes rest() const noexcept { return bytes_.subspan(at_, end_ - at_); }
   [[nodiscard]] Reading& reading() noexcept { return reading_; }
-  [[nodiscard]] bool is_lenient() const noexcept { return options_.lenient; }
 
   /// These return whether reading goes on.
   bool require(bool condition) noexcept;

@@ -151,16 +151,6 @@ inline constexpr auto slide = [] {
   return (found[0] | found[1]) == 0;
 }
 
-/// copy_short() of any size.
-[[gnu::always_inline]] inline bool copy_plain(const char* text, std::size_t size, char* to) noexcept {
-  for (; size > 32; text += 28, to += 28, size -= 28)
-    if (!copy_short(text, 28, to)) return false;
-  if (size >= 4) return copy_short(text, size, to);
-  for (std::size_t n = 0; n < size; ++n)
-    if (!easy::plain(static_cast<std::uint8_t>(to[n] = text[n]) * std::uint64_t{0x0101010101010101})) return false;
-  return true;
-}
-
 /// Writes at most twice as many bytes as it takes.
 inline EasyRun easy_run(const char* text, std::size_t size, char* to) noexcept {
 #if defined(__x86_64__)

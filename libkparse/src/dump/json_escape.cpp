@@ -6,6 +6,7 @@
 #include "dump/utf8.h"
 #include "kparse/convert.h"
 #include "kparse/json.h"
+#include "wire/utf8_of.h"
 
 namespace kparse {
 namespace {
@@ -119,25 +120,7 @@ void JsonWriter::utf16_string(Bytes b) noexcept {
       code = 0x10000 + ((code & 0x3ff) << 10 | (next & 0x3ff));
       at += 2;
     }
-    char utf8[4];
-    std::size_t size = 0;
-    const auto tail = [&](int shift) { utf8[size++] = static_cast<char>(0x80 | (code >> shift & 0x3f)); };
-    if (code < 0x80) {
-      utf8[size++] = static_cast<char>(code);
-    } else if (code < 0x800) {
-      utf8[size++] = static_cast<char>(0xc0 | code >> 6);
-      tail(0);
-    } else if (code < 0x10000) {  // a lone surrogate too: escape() replaces it
-      utf8[size++] = static_cast<char>(0xe0 | code >> 12);
-      tail(6);
-      tail(0);
-    } else {
-      utf8[size++] = static_cast<char>(0xf0 | code >> 18);
-      tail(12);
-      tail(6);
-      tail(0);
-    }
-    (void)escape<false>({utf8, size});
+    (void)escape<false>(utf8_of(code));  // it replaces a lone surrogate
   }
   put('"');
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Pushed client metrics (KIP-714): OpenTelemetry's MetricsData, compressed by a bare codec stream.
 // Source: opentelemetry-proto metrics/v1/metrics.proto, field numbers as there.
+#include <bit>
+
 #include "dump/plain_reader.h"
-#include "dump/protobuf.h"
+#include "wire/proto_wire.h"
 
 namespace kparse {
 namespace {
@@ -12,9 +14,9 @@ constexpr int max_value_depth = 8;  ///< of lists in attribute values
 /// Calls `each` for the fields of a message; false if they are no protobuf.
 template <class F>
 bool fields_of(Bytes b, F each) noexcept {
-  ProtoReader in(b);
-  for (ProtoField f; in.next(f);) each(f);
-  return !in.failed();
+  for (WireField f; !b.empty(); each(f))
+    if (take_wire_field(b, f) || f.type == WireField::group_start || f.type == WireField::group_end) return false;
+  return true;
 }
 
 class MetricsWriter {
@@ -33,10 +35,10 @@ class MetricsWriter {
   void list(std::string_view name, Bytes b, std::uint32_t id, F write) noexcept {
     out_.key(name);
     out_.begin_array();
-    each(b, [&](const ProtoField& f) {
-      if (f.id != id || f.wire != 2) return;
+    each(b, [&](const WireField& f) {
+      if (f.number != id || f.type != 2) return;
       out_.begin_object();
-      write(f.data);
+      write(f.content);
       out_.end_object();
     });
     out_.end_array();
@@ -48,42 +50,42 @@ class MetricsWriter {
   }
 
   void resource_metrics(Bytes b) noexcept {
-    each(b, [this](const ProtoField& f) {
-      if (f.id == 1 && f.wire == 2) attributes("resource", f.data, 1);
+    each(b, [this](const WireField& f) {
+      if (f.number == 1 && f.type == 2) attributes("resource", f.content, 1);
     });
     list("scopeMetrics", b, 2, [this](Bytes s) { scope_metrics(s); });
   }
 
   void scope_metrics(Bytes b) noexcept {
-    each(b, [this](const ProtoField& f) {
-      if (f.id != 1 || f.wire != 2) return;
-      each(f.data, [this](const ProtoField& g) {
-        if (g.id == 1) member(out_, "scope", g.as_text());
-        if (g.id == 2) member(out_, "scopeVersion", g.as_text());
+    each(b, [this](const WireField& f) {
+      if (f.number != 1 || f.type != 2) return;
+      each(f.content, [this](const WireField& g) {
+        if (g.number == 1) member(out_, "scope", text(g.content));
+        if (g.number == 2) member(out_, "scopeVersion", text(g.content));
       });
     });
     list("metrics", b, 2, [this](Bytes m) { metric(m); });
   }
 
   void metric(Bytes b) noexcept {
-    each(b, [this](const ProtoField& f) {
-      switch (f.id) {
+    each(b, [this](const WireField& f) {
+      switch (f.number) {
         case 1:
-          return member(out_, "name", f.as_text());
+          return member(out_, "name", text(f.content));
         case 2:
-          return member(out_, "description", f.as_text());
+          return member(out_, "description", text(f.content));
         case 3:
-          return member(out_, "unit", f.as_text());
+          return member(out_, "unit", text(f.content));
         case 5:
-          return data("gauge", f.data, 7);
+          return data("gauge", f.content, 7);
         case 7:
-          return data("sum", f.data, 7);
+          return data("sum", f.content, 7);
         case 9:
-          return data("histogram", f.data, 9);
+          return data("histogram", f.content, 9);
         case 10:
-          return data("exponentialHistogram", f.data, 1);
+          return data("exponentialHistogram", f.content, 1);
         case 11:
-          return data("summary", f.data, 7);
+          return data("summary", f.content, 7);
         default:
           break;
       }
@@ -94,57 +96,57 @@ class MetricsWriter {
   void data(std::string_view kind, Bytes b, std::uint32_t attributes_id) noexcept {
     member(out_, "type", kind);
     const bool numbers = attributes_id == 7 && kind != "summary";
-    each(b, [&](const ProtoField& f) {
-      if (f.id == 2 && f.wire == 0)
+    each(b, [&](const WireField& f) {
+      if (f.number == 2 && f.type == 0)
         member(out_, "temporality",
-               f.number == 1   ? std::string_view("delta")
-               : f.number == 2 ? "cumulative"
+               f.value == 1   ? std::string_view("delta")
+               : f.value == 2 ? "cumulative"
                                : "unspecified");
-      if (f.id == 3 && f.wire == 0) {
+      if (f.number == 3 && f.type == 0) {
         out_.key("monotonic");
-        out_.boolean(f.number != 0);
+        out_.boolean(f.value != 0);
       }
     });
     list("points", b, 1, [&](Bytes p) { numbers ? number_point(p) : distribution_point(p, attributes_id); });
   }
 
-  void times(const ProtoField& f) noexcept {
-    if (f.wire != 1) return;
-    if (f.id == 2) member(out_, "startTimeNs", f.as_int());
-    if (f.id == 3) member(out_, "timeNs", f.as_int());
+  void times(const WireField& f) noexcept {
+    if (f.type != 1) return;
+    if (f.number == 2) member(out_, "startTimeNs", static_cast<std::int64_t>(f.value));
+    if (f.number == 3) member(out_, "timeNs", static_cast<std::int64_t>(f.value));
   }
 
   void number_point(Bytes b) noexcept {
     attributes("attributes", b, 7);
-    each(b, [this](const ProtoField& f) {
+    each(b, [this](const WireField& f) {
       times(f);
-      if (f.id == 4 && f.wire == 1) real("value", f);
-      if (f.id == 6 && f.wire == 1) member(out_, "value", f.as_int());
+      if (f.number == 4 && f.type == 1) real("value", f);
+      if (f.number == 6 && f.type == 1) member(out_, "value", static_cast<std::int64_t>(f.value));
     });
   }
 
   void distribution_point(Bytes b, std::uint32_t attributes_id) noexcept {
     attributes("attributes", b, attributes_id);
-    each(b, [&](const ProtoField& f) {
+    each(b, [&](const WireField& f) {
       times(f);
-      if (f.wire != 1) return;
-      if (f.id == 4) member(out_, "count", f.as_int());
-      if (f.id == 5) real("sum", f);
-      if (attributes_id == 9 && f.id == 11) real("min", f);
-      if (attributes_id == 9 && f.id == 12) real("max", f);
+      if (f.type != 1) return;
+      if (f.number == 4) member(out_, "count", static_cast<std::int64_t>(f.value));
+      if (f.number == 5) real("sum", f);
+      if (attributes_id == 9 && f.number == 11) real("min", f);
+      if (attributes_id == 9 && f.number == 12) real("max", f);
     });
   }
 
-  void real(std::string_view name, const ProtoField& f) noexcept {
+  void real(std::string_view name, const WireField& f) noexcept {
     out_.key(name);
-    out_.float64(f.as_double());
+    out_.float64(std::bit_cast<double>(f.value));
   }
 
   void attributes(std::string_view name, Bytes b, std::uint32_t id) noexcept {
     out_.key(name);
     out_.begin_object();
-    each(b, [&](const ProtoField& f) {
-      if (f.id == id && f.wire == 2) key_value(f.data, 0);
+    each(b, [&](const WireField& f) {
+      if (f.number == id && f.type == 2) key_value(f.content, 0);
     });
     out_.end_object();
   }
@@ -152,41 +154,41 @@ class MetricsWriter {
   void key_value(Bytes b, int depth) noexcept {
     std::string_view key;
     Bytes value;
-    each(b, [&](const ProtoField& f) {
-      if (f.id == 1) key = f.as_text();
-      if (f.id == 2) value = f.data;
+    each(b, [&](const WireField& f) {
+      if (f.number == 1) key = text(f.content);
+      if (f.number == 2) value = f.content;
     });
     out_.escaped_key(key);
     any_value(value, depth);
   }
 
   void any_value(Bytes b, int depth) noexcept {
-    ProtoField last;
-    each(b, [&](const ProtoField& f) { last = f; });
-    switch (depth < max_value_depth ? last.id : 0) {
+    WireField last;
+    each(b, [&](const WireField& f) { last = f; });
+    switch (depth < max_value_depth ? last.number : 0) {
       case 1:
-        (void)out_.string(last.as_text());
+        (void)out_.string(text(last.content));
         return;
       case 2:
-        return out_.boolean(last.number != 0);
+        return out_.boolean(last.value != 0);
       case 3:
-        return out_.integer(last.as_int());
+        return out_.integer(static_cast<std::int64_t>(last.value));
       case 4:
-        return out_.float64(last.as_double());
+        return out_.float64(std::bit_cast<double>(last.value));
       case 5:
         out_.begin_array();
-        each(last.data, [&](const ProtoField& f) {
-          if (f.id == 1) any_value(f.data, depth + 1);
+        each(last.content, [&](const WireField& f) {
+          if (f.number == 1) any_value(f.content, depth + 1);
         });
         return out_.end_array();
       case 6:
         out_.begin_object();
-        each(last.data, [&](const ProtoField& f) {
-          if (f.id == 1) key_value(f.data, depth + 1);
+        each(last.content, [&](const WireField& f) {
+          if (f.number == 1) key_value(f.content, depth + 1);
         });
         return out_.end_object();
       case 7:
-        return out_.base64(last.data);
+        return out_.base64(last.content);
       default:
         return out_.null();
     }

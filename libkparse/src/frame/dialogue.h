@@ -37,8 +37,6 @@ class Dialogue final : public FramerHost {
   void stop_waiting(Stamp now);
   [[nodiscard]] std::uint64_t unplaced_bytes() const noexcept { return client_.passed() + server_.passed(); }
   void prefetch(Side, int step) const noexcept;
-  /// No on_other any more.
-  void set_named() noexcept { named_ = true; }
 
   bool plausible(Side, Bytes begin) override;
   bool begins_frame(Side, Bytes begin) override;

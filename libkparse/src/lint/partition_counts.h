@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <string_view>
 
-#include "lint/flat_table.h"
 #include "lint/keys.h"
 #include "lint/rule.h"
 
@@ -65,7 +64,7 @@ class PartitionCounts {
 
   const Desk& desk_;
   ExpiringRoom room_;
-  FlatTable<std::uint64_t, Count> counts_;
+  Bounded<std::uint64_t, Count> counts_;
 };
 
 }  // namespace kparse::lint

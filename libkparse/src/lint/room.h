@@ -55,7 +55,7 @@ class Room {
   const Room* counted_ = this;
 };
 
-/// In an endless run, a Bounded or FlatTable with this Room drops its idle entries when it is filling up. Use it if the
+/// In an endless run, a Bounded with this Room drops its idle entries when it is filling up. Use it if the
 /// rule keeps no pointer to an entry beyond the current message, and does not take a missing entry for evidence.
 struct ExpiringRoom : Room {
   template <class Owner>

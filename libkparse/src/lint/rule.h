@@ -260,6 +260,7 @@ class Bounded {
     idle_.use(k);
     return &at->second;
   }
+  [[nodiscard]] bool contains(const Key& k) const { return table_.contains(k); }
   [[nodiscard]] bool empty() const noexcept { return table_.empty(); }
   [[nodiscard]] std::size_t size() const noexcept { return table_.size(); }
   T* get(const Key& k, Room& room) {

@@ -16,6 +16,10 @@
 
 namespace kparse::analysis {
 
+[[nodiscard]] inline bool selects_messages(const FilterOptions& filter) noexcept {
+  return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
+}
+
 /// Stands between the interpreter and an observer. A response passes if its request did, or if its own body names
 /// the topic or group asked for.
 class Filter final : public ForwardingObserver {

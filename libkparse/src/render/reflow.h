@@ -9,6 +9,8 @@
 
 namespace kparse::analysis {
 
+inline constexpr std::size_t text_width = 110;  ///< The longest line of a paragraph.
+
 /// Breaks printable text, which may be painted, at spaces. The first line has `first_width` columns and the others
 /// have `width`. There is always at least one line, and each line closes its own colours.
 ///

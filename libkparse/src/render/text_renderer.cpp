@@ -9,7 +9,6 @@
 #include "render/fitted_table.h"
 #include "render/reflow.h"
 #include "render/table.h"
-#include "render/wrap.h"
 
 namespace kparse::analysis {
 namespace {
@@ -47,9 +46,8 @@ void TextRenderer::write_line(std::size_t indent, const Spans& spans) {
 void TextRenderer::write(const Paragraph& paragraph) {
   const std::string text = painted(paragraph.text);
   const std::string lead = painted(paragraph.lead);
-  if (width_ == 0) return out_.write(wrapped(text, paragraph.indent, lead));
   out_.write(hanging(lead.empty() ? std::string(paragraph.indent, ' ') : lead, text, paragraph.indent,
-                     std::min(width_, text_width)));
+                     width_ == 0 ? text_width : std::min(width_, text_width)));
 }
 
 void TextRenderer::write_fitted(const ItemList& list) {

@@ -5,7 +5,7 @@
 
 #include "kparse/convert.h"
 #include "kparse/wrappers.h"
-#include "serde/proto_wire.h"
+#include "wire/proto_wire.h"
 #include "serde/schema.h"
 
 namespace kparse::serde {

@@ -28,7 +28,6 @@ class Listing {
   [[nodiscard]] std::size_t size() const noexcept { return items_.size(); }
   /// Over all bodies.
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
-  void count_left_out(std::uint64_t n) noexcept { left_out_ += n; }
 
  private:
   std::vector<T> items_;

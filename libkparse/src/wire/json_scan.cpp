@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "wire/json_scan.h"
+#include "wire/utf8_of.h"
 
 #include <algorithm>
 #include <charconv>
@@ -61,19 +62,21 @@ Pointer skip_word(Pointer at, Pointer end, std::string_view word) noexcept {
 }
 
 /// Array or object, from its bracket on.
-Pointer skip_nested(Pointer at, Pointer end, int depth) noexcept {
+Pointer skip_nested(Pointer at, Pointer end, JsonLimits left) noexcept {
+  if (left.levels <= 0 || left.name_bytes < 0) return nullptr;
   const bool object = *at == '{';
   const std::uint8_t close = object ? '}' : ']';
   at = skip_json_blanks(at + 1, end);
   if (at < end && *at == close) return at + 1;
   while (true) {
+    const Pointer name = at = skip_json_blanks(at, end);
     if (object) {
-      at = skip_string(skip_json_blanks(at, end), end);
+      at = skip_string(at, end);
       if (!at) return nullptr;
       at = skip_json_blanks(at, end);
       if (at == end || *at++ != ':') return nullptr;
     }
-    if (!(at = skip_json(at, end, depth + 1))) return nullptr;
+    if (!(at = skip_json(at, end, {left.levels - 1, left.name_bytes - (at - name)}))) return nullptr;
     at = skip_json_blanks(at, end);
     if (at == end) return nullptr;
     if (*at == close) return at + 1;
@@ -82,20 +85,7 @@ Pointer skip_nested(Pointer at, Pointer end, int depth) noexcept {
 }
 
 void utf8(std::uint32_t c, Writer& out) noexcept {
-  const auto put = [&out](std::uint32_t b) { out.be(static_cast<std::uint8_t>(b)); };
-  if (c < 0x80) return put(c);
-  if (c < 0x800) {
-    put(0xc0 | c >> 6);
-  } else {
-    if (c < 0x10000) {
-      put(0xe0 | c >> 12);
-    } else {
-      put(0xf0 | c >> 18);
-      put(0x80 | (c >> 12 & 0x3f));
-    }
-    put(0x80 | (c >> 6 & 0x3f));
-  }
-  put(0x80 | (c & 0x3f));
+  for (const char byte : utf8_of(c)) out.be(static_cast<std::uint8_t>(byte));
 }
 
 /// Four digits; the text was checked.
@@ -141,15 +131,15 @@ const std::uint8_t* skip_json_blanks(const std::uint8_t* at, const std::uint8_t*
   return at;
 }
 
-const std::uint8_t* skip_json(const std::uint8_t* at, const std::uint8_t* end, int depth) noexcept {
+const std::uint8_t* skip_json(const std::uint8_t* at, const std::uint8_t* end, JsonLimits limits) noexcept {
   at = skip_json_blanks(at, end);
-  if (at == end || depth > max_json_depth) return nullptr;
+  if (at == end) return nullptr;
   switch (*at) {
     case '"':
       return skip_string(at, end);
     case '{':
     case '[':
-      return skip_nested(at, end, depth);
+      return skip_nested(at, end, limits);
     case 't':
       return skip_word(at, end, "true");
     case 'f':
@@ -161,10 +151,10 @@ const std::uint8_t* skip_json(const std::uint8_t* at, const std::uint8_t* end, i
   }
 }
 
-bool is_json(Bytes b) noexcept {
+bool is_json(Bytes b, JsonLimits limits) noexcept {
   if (b.empty()) return false;
   const std::uint8_t* const end = b.data() + b.size();
-  const std::uint8_t* const at = skip_json(b.data(), end);
+  const std::uint8_t* const at = skip_json(b.data(), end, limits);
   return at && skip_json_blanks(at, end) == end;
 }
 
@@ -204,7 +194,7 @@ bool JsonMembers::next(JsonMember& out) noexcept {
   at = skip_json_blanks(at, end_);
   if (at == end_ || *at != ':') return false;
   const std::uint8_t* const value = skip_json_blanks(at + 1, end_);
-  if (!(at = skip_json(value, end_, 1))) return false;
+  if (!(at = skip_json(value, end_, {max_json_depth - 1}))) return false;
   out.value = text({value, static_cast<std::size_t>(at - value)});
   first_ = false;
   at_ = at;

@@ -11,12 +11,16 @@
 namespace kparse {
 
 inline constexpr int max_json_depth = 32;
+struct JsonLimits {
+  int levels = max_json_depth;
+  std::ptrdiff_t name_bytes = PTRDIFF_MAX;  ///< in the path to an array or object
+};
 
 /// The byte after the value that begins at `at` (blanks before it are skipped), or nullptr: none, or too deep.
-[[nodiscard]] const std::uint8_t* skip_json(const std::uint8_t* at, const std::uint8_t* end, int depth = 0) noexcept;
+[[nodiscard]] const std::uint8_t* skip_json(const std::uint8_t* at, const std::uint8_t* end, JsonLimits = {}) noexcept;
 [[nodiscard]] const std::uint8_t* skip_json_blanks(const std::uint8_t* at, const std::uint8_t* end) noexcept;
 /// One value and blanks, nothing else.
-[[nodiscard]] bool is_json(Bytes) noexcept;
+[[nodiscard]] bool is_json(Bytes, JsonLimits = {}) noexcept;
 /// Appends the UTF-8 text of a JSON string, given without its quotes. An unpaired surrogate becomes U+FFFD.
 void unescape_json(std::string_view escaped, Writer& out) noexcept;
 

@@ -1,17 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/convert.h"
+#include "wire/utf8_of.h"
 
 namespace kparse {
-namespace {
-
-void append_code_point(std::string& to, std::uint32_t code) {
-  const int continuation = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-  constexpr std::uint32_t lead[] = {0, 0xc0, 0xe0, 0xf0};
-  to += static_cast<char>(lead[continuation] | code >> (6 * continuation));
-  for (int i = continuation - 1; i >= 0; --i) to += static_cast<char>(0x80 | (code >> (6 * i) & 0x3f));
-}
-
-}  // namespace
 
 std::string text_file_to_utf8(std::string content) {
   if (content.starts_with("\xef\xbb\xbf")) return content.substr(3);
@@ -32,9 +23,9 @@ std::string text_file_to_utf8(std::string content) {
     } else if (code >> 11 == 0x1b) {
       code = replacement;
     }
-    append_code_point(text, code);
+    text += utf8_of(code);
   }
-  if (content.size() % 2 != 0) append_code_point(text, replacement);
+  if (content.size() % 2 != 0) text += utf8_of(replacement);
   return text;
 }
 

@@ -6,13 +6,11 @@
 #include "kparse/analysis/summary.h"
 #include "kparse/saturate.h"
 #include "model/brokers.h"
+#include "model/ports.h"
 
 namespace kparse::analysis::details {
 
 namespace {
-
-/// A dead broker speaks nothing, but others of its cluster mostly do, at the same port.
-std::string_view port_of(std::string_view endpoint) noexcept { return endpoint.substr(endpoint.rfind(':') + 1); }
 
 void add_bounded(std::map<std::string, NetworkRow, std::less<>>& rows, std::uint64_t& left_out, std::string_view key,
                  const NetworkRow& row) {
@@ -59,7 +57,7 @@ void NetworkObserver::add(const model::Connection& c, Network& network) const {
     }
   }
   if ((c.kafka || traffic_.brokers().is_kafka(c.server())) && network.kafka_ports.size() < Network::max_rows)
-    network.kafka_ports.emplace(port_of(c.server()));
+    network.kafka_ports.emplace(std::to_string(model::port_of(c.server())));
   network.add(c.server(), r);
   if (r.kafka) network.add_client(host_of(c.info->client), r);
 }
@@ -115,7 +113,8 @@ void Network::merge(const Network& other) {
 std::map<std::string, NetworkRow, std::less<>> Network::troubled_brokers() const {
   auto rows = servers;
   std::erase_if(rows, [this](const auto& row) {
-    return row.second.quiet() || (!row.second.kafka && !kafka_ports.contains(port_of(row.first)));
+    // A dead broker sends nothing, but others of its cluster mostly do, at the same port.
+    return row.second.quiet() || (!row.second.kafka && !kafka_ports.contains(std::to_string(model::port_of(row.first))));
   });
   return rows;
 }

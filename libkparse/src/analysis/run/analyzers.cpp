@@ -21,6 +21,7 @@
 #include "model/brokers.h"
 #include "model/estimates.h"
 #include "model/routing.h"
+#include "pipeline/filter.h"
 #include "pipeline/reading.h"
 
 namespace kparse::analysis {
@@ -43,10 +44,6 @@ bool keeps_history(const AnalyzerOptions& o) {
 trace::Options with_limits(trace::Options options, const RecordOptions& records) {
   options.records = {.max_batch = records.max_batch, .max_ratio = records.max_ratio, .values = records.values};
   return options;
-}
-
-bool selects_messages(const FilterOptions& filter) noexcept {
-  return !filter.apis.empty() || !filter.topics.empty() || !filter.groups.empty() || !filter.clients.empty();
 }
 
 /// The analysis runs beside callbacks such as on_progress, so it must not touch the caller's code or data.

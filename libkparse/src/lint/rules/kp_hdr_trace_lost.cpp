@@ -4,7 +4,6 @@
 #include "headers/trace_context.h"
 #include "kparse/record_walk.h"
 #include "lint/batch_rule.h"
-#include "lint/flat_table.h"
 
 namespace kparse::lint::kp_hdr_trace_lost {
 namespace {
@@ -107,7 +106,7 @@ class HdrTraceLost final : public BatchRule {
   bool here_ = false;
   std::uint64_t with_ = 0;
   Room room_{*this, "consumed records", 150'000};
-  FlatTable<std::size_t, bool> consumed_;
+  Bounded<std::size_t, bool> consumed_;
   Tallies<Client> pairs_{*this};
 };
 

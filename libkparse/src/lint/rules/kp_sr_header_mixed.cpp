@@ -21,12 +21,13 @@ class SrHeaderMixed final : public BatchRule {
   void end_record(const RecordsSeen&, const Batch&, const Record&) override { with_ += std::exchange(here_, false); }
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const std::uint64_t with = std::exchange(with_, 0);
-    if ((with == 0 && !f.value_ids) || f.batch.control || r.via == Via::snapshot) return;
+    const bool prefixed = f.value_ids && f.value_ids->found() > 0;
+    if ((with == 0 && !prefixed) || f.batch.control || r.via == Via::snapshot) return;
     Topic* const t = topics_.of_topic(r);
     if (!t) return;
     if (with > 0) t->headers.add(frame().first, with);
     // A value beside a header may begin with such bytes by chance.
-    if (f.value_ids && with < static_cast<std::uint64_t>(f.records)) {
+    if (prefixed && with < static_cast<std::uint64_t>(f.records)) {
       const std::uint64_t others = static_cast<std::uint64_t>(f.records) - with;
       t->prefixes.add(frame().first, with == 0 ? f.value_ids->found() : std::min(others, plain(f)));
     }

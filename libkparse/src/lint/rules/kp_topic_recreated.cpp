@@ -6,7 +6,6 @@
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/text.h"
-#include "lint/one_field.h"
 #include "lint/telling.h"
 
 namespace kparse::lint::kp_topic_recreated {

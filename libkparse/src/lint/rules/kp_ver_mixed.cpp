@@ -5,6 +5,7 @@
 
 #include "kparse/api_key.h"
 #include "lint/advertised.h"
+#include "model/ports.h"
 
 namespace kparse::lint::kp_ver_mixed {
 namespace {
@@ -13,8 +14,6 @@ using Endpoint = std::pair<std::string, std::int32_t>;
 
 /// On clients' listeners, not on controllers'.
 bool for_clients(const Ranges& r) { return find_range(r, api_key::produce) && find_range(r, api_key::metadata); }
-
-std::string_view port_of(std::string_view server) { return server.substr(server.rfind(':') + 1); }
 
 class Mixed final : public AdvertisedRule {
  public:
@@ -74,7 +73,7 @@ class Mixed final : public AdvertisedRule {
       const Ranges* ranges = nullptr;
       int servers = 0;
       for (const auto& [server, r] : servers_) {
-        if (port_of(server) != port) continue;
+        if (model::port_of(server) != b.second) continue;
         ++servers;
         name = &server;
         ranges = &r;

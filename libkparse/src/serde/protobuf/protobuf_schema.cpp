@@ -7,7 +7,7 @@
 
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
-#include "serde/proto_wire.h"
+#include "wire/proto_wire.h"
 #include "serde/protobuf/descriptors.h"
 #include "serde/protobuf/message_json.h"
 

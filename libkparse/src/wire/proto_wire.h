@@ -7,7 +7,7 @@
 #include "kparse/bytes.h"
 #include "kparse/varint.h"
 
-namespace kparse::serde {
+namespace kparse {
 
 struct WireField {
   enum Type : std::uint8_t { varint, fixed64, sized, group_start, group_end, fixed32 };
@@ -15,7 +15,7 @@ struct WireField {
   std::uint64_t number = 0;
   unsigned type = 0;
   Bytes content;
-  std::uint64_t value = 0;  ///< Of a varint.
+  std::uint64_t value = 0;  ///< Of a varint or a fixed-size field.
 };
 
 /// Removes one field from `bytes`. Returns what is wrong with it, or null.
@@ -33,8 +33,10 @@ inline const char* take_wire_field(Bytes& bytes, WireField& field) noexcept {
     size = field.type == WireField::fixed64 ? 8 : field.type == WireField::fixed32 ? 4 : 0;
   if (at == nullptr || size > static_cast<std::uint64_t>(end - at)) return "the data ends";
   field.content = {at, size};
+  if (field.type != WireField::sized)
+    for (std::size_t i = 0; i < size; ++i) field.value |= std::uint64_t{at[i]} << 8 * i;
   bytes = {at + size, end};
   return nullptr;
 }
 
-}  // namespace kparse::serde
+}  // namespace kparse
