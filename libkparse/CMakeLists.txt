@@ -75,6 +75,7 @@ find_package(OpenSSL 3.0 ${needed} COMPONENTS Crypto ${global})  # for the layer
 include(archives.cmake)
 kparse_link_archives(${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD)
 
+kparse_layer(support)
 foreach(layer wire compress schema decode encode frame records headers dump diagnose session model lint)
   include(src/${layer}/layer.cmake)
 endforeach()

@@ -52,7 +52,7 @@ if(KPARSE_STATIC)
   target_link_libraries(kparse_analysis PRIVATE pcap dbus-1)  # Debian's libpcap uses D-Bus
 endif()
 
-include(fmt/fmt.cmake)
+include(package/fmt/fmt.cmake)
 
 # What it takes to include the private headers.
 add_library(kparse_analysis_headers INTERFACE)
@@ -66,7 +66,8 @@ target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_a
 
 # Each folder is compiled as one unit, so that calls within it can be inlined.
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${analysis_sources}/analysis/*)
-foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders})
+foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders}
+               ${analysis_sources}/analysis/incidents/detectors ${analysis_sources}/analysis/incidents/harm)
   cmake_path(GET folder FILENAME name)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_library(kparse_analysis_${name} OBJECT ${sources})
@@ -74,7 +75,7 @@ foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders
   target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
 endforeach()
 
-target_link_libraries(kparse_analysis_parts PRIVATE PkgConfig::ZSTD)
+target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)
 
 # The HTML report embeds its style sheet and script. Its content security policy allows them by their hashes.
 set(html ${analysis_sources}/analysis/html)

@@ -122,7 +122,7 @@ if wants slow; then
 fi
 # shellcheck disable=SC2086  # a list of words
 require "installing packages" install_packages $packages
-KPARSE_JOBS=$(cmake -P cmake/jobs.cmake) || exit 2
+KPARSE_JOBS=$(cmake -P tools/cmake/jobs.cmake) || exit 2
 export KPARSE_JOBS CTEST_PARALLEL_LEVEL=$KPARSE_JOBS
 
 if wants quick || wants extended || wants slow || wants analyzer; then

@@ -26,7 +26,7 @@ mkdir -p "$out"
 
 git archive --prefix="kparse-$version/" -o "$out/kparse-$version.tar.gz" HEAD
 
-tools/profile.sh build/packages -DKPARSE_TESTS=OFF ${KPARSE_MAINTAINER:+"-DKPARSE_MAINTAINER=$KPARSE_MAINTAINER"}
+tools/packaging/profile.sh build/packages -DKPARSE_TESTS=OFF ${KPARSE_MAINTAINER:+"-DKPARSE_MAINTAINER=$KPARSE_MAINTAINER"}
 cpack --config build/packages/CPackConfig.cmake -B "$out"
 compgen -G "$out/kparse-wireshark_*.deb" >/dev/null || die "the plugin was not built"
 rm -r "$out/_CPack_Packages"
@@ -39,7 +39,7 @@ done
 
 python3 -m venv build/wheel-venv
 build/wheel-venv/bin/pip wheel --quiet --no-deps --wheel-dir "$out" --config-settings build-dir=build/wheel .
-tools/notices.sh >"$out/kparse-$version-wheel-licences.txt"
+tools/packaging/notices.sh >"$out/kparse-$version-wheel-licences.txt"
 
 cd "$out"
 sums=$(sha256sum -- *)

@@ -104,7 +104,8 @@ class BrokenRecordReader {
       return at + size;
     }
     std::int32_t narrow = 0;
-    const std::uint8_t* const after = encoding == Encoding::messagepack ? read_messagepack_int(at, end, narrow) : read_tfile_int(at, end, narrow);
+    const std::uint8_t* const after =
+        encoding == Encoding::messagepack ? read_messagepack_int(at, end, narrow) : read_tfile_int(at, end, narrow);
     value = narrow;
     return after;
   }

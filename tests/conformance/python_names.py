@@ -33,7 +33,7 @@ def show(name, value):
 
 
 def show_names():
-    sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tools/python"))
+    sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tools/bindings/python"))
     sys.modules["kparse._native"] = MagicMock()
     import kparse
 

@@ -7,10 +7,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "lint/catalogue.h"
+#include "common/lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
 #include "kparse/analysis/render.h"
-#include "cli/diagnostics.h"
+#include "common/process/diagnostics.h"
 
 namespace kparse::findings {
 namespace {

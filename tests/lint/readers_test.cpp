@@ -4,7 +4,7 @@
 #include <deque>
 
 #include "kparse/api_key.h"
-#include "lint/engine.h"
+#include "lint/engine/engine.h"
 #include "model/readers.h"
 
 namespace kparse::test {

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "lint/settings.h"
+#include "common/lint/settings.h"
 
 namespace kparse::findings {
 namespace {

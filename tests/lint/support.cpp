@@ -10,10 +10,10 @@
 #include <stdexcept>
 
 #include "capture/file/pcapng_writer.h"
-#include "craft/item.h"
-#include "craft/script.h"
-#include "craft/timeline.h"
-#include "craft/yaml.h"
+#include "command/craft/item.h"
+#include "command/craft/script.h"
+#include "command/craft/timeline.h"
+#include "command/craft/yaml.h"
 #include "kparse/json.h"
 #include "pipeline/event_source.h"
 

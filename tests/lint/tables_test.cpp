@@ -5,7 +5,7 @@
 #include <map>
 #include <random>
 
-#include "lint/finding_table.h"
+#include "lint/engine/finding_table.h"
 
 namespace kparse::lint {
 namespace {

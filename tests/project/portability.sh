@@ -52,7 +52,7 @@ mingw() {
   configure $build -DKPARSE_TOOLS=OFF -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN=OFF -DKPARSE_ISAL=OFF
   compile $build "kparse_(wire|schema|decode|encode|frame|records|headers|dump|session|lint)[.]dir" "$compiler"
   # The second time as programs for Windows have them: after its macros.
-  find libkparse/include tools/c/include -name '*.h' -printf '#include <%P>\n' | sort >$build/headers.cpp
+  find libkparse/include tools/bindings/c/include -name '*.h' -printf '#include <%P>\n' | sort >$build/headers.cpp
   for first in cstddef windows.h; do
     $compiler -std=c++20 -Wall -Wextra -fsyntax-only -DNOMINMAX -DWIN32_LEAN_AND_MEAN -include $first -Ilibkparse/include \
       -Itools/c/include -I$build/libkparse/generated/include $build/headers.cpp
@@ -62,7 +62,7 @@ mingw() {
 [ $# -gt 0 ] || set -- fallbacks libc++ mingw
 # shellcheck disable=SC2086  # a list of words
 install_packages $build_packages $plugin_packages $quick_packages $test_packages
-jobs=$(cmake -P cmake/jobs.cmake)
+jobs=$(cmake -P tools/cmake/jobs.cmake)
 for check; do
   case $check in
     fallbacks) fallbacks ;;

@@ -27,7 +27,7 @@ check() {
   printf '%s\n%s\n' "$1" "$(grep -vE '^[0-9]+ warnings? ' <<<"$log")"
 }
 export -f check
-printf '%s\0' "${files[@]}" | xargs -0 -P "$(cmake -P cmake/jobs.cmake)" -n 1 bash -c 'check "$0"' | tee $work/log
+printf '%s\0' "${files[@]}" | xargs -0 -P "$(cmake -P tools/cmake/jobs.cmake)" -n 1 bash -c 'check "$0"' | tee $work/log
 wrong=$(grep -cE '^[^ ]*\.(cpp|h):[0-9]+:[0-9]+: (error|warning):' $work/log)
 echo "${#files[@]} checked, $wrong wrong"
 [ "$wrong" -eq 0 ]

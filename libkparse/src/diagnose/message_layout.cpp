@@ -64,7 +64,9 @@ class StructReader {
                                               .mark = f.type == Type::uint16 ? Mark::none : f.mark,
                                               .integer = integer,
                                               .in_other_version = written,
-                                              .default_value = f.type == Type::float64 ? 0 : default_boolean(f) ? 1 : default_integer(f)});
+                                              .default_value = f.type == Type::float64 ? 0
+                                                               : default_boolean(f)    ? 1
+                                                                                       : default_integer(f)});
     if (f.type == Type::boolean) probe_.expect(value == 0 || value == 1);
     return value;
   }

@@ -6,7 +6,7 @@
 #include "dump/utf8.h"
 #include "kparse/convert.h"
 #include "kparse/json.h"
-#include "wire/utf8_of.h"
+#include "support/utf8_of.h"
 
 namespace kparse {
 namespace {

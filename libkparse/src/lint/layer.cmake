@@ -9,11 +9,11 @@ endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc CONTENT "${lint_rules_text}" @ONLY)
 
 kparse_layer(lint
-  SOURCES body_pass.cpp check.cpp checker.cpp compaction.cpp diagnoses.cpp engine.cpp injected.cpp
-          finding_table.cpp header_pass.cpp linter.cpp odd_varints.cpp
-          partitioners.cpp record_pass.cpp registry.cpp roster.cpp rule.cpp text.cpp tls_handshakes.cpp
-          stuck_fetches.cpp tallies.cpp ${lint_rule_files}
+  SOURCES passes/body_pass.cpp engine/check.cpp engine/checker.cpp common/compaction.cpp passes/diagnoses.cpp engine/engine.cpp engine/injected.cpp
+          engine/finding_table.cpp passes/header_pass.cpp engine/linter.cpp passes/odd_varints.cpp
+          common/partitioners.cpp passes/record_pass.cpp engine/registry.cpp engine/roster.cpp engine/rule.cpp engine/text.cpp common/tls_handshakes.cpp
+          common/stuck_fetches.cpp common/tallies.cpp ${lint_rule_files}
   USES model headers diagnose
 )
 target_include_directories(kparse_lint PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated-lint)
-include(${CMAKE_CURRENT_LIST_DIR}/error_severity.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/common/error_severity.cmake)

@@ -11,7 +11,8 @@
 
 namespace kparse::model {
 
-ClusterIdReader::ClusterIdReader() : programs_(interest_in({node::metadata_response::cluster_id, node::describe_cluster_response::cluster_id})) {}
+ClusterIdReader::ClusterIdReader()
+    : programs_(interest_in({node::metadata_response::cluster_id, node::describe_cluster_response::cluster_id})) {}
 
 std::string_view ClusterIdReader::read(const Response& response) {
   const bool has_id =

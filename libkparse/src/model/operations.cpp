@@ -7,7 +7,11 @@
 
 namespace kparse::model {
 
-Operations::Operations(Model& model) : traffic_(model.part<Connections>()), programs_(interest_in({node::broker_heartbeat_request::broker_id, node::broker_heartbeat_request::want_shut_down, node::controlled_shutdown_request::broker_id, node::leader_and_isr_request::topic_states::partition_states::adding_replicas})) {}
+Operations::Operations(Model& model)
+    : traffic_(model.part<Connections>()),
+      programs_(interest_in({node::broker_heartbeat_request::broker_id, node::broker_heartbeat_request::want_shut_down,
+                             node::controlled_shutdown_request::broker_id,
+                             node::leader_and_isr_request::topic_states::partition_states::adding_replicas})) {}
 
 void Operations::end_request(const ConversationInfo& /*c*/, const Request& request, const Error& error) {
   using Kind = OperationRequested::Kind;
@@ -19,10 +23,13 @@ void Operations::end_request(const ConversationInfo& /*c*/, const Request& reque
   if (error || !request.known || !request.header_whole) return;
   std::int64_t broker = -1;
   bool wants_shutdown = false;
-  (void)read_fields(programs_.require(*request.api->request, request.version), request.body, [&](const FieldValue& value) {
-    if (value.node == node::broker_heartbeat_request::want_shut_down) wants_shutdown = value.number != 0;
-    else broker = std::max(broker, value.number);
-  });
+  (void)read_fields(programs_.require(*request.api->request, request.version), request.body,
+                    [&](const FieldValue& value) {
+                      if (value.node == node::broker_heartbeat_request::want_shut_down)
+                        wants_shutdown = value.number != 0;
+                      else
+                        broker = std::max(broker, value.number);
+                    });
   if (broker < 0) return;
   if (key == api_key::leader_and_isr) emit(OperationRequested{traffic_.origin(), Kind::reassignment, -1});
   if (key == api_key::controlled_shutdown || wants_shutdown)

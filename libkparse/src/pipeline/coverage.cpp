@@ -50,8 +50,8 @@ void Coverage::look_for_drafts(const ConversationInfo& connection, const Message
   Scratch scratch;
   const Layout layout = layout_for(message, draft_body_version(message, version, body), body);
   (void)read_fields(record_programs_->require(layout), body, [&](const FieldValue& set) {
- read_records(set.bytes, {.verify_crc = false, .open = false}, scratch, drafts);
-});
+    read_records(set.bytes, {.verify_crc = false, .open = false}, scratch, drafts);
+  });
   counts_.draft_messages = drafts.found;
 }
 

@@ -6,12 +6,12 @@
 #include <functional>
 #include <string>
 
-#include "capture/hash_table.h"
 #include "capture/tcp/waits.h"
 #include "kparse/analysis/run_stats.h"
 #include "pipeline/coverage.h"
 #include "pipeline/event_queue.h"
 #include "pipeline/path_finder.h"
+#include "support/hash_table.h"
 
 namespace kparse::analysis {
 

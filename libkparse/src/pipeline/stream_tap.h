@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <memory>
 
-#include "capture/hash_table.h"
 #include "capture/tcp/tcp.h"
 #include "kparse/stream_listener.h"
 #include "pipeline/tls_gate.h"
+#include "support/hash_table.h"
 
 namespace kparse::analysis {
 

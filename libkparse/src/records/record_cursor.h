@@ -54,7 +54,7 @@ class RecordCursor {
     return true;
   }
   /// The field that was read last, or that is wrong.
-  [[nodiscard]] const RecordField& field() const noexcept { return field_; }
+  [[nodiscard]] const RecordField &field() const noexcept { return field_; }
   /// Where the record ends, or the data if its length is wrong.
   [[nodiscard]] std::size_t end() const noexcept { return position() + rest_.size(); }
 
@@ -63,7 +63,11 @@ class RecordCursor {
 
   [[nodiscard]] std::size_t position() const noexcept { return static_cast<std::size_t>(rest_.data() - data_.data()); }
   bool fail(Code code, std::int64_t need) noexcept {
-    error_ = {.code = code, .limit = limit_, .offset = position(), .need = static_cast<std::uint64_t>(need), .have = rest_.size()};
+    error_ = {.code = code,
+              .limit = limit_,
+              .offset = position(),
+              .need = static_cast<std::uint64_t>(need),
+              .have = rest_.size()};
     return false;
   }
   bool take(Kind kind, std::int64_t bytes, std::int64_t value) {
@@ -89,7 +93,8 @@ class RecordCursor {
     return field_.number <= std::ssize(rest_) || fail(Code::truncated, field_.number);
   }
   bool sized(Kind length, Kind kind) {
-    return size(length, kind != Kind::header_name) && take(kind, std::max<std::int64_t>(field_.number, 0), field_.number);
+    return size(length, kind != Kind::header_name) &&
+           take(kind, std::max<std::int64_t>(field_.number, 0), field_.number);
   }
 
   Bytes data_, rest_;

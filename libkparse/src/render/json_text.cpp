@@ -5,7 +5,7 @@
 #include <rapidjson/reader.h>
 
 #include "kparse/schema.h"
-#include "render/json_dom.h"
+#include "support/json_dom.h"
 #include "render/short_escapes.h"
 
 #include <charconv>

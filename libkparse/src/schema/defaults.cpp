@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "wire/read_number.h"
+#include "support/read_number.h"
 
 namespace kparse {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "render/json_dom.h"
+#include "support/json_dom.h"
 
 namespace kparse::serde {
 

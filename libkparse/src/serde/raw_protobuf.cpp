@@ -5,8 +5,8 @@
 
 #include "kparse/convert.h"
 #include "kparse/wrappers.h"
-#include "wire/proto_wire.h"
 #include "serde/schema.h"
+#include "wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

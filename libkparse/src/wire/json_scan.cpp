@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "wire/json_scan.h"
-#include "wire/utf8_of.h"
+#include "support/utf8_of.h"
 
 #include <algorithm>
 #include <charconv>

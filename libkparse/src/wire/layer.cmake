@@ -5,6 +5,7 @@ if(KPARSE_HAS_ISAL)
 endif()
 kparse_layer(wire
   SOURCES convert.cpp cpu.cpp crc.cpp error.cpp json_scan.cpp text_file.cpp tls_info.cpp varint.cpp writer.cpp
+  USES support
   LIBRARIES ${crc_library}
 )
 if(KPARSE_HAS_ISAL)

@@ -10,7 +10,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "command/cli"))
 from kparse_case import SAMPLES, KparseCase
 
-SHARED = Path(os.environ.get("KPARSE_SHARED", SAMPLES.parents[2] / "shared")) / "captures"
+SHARED = Path(os.environ.get("KPARSE_SHARED", SAMPLES.parents[1] / "tests/data")) / "captures"
 if not SHARED.is_dir():
     SHARED = Path(__file__).resolve().parents[2] / "data/captures"
 CLUSTER = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"

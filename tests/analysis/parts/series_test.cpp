@@ -8,8 +8,8 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/parts/change_recorder.h"
 #include "analysis/run/analyzers.h"
+#include "analysis/saved/change_recorder.h"
 #include "kparse/analysis.h"
 
 namespace kparse::analysis {

@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-SOURCE = HERE.parents[2] / "tools" / "python"
+SOURCE = HERE.parents[2] / "tools/bindings/python"
 
 
 def run(*words):

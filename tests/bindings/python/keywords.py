@@ -10,7 +10,7 @@ import textwrap
 from pathlib import Path
 from typing import NamedTuple
 
-TARGET = Path(__file__).resolve().parents[3] / "tools/python/kparse/keywords.py"
+TARGET = Path(__file__).resolve().parents[3] / "tools/bindings/python/kparse/keywords.py"
 
 HEAD = '''\
 # SPDX-License-Identifier: MIT

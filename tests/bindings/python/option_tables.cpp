@@ -4,8 +4,8 @@
 #include <array>
 #include <iostream>
 
-#include "c/check_options.h"
-#include "c/invocation.h"
+#include "bindings/c/check_options.h"
+#include "bindings/c/invocation.h"
 
 namespace {
 

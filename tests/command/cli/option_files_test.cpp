@@ -9,9 +9,9 @@
 
 #include <gtest/gtest.h>
 
-#include "commands/arguments.h"
-#include "commands/command.h"
-#include "commands/command_spec.h"
+#include "command/command_spec.h"
+#include "common/options/arguments.h"
+#include "common/options/command.h"
 #include "process.h"
 
 namespace kparse::cli {

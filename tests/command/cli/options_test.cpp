@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "commands/options.h"
+#include "common/options/options.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "commands/arguments.h"
-#include "commands/command_line.h"
+#include "common/options/arguments.h"
+#include "common/options/command_line.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "cli/time_text.h"
-#include "commands/parse.h"
+#include "common/process/time_text.h"
+#include "common/options/parse.h"
 #include "pipeline/selection_values.h"
 
 #include <gtest/gtest.h>

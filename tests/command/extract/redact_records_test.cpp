@@ -5,7 +5,7 @@
 #include <random>
 #include <string>
 
-#include "extract/redact_records.h"
+#include "command/extract/redact_records.h"
 #include "kparse/record_walk.h"
 #include "kparse/record_writer.h"
 

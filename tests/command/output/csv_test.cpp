@@ -7,8 +7,8 @@
 #include <limits>
 #include <string>
 
-#include "cli/diagnostics.h"
-#include "cli/file_output.h"
+#include "common/process/diagnostics.h"
+#include "common/process/file_output.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "cli/file_output.h"
+#include "common/process/file_output.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@
 #include <sstream>
 #include <string>
 
-#include "cli/diagnostics.h"
+#include "common/process/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

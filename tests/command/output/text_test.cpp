@@ -6,9 +6,9 @@
 #include <cstdlib>
 #include <string>
 
-#include "cli/color.h"
-#include "cli/diagnostics.h"
-#include "cli/file_output.h"
+#include "common/process/color.h"
+#include "common/process/diagnostics.h"
+#include "common/process/file_output.h"
 #include "render/table.h"
 
 namespace kparse::cli {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "cli/whole_file.h"
+#include "common/process/whole_file.h"
 
 #include <gtest/gtest.h>
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Refusals and address rewriting for every version of every API.
-#include "proxy/refusal.h"
+#include "command/proxy/refusal.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 #include <string>
 
+#include "command/proxy/rewrite.h"
 #include "kparse/builder.h"
-#include "proxy/rewrite.h"
 
 namespace kparse::proxy {
 namespace {

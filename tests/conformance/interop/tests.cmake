@@ -5,7 +5,7 @@ set(interop ${CMAKE_CURRENT_LIST_DIR})
 add_executable(interop
   ${interop}/main.cpp ${interop}/records.cpp ${interop}/xerial.cpp ${interop}/messages.cpp
   ${interop}/../../core/encode/encoding.cpp ${interop}/../../core/encode/generator.cpp ${interop}/../../core/decode/support.cpp
-  ${interop}/../../core/dump/json_check.cpp ${interop}/../../../tools/commands/json_source.cpp)
+  ${interop}/../../core/dump/json_check.cpp ${interop}/../../../tools/common/commands/json_source.cpp)
 set_target_properties(interop PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(interop PRIVATE kparse_records kparse_encode kparse_dump GTest::gtest)
 target_include_directories(interop SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})

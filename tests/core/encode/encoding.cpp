@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "encoding.h"
 
-#include "commands/json_source.h"
+#include "common/commands/json_source.h"
 
 namespace kparse::test {
 

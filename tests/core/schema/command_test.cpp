@@ -5,9 +5,9 @@
 
 #include <set>
 
-#include "commands/schema_about.h"
-#include "commands/schema_find.h"
-#include "commands/schema_json.h"
+#include "command/schema_about.h"
+#include "common/options/schema_find.h"
+#include "command/schema_json.h"
 
 namespace kparse::cli {
 namespace {

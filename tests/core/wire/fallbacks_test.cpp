@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "kparse/crc.h"
+#include "support/read_number.h"
 #include "wire/cpu.h"
 #include "wire/portable_crc.h"
-#include "wire/read_number.h"
 
 namespace kparse::test {
 namespace {

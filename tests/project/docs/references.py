@@ -50,7 +50,7 @@ def checks(kparse):
         for header in HEADER.findall(code):
             yield (
                 page,
-                any(next(ROOT.glob(f"{top}/include/{header}*"), None) for top in ("libkparse", "tools/c")),
+                any(next(ROOT.glob(f"{top}/include/{header}*"), None) for top in ("libkparse", "tools/bindings/c")),
                 f"no header {header}",
             )
     for page in pages:

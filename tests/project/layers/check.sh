@@ -8,7 +8,7 @@ cd "$here/../../.." || exit 2
 faults=0
 fault() { echo "$*"; faults=$((faults + 1)); }
 
-analysis='^libkparse/src/(capture|pipeline|render|analysis)/'  # kparse::analysis
+analysis='^libkparse/src/((capture|pipeline|render|analysis)/|support/(hash_table|json_dom))'  # kparse::analysis
 declare -A may also layer_of
 while read -r name rest; do
   case $name in
@@ -18,6 +18,12 @@ while read -r name rest; do
     *) may[$name]=" $name $rest " ;;
   esac
 done <"$here/layers.txt"
+
+# find_layer PATH: sets `layer` to the innermost folder that is one.
+find_layer() {
+  layer=${1%/*}
+  while [[ -z ${may[$layer]:-} && $layer == */* ]]; do layer=${layer%/*}; done
+}
 
 # allowed FILE LAYER INCLUDE
 allowed() {
@@ -30,31 +36,25 @@ allowed() {
       [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/project/layers/layers.txt"; return; }
       [[ ${may[$2]} == *" library "* ]] && return ;;
     absl/* | fmt/*) layer=external ; [[ $1 == tools/* || $1 =~ $analysis ]] && return ;;
-    analysis/*) layer=${target%/*} ;;
-    */*) layer=${target%%/*}; [[ $1 == tools/* && $layer == lint ]] && layer=${layer}_tool ;;
+    support/*) return ;;
+    */*) find_layer "$target"; [[ $layer =~ ^(wire|schema|decode)$ && ${may[$2]} == *" library "* ]] && return ;;
     *) layer=$2 ;;  # beside the file
   esac
   [[ ${may[$2]} == *" $layer "* ]] || fault "$1: $2 may not include $target ($layer)"
 }
 
-check_includes() {  # FOLDER LAYER
-  local file line
-  [ -n "${may[$2]:-}" ] || { fault "$1: no layer of tests/project/layers/layers.txt"; return; }
+check_includes() {  # FOLDER [LAYER]
+  local file line layer=${2:-}
   while IFS=: read -r file line; do
+    [ $# -gt 1 ] || find_layer "${file#"$1"/}"
+    [ -n "${may[$layer]:-}" ] || { fault "$file: no layer of tests/project/layers/layers.txt"; continue; }
     line=${line#*\"}
-    allowed "$file" "$2" "${line%%\"*}"
+    allowed "$file" "$layer" "${line%%\"*}"
   done < <(grep -rHE '^ *# *include +"' --include='*.h' --include='*.cpp' "$1")
 }
 
-for folder in libkparse/src/*/ libkparse/src/analysis/*/; do
-  folder=${folder%/}
-  [ "$folder" = libkparse/src/analysis ] || check_includes "$folder" "${folder#libkparse/src/}"
-done
-for folder in tools/*/; do
-  layer=$(basename "$folder")
-  case $layer in lint) layer=${layer}_tool ;; esac
-  check_includes "${folder%/}" "$layer"
-done
+check_includes libkparse/src
+check_includes tools
 check_includes dissector dissector
 check_includes libkparse/include/kparse/analysis results
 for header in libkparse/include/kparse/*.h; do
@@ -67,11 +67,11 @@ done
 while read -r hit; do fault "$hit: not in the library"; done < <(
   grep -rnE '^ *# *include +[<"](absl|fmt|rapidjson|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
     grep -vE "$analysis|^libkparse/src/serde/.*<rapidjson/")
-while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use capture/hash_table.h"; done < <(
+while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use support/hash_table.h"; done < <(
   grep -rnE '^ *# *include +[<"]absl/container' --exclude=hash_table.h libkparse/src)
 while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls and to the proxy's channel"; done < <(
   grep -rnE '^ *# *include +[<"]openssl/' --include='*.h' --include='*.cpp' libkparse dissector tools |
-    grep -vE '^(libkparse/src/tls/|tools/proxy/(channel|tls_stores).cpp:)')
+    grep -vE '^(libkparse/src/tls/|tools/command/proxy/(channel|tls_stores).cpp:)')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
     grep -vE 'wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
@@ -79,13 +79,13 @@ while read -r hit; do fault "$hit: settings of the process belong to the command
   grep -rnE '\b(getenv|setenv|mallopt|malloc_trim|madvise|sigaction|signal|pthread_sigmask|sigprocmask|set_terminate|set_new_handler|setlocale|atexit) *\(' \
     --include='*.h' --include='*.cpp' libkparse/src libkparse/include)
 while read -r hit; do fault "$hit: rules and detectors use the model's PerConnection and PerRequest"; done < <(
-  grep -rnE '\b(Connection|Request)Map\b|(connection|request)_map\.h' libkparse/src/lint libkparse/src/analysis/{incidents,harm})
+  grep -rnE '\b(Connection|Request)Map\b|(connection|request)_map\.h' libkparse/src/lint libkparse/src/analysis/incidents)
 while read -r hit; do fault "$hit: nothing includes tests"; done < <(
   grep -rnE '^ *# *include +"(\.\./)*tests/' --include='*.h' --include='*.cpp' libkparse tools dissector samples)
 
 while IFS= read -r -d '' file; do
   head -n 2 "$file" | grep -q 'SPDX-License-Identifier: ' || fault "$file: no SPDX line at the top"
-done < <(find CMakeLists.txt cmake .ci .clang-format .clang-tidy libkparse tools tests samples dissector -path tests/data -prune -o -type f \
+done < <(find CMakeLists.txt .ci .clang-format .clang-tidy libkparse tools tests samples dissector -path tests/data -prune -o -type f \
   \( -name '*.h' -o -name '*.cpp' -o -name '*.k' -o -name '*.cmake' -o -name CMakeLists.txt -o -name '*.sh' -o -path .ci/run -o -name '.clang-*' \) -print0)
 
 while read -r lines file; do

@@ -77,7 +77,7 @@ if(EXISTS ${prefix}/bin/kparse)
 endif()
 
 file(RENAME ${prefix} ${box}/installed)
-run(${CMAKE_COMMAND} -DBUILD=${box} -P ${SOURCE}/../../../cmake/uninstall.cmake)
+run(${CMAKE_COMMAND} -DBUILD=${box} -P ${SOURCE}/../../../tools/cmake/uninstall.cmake)
 file(GLOB_RECURSE left LIST_DIRECTORIES true RELATIVE ${box}/installed ${box}/installed/*)
 list(FILTER left INCLUDE REGEX "kparse|Kafka|\\.[a-z1]+$")
 list(FILTER left EXCLUDE REGEX "vendor_completions.d$")

@@ -16,7 +16,7 @@ done
 for shared in OFF ON; do
   cmake -G Ninja -S "$box" -B "$box/build" "-DURL=file://$PWD" "-DTAG=$commit" -DBUILD_SHARED_LIBS=$shared \
     --no-warn-unused-cli "${hidden[@]}" >/dev/null
-  cmake --build "$box/build" -j "$(cmake -P cmake/jobs.cmake)" >"$box/log" || { cat "$box/log"; exit 1; }
+  cmake --build "$box/build" -j "$(cmake -P tools/cmake/jobs.cmake)" >"$box/log" || { cat "$box/log"; exit 1; }
   [ "$("$box/build/user")" = "ApiVersions errorCode" ]
   if ldd "$box/build/user" | grep libkparse >/dev/null; then [ $shared = ON ]; else [ $shared = OFF ]; fi
   [ $shared = OFF ] || continue

@@ -124,15 +124,17 @@ class Tidy:
             unit = self.unit_of(file)
             groups[unit if file in self.units or file.suffix == ".h" else Unit(str(file), unit.flags)].append(file)
         units = sorted(groups, key=lambda unit: -len(groups[unit]))
-        jobs = int(subprocess.check_output(["cmake", "-P", ROOT / "cmake/jobs.cmake"]))
+        jobs = int(subprocess.check_output(["cmake", "-P", ROOT / "tools/cmake/jobs.cmake"]))
         with ThreadPoolExecutor(jobs) as pool:
             return list(pool.map(lambda unit: self.check_unit(unit, groups[unit]), units))
 
     def findings(self, files: set[Path]) -> list[str]:
         """Checks the source files, then the headers that none of them includes."""
-        module = ROOT / "tools/python"
+        module = ROOT / "tools/bindings/python"
         if any(file.parent == module for file in files) and module / "module.cpp" not in self.units:
-            print("clang-tidy leaves out tools/python, which tests/bindings/python/environment.py has not built")
+            print(
+                "clang-tidy leaves out tools/bindings/python, which tests/bindings/python/environment.py has not built"
+            )
             files = {file for file in files if file.parent != module}
         results = self.check_together(file for file in files if file.suffix == ".cpp")
         seen = {path for _, read in results for path in read}

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "conform/judge.h"
+#include "command/conform/judge.h"
+#include "command/proxy/properties.h"
+#include "command/proxy/relay.h"
 #include "input.h"
-#include "proxy/properties.h"
-#include "proxy/relay.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

@@ -7,7 +7,7 @@
 
 #include "input.h"
 #include "kparse/json.h"
-#include "render/json_dom.h"
+#include "support/json_dom.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

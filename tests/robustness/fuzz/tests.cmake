@@ -8,7 +8,7 @@ if(KPARSE_TOOLS)
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
     ${folder}/messages.cpp ${folder}/mistakes.cpp ${folder}/observed.cpp ${folder}/parts.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
-    ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/commands/json_source.cpp
+    ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/common/commands/json_source.cpp
     ${folder}/log_segment.cpp ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/records/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/stream/segment_search.cpp
     ${PROJECT_SOURCE_DIR}/dissector/records/broken_record.cpp ${PROJECT_SOURCE_DIR}/dissector/common/tshark_options.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
@@ -29,7 +29,7 @@ if(KPARSE_TOOLS)
   target_link_libraries(summary_seeds PRIVATE kparse_fuzz_targets)
 
   if(KPARSE_FUZZ)
-    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff kparse_analysis_summary kparse_serde)
+    foreach(part kparse_analysis_render kparse_tool_lint kparse_analysis_diff kparse_analysis_saved kparse_serde)
       target_compile_options(${part} PRIVATE -fsanitize-ignorelist=${folder}/sanitizer-ignore.txt)
     endforeach()
     foreach(target ${targets})

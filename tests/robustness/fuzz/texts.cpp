@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Files that people write.
-#include "cli/topic_list.h"
-#include "craft/item.h"
-#include "craft/script.h"
-#include "craft/timeline.h"
+#include "common/process/topic_list.h"
+#include "command/craft/item.h"
+#include "command/craft/script.h"
+#include "command/craft/timeline.h"
 #include "input.h"
 #include "kparse/convert.h"
 #include "kparse/header_register.h"
-#include "lint/baseline.h"
-#include "lint/settings.h"
+#include "common/lint/baseline.h"
+#include "common/lint/settings.h"
 #include "memory_file.h"
 #include "targets.h"
 

@@ -4,12 +4,12 @@
 
 #include "analysis/records/record_template.h"
 #include "capture/file/source.h"
-#include "cli/time_text.h"
+#include "common/paste/hex_view.h"
+#include "common/paste/paste.h"
+#include "common/process/time_text.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
 #include "memory_file.h"
-#include "paste/hex_view.h"
-#include "paste/paste.h"
 #include "pipeline/selection_values.h"
 #include "targets.h"
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "capture/hash_table.h"
+#include "support/hash_table.h"
 #include "kparse/analysis/bounded.h"
 #include "model/budget.h"
 

@@ -9,7 +9,7 @@
 #include "analysis/common/topic_labels.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
-#include "lint/stuck_fetches.h"
+#include "lint/common/stuck_fetches.h"
 
 namespace kparse::analysis::details {
 

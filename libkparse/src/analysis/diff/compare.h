@@ -8,7 +8,7 @@
 
 #include "analysis/diff/profile.h"
 #include "kparse/analysis/diff.h"
-#include "render/json_dom.h"
+#include "support/json_dom.h"
 
 namespace kparse::analysis::diff {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "kparse/convert.h"
-#include "lint/error_severity.h"
+#include "lint/common/error_severity.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::incidents {

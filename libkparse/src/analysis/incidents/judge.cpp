@@ -5,8 +5,8 @@
 
 #include "analysis/incidents/claims.h"
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/detectors/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
-#include "analysis/incidents/injected_faults.h"
 #include "analysis/incidents/root_causes.h"
 #include "analysis/incidents/signals.h"
 #include "model/error_code.h"

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "capture/hash_table.h"
+#include "support/hash_table.h"
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
 #include "kparse/request_map.h"

@@ -10,8 +10,8 @@
 
 #include "analysis/common/model.h"
 #include "kparse/analysis/pipeline.h"
-#include "lint/engine.h"
-#include "lint/stuck_fetches.h"
+#include "lint/common/stuck_fetches.h"
+#include "lint/engine/engine.h"
 #include "pipeline/event_source.h"
 
 namespace kparse::analysis {

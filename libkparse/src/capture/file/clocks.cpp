@@ -9,11 +9,11 @@
 #include "capture/file/clock_links.h"
 #include "capture/file/source.h"
 #include "capture/file/virtual_file.h"
-#include "capture/hash_table.h"
 #include "capture/net/decoder.h"
 #include "capture/net/fingerprint.h"
 #include "capture/tcp/tcp_options.h"
 #include "kparse/saturate.h"
+#include "support/hash_table.h"
 
 namespace kparse::capture {
 namespace {

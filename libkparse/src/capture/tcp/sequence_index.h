@@ -6,8 +6,8 @@
 
 #include <absl/functional/function_ref.h>
 
-#include "capture/hash_table.h"
 #include "capture/tcp/conn.h"
+#include "support/hash_table.h"
 
 namespace kparse::capture {
 

@@ -11,8 +11,8 @@
 #include <map>
 #include <utility>
 
-#include "capture/hash_table.h"
 #include "kparse/stamp.h"
+#include "support/hash_table.h"
 
 namespace kparse::capture {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/rule.h"
-#include "lint/tallies.h"
-#include "lint/telling.h"
+#include "lint/engine/rule.h"
+#include "lint/common/tallies.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_acks0 {
 namespace {

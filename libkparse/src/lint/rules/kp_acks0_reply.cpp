@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_acks0_reply {
 namespace {

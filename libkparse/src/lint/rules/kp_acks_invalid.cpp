@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_acks_invalid {
 namespace {

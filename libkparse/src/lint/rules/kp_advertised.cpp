@@ -5,8 +5,8 @@
 
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "lint/keys.h"
-#include "lint/rule.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
 #include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_advertised {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "decode/plausible.h"
 #include "kparse/api_key.h"
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_apiv_fallback {
 namespace {

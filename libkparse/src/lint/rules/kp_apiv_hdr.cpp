@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // lint/diagnoses.cpp reports it.
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_apiv_hdr {
 

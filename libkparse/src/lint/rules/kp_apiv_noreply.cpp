@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_apiv_noreply {
 namespace {

@@ -6,9 +6,9 @@
 #include <unordered_set>
 #include <vector>
 
-#include "lint/group_payloads.h"
-#include "lint/partition_counts.h"
-#include "lint/subject.h"
+#include "lint/common/group_payloads.h"
+#include "lint/common/partition_counts.h"
+#include "lint/common/subject.h"
 
 namespace kparse::lint::kp_assign_none {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "lint/group_payloads.h"
-#include "lint/subject.h"
+#include "lint/common/group_payloads.h"
+#include "lint/common/subject.h"
 
 namespace kparse::lint::kp_assign_twice {
 namespace {

@@ -6,8 +6,8 @@
 #include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/keys.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_auto_create {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
-#include "lint/broken_records.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/broken_records.h"
 
 namespace kparse::lint::kp_batch_count {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
-#include "lint/inner_messages.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/inner_messages.h"
 
 namespace kparse::lint::kp_batch_ts {
 namespace {

@@ -2,7 +2,7 @@
 #include <ctime>
 #include <utility>
 
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_batch_tsrange {
 namespace {

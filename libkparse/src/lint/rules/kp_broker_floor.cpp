@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
 #include "kparse/releases.h"
-#include "lint/advertised.h"
-#include "lint/keys.h"
+#include "lint/common/advertised.h"
+#include "lint/common/keys.h"
 
 namespace kparse::lint::kp_broker_floor {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
+#include "lint/engine/rule.h"
 #include "model/offsets.h"
 
 namespace kparse::lint::kp_commit_back {

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <list>
 
-#include "lint/keys.h"
-#include "lint/rule.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
 #include "model/offsets.h"
 
 namespace kparse::lint::kp_commit_rate {

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "kparse/compress.h"
-#include "lint/tallies.h"
-#include "lint/telling.h"
+#include "lint/common/tallies.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_compr_off {
 namespace {

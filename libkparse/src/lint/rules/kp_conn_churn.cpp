@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_conn_churn {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/advertised.h"
-#include "lint/keys.h"
-#include "lint/telling.h"
+#include "lint/common/advertised.h"
+#include "lint/common/keys.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_controller_listener {
 namespace {

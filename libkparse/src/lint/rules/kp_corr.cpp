@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <array>
 
-#include "lint/out_of_turn.h"
+#include "lint/common/out_of_turn.h"
 
 namespace kparse::lint::kp_corr {
 namespace {

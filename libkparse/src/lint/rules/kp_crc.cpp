@@ -2,9 +2,9 @@
 #include <cstdio>
 
 #include "kparse/crc.h"
-#include "lint/batch_rule.h"
-#include "lint/diagnoses.h"
-#include "lint/inner_messages.h"
+#include "lint/common/batch_rule.h"
+#include "lint/passes/diagnoses.h"
+#include "lint/common/inner_messages.h"
 
 namespace kparse::lint::kp_crc {
 namespace {

@@ -6,11 +6,11 @@
 
 #include "kparse/crc.h"
 #include "kparse/varint.h"
-#include "lint/error_severity.h"
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/error_severity.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/partitions.h"
 
 namespace kparse::lint::kp_dup_produce {

@@ -4,11 +4,11 @@
 #include <iterator>
 
 #include "kparse/api_key.h"
-#include "lint/error_severity.h"
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/error_severity.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/instances.h"
 #include "model/producers.h"
 

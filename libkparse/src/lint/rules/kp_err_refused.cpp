@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/error_rule.h"
+#include "lint/common/error_rule.h"
 
 namespace kparse::lint::kp_err_refused {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/change_rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/change_rule.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/readers.h"
 
 namespace kparse::lint::kp_fetch_before {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
-#include "lint/change_rule.h"
-#include "lint/keys.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/change_rule.h"
+#include "lint/common/keys.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/readers.h"
 
 namespace kparse::lint::kp_fetch_spin {

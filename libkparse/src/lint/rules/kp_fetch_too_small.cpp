@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
 #include "model/readers.h"
 
 namespace kparse::lint::kp_fetch_too_small {

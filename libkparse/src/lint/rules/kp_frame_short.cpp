@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 #include "model/brokers.h"
 
 namespace kparse::lint::kp_frame_short {

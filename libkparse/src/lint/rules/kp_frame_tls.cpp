@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/tls_handshakes.h"
+#include "lint/common/tls_handshakes.h"
 #include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_frame_tls {

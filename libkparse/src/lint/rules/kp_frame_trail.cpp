@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "diagnose/diagnoser.h"
-#include "lint/rule.h"
-#include "lint/telling.h"
+#include "lint/engine/rule.h"
+#include "lint/common/telling.h"
 #include "schema/secrets.h"
 
 namespace kparse::lint::kp_frame_trail {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/rule.h"
-#include "lint/telling.h"
+#include "lint/engine/rule.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_frame_under {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/group_payloads.h"
-#include "lint/telling.h"
+#include "lint/common/group_payloads.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_group_payload {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/keys.h"
-#include "lint/rule.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "headers/marks.h"
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_ce {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/marked_topics.h"
+#include "lint/common/marked_topics.h"
 
 namespace kparse::lint::kp_hdr_connect {
 namespace {

@@ -3,8 +3,8 @@
 #include <array>
 #include <utility>
 
-#include "lint/batch_rule.h"
-#include "lint/dead_letters.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/dead_letters.h"
 
 namespace kparse::lint::kp_hdr_dlt_big {
 namespace {

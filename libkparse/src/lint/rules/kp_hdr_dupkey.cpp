@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
-#include "lint/header_tallies.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/header_tallies.h"
 
 namespace kparse::lint::kp_hdr_dupkey {
 namespace {

@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_spring {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "headers/trace_context.h"
 #include "kparse/carriers.h"
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_trace {
 namespace {

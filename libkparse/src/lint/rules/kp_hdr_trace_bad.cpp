@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "kparse/carriers.h"
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_trace_bad {
 namespace {

@@ -3,7 +3,7 @@
 #include <map>
 #include <vector>
 
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 #include "model/partitions.h"
 
 namespace kparse::lint::kp_hot_partition {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/keys.h"
-#include "lint/rule.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
 #include "model/tcp.h"
 
 namespace kparse::lint::kp_idle_drop {

@@ -4,8 +4,8 @@
 #include <tuple>
 #include <vector>
 
-#include "lint/keys.h"
-#include "lint/rule.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
 #include "model/error_code.h"
 #include "model/groups.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
 
 namespace kparse::lint::kp_join_loop {
 namespace {

@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "kparse/compress.h"
-#include "lint/batch_rule.h"
-#include "lint/partition_counts.h"
-#include "lint/partitioners.h"
-#include "lint/reread.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/partition_counts.h"
+#include "lint/common/partitioners.h"
+#include "lint/common/reread.h"
 
 namespace kparse::lint::kp_key_split {
 namespace {

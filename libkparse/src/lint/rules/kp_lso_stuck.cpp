@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
 #include "model/holds.h"
 
 namespace kparse::lint::kp_lso_stuck {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
-#include "lint/lz4_frame.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/lz4_frame.h"
 
 namespace kparse::lint::kp_lz4_hc_legacy {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/instances.h"
 
 namespace kparse::lint::kp_meta_storm {

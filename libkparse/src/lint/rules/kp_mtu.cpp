@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/black_holes.h"
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
+#include "model/black_holes.h"
 #include "model/brokers.h"
 
 namespace kparse::lint::kp_mtu {
@@ -60,8 +60,8 @@ class Mtu final : public Rule {
     });
   }
 
-  Room room_{*this, "stalled connections", BlackHoles<Context>::max_suspects};
-  BlackHoles<Context> holes_;
+  Room room_{*this, "stalled connections", model::BlackHoles<Context>::max_suspects};
+  model::BlackHoles<Context> holes_;
 };
 
 }  // namespace

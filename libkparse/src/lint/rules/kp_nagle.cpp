@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/keys.h"
-#include "lint/send_rule.h"
+#include "lint/common/keys.h"
+#include "lint/common/send_rule.h"
 
 namespace kparse::lint::kp_nagle {
 namespace {

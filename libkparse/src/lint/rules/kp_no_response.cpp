@@ -2,8 +2,8 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/keys.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_no_response {
 namespace {

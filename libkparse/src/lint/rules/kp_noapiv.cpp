@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/tallies.h"
-#include "lint/telling.h"
+#include "lint/common/tallies.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_noapiv {
 namespace {

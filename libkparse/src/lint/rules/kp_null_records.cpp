@@ -4,7 +4,7 @@
 #include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_null_records {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_null_string {
 namespace {

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "kparse/api_key.h"
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_produce_multi {
 namespace {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/keys.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/topics.h"
 
 namespace kparse::lint::kp_response_incomplete {

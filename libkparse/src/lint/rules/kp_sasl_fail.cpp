@@ -3,7 +3,7 @@
 #include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_sasl_fail {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_sasl_raw {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/rule.h"
-#include "lint/subject.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
 #include "model/sequences.h"
 
 namespace kparse::lint::kp_seq_dup {

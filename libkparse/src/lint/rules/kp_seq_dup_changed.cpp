@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/error_severity.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
+#include "lint/common/error_severity.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
 #include "model/sequences.h"
 
 namespace kparse::lint::kp_seq_dup_changed {

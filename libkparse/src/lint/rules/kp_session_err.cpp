@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/node.h"
-#include "lint/change_rule.h"
-#include "lint/error_severity.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/change_rule.h"
+#include "lint/common/error_severity.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/readers.h"
 
 namespace kparse::lint::kp_session_err {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_silent {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/latency.h"
+#include "lint/common/latency.h"
 
 namespace kparse::lint::kp_slow {
 namespace {

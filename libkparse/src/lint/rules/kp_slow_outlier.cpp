@@ -4,7 +4,7 @@
 #include <bit>
 #include <vector>
 
-#include "lint/latency.h"
+#include "lint/common/latency.h"
 
 namespace kparse::lint::kp_slow_outlier {
 namespace {

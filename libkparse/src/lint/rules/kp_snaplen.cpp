@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/rule.h"
+#include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_snaplen {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
-#include "lint/snappy_form.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/snappy_form.h"
 
 namespace kparse::lint::kp_snappy_raw {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "kparse/carriers.h"
 #include "kparse/record_walk.h"
-#include "lint/batch_rule.h"
-#include "lint/schema_headers.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/schema_headers.h"
 
 namespace kparse::lint::kp_sr_header_mixed {
 namespace {

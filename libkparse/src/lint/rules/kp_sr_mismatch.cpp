@@ -2,8 +2,8 @@
 #include <string>
 
 #include "kparse/value_decoder.h"
-#include "lint/batch_rule.h"
-#include "lint/reread.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/reread.h"
 
 namespace kparse::lint::kp_sr_mismatch {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/schema_topics.h"
+#include "lint/common/schema_topics.h"
 
 namespace kparse::lint::kp_sr_prefix {
 namespace {

@@ -6,7 +6,7 @@
 #include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_sw_invalid {
 namespace {
@@ -36,8 +36,10 @@ class SoftwareInvalid final : public Rule {
     const auto keep_first = [&invalid](const FieldValue& value) {
       if (invalid.node == no_node && value.bytes.data() != nullptr && !is_valid(text(value.bytes))) invalid = value;
     };
-    if (error || read_fields(programs_.require(*request.api->request, request.version), request.body, keep_first)) return;
-    if (invalid.node != no_node) pending_[connection] = {invalid.node, std::string(text(invalid.bytes).substr(0, max_kept)), request.frame.first};
+    if (error || read_fields(programs_.require(*request.api->request, request.version), request.body, keep_first))
+      return;
+    if (invalid.node != no_node)
+      pending_[connection] = {invalid.node, std::string(text(invalid.bytes).substr(0, max_kept)), request.frame.first};
   }
 
   void on_error(const ErrorSeen& error) override {
@@ -74,7 +76,8 @@ class SoftwareInvalid final : public Rule {
         });
   }
 
-  ProgramSet programs_{interest_in({node::api_versions_request::client_software_name, node::api_versions_request::client_software_version})};
+  ProgramSet programs_{interest_in(
+      {node::api_versions_request::client_software_name, node::api_versions_request::client_software_version})};
   PerConnection<Pending> pending_{model()};
 };
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 #include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_throttle {

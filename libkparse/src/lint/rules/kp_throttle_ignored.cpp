@@ -2,10 +2,10 @@
 #include <utility>
 
 #include "kparse/api_key.h"
-#include "lint/keys.h"
-#include "lint/rule.h"
-#include "lint/subject.h"
-#include "lint/telling.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_throttle_ignored {
 namespace {

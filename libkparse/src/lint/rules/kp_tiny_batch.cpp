@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
+#include "lint/common/batch_rule.h"
 
 namespace kparse::lint::kp_tiny_batch {
 namespace {

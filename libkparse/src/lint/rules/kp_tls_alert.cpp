@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/tls_handshakes.h"
+#include "lint/common/tls_handshakes.h"
 #include "model/proxy_notes.h"
 
 namespace kparse::lint::kp_tls_alert {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/refused_batch.h"
-#include "lint/telling.h"
+#include "lint/common/refused_batch.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_too_large_split {
 namespace {

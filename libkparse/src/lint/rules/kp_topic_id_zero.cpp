@@ -4,7 +4,7 @@
 #include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 #include "schema/defaults.h"
 
 namespace kparse::lint::kp_topic_id_zero {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "kparse/text.h"
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 #include "schema/secrets.h"
 
 namespace kparse::lint::kp_utf8 {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/header_tags.h"
-#include "lint/telling.h"
+#include "lint/common/header_tags.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_varint_overlong {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/telling.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_varint_range {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/refusal.h"
-#include "lint/telling.h"
+#include "lint/common/refusal.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_ver_dropped {
 namespace {

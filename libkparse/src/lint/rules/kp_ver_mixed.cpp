@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kparse/api_key.h"
-#include "lint/advertised.h"
+#include "lint/common/advertised.h"
 #include "model/ports.h"
 
 namespace kparse::lint::kp_ver_mixed {

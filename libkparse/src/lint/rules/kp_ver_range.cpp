@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/advertised.h"
-#include "lint/telling.h"
+#include "lint/common/advertised.h"
+#include "lint/common/telling.h"
 
 namespace kparse::lint::kp_ver_range {
 namespace {

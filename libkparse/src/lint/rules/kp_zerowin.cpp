@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/keys.h"
-#include "lint/rule.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
 #include "model/tcp.h"
 
 namespace kparse::lint::kp_zerowin {

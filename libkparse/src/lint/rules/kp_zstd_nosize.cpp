@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/batch_rule.h"
-#include "lint/zstd_frames.h"
+#include "lint/common/batch_rule.h"
+#include "lint/common/zstd_frames.h"
 
 namespace kparse::lint::kp_zstd_nosize {
 namespace {

@@ -7,9 +7,9 @@
 
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
-#include "wire/proto_wire.h"
 #include "serde/protobuf/descriptors.h"
 #include "serde/protobuf/message_json.h"
+#include "wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

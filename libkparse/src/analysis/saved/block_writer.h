@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: MIT
+// Encodes values into a block of a saved part. BlockReader is the reverse.
+//
+// Integers are varints, signed ones in zigzag form. A stamp is its difference from the one before. A text is 0 if it is
+// empty, 1 with its size and bytes the first time, and afterwards 2 plus its number. A list is its size and its items.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "analysis/saved/events.h"
+#include "support/hash_table.h"
+
+namespace kparse::analysis::parts {
+
+class BlockWriter {
+ public:
+  [[nodiscard]] std::size_t size() const noexcept { return bytes_.size(); }
+  /// Returns the block and begins a new one, which does not refer to it.
+  [[nodiscard]] std::string take() {
+    numbers_.clear();
+    texts_.clear();
+    stamp_ = {};
+    return std::exchange(bytes_, {});
+  }
+
+  template <class T>
+  void event(const T& value) {
+    varint(index_of<T>(static_cast<const Event*>(nullptr)));
+    put(value);
+  }
+
+  void put(std::string_view value) {
+    if (value.empty()) return varint(0);
+    if (const auto known = numbers_.find(value); known != numbers_.end()) return varint(known->second);
+    numbers_.insert({texts_.emplace_back(value), numbers_.size() + 2});
+    varint(1);
+    varint(value.size());
+    bytes_ += value;
+  }
+  void put(Bytes value) {
+    put(value.data() != nullptr);
+    put(text(value));
+  }
+  void put(const TopicRef& topic) {
+    put(topic.id != nullptr ? text({topic.id, 16}) : std::string_view());
+    put(topic.name);
+  }
+  void put(const Stamp& stamp) {
+    put(static_cast<std::int64_t>(static_cast<std::uint64_t>(stamp.time_ns) -
+                                  static_cast<std::uint64_t>(stamp_.time_ns)));
+    put(static_cast<std::int64_t>(stamp.packet - stamp_.packet));
+    put(stamp.file);
+    stamp_ = stamp;
+  }
+  template <class T>
+  void put(std::span<const T> items) {
+    varint(items.size());
+    for (const T& item : items) put(item);
+  }
+  template <class T>
+  void put(const T& value) {
+    if constexpr (std::is_signed_v<T>) {
+      const auto wide = std::int64_t{value};
+      varint(static_cast<std::uint64_t>(wide) << 1 ^ static_cast<std::uint64_t>(wide >> 63));
+    } else if constexpr (std::is_unsigned_v<T> || std::is_enum_v<T>) {
+      varint(static_cast<std::uint64_t>(value));
+    } else {
+      std::apply([&](const auto&... member) { (this->put(member), ...); }, Members<T>::tie(value));
+    }
+  }
+
+ private:
+  template <class T, class... Types>
+  static constexpr std::size_t index_of(const std::variant<Types...>* /*list*/) {
+    static_assert((std::is_same_v<T, Types> || ...));
+    std::size_t index = 0;
+    (void)((std::is_same_v<T, Types> || (++index, false)) || ...);
+    return index;
+  }
+  void varint(std::uint64_t value) {
+    for (; value >= 0x80; value >>= 7) bytes_ += static_cast<char>(value | 0x80);
+    bytes_ += static_cast<char>(value);
+  }
+
+  std::string bytes_;
+  std::deque<std::string> texts_;
+  capture::HashMap<std::string_view, std::size_t> numbers_;
+  Stamp stamp_;
+};
+
+}  // namespace kparse::analysis::parts

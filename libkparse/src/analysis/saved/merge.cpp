@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <iterator>
+#include <type_traits>
+#include <utility>
+
+#include "analysis/saved/stored.h"
+#include "pipeline/not_seen.h"
+#include "render/guard.h"
+
+namespace kparse::analysis {
+namespace {
+
+/// For structs that have only counts and flags, and maps of them.
+template <class T>
+void add_up(T& to, const T& from) {
+  if constexpr (std::is_same_v<T, bool>) {
+    to = to || from;
+  } else if constexpr (std::is_same_v<T, std::uint64_t>) {
+    to += from;
+  } else if constexpr (HasMembers<T>) {
+    const auto add_members = [&from](auto&... mine) {
+      std::apply([&](const auto&... theirs) { (add_up(mine, theirs), ...); }, Stored<T>::tie(from));
+    };
+    std::apply(add_members, Stored<T>::tie(to));
+  } else {
+    for (const auto& [key, value] : from) add_up(to[key], value);
+  }
+}
+
+template <class T>
+void append(std::vector<T>& to, std::vector<T>& from) {
+  to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
+}
+
+/// A selection that matches in one part matches in the whole.
+void merge_unmatched(RunStats& to, RunStats& from) {
+  if (!to.analysed_nothing() || !from.analysed_nothing()) return to.unmatched.clear();
+  for (std::string& sentence : from.unmatched)
+    if (std::ranges::count(to.unmatched, sentence) == 0) to.unmatched.push_back(std::move(sentence));
+  if (to.connections.all + from.connections.all > 0)
+    std::erase_if(to.unmatched, [](const std::string& sentence) { return sentence.starts_with(empty_shard); });
+}
+
+void merge_run(RunStats& to, RunStats& from) {
+  merge_unmatched(to, from);
+  // These list the values that one part saw, and would be wrong for the whole unless all parts say the same.
+  std::erase_if(to.unmatched_names,
+                [&](const std::string& sentence) { return std::ranges::count(from.unmatched_names, sentence) == 0; });
+  append(to.inputs, from.inputs);
+  append(to.clocks, from.clocks);
+  add_up(to.tcp, from.tcp);
+  add_up(to.streams, from.streams);
+  add_up(to.packets, from.packets);
+  add_up(to.not_tcp, from.not_tcp);
+  add_up(to.undecodable, from.undecodable);
+  add_up(to.stopped, from.stopped);
+  add_up(to.unreadable, from.unreadable);
+  add_up(to.unread, from.unread);
+  add_up(to.incomplete_datagrams, from.incomplete_datagrams);
+  add_up(to.topic_ids.left_out, from.topic_ids.left_out);
+  add_up(to.names_cut, from.names_cut);
+  add_up(to.drops, from.drops);
+  add_up(to.connections, from.connections);
+  add_up(to.shared, from.shared);
+  to.memory_budget = std::max(to.memory_budget, from.memory_budget);
+  to.merged.parts += from.merged.parts;
+  append(to.merged.caveats, from.merged.caveats);
+  append(to.merged.missing, from.merged.missing);
+  explain(to);
+}
+
+void renumber(timeline::Timeline& timeline, std::uint32_t files, std::uint64_t connections) {
+  for (auto& [name, group] : timeline.groups) group.at.file += files;
+  for (timeline::PartitionLag& lag : timeline.lags) lag.at.file += files;
+  for (timeline::Unanswered& request : timeline.unanswered) {
+    request.request.file += files;
+    request.conversation += connections;
+  }
+}
+
+void renumber(incidents::Observations& observations, std::uint32_t files) {
+  observations.last.file += files;
+  for (auto& [name, signal] : observations.signals)
+    for (auto& [subject, track] : signal.tracks)
+      for (incidents::Episode& episode : track.episodes)
+        for (Stamp* stamp : {&episode.first, &episode.last, &episode.peak_at}) stamp->file += files;
+}
+
+/// Makes room for so many files and connections in front of the summary's own. Shards keep their own numbers.
+void renumber(Summary& summary, std::uint32_t files, std::uint64_t connections) {
+  for (capture::ClockOffset& clock : summary.run.clocks)
+    for (capture::CapturePoint* point : {&clock.point, &clock.series, &clock.reference}) point->file += files;
+  if (summary.traffic) {
+    for (auto& [key, row] : summary.traffic->errors.by_key) row.first.file += files;
+    for (report::SlowExchange& exchange : summary.traffic->slowest) {
+      exchange.conversation += connections;
+      for (Stamp* stamp : {&exchange.request, &exchange.request_last, &exchange.response, &exchange.last})
+        stamp->file += files;
+    }
+  }
+  if (summary.timeline) renumber(*summary.timeline, files, connections);
+  if (summary.observations) renumber(*summary.observations, files);
+  if (!summary.audit) return;
+  for (audit::Client& client : summary.audit->clients) {
+    for (auto& [key, call] : client.calls)
+      for (Stamp* stamp : {&call.first, &call.last}) stamp->file += files;
+  }
+}
+
+bool is_empty(const Summary& summary) {
+  return summary.shards.empty() && summary.run.inputs.empty() && summary.metrics.empty() && !summary.traffic &&
+         !summary.network && !summary.audit && !summary.timeline && !summary.observations;
+}
+
+/// Which analyzers have contributed.
+auto analyzers_of(const Summary& summary) {
+  const auto has = [&summary](auto member) { return !summary.shards.empty() && summary.shards.front().*member; };
+  return std::tuple(summary.traffic.has_value(), summary.network.has_value(), summary.audit.has_value(),
+                    summary.timeline.has_value(), summary.observations.has_value(), has(&Shard::details),
+                    has(&Shard::groups), has(&Shard::transactions), has(&Shard::trace), has(&Shard::findings));
+}
+
+void merge_results(Summary& to, Summary& from) {
+  renumber(from, static_cast<std::uint32_t>(to.run.inputs.size()), to.run.tcp.conversations);
+  merge_run(to.run, from.run);
+  to.topic_names.merge(from.topic_names);
+  if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic), to.run.memory_budget);
+  if (to.network && from.network) to.network->merge(*from.network);
+  if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline), to.run.memory_budget);
+  if (to.observations && from.observations) to.observations->merge(std::move(*from.observations), to.run.memory_budget);
+  to.tls_estimates.merge(from.tls_estimates);
+  if (to.audit && from.audit) to.audit->merge(*from.audit);
+  for (const auto& [name, metric] : from.metrics)
+    for (const auto& [key, values] : metric) to.metrics[name][key].merge(values);
+  append(to.shards, from.shards);
+}
+
+}  // namespace
+
+Status Summary::merge(Summary&& other) noexcept {
+  Status status = guarded([&]() -> Status {
+    if (&other == this) return {Failure::bad_argument, "a summary cannot be merged with itself"};
+    if (is_empty(other)) return {};
+    if (is_empty(*this)) {
+      *this = std::move(other);
+      return {};
+    }
+    if (analyzers_of(*this) != analyzers_of(other))
+      return {Failure::bad_argument, "the summaries were made with different analyzers"};
+    merge_results(*this, other);
+    return {};
+  });
+  if (was_thrown(status.failure)) *this = Summary();
+  return status;
+}
+
+}  // namespace kparse::analysis

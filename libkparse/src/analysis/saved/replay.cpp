@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/saved/replay.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/details/detail_observer.h"
+#include "analysis/groups/group_observer.h"
+#include "analysis/incidents/detector.h"
+#include "analysis/saved/events.h"
+#include "analysis/timeline/buckets.h"
+#include "analysis/timeline/partition_tracker.h"
+#include "analysis/transactions/txn_observer.h"
+#include "model/brokers.h"
+
+namespace kparse::analysis::parts {
+namespace {
+
+/// The parts have already counted what their own tables left out.
+void add_new_limits(std::vector<TableLimit>& to, std::vector<TableLimit> from) {
+  std::erase_if(from, [&](const TableLimit& l) { return std::ranges::count(to, l.name, &TableLimit::name) > 0; });
+  merge_limits(to, from);
+}
+
+/// The analyzers of AnalyzerOptions::details.
+struct Details {
+  explicit Details(Model& model)
+      : delays(model, {.delays_only = true}), groups(model), transactions(model), details(model, nullptr) {
+    model.events().add(delays);
+    model.events().add(groups);
+    model.events().add(transactions);
+    model.events().add(details);
+  }
+
+  trace::TraceObserver delays;
+  groups::GroupObserver groups;
+  txns::TxnObserver transactions;
+  details::DetailObserver details;
+};
+
+void finish_details(Details& analyzers, const Summary& summary, Shard& whole) {
+  Summary result;
+  Shard& shard = result.shards.emplace_back(std::move(whole));
+  analyzers.delays.finish(result);
+  analyzers.groups.finish(result);
+  analyzers.transactions.finish(result);
+  analyzers.details.finish(result);
+  details::DetailsSeen& seen = shard.details.value();
+  for (const Shard& part : summary.shards) {
+    if (!part.details) continue;
+    for (const details::Stuck& stuck : part.details->stuck)
+      seen.stuck.push_back({stuck.fetch, label_of(stuck.fetch.topic, summary.topic_names)});
+    merge_limits(seen.stuck_limits, part.details->stuck_limits);
+  }
+  whole = std::move(shard);
+}
+
+void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replayed, std::uint64_t memory_budget) {
+  add_new_limits(timeline.limits, std::exchange(replayed.limits, {}));
+  timeline.groups.clear();
+  timeline.lags.clear();
+  timeline.rebalances = timeline.leader_changes = {};
+  timeline.merge(std::move(replayed), memory_budget);
+}
+
+using Scope = incidents::Detector::Scope;
+
+/// What every replay needs, and the trackers of one scope.
+struct Analysis {
+  explicit Analysis(const RunStats& run) : model(cluster, model::Budget::of_bytes(run.memory_budget)) {}
+
+  void add_trackers(Scope wanted) {
+    scope = wanted;
+    for (const incidents::Detector* detector : incidents::detectors) {
+      if (detector->scope != scope) continue;
+      trackers.push_back(detector->start(model, log));
+    }
+  }
+  void replace_signals(incidents::Observations& observations) {
+    traffic.advance(observations.last);
+    for (const auto& tracker : trackers) tracker->add_unfinished(log);
+    for (const incidents::Detector* detector : incidents::detectors)
+      if (detector->scope == scope)
+        for (const std::string_view name : detector->signals) observations.signals.erase(std::string(name));
+    observations.signals.merge(log.observations.signals);
+    add_new_limits(observations.limits, std::move(log.observations.limits));
+    add_new_limits(observations.limits, limits_of(model));
+  }
+
+  Cluster cluster;
+  Model model;
+  model::Connections& traffic = model.part<model::Connections>();
+  Scope scope = Scope::connection;
+  incidents::Log log{model.budget()};
+  std::vector<std::unique_ptr<incidents::Tracker>> trackers;
+};
+
+}  // namespace
+
+Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop) {
+  Analysis a(summary.run);
+  incidents::Observations& observations = summary.observations.value();
+  a.model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
+  a.add_trackers(Scope::server);
+  Status status = play(logs, a.cluster, a.model, nullptr, stop);
+  if (status.ok() && (stop == nullptr || !*stop)) a.replace_signals(observations);
+  return status;
+}
+
+Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard* whole,
+              const std::atomic<bool>* stop) {
+  Analysis a(summary.run);
+  const auto details = whole != nullptr ? std::make_unique<Details>(a.model) : nullptr;
+  timeline::Timeline timeline;
+  timeline::PartitionTracker partitions(a.model, timeline);
+  if (summary.observations) a.add_trackers(Scope::cluster);
+
+  for (const auto& [id, name] : given) a.cluster.learn_topic(id.data(), name);
+  Status status = play(logs, a.cluster, a.model, details ? &details->delays : nullptr, stop);
+  if (!status.ok() || (stop != nullptr && *stop)) return status;
+
+  for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
+  throw_if_no_memory(a.cluster.take_error());
+  a.model.part<model::Topics>().learn_names();
+  if (details) finish_details(*details, summary, *whole);
+  if (summary.timeline) {
+    partitions.add_results(timeline);
+    timeline.limits = limits_of(a.model);
+    replace_partitions(*summary.timeline, std::move(timeline), summary.run.memory_budget);
+  }
+  if (summary.observations) a.replace_signals(*summary.observations);
+  if (a.traffic.sample_ns > 0) {
+    summary.run.merged.caveats.push_back(fmt::format(
+        "Offsets were saved as samples, up to {} s apart. A peak of lag between two of them is missed, and so "
+        "may be a hot partition that lasted only a few of them. A --max-events above 64M keeps more.",
+        a.traffic.sample_ns / Sampled::least_ns));
+  }
+  return {};
+}
+
+}  // namespace kparse::analysis::parts

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+// The time that an answer took, without what the request asked to wait.
+#pragma once
+
+#include <algorithm>
+
+#include "kparse/api_key.h"
+#include "lint/common/family.h"
+#include "model/error_code.h"
+
+namespace kparse::lint {
+
+struct Latency {
+  double ms = 0;          ///< end of request to end of response
+  double wait_ms = 0;     ///< that the request, or a throttle, asked for
+  double behind_ms = 0;   ///< that the answer before it took: a broker takes one request of a connection after the other
+  double first_ms = 0;    ///< to the response's first byte
+  double queued_ms = 0;   ///< the part of behind_ms that no earlier request had asked to wait
+  double ahead_ms = 0;    ///< the longest net() among the requests that it was behind
+  [[nodiscard]] double net() const noexcept { return std::max(0.0, ms - behind_ms - wait_ms); }
+};
+
+/// Calls answered() at the end of each response whose request was seen whole. Of other hooks a rule may have
+/// on_finish only.
+class LatencyRule : public Rule {
+ public:
+  using Rule::Rule;
+
+  Hooks skips(Routine) const noexcept override { return these(Hook::on_produce_answered); }
+
+  virtual void answered(const Conn&, const Response&, const Latency&) = 0;
+
+  void on_throttle(std::int32_t ms) override { throttle_ms_ = std::max(throttle_ms_, ms); }
+  void on_produce_answered(const ProduceAnswered& p) override {
+    timed_out_ = timed_out_ || p.error == error_code::request_timed_out ||
+                 p.error == error_code::not_enough_replicas_after_append;
+  }
+
+  void end_response(const Conn& c, const Response& r, const Error&) override {
+    State& s = state_[c];
+    const std::int64_t before = s.completed_ns;
+    s.completed_ns = std::max(s.completed_ns, r.frame.completed.time_ns);
+    const Asked* const asked = frames().asked;
+    if (r.matched && asked && r.frame.whole() && asked->whole && r.latency_ns >= 0) {
+      Latency l;
+      l.ms = static_cast<double>(r.latency_ns) / 1e6;
+      l.first_ms = static_cast<double>(r.first_byte_ns) / 1e6;
+      if (before > r.request_completed.time_ns)
+        l.behind_ms = static_cast<double>(before - r.request_completed.time_ns) / 1e6;
+      l.wait_ms = static_cast<double>(c.allowed_wait_ms(*asked)) + throttle_ms_;
+      // The request is gone; brokers time out at the producer's request.timeout.ms, by default 30 s.
+      if (r.api_key == api_key::produce && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
+      follow_queue(s, r, before, l);
+      for (LatencyRule* rule : family_) rule->answered(c, r, l);
+    }
+    throttle_ms_ = 0;
+    timed_out_ = false;
+  }
+
+ private:
+  static constexpr double produce_timeout_ms = 30'000;
+  struct State {
+    std::int64_t completed_ns = 0;   ///< the newest answer
+    std::int64_t waited_ns = 0;      ///< the newest response to a request that asked to wait
+    std::int64_t slowest_ns = 0;     ///< the response with the longest net() of those that requests may still be behind
+    double slowest_ms = 0;
+  };
+
+  static void follow_queue(State& s, const Response& r, std::int64_t before_ns, Latency& l) noexcept {
+    const std::int64_t sent_ns = r.request_completed.time_ns, since_ns = std::max(sent_ns, s.waited_ns);
+    if (before_ns > since_ns) l.queued_ms = static_cast<double>(before_ns - since_ns) / 1e6;
+    if (s.slowest_ns > sent_ns) l.ahead_ms = s.slowest_ms;
+    if (l.wait_ms > 0) s.waited_ns = s.completed_ns;
+    if (l.net() < l.ahead_ms) return;
+    s.slowest_ns = s.completed_ns;
+    s.slowest_ms = l.net();
+  }
+
+  Family<LatencyRule> family_{*this, desk_, ~these(Hook::on_finish)};
+  PerConnection<State> state_{model()};
+  std::int32_t throttle_ms_ = 0;
+  bool timed_out_ = false;
+};
+
+}  // namespace kparse::lint

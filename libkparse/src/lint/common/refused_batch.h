@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: MIT
+// KP-TOO-LARGE, KP-TOO-LARGE-SPLIT: a batch that was refused for its size, and what the client sent next.
+#pragma once
+
+#include "lint/common/family.h"
+#include "lint/common/keys.h"
+#include "lint/engine/rule.h"
+#include "lint/common/subject.h"
+#include "model/error_code.h"
+#include "model/partitions.h"
+
+namespace kparse::lint {
+
+struct SentBatches {
+  std::int64_t bytes = 0, records = 0, largest = 0;  ///< of all batches that a request has for the partition
+};
+
+struct RefusedBatches : SentBatches {
+  std::string topic;
+  model::Ref<model::Partition> partition;
+  std::int16_t code = 0;
+  Witness first;                 ///< refusal
+  std::uint64_t times = 0;       ///< refused, with those that were under way
+  std::uint64_t retries = 0;     ///< refused, without getting smaller
+  std::int64_t next_bytes = -1;  ///< what came next; -1: nothing
+  /// Requests, by connection and serial. `smaller`: one record can't be split, so what came next is another.
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> next, smaller;
+};
+
+class TooLargeRule : public Rule {
+ public:
+  TooLargeRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
+    room_.same_as(family_.head().room_);
+    if (&family_.head() == this) model().listen(this, &TooLargeRule::on_appended, &TooLargeRule::on_joined);
+  }
+
+  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
+
+  void end_batch(const RecordsSeen& s, const BatchFacts& b, const Error&) override {
+    if (s.via != Via::produce) return;
+    field_.bytes += static_cast<std::int64_t>(b.bytes.size());
+    field_.records += b.opened ? b.records : b.batch.count;
+    field_.largest = std::max(field_.largest, b.largest_record);
+  }
+
+  void end_records(const RecordsSeen& s, std::int32_t) override {
+    const SentBatches sent = std::exchange(field_, {});
+    const model::Write* const write = sent.bytes > 0 ? partitions_.write(s.topic, s.partition) : nullptr;
+    if (!write) return;
+    sent_[*write] = sent;
+    const Asked& r = *exchange();
+    const Key key = key_of(*write->partition);
+    RefusedBatches* const refused = find(key);
+    if (!refused || r.first.time_ns < refused->first.at.time_ns) return;  // sent before the refusal came
+    // Two connections that were open side by side, and still are, may be those of two clients with one id.
+    if (const Conn* const c = desk_.conn(refused->first.conversation);
+        c && c != &conn() && !c->is_ended() && conn().opened.time_ns < refused->first.at.time_ns)
+      return;
+    if (sent.bytes >= refused->bytes) {
+      refused->next_bytes = sent.bytes;
+      refused->next = {conn().number, r.serial};
+    } else if (refused->records > 1) {
+      if (sent.records < refused->records) {
+        tell(&TooLargeRule::splits, *refused);
+        if (Stamp* const at = split_.get(mixed(key.first, key.second), room_)) *at = r.first;
+      }
+      refused_.erase(key);
+    } else if (!refused->smaller) {
+      refused->smaller = {conn().number, r.serial};
+    }
+  }
+
+  // Java sends a batch of more than one record once more as it is before it splits it.
+  void on_appended(const model::Appended& a) {
+    const bool large = a.error == error_code::message_too_large || a.error == error_code::record_list_too_large;
+    if (!a.exchange || (!large && refused_.empty())) return;
+    const Key key = key_of(a.partition);
+    const std::pair request(conn().number, a.exchange->serial);
+    RefusedBatches* refused = find(key);
+    if (refused && refused->smaller == request) {
+      // That it splits mustn't be all that is said where a record is lost in the end.
+      const Stamp* const split = split_.find(mixed(key.first, key.second));
+      if (large || (split && seconds_between(*split, refused->first.at) < 60)) tell(&TooLargeRule::too_large, *refused);
+      refused_.erase(key);
+      refused = nullptr;
+    }
+    if (refused) {
+      refused->times += large;
+      if (refused->next != request || (large && ++refused->retries < 2)) return;
+      tell(&TooLargeRule::too_large, *refused);
+      refused_.erase(key);
+      return;
+    }
+    const SentBatches* const sent = large && a.write ? sent_.find(*a.write) : nullptr;
+    if (!sent || !room_.beside(refused_.size())) return;
+    refused = &refused_[key];
+    static_cast<SentBatches&>(*refused) = *sent;
+    refused->topic = topic(a.partition.topic->ref());
+    refused->partition = &a.partition;
+    refused->code = a.error;
+    refused->times = 1;
+    refused->first = witness_of(conn(), desk_.traffic().first);
+  }
+
+  void on_finish(const Stamp&) override {
+    for (const auto& [key, refused] : refused_) tell(&TooLargeRule::too_large, refused);
+  }
+
+ protected:
+  virtual void too_large(const RefusedBatches&) {}
+  virtual void splits(const RefusedBatches&) {}
+
+ private:
+  /// By partition and client, since what comes next may come on another connection.
+  using Key = std::pair<std::uint32_t, std::uint64_t>;
+  [[nodiscard]] Key key_of(const model::Partition& p) const noexcept {
+    return {p.index, conn().from ? conn().from->number : ~conn().number};
+  }
+  RefusedBatches* find(const Key& key) {
+    const auto found = refused_.find(key);
+    return found != refused_.end() ? &found->second : nullptr;
+  }
+  void on_joined(const model::PartitionsJoined& p) {
+    for (auto at = refused_.lower_bound({p.merged.index, 0}); at != refused_.end() && at->first.first == p.merged.index;) {
+      auto entry = refused_.extract(at++);
+      entry.key().first = p.kept.index;
+      entry.mapped().partition = &p.kept;
+      refused_.insert(std::move(entry));
+    }
+  }
+  void tell(void (TooLargeRule::*what)(const RefusedBatches&), const RefusedBatches& b) {
+    for (TooLargeRule* rule : family_) (rule->*what)(b);
+  }
+
+  model::Partitions& partitions_ = model().part<model::Partitions>();
+  Family<TooLargeRule> family_{*this, desk_, all_hooks};
+  Room room_{*this, "rejected batches"};
+  model::PerWrite<SentBatches> sent_{model()};
+  std::map<Key, RefusedBatches> refused_;
+  Bounded<std::uint64_t, Stamp> split_;
+  SentBatches field_;
+};
+
+}  // namespace kparse::lint

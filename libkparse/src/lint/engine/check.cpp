@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#include "kparse/check.h"
+
+#include <ostream>
+
+#include "decode/plausible.h"
+#include "kparse/api_key.h"
+#include "lint/engine/checker.h"
+
+namespace kparse {
+
+std::vector<Finding> check_request(Bytes bytes, const LintOptions& options) {
+  return lint::Checker(options).message({.bytes = bytes});
+}
+
+std::vector<Finding> check_response(Bytes bytes, int api_key, int version, const LintOptions& options) {
+  lint::Checker checker(options);
+  const Api* const api = find_api(api_key);
+  if (api == nullptr || !api->response->versions.has(version)) return checker.unknown(bytes, api_key, version);
+  // A broker refuses an ApiVersions request that is too new for it in version 0.
+  const bool refuses =
+      api_key == kparse::api_key::api_versions && bytes.size() >= 8 && refuses_version(bytes.subspan(8));
+  if (refuses && checker.message({.bytes = bytes, .message = api->response, .version = 0}).empty()) return {};
+  return checker.message({.bytes = bytes, .message = api->response, .version = version});
+}
+
+std::vector<Finding> check_records(Bytes bytes, const LintOptions& options) {
+  return lint::Checker(options).records(bytes, Via::produce);
+}
+
+std::string to_string(const Finding& finding) {
+  std::string text =
+      std::string(name_of(finding.severity())) + ' ' + std::string(finding.rule->id) + ": " + finding.message;
+  for (const Mistake& mistake : finding.mistakes) (text += '\n' + excerpt_text(mistake)).pop_back();
+  return text;
+}
+
+std::ostream& operator<<(std::ostream& out, const Finding& finding) { return out << to_string(finding); }
+
+}  // namespace kparse

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: MIT
+// The model's names, as rules use them.
+#pragma once
+
+#include "lint/engine/routine.h"
+#include "model/connections.h"
+
+namespace kparse::lint {
+
+using Conn = model::Connection;
+using Asked = model::Exchange;
+using model::End;
+using model::Flow;
+using model::PerConnection;
+using model::PerRequest;
+using model::Stall;
+
+[[nodiscard]] inline std::string_view name_of_side(Side s) noexcept { return s == Side::client ? "client" : "server"; }
+[[nodiscard]] inline std::string_view address_of(const Conn& c, Side s) noexcept {
+  return s == Side::client ? c.client() : c.server();
+}
+
+}  // namespace kparse::lint

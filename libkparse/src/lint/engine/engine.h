@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: MIT
+// Runs the rules on the events and the records of a model. A Linter has a model of its own, and a Pipeline shares one.
+#pragma once
+
+#include <array>
+#include <bitset>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "lint/common/compaction.h"
+#include "lint/common/header_tags.h"
+#include "lint/engine/finding_table.h"
+#include "lint/engine/registry.h"
+#include "lint/passes/body_pass.h"
+#include "lint/passes/diagnoses.h"
+#include "lint/passes/record_pass.h"
+#include "model/proxy_notes.h"
+
+namespace kparse::lint {
+
+struct Engine final : Observer, Desk {
+  /// A rule's values live here, since rules only see a pointer.
+  struct Loaded {
+    std::vector<double> options;
+    std::unique_ptr<Rule> rule;
+    std::bitset<max_rules> instead;  ///< RuleInfo::instead, as numbers
+  };
+
+  Engine(model::Model& m, const LintOptions& o, FindingListener* listener)
+      : Desk(m),
+        options_(o),
+        listener_(listener),
+        findings_(max_findings()),
+        compaction_(*this),
+        body_pass_(body_rules_),
+        record_pass_(rules_, o, *this) {
+    diagnoses_ = &mistakes_;
+    for (const std::string& t : o.compacted) compaction_.add(t);
+    for (const int n : calling_order()) {
+      const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
+      if (!chosen(o, e.info.id)) continue;
+      Loaded& l = loaded_[static_cast<std::size_t>(n)];
+      l.options = values_of(o, e.info);
+      l.rule = e.make(*this, e.info, l.options.data());
+      l.rule->set_number(n);
+      mistakes_.select(n);
+      rules_.add(*l.rule, e.hooks, o.short_cuts);
+      for (const std::string_view id : e.info.instead)
+        if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
+    }
+    body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
+    wants_ = wanted_events();
+    m.events().add(*this);
+  }
+
+  // As in Linter.
+  [[nodiscard]] bool opens_records() const noexcept;
+  [[nodiscard]] RecordListener* record_listener() noexcept;
+  [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
+  [[nodiscard]] std::vector<LintLimit> limits() const;
+  [[nodiscard]] Error error() const noexcept;
+  [[nodiscard]] std::vector<Finding> finish(Stamp end);
+  [[nodiscard]] std::vector<Finding> findings_so_far() const;
+  /// Between messages: removes the findings so far, and returns them.
+  [[nodiscard]] std::vector<Finding> take_findings() { return findings_.take(); }
+
+  Wants wants() const noexcept override;
+  void begin_request(const ConversationInfo&, const Request&) override;
+  void end_request(const ConversationInfo&, const Request&, const Error&) override;
+  void begin_response(const ConversationInfo&, const Response&) override;
+  void end_response(const ConversationInfo&, const Response&, const Error&) override;
+  void on_error(const ErrorSeen&) override;
+  void on_acks(std::int16_t) override;
+  void on_transactional_id(std::string_view) override;
+  void on_records(const RecordsSeen&) override;
+  void on_produce_answered(const ProduceAnswered&) override;
+  void on_partition(const PartitionSeen&) override;
+  void on_topic_id(const TopicIdSeen&) override;
+  void on_broker(const BrokerSeen&) override;
+  void on_principal(const PrincipalSeen&) override;
+  void on_throttle(std::int32_t ms) override;
+  void on_routine_body(std::span<const PartitionData>) override;
+  void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
+  void on_sasl(const ConversationInfo&, const SaslToken&) override;
+  void on_gap(const ConversationInfo&, const Gap&) override;
+  void on_resync(const ConversationInfo&, Side, std::uint64_t skipped) override;
+  void on_other(const ConversationInfo&, Side, std::string_view what, Stamp) override;
+  void on_not_a_frame(const ConversationInfo&, const NotAFrame&) override;
+  void on_close(const ConversationInfo&, Stamp) override;
+  void on_failure(const ConversationInfo&, const Error&) override;
+  void on_group_call(const GroupCall&) override;
+  void on_group_answer(const GroupCall&, const GroupAnswer&) override;
+  void on_offset_commit(const OffsetCommit&) override;
+  void on_fetch_asked(const FetchAsked&) override;
+  void on_fetch_answered(const FetchAnswered&) override;
+  void on_txn_answer(const TxnCall&, const TxnAnswer&) override;
+  void on_leader(const LeaderTold&) override;
+  void on_coordinator(const CoordinatorTold&) override;
+  void on_versions(const VersionsTold&) override;
+  void on_segment(const ConversationInfo&, const SegmentSeen&) override;
+
+  const std::vector<Rule*>& list(Hook h) const noexcept { return rules_.of(h); }
+  [[nodiscard]] bool wanted(Hook h) const noexcept { return !list(h).empty(); }
+  [[nodiscard]] Wants wanted_events() const noexcept;
+
+  template <class F, class... A>
+  [[gnu::always_inline]] void each(Hook h, F f, const A&... args) {
+    for (Rule* r : list(h)) (r->*f)(args...);
+  }
+  template <class F, class... A>
+  [[gnu::always_inline]] void each(Hook h, Routine routine, F f, const A&... args) {
+    for (Rule* r : rules_.of(h, routine)) (r->*f)(args...);
+  }
+  /// Of what rules may attend.
+  template <class F, class M>
+  [[gnu::always_inline]] void each_of(Habits& habits, Next next, Hook h, Routine routine, F f, const M& m) {
+    const Conn& c = current();
+    for (Rule* r : rules_.of(h, routine, std::exchange(habits.attending[static_cast<std::size_t>(next)], 0)))
+      (r->*f)(c, m);
+  }
+  void header_tags(Bytes tags) {
+    if (tags.size() > 1) each(Hook::on_header_tags, &Rule::on_header_tags, tags);
+  }
+
+  [[nodiscard]] const Conn& current() const noexcept { return *traffic_.connection; }
+  Habits& enter_frame() {
+    Habits& h = habits(current());
+    leave();
+    if (std::exchange(h.epoch, epoch_) != epoch_) h.break_routine();
+    return h;
+  }
+  /// For what comes between frames.
+  const Conn& interrupt() {
+    habits(current()).break_routine();
+    return current();
+  }
+  /// Returns whether the walk had a note.
+  bool pass_body(const Message& m, int version, Bytes body) {
+    return !frames_.parts.data() && (body_rules_.any() || mistakes_.wants_notes()) && body_pass_.body(m, version, body);
+  }
+  void leave() noexcept {
+    mistakes_.leave_message();
+    frames_ = {};
+    not_routine();
+    here_.reset();
+    here_tells_ = false;
+    asked_said_ = nullptr;
+  }
+
+  /// Any rule may have been interrupted halfway, so none is called again.
+  [[gnu::cold]] void fail() noexcept {
+    failed_ = true;
+    rules_.clear();
+    body_rules_ = {};
+    record_pass_.fail();
+    errors_.clear();
+    leave();
+  }
+  void pass_on_failure_of_records() {
+    if (!record_pass_.failed() || failed_) [[likely]]
+      return;
+    fail();
+    throw_no_memory();
+  }
+
+  void advance(std::int64_t time_ns) {
+    constexpr std::int64_t interval_ns = 1'000'000'000;
+    if (time_ns < next_check_ns_ || failed_) return;
+    next_check_ns_ = time_ns + interval_ns;
+    if (!overdue_) overdue_ = std::make_unique<FindingTable>(max_findings());
+    checks_overdue_ = true;
+    traffic_.open().each([&](const Conn& c) {
+      if (!c.outstanding.empty()) each(Hook::on_waiting, &Rule::on_waiting, c, Stamp{.time_ns = time_ns});
+    });
+    checks_overdue_ = false;
+  }
+
+  [[nodiscard]] std::size_t max_findings() const noexcept {
+    return model_.budget().rows(std::min<std::size_t>(options_.max_findings, INT32_MAX));
+  }
+  void expire() {
+    findings_.expire(model_.expiry());
+    if (overdue_) overdue_->expire(model_.expiry());
+  }
+
+  // Desk.
+  bool found(const RuleInfo& rule, int n, const Place& p) override {
+    if (checks_overdue_) return add(*overdue_, rule, n, p, p.conn, p.api, *p.at);
+    if (mistakes_.hides(n, p.conn ? p.conn : conn())) return false;
+    found_rule_ = n;
+    if (p.instead) {
+      for (const std::string_view id : *p.instead)
+        if (said_here(id)) return false;
+    } else if (const auto& others = loaded_[static_cast<std::size_t>(n)].instead;
+               !rule.instead.empty() && ((here_ & others).any() || (asked_said_ && (*asked_said_ & others).any()))) {
+      return false;
+    }
+    const Conn* const c = p.conn ? p.conn : conn();
+    here_.set(static_cast<std::size_t>(n));
+    here_tells_ = here_tells_ || rule.severity > Severity::info;
+    Stamp at = end_;
+    std::string_view api;
+    if (frames_.request) {
+      at = frames_.request->frame.first;
+      api = frames_.request->api ? frames_.request->api->name
+                                 : unknown_api_ = api_text(nullptr, frames_.request->api_key);
+    } else if (frames_.response) {
+      at = frames_.response->frame.first;
+      if (frames_.response->matched)
+        api = frames_.response->api ? frames_.response->api->name
+                                    : unknown_api_ = api_text(nullptr, frames_.response->api_key);
+    } else if (c) {
+      at = c->last;
+    }
+    if (p.witness) at = p.witness->at;
+    found_at_ = p.at ? *p.at : at;
+    const bool first = add(findings_, rule, n, p, c, api, found_at_);
+    if (listener_ && !first) tell();
+    return first;
+  }
+  void say(Text&& t) override {
+    if (checks_overdue_) {
+      overdue_->say(std::move(t).take(), {});
+      return listener_->on_overdue(*overdue_->last());
+    }
+    std::string sentence = std::move(t).take();
+    std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
+    if (notes_.any()) hide_filler(sentence, mistakes);
+    findings_.say(std::move(sentence), std::move(mistakes));
+    if (listener_) tell();
+  }
+  /// FindingTable::add(), with Place::injected set.
+  bool add(FindingTable& table, const RuleInfo& rule, int n, const Place& p, const Conn* c, std::string_view api,
+           const Stamp& at);
+  /// Replaces a message that describes the bytes with which `kparse proxy` has overwritten possible secrets.
+  void hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) const;
+  void tell() noexcept {
+    if (const Finding* const f = findings_.last()) listener_->on_finding(*f, found_at_);
+  }
+
+  bool said_here(std::string_view id) const override {
+    const int n = rule_number(id);
+    if (n < 0) return false;
+    const auto bit = static_cast<std::size_t>(n);
+    return here_.test(bit) || (asked_said_ && asked_said_->test(bit));
+  }
+  const LintOptions& options() const noexcept override { return options_; }
+  std::string name_of(const TopicRef& t) const override { return names_.of(t); }
+  bool compacted(std::string_view topic) const override { return compaction_.has(topic); }
+
+  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
+  LintOptions options_;
+  FindingListener* const listener_;
+  Stamp found_at_;
+  int found_rule_ = 0;
+  Diagnoses mistakes_{*this};
+  std::string unknown_api_;
+  TopicNames names_{cluster()};
+  FindingTable findings_;
+  std::unique_ptr<FindingTable> overdue_;
+  bool checks_overdue_ = false;
+  std::int64_t next_check_ns_ = listener_ != nullptr && options_.streams ? INT64_MIN : INT64_MAX;
+  Compaction compaction_;
+  PerRequest<std::bitset<max_rules>> said_of_{model_};
+  BodyRules body_rules_;
+  Roster rules_;
+  Wants wants_ = Wants::basics;  ///< stays when a failure removes the rules: another thread may be asking
+  BodyPass body_pass_;
+  RecordPass record_pass_;
+  bool failed_ = false;
+  bool records_lent_ = false;  ///< somebody else opens them
+  std::array<Loaded, max_rules> loaded_;
+
+  /// What an answer says: told of once it is clear that it was read as it was meant.
+  struct Answered {
+    ErrorSeen error;
+    std::string topic, group;  ///< copies: what the event shows may be gone by then
+  };
+  void tell_answered(const Response& r, const Error& e, bool noted) {
+    const bool misread = r.frame.whole() && (e || (noted && mistakes_.is_misread()));
+    if (!misread) {
+      for (Answered& a : errors_) {
+        a.error.topic.name = a.topic;
+        a.error.group = a.group;
+        each(Hook::on_error, &Rule::on_error, a.error);
+      }
+      if (throttle_ms_) each(Hook::on_throttle, &Rule::on_throttle, *throttle_ms_);
+    }
+    errors_.clear();
+    throttle_ms_.reset();
+  }
+  std::vector<Answered> errors_;
+  std::optional<std::int32_t> throttle_ms_;
+
+  std::bitset<max_rules> here_;                         ///< rules that spoke of the frame at hand
+  bool here_tells_ = false;                             ///< ... more than an info: only then it counts for the answer
+  const std::bitset<max_rules>* asked_said_ = nullptr;  ///< ... of its request
+  Stamp end_;
+};
+
+}  // namespace kparse::lint

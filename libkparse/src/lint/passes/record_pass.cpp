@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: MIT
+#include "lint/passes/record_pass.h"
+
+#include <algorithm>
+#include <limits>
+#include <new>
+
+#include "kparse/carriers.h"
+#include "kparse/record_walk.h"
+#include "lint/passes/diagnoses.h"
+
+namespace kparse::lint {
+namespace {
+
+struct RecordPassSink : RecordSink {
+  RecordPass& pass;
+
+  bool begin_batch(const Batch& b) noexcept {
+    pass.begin_batch(b);
+    return true;
+  }
+  [[gnu::always_inline]] void record(const Batch&, const Record& r) noexcept { pass.add(r, false); }
+  void end_batch(const Batch& b, const Error& e) noexcept { pass.end_batch(b, e); }
+  void partial(std::uint64_t bytes, std::uint64_t need) noexcept { pass.partial(bytes, need); }
+};
+
+/// Is the end of a batch routine that began so, and has no error or wrong CRC? Rules that skip end_batch rely on this.
+bool regular(const BatchFacts& f, const Frames& frames) noexcept {
+  const Batch& b = f.batch;
+  if (b.control || f.records == 0 || f.records != b.count || b.last_offset_delta != f.records - 1) return false;
+  if (f.odd_delta_at >= 0 || f.unordered_at >= 0 || f.largest_headers > routine_headers) return false;
+  if (b.timestamp_type != TimestampType::CreateTime || b.max_timestamp != f.max_time) return false;
+  if (!f.odd_varints.overlong.encoding.empty() || !f.odd_varints.too_big.encoding.empty()) return false;
+  if (!frames.request) return true;
+  // What only a producer is blamed for.
+  if (f.empty_values > 0 || f.negative_time_at >= 0 || (b.producer_id >= 0 && b.base_sequence < 0)) return false;
+  if (b.transactional && (b.producer_id < 0 || !frames.transactional)) return false;
+  if (may_be_seconds(f.max_time)) return false;
+  return f.max_time <= frames.request->frame.first.time_ns / 1'000'000 + routine_ahead_hours * 3'600'000;
+}
+
+}  // namespace
+
+RecordPass::RecordPass(Roster& rules, const LintOptions& options, Desk& desk)
+    : rules_(rules), desk_(desk), options_(options.records), short_cuts_(options.short_cuts), headers_(rules, desk) {
+  summary_ = this;
+}
+
+void RecordPass::read() {
+  RecordPassSink sink{{}, *this};
+  read_records(field_->records, options_, scratch_, sink);
+  end_records();
+}
+
+void RecordPass::begin_batch(const Batch& b) noexcept try {
+  batch_ = &b;
+  begin_sums(b);
+  if (failed_) return;
+  odd_delta_at_ = unordered_at_ = -1;
+  odd_delta_ = largest_headers_ = 0;
+  highest_ = std::numeric_limits<std::int64_t>::min();
+  key_ids_.clear();
+  value_ids_.clear();
+  if (!b.readable || b.magic != 2 || b.draft || (batches_ > 0 && routine_ == Routine::produce)) routine_ = Routine::no;
+  // With a shifted header, the format that the rules would see is wrong.
+  if (!b.readable || (b.magic < 2 && b.crc_checked && !b.crc_valid)) [[unlikely]]
+    desk_.diagnoses().diagnose_batch(b.position, batches_, &b, {});
+  for (Rule* r : rules_.of(Hook::begin_batch, routine_)) r->begin_batch(*field_, b);
+} catch (const std::bad_alloc&) {
+  fail();
+}
+
+void RecordPass::out_of_step(std::int64_t offset) noexcept {
+  const auto delta =
+      static_cast<std::int64_t>(static_cast<std::uint64_t>(offset) - static_cast<std::uint64_t>(batch_->base_offset));
+  if (delta != records_ && odd_delta_at_ < 0) {
+    odd_delta_at_ = records_;
+    odd_delta_ = delta;
+  }
+  if (records_ == 0) return;
+  if (offset <= offset_ && unordered_at_ < 0) unordered_at_ = records_;
+  highest_ = std::max(highest_, offset_);
+}
+
+inline void RecordPass::tell_alike() {
+  if (alike_ > 0) headers_.on_alike(*field_, std::exchange(alike_, 0));
+  counting_ = false;
+}
+
+void RecordPass::headers(const Record& r) noexcept try {
+  if (failed_) return;
+  largest_headers_ = std::max(largest_headers_, static_cast<std::int32_t>(r.headers.size()));
+  if (!rules_.any(header_hooks)) return;
+  const bool usual = short_cuts_ && headers_.read_usual(r);
+  if (counting_) {
+    if (usual && valid_traceparent(headers_.traceparent()) == traceparent_valid_ && count_alike(r)) return;
+    tell_alike();
+  }
+  if (!usual) return headers_.show_any(*field_, *batch_, r);
+  headers_.show_usual(*field_, *batch_, r);
+  if (records_ >= batch_->count || !headers_.counts_alike(*field_)) return;
+  counting_ = true;
+  traceparent_valid_ = valid_traceparent(headers_.traceparent());
+} catch (const std::bad_alloc&) {
+  fail();
+}
+
+// Who writes odd ones always does: of much traffic a share tells.
+inline bool RecordPass::look_at_numbers() noexcept {
+  constexpr std::uint64_t all = 4096, then_one_of = 16;
+  return ++looked_at_ <= all || looked_at_ % then_one_of == 0;
+}
+
+void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
+  if (failed_) return;
+  if (e.code == Code::noMemory) return fail();
+  tell_alike();
+  ++batches_;
+  const RecordsSeen& field = *field_;
+  const std::uint64_t room = field.records.size() - std::min<std::uint64_t>(b.position, field.records.size());
+  const auto size = b.batch_length < 0 ? 12u : static_cast<std::uint64_t>(b.batch_length) + 12;
+  const bool opened = b.readable && options_.open, any = records_ > 0;
+  const bool numbers = opened && b.magic == 2 && !b.draft && look_at_numbers();
+  const BatchFacts f{.batch = b,
+                     .index = batches_ - 1,
+                     .bytes = field.records.last(room).first(std::min(room, size)),
+                     .opened = opened,
+                     .complete = opened && !e,
+                     .records = records_,
+                     .last_offset = any ? std::max(highest_, offset_) : -1,
+                     .odd_delta_at = odd_delta_at_,
+                     .odd_delta = odd_delta_,
+                     .unordered_at = unordered_at_,
+                     .min_time = any ? min_time_ : 0,
+                     .max_time = any ? max_time_ : 0,
+                     .negative_time_at = negative_time_at_,
+                     .null_keys = null_keys_,
+                     .null_values = null_values_,
+                     .empty_values = empty_values_,
+                     .largest_record = static_cast<std::int64_t>(largest_),
+                     .largest_headers = largest_headers_,
+                     .key_ids = key_ids_.found() + key_ids_.doubtful() > 0 ? &key_ids_ : nullptr,
+                     .value_ids = value_ids_.found() + value_ids_.doubtful() > 0 ? &value_ids_ : nullptr,
+                     .odd_varints = numbers ? odd_varints(b.opened, b.count) : OddVarints{}};
+  const bool bad = e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0;
+  if (e) [[unlikely]]
+    desk_.diagnoses().diagnose_batch(b.position, f.index, &b, e);
+  const Routine routine = !bad && regular(f, desk_.frames()) ? routine_ : Routine::no;
+  for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
+  if (b.codec != Codec::none)
+    for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
+  if (bad) [[unlikely]] {
+    if (e.code == Code::tooLarge || e.code == Code::tooDense) ++skipped_batches_;
+    for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
+  }
+  desk_.diagnoses().end_batch();
+} catch (const std::bad_alloc&) {
+  fail();
+}
+
+void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
+  if (failed_) return;
+  routine_ = Routine::no;
+  if (desk_.diagnoses().searches_partial_batch(field_->via))
+    desk_.diagnoses().diagnose_batch(field_->records.size() - bytes, batches_, nullptr, {});
+  for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
+  desk_.diagnoses().end_batch();
+} catch (const std::bad_alloc&) {
+  fail();
+}
+
+void RecordPass::end_records() noexcept try {
+  if (failed_) return;
+  if (batches_ == 0 && routine_ == Routine::produce) routine_ = Routine::no;
+  for (Rule* r : rules_.of(Hook::end_records, routine_)) r->end_records(*field_, batches_);
+  desk_.diagnoses().end_field();
+} catch (const std::bad_alloc&) {
+  fail();
+}
+
+}  // namespace kparse::lint

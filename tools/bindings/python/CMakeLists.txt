@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: MIT
+# The extension module of the Python package. pip builds it as a part of kparse: see pyproject.toml.
+# The tests build this folder alone, with KPARSE_C_LIBRARY set to a libkparse_c.so that has been built.
+cmake_minimum_required(VERSION 3.25)
+project(kparse_python LANGUAGES CXX)
+set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_UNITY_BUILD OFF)
+
+find_package(Python 3.11 REQUIRED COMPONENTS Interpreter Development.Module)
+execute_process(COMMAND ${Python_EXECUTABLE} -m nanobind --cmake_dir
+  OUTPUT_VARIABLE nanobind_ROOT OUTPUT_STRIP_TRAILING_WHITESPACE)
+find_package(nanobind CONFIG REQUIRED)
+
+nanobind_add_module(kparse_python NB_SUPPRESS_WARNINGS module.cpp interpreter.cpp rows.cpp)
+set_target_properties(kparse_python PROPERTIES OUTPUT_NAME _native)
+target_include_directories(kparse_python PRIVATE ../.. ../c/include)
+if(KPARSE_C_LIBRARY)
+  target_link_libraries(kparse_python PRIVATE ${KPARSE_C_LIBRARY})
+  return()
+endif()
+
+target_link_libraries(kparse_python PRIVATE kparse_tool_c)
+# pyarrow and others bring their own Abseil, Protobuf and OpenSSL into the process.
+kparse_export_only(kparse_python ${CMAKE_CURRENT_SOURCE_DIR}/exports.map "Py*")
+# Like the module, the command gets the security updates of the system's libraries.
+set_target_properties(kparse_command PROPERTIES KPARSE_SYSTEM_LIBRARIES ON)
+install(TARGETS kparse_python LIBRARY DESTINATION kparse COMPONENT python)
+install(TARGETS kparse_command RUNTIME DESTINATION ${SKBUILD_SCRIPTS_DIR} COMPONENT python)

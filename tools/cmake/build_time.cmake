@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: MIT
+# Shortens the build. Include it after the product's targets are defined.
+
+# kparse_optimise(LEVEL TARGET...): -Og is for code that runs once for each command or result. -O1 compiles in a quarter
+# less time than -O2, and is for code that takes a small share of the time for a message.
+function(kparse_optimise level)
+  foreach(target ${ARGN})
+    if(TARGET ${target})
+      target_compile_options(${target} PRIVATE $<$<CONFIG:Release,RelWithDebInfo>:${level}>)
+    endif()
+  endforeach()
+endfunction()
+kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_shared kparse_tool_lint
+  kparse_analysis_findings kparse_analysis_html kparse_tool_conform kparse_tool_verdicts)
+kparse_optimise(-O1 kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
+  kparse_analysis_harm kparse_analysis_incidents kparse_analysis_detectors kparse_analysis_saved
+  kparse_analysis_trace kparse_analysis_transactions
+  kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_paste kparse_tool_proxy
+  kparse_tool_relay kparse_tool_top)
+
+# Each unit of rules compiles the model's templates again.
+set_target_properties(kparse_lint PROPERTIES UNITY_BUILD_BATCH_SIZE 72)
+
+# Only gcc accepts a precompiled header under other macros and optimisation levels. A build without unity shows that
+# each file has its own includes.
+if(NOT (PROJECT_IS_TOP_LEVEL AND TARGET kparse_analysis AND KPARSE_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"))
+  return()
+endif()
+
+# kparse_precompile(OWNER FOLDER PATTERN HEADER...): OWNER compiles the headers for the folder's matching libraries.
+# It must be at -O2: gcc 12 can crash on a header that was precompiled at a lower level.
+function(kparse_precompile owner folder pattern)
+  target_precompile_headers(${owner} PRIVATE <algorithm> <array> <charconv> <deque> <functional> <map> <memory>
+    <optional> <set> <span> <string> <unordered_map> <variant> <vector> ${ARGN})
+  get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
+  list(FILTER targets INCLUDE REGEX "^kparse_(${pattern})$")
+  foreach(target ${targets})
+    get_target_property(type ${target} TYPE)
+    if(NOT type MATCHES "STATIC|OBJECT")
+      continue()
+    endif()
+    if(NOT target STREQUAL owner)
+      target_precompile_headers(${target} REUSE_FROM ${owner})
+    endif()
+    target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
+    if(CCACHE)
+      set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER ${ccache_with_pch})
+      target_compile_options(${target} PRIVATE -fpch-preprocess)
+    endif()
+  endforeach()
+endfunction()
+
+kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|lint|tls|capture|serde.*")
+set(fmt_header <fmt/format.h>)
+if(TARGET kparse_fmt_definitions)
+  set(fmt_header ${PROJECT_SOURCE_DIR}/libkparse/package/fmt/instances.h)
+endif()
+kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <absl/container/flat_hash_map.h> ${fmt_header}
+  <kparse/events.h>)
+if(KPARSE_TOOLS)
+  kparse_precompile(kparse_tool_cli tools "main|tool_.*" <filesystem> ${fmt_header} <kparse/events.h>)
+endif()

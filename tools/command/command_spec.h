@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: MIT
+// The options of a command as plain data, from which its help, man page and completions are written.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/options/command.h"
+
+namespace kparse::cli {
+
+struct OptionSpec {
+  std::vector<std::string> names;  ///< "-o", "--output". Empty for an argument.
+  std::string value;               ///< "FILE" or "text|json". Empty for a flag.
+  std::string help;
+
+  /// "-o, --output FILE"
+  [[nodiscard]] std::string label() const;
+  /// The values that a shell can offer. Empty if they are files or free text.
+  [[nodiscard]] std::vector<std::string> choices() const;
+  [[nodiscard]] bool takes_file() const noexcept;
+};
+
+struct OptionSection {
+  std::string title;
+  std::vector<OptionSpec> options;
+};
+
+struct ExampleLine {
+  enum class Kind : std::uint8_t { command, prose, verbatim };
+  Kind kind;
+  std::string text;
+  std::string comment = {};  ///< Of a command.
+};
+
+struct CommandSpec {
+  std::string name, summary;
+  std::string usage;                    ///< "[OPTION]... CAPTURE..."
+  std::vector<OptionSection> sections;  ///< The arguments come first.
+  std::vector<ExampleLine> examples;
+};
+
+[[nodiscard]] CommandSpec spec_of(const CommandRow& row);
+/// kparse itself: its commands are the first section.
+[[nodiscard]] CommandSpec spec_of_kparse();
+
+inline constexpr std::string_view exit_status_help =
+    "0 success, 1 a problem or difference was found, 2 wrong usage, 3 an input could not be read or the output could "
+    "not be written.";
+
+}  // namespace kparse::cli

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: MIT
+#include "command/conform/run.h"
+
+#include <csignal>
+#include <filesystem>
+#include <random>
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+
+#include "command/conform/admin.h"
+#include "command/conform/producer.h"
+#include "command/conform/traffic.h"
+#include "command/proxy/bounds.h"
+#include "common/live/recorder.h"
+
+namespace kparse::conform {
+namespace {
+
+namespace fs = std::filesystem;
+using Clock = proxy::Clock;
+
+std::atomic<bool> interrupted = false;
+
+/// A second signal does no more than the first, because the producer and the topic would be left behind.
+void take_over_signals() noexcept {
+  const auto handler = [](int /*number*/) { interrupted = true; };
+  (void)std::signal(SIGINT, handler);
+  (void)std::signal(SIGTERM, handler);
+  if (std::signal(SIGHUP, SIG_IGN) != SIG_IGN) (void)std::signal(SIGHUP, handler);
+}
+
+struct RecordingSink final : cli::PacketSink {
+  cli::Recorder recorder;
+  cli::Diagnostics& diagnostics;
+
+  RecordingSink(const std::string& path, cli::Diagnostics& messages)
+      : recorder({.path = path}, messages), diagnostics(messages) {}
+  void add(const capture::Packet& packet, std::string_view comment) override { recorder.add(packet, comment); }
+  void note(std::string_view message) override {
+    // The outcome tells what became of the fault.
+    message.starts_with("fault:") || message.starts_with("--fault") ? diagnostics.detail("", message)
+                                                                    : diagnostics.warning("", message);
+  }
+};
+
+class Runner {
+ public:
+  Runner(const RunOptions& options, cli::Diagnostics& diagnostics)
+      : options_(options),
+        diagnostics_(diagnostics),
+        topics_(fmt::format("{}{:08x}-", options.topic_prefix, std::random_device()())) {}
+
+  void run(Run& result) {
+    std::string why_not = "kparse had an error";
+    std::error_code ignored;
+    const bool had_folder = fs::exists(options_.folder, ignored);
+    const auto attempt = [&](const auto& action) {
+      try {
+        action();
+      } catch (const Obstacle& obstacle) {
+        result.obstructed = true;
+        diagnostics_.error("", obstacle.what());
+      }
+    };
+    attempt([&] { why_not = run_scenarios(result); });
+    attempt([&] { admin_ ? admin_->delete_created() : void(); });
+    fs::remove(folder_, ignored);  // Only if it is empty.
+    if (!had_folder) fs::remove(options_.folder, ignored);
+    for (std::size_t i = result.outcomes.size(); i < options_.scenarios.size(); ++i)
+      result.outcomes.push_back(
+          {.scenario = options_.scenarios[i],
+           .doubts = {{"not-run", fmt::format("Not run, because {}.", interrupted ? "of an interrupt" : why_not)}}});
+  }
+
+ private:
+  static void check_interrupt() {
+    if (interrupted) throw Obstacle("interrupted");
+  }
+
+  /// Each run has a new one, so that it replaces no file.
+  void make_folder() {
+    const fs::path name =
+        fs::path(options_.folder) / fmt::format("{:%Y%m%d-%H%M%S}", fmt::localtime(std::time(nullptr)));
+    std::error_code error;
+    fs::create_directories(options_.folder, error);
+    for (int number = 1; !error && folder_.empty(); ++number) {
+      const fs::path path = number == 1 ? name.string() : fmt::format("{}-{}", name.string(), number);
+      if (fs::create_directory(path, error)) folder_ = path;
+    }
+    if (error) throw Obstacle(fmt::format("cannot create a folder in {}: {}", options_.folder, error.message()));
+  }
+
+  /// Returns why it ended early.
+  std::string run_scenarios(Run& result) {
+    make_folder();
+    Admin& admin = admin_.emplace(options_.server, interrupted);
+    // Only a real topic shows whether the broker lets this user create, read and delete one.
+    admin.create(topics_ + "check");
+    admin.delete_created();
+    for (const Scenario* const scenario : options_.scenarios) {
+      check_interrupt();
+      diagnostics_.warning("", fmt::format("[{}/{}] {}: {}", result.outcomes.size() + 1, options_.scenarios.size(),
+                                           scenario->name, scenario->what));
+      const Outcome& outcome = result.outcomes.emplace_back(run_scenario(*scenario, admin));
+      admin.delete_created();
+      if (scenario->fault.empty() && !outcome.is_usable) return "the client cannot complete the baseline";
+    }
+    return "";
+  }
+
+  Outcome run_scenario(const Scenario& scenario, Admin& admin) {
+    const Clock::time_point start = Clock::now();
+    const std::string topic = topics_ + std::string(scenario.name), files = folder_ / scenario.name;
+    const std::vector<std::string> paths = {files + ".pcapng", files + ".stdout", files + ".stderr"};
+    const auto remove_files = [&paths] {
+      std::error_code ignored;
+      for (const std::string& path : paths) fs::remove(path, ignored);
+    };
+    Evidence evidence{Results(static_cast<std::size_t>(options_.count))};
+    admin.create(topic);
+    try {
+      produce(scenario, topic, files, evidence);
+    } catch (const Obstacle&) {
+      remove_files();
+      throw;
+    }
+    evidence.stored = admin.read(topic);
+    std::optional<Traffic> traffic = read_traffic(paths.front(), evidence.results.count());
+    if (!traffic) throw Obstacle("cannot read the recording " + paths.front());
+    evidence.traffic = std::move(*traffic);
+    Outcome outcome = judge(scenario, evidence, options_.promises_order);
+    outcome.seconds = std::chrono::duration<double>(Clock::now() - start).count();
+    outcome.verdict() == Verdict::pass ? remove_files() : void(outcome.recording = paths.front());
+    return outcome;
+  }
+
+  void produce(const Scenario& scenario, const std::string& topic, const std::string& files, Evidence& evidence) {
+    constexpr std::chrono::seconds exit_timeout(5);
+    proxy::ServerOptions settings = options_.server;
+    if (!scenario.fault.empty())
+      if (const auto wrong = parse_fault_rule(fmt::format("api=Produce,nth={},{}", faulted_request, scenario.fault),
+                                              settings.faults.emplace_back()))
+        throw Obstacle(wrong->message);
+    const std::unique_ptr<proxy::Server> server = make_server(settings);
+    if (const std::vector<std::string> errors = server->open(interrupted); !errors.empty())
+      throw Obstacle(errors.front());
+    RecordingSink sink(files + ".pcapng", diagnostics_);
+    if (!sink.recorder.open(cli::recording_header("Recorded by kparse conform. The IP and TCP headers are synthetic.",
+                                                  server->link_type())))
+      throw Obstacle("the traffic cannot be recorded");
+    sink.recorder.start();
+
+    Producer producer(options_.command, server->address().text(), topic, evidence.results, files);
+    Clock::time_point deadline = Clock::now() + options_.timeout;
+    std::optional<Ending> ending;
+    (void)server->run(sink, [&] {
+      if (ending || interrupted) return true;  // One more round has let its last bytes pass.
+      const std::size_t known = evidence.results.known();
+      ending = producer.poll();
+      // A busy machine may start the client late, so the time to recover counts from the fault.
+      if (!evidence.fault_applied && !settings.faults.empty() && server->applied_all_faults()) {
+        evidence.fault_applied = true;
+        deadline = Clock::now() + options_.timeout;
+      }
+      if (evidence.results.known() > known)
+        deadline = Clock::now() + (evidence.results.complete() ? exit_timeout : options_.timeout);
+      if (!ending && Clock::now() >= deadline)
+        ending = {Ending::Kind::timeout,
+                  static_cast<int>(std::chrono::ceil<std::chrono::seconds>(options_.timeout).count())};
+      return false;
+    });
+    producer.end();
+    check_interrupt();
+    if (!sink.recorder.finish()) throw Obstacle("the recording is incomplete");
+    evidence.last_error_line = producer.last_error_line();
+    evidence.ending = ending.value_or(Ending());
+    if (evidence.ending.kind == Ending::Kind::exited) evidence.results.finish();
+  }
+
+  const RunOptions& options_;
+  cli::Diagnostics& diagnostics_;
+  const std::string topics_;  ///< How the names of this run's topics begin.
+  fs::path folder_;
+  std::optional<Admin> admin_;
+};
+
+}  // namespace
+
+Verdict Run::verdict() const noexcept {
+  Verdict worst = obstructed ? Verdict::inconclusive : Verdict::pass;
+  for (const Outcome& outcome : outcomes) worst = std::max(worst, outcome.verdict());
+  return worst;
+}
+
+Run run(const RunOptions& options, cli::Diagnostics& diagnostics) {
+  take_over_signals();
+  Run result;
+  Runner(options, diagnostics).run(result);
+  return result;
+}
+
+}  // namespace kparse::conform

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: MIT
+// Runs a producer through the scenarios.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <vector>
+
+#include "command/conform/judge.h"
+#include "command/proxy/server.h"
+#include "common/process/diagnostics.h"
+
+namespace kparse::conform {
+
+struct RunOptions {
+  proxy::ServerOptions server;
+  std::vector<std::string> command;
+  std::vector<const Scenario*> scenarios;
+  int count = 40;
+  std::chrono::nanoseconds timeout = std::chrono::seconds(45);
+  bool promises_order = false;
+  std::string folder = "kparse-conform";
+  std::string topic_prefix = "kparse-conform-";
+};
+
+struct Run {
+  std::vector<Outcome> outcomes;  ///< One for each scenario. Those that could not run are inconclusive.
+  bool obstructed = false;        ///< An error was printed.
+
+  [[nodiscard]] Verdict verdict() const noexcept;
+};
+
+/// Prints its progress and errors. It takes over SIGINT, SIGTERM and SIGHUP, and cleans up after them.
+[[nodiscard]] Run run(const RunOptions& options, cli::Diagnostics& diagnostics);
+
+}  // namespace kparse::conform

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: MIT
+// kparse conform: runs a producer through faults, and compares what it reports with what the broker has stored.
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "command/broker_options.h"
+#include "command/conform/report.h"
+#include "command/json_document.h"
+#include "common/options/command.h"
+#include "common/process/time_text.h"
+#include "common/process/words.h"
+
+namespace kparse::cli {
+namespace {
+
+class ConformCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Test a producer against faults, on a test broker",
+            .examples =
+                "kparse conform localhost:9092 -- python3 producer.py\n"
+                "kparse conform localhost --ordered --junit results.xml -- ./producer\n"
+                "COMMAND gets three more arguments: ADDRESS TOPIC COUNT. It sends the numbers from 0 as text values, "
+                "50 ms apart and without waiting, but the last one only when all others have their results. For each "
+                "it prints a line 'ok N' or 'error N WHY'. kparse creates a topic for each scenario, and deletes it.\n",
+            .formats = {Format::text, Format::json},
+            .arguments = "BROKER[,...] -- COMMAND..."};
+  }
+
+  void take_arguments(std::vector<std::string>& arguments) override { brokers_.take_command(arguments); }
+
+  void declare(OptionTable& table) override {
+    add_flag(table, "--ordered", options_.promises_order, "The client promises to keep the order of its records");
+    std::vector<std::string_view> names;
+    names.reserve(conform::scenarios.size());
+    for (const conform::Scenario& scenario : conform::scenarios) names.push_back(scenario.name);
+    const std::string choices = fmt::format("one of {}", fmt::join(names, ", "));
+    add_comma_list(table, {"--scenario", "NAME", "Run only these, each " + choices, option_group::own, choices},
+                   [this](const std::string& name) {
+                     const auto* const found = std::ranges::find_if(
+                         conform::scenarios, [&](const auto& one) { return equal_ignoring_case(one.name, name); });
+                     return found != conform::scenarios.end() && (chosen_.insert(found), true);
+                   });
+    add_integer(table, {"--count", "N", "Records for each scenario, from 5 to 10000 (default: 40)"}, options_.count);
+    add_value(table,
+              {"--timeout", "TIME", "How long the client may go without a result (default: 45s)", option_group::own,
+               "a number and a unit from 1s to 24h, such as 30s"},
+              [this](const std::string& text) {
+                options_.timeout = std::chrono::nanoseconds(parse_duration(text).value_or(0));
+                return options_.timeout >= std::chrono::seconds(1) && options_.timeout <= std::chrono::hours(24);
+              });
+    add_text(table, {"--junit", "FILE", "Also write the result as JUnit XML"}, junit_).output();
+    add_text(table, {"--recordings", "DIR", "Where to keep what did not pass (default: kparse-conform)"},
+             options_.folder)
+        .output(Content::capture, [] { return Paths(); });  // Each run creates a new folder in it.
+    add_text(table, {"--topic-prefix", "TEXT", "How the topics' names begin (default: kparse-conform-)"},
+             options_.topic_prefix);
+    brokers_.declare(table);
+  }
+
+  std::string check_arguments(CommonOptions& /*options*/) override {
+    constexpr int fewest = 5, most = 10'000;
+    if (std::string wrong = brokers_.check(); !wrong.empty()) return wrong;
+    if (!brokers_.command) return "missing -- and the producer's command";
+    if (brokers_.uses_sasl) return "conform cannot log in with SASL to create its topics; use a listener without SASL";
+    if (options_.count < fewest || options_.count > most)
+      return invalid_value("--count", std::to_string(options_.count), "a number from 5 to 10000");
+    options_.server = brokers_.server;
+    options_.server.listen.port = 0;
+    options_.command = *brokers_.command;
+    for (const conform::Scenario& scenario : conform::scenarios)
+      if (chosen_.empty() || chosen_.contains(&scenario)) options_.scenarios.push_back(&scenario);
+    return "";
+  }
+
+  int run(Context& context) override {
+    // CI systems like to have all results in one folder.
+    if (std::error_code ignored; !junit_.empty())
+      std::filesystem::create_directories(std::filesystem::path(junit_).parent_path(), ignored);
+    FileOutput junit(context.diagnostics);
+    if (!junit_.empty() && !junit.open(junit_)) return status_input;
+    const conform::Run result = conform::run(options_, context.diagnostics);
+    if (context.options.format == Format::json) {
+      write_document(context.out, [&result](JsonWriter& json) { write_json(result, json); });
+    } else if (result.outcomes.front().ran) {
+      write_text(result, context.out, context.color());
+    }
+    if (!junit_.empty()) write_junit(result, junit);
+    if (!junit_.empty() && !junit.commit()) return status_input;
+    const conform::Verdict verdict = result.verdict();
+    return verdict == conform::Verdict::pass   ? status_done
+           : verdict == conform::Verdict::fail ? status_findings
+                                               : status_input;
+  }
+
+ private:
+  BrokerOptions brokers_;
+  conform::RunOptions options_;
+  std::set<const conform::Scenario*> chosen_;
+  std::string junit_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_conform_command() { return std::make_unique<ConformCommand>(); }
+
+}  // namespace kparse::cli

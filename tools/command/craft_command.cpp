@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+// kparse craft: a capture from a script.
+#include <cerrno>
+#include <cstring>
+#include <optional>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "capture/file/pcapng_writer.h"
+#include "common/commands/byte_input.h"
+#include "common/options/command.h"
+#include "common/options/option_kinds.h"
+#include "kparse/convert.h"
+#include "command/craft/item.h"
+#include "command/craft/script.h"
+#include "command/craft/timeline.h"
+#include "render/human.h"
+#include "kparse/version.h"
+
+namespace kparse::cli {
+namespace {
+
+class CraftCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Build a capture from a script of requests and responses",
+            .examples =
+                "  kparse craft hello.yaml -o hello.pcapng\n"
+                "  kparse craft hello.yaml hello.pcapng               the same\n"
+                "  kparse craft hello.yaml -o - | kparse dump -\n"
+                "A script, YAML or JSON:\n"
+                "> clientId: demo\n"
+                "> steps:\n"
+                ">   - request: ApiVersions\n"
+                ">     version: 3\n"
+                ">     body: {clientSoftwareName: demo, clientSoftwareVersion: '1'}\n"
+                ">     answer: {apiKeys: [{apiKey: 0, minVersion: 0, maxVersion: 9}]}\n"
+                ">   - request: Produce\n"
+                ">     version: 9\n"
+                ">     body:\n"
+                ">       acks: -1\n"
+                ">       topicData:\n"
+                ">         - name: orders\n"
+                ">           partitionData:\n"
+                ">             - records:\n"
+                ">                 - codec: lz4\n"
+                ">                   records: [{key: k, value: v, headers: [[trace, '42']]}]\n"
+                ">     answer:\n"
+                ">       responses:\n"
+                ">         - {name: orders, partitionResponses: [{index: 0, baseOffset: 7}]}\n"
+                "docs/commands/craft.md describes the rest: several connections, old record formats, loss, SASL, raw bytes.\n",
+            .formats = {},
+            .takes = Takes::nothing,
+            .writes = Content::capture};
+  }
+
+  void declare(OptionTable& table) override {
+    add_text(table, {"script", "SCRIPT|-", "The script, or - for standard input"}, script_).input();
+    add_text(table, {"out", "OUT",
+                     "The capture to write (pcapng); --output does the same"}, to_).output(Content::capture);
+  }
+
+  int run(Context& context) override {
+    if (script_.empty()) return usage_error(context, "craft", "it takes a script and the name of the capture");
+    const bool named = !context.options.output_file.empty();
+    if (named == !to_.empty())
+      return usage_error(context, "craft", named ? "the capture is named twice" : "the name of the capture is missing (- is standard output)");
+    const std::string name = script_ == "-" ? "standard input" : script_;
+    std::vector<std::uint8_t> bytes;
+    const InputFile in = open_input(script_);
+    if (!in || !read_all(in.get(), bytes)) {
+      context.diagnostics.error(name, std::strerror(errno));
+      return status_input;
+    }
+    craft::Script script;
+    try {
+      script = craft::read_script(text_file_to_utf8({bytes.begin(), bytes.end()}));
+    } catch (const craft::ScriptError& e) {
+      context.diagnostics.error(e.line() > 0 ? fmt::format("{}:{}", name, e.line()) : name, e.reason());
+      context.out.discard();
+      return status_findings;
+    }
+
+    std::optional<FileOutput> own;
+    FileOutput* out = &context.out;
+    if (!named && to_ != "-") {
+      own.emplace(context.diagnostics);
+      if (!own->open(to_)) return status_input;
+      out = &*own;
+    }
+    capture::PcapngWriter blocks([out](std::string_view block) { out->write(block); });
+    const craft::Written w = craft::write_packets(script, fmt::format("kparse {}", KPARSE_VERSION_STRING), blocks);
+    context.diagnostics.detail(name, fmt::format("{} packets, {} left out", human_count(w.packets), human_count(w.left_out)));
+    return !own || own->commit() ? status_done : status_input;
+  }
+
+ private:
+  std::string script_, to_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_craft_command() { return std::make_unique<CraftCommand>(); }
+
+}  // namespace kparse::cli

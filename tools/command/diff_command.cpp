@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+// kparse diff: what changed between two captures or reports.
+#include <memory>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "common/options/command.h"
+#include "common/options/option_kinds.h"
+#include "kparse/analysis/diff.h"
+
+namespace kparse::cli {
+namespace {
+
+class DiffCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Compare two captures, or two JSON reports",
+            .examples =
+                "  kparse diff before.pcap after.pcap\n"
+                "  kparse diff java-client.pcap my-client.pcap --significance medium\n"
+                "  kparse diff monday.json tuesday.json --format json | jq '.diff[] | select(.what == \"error\")'\n",
+            .formats = {Format::text, Format::json},
+            .takes = Takes::captures | Takes::limits};
+  }
+
+  void declare(OptionTable& table) override {
+    add_text(table, {"--significance", "low|medium|high",
+                     "Hide differences below this significance (default: low)", "Output"}, least_);
+  }
+
+  bool reads_twice() const noexcept override { return true; }
+  std::size_t captures_beside_interface() const noexcept override { return 1; }
+
+  int run(Context& context) override {
+    diff::Significance least = diff::Significance::low;
+    if (least_ == "medium") {
+      least = diff::Significance::medium;
+    } else if (least_ == "high") {
+      least = diff::Significance::high;
+    } else if (least_ != "low") {
+      return usage_error(context, "diff", fmt::format("--significance: invalid value '{}' (expected low, medium or high)", least_));
+    }
+    const auto& names = context.options.captures;
+    if (names.size() != 2) return usage_error(context, "diff", "expected two captures or reports: OLD NEW");
+    
+    const diff::Options how{least, context.options.format, context.color(), context.options.record_options(), context.width()};
+    std::size_t differences = 0;
+    if (const int status = exit_status(diff::compare_files(names[0], names[1], context.options, how, context.out, differences)))
+      return status;
+    return differences == 0 ? status_done : status_findings;
+  }
+
+ private:
+  std::string least_ = "low";
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_diff_command() { return std::make_unique<DiffCommand>(); }
+
+}  // namespace kparse::cli

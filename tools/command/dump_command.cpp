@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+// kparse dump: every frame decoded to the last field.
+#include <memory>
+
+#include "common/options/command.h"
+#include "common/options/header_setup.h"
+#include "common/options/packet_option.h"
+
+namespace kparse::cli {
+namespace {
+
+class DumpCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Show every field of each message",
+            .examples =
+                "kparse dump node1.pcap\n"
+                "kparse dump --packet 20 node1.pcap  the message that a finding cites\n"
+                "kparse dump --format ndjson --records batches *.pcap | jq 'select(.error)'\n"
+                "kparse dump --api JoinGroup --client checkout node1.pcap",
+            .formats = {Format::text, Format::ndjson},
+            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas};
+  }
+
+  void declare(OptionTable& table) override {
+    packets_.add_to(table);
+    add_count_option(table, "messages", listing_.count);
+  }
+
+  bool reads_twice() const noexcept override { return !packets_.empty(); }
+
+  int run(Context& context) override {
+    const std::string wrong = packets_.resolve(context.options.captures, listing_.message_filter.packets);
+    return wrong.empty() ? run_listing(context, listing_) : usage_error(context, "dump", wrong);
+  }
+
+ private:
+  ListingOptions listing_{.listing = Listing::dump};
+  PacketOption packets_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_dump_command() { return std::make_unique<DumpCommand>(); }
+
+}  // namespace kparse::cli

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+// kparse groups: the story of each group.
+#include <memory>
+
+#include "common/options/command.h"
+#include "command/has_result.h"
+#include "common/options/option_kinds.h"
+#include "kparse/analysis/pipeline.h"
+
+namespace kparse::cli {
+namespace {
+
+class GroupsCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Show consumer groups: joins, leaves, rebalances, assignments, commits, lag",
+            .examples =
+                "  kparse groups capture.pcap\n"
+                "  kparse groups --group orders --all node*.pcap\n"
+                "  kparse groups --format json *.pcap | jq '.groups[] | [.group, .standstillMs]'\n",
+            .formats = {Format::text, Format::json},
+            .takes = Takes::captures};
+  }
+
+  void declare(OptionTable& table) override {
+    add_flag(table, "--all", all_,
+             "List every group, event, member and partition, not only the most important", "Output");
+  }
+
+  int run(Context& context) override {
+    Summary summary;
+    const Status status = Pipeline(context.options, {.report = false, .groups = true}).run(context.options.captures, summary);
+    if (exit_status(status) != status_usage && has_result(context, summary))
+      context.show(summary, {.view = View::groups, .all = all_});
+    return exit_status(status);
+  }
+
+ private:
+  bool all_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_groups_command() { return std::make_unique<GroupsCommand>(); }
+
+}  // namespace kparse::cli

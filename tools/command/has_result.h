@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "common/options/command.h"
+
+namespace kparse::cli {
+
+/// False if no input could be read and the output is text: an empty report would only distract from the error.
+[[nodiscard]] inline bool has_result(const Context& context, const Summary& summary) {
+  return context.options.format != Format::text || !read_nothing(summary.run);
+}
+
+/// The text of a report has these sentences itself.
+inline void warn_of_unmatched(Context& context, const Summary& summary) {
+  if (context.options.format == Format::text) return;
+  for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: MIT
+#include "command/help.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "common/process/words.h"
+#include "render/reflow.h"
+
+namespace kparse::cli {
+namespace {
+
+std::string option_lines(const OptionSpec& option, std::size_t column, std::size_t width) {
+  std::string lead = "  " + option.label();
+  std::string own_line;
+  if (lead.size() + 2 > column) own_line = std::exchange(lead, "") + '\n';
+  lead.resize(column, ' ');
+  return own_line + hanging(lead, option.help, column, width);
+}
+
+std::string example_lines(const ExampleLine& line, std::size_t width) {
+  if (line.kind == ExampleLine::Kind::verbatim) return "    " + line.text + '\n';
+  if (line.kind == ExampleLine::Kind::prose) return '\n' + hanging("  ", line.text, 2, width);
+  if (line.comment.empty()) return continued_command(line.text, 2, width);
+  const std::string together = fmt::format("  {}  # {}", line.text, line.comment);
+  if (together.size() <= width) return together + '\n';
+  std::string text;
+  for (const std::string& part : reflow(line.comment, width - 4, width - 4)) text += "  # " + part + '\n';
+  return text + continued_command(line.text, 2, width);
+}
+
+std::string_view take_shell_word(std::string_view& text) {
+  char quote = 0;
+  const std::string_view word = take_while(text, [&quote](char c) {
+    if (c == quote || (quote == 0 && (c == '\'' || c == '"'))) quote = quote == 0 ? c : '\0';
+    return c != ' ' || quote != 0;
+  });
+  take_prefix(text, " ");
+  return word;
+}
+
+}  // namespace
+
+std::string continued_command(std::string_view command, std::size_t indent, std::size_t width) {
+  std::string text;
+  std::string line = std::string(indent, ' ').append(take_shell_word(command));
+  while (!command.empty()) {
+    std::string word(take_shell_word(command));
+    if (word == "|") word.append(" ").append(take_shell_word(command));
+    if (line.size() + 1 + word.size() + (command.empty() ? 0 : 2) > width)
+      text += std::exchange(line, std::string(indent + 1, ' ')) + " \\\n";
+    line += ' ' + word;
+  }
+  return text + line + '\n';
+}
+
+std::string help_text(const CommandSpec& spec, std::size_t columns) {
+  const std::size_t width = std::clamp<std::size_t>(columns == 0 ? 80 : columns, 40, 100);
+  std::string text = hanging("", spec.summary + '.', 0, width);
+  text += fmt::format("\nUsage: kparse {}{}{}\n", spec.name, spec.name.empty() ? "" : " ", spec.usage);
+  const std::size_t column = spec.name.empty() ? 17 : width < 70 ? 6 : 26;
+  for (const OptionSection& section : spec.sections) {
+    text += fmt::format("\n{}:\n", section.title);
+    for (const OptionSpec& option : section.options) text += option_lines(option, column, width);
+  }
+  if (!spec.examples.empty()) text += "\nExamples:\n";
+  for (const ExampleLine& line : spec.examples) text += example_lines(line, width);
+  if (spec.name.empty()) text += "\nExit status:\n" + hanging("  ", exit_status_help, 2, width);
+  return text;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: MIT
+// The text of --help.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "command/command_spec.h"
+
+namespace kparse::cli {
+
+/// `columns` is the terminal's width, or 0 for none.
+[[nodiscard]] std::string help_text(const CommandSpec& spec, std::size_t columns);
+/// A command in lines that a shell joins again. It is broken only between words, and never inside quotes.
+[[nodiscard]] std::string continued_command(std::string_view command, std::size_t indent, std::size_t width);
+
+}  // namespace kparse::cli

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: MIT
+#include <algorithm>
+#include <filesystem>
+
+#include "analysis/incidents/detectors/injected_faults.h"
+#include "analysis/incidents/incidents_out.h"
+#include "command/incident_gate.h"
+#include "common/commands/check_status.h"
+#include "common/lint/settings.h"
+#include "common/options/option_kinds.h"
+
+namespace kparse::cli {
+
+void IncidentGate::declare(OptionTable& table) {
+  Option& gate =
+      add_choice(table,
+                 {"--fail-on-incident", "",
+                  "Exit with status 1 if there is an incident (=high: of high confidence; default: =low), or 3 if that "
+                  "cannot be told",
+                  option_group::output},
+                 {"low", "high"}, [this](std::size_t index) { least_ = index == 0 ? "low" : "high"; });
+  gate.kind = Option::Kind::attached_value;
+  gate.type = "";
+  gate.implied = "low";
+  gate.excludes = "--brief";
+  add_flag(table, "--allow-injected", allow_injected_,
+           "Leave the faults that kparse proxy injected out of --fail-on-incident", option_group::output);
+}
+
+void IncidentGate::explain_missing_files(Context& context, const std::vector<std::string>& inputs) const {
+  for (const std::string& name : inputs)
+    if (std::error_code ignored; given() && findings::parse_fail_on(name) && !std::filesystem::exists(name, ignored))
+      context.diagnostics.error(
+          "", fmt::format("--fail-on means --fail-on-incident here, which takes no severity, so '{0}' "
+                          "is read as a file. To check findings, use kparse lint --fail-on {0}",
+                          name));
+}
+
+std::string IncidentGate::check(const std::vector<std::string>& inputs) const {
+  for (const char* level : {"low", "high"})
+    if (!least_.empty() && std::ranges::count(inputs, level) > 0)
+      return fmt::format("write --fail-on-incident={0}, or ./{0} for a file of that name", level);
+  return "";
+}
+
+int IncidentGate::status_for(Context& context, const Summary& summary, int status) const {
+  if (!given() || status == status_usage) return status;
+  Check check{.option = "--fail-on-incident", .doubt = "the summaries were saved with --brief"};
+  if (summary.observations) {
+    const auto counts = [this](const Incident& incident) {
+      // A symptom may be the client's own mistake.
+      if (allow_injected_ && incident.cause == incidents::injected_fault && incident.symptoms.empty()) return false;
+      return least_ == "low" || incident.high_confidence();
+    };
+    if (std::ranges::any_of(incidents::judge(summary).list, counts)) check.failure = "an incident";
+    // A selection is the user's own choice.
+    const bool selected = summary.observations->filtered && summary.run.merged.missing.empty() &&
+                          summary.run.unmatched.empty() && summary.run.connections.with_requests > 0;
+    check.doubt = selected ? "" : incidents::blind_spot(summary);
+  }
+  return check_status(context, check, summary.run, status);
+}
+
+}  // namespace kparse::cli

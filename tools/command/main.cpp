@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: MIT
+// The kparse command: finds the command, has its options parsed, runs it, and turns what happened into an exit status.
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <exception>
+#include <filesystem>
+#include <memory>
+#include <new>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "capture/file/archive_index.h"
+#include "common/options/arguments.h"
+#include "common/commands/check_status.h"
+#include "common/options/command.h"
+#include "common/options/command_line.h"
+#include "command/help.h"
+#include "common/options/inputs.h"
+#include "common/options/live_input.h"
+#include "common/options/option_kinds.h"
+#include "common/options/output_guard.h"
+#include "common/options/result_name.h"
+#include "common/options/topic_id_files.h"
+#include "common/options/usage.h"
+#include "command/version.h"
+#include "kparse/cpu.h"
+#include "common/process/interrupt.h"
+#include "common/process/large_heap.h"
+#include "common/process/memory_file.h"
+#include "common/process/terminal.h"
+#include "render/text.h"
+
+namespace kparse::cli {
+namespace {
+
+/// Prints a text that isn't a command's result.
+int say(std::string_view text, bool may_page = false) {
+  Diagnostics diagnostics;
+  FileOutput out(diagnostics);
+  if (!out.open("")) return status_input;
+  if (may_page) out.allow_pager();
+  handle_interrupts();
+  out.write(text);
+  return out.commit() ? status_done : status_input;
+}
+
+std::string help_for(const CommandSpec& spec, int fd) { return help_text(spec, terminal_size(fd).columns); }
+
+int say_version(const std::vector<std::string>& args) {
+  std::string format = "text";
+  for (std::size_t i = 0; i < args.size(); ++i) {
+    if (args[i] == "--version" || args[i] == "-V") continue;
+    if (args[i] == "--format" && i + 1 < args.size()) {
+      format = args[++i];
+    } else if (args[i].starts_with("--format=")) {
+      format = args[i].substr(9);
+    } else {
+      return usage("", fmt::format("'{}' does not go with --version", args[i]));
+    }
+  }
+  if (format == "json") return say(version_json());
+  if (format != "text") return usage("", invalid_value("--format", format, "text or json"));
+  return say(version_text());
+}
+
+bool has_template(const OptionTable& table) {
+  return std::ranges::any_of(table.rows, [](const Option& row) { return row.name() == "--template" && !row.given.empty(); });
+}
+
+/// Commands that write bytes or scripts have at most one format.
+bool is_for_reading(const CommandInfo& info) { return info.formats.size() > 1; }
+
+FileOutput* unfinished = nullptr;  ///< for an end without destructors
+
+int run_command(const CommandRow& row, std::vector<std::string> args) {
+  const std::string name(row.name);
+  const auto command = row.make();
+  const CommandInfo info = command->info();
+  CommonOptions options;
+  if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
+  if (const char* cpu = std::getenv("KPARSE_CPU"); cpu && std::string_view(cpu) == "baseline") use_baseline_cpu();
+  OptionTable table;
+  declare_options(table, *command, options);
+
+  const bool has_dashes = std::ranges::count(args, "--") > 0;
+  command->take_arguments(args);
+  const ParsedLine line = parse_command_line(table, name, args);
+  if (const std::string& wrong = line.error; !wrong.empty()) {
+    const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
+    return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : wrong);
+  }
+  if (line.wants_help) return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
+  Diagnostics diagnostics;
+  // It may find further names of files, so it comes before the guard.
+  const std::string wrong_arguments = check_input_arguments(table, *command, options);
+  if (const std::string refusal = check_outputs(table); !refusal.empty()) {
+    diagnostics.error("", refusal);
+    return status_usage;
+  }
+  if (!wrong_arguments.empty()) return usage(name, wrong_arguments);
+  if (std::ranges::count(options.captures, "-") + std::ranges::count(options.topic_id_files, "-") > 1)
+    return usage(name, "- (standard input) can be given only once");
+
+  diagnostics.set_quiet(options.quiet);
+  diagnostics.set_verbose(options.verbose);
+  diagnostics.set_progress(options.progress);
+  options.diagnostics = &diagnostics;
+  options.stop = &stop_flag();
+  options.memory_hook = tune_heap;
+  if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = key_log;
+  handle_interrupts();
+  const bool interface = !options.interface.name.empty();
+  const std::vector<std::string> named(options.captures.begin(), options.captures.end() - (interface ? 1 : 0));
+  const bool live = interface || (info.takes & Takes::recording);
+  if (live) handle_hangup();
+  const bool streams = !command->reads_twice() && (live || std::ranges::any_of(named, is_pipe));
+  const capture::KeepArchiveIndexes keep_indexes;  // A command may read an archive many times.
+  const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command.get(), diagnostics);
+  if (!inputs.readable) return inputs.status;
+  FileOutput out(diagnostics);
+  if (const std::string hint = format_hint(options, info.formats); !hint.empty() && !has_template(table))
+    diagnostics.warning(options.output_file, hint);
+  ValueSetup values;
+  if (const int wrong = values.load(options, diagnostics)) return wrong;
+  TopicIdFiles topic_ids(options, diagnostics);
+  if (const int wrong = topic_ids.read_lists()) return wrong;
+  LiveInput input;
+  if (const int wrong = interface ? input.open(options, diagnostics) : status_done) return wrong;
+  if (const int wrong = topic_ids.read_captures()) return wrong;
+  if (!out.open(options.output_file, live)) return status_input;
+  if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !streams) out.allow_pager();
+  if (live) options.output = &out;
+  const int captured = interface && command->reads_twice() ? input.capture_to_memory(options, diagnostics) : status_done;
+  Context context{options, out, diagnostics, input.feed()};
+  unfinished = &out;
+  const std::unique_ptr<FileOutput, void (*)(FileOutput*)> until_here(&out, [](FileOutput*) { unfinished = nullptr; });
+  int status = command->run(context);
+  if (status != status_usage && out.wanted()) values.finish(diagnostics);
+  if (status != status_usage) status = std::max({status, inputs.status, captured, input.finish()});
+  if (status == status_usage) {
+    out.discard();
+    return status;
+  }
+  if (!out.closed() && !out.commit()) status = status_input;  // closed: the command had nothing to write
+  mention_hidden_failure(context, status);
+  return status;
+}
+
+/// A file that is missing counts too, so that the error is about the file.
+bool names_a_capture(const std::string& word) {
+  std::error_code ignored;
+  return word == "-" || word.find_first_of("./") != std::string::npos || std::filesystem::exists(word, ignored);
+}
+
+int run(std::vector<std::string> args) {
+  if (args.empty()) {
+    fmt::print(stderr, "{}", help_for(spec_of_kparse(), STDERR_FILENO));
+    return status_usage;
+  }
+  if (args[0] == "help" && args.size() == 2) args = {args[1], "--help"};
+  if (args[0] == "--help" || args[0] == "-h" || args[0] == "help") return say(help_for(spec_of_kparse(), STDOUT_FILENO));
+  if (args[0] == "--version" || args[0] == "-V" || (args[0].starts_with("--format") && args.back() == "--version"))
+    return say_version(args);
+  std::vector<std::string> names;
+  for (const auto& row : command_table()) {
+    if (row.name == args[0]) return run_command(row, {args.begin() + 1, args.end()});
+    names.emplace_back(row.name);
+  }
+  const auto is_command = [&names](const std::string& word) { return std::ranges::count(names, word) > 0; };
+  const bool option_first = args[0].size() > 1 && args[0][0] == '-';
+  if (option_first && std::ranges::any_of(args, is_command))
+    return usage("", fmt::format("options come after the command: move '{}'", args[0]));
+  if (option_first ? std::ranges::any_of(args, names_a_capture) : names_a_capture(args[0]))
+    return run_command(command_table().front(), args);
+  if (option_first) return usage("", fmt::format("unknown option '{}'", args[0]));
+  const std::string near = nearest(args[0], names);
+  return usage("", fmt::format("unknown command '{}'{}", args[0],
+                               near.empty() ? "" : fmt::format("; did you mean '{}'?", near)));
+}
+
+/// Of the exception at hand.
+int say_failure() noexcept {
+  try {
+    throw;
+  } catch (const std::bad_alloc&) {
+    std::fputs("kparse: out of memory\n", stderr);
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "kparse: %s\n", error.what());
+  } catch (...) {
+    std::abort();
+  }
+  return status_input;
+}
+
+}  // namespace
+
+}  // namespace kparse::cli
+
+int main(int argc, char** argv) {
+  // Memory may run out below what is noexcept, or on another thread. A core file would hold the capture's secrets.
+  std::set_terminate([] {
+    if (kparse::cli::unfinished) kparse::cli::unfinished->discard();
+    if (std::current_exception()) std::_Exit(kparse::cli::say_failure());
+    std::abort();
+  });
+  try {
+    return kparse::cli::run({argv + 1, argv + argc});
+  } catch (const std::exception&) {
+    return kparse::cli::say_failure();
+  }
+}

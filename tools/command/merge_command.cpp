@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: MIT
+// kparse merge: one report from saved summaries.
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <memory>
+
+#include <fmt/format.h>
+
+#include "command/has_result.h"
+#include "command/incident_gate.h"
+#include "common/commands/byte_input.h"
+#include "common/options/option_kinds.h"
+#include "common/options/output_guard.h"
+#include "common/options/report_setup.h"
+
+namespace kparse::cli {
+namespace {
+
+class MergeCommand final : public Command {
+ public:
+  [[nodiscard]] CommandInfo info() const override {
+    return {.summary = "Join summaries that report --save wrote into one report",
+            .examples =
+                "kparse report --shard 0/2 --save a.kps big.pcap\n"
+                "kparse report --shard 1/2 --save b.kps big.pcap\n"
+                "kparse merge a.kps b.kps\n"
+                "kparse merge --format html -o report.html summaries/\n",
+            .formats = {Format::text, Format::json, Format::html},
+            .takes = Takes::topic_ids | Takes::budget,
+            .arguments = "FILE..."};
+  }
+
+  void declare(OptionTable& table) override {
+    table_ = &table;
+    add_repeated(table, {"FILE", "", "A saved summary, a directory of them, or - for standard input"},
+                 append_to(files_))
+        .input([this] { return with_files_inside(files_); });
+    add_flag(table, "--brief", brief_, "Print only the counts, without incidents, findings or the timeline", "Output");
+    add_flag(table, "--details", details_,
+             "Require the sections of report --details (default: shown if they were saved)", "Output");
+    add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
+    add_flag(table, "--lint,!--no-lint", lint_,
+             "Include lint findings (default: if they were saved, except with --brief)", "Output");
+    gate_.declare(table);
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (std::ranges::count(files_, "-") > 0 && std::ranges::count(options.topic_id_files, "-") > 0)
+      return "- (standard input) can be given only once";
+    return files_.empty() ? "missing saved summaries; kparse report --save FILE writes them" : gate_.check(files_);
+  }
+
+  int run(Context& context) override {
+    std::vector<Part> parts;
+    gate_.explain_missing_files(context, files_);
+    if (!read_parts(context, parts)) return fail(context);
+    for (Part& part : parts)
+      if (const std::string wrong = trim(part); !wrong.empty()) return usage_error(context, "merge", wrong);
+    if (table_->was_given("--memory-budget"))
+      for (Part& part : parts) part.summary.run.memory_budget = context.options.memory_budget;
+    const RenderOptions how{.all = all_,
+                            .without_findings = parts.front().summary.timeline ? "" : brief_report_note,
+                            .selection = parts.front().selection};
+    Summary summary;
+    const Status status = merge_parts_named(std::move(parts), context.options.topic_ids, summary, context.options.stop);
+    if (status.failure == Failure::bad_argument || status.failure == Failure::bad_summary) {
+      context.diagnostics.error("", status.message());
+      return fail(context);
+    }
+    (void)exit_status(status);
+    warn_of_unmatched(context, summary);
+    for (const NotSeen& entry : summary.run.merged.missing)
+      context.diagnostics.warning("", "not seen: " + entry.message);
+    context.show(summary, how);
+    return gate_.status_for(context, summary, status_done);
+  }
+
+ private:
+  static int fail(Context& context) {
+    context.out.discard();
+    return status_input;
+  }
+
+  /// Returns why the file cannot be used, or "".
+  static std::string read_part(const std::string& name, Part& part) {
+    const InputFile in = open_input(name);
+    if (!in) return std::strerror(errno);
+    // A capture that was named by mistake may be huge.
+    std::string bytes(32, '\0');
+    bytes.resize(std::fread(bytes.data(), 1, bytes.size(), in.get()));
+    std::vector<std::uint8_t> rest;
+    if (std::ferror(in.get()) != 0 || (starts_part(bytes) && !read_all(in.get(), rest))) return std::strerror(errno);
+    const Status status = load_part(bytes.append(text(rest)), part);
+    if (status.failure != Failure::bad_summary) (void)exit_status(status);
+    return std::string(status.message());
+  }
+
+  /// Replaces each directory by the files in it that are not hidden. False if one has none.
+  bool expand_directories(Context& context) {
+    std::vector<std::string> files;
+    for (const std::string& name : files_) {
+      std::error_code error;
+      if (!std::filesystem::is_directory(name, error)) {
+        files.push_back(name);
+        continue;
+      }
+      const auto first = std::ssize(files);
+      for (const auto& entry : std::filesystem::directory_iterator(name, error))
+        if (!entry.path().filename().string().starts_with('.')) files.push_back(entry.path());
+      std::sort(files.begin() + first, files.end());
+      if (first < std::ssize(files)) continue;
+      context.diagnostics.error(name, error ? error.message() : "the directory has no files");
+      return false;
+    }
+    files_ = std::move(files);
+    return true;
+  }
+
+  bool read_parts(Context& context, std::vector<Part>& parts) {
+    if (!expand_directories(context)) return false;
+    for (const std::string& name : files_) {
+      Part& part = parts.emplace_back();
+      part.name = name == "-" ? "standard input" : name;
+      if (const std::string why = read_part(name, part); !why.empty()) context.diagnostics.error(part.name, why);
+    }
+    return context.diagnostics.errors() == 0;
+  }
+
+  /// Removes what was not asked for. Returns what the part lacks, or "".
+  std::string trim(Part& part) const {
+    Summary& summary = part.summary;
+    const bool lint_given = table_->was_given("--lint");
+    if (!summary.traffic) return part.name + " has no report";
+    for (Shard& shard : summary.shards) {
+      if (details_ && !shard.details) return part.name + " was saved without --details";
+      if (lint_ && !shard.findings) return part.name + " was saved without findings";
+      if (lint_given ? !lint_ : brief_) shard.findings.reset();
+      if (brief_ && !details_)
+        shard = {.captures = shard.captures,
+                 .groups = {},
+                 .transactions = {},
+                 .trace = {},
+                 .delays = {},
+                 .details = {},
+                 .findings = shard.findings};
+    }
+    if (!brief_) return "";
+    summary.timeline.reset();
+    summary.observations.reset();
+    if (!details_) summary.network.reset();
+    return "";
+  }
+
+  const OptionTable* table_ = nullptr;
+  IncidentGate gate_;
+  std::vector<std::string> files_;
+  bool brief_ = false, details_ = false, all_ = false, lint_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_merge_command() { return std::make_unique<MergeCommand>(); }
+
+}  // namespace kparse::cli

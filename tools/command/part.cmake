@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: MIT
+# Commands, in the order of `kparse --help`: each is NAME_command.cpp, which defines make_NAME_command().
+set(kparse_commands report merge top proxy conform frames dump records decode encode schema headers xerial groups txns trace diff lint audit rules decrypt craft extract
+  man completions)
+
+set(declarations "")
+set(rows "")
+foreach(command ${kparse_commands})
+  string(APPEND declarations "std::unique_ptr<Command> make_${command}_command();\n")
+  string(APPEND rows "      {\"${command}\", make_${command}_command},\n")
+endforeach()
+file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp CONTENT
+[[// Written by CMake from tools/command/part.cmake.
+#include "common/options/command.h"
+
+namespace kparse::cli {
+
+@declarations@
+const std::vector<CommandRow>& command_table() {
+  static const std::vector<CommandRow> rows = {
+@rows@  };
+  return rows;
+}
+
+}  // namespace kparse::cli
+]] @ONLY)
+
+# A library, so that tests can call what is in it; the executable is main.cpp alone.
+file(GLOB sources CONFIGURE_DEPENDS command/*.cpp)
+list(REMOVE_ITEM sources ${CMAKE_CURRENT_LIST_DIR}/main.cpp)
+add_library(kparse_tool_commands STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp)
+target_link_libraries(kparse_tool_commands PUBLIC kparse_tool_shared kparse_tool_decrypt kparse_tool_craft kparse_tool_extract
+  kparse_tool_conform kparse_tool_proxy kparse_tool_top)
+
+set(libraries ${KPARSE_BUILT_LIBRARIES} "CLI11=${CLI11_VERSION}" "yaml-cpp=${yaml-cpp_VERSION}")
+list(TRANSFORM KPARSE_BUILT_FEATURES REPLACE "(.*)=(.*)" [[{"\1", \2}]] OUTPUT_VARIABLE feature_rows)
+list(TRANSFORM libraries REPLACE "(.*)=(.*)" [[{"\1", "\2"}]] OUTPUT_VARIABLE library_rows)
+list(JOIN feature_rows ", " feature_rows)
+list(JOIN library_rows ", " library_rows)
+configure_file(command/built_with.h.in commands/built_with.h @ONLY)
+target_include_directories(kparse_tool_commands PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/commands)
+
+add_library(kparse_main OBJECT command/main.cpp)
+target_link_libraries(kparse_main PUBLIC kparse_tool_commands)
+add_executable(kparse_command)
+set_target_properties(kparse_command PROPERTIES OUTPUT_NAME kparse)
+target_link_libraries(kparse_command PRIVATE kparse_main)
+if(KPARSE_STATIC)
+  target_sources(kparse_command PRIVATE command/static/stand_ins.cpp)
+  set_target_properties(kparse_command PROPERTIES POSITION_INDEPENDENT_CODE OFF)
+  target_link_options(kparse_command PRIVATE -static)
+elseif(NOT KPARSE_SANITIZE)  # a quicker start, as in libkparse/archives.cmake
+  kparse_linker_flags(static_runtime -static-libstdc++ -static-libgcc)
+  target_link_options(kparse_command PRIVATE ${static_runtime})
+endif()
+install(TARGETS kparse_command RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT command)
+
+# The command writes its own manual pages and completions, so a cross build has none.
+if(NOT CMAKE_CROSSCOMPILING)
+  set(generated "")
+  macro(kparse_generate file destination)
+    set(path ${PROJECT_BINARY_DIR}/manual/${file})
+    add_custom_command(OUTPUT ${path} COMMAND kparse_command ${ARGN} -o ${path} DEPENDS kparse_command VERBATIM)
+    list(APPEND generated ${path})
+    install(FILES ${path} DESTINATION ${destination} COMPONENT command OPTIONAL)
+  endmacro()
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/manual)
+  kparse_generate(kparse.1 ${CMAKE_INSTALL_MANDIR}/man1 man)
+  foreach(command ${kparse_commands})
+    kparse_generate(kparse-${command}.1 ${CMAKE_INSTALL_MANDIR}/man1 man ${command})
+  endforeach()
+  kparse_generate(kparse ${CMAKE_INSTALL_DATADIR}/bash-completion/completions completions bash)
+  kparse_generate(_kparse ${CMAKE_INSTALL_DATADIR}/zsh/site-functions completions zsh)
+  kparse_generate(kparse.fish ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d completions fish)
+  add_custom_target(kparse_manual ALL DEPENDS ${generated})
+endif()

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: MIT
+// kparse report: what happened in these captures.
+#include <unistd.h>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/options/command.h"
+#include "command/has_result.h"
+#include "command/incident_gate.h"
+#include "common/options/option_kinds.h"
+#include "common/options/report_setup.h"
+#include "render/json_renderer.h"
+
+namespace kparse::cli {
+namespace {
+
+class ReportCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Summarise a capture: incidents, findings, latency, errors, topics, clients",
+            .examples = "  kparse report capture.pcapng\n"
+                        "  kparse report --format html -o report.html capture.pcapng\n"
+                        "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
+                        "  kparse report --topic orders --client checkout capture.pcap.gz\n"
+                        "  kparse report --separate broker1.pcap broker2.pcap\n"
+                        "  kparse report --shard 0/4 --save part0.kps big.pcap    # for kparse merge\n",
+            .formats = {Format::text, Format::json, Format::html},
+            .takes = report_takes};
+  }
+
+  void declare(OptionTable& table) override {
+    table_ = &table;
+    add_value(table,
+              {"--save", "FILE", "Also save the summary, for kparse merge. With -, it is written in place of the report",
+               option_group::split, "a file name"},
+              [this](const std::string& text) { return !(save_ = text).empty(); })
+        .output();
+    setup_.add_options(table);
+    gate_.declare(table);
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (std::string wrong = gate_.check(options.captures); !wrong.empty()) return wrong;
+    if (save_.empty()) return table_->was_given("--max-events") ? "--max-events needs --save" : "";
+    if (options.separate) return "--save and --separate cannot be used together";
+    if (save_ == "-" && !options.output_file.empty()) return "--save - writes no report for -o";
+    if (save_ == "-" && ::isatty(STDOUT_FILENO) == 1) return "--save - writes binary data: redirect it to a file";
+    return "";
+  }
+
+  int run(Context& context) override {
+    if (context.options.separate && context.options.format == Format::html) {
+      context.diagnostics.error("", "--format html writes one page: leave out --separate, or run kparse once for each capture");
+      return status_usage;
+    }
+    gate_.explain_missing_files(context, context.options.captures);
+    if (const int wrong = setup_.load(context)) return wrong;
+    if (context.options.separate) return run_separately(context);
+    if (!save_.empty()) return run_and_save(context);
+    Summary summary;
+    const int status = analyze(context, context.options.captures, summary);
+    if (status != status_usage && has_result(context, summary)) context.show(summary, view());
+    return status;
+  }
+
+ private:
+  ReportSetup setup_;
+  IncidentGate gate_;
+  std::string save_;
+  const OptionTable* table_ = nullptr;
+
+  [[nodiscard]] RenderOptions view() const { return setup_.view(); }
+
+  int analyze(Context& context, const std::vector<std::string>& captures, Summary& summary) const {
+    const int status = setup_.analyze(context, captures, summary);
+    warn_of_unmatched(context, summary);
+    return gate_.status_for(context, summary, status);
+  }
+
+  int run_and_save(Context& context) {
+    FileOutput file(context.diagnostics);
+    if (!file.open(save_)) return status_input;
+    Part part;
+    const int of_input = setup_.analyze(context, part);
+    const int status = gate_.status_for(context, part.summary, of_input);
+    if (status == status_usage) return status;
+    if (!read_nothing(part.summary.run)) {
+      (void)exit_status(save_part(part, file));
+      if (!file.commit()) return status_input;
+    }
+    if (save_ == "-") return status;
+    warn_of_unmatched(context, part.summary);
+    if (has_result(context, part.summary)) context.show(part.summary, view());
+    return status;
+  }
+
+  int run_separately(Context& context) {
+    int status = status_done;
+    JsonRenderer json(context.out);
+    const bool as_json = context.options.format == Format::json;
+    if (as_json) {
+      json.begin_document();
+      json.begin("reports", Nesting::list);
+    }
+    bool first = true;
+    for (const std::string& capture : context.options.captures) {
+      if (!context.out.wanted() && !gate_.given()) break;
+      Summary summary;
+      const int of_capture = analyze(context, {capture}, summary);
+      if (of_capture == status_usage) return status_usage;
+      status = std::max(status, of_capture);
+      if (as_json) {
+        json.begin({}, Nesting::object);
+        (void)exit_status(describe(summary, view(), json));
+        json.end(Nesting::object);
+      } else if (has_result(context, summary)) {
+        if (!first) context.out.write("\n────────\n\n");
+        context.show(summary, view());
+        first = false;
+      }
+      if (summary.run.stopped) break;
+    }
+    if (as_json) {
+      json.end(Nesting::list);
+      json.end(Nesting::object);
+    }
+    return status;
+  }
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_report_command() { return std::make_unique<ReportCommand>(); }
+
+}  // namespace kparse::cli

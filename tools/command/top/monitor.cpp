@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: MIT
+#include "command/top/monitor.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/common/phrases.h"
+#include "analysis/incidents/incident_analyzer.h"
+#include "analysis/incidents/incidents_out.h"
+#include "analysis/report/report_observer.h"
+#include "analysis/timeline/buckets.h"
+#include "analysis/timeline/partition_tracker.h"
+#include "capture/tcp/waits.h"
+#include "model/brokers.h"
+#include "pipeline/filter.h"
+#include "pipeline/reading.h"
+#include "render/human.h"
+
+namespace kparse::top {
+namespace {
+
+/// How long an incident stays after its end. Some are only recognised when they are over.
+constexpr std::int64_t incident_linger_ns = 10 * second_ns;
+
+void name_brokers(std::vector<Row>& rows, const report::Traffic& traffic) {
+  std::map<std::string_view, std::int32_t> ids;
+  for (const report::NamedBroker& broker : report::named_brokers(traffic.servers, traffic.endpoints))
+    if (broker.server != nullptr && broker.id) ids.emplace(broker.server->address, *broker.id);
+  for (Row& row : rows)
+    if (const auto id = ids.find(row.key.name); id != ids.end()) row.broker_id = id->second;
+}
+
+}  // namespace
+
+/// A row stands for the groups of its name in all clusters.
+void describe_groups(std::vector<Row>& rows, Model& model, std::int64_t time_ns) {
+  std::map<std::string_view, Row*> by_name;
+  for (Row& row : rows)
+    if (row.key.kind == RowKey::Kind::named && row.key.traffic == Traffic::application) by_name[row.key.name] = &row;
+  const model::Offsets& offsets = model.part<model::Offsets>();
+  model.part<model::Groups>().all().each([&](const model::Group& group) {
+    const auto found = by_name.find(group.name);
+    if (found == by_name.end()) return;
+    Row& row = *found->second;
+    if (const auto members = group.count_members(time_ns)) row.members = row.members.value_or(0) + *members;
+    if (const auto lag = offsets.lag_of(group)) row.lag = row.lag.value_or(0) + *lag;
+  });
+}
+
+/// The report is only needed for the names of brokers and controllers. It would decompress every batch, and keep a
+/// row for every topic and group.
+class WithoutRecords final : public ForwardingObserver {
+ public:
+  explicit WithoutRecords(Observer& next) : ForwardingObserver(next) {}
+  void on_records(const RecordsSeen& /*records*/) override {}
+  void on_partition(const PartitionSeen& /*partition*/) override {}
+  void on_group(const GroupSeen& /*group*/) override {}
+  void on_error(const ErrorSeen& /*error*/) override {}
+};
+
+struct Monitor::Detectors {
+  Detectors(Model& model, bool short_cuts)
+      : cluster(model.cluster()),
+        report({}, report::no_register(), short_cuts, model.budget()),
+        partitions(model, history),
+        incidents(model, false) {
+    model.events().add(to_report);
+  }
+
+  void snapshot(Summary& summary) const {
+    cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+    summary.shards.emplace_back();
+    report.snapshot(summary);
+    partitions.add_results(summary.timeline.emplace());
+    incidents.snapshot(summary);
+  }
+
+  const Cluster& cluster;
+  report::ReportObserver report;
+  WithoutRecords to_report{report};
+  timeline::Timeline history;
+  timeline::PartitionTracker partitions;
+  incidents::IncidentAnalyzer incidents;
+};
+
+Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>& files, const PacketSource* source,
+                 Cluster& cluster, const Options& options)
+    : as_given_(reading),
+      without_selection_(reading),
+      options_(options),
+      model_(cluster, model::Budget::of_bytes(reading.memory_budget)),
+      window_(options.intervals, options.interval_ns),
+      counter_(model_, window_, options.records),
+      selection_(reading, cluster, counter_) {
+  without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
+  model_.expiry().idle_ns = options.expiry_ns;
+  detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts);
+  model_.part<model::Brokers>().set_given_ports(reading.ports.ranges());
+  model_.events().add(clock_, model::Stage::caller);
+  model_.events().add(selection_);
+  events_.emplace(without_selection_, files, cluster, model_.events(),
+                  EventOptions{.as_given = &reading, .source = source});
+}
+
+Monitor::~Monitor() = default;
+
+void Monitor::advance(std::int64_t time_ns) {
+  if (time_ns >= last_packet_ns_) events_->advance(time_ns);
+}
+
+void Monitor::drain() { advance(std::min(last_packet_ns_ + 2 * capture::Waits::longest_ns, capture::max_time_ns)); }
+
+void Monitor::refresh() {
+  run_ = events_->snapshot();
+  model::Expiry& expiry = model_.expiry();
+  if (!expiry.advance(model_.part<model::Connections>().now.time_ns)) return;
+  const std::uint64_t dropped = expiry.dropped;
+  events_->expire(expiry);
+  detectors_->report.forget_past();
+  detectors_->incidents.expire();
+  if (expiry.dropped == dropped) return;
+  ++renewals_;
+  renewed_ns_ = expiry.before_ns();
+  left_out_at_renewal_ = left_out_;
+}
+
+void Monitor::add_limits(const std::vector<TableLimit>& limits, Sample& sample) {
+  for (const TableLimit& limit : limits) {
+    left_out_[limit.name] = limit.left_out;
+    if (limit.left_out == 0 || limit.left_out == left_out_at_renewal_[limit.name]) continue;
+    sample.not_seen.push_back({"tableFull", limit.left_out,
+                               fmt::format("incidents or lag beyond {} {}{}", human_count(limit.limit), limit.name,
+                                           follows_budget(limit) ? " (raise --memory-budget)" : "")});
+  }
+}
+
+std::vector<NotSeen> Monitor::not_counted() const {
+  std::vector<NotSeen> list;
+  if (const std::uint64_t n = counter_.unreadable_messages(); n > 0)
+    list.push_back({"unreadableMessages", n, "the content of " + plural(n, "message") + " that did not decode"});
+  if (const std::uint64_t n = counter_.unreadable_batches(); n > 0)
+    list.push_back({"unreadableBatches", n, "the records of " + plural(n, "unreadable batch", "unreadable batches")});
+  if (const std::uint64_t n = counter_.unmatched_responses(); n > 0)
+    list.push_back({"unmatchedResponses", n, plural(n, "response") + " whose request is missing"});
+  return list;
+}
+
+Sample Monitor::sample(std::int64_t time_ns) {
+  model_.part<model::Connections>().tick(time_ns);
+  Sample sample;
+  sample.time_ns = time_ns;
+  sample.connections = counter_.connections();
+  sample.not_seen = run_.not_seen;
+  for (const capture::FileInfo& input : run_.inputs) sample.captures.push_back(input.name);
+  for (NotSeen& entry : not_counted()) sample.not_seen.push_back(std::move(entry));
+  window_.fill(sample);
+
+  Summary summary;
+  summary.run = run_;
+  detectors_->snapshot(summary);
+  if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
+  describe_groups(sample.tables[place(By::group)], model_, time_ns);
+
+  sample.incidents = incidents::judge(summary);
+  const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
+  std::erase_if(sample.incidents.list,
+                [&](const Incident& incident) { return !incident.ongoing && time_ns - incident.end_ns > linger_ns; });
+
+  add_limits(sample.incidents.limits, sample);
+  if (renewals_ > 0) {
+    sample.not_seen.push_back(
+        {"renewed", renewals_,
+         fmt::format("incidents and lag from before {}, which were dropped to make room", human_time(renewed_ns_))});
+  }
+  return sample;
+}
+
+Sample Monitor::finish(std::int64_t time_ns) {
+  const std::uint64_t open = counter_.connections();
+  run_ = events_->finish();
+  DiagnosticHandler& diagnostics = diagnostics_of(as_given_);
+  if (as_given_.output == nullptr || as_given_.output->wanted()) {
+    for (const NotSeen& entry : not_counted()) diagnostics.warning("", "not seen: " + entry.message);
+    if (selects_messages(as_given_.filter) && !selection_.passed_any() && !run_.analysed_nothing())
+      diagnostics.warning("", "no message matches all of the filters");
+  }
+  Sample last = sample(time_ns);
+  last.connections = open;
+  return last;
+}
+
+}  // namespace kparse::top

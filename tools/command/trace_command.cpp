@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+// kparse trace: the way of records.
+#include <memory>
+
+#include <fmt/format.h>
+
+#include "common/options/command.h"
+#include "command/has_result.h"
+#include "common/options/option_kinds.h"
+#include "common/options/parse.h"
+#include "kparse/analysis/pipeline.h"
+
+namespace kparse::cli {
+namespace {
+
+class TraceCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Follow records from producer to consumer, and measure the delay",
+            .examples =
+                "  kparse trace capture.pcap\n"
+                "  kparse trace --topic orders --partition 2 --offset 1041 node*.pcap\n"
+                "  kparse trace --key order-17 capture.pcap\n"
+                "  kparse trace --by trace --format json capture.pcap | jq '.trace[] | [.mark, .topic]'\n",
+            .formats = {Format::text, Format::json},
+            .takes = Takes::captures | Takes::limits | Takes::schemas};
+  }
+
+  void declare(OptionTable& table) override {
+    constexpr const char* group = "What to look at";
+    add_integer(table, {"--partition", "N", "Only this partition", group}, partition_);
+    add_integer(table, {"--offset", "N", "Only this offset", group}, offset_);
+    add_text(table, {"--key", "KEY", "Only records with this key, in any topic", group}, key_);
+    add_text(table, {"--trace-id", "ID",
+                     "Only records with this trace id in a traceparent, B3, Jaeger, Datadog, X-Ray or SkyWalking header", group}, trace_id_);
+    add_text(table, {"--by", "offset|key|trace",
+                     "Group records by offset, key or trace id (default: offset)", "Output"}, by_);
+    add_flag(table, "--list", list_, "List every table row and each record", "Output");
+    add_integer(table, {"--limit", "N", "List at most N records (default: 100000)", "Output"}, limit_);
+  }
+
+  int run(Context& context) override {
+    const CommonOptions& options = context.options;
+    trace::Options what;
+    if (!key_.empty() && !trace_id_.empty())
+      return usage_error(context, "trace", "--key and --trace-id cannot be combined");
+    if (by_ == "key" || !key_.empty()) {
+      what.by = trace::Options::By::key;
+    } else if (by_ == "trace" || !trace_id_.empty()) {
+      what.by = trace::Options::By::trace_id;
+    } else if (by_ != "offset") {
+      return usage_error(context, "trace", fmt::format("--by: invalid value '{}' (expected offset, key or trace)", by_));
+    }
+    if ((by_ == "key" && !trace_id_.empty()) || (by_ == "trace" && !key_.empty()))
+      return usage_error(context, "trace", "--by conflicts with --key or --trace-id");
+    what.only = key_.empty() ? trace_id_ : key_;
+
+    Summary summary;
+    const Status status = Pipeline(options, {.report = false, .trace = what, .records = options.record_options()})
+                              .run(options.captures, summary);
+    if (exit_status(status) != status_usage && has_result(context, summary))
+      context.show(summary, {.view = View::trace, .all = list_, .trace = {offset_, partition_, limit_}});
+    return exit_status(status);
+  }
+
+ private:
+  std::int32_t partition_ = -1;
+  std::int64_t offset_ = -1;
+  std::string key_, trace_id_, by_ = "offset";
+  bool list_ = false;
+  std::uint64_t limit_ = 100'000;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_trace_command() { return std::make_unique<TraceCommand>(); }
+
+}  // namespace kparse::cli

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: MIT
+#include "common/process/words.h"
+#include "common/commands/batch.h"
+#include "common/commands/byte_input.h"
+#include "common/commands/decode_command.h"
+
+namespace kparse::cli {
+namespace {
+
+void write_result(const JobDecoder& decoder, JsonWriter& out) {
+  if (decoder.error()) {
+    out.key("error");
+    write_error(out, decoder.error());
+  }
+  if (decoder.notes().empty()) return;
+  out.key("notes");
+  out.begin_array();
+  for (const Note& n : decoder.notes()) write_note(out, n);
+  out.end_array();
+}
+
+void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFindings& findings, JsonWriter& out) {
+  std::string hex;
+  std::string wrong = take_text(line, "hex", hex);
+  if (wrong.empty() && !line.HasMember("hex")) wrong = "'hex' is missing";
+  if (wrong.empty() && job.what == DecodeWhat::message) wrong = take_text(line, "message", job.name);
+  if (wrong.empty() && job.what == DecodeWhat::payload) wrong = take_text(line, "kind", job.name);
+  if (wrong.empty()) wrong = take_number(line, "version", job.version);
+  if (wrong.empty()) wrong = take_number(line, "apiKey", job.api_key);
+  const auto bytes = parse_hex(hex);
+  if (wrong.empty() && !bytes) wrong = "'hex' is not an even number of hex digits";
+  if (!wrong.empty()) return say_error(out, wrong);
+
+  findings.clear();
+  const Message* const message = job.what == DecodeWhat::message ? find_message(job.name) : nullptr;
+  if (job.what == DecodeWhat::records) findings.check_records(*bytes);
+  if (message != nullptr && message->versions.has(job.version))
+    findings.check({.message = message, .version = job.version, .header = job.header, .bytes = *bytes});
+  job.shifted = findings.shifted();
+
+  const std::size_t before = out.size();
+  out.key("json");
+  const std::size_t value = out.size();
+  wrong = decoder.run(job, *bytes, out);
+  if (out.size() == value) out.truncate(before);
+  if (!wrong.empty()) return say_error(out, wrong);
+  write_result(decoder, out);
+  findings.write_member(out);
+}
+
+}  // namespace
+
+void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, DecodeFindings& findings, FileOutput& to) {
+  for_each_line(in, "hex", to, [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, findings, out); });
+}
+
+}  // namespace kparse::cli

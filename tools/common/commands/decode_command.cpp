@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: MIT
+// kparse decode: message bytes, record batches and payloads to JSON, without a capture.
+#include "common/commands/decode_command.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <memory>
+
+#include <fmt/format.h>
+
+#include "capture/file/log_segment.h"
+#include "common/commands/byte_input.h"
+#include "common/commands/check_status.h"
+#include "common/options/command.h"
+#include "common/commands/decode_input.h"
+#include "common/commands/decode_printer.h"
+#include "common/options/header_setup.h"
+#include "common/commands/message_name.h"
+#include "common/options/option_kinds.h"
+#include "common/options/schema_find.h"
+#include "common/lint/settings.h"
+#include "pipeline/log_segment_files.h"
+
+namespace kparse::cli {
+namespace {
+
+bool is_segment_file(const std::string& name) {
+  const bool named = !capture::log_file_suffix(name).empty() || name.ends_with(".log") || name.ends_with(".checkpoint");
+  return named && names_log_segments({name});
+}
+
+/// The topic that the folders of all these segments name, or "".
+std::string common_topic(const std::vector<std::string>& files) {
+  const std::string topic = origin_of_segment(files.front()).topic;
+  const auto has_topic = [&topic](const std::string& file) { return origin_of_segment(file).topic == topic; };
+  return std::ranges::all_of(files, has_topic) ? topic : "";
+}
+
+class Decode final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Decode message bytes that you paste or save, without a capture",
+            .examples =
+                "kparse decode 0000000e0012000000000007000464656d6f    a request\n"
+                "kparse decode --annotate request.txt response.txt\n"
+                "kparse decode --message FetchResponse --version 12 response.bin\n"
+                "kparse decode --records 00000000000000000001.log\n"
+                "kparse decode --payload connect-assignment assignment.bin\n"
+                "kparse decode --batch < messages.ndjson\n",
+            .formats = {Format::json, Format::text},
+            .takes = Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
+            .arguments = "[BYTES|FILE]..."};
+  }
+
+  void declare(OptionTable& table) override {
+    add_flag(table, "--annotate,-x", annotate_, "Show each field beside its bytes; the same as --format text")
+        .command_line_only();
+    add_text(table,
+             {"--message", "NAME",
+              "The message or its API, such as FetchResponse. Needed for a response without its request, and for a body without a header"},
+             job_.name);
+    add_message_version(table, "The message's version (default: the newest that fits)", job_.version);
+    add_flag(table, "--header", job_.header, "The bytes include the request or response header (default: detected)");
+    add_flag(table, "--frame", frame_, "The bytes start with the size prefix (default: detected)");
+    add_flag(table, "--binary", binary_, "The file holds the bytes themselves, even if it looks like text");
+    add_flag(table, "--records", records_, "The bytes are record batches");
+    add_text(table, {"--payload", "KIND", "The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted"},
+             payload_)
+        .kind = Option::Kind::optional_value;
+    add_integer(table, {"--api-key", "N", "With --payload coordinator-value: the record type in its key"}, job_.api_key);
+    add_flag(table, "--batch", batch_, "Read and write ndjson, one line for each message").command_line_only();
+    add_flag(table, "--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
+    add_flag(table, "--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
+    add_value(table, {"--fail-on", "SEVERITY", "Also exit with status 1 on a finding of this severity or worse, such as a broken batch: error, warning or never",
+                      option_group::own, "error, warning or never"},
+              [this](const std::string& text) {
+                const auto parsed = findings::parse_fail_on(text);
+                if (parsed) fail_on_ = parsed->at_least;
+                return parsed && (!fail_on_ || *fail_on_ >= Severity::warning);
+              });
+    add_repeated(table, {"input", "BYTES|FILE", "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)"},
+                 append_to(inputs_))
+        .input([this] { return inputs_.empty() ? Paths{"-"} : inputs_; })
+        .kind = Option::Kind::remaining;
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (annotate_) options.format = Format::text;
+    if (options.format == Format::text && (batch_ || payload_)) return "--batch and --payload have only JSON output";
+    if (batch_ && (inputs_.size() > 1 || frame_)) return "--batch takes one file, and no --frame";
+    return "";
+  }
+
+  int run(Context& context) override {
+    const CommonOptions& o = context.options;
+    JsonOptions json;
+    // A payload comes without what is around it, and shows as Kafka's classes print it.
+    json.show_secrets = o.show_secrets || payload_;
+    json.unknown_tags = unknown_tags_;
+    if (raw_records_) json.records = RecordsAs::base64;
+    json.bytes = o.bytes;
+    json.record_limits.max_batch = o.max_batch;
+    json.max_listed = std::max(json.max_listed, o.max_batch);
+    json.record_limits.max_ratio = o.max_ratio;
+    json.record_limits.lz4_header = Lz4Header::checked;  // what would Kafka make of these bytes?
+    HeaderSetup headers;
+    if (const int wrong = headers.load(context)) return wrong;
+    json.record_limits.draft = headers.decoder();
+    json.record_limits.values = o.values;
+    JobDecoder decoder(json);
+
+    const bool payload = payload_.has_value();
+    if (records_ && payload) return usage_error(context, "decode", "--records and --payload cannot be used together");
+    if ((records_ || payload) && !job_.name.empty())
+      return usage_error(context, "decode", "--message cannot be used with --records or --payload");
+    if (records_) job_.what = DecodeWhat::records;
+    if (payload) {
+      job_.what = DecodeWhat::payload;
+      job_.name = *payload_;
+    }
+    DecodeFindings findings(json.record_limits, fail_on_);
+    const int status = batch_ ? many(context, decoder, findings) : one(context, decoder, findings, json.record_limits);
+    if (!fail_on_) return status;
+    Check check{.failure = findings.failed() ? "a finding" : ""};
+    if (batch_ && (!context.out.wanted() || (o.stop != nullptr && *o.stop))) check.doubt = "reading was stopped";
+    if (!batch_ && decoder.found_no_batch()) check.doubt = "there is no whole batch to check";
+    return check_status(context, check, status);
+  }
+
+ private:
+  int many(Context& context, JobDecoder& decoder, DecodeFindings& findings) {
+    const std::string name = inputs_.empty() ? "-" : inputs_[0];
+    const InputFile in = open_input(name);
+    if (in) decode_batch(in.get(), job_, decoder, findings, context.out);
+    if (in && std::ferror(in.get()) == 0) return status_done;
+    context.diagnostics.error(name == "-" ? "standard input" : name, std::strerror(errno));
+    return status_input;
+  }
+
+  int one(Context& context, JobDecoder& decoder, DecodeFindings& findings, const RecordOptions& records) {
+    if (job_.what == DecodeWhat::payload && job_.name.empty()) return usage_error(context, "decode", "--payload needs a KIND");
+    MessageHints hints{.version = job_.version, .header = job_.header, .size_prefix = frame_};
+    hints.drafts = records.draft != nullptr;
+    if (job_.what == DecodeWhat::message && !job_.name.empty())
+      if (const std::string wrong = resolve_hints(hints); !wrong.empty()) return usage_error(context, "decode", wrong);
+    if (inputs_.empty() && !context.input && ::isatty(STDIN_FILENO) == 1) context.diagnostics.warning("", "paste the bytes, then press Enter and Ctrl-D");
+    const bool segments = !inputs_.empty() && std::ranges::all_of(inputs_, is_segment_file);
+    if (segments && job_.what == DecodeWhat::message && capture::log_file_suffix(inputs_[0]) == ".log")
+      return usage_error(context, "decode", fmt::format("{} is a log segment. Read it with kparse records, or pass --records", inputs_[0]));
+    if (segments) job_.topic = common_topic(inputs_);
+    std::vector<Paste> pastes;
+    if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;
+    DecodePrinter printer(context, decoder, findings, records);
+    if (job_.what == DecodeWhat::message) return printer.messages(std::move(pastes), hints);
+    return printer.data(job_, pastes);
+  }
+
+  std::string resolve_hints(MessageHints& hints) const {
+    const SchemaMatch match = find_in_schema(job_.name);
+    hints.api = match.api;
+    const std::string_view name = match.api ? match.api->request->name : match.message ? match.message->name : job_.name;
+    const Message* message = find_message(name);
+    const int version = job_.version < 0 && message ? message->versions.hi : job_.version;
+    if (std::string wrong = resolve_message(name, version, message); !wrong.empty()) return wrong;
+    if (!match.api) hints.message = message;
+    HeaderOf header;
+    return job_.header || frame_ ? resolve_header(*message, version, header) : "";
+  }
+
+  DecodeJob job_;
+  std::optional<std::string> payload_;  ///< Its kind, which may be empty with --batch.
+  std::optional<Severity> fail_on_;
+  std::vector<std::string> inputs_;
+  bool records_ = false, batch_ = false, unknown_tags_ = false, raw_records_ = false;
+  bool annotate_ = false, frame_ = false, binary_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_decode_command() { return std::make_unique<Decode>(); }
+
+}  // namespace kparse::cli

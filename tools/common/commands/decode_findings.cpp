@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: MIT
+#include "common/commands/decode_findings.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace kparse::cli {
+namespace {
+
+LintOptions lint_options(const RecordOptions& records) {
+  LintOptions options;
+  options.records = records;
+  options.records.values = nullptr;
+  return options;
+}
+
+}  // namespace
+
+DecodeFindings::DecodeFindings(const RecordOptions& records, std::optional<Severity> fail_on)
+    : checker_(lint_options(records)), fail_on_(fail_on) {}
+
+void DecodeFindings::check(const FoundMessage& found) { keep(checker_.message(found.for_diagnosis())); }
+
+void DecodeFindings::check_records(Bytes bytes) { keep(checker_.records(bytes, Via::fetch)); }
+
+void DecodeFindings::keep(std::vector<Finding> findings) {
+  findings_ = std::move(findings);
+  failed_ = failed_ || std::ranges::any_of(findings_, [this](const Finding& finding) { return fails(finding); });
+}
+
+bool DecodeFindings::locates_failure() const noexcept {
+  return std::ranges::any_of(findings_, [](const Finding& finding) { return !finding.mistakes.empty(); });
+}
+
+bool DecodeFindings::shifted() const noexcept {
+  return std::ranges::any_of(findings_, [](const Finding& finding) {
+    return !finding.mistakes.empty() && diagnose::may_shift_fields(finding.mistakes[0]);
+  });
+}
+
+void DecodeFindings::write_member(JsonWriter& out) const {
+  if (findings_.empty()) return;
+  out.key("findings");
+  lint::write_findings(out, findings_);
+}
+
+std::string DecodeFindings::added_to(std::string_view object) const {
+  if (findings_.empty() || !object.ends_with('}')) return std::string(object);
+  JsonWriter list;
+  lint::write_findings(list, findings_);
+  if (!list.ok()) throw_no_memory();
+  object.remove_suffix(1);
+  return fmt::format(R"({}{}"findings":{}}})", object, object == "{" ? "" : ",", list.view());
+}
+
+void DecodeFindings::print(Diagnostics& out, const std::string& label, bool fatal) const {
+  for (const Finding& finding : findings_) {
+    std::string excerpts;
+    for (const Mistake& mistake : finding.mistakes) excerpts += excerpt_text(mistake);
+    out.illustrated(fails(finding) || (fatal && finding.severity() == Severity::error), label,
+                    fmt::format("{} {}: {}", name_of(finding.severity()), finding.rule->id, finding.message), excerpts);
+  }
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: MIT
+// What lint says about the bytes that kparse decode was given.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/paste/readings.h"
+#include "common/process/diagnostics.h"
+#include "kparse/json.h"
+#include "lint/engine/checker.h"
+
+namespace kparse::cli {
+
+class DecodeFindings {
+ public:
+  /// `fail_on` is the least severity that fails the command, if any does.
+  DecodeFindings(const RecordOptions& records, std::optional<Severity> fail_on);
+
+  /// Each replaces the findings of the last call.
+  void check(const FoundMessage& found);
+  void check_records(Bytes bytes);
+  void clear() noexcept { findings_.clear(); }
+
+  /// Whether a finding says what the mistake is or where decoding stopped.
+  [[nodiscard]] bool locates_failure() const noexcept;
+  /// See diagnose::may_shift_fields().
+  [[nodiscard]] bool shifted() const noexcept;
+  /// Whether a finding of any call so far meets --fail-on.
+  [[nodiscard]] bool failed() const noexcept { return failed_; }
+
+  /// Writes the member "findings", unless there are none.
+  void write_member(JsonWriter& out) const;
+  /// The JSON object with that member added.
+  [[nodiscard]] std::string added_to(std::string_view object) const;
+  /// `fatal`: the bytes did not decode.
+  void print(Diagnostics& out, const std::string& label, bool fatal) const;
+
+ private:
+  void keep(std::vector<Finding> findings);
+  [[nodiscard]] bool fails(const Finding& finding) const noexcept {
+    return fail_on_ && finding.severity() >= *fail_on_;
+  }
+
+  lint::Checker checker_;
+  std::optional<Severity> fail_on_;
+  std::vector<Finding> findings_;
+  bool failed_ = false;
+};
+
+}  // namespace kparse::cli

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: MIT
+#include "common/commands/decode_input.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "capture/file/head.h"
+#include "common/commands/byte_input.h"
+#include "common/paste/readings.h"
+
+namespace kparse::cli {
+namespace {
+
+bool is_file(const std::string& argument) {
+  std::error_code ignored;
+  return argument == "-" || std::filesystem::exists(argument, ignored);
+}
+
+int read_file(Context& context, const std::string& name, bool binary, PasteResult& result) {
+  const std::string shown = name == "-" ? "standard input" : name;
+  std::vector<std::uint8_t> bytes;
+  const InputFile in = open_input(name);
+  if (!in || !read_all(in.get(), bytes)) {
+    context.diagnostics.error(shown, std::strerror(errno));
+    return status_input;
+  }
+  std::string content(bytes.begin(), bytes.end());
+  if (!binary && bytes.size() >= 24 && capture::starts_capture(bytes))
+    return usage_error(context, "decode",
+                       fmt::format("{} is a capture. To see its messages, run: kparse dump {}", shown, name));
+  result = binary ? PasteResult{{{"binary", {std::move(content)}}}, ""} : read_pasted_file(std::move(content));
+  if (result.error.empty()) return status_done;
+  context.diagnostics.error(shown, result.error);
+  return status_input;
+}
+
+int read_argument(Context& context, const std::string& argument, bool binary, PasteResult& result) {
+  if (binary || is_file(argument)) return read_file(context, argument, binary, result);
+  result = read_paste(argument);
+  if (result.error.empty()) return status_done;
+  if (result.recognised) {
+    context.diagnostics.error("", result.error);
+  } else {
+    context.diagnostics.error(argument.size() > 200 ? argument.substr(0, 40) + "..." : argument,
+                              "No such file, and not hex, a hex dump, base64 or a byte array either");
+  }
+  return status_input;
+}
+
+}  // namespace
+
+int read_decode_input(Context& context, std::vector<std::string> arguments, bool binary, std::vector<Paste>& readings) {
+  if (context.input) {
+    readings = {{"binary", {std::string(*context.input)}}};
+    return status_done;
+  }
+  if (arguments.empty() || arguments == std::vector<std::string>{""}) arguments = {"-"};
+  // Bytes that were pasted without quotes arrive in pieces.
+  constexpr std::size_t shortest_message = 12;
+  if (std::ranges::none_of(arguments, is_file) &&
+      std::ranges::any_of(arguments, [](const std::string& a) { return a.size() < shortest_message; }))
+    arguments = {fmt::format("{}", fmt::join(arguments, " "))};
+  for (const std::string& argument : arguments) {
+    PasteResult result;
+    if (const int wrong = read_argument(context, argument, binary, result)) return wrong;
+    if (readings.empty()) {
+      readings = std::move(result.readings);
+      continue;
+    }
+    readings.resize(1);
+    if (readings[0].warning.empty()) readings[0].warning = result.readings[0].warning;
+    std::ranges::move(result.readings[0].chunks, std::back_inserter(readings[0].chunks));
+  }
+  return status_done;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: MIT
+#include "common/commands/decode_printer.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "common/process/words.h"
+#include "render/human.h"
+
+namespace kparse::cli {
+namespace {
+
+std::string why_unidentified(const FoundMessage& found, const MessageHints& hints) {
+  if (found.bytes.empty()) return "there are no bytes to decode";
+  if (!found.doubt.empty()) return found.doubt;
+  if (hints.message != nullptr || hints.api != nullptr)
+    return fmt::format("the bytes decode as no version of {}. Pass --version to see where decoding fails",
+                       hints.message != nullptr ? hints.message->name : hints.api->name);
+  if (found.bytes.size() > 4 && !found.size && load_be<std::uint16_t>(found.bytes.data()) == 0) {
+    const std::size_t size = load_be<std::uint32_t>(found.bytes.data());
+    if (size > found.bytes.size() - 4)
+      return fmt::format(
+          "the bytes are not a whole request: their size prefix would be {}, but only {} follow. For a "
+          "response, pass --message and --version",
+          size, found.bytes.size() - 4);
+  }
+  if (found.bytes.size() > 2 && found.bytes[0] >= 0x14 && found.bytes[0] <= 0x17 && found.bytes[1] == 3)
+    return "the bytes look like a TLS record. To decrypt a capture, pass --keylog FILE to kparse dump";
+  return "the bytes are not a request. For a response, put its request before it, or pass --message and --version. "
+         "For record batches, pass --records";
+}
+
+}  // namespace
+
+DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindings& findings,
+                             const RecordOptions& records)
+    : context_(context),
+      decoder_(decoder),
+      findings_(findings),
+      view_(context.out, Painter(context.color()), context.width(), records),
+      annotate_(context.options.format == Format::text) {}
+
+void DecodePrinter::warn_of_other(const Paste& taken, const Paste& other) {
+  context_.diagnostics.warning("",
+                               fmt::format("the text was read as {}, but also decodes as {}", taken.form, other.form));
+}
+
+int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints) {
+  std::vector<std::string> joined(pastes.size());
+  std::vector<Interpretation> readings;
+  std::vector<std::size_t> connections;
+  for (Paste& paste : pastes) {
+    connections.push_back(strip_packet_headers(paste.chunks));
+    readings.push_back(find_messages(paste.chunks, hints, joined[readings.size()]));
+  }
+  const auto best =
+      static_cast<std::size_t>(std::ranges::max_element(readings, {}, &Interpretation::fit) - readings.begin());
+  context_.diagnostics.detail("",
+                              fmt::format("read {} from {}", plural(joined[best].size(), "byte"), pastes[best].form));
+  for (std::size_t i = best + 1; i < readings.size(); ++i)
+    if (readings[i].fit == Fit::exact && joined[i] != joined[best]) warn_of_other(pastes[best], pastes[i]);
+  if (connections[best] > 1)
+    return usage_error(context_, "decode",
+                       "these are packets of several connections. To see their messages, run: kparse dump FILE");
+  if (!pastes[best].warning.empty()) context_.diagnostics.warning("", pastes[best].warning);
+  if (connections[best] == 1)
+    context_.diagnostics.warning("", "the bytes include IP and TCP headers; only the TCP payload is decoded");
+  const Interpretation& reading = readings[best];
+  if (reading.fit != Fit::none) return print(reading, hints);
+  if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
+  if (const auto request = with_broken_header(bytes_of(joined[best]), hints)) {
+    findings_.check(*request);
+    if (!annotate_) context_.out.print("{}\n", findings_.added_to("{}"));
+    findings_.print(context_.diagnostics, "", true);
+    return status_findings;
+  }
+  return unrecognised_input(context_, "decode",
+                            why_unidentified({.bytes = bytes_of(joined[best]), .doubt = reading.why_unknown}, hints));
+}
+
+int DecodePrinter::print(const Interpretation& reading, const MessageHints& hints) {
+  const bool several = reading.messages.size() > 1;
+  const bool stated = hints.message != nullptr && hints.version >= 0 && !several;
+  const FoundMessage& first = reading.messages.front();
+  if (!reading.doubt.empty()) context_.diagnostics.warning("", reading.doubt);
+  if (stated && first.header && !hints.header && !hints.size_prefix)
+    context_.diagnostics.warning(
+        "", fmt::format("the bytes start with {}, so they are decoded as with {}",
+                        first.size ? "a size prefix and a header" : "a header", first.size ? "--frame" : "--header"));
+  int status = status_done;
+  for (const FoundMessage& found : reading.messages) {
+    std::string label = several ? fmt::format("message {}", &found - &first + 1) : "";
+    if (found.message != nullptr) label += fmt::format("{}{}", several ? ", " : "", found.message->name);
+    if (annotate_ && &found != &first) context_.out.write('\n');
+    status = std::max(status, print(found, !stated || context_.input, label));
+    if (status == status_usage) return status;
+    if (found.message == nullptr)
+      context_.diagnostics.error(
+          label, found.size ? why_unidentified(found, {})
+                            : plural(found.bytes.size(), "byte") + " at the end, which is not a message");
+    if (found.message != nullptr && !found.doubt.empty()) context_.diagnostics.warning(label, found.doubt);
+    if (found.size && *found.size != found.bytes.size() && !findings_.locates_failure())
+      context_.diagnostics.error(label,
+                                 fmt::format("the size prefix says {}, but {}{} follow", plural(*found.size, "byte"),
+                                             found.missing() > 0 ? "only " : "", found.bytes.size()));
+  }
+  if (reading.fit == Fit::stated && status != status_done && !hints.size_prefix && first.message != nullptr &&
+      find_api(first.message->api_key) != nullptr)
+    context_.diagnostics.warning(
+        "", hints.header ? "if the bytes start with a size prefix, pass --frame"
+                         : "if the bytes start with a header or a size prefix, pass --header or --frame");
+  return status;
+}
+
+int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::string& label) {
+  const bool redacts = !context_.options.show_secrets;
+  findings_.clear();
+  if (found.message == nullptr) {
+    if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
+    return status_findings;
+  }
+  findings_.check(found);
+  JsonWriter json;
+  const DecodeJob job{.name = std::string(found.message->name),
+                      .version = found.version,
+                      .header = found.header,
+                      .shifted = findings_.shifted()};
+  if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
+    return usage_error(context_, "decode", wrong);
+  if (!json.ok()) throw_no_memory();
+  const bool has_secrets = redacts && may_hold_secrets(*found.message, found.bytes);
+  if (annotate_ && decoder_.withheld()) {
+    view_.withheld(found.bytes, label);
+  } else if (annotate_) {
+    view_.message(found, (redacts && contains(json.view(), "(redacted)")) ||
+                             (has_secrets && (decoder_.failed() || !decoder_.notes().empty())));
+  } else if (with_name && json.size() > 0) {
+    const std::string object =
+        fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,
+                    found.header ? "" : "\"body\":", json.view().substr(found.header ? 1 : 0), found.header ? "" : "}");
+    context_.out.print("{}\n", findings_.added_to(object));
+  } else if (json.size() > 0) {
+    context_.out.print("{}\n", json.view());
+  }
+  const bool failed = decoder_.failed() || (found.size && *found.size != found.bytes.size());
+  report_problems(label, found.size ? 4 : 0, failed);
+  return failed ? status_findings : status_done;
+}
+
+int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) {
+  JsonWriter json;
+  std::string bytes;
+  const auto run = [&](const Paste& paste) {
+    bytes = fmt::format("{}", fmt::join(paste.chunks, ""));
+    json.clear();
+    return decoder_.run(job, bytes_of(bytes), json);
+  };
+  const Paste* best = nullptr;
+  for (const Paste& paste : pastes) {
+    if (pastes.size() == 1 || !run(paste).empty() || decoder_.failed() || contains(json.view(), "\"crcValid\":false") ||
+        decoder_.found_no_batch())
+      continue;
+    if (best != nullptr && paste.chunks.size() == best->chunks.size()) warn_of_other(*best, paste);
+    if (best == nullptr) best = &paste;
+  }
+  if (best == nullptr) best = &pastes.front();
+  if (!best->warning.empty()) context_.diagnostics.warning("", best->warning);
+  if (const std::string wrong = run(*best); !wrong.empty()) return usage_error(context_, "decode", wrong);
+  if (!json.ok()) throw_no_memory();
+  if (job.what == DecodeWhat::records) findings_.check_records(bytes_of(bytes));
+  if (annotate_ && !context_.options.show_secrets && contains(json.view(), "\"valueDecoded\"") &&
+      contains(json.view(), "\"(redacted)\"")) {
+    view_.withheld(bytes_of(bytes), "records");
+  } else if (annotate_) {
+    view_.record_batches(bytes_of(bytes));
+  } else if (json.size() > 0) {
+    context_.out.print("{}\n", findings_.added_to(json.view()));
+  }
+  report_problems(job.name, 0, decoder_.failed());
+  return decoder_.failed() ? status_findings : status_done;
+}
+
+void DecodePrinter::report_problems(const std::string& label, std::size_t offset, bool failed) {
+  findings_.print(context_.diagnostics, label, failed);
+  if (findings_.locates_failure()) return;
+  for (const Note& note : decoder_.notes()) {
+    char path[256];
+    const std::string_view name = note.node == no_node ? std::string_view{} : path_of(note.node, path);
+    context_.diagnostics.warning(
+        label, fmt::format("{} at {}{}byte {}: {}", name_of(note.rule), name, name.empty() ? "" : ", ",
+                           offset + note.offset, message_of(note.rule)));
+  }
+  if (const Error& error = decoder_.error())
+    context_.diagnostics.error(label, fmt::format("at byte {}, {}", offset + error.offset, explain_error(error)));
+}
+
+}  // namespace kparse::cli

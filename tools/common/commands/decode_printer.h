@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: MIT
+// Prints what kparse decode finds, and says what it assumed and where it failed.
+#pragma once
+
+#include <vector>
+
+#include "common/commands/decode_command.h"
+#include "common/options/command.h"
+#include "common/paste/hex_view.h"
+#include "common/paste/paste.h"
+#include "common/paste/readings.h"
+
+namespace kparse::cli {
+
+class DecodePrinter {
+ public:
+  /// `context`, `decoder` and `findings` must outlive this object.
+  DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindings& findings, const RecordOptions& records);
+
+  /// Both take the first of `pastes` that decodes best, and return the exit status.
+  [[nodiscard]] int messages(std::vector<Paste> pastes, const MessageHints& hints);
+  /// Record batches or a payload.
+  [[nodiscard]] int data(const DecodeJob& job, const std::vector<Paste>& pastes);
+
+ private:
+  int print(const Interpretation& reading, const MessageHints& hints);
+  int print(const FoundMessage& found, bool with_name, const std::string& label);
+  void report_problems(const std::string& label, std::size_t offset, bool failed);
+  void warn_of_other(const Paste& taken, const Paste& other);
+
+  Context& context_;
+  JobDecoder& decoder_;
+  DecodeFindings& findings_;
+  HexView view_;
+  bool annotate_;
+};
+
+}  // namespace kparse::cli

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: MIT
+// kparse encode: Kafka's JSON to message bytes.
+#include "common/commands/encode_command.h"
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "common/commands/batch.h"
+#include "common/commands/byte_input.h"
+#include "common/options/command.h"
+#include "common/options/option_kinds.h"
+#include "kparse/convert.h"
+
+namespace kparse::cli {
+namespace {
+
+class Encode final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "Encode a message from JSON",
+            .examples =
+                "  kparse encode --message ListGroupsRequest --version 4 '{\"statesFilter\":[\"Stable\"]}'\n"
+                "  kparse encode --message MetadataRequest --version 12 --raw request.json > request.bin\n"
+                "  kparse decode --message FetchRequest --version 12 --header 0001... | kparse encode --message "
+                "FetchRequest --version 12 --frame\n"
+                "  kparse encode --batch < messages.ndjson\n",
+            .formats = {Format::text},
+            .takes = Takes::nothing,
+            .writes = Content::bytes};
+  }
+
+  void declare(OptionTable& table) override {
+    add_text(table,
+             {"--message", "NAME", "Kafka's name of the message: FetchRequest, OffsetCommitValue, ..."},
+             job_.name);
+    add_message_version(table, "The message's version", job_.version);
+    add_flag(table, "--header", job_.header,
+             "Include the header. The JSON is then {\"header\":{...},\"body\":{...}}, as decode --header prints it");
+    add_flag(table, "--frame", job_.frame, "Include the header and the size prefix, ready for a socket");
+    add_flag(table, "--defaults", job_.defaults, "Give fields that the JSON leaves out their default values");
+    add_flag(table, "--raw", raw_, "Write the bytes, not their hex digits");
+    add_flag(table, "--batch", batch_, "Read and write ndjson. Each line has {\"message\",\"version\",\"json\"}")
+        .command_line_only();
+    add_flag(table, "--unknown-tags", unknown_tags_,
+             "Accepted as in kparse decode; members \"$tags\" are always written back");
+    add_text(table,
+             {"input", "JSON|FILE|-", "A file with JSON, - for standard input, or the JSON object itself"},
+             input_)
+        .input([this] { return Paths{input_.empty() ? "-" : input_}; });
+  }
+
+  int run(Context& context) override {
+    if (batch_ && raw_) return usage_error(context, "encode", "--batch and --raw cannot be used together");
+    JobEncoder encoder;
+    return batch_ ? many(context, encoder) : one(context, encoder);
+  }
+
+ private:
+  int unreadable(Context& context) {
+    context.diagnostics.error(input_ == "-" ? "standard input" : input_, std::strerror(errno));
+    return status_input;
+  }
+
+  int many(Context& context, JobEncoder& encoder) {
+    if (input_.empty()) input_ = "-";
+    const InputFile in = open_input(input_);
+    if (!in) return unreadable(context);
+    encode_batch(in.get(), job_, encoder, context.out);
+    return std::ferror(in.get()) == 0 ? status_done : unreadable(context);
+  }
+
+  int one(Context& context, JobEncoder& encoder) {
+    if (job_.name.empty()) return usage_error(context, "encode", "one of --message and --batch is needed");
+    if (job_.version < 0) return usage_error(context, "encode", "--version is needed");
+    std::vector<std::uint8_t> text;
+    std::error_code none;
+    const bool given = input_.find_first_not_of(" \t\n") != std::string::npos &&
+                       input_[input_.find_first_not_of(" \t\n")] == '{' && !std::filesystem::exists(input_, none);
+    if (context.input) input_ = *context.input;
+    if (given || context.input) {
+      text.assign(input_.begin(), input_.end());
+      input_ = job_.name;
+    } else {
+      if (input_.empty()) input_ = "-";
+      const InputFile in = open_input(input_);
+      if (!in || !read_all(in.get(), text)) return unreadable(context);
+      if (input_ == "-") input_ = "standard input";
+    }
+    rapidjson::Document d;
+    if (const std::string wrong = parse_json(text_file_to_utf8({text.begin(), text.end()}), d);
+        !wrong.empty()) {
+      context.diagnostics.error(input_, wrong);
+      return status_findings;
+    }
+    Writer bytes;
+    if (const std::string wrong = encoder.run(job_, d, bytes); !wrong.empty())
+      return usage_error(context, "encode", wrong);
+    for (const auto& n : encoder.notes()) context.diagnostics.warning(input_, place(n.field) + n.message);
+    if (encoder.error()) {
+      char path[512], message[512];
+      context.diagnostics.error(input_, fmt::format("{}{}", place(path_of(encoder.error().place, path)),
+                                                    message_of(encoder.error(), message)));
+      return status_findings;
+    }
+    write(context, bytes.view());
+    return status_done;
+  }
+
+  static std::string place(std::string_view field) { return field.empty() ? "" : fmt::format("{}: ", field); }
+
+  void write(Context& context, Bytes bytes) const {
+    if (raw_) return context.out.write(kparse::text(bytes));
+    std::string hex;
+    hex.reserve(bytes.size() * 2 + 1);
+    for (const std::uint8_t b : bytes) hex += fmt::format("{:02x}", b);
+    hex += '\n';
+    context.out.write(hex);
+  }
+
+  EncodeJob job_;
+  std::string input_;
+  bool raw_ = false, batch_ = false;
+  bool unknown_tags_ = false;  // so that decode's options may stay when a line is turned round
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_encode_command() { return std::make_unique<Encode>(); }
+
+}  // namespace kparse::cli

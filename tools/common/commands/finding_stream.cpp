@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: MIT
+#include "common/commands/finding_stream.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include <fmt/format.h>
+
+#include "analysis/findings/findings_out.h"
+#include "pipeline/reading.h"
+#include "render/json_renderer.h"
+
+namespace kparse::cli {
+
+FindingStream::FindingStream(Context& context, findings::Baseline& known, const Cluster& cluster, Severity least)
+    : context_(context), known_(known), cluster_(cluster), least_(least), live_(context.feed != nullptr) {}
+
+void FindingStream::on_finding(const Finding& finding, const Stamp& /*at*/) noexcept {
+  if (finding.order < next_order_) return;
+  next_order_ = finding.order + 1;
+  if (seen_.size() >= max_remembered) seen_.erase(seen_.begin());
+  seen_.emplace(finding.conversation, finding.rule->id);
+  add(finding, overdue_.empty() || !overdue_.contains(fingerprint(finding)), true);
+}
+
+void FindingStream::on_overdue(const Finding& finding) noexcept {
+  if (overdue_.size() >= max_remembered) overdue_.clear();
+  overdue_.insert(fingerprint(finding));
+  add(finding, true, false);
+}
+
+void FindingStream::add(const Finding& finding, bool prints, bool counts) {
+  constexpr std::int64_t recent_ns = 60'000'000'000;
+  if (std::exchange(named_topics_, cluster_.topics()) != cluster_.topics()) known_.name_topics(cluster_);
+  if (finding.severity() < least_ || known_.has(finding)) return;
+  held_.push_back({finding, prints, counts});
+  live_ = live_ || std::abs(wall_clock_ns() - finding.places.front().time_ns) < recent_ns;
+}
+
+void FindingStream::on_wait(std::int64_t waited_ns) {
+  live_ = live_ || (waited_ns >= pipe_pause_ns && !held_.empty());
+  release();
+  context_.out.flush();
+}
+
+void FindingStream::release() {
+  if (!live_) return;
+  for (const Held& held : held_) {
+    const Finding& finding = held.finding;
+    const auto explains = [&](std::string_view rule) { return seen_.contains({finding.conversation, rule}); };
+    if (std::ranges::any_of(finding.rule->instead, explains)) continue;
+    std::optional<Severity>& worst = finding.injected ? worst_injected_ : worst_;
+    if (held.counts && worst < finding.severity()) worst = finding.severity();
+    if (!held.prints) continue;
+    print(finding);
+    printed_ = true;
+  }
+  held_.clear();
+}
+
+void FindingStream::print(const Finding& finding) {
+  if (context_.options.format == Format::text) return context_.out.write(finding_line(finding, context_.color()));
+  JsonRenderer json(context_.out);
+  Fields fields(json, context_.options.captures);
+  fields.object({}, [&] {
+    describe(fields, finding);
+    fields.flag("early", true);
+  });
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: MIT
+#include "common/commands/lint_run.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "analysis/findings/findings_out.h"
+#include "common/commands/check_status.h"
+#include "common/commands/finding_stream.h"
+#include "common/options/live_input.h"
+#include "common/options/option_kinds.h"
+#include "kparse/analysis/rows.h"
+
+namespace kparse::cli {
+
+void LintRun::add_options(OptionTable& table) {
+  rules_.add(table);
+  config_.add(table);
+  add_text(table, {"--baseline", "FILE", "Hide the findings listed in FILE; --fail-on ignores them too", "Findings"},
+           baseline_)
+      .input([this] { return Paths{baseline_.empty() ? config_.baseline() : baseline_}; });
+  add_text(table, {"--write-baseline", "FILE", "Save the findings to FILE, for use with --baseline", "Findings"},
+           write_baseline_)
+      .output()
+      .updates = "--baseline";
+  add_text(
+      table,
+      {"--fail-on", "SEVERITY",
+       "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never", "Findings"},
+      fail_on_text_)
+      .command_line_only();
+  add_flag(table, "--allow-injected", allow_injected_, "Leave the faults that kparse proxy injected out of --fail-on",
+           "Findings");
+  add_flag(table, "--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)",
+           "Output");
+}
+
+int LintRun::load(Context& context, std::string_view command) {
+  findings::Config config;
+  if (!config_.load(context, config)) return status_usage;
+  if (const int wrong = rules_.load(context, command, config, options_)) return wrong;
+  fail_on_ = config.fail_on;
+  if (fail_on_text_) {
+    const auto parsed = findings::parse_fail_on(*fail_on_text_);
+    if (!parsed)
+      return usage_error(
+          context, command,
+          fmt::format("--fail-on: invalid severity '{}' (expected error, warning, notice, info or never)",
+                      *fail_on_text_));
+    fail_on_ = *parsed;
+  }
+  // A baseline that is being written is what there is, not what is new.
+  const std::string& baseline = !baseline_.empty() || !write_baseline_.empty() ? baseline_ : config.baseline;
+  if (!baseline.empty()) {
+    if (const std::string wrong = known_.read(baseline); !wrong.empty()) {
+      context.diagnostics.error(baseline, wrong);
+      return status_input;
+    }
+  }
+  if (write_baseline_ == "-") {
+    context.diagnostics.error("", "--write-baseline needs a file name, because the findings go to standard output");
+    return status_usage;
+  }
+  return status_done;
+}
+
+bool LintRun::lists_infos() const noexcept { return !options_.select.empty() || fail_on_.at_least == Severity::info; }
+
+bool LintRun::fails(const Findings& found) const {
+  const std::optional<Severity> least = fail_on_.at_least;
+  return least && std::ranges::any_of(found.findings, [&](const Finding& f) {
+           return f.severity() >= *least && !(f.injected && allow_injected_);
+         });
+}
+
+void LintRun::show(Context& context, Summary& summary) const {
+  Findings& found = summary.shards.front().findings.value();
+  found.known = std::erase_if(found.findings, [this](const Finding& f) { return known_.has(f); });
+  if (context.options.format == Format::ndjson || context.rows != nullptr)
+    for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
+  if (context.rows != nullptr) return (void)exit_status(describe_rows(summary, RowKind::findings, *context.rows));
+  context.show(summary, {.view = View::findings, .all = all_, .list_infos = lists_infos()});
+}
+
+int LintRun::run(Context& context, const RecordOptions& records, const Analyze& analyze) {
+  const Format format = context.options.format;
+  const bool live = context.feed != nullptr;
+  const bool streams =
+      context.rows == nullptr && (format == Format::text || format == Format::ndjson) &&
+      (live || (context.options.output_file.empty() && std::ranges::any_of(context.options.captures, is_pipe)));
+  // Opened now, because a live capture drops the right to create it.
+  FileOutput baseline(context.diagnostics);
+  if (live && !write_baseline_.empty() && !baseline.open(write_baseline_, true)) return status_input;
+
+  const auto needs_schemas = [](const std::string& id) { return find_rule(id) == find_rule("KP-SR-MISMATCH"); };
+  if (records.values == nullptr && std::ranges::any_of(options_.select, needs_schemas))
+    context.diagnostics.warning("", "KP-SR-MISMATCH checks nothing without --decode-values, --schemas or --registry");
+  AnalyzerOptions analyzers{.report = false, .lint = options_, .records = records};
+  analyzers.lint->streams = streams;
+  if (live && streams && write_baseline_.empty()) analyzers.expires_after_ns = live_expiry_ns;
+  Summary summary;
+  const bool with_infos = all_ || lists_infos() || format == Format::ndjson;
+  Cluster cluster;
+  FindingStream stream(context, known_, cluster, with_infos ? Severity::info : Severity::notice);
+  PipelineOptions options = context.options;
+  if (streams) {
+    analyzers.finding_listener = &stream;
+    options.on_wait = [&stream](std::int64_t waited_ns) { stream.on_wait(waited_ns); };
+    options.cluster = &cluster;
+    options.output = &context.out;
+  }
+  int status = exit_status(analyze(options, analyzers, summary));
+  const bool ended_by_output = streams && !live && !context.out.wanted();
+  if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
+  stream.release();
+  if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
+  known_.name_topics(summary.topic_names);
+  show(context, summary);
+  const Findings& found = summary.shards.front().findings.value();
+  // A finding that was printed counts even if it has expired since.
+  const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
+
+  if (!write_baseline_.empty()) {
+    const bool opened = live || baseline.open(write_baseline_);
+    if (opened) baseline.write(findings::baseline_text(found.findings));
+    if (!opened || !baseline.commit()) status = status_input;
+  }
+  if (!fail_on_.at_least) return status;
+  const Check check{
+      .failure = failed ? "a finding" : "",
+      .doubt = ended_by_output ? "the output was closed before the end of the input" : skipped_batches(found)};
+  return check_status(context, check, summary.run, status);
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: MIT
+// kparse records: every record that was produced or fetched, with its headers.
+#include <memory>
+
+#include <fmt/format.h>
+
+#include "common/options/command.h"
+#include "common/options/header_setup.h"
+#include "common/options/option_kinds.h"
+#include "common/options/parse.h"
+#include "dump/typed_headers.h"
+
+namespace kparse::cli {
+namespace {
+
+class RecordsCommand final : public Command {
+ public:
+  CommandInfo info() const override {
+    return {.summary = "List produced and fetched records, with their headers",
+            .examples =
+                "kparse records --topic orders node1.pcap\n"
+                "kparse records --key order-17 --header 'tenant=acme*' captures/\n"
+                "kparse records -p 2 --offset 1040- -c 10 -f '%o %k %s\\n' node1.pcap\n"
+                "kparse records --format ndjson --names all *.pcap | jq .headers\n"
+                "kparse records --registry http://localhost:8081 node1.pcap\n"
+                "kparse records --offset 1040 /var/lib/kafka/data/orders-3\n"
+                "In place of captures, it reads a broker's log segments: .log files, partition folders or a log directory.\n"
+                "A template has these tokens, besides \\n, \\r, \\t, \\0, \\\\, \\xNN and %%:\n"
+                "> %t topic      %k key     %K key size     %h all headers\n"
+                "> %p partition  %s value   %S value size   %H{NAME} one header\n"
+                "> %o offset     %T record time in ms       %R value size in 4 bytes\n"
+                "> %c client id  %C capture time  %n packet  %v produce or fetch\n",
+            .formats = {Format::text, Format::ndjson, Format::csv},
+            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas};
+  }
+
+  void declare(OptionTable& table) override {
+    const auto add_ranges = [&table](OptionText text, std::vector<NumberRange>& to, auto add) {
+      text.expected = "N, N-M or N-";
+      add(table, text, [&to](const std::string& value) {
+        const auto range = parse_range(value);
+        if (range) to.push_back(*range);
+        return range.has_value();
+      });
+    };
+    RecordFilter& filter = listing_.record_filter;
+    add_repeated(table, {"--key", "KEY", "Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null"}, append_to(filter.keys));
+    add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, append_to(filter.values));
+    add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers));
+    add_ranges({"--partition,-p", "N", "Only these partitions, such as 0,3-5"}, filter.partitions, add_comma_list);
+    add_ranges({"--offset", "N", "Only offset N, N-M, or N- and later"}, filter.offsets, add_repeated);
+    add_count_option(table, "records", listing_.count);
+    add_text(table,
+             {"--template,-f", "FORMAT", "Write each record in this layout, as with kcat -f"},
+             listing_.record_template)
+        .command_line_only();
+    add_flag(table, "--full", listing_.full, "Do not cut long keys, values and headers in text").command_line_only();
+    add_repeated(table,
+                 {"--header-type", "NAME=TYPE",
+                  "Show and search these headers as TYPE: " + header_type_names() + ". NAME may have * and ?"},
+                 append_to(listing_.header_types));
+    add_flag(table, "--recognise,--recognize", listing_.recognise,
+             "Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers");
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    for (const std::string& type : listing_.header_types)
+      if (std::string wrong = HeaderTypes::check(type); !wrong.empty()) return wrong;
+    if (!listing_.record_template) return "";
+    if (options.format != Format::text) return "--template and --format cannot be used together";
+    if (listing_.recognise) return "--template and --recognise cannot be used together";
+    const std::string& text = *listing_.record_template;
+    if (text.find('%') == std::string::npos)
+      return fmt::format("--template '{}' has no token such as %s; did you mean --format?", text);
+    const std::string wrong = check_record_template(text);
+    return wrong.empty() ? "" : "--template: " + wrong;
+  }
+
+  bool reads_log_segments() const noexcept override { return true; }
+
+  int run(Context& context) override {
+    if (const std::string& file = context.options.output_file; file == "beginning" || file == "end" || parse_range(file))
+      context.diagnostics.warning(file, "the records are written to this file; unlike in kcat, -o is --output, not --offset");
+    return run_listing(context, listing_);
+  }
+
+ private:
+  ListingOptions listing_{.listing = Listing::records};
+};
+
+}  // namespace
+
+std::unique_ptr<Command> make_records_command() { return std::make_unique<RecordsCommand>(); }
+
+}  // namespace kparse::cli

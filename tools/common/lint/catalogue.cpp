@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: MIT
+#include "common/lint/catalogue.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "render/reflow.h"
+#include "render/table.h"
+
+namespace kparse::findings {
+namespace {
+
+using analysis::Style;
+
+/// With less room beside the rule ids, conditions go below them.
+constexpr std::size_t narrowest_condition = 60;
+
+std::size_t prose_width(std::size_t terminal) { return terminal == 0 ? analysis::text_width : std::min(terminal, analysis::text_width); }
+
+}  // namespace
+
+std::vector<std::string_view> sources_of(const RuleInfo& rule) {
+  std::vector<std::string_view> sources;
+  for (std::string_view rest = rule.sources; !rest.empty();) {
+    const std::size_t end = std::min(rest.find("; "), rest.size());
+    sources.push_back(rest.substr(0, end));
+    rest.remove_prefix(std::min(end + 2, rest.size()));
+  }
+  return sources;
+}
+
+std::string value_text(const RuleOption& option) {
+  // Numbers as people write them: no exponent, no useless zeros.
+  std::string text = fmt::format("{:.6f}", option.value);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.back() == '.') text.pop_back();
+  if (text == "1" && option.unit == "hours") return "1 hour";
+  return option.unit.empty() ? text : fmt::format("{} {}", text, option.unit);
+}
+
+std::string_view scope_text(const RuleInfo& rule) { return rule.scope == RuleScope::frame ? "message" : name_of(rule.scope); }
+
+void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rules, std::size_t width) {
+  width = prose_width(width);
+  std::size_t id = 0;
+  for (const RuleInfo* r : rules) id = std::max(id, r->id.size());
+  const bool side_by_side = width >= id + 11 + narrowest_condition;
+  for (const RuleInfo* r : rules) {
+    const std::string head = fmt::format("{}{}  {}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
+                                         paint(style_of(r->severity), name_of(r->severity)));
+    out.write(side_by_side ? analysis::hanging(head + std::string(9 - name_of(r->severity).size(), ' '), r->condition, id + 11, width)
+                           : head + '\n' + analysis::hanging("    ", r->condition, 4, width));
+  }
+  out.print("\n{} rules. For details of one, run: kparse rules RULE\n", rules.size());
+}
+
+void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const RuleInfo& rule, std::size_t width) {
+  const auto part = [&](std::string_view name, std::string_view text) {
+    if (text.empty()) return;
+    out.write(analysis::hanging(fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' ')), text, 11,
+                                prose_width(width)));
+  };
+  out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));
+  part("when", rule.condition);
+  part("example", rule.example);
+  part("why", rule.why);
+  part("to do", rule.fix);
+  for (const RuleOption& option : rule.options)
+    part(&option == rule.options.data() ? "options" : "",
+         fmt::format("{}.{} = {}: {}", rule.id, option.name, value_text(option), option.meaning));
+  std::string instead;
+  for (const std::string_view id : rule.instead) instead += fmt::format("{}{}", instead.empty() ? "" : ", ", id);
+  part("unless", instead.empty() ? std::string() : fmt::format("A more specific rule reports the problem: {}.", instead));
+  part("note", rule.healthy ? "This can also occur in healthy traffic." : "");
+  part("scope", scope_text(rule));
+  part("sources", rule.sources);
+}
+
+void describe_rules(Fields& f, Rules rules) {
+  f.rows("rules", rules, [&](const RuleInfo* r) {
+    f.text("id", r->id);
+    f.text("severity", name_of(r->severity));
+    f.text("scope", name_of(r->scope));
+    f.text("condition", r->condition);
+    f.text("why", r->why);
+    f.text("fix", r->fix);
+    f.text("example", r->example);
+    f.texts("sources", sources_of(*r));
+    f.flag("healthy", r->healthy);
+    f.rows("options", r->options, [&](const RuleOption& option) {
+      f.text("name", option.name);
+      f.add("value", FieldType::number, option.value);
+      f.text_or_null("unit", option.unit);
+      f.text("meaning", option.meaning);
+    });
+    f.texts("instead", r->instead);
+  });
+}
+
+}  // namespace kparse::findings

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: MIT
+#include "common/options/command_line.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <CLI/App.hpp>
+#include <CLI/Config.hpp>
+#include <CLI/Formatter.hpp>
+
+#include "common/options/arguments.h"
+
+namespace kparse::cli {
+namespace {
+
+bool store_values(Option& row, const std::vector<std::string>& values) {
+  row.given = values;
+  return std::ranges::all_of(values, std::ref(row.set));
+}
+
+void declare_row(CLI::App& app, Option& row) {
+  if (row.kind == Option::Kind::flag) {
+    app.add_flag(row.names, *row.flag)->each([&row](const std::string& value) { row.given.push_back(value); });
+  } else if (row.kind == Option::Kind::attached_value) {
+    app.add_flag(fmt::format("{}{{{}}}", row.names, row.implied))->each([&row](const std::string& value) {
+      row.given.push_back(value);
+      row.set(value);
+    });
+  } else {
+    const CLI::callback_t store = [&row](const CLI::results_t& values) { return store_values(row, values); };
+    CLI::Option* const option = app.add_option(row.names, store)->type_name(row.type)->required(row.required);
+    if (row.kind == Option::Kind::optional_value) option->expected(0, 1);
+    // A repeated option takes one value each time, or it would take the captures after it too.
+    if (row.kind == Option::Kind::repeated)
+      row.is_argument() ? option->expected(1, -1)->allow_extra_args() : option->take_all();
+  }
+}
+
+/// CLI11 compares each new option with all others, and C may parse options for each message. So it gets only these.
+bool may_occur(const Option& row, const std::vector<std::string>& words) {
+  for (const std::string& name : row.spellings())
+    for (const std::string& word : words)
+      if (word.starts_with(name) || (name.size() == 2 && word.starts_with('-') && !word.starts_with("--"))) return true;
+  return false;
+}
+
+std::vector<OptionName> option_names(const OptionTable& table) {
+  std::vector<OptionName> names;
+  for (const Option& row : table.rows)
+    for (std::string& name : row.spellings())
+      names.push_back({std::move(name), row.kind == Option::Kind::value || row.kind == Option::Kind::repeated});
+  return names;
+}
+
+std::string wrong_combination(const OptionTable& table) {
+  for (const Option& row : table.rows) {
+    if (row.given.empty()) continue;
+    if (!row.needs.empty() && !table.was_given(row.needs)) return fmt::format("{} requires {}", row.name(), row.needs);
+    if (!row.excludes.empty() && table.was_given(row.excludes))
+      return fmt::format("{} excludes {}", row.excludes, row.name());
+  }
+  return "";
+}
+
+/// If `remaining` is given, it gets all arguments.
+ParsedLine parse_words(OptionTable& table, const std::vector<std::string>& words, Option* remaining) try {
+  CLI::App app;
+  for (Option& row : table.rows)
+    if (row.is_argument() ? remaining == nullptr : may_occur(row, words)) declare_row(app, row);
+  app.allow_extras(remaining != nullptr);
+  app.parse(std::vector(words.rbegin(), words.rend()));
+  if (remaining != nullptr) {
+    std::vector<std::string> values = app.remaining();
+    std::erase(values, "--");
+    if (!values.empty() && values[0].empty()) values.erase(values.begin());
+    store_values(*remaining, values);
+  }
+  return {wrong_combination(table)};
+} catch (const CLI::CallForHelp&) {
+  return {.wants_help = true};
+} catch (const std::runtime_error& error) {  // CLI11's errors and WrongValue
+  const std::string_view text = error.what();
+  return {std::string(text.substr(0, text.find('\n')))};
+}
+
+}  // namespace
+
+ParsedLine parse_command_line(OptionTable& table, std::string_view command, std::vector<std::string> words) {
+  std::vector<OptionName> names = option_names(table);
+  names.insert(names.end(), {{"--help", false}, {"-h", false}});
+  if (std::string wrong = expand_options(command, names, words); !wrong.empty()) return {std::move(wrong)};
+  const auto remaining = std::ranges::find(table.rows, Option::Kind::remaining, &Option::kind);
+  return parse_words(table, words, remaining != table.rows.end() ? &*remaining : nullptr);
+}
+
+std::string parse_binding_options(OptionTable& table, std::string_view command, const std::vector<std::string>& words) {
+  if (words.empty()) return "";
+  std::vector<std::string> expanded = words;
+  if (std::string wrong = expand_options(command, option_names(table), expanded); !wrong.empty()) return wrong;
+  if (const auto [typed, full] = std::ranges::mismatch(words, expanded); typed != words.end())
+    return fmt::format("unknown option '{}'; did you mean {}?", *typed, *full);
+  Option arguments{{}, Option::Kind::remaining, [](const std::string& word) -> bool {
+                     throw WrongValue(fmt::format("'{}' is neither an option nor the value of one", word));
+                   }};
+  const ParsedLine parsed = parse_words(table, words, &arguments);
+  if (!parsed.error.empty()) return parsed.error;
+  for (const Option& row : table.rows)
+    if (!row.given.empty() && !row.for_bindings) return fmt::format("{} is only for the command line", row.name());
+  return parsed.wants_help ? "--help is only for the command line" : "";
+}
+
+}  // namespace kparse::cli

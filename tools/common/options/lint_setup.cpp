@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+#include "common/options/lint_setup.h"
+
+#include <fmt/format.h>
+
+#include "common/process/memory_file.h"
+#include "common/process/words.h"
+#include "common/options/option_kinds.h"
+
+namespace kparse::cli {
+namespace {
+
+constexpr const char* rules_group = "Rules";
+
+void add_list(OptionTable& table, const char* flag, const char* type, std::vector<std::string>& to, const char* help, bool commas) {
+  add_repeated(table, {flag, type, help, rules_group, "a list with commas"}, [&to, commas](std::string_view list) {
+    if (!commas || !contains(list, ",")) return append_to(to)(std::string(list));
+    const std::size_t before = to.size();
+    for (; !list.empty(); take_prefix(list, ","))
+      if (const auto item = take_while(list, [](char c) { return c != ','; }); !item.empty()) to.emplace_back(item);
+    return to.size() > before;
+  });
+}
+
+}  // namespace
+
+void ConfigOptions::add(OptionTable& table) {
+  add_text(table,
+           {"--config", "FILE",
+            "Read FILE instead of the nearest .kparse.toml (in this or a parent directory)", rules_group},
+           file_)
+      .input([this] { return Paths{file()}; });
+  add_flag(table, "--no-config", none_, "Do not read .kparse.toml", rules_group);
+}
+
+std::string ConfigOptions::file() const { return none_ ? "" : file_.empty() ? findings::find_config(".") : file_; }
+
+std::string ConfigOptions::baseline() const {
+  findings::Config config;
+  if (const std::string name = file(); !name.empty() && !is_pipe(name)) (void)findings::read_config(name, config);
+  return config.baseline;
+}
+
+bool ConfigOptions::load(Context& context, findings::Config& config) const {
+  const std::string file = this->file();
+  if (file.empty()) return true;
+  context.diagnostics.detail(file, "using this configuration file");
+  const findings::ConfigError error = findings::read_config(file, config);
+  if (error.message.empty()) return true;
+  context.diagnostics.error(file, error.line > 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message);
+  return false;
+}
+
+void RuleOptions::add(OptionTable& table) {
+  add_list(table, "--select", "RULE", select_, "Run only these rules: ids, or prefixes such as 'KP-BATCH-*'", true);
+  add_list(table, "--ignore", "RULE", ignore_, "Skip these rules", true);
+  add_list(table, "--set", "RULE.OPTION=N", set_, "Set a rule's threshold; kparse rules RULE lists them", false);
+  add_list(table, "--compacted", "TOPIC", compacted_, "Treat this topic as compacted", true);
+}
+
+int RuleOptions::load(Context& context, std::string_view command, const findings::Config& config, LintOptions& to) const {
+  to = config.lint;
+  to.short_cuts = context.options.short_cuts;
+  if (!select_.empty()) to.select = select_;
+  to.ignore.insert(to.ignore.end(), ignore_.begin(), ignore_.end());
+  to.compacted.insert(to.compacted.end(), compacted_.begin(), compacted_.end());
+  for (const std::string& text : set_)
+    if (const std::string wrong = findings::add_setting(to, text); !wrong.empty())
+      return usage_error(context, command, "--set: " + wrong);
+  if (const std::string wrong = wrong_with(to); !wrong.empty()) return usage_error(context, command, wrong);
+  return status_done;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: MIT
+#include "common/options/report_setup.h"
+
+#include <fmt/format.h>
+
+#include "common/options/option_kinds.h"
+#include "common/options/parse.h"
+#include "render/human.h"
+
+namespace kparse::cli {
+namespace {
+
+PipelineOptions report_reading(const Context& context) {
+  PipelineOptions options = context.options;
+  options.warns_of_not_seen = false;  // the report has it
+  return options;
+}
+
+}  // namespace
+
+void ReportSetup::add_options(OptionTable& table) {
+  table_ = &table;
+  add_flag(table, "--brief", brief_,
+           "Print only the counts, without incidents, findings or the timeline (several times faster)", "Output");
+  add_flag(table, "--details", detailed_,
+           "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
+           "network problems",
+           "Output");
+  add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
+  add_flag(table, "--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)", "Output");
+  add_value(table,
+            {"--max-events", "SIZE",
+             "How much of a saved summary the events for shards and --details may take (default: 64M). A larger value "
+             "also keeps that much of the offsets unsampled",
+             option_group::split, "a size such as 64M or 1G"},
+            [this](const std::string& text) {
+              const auto size = parse_size(text);
+              max_event_bytes_ = size.value_or(0);
+              return size.has_value();
+            });
+  rules_.add(table);
+  config_.add(table);
+}
+
+int ReportSetup::load(Context& context) {
+  if (const int wrong = headers_.load(context)) return wrong;
+  analyzers_ = {.incidents = !brief_,
+                .timeline = !brief_,
+                .details = detailed_,
+                .records = context.options.record_options(headers_.decoder()),
+                .headers = &headers_.names};
+  if (!table_->was_given("--lint")) lint_ = rules_.given() || !brief_;
+  if (!lint_) return status_done;
+  findings::Config config;
+  if (!config_.load(context, config)) return status_usage;
+  return rules_.load(context, "report", config, analyzers_.lint.emplace());
+}
+
+std::vector<std::string> ReportSetup::typed(std::initializer_list<const char*> options) const {
+  std::vector<std::string> words;
+  for (const char* name : options)
+    for (const std::string& value : table_->given(name)) words.insert(words.end(), {name, value});
+  return words;
+}
+
+std::vector<std::string> ReportSetup::selection() const {
+  return typed(
+      {"--filter", "--port", "--host", "--conversation", "--from", "--to", "--api", "--topic", "--group", "--client"});
+}
+
+RenderOptions ReportSetup::view() const {
+  RenderOptions how{.all = all_, .without_findings = brief_ ? brief_report_note : "", .selection = selection()};
+  for (std::string& word : typed({"--shard", "--captured-on", "--captured-hosts"}))
+    how.selection.push_back(std::move(word));
+  return how;
+}
+
+int ReportSetup::analyze(Context& context, const std::vector<std::string>& captures, Summary& summary) const {
+  return exit_status(Pipeline(report_reading(context), analyzers_).run(captures, summary));
+}
+
+int ReportSetup::analyze(Context& context, Part& part) const {
+  const int status =
+      exit_status(analyze_part(context.options.captures, report_reading(context), analyzers_, part, max_event_bytes_));
+  part.selection = selection();
+  // A directory or archive that could not be listed is not among the inputs, but a merge must know of it.
+  if (context.diagnostics.errors() > 0) part.summary.run.unreadable = true;
+  if (status != status_usage && !part.events_complete) {
+    context.diagnostics.warning(
+        "", fmt::format("the events take more than {} and are not all saved, so a merge will be less exact (raise "
+                        "--max-events, or use more shards)",
+                        human_bytes(max_event_bytes_)));
+  }
+  return status;
+}
+
+}  // namespace kparse::cli

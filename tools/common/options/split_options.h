@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: MIT
+// The options that give a run its share of the connections.
+#pragma once
+
+#include "common/options/option_table.h"
+#include "common/process/library.h"
+#include "kparse/analysis/options.h"
+
+namespace kparse::cli {
+
+/// `table` keeps a reference to `split`.
+void add_split_options(OptionTable& table, Split& split);
+
+}  // namespace kparse::cli

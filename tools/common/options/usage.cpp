@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#include "common/options/usage.h"
+
+#include <cstdio>
+
+#include <fmt/format.h>
+
+#include "common/options/command.h"
+#include "render/text.h"
+
+namespace kparse::cli {
+
+int usage(const std::string& command, std::string_view message) {
+  const std::string help = command.empty() ? "kparse --help" : fmt::format("kparse {} --help", command);
+  const std::string line = fmt::format("kparse{}{}: {}", command.empty() ? "" : " ", command, printable(message));
+  fmt::print(stderr, "{}Try '{}'.\n", fit_to_standard_error(line), help);
+  return status_usage;
+}
+
+int usage_error(Context& context, std::string_view command, std::string_view message) {
+  context.out.discard();
+  if (!context.diagnostics.redirected()) return usage(std::string(command), message);
+  context.diagnostics.error("", message);
+  return status_usage;
+}
+
+int unrecognised_input(Context& context, std::string_view command, std::string_view message) {
+  const int status = usage_error(context, command, message);
+  return context.input ? status_findings : status;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+// Each field of a message beside its bytes.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "common/paste/readings.h"
+#include "common/process/library.h"
+#include "kparse/analysis/output.h"
+#include "kparse/records.h"
+#include "kparse/tree.h"
+#include "render/text.h"
+
+namespace kparse::cli {
+
+class HexView {
+ public:
+  /// `width` is the terminal's, or 0. `out` must outlive this object.
+  HexView(Output& out, Painter paint, std::size_t width, const RecordOptions& records);
+
+  /// With `hide_secrets`, fields that may hold one are shown as "**". Offsets count from the size prefix, if any.
+  void message(const FoundMessage& found, bool hide_secrets);
+  void record_batches(Bytes bytes);
+  /// In place of bytes that may hold a secret in any field.
+  void withheld(Bytes bytes, std::string_view name);
+
+ private:
+  void fields(const Message& message, int version, Bytes bytes, bool hide_secrets);
+  void leaf(const TreeNode& row, Bytes bytes, std::size_t depth, const std::string& name, bool hide_secrets);
+  void batches(Bytes set, std::size_t depth);
+  void batch(Bytes bytes, std::size_t depth);
+  /// Takes one record off `rest`. False if it is broken.
+  bool record(Bytes& rest, std::size_t depth, std::size_t index);
+
+  /// Writes `bytes` at the current offset, and moves on.
+  void row(Bytes bytes, std::size_t depth, std::string_view label, bool hidden = false);
+  void failure(std::string_view what);
+
+  Output& out_;
+  Painter paint_;
+  std::size_t width_;
+  RecordOptions records_;
+  std::size_t offset_ = 0;
+  ProgramSet programs_{Interest::everything()};
+};
+
+/// "topics.name needs 11 bytes, but 3 are left", without the place.
+[[nodiscard]] std::string explain_error(const Error& error);
+
+}  // namespace kparse::cli

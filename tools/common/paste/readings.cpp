@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: MIT
+#include "common/paste/readings.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "capture/file/head.h"
+#include "capture/net/decoder.h"
+#include "capture/net/segment_writer.h"
+#include "kparse/tree.h"
+
+namespace kparse::cli {
+namespace {
+
+struct Candidate {
+  FoundMessage found;
+  Fit fit = Fit::none;
+};
+
+std::string name_and_version(const FoundMessage& m) { return fmt::format("{} v{}", m.message->name, m.version); }
+
+std::string layout_name(const FoundMessage& m) {
+  return m.size ? "a size prefix, a header and a body" : m.header ? "a header and a body" : "a body alone";
+}
+
+/// The first of the best, with a doubt if another one is exact too.
+Candidate best_of(std::vector<Candidate> candidates) {
+  std::ranges::stable_sort(candidates, std::greater{}, &Candidate::fit);
+  Candidate best = std::move(candidates.front());
+  for (std::size_t i = 1; i < candidates.size() && candidates[i].fit == Fit::exact; ++i) {
+    const FoundMessage& other = candidates[i].found;
+    if (other.message != best.found.message && best.found.doubt.empty())
+      best.found.doubt = fmt::format("the bytes also decode as {}; choose with --message", name_and_version(other));
+  }
+  return best;
+}
+
+bool has_known_mistake(diagnose::Diagnoser& diagnoser, const FoundMessage& found) {
+  diagnoser.begin_message();
+  const diagnose::Diagnosis diagnosis = diagnoser.message(found.for_diagnosis());
+  if (!diagnosis.is_explained()) return false;
+  // With one of these, the zeros of a response often pass for a Produce request.
+  const std::string& kind = diagnosis.mistakes.front().kind;
+  return diagnosis.message->api_key != 0 ||
+         (kind != "width" && kind != "missing-field" && kind != "extra-field" && kind != "wrong-size");
+}
+
+class MessageFinder {
+ public:
+  explicit MessageFinder(const MessageHints& hints) : hints_(hints) {}
+
+  /// Requests that were found stay known, so that their responses can follow in a later call.
+  Interpretation read(Bytes bytes) {
+    const Requests before = requests_;
+    std::vector<std::pair<Interpretation, Requests>> options;
+    const auto add = [&](Interpretation reading) {
+      options.emplace_back(std::move(reading), std::exchange(requests_, before));
+    };
+    if (!hints_.header && !hints_.size_prefix) add(single(named(bytes, false)));
+    if (!hints_.size_prefix) add(single(with_header(bytes, false)));
+    add(with_wrong_size(bytes));
+    add(stream(bytes));
+    const std::vector<FoundMessage>& frames = options.back().first.messages;
+    const std::string why = frames.empty() ? "" : frames.front().doubt;
+    // Among all versions, one often fits by chance. A size prefix seldom does.
+    if (hints_.version < 0 && options.back().first.fit == Fit::exact)
+      std::rotate(options.begin(), options.end() - 1, options.end());
+    std::ranges::stable_sort(options, std::greater{}, [](const auto& option) { return option.first.fit; });
+    Interpretation& best = options[0].first;
+    if (options.size() > 1 && options[1].first.fit == Fit::exact)
+      best.doubt = fmt::format("the bytes were read as {}, but also decode as {}; choose with --header or --frame",
+                               layout_name(best.messages[0]), layout_name(options[1].first.messages[0]));
+    if (best.fit == Fit::none) best.why_unknown = why;
+    requests_ = std::move(options[0].second);
+    return std::move(best);
+  }
+
+ private:
+  /// By correlation id.
+  using Requests = std::map<std::int32_t, std::pair<const Api*, int>>;
+
+  static Interpretation single(Candidate candidate) { return {{std::move(candidate.found)}, candidate.fit}; }
+
+  bool decodes(const Message& message, int version, Bytes bytes, bool header) {
+    if (header) {
+      const Api* api = find_api(message.api_key);
+      const bool request = message.kind == Kind::request;
+      if (api == nullptr || (!request && message.kind != Kind::response)) return false;
+      const RequestHeader as_request = decode_request_header(bytes);
+      const ResponseHeader as_response = decode_response_header(bytes, response_header_version(*api, version));
+      if (request ? as_request.error || as_request.api != api || as_request.version != version
+                  : static_cast<bool>(as_response.error))
+        return false;
+      bytes = bytes.subspan(request ? as_request.size : as_response.size);
+    }
+    if (hints_.drafts) version = draft_body_version(message, version, bytes);
+    const Error error = tree_.fill(programs_, layout_for(message, version, bytes), bytes);
+    throw_if_no_memory(error);
+    return !error && std::ranges::none_of(tree_.notes(), [](const Note& note) {
+      return note.rule == Note::Rule::surplusBytes || note.rule == Note::Rule::otherVersion;
+    });
+  }
+
+  /// In the hinted version, or the newest that decodes.
+  Candidate in_version(const Message& message, Bytes bytes, bool header) {
+    Candidate candidate{{.message = &message, .version = hints_.version, .header = header, .bytes = bytes}};
+    if (hints_.version >= 0) {
+      if (message.versions.has(hints_.version))
+        candidate.fit = decodes(message, hints_.version, bytes, header) ? Fit::exact : Fit::stated;
+      return candidate;
+    }
+    std::vector<int> versions;
+    for (int version = message.versions.lo; version <= message.versions.hi; ++version)
+      if (decodes(message, version, bytes, header)) versions.push_back(version);
+    if (versions.empty()) return {};
+    candidate.fit = Fit::exact;
+    candidate.found.version = versions.back();
+    if (versions.size() > 1)
+      candidate.found.doubt = fmt::format("the bytes decode as versions {}; this is the last. Choose with --version",
+                                          fmt::join(versions, ", "));
+    return candidate;
+  }
+
+  Candidate named(Bytes bytes, bool header) {
+    if (hints_.message != nullptr) return in_version(*hints_.message, bytes, header);
+    if (hints_.api == nullptr) return {};
+    return best_of({in_version(*hints_.api->request, bytes, header), in_version(*hints_.api->response, bytes, header)});
+  }
+
+  Candidate as_request(Bytes bytes, bool sized) {
+    const RequestHeader header = decode_request_header(bytes);
+    if (!header.known) return {};
+    Candidate candidate{{.message = header.api->request, .version = header.version, .header = true, .bytes = bytes}};
+    // A response with a small correlation id starts like a Produce request.
+    const bool named_client = !header.client_id.empty() && std::ranges::all_of(header.client_id, [](char c) {
+      return static_cast<unsigned char>(c) >= 0x20;
+    });
+    if (!header.error && (named_client || (sized && header.api_key != 0))) candidate.fit = Fit::likely;
+    if (decodes(*header.api->request, header.version, bytes, true)) candidate.fit = Fit::exact;
+    if (candidate.fit == Fit::none && sized && has_known_mistake(diagnoser_, candidate.found))
+      candidate.fit = Fit::likely;
+    return candidate;
+  }
+
+  /// Why a whole frame is neither a request nor a response, if more can be said than that.
+  [[nodiscard]] std::string why_unknown(Bytes bytes) const {
+    const RequestHeader header = decode_request_header(bytes);
+    if (!requests_.empty() && bytes.size() >= 4 && (header.api == nullptr || header.api_key == 0))
+      return fmt::format(
+          "if this is a response, its correlation id is wrong: it is {}, but {} {}",
+          load_be<std::int32_t>(bytes.data()),
+          requests_.size() == 1 ? "the request before it has" : "no request before it has that, only such as",
+          requests_.begin()->first);
+    if (header.api == nullptr || header.api_key == 0 || header.known || bytes.size() < 8) return "";
+    const auto [lowest, highest] = header.api->request->versions;
+    return fmt::format(
+        "the header says {} v{}, but kparse knows only versions {} to {}. For a response, put its "
+        "request before it, or pass --message and --version",
+        header.api->name, header.version, lowest, highest);
+  }
+
+  /// One message that is right except for its size prefix.
+  Interpretation with_wrong_size(Bytes bytes) {
+    if (bytes.size() < 8 || load_be<std::uint32_t>(bytes.data()) == bytes.size() - 4) return {};
+    Candidate candidate = with_header(bytes.subspan(4), false);
+    // Among all versions of a response, one often fits by chance.
+    if (candidate.fit != Fit::exact || (hints_.version < 0 && candidate.found.message->kind != Kind::request))
+      return {};
+    candidate.found.size = load_be<std::uint32_t>(bytes.data());
+    return {{std::move(candidate.found)}, Fit::likely};
+  }
+
+  Candidate as_response(Bytes bytes) {
+    const auto request = bytes.size() < 4 ? requests_.end() : requests_.find(load_be<std::int32_t>(bytes.data()));
+    if (request == requests_.end()) return {};
+    const Message& message = *request->second.first->response;
+    int version = request->second.second;
+    bool exact = decodes(message, version, bytes, true);
+    // A broker refuses an ApiVersions request that is too new for it in version 0.
+    if (!exact && message.name == "ApiVersionsResponse" && (exact = decodes(message, 0, bytes, true))) version = 0;
+    return {{.message = &message, .version = version, .header = true, .bytes = bytes},
+            exact ? Fit::exact : Fit::likely};
+  }
+
+  Candidate with_header(Bytes bytes, bool sized) {
+    Candidate request = as_request(bytes, sized);
+    Candidate stated = named(bytes, true);
+    if (stated.fit == Fit::stated && request.fit == Fit::likely && stated.found.message->kind == Kind::response)
+      request.fit = Fit::none;
+    Candidate best = best_of({as_response(bytes), std::move(stated), std::move(request)});
+    if (best.fit == Fit::none) return {{.header = true, .bytes = bytes, .doubt = sized ? why_unknown(bytes) : ""}};
+    if (best.found.message->kind == Kind::request && bytes.size() >= 8) {
+      requests_[load_be<std::int32_t>(bytes.data() + 4)] = {find_api(best.found.message->api_key), best.found.version};
+    } else if (bytes.size() >= 4) {
+      requests_.erase(load_be<std::int32_t>(bytes.data()));
+    }
+    return best;
+  }
+
+  Interpretation stream(Bytes bytes) {
+    Interpretation reading;
+    Fit worst = Fit::exact;
+    while (!bytes.empty()) {
+      const std::uint32_t size = bytes.size() < 4 ? 0 : load_be<std::uint32_t>(bytes.data());
+      if (size < 4 || size > INT32_MAX) {
+        reading.messages.push_back({.bytes = bytes});
+        worst = Fit::none;
+        break;
+      }
+      const Bytes frame = bytes.subspan(4, std::min<std::size_t>(size, bytes.size() - 4));
+      bytes = bytes.subspan(4 + frame.size());
+      Candidate candidate = with_header(frame, frame.size() == size);
+      candidate.found.size = size;
+      candidate.found.followed = !bytes.empty();
+      if (frame.size() < size) {
+        candidate.fit = std::min(candidate.fit, Fit::likely);
+      } else if (candidate.fit == Fit::stated && bytes.empty()) {
+        candidate.fit = Fit::likely;
+      }
+      worst = std::min(worst, candidate.fit);
+      reading.fit = std::max(reading.fit, candidate.fit);
+      reading.messages.push_back(std::move(candidate.found));
+    }
+    if (worst != Fit::exact) reading.fit = std::min(reading.fit, Fit::likely);
+    return reading;
+  }
+
+  const MessageHints& hints_;
+  ProgramSet programs_{Interest::everything()};
+  Tree tree_{16};
+  diagnose::Diagnoser diagnoser_;
+  Requests requests_;
+};
+
+bool agrees(const FoundMessage& found, const MessageHints& hints) {
+  return found.message != nullptr && (hints.version < 0 || found.version == hints.version) &&
+         (hints.message == nullptr || found.message == hints.message) &&
+         (hints.api == nullptr || found.message == hints.api->request || found.message == hints.api->response);
+}
+
+}  // namespace
+
+diagnose::MessageBytes FoundMessage::for_diagnosis() const noexcept {
+  using diagnose::Start;
+  return {.bytes = size ? Bytes(bytes.data() - 4, bytes.size() + 4) : bytes,
+          .start = size     ? Start::size
+                   : header ? Start::header
+                            : Start::body,
+          .extent = missing() > 0 ? diagnose::Extent::cut : diagnose::Extent::whole,
+          .message = message,
+          .version = version,
+          .followed = followed};
+}
+
+Interpretation find_messages(const std::vector<std::string>& chunks, const MessageHints& hints, std::string& joined) {
+  // Each reading copies the known requests, so very many chunks are read only as a stream.
+  constexpr std::size_t most_chunks = 1000;
+  joined.clear();
+  for (const std::string& chunk : chunks) joined += chunk;
+  Interpretation best = MessageFinder(hints).read(bytes_of(joined));
+  if (chunks.size() > 1 && chunks.size() <= most_chunks && (best.fit != Fit::exact || !best.messages[0].size)) {
+    MessageFinder finder(hints);
+    Interpretation each{{}, Fit::exact};
+    for (const std::string& chunk : chunks) {
+      const Interpretation one = finder.read(bytes_of(chunk));
+      each.messages.insert(each.messages.end(), one.messages.begin(), one.messages.end());
+      each.fit = std::min(each.fit, one.fit);
+    }
+    if (each.fit > best.fit || (each.fit == best.fit && (best.messages.empty() || !best.messages[0].size)))
+      best = std::move(each);
+  }
+  if (best.fit != Fit::none && std::ranges::none_of(best.messages, [&](const auto& m) { return agrees(m, hints); })) {
+    const auto known = std::ranges::find_if(best.messages, [](const FoundMessage& m) { return m.message != nullptr; });
+    return {{},
+            Fit::none,
+            fmt::format("the header says {}, which is not what --message and --version say", name_and_version(*known))};
+  }
+  return best;
+}
+
+std::optional<FoundMessage> with_broken_header(Bytes bytes, const MessageHints& hints) {
+  if (bytes.size() < 8 || hints.message != nullptr || hints.api != nullptr) return std::nullopt;
+  const FoundMessage request{.header = true, .size = load_be<std::uint32_t>(bytes.data()), .bytes = bytes.subspan(4)};
+  diagnose::Diagnoser diagnoser;
+  return has_known_mistake(diagnoser, request) ? std::optional(request) : std::nullopt;
+}
+
+std::size_t strip_packet_headers(std::vector<std::string>& chunks) {
+  std::set<std::pair<std::string, std::string>> connections;
+  std::set<std::pair<std::string, std::uint32_t>> sent;
+  capture::Decoder decoder;
+  for (std::string& chunk : chunks) {
+    const auto ip = capture::find_ip_header(bytes_of(chunk), true);
+    if (!ip) continue;
+    capture::Packet packet;
+    packet.data = bytes_of(chunk).subspan(*ip);
+    packet.wire_length = static_cast<std::uint32_t>(packet.data.size());
+    packet.link_type = capture::raw_ip;
+    capture::Segment segment;
+    if (decoder.decode(packet, segment) != capture::Decoded::tcp) continue;
+    const std::string source = segment.source.text();
+    const std::string destination = segment.destination.text();
+    connections.emplace(std::min(source, destination), std::max(source, destination));
+    const bool is_new = !segment.payload.empty() && sent.emplace(source, segment.seq).second;
+    chunk = is_new ? std::string(text(segment.payload)) : "";
+  }
+  if (!connections.empty()) std::erase(chunks, "");
+  return connections.size();
+}
+
+}  // namespace kparse::cli

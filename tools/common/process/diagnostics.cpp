@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: MIT
+#include "common/process/diagnostics.h"
+
+#include <unistd.h>
+
+#include <string>
+
+#include "common/process/terminal.h"
+#include "render/reflow.h"
+#include "render/text.h"
+
+namespace kparse::cli {
+
+std::string fit_to_standard_error(const std::string& line) {
+  const std::size_t columns = terminal_size(STDERR_FILENO).columns;
+  return columns == 0 ? line + '\n' : hanging("", line, 2, columns);
+}
+
+void Diagnostics::error(std::string_view file, std::string_view message) {
+  errors_.fetch_add(1, std::memory_order_relaxed);
+  print(file, message, true);
+}
+
+void Diagnostics::warning(std::string_view file, std::string_view message) {
+  if (!quiet_) print(file, message);
+}
+
+void Diagnostics::illustrated(bool is_error, std::string_view file, std::string_view message, std::string_view lines) {
+  if (is_error) errors_.fetch_add(1, std::memory_order_relaxed);
+  if (is_error || !quiet_) print(file, message, is_error, lines);
+}
+
+void Diagnostics::detail(std::string_view file, std::string_view message) {
+  if (verbose_) print(file, message);
+}
+
+void Diagnostics::hold() {
+  const std::lock_guard lock(mutex_);
+  holding_ = true;
+  if (progress_) progress_->clear();
+}
+
+void Diagnostics::release() noexcept {
+  const std::lock_guard lock(mutex_);
+  holding_ = false;
+  [[maybe_unused]] const auto written = ::write(STDERR_FILENO, held_.data(), held_.size());
+  held_.clear();
+}
+
+void Diagnostics::print(std::string_view file, std::string_view message, bool error, std::string_view lines) {
+  std::string line = sink_ ? "" : "kparse: ";
+  if (!file.empty()) {
+    append_printable(line, file);
+    line += ": ";
+  }
+  append_printable(line, message);
+  if (sink_) return sink_(error, std::move(line));
+  (line = fit_to_standard_error(line)) += lines;
+  const std::lock_guard lock(mutex_);
+  if (holding_) {
+    held_ += line;
+    return;
+  }
+  if (progress_) progress_->clear();
+  // One write a message, so that messages of several processes don't mix. Nobody to tell when it fails.
+  [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: MIT
+#include "common/process/file_output.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <climits>
+#include <cstdlib>
+#include <cstring>
+
+#include "common/process/diagnostics.h"
+
+namespace kparse::cli {
+namespace {
+
+mode_t wanted_mode(const struct stat* former) {
+  if (former != nullptr) return former->st_mode & 07777;
+  const mode_t mask = ::umask(0);
+  ::umask(mask);
+  return 0666 & ~mask;
+}
+
+}  // namespace
+
+FileOutput::FileOutput(Diagnostics& diagnostics) : diagnostics_(diagnostics) { reset(false); }
+
+FileOutput::~FileOutput() { discard(); }
+
+bool FileOutput::open(const std::string& path, bool in_place) {
+  reset(true);
+  path_ = path == "-" ? "" : path;
+  if (path_.empty()) {
+    fd_ = STDOUT_FILENO;
+    state_ = State::open;
+    return true;
+  }
+  struct stat former {};
+  const bool exists = ::stat(path.c_str(), &former) == 0;
+  if (in_place || (exists && !S_ISREG(former.st_mode))) {
+    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | (in_place ? O_CREAT : 0), 0666);
+    has_former_content_ = exists && S_ISREG(former.st_mode);
+    if (fd_ < 0) {
+      fail("cannot be opened for writing", errno);
+      return false;
+    }
+    state_ = State::open;
+    return true;
+  }
+  target_ = path;
+  if (exists) {
+    char resolved[PATH_MAX];
+    if (::realpath(path.c_str(), resolved) != nullptr) target_ = resolved;
+  }
+  const auto slash = target_.rfind('/');
+  const std::size_t name = slash == std::string::npos ? 0 : slash + 1;
+  temporary_ = target_.substr(0, name) + ".kparse-XXXXXX";
+  fd_ = ::mkostemp(temporary_.data(), O_CLOEXEC);
+  if (fd_ < 0) {
+    const int why = errno;
+    temporary_.clear();
+    fail("cannot be created", why);
+    return false;
+  }
+  ::fchmod(fd_, wanted_mode(exists ? &former : nullptr));
+  state_ = State::open;
+  return true;
+}
+
+void FileOutput::drop_former_content() {
+  if (std::exchange(has_former_content_, false) && ::ftruncate(fd_, 0) != 0) fail("cannot be written", errno);
+}
+
+bool FileOutput::deliver(std::string_view text) {
+  if (string_ != nullptr) {
+    string_->append(text);
+    return true;
+  }
+  drop_former_content();
+  if (std::exchange(may_page_, false) && is_terminal()) {
+    diagnostics_.hold();
+    pager_fd_ = pager_.start_for(text);
+    if (pager_fd_ < 0) diagnostics_.release();
+  }
+  const char* data = text.data();
+  std::size_t size = text.size();
+  while (size > 0 && state_ == State::open) {
+    const ssize_t n = ::write(pager_fd_ >= 0 ? pager_fd_ : fd_, data, size);
+    if (n >= 0) {
+      data += n;
+      size -= static_cast<std::size_t>(n);
+    } else if (errno == EPIPE) {
+      state_ = State::pipe_closed;
+    } else if (errno == EAGAIN) {  // Another process that shares the stream has made it non-blocking.
+      pollfd stream{fd_, POLLOUT, 0};
+      ::poll(&stream, 1, -1);
+    } else if (errno != EINTR) {
+      fail("cannot be written", errno);
+    }
+  }
+  return state_ == State::open || stays_wanted_;
+}
+
+bool FileOutput::is_terminal() const noexcept { return fd_ >= 0 && path_.empty() && ::isatty(fd_) == 1; }
+
+void FileOutput::fail(const char* what, int error_number) {
+  state_ = State::failed;
+  reset(false);
+  diagnostics_.error(path_.empty() ? "standard output" : path_,
+                     fmt::format("{}: {}", what, std::strerror(error_number)));
+}
+
+bool FileOutput::commit() {
+  if (state_ == State::open) drop_former_content();
+  if (state_ == State::open) flush();
+  if (!temporary_.empty() && state_ == State::open) {
+    // Some file systems say only now that there is no space.
+    if (::fsync(fd_) != 0 && errno != EINVAL) fail("cannot be written", errno);
+    if (::close(fd_) != 0 && state_ == State::open) fail("cannot be written", errno);
+    fd_ = -1;
+    if (state_ == State::open && ::rename(temporary_.c_str(), target_.c_str()) != 0)
+      fail("cannot be put in place", errno);
+    if (state_ == State::open) temporary_.clear();
+  }
+  const bool good = state_ == State::open || state_ == State::pipe_closed;
+  discard();
+  return good;
+}
+
+void FileOutput::discard() noexcept {
+  if (state_ == State::open && path_.empty()) flush();
+  reset(false);
+  if (std::exchange(pager_fd_, -1) >= 0) {
+    pager_.finish();
+    diagnostics_.release();
+  }
+  if (fd_ > STDERR_FILENO) ::close(fd_);
+  fd_ = -1;
+  if (!temporary_.empty()) ::unlink(temporary_.c_str());
+  temporary_.clear();
+  if (state_ == State::open || state_ == State::pipe_closed) state_ = State::closed;
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+// Where a command's result goes: standard output, or a file that is written whole or not at all.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "common/process/library.h"
+#include "common/process/pager.h"
+#include "kparse/analysis/output.h"
+#include "render/print.h"
+
+namespace kparse::cli {
+
+class Diagnostics;
+
+/// Buffered; not thread-safe. A file is written beside its name and renamed into place by commit(); what isn't a
+/// regular file (/dev/null, a named pipe) is written directly.
+class FileOutput final : public Output {
+ public:
+  explicit FileOutput(Diagnostics&);
+  /// Discards what was not committed.
+  ~FileOutput() override;
+
+  /// "" is standard output. False: it can't be written; the error has been printed.
+  /// `in_place`: a file is written under its own name from the start, so that it can be followed while it grows.
+  [[nodiscard]] bool open(const std::string& path, bool in_place = false);
+
+  /// Appends to `text`, which must outlive this object, in place of a file.
+  void open_string(std::string& text) noexcept {
+    reset(true);
+    string_ = &text;
+  }
+
+  template <class... Args>
+  void print(fmt::format_string<Args...> format, Args&&... args) {
+    print_to(*this, format, std::forward<Args>(args)...);
+  }
+
+  /// Text for a terminal goes through a pager if it is longer than the screen. Call it before the first write.
+  void allow_pager() noexcept { may_page_ = true; }
+  /// wanted() stays true after a closed pipe or a write error, and further text is discarded.
+  void stay_wanted() noexcept { stays_wanted_ = true; }
+
+  /// Is standard output, and that is a terminal.
+  [[nodiscard]] bool is_terminal() const noexcept override;
+
+  /// Flushes, and puts the file in its place. False: it could not be written (the error has been printed).
+  /// A closed pipe is no error.
+  [[nodiscard]] bool commit();
+  /// A file keeps its former content. Standard output keeps what was written.
+  void discard() noexcept;
+  /// Committed or discarded.
+  [[nodiscard]] bool closed() const noexcept { return state_ == State::closed; }
+
+ private:
+  enum class State { closed, open, pipe_closed, failed };
+
+  bool deliver(std::string_view) override;
+  void drop_former_content();
+  void fail(const char* what, int error_number);
+
+  Diagnostics& diagnostics_;
+  std::string path_;       ///< as given, for messages
+  std::string target_;     ///< what is replaced: path_ with symbolic links followed
+  std::string temporary_;  ///< "" when the file is written directly
+  int fd_ = -1;
+  std::string* string_ = nullptr;
+  Pager pager_;
+  int pager_fd_ = -1;
+  bool may_page_ = false;
+  bool has_former_content_ = false;  ///< A file that is written in place keeps it until there is a result.
+  bool stays_wanted_ = false;
+  State state_ = State::closed;
+};
+
+}  // namespace kparse::cli

@@ -1,0 +1,30 @@
+#!/bin/bash
+# SPDX-License-Identifier: MIT
+# Prints the copyright files of installed Debian packages, with the common licences that they refer to.
+# The libraries whose headers put code into every build of kparse come first.
+# usage: tools/packaging/notices.sh [PACKAGE...]
+# KPARSE_DEBS and KPARSE_ROOT: for a cross build, the folders with the downloaded packages and with their contents.
+set -euo pipefail
+
+version_of() {
+  if [ -n "${KPARSE_DEBS:-}" ]; then
+    dpkg-deb --field "$KPARSE_DEBS/$1"_*.deb Version
+  else
+    dpkg-query -W -f='${Version}' "$1"
+  fi
+}
+
+files=()
+for package in libabsl-dev libasio-dev libcli11-dev libfmt-dev libtomlplusplus-dev rapidjson-dev "$@"; do
+  files+=("${KPARSE_ROOT:-}/usr/share/doc/$package/copyright")
+  version=$(version_of "$package")
+  printf '======== %s %s\n\n' "$package" "$version"
+  cat "${files[-1]}"
+  echo
+done
+for licence in /usr/share/common-licenses/*; do
+  if grep -qwF "$licence" "${files[@]}"; then
+    printf '======== %s\n\n' "$licence"
+    cat "$licence"
+  fi
+done
