@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/connections.h"
-#include "model/proxy_comments.h"
+#include "support/proxy_comments.h"
 
 namespace kparse::model {
 

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "model/ports.h"
-#include "model/proxy_comments.h"
 #include "pipeline/dialog.h"
 #include "pipeline/stream_tap.h"
+#include "support/proxy_comments.h"
 
 namespace kparse::analysis {
 namespace {

@@ -8,7 +8,7 @@
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
-#include "model/proxy_comments.h"
+#include "support/proxy_comments.h"
 
 namespace kparse::proxy {
 namespace {

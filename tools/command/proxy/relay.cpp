@@ -9,7 +9,7 @@
 #include "command/proxy/redact.h"
 #include "decode/read_fields.h"
 #include "kparse/detect.h"
-#include "model/proxy_comments.h"
+#include "support/proxy_comments.h"
 
 namespace kparse::proxy {
 

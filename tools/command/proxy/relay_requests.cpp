@@ -10,7 +10,7 @@
 #include "decode/read_fields.h"
 #include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
-#include "model/proxy_comments.h"
+#include "support/proxy_comments.h"
 
 namespace kparse::proxy {
 namespace {
