@@ -67,7 +67,8 @@ target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_a
 # Each folder is compiled as one unit, so that calls within it can be inlined.
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${analysis_sources}/analysis/*)
 foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders}
-               ${analysis_sources}/analysis/incidents/detectors ${analysis_sources}/analysis/incidents/harm)
+               ${analysis_sources}/analysis/incidents/detectors ${analysis_sources}/analysis/incidents/harm
+               ${analysis_sources}/analysis/incidents/readers)
   cmake_path(GET folder FILENAME name)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_library(kparse_analysis_${name} OBJECT ${sources})

@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: MIT
 """From one host's view, `report` names each visible fault, and nothing else with high confidence."""
 
-import sys
-
 import common
 from incidents import incidents, instant
 
@@ -26,9 +24,6 @@ def main():
     entries = common.entries(
         args, lambda folder: [{**e, "name": e["file"]} for e in common.load(folder / "manifest.json")["captures"]]
     )
-    if not entries:
-        print("skipped: the captures of outages are not here")
-        sys.exit(77)
     tally = common.Tally(args)
     for entry in entries:
         with tally.guard(entry["name"]):

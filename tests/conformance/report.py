@@ -394,7 +394,7 @@ def check(args, e, names):
     report = json.loads(ask("report", "--format", "json"))
     p = Problems(f"{m}: missing" for m in MEMBERS if m not in report)
     if not p:
-        ids = topic_names(dump)
+        ids = topic_names(dump) | {t["topicId"]: t["topic"] for t in report["topics"] if t.get("nameInferred")}
         batches = all_batches(dump, ids)
         check_seen(p, report["seen"], report["inputs"], dump, records, batches)
         check_apis(p, report, dump, names)

@@ -28,7 +28,7 @@ conformance_test(golden golden.py golden)
 conformance_test(payloads payloads.py golden)
 conformance_test(serde serde.py captures/serde)
 conformance_test(dump_log dump_log.py log_segments)
-foreach(name cases deployments encrypted field mistakes spec ordinary)
+foreach(name busy cases deployments encrypted field mistakes spec ordinary)
   conformance_test(${name} cases.py captures/${name})
 endforeach()
 

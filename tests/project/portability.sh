@@ -55,7 +55,7 @@ mingw() {
   find libkparse/include tools/bindings/c/include -name '*.h' -printf '#include <%P>\n' | sort >$build/headers.cpp
   for first in cstddef windows.h; do
     $compiler -std=c++20 -Wall -Wextra -fsyntax-only -DNOMINMAX -DWIN32_LEAN_AND_MEAN -include $first -Ilibkparse/include \
-      -Itools/c/include -I$build/libkparse/generated/include $build/headers.cpp
+      -Itools/bindings/c/include -I$build/libkparse/generated/include $build/headers.cpp
   done
 }
 

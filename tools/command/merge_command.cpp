@@ -43,6 +43,7 @@ class MergeCommand final : public Command {
     add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
     add_flag(table, "--lint,!--no-lint", lint_,
              "Include lint findings (default: if they were saved, except with --brief)", "Output");
+    add_max_lag(table, max_lag_ns_);
     gate_.declare(table);
   }
 
@@ -70,6 +71,7 @@ class MergeCommand final : public Command {
       return fail(context);
     }
     (void)exit_status(status);
+    if (summary.observations && max_lag_ns_ > 0) summary.observations->max_lag_ns = max_lag_ns_;
     warn_of_unmatched(context, summary);
     for (const NotSeen& entry : summary.run.merged.missing)
       context.diagnostics.warning("", "not seen: " + entry.message);
@@ -154,6 +156,7 @@ class MergeCommand final : public Command {
   }
 
   const OptionTable* table_ = nullptr;
+  std::int64_t max_lag_ns_ = 0;
   IncidentGate gate_;
   std::vector<std::string> files_;
   bool brief_ = false, details_ = false, all_ = false, lint_ = false;

@@ -12,6 +12,7 @@
 #include "common/options/command.h"
 #include "common/options/live_input.h"
 #include "common/options/option_kinds.h"
+#include "common/options/report_setup.h"
 #include "common/process/memory_file.h"
 #include "render/human.h"
 
@@ -55,6 +56,7 @@ class TopCommand final : public Command {
               {"--window", "TIME", "Time that the figures cover (default: 10s on the screen, otherwise one interval)",
                option_group::own, "a number and a unit, such as 30s"},
               [this](const std::string& text) { return (window_ns_ = parse_duration(text).value_or(0)) > 0; });
+    add_max_lag(table, max_lag_ns_);
     add_value(table,
               {"--speed", "N", "Replay at N times real time (default: 1 for files on the screen, otherwise no waiting)",
                option_group::own, "a number from 0.01 to 1000000"},
@@ -94,7 +96,8 @@ class TopCommand final : public Command {
     const top::Monitor::Options counting{.interval_ns = interval_ns_,
                                          .intervals = intervals(on_screen),
                                          .expiry_ns = live_expiry_ns,
-                                         .records = options.record_options()};
+                                         .records = options.record_options(),
+                                         .max_lag_ns = max_lag_ns_};
     std::unique_ptr<top::Display> display;
     if (on_screen) {
       display = std::make_unique<top::Screen>(
@@ -123,7 +126,7 @@ class TopCommand final : public Command {
   top::Arrangement arrangement_;
   bool plain_ = false;
   std::int64_t interval_ns_ = top::second_ns;
-  std::int64_t window_ns_ = 0;  ///< 0: not given.
+  std::int64_t window_ns_ = 0, max_lag_ns_ = 0;  ///< 0: not given.
   std::optional<double> speed_;
 };
 

@@ -47,11 +47,17 @@ Verdict RequestSeeker::judge(Bytes b, bool last, std::string_view client_id) {
   const Fit fits = budget_.spend(64 + data.size()) ? fit_request(h, data, size) : Fit::bad;
   if (fits == Fit::bad) return Verdict::no;
   const bool known_name = h.client_id_whole && h.client_id.size() >= 2 && h.client_id == client_id;
+  // Partitions of a Fetch response can look like Produce version 0, with -1 as its client id.
+  if (!known_name && h.client_id.find('\xff') != std::string_view::npos) return Verdict::no;
   if (!whole) {
     if (last) {
       // Damaged. Its name or a long stretch of sound body vouches for it, and its size for where the next one begins.
       const std::size_t sound = h.state == RequestHead::State::whole ? data.size() - h.length : 0;
-      if (!known_name && (h.client_id.size() < 2 || sound < 4096)) return Verdict::no;
+      // A snapshot length leaves little of it. Older versions of Produce are too much like responses.
+      const bool writes = h.key == api_key::produce && h.version >= 3;
+      const bool named = h.client_id.size() >= 2 && printable(h.client_id) && (writes || h.key != api_key::produce);
+      const bool credible = (named && sound >= 8) || (writes && h.client_id.empty() && sound >= 128);
+      if (!known_name && !credible && (h.client_id.size() < 2 || sound < 4096)) return Verdict::no;
       evidence_ = sound >= 64 ? Evidence::strong : Evidence::weak;
       return holds_request(b.subspan(1), budget_) ? Verdict::no : Verdict::yes;
     }

@@ -7,36 +7,17 @@
 #include "headers/plain_text.h"
 #include "headers/string_map_shapes.h"
 #include "kparse/carriers.h"
-#include "kparse/saturate.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
+#include "wire/schema_id.h"
 
 namespace kparse {
 
 namespace {
 
-constexpr std::int64_t largest_id = 10'000'000;
-constexpr std::int64_t day_ms = 86'400'000;
 constexpr std::string_view event_sign = "\"specversion\"";
 
-bool plausible(std::int64_t id) noexcept { return id >= 1 && id <= largest_id; }
-
-/// The record's time, to a month, as an int64 that begins at one of the first bytes; where it isn't known, any time
-/// from 2010 to 2040.
-bool holds_time(Bytes v, std::int64_t timestamp) noexcept {
-  const bool known = timestamp > 0;
-  const std::int64_t from = known ? timestamp - 30 * day_ms : 1'262'304'000'000;
-  const std::int64_t to = known ? saturated_sum(timestamp, 30 * day_ms) : 2'208'988'800'000;
-  for (std::size_t at = 0; at <= 4 && at + 8 <= v.size(); ++at) {
-    const auto t = load_be<std::int64_t>(v.data() + at);
-    if (t >= from && t <= to) return true;
-  }
-  return false;
-}
-
-/// An int32 that counts what follows it: a string or blob.
-bool is_length(Bytes v) noexcept { return load_be<std::uint32_t>(v.data()) == v.size() - 4; }
-/// The same after a flag, as gRPC has it; or the id of a schema whose value just has so many bytes.
+/// A length after a flag, as gRPC has it; or the id of a schema whose value just has so many bytes.
 bool may_be_length(Bytes v) noexcept { return load_be<std::uint32_t>(v.data() + 1) == v.size() - 5; }
 
 /// A key of __consumer_offsets, __transaction_state or __share_group_state: int16 type, then a string (int16 length)
@@ -58,12 +39,11 @@ ValueFinding from_zero(Bytes v, std::int64_t timestamp, Bytes key) noexcept {
   if (read_linkedin_segment(v, segment)) return {Carrier::linkedin_segment, Confidence::certain};
   SchemaPrefix p;
   if (v.size() == 8 || is_coordinator_key(key) || !read_schema_prefix(v, SchemaPrefix::Form::confluent, p)) return {};
-  if (plausible(p.id)) {
-    if (is_length(v) || holds_time(v, timestamp)) return {};
+  if (judge_schema_id(v, timestamp) == SchemaIdIs::likely) {
     return {Carrier::confluent, may_be_length(v) ? Confidence::weak : Confidence::likely,
             static_cast<std::uint64_t>(p.id)};
   }
-  if (p.id != 0 || !read_schema_prefix(v, SchemaPrefix::Form::apicurio, p) || !plausible(p.id) || p.payload.empty() ||
+  if (p.id != 0 || !read_schema_prefix(v, SchemaPrefix::Form::apicurio, p) || !is_plausible_schema_id(p.id) || p.payload.empty() ||
       holds_time(v, timestamp)) {
     return {};
   }

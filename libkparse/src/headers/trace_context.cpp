@@ -88,6 +88,7 @@ std::string trace_id_in(const HeaderConvention& header, Bytes value, const Recor
     if (read_uber(v, parts)) id = TraceId::from_hex(parts.trace);
   } else if (header.carrier == Carrier::b3) {
     if (header.pattern == "b3" ? read_b3(v, parts) : is_b3_trace_id(parts.trace = v)) id = TraceId::from_hex(parts.trace);
+    if (parts.span == "0000000000000000") id.reset();
   } else if (valid_traceparent(value)) {
     return std::string(v.substr(3, 32));
   } else if (header.carrier == Carrier::elastic && is_elastic(value)) {

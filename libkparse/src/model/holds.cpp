@@ -78,6 +78,7 @@ void Holds::show(OfPartition& known, const Fetched& fetched) {
   if (found == nullptr) {
     hold->partition = &fetched.partition;
     hold->offset = offset;
+    hold->begin_seen = known.ended.offset >= 0 || fetched.growth > 0;
     hold->first = traffic_.first;
     hold->since = traffic_.at;
     known.holds.push_back(hold);
@@ -86,7 +87,8 @@ void Holds::show(OfPartition& known, const Fetched& fetched) {
   hold->state = Hold::State::held;
   hold->high_watermark = fetched.result.high_watermark;
   hold->most = std::max(hold->most, hold->high_watermark - offset);
-  hold->shown = traffic_.at;
+  // A response with missing bytes ends only when the gap is given up, which may be seconds later.
+  hold->shown = traffic_.at.time_ns - traffic_.first.time_ns > overtaking_ns ? traffic_.first : traffic_.at;
   hold->seen_ns = fetched.at.time_ns;
   emit(HoldSeen{*hold});
 }

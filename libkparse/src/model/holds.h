@@ -23,6 +23,7 @@ struct Hold : Entity {
   Ref<Partition> partition;
   Ref<Server> server;
   State state = State::held;
+  bool begin_seen = false;  ///< False if it may have begun before the capture.
   std::int64_t offset = -1, high_watermark = -1;
   std::int64_t most = 0;  ///< Of the records behind it.
   Stamp first, since;     ///< Where the first response that showed it begins and ends.

@@ -147,6 +147,10 @@ void Partitions::on_batch(const BatchSeen& seen) {
   const Write* const sent = add_write(partition);
   const bool may_be_resent =
       seen.sequence == Sequence::repeated || seen.sequence == Sequence::changed || seen.sequence == Sequence::behind;
+  if (sent != nullptr && sent->records == 0) {
+    in_flight_.edit(*sent).timestamp = seen.batch.base_timestamp;
+    in_flight_.edit(*sent).crc = seen.batch.crc;
+  }
   if (sent != nullptr) add_batch(*sent, records, may_be_resent);
   emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent});
 }

@@ -41,6 +41,8 @@ struct Write : Entity {
 
   Ref<Partition> partition;  ///< It may since have been merged into another.
   std::int64_t records = 0;
+  std::int64_t timestamp = -1;  ///< Of its first record. A retry keeps it, and so does the first part of a split.
+  std::uint32_t crc = 0;
   bool may_be_resent = false;  ///< The broker may know it, and then responds with its old offset.
 };
 

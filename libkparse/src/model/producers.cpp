@@ -105,10 +105,16 @@ void Producers::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
   emit(TxnResponded{{traffic_.origin(), call, id, producer}, answer, grants ? get(id, answer.producer_id) : nullptr});
 }
 
+// A leader gives NOT_ENOUGH_REPLICAS also while it cannot verify a transaction with its coordinator (KIP-890).
+bool Producers::asks_to_wait(std::int16_t code) const noexcept {
+  return code == error_code::concurrent_transactions ||
+         (code == error_code::not_enough_replicas && traffic_.exchange != nullptr && traffic_.exchange->transactional);
+}
+
 void Producers::follow_wait(const Entity* subject, std::int16_t error) {
   constexpr std::int64_t brief_ns = 1'000'000'000;
   const Connection& on = *traffic_.connection;
-  if (error != error_code::concurrent_transactions) {
+  if (!asks_to_wait(error)) {
     if (auto* const known = waits_.find(on)) known->erase(subject);
     return;
   }
@@ -120,8 +126,7 @@ void Producers::follow_wait(const Entity* subject, std::int16_t error) {
 }
 
 bool Producers::is_brief_wait(std::int16_t code) const noexcept {
-  return code == error_code::concurrent_transactions &&
-         long_wait_ != std::pair(traffic_.connection->number, traffic_.connection->responses);
+  return asks_to_wait(code) && long_wait_ != std::pair(traffic_.connection->number, traffic_.connection->responses);
 }
 
 }  // namespace kparse::model

@@ -66,8 +66,8 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   const Producer* of(const BatchSent& sent) { return get(writer(), sent.batch.producer_id); }
   const Producer* of_marker(std::int64_t id);
 
-  /// Whether this error code of the current response is a CONCURRENT_TRANSACTIONS that has lasted less than a second.
-  /// That is normal while the markers of the producer's previous transaction are being written.
+  /// Whether this error code of the current response has made a transaction wait for less than a second. That is normal
+  /// while the markers of the previous one are written, or its coordinator moves. Lint and incidents both excuse it.
   [[nodiscard]] bool is_brief_wait(std::int16_t code) const noexcept;
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions; }
@@ -82,6 +82,7 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
 
   const TransactionalId* named(std::string_view name);
   [[nodiscard]] const TransactionalId* writer() const noexcept;
+  [[nodiscard]] bool asks_to_wait(std::int16_t code) const noexcept;
   Producer* get(const TransactionalId* name, std::int64_t id);
   void on_appended(const Appended& appended);
   void follow_wait(const Entity* subject, std::int16_t error);

@@ -36,7 +36,7 @@ Readers::Fetcher& Readers::fetcher() {
   Fetcher& from = fetchers_[*traffic_.connection];
   if (from.instance == 0) {
     from.instance = at_server_.of(*traffic_.connection);
-    from.epoch = ++epochs_;
+    from.session = from.epoch = ++epochs_;
   }
   return from;
 }
@@ -82,7 +82,7 @@ void Readers::on_fetch_asked(const FetchAsked& fetch) {
   from.consumer = fetch.replica_id < 0;
   from.min_bytes = fetch.min_bytes;
   from.max_wait_ms = fetch.max_wait_ms;
-  if (fetch.session_epoch <= 0) from.limits = {.epoch = ++epochs_};
+  if (fetch.session_epoch <= 0) from.limits = {.epoch = from.session = ++epochs_};
   if (!fetch.whole || fetch.left_out > 0) from.limits = {};
   // Consumers that are connected at the same time must be told apart before one of them gets an error.
   if (from.consumer && !out_of_range_.empty()) in_cluster_.of(*traffic_.connection);
@@ -92,7 +92,7 @@ void Readers::on_fetch_asked(const FetchAsked& fetch) {
     const Partition* const partition = partitions_.of(forgotten.topic, forgotten.partition);
     Progress* const progress = partition != nullptr ? progress_.find(*partition, from.instance) : nullptr;
     if (progress == nullptr) continue;
-    progress->times = 0;
+    progress->times = progress->reader->session = 0;
     if (fetch.session_epoch > 0) take_from_limits(*progress, from.limits);
   }
 
@@ -164,6 +164,7 @@ void Readers::check_reset(const Reader& reader) {
 
 void Readers::begin_response(const ConversationInfo& /*c*/, const Response& response) {
   requested_ns_ = response.request_first.time_ns;
+  serial_ = response.serial;
   answered_ = response.frame.last;
   batches_.clear();
   next_batches_ = 0;
@@ -179,7 +180,8 @@ void Readers::on_batch(const BatchSeen& seen) {
       batches_.back().topic == topics_.of(seen.topic)) {
     batches_.back().last = std::max(batches_.back().last, last);
   } else if (const Partition* const partition = partitions_.of(seen.topic, seen.partition)) {
-    batches_.push_back({partition->topic, seen.partition, last, last});
+    batches_.push_back(
+        {partition->topic, seen.partition, last, last, seen.batch.base_offset, seen.batch.max_timestamp});
   }
 }
 
@@ -219,18 +221,9 @@ void Readers::on_fetched(const Fetched& fetched) {
   Progress* const progress = progress_of(fetched.partition, from);
   if (progress == nullptr) return;
   progress->reader->follower = !from.consumer;
-  if (result.error == 0)
-    progress->reader->end =
-        read_committed_ && result.last_stable_offset >= 0 ? result.last_stable_offset : result.high_watermark;
+  serve(*progress, fetched, batches, from);
   const bool served = result.error == 0 && result.asked_offset >= 0;
   const bool has_records = served && batches != nullptr && batches->last >= result.asked_offset;
-  if (served) {
-    const std::int64_t pause_ns = progress->empty || progress->next < 0 ? 0 : requested_ns_ - progress->answered_ns;
-    // Below the end of a log that has gone back, the same offsets hold other records.
-    const bool rewound = has_records && result.asked_offset < progress->next &&
-                         result.high_watermark >= progress->high_watermark && continues(*progress, fetched, from);
-    emit(ReaderServed{fetched, *progress->reader, result, pause_ns, rewound});
-  }
   if (has_records) {
     count_repeats(*progress, fetched, from);
   } else {
@@ -245,6 +238,50 @@ void Readers::on_fetched(const Fetched& fetched) {
   progress->requested_ns = requested_ns_;
   progress->answered_ns = answered_.time_ns;
   progress->empty = result.record_bytes == 0;
+}
+
+void Readers::serve(Progress& progress, const Fetched& fetched, const Batches* batches, const Fetcher& from) {
+  const PartitionFetched& result = fetched.result;
+  Reader& reader = *progress.reader;
+  const bool unbroken = std::exchange(reader.session, 0) == from.session;
+  if (result.error != 0) return;
+  const bool stable = read_committed_ && result.last_stable_offset >= 0;
+  const std::int64_t previous_end =
+      std::exchange(reader.end, stable ? result.last_stable_offset : result.high_watermark);
+  const bool named = reader.connection == fetched.connection.number && reader.serial >= serial_ && reader.position >= 0;
+  // A session that began before the capture has positions that no captured request names.
+  std::int64_t position = result.asked_offset;
+  if (position < 0 && batches != nullptr) position = batches->base;
+  if (position < 0 && result.record_bytes == 0) position = unbroken ? reader.next : reader.end;
+  if (position < 0 || result.preferred_read_replica >= 0 || fetched.exchange == nullptr) return;
+  const std::int64_t next = batches != nullptr ? std::max(position, saturated_sum(batches->last, 1)) : position;
+
+  // Below the end of a log that has gone back, the same offsets hold other records.
+  if (position < progress.furthest &&
+      (result.high_watermark < progress.high_watermark || !continues(progress, fetched, from)))
+    progress.furthest = -1;
+  const std::int64_t repeated = position < progress.furthest ? std::min(next, progress.furthest) - position : 0;
+  if (next > position) progress.furthest = std::max(progress.furthest, next);
+
+  std::int64_t pause_ns = -1;
+  if (!named && from.responded.packet != 0) {
+    pause_ns = std::max<std::int64_t>(0, requested_ns_ - from.responded.time_ns);
+  } else if (previous_end >= 0 && position >= previous_end) {
+    pause_ns = std::max<std::int64_t>(0, requested_ns_ - progress.answered_ns);
+  }
+  const bool rewound = repeated > 0 && position < reader.next;
+  reader.next = next;
+  reader.session = from.session;
+  if (reader.position < 0) reader.connection = fetched.connection.number;
+  emit(ReaderServed{fetched, reader, result, position, next, previous_end, batches != nullptr ? batches->timestamp : -1,
+                    pause_ns, repeated, rewound, named});
+}
+
+std::optional<Readers::Confirmation> Readers::confirmation_of(const Reader& reader) const noexcept {
+  const Connection* const on = traffic_.find(reader.connection);
+  const Fetcher* const from = on != nullptr ? fetchers_.find(*on) : nullptr;
+  if (from == nullptr || from->session != reader.session) return std::nullopt;
+  return Confirmation{from->responded, from->empty > 0};
 }
 
 bool Readers::continues(const Progress& progress, const Fetched& fetched, const Fetcher& from) const noexcept {
@@ -270,6 +307,7 @@ void Readers::end_response(const ConversationInfo& /*c*/, const Response& respon
   if (!response.matched || response.api_key != api_key::fetch) return;
   Fetcher& from = fetcher();
   const Outcome& outcome = traffic_.outcome;
+  from.responded = traffic_.now;
   const bool empty = complete && empty_ && outcome.error == 0 && outcome.throttle_ms == 0;
   from.empty = empty ? from.empty + 1 : 0;
   if (empty && from.consumer)
@@ -278,7 +316,7 @@ void Readers::end_response(const ConversationInfo& /*c*/, const Response& respon
 }
 
 void Readers::lose_track() noexcept {
-  if (Fetcher* const from = fetchers_.find(*traffic_.connection)) from->epoch = ++epochs_;
+  if (Fetcher* const from = fetchers_.find(*traffic_.connection)) from->session = from->epoch = ++epochs_;
 }
 
 void Readers::on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*serial*/) { lose_track(); }

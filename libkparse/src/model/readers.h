@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "model/instances.h"
@@ -30,6 +31,8 @@ struct Reader : Entity {
 
   /// From the newest response: the high watermark, or the last stable offset for read_committed. -1 if unknown.
   std::int64_t end = -1;
+  std::int64_t next = -1;     ///< See ReaderServed.
+  std::uint64_t session = 0;  ///< Identifies the unbroken series of responses that `next` comes from, or 0.
 
   /// The offsets that it could read and has not asked beyond.
   [[nodiscard]] std::int64_t behind() const noexcept { return position >= 0 && end > position ? end - position : 0; }
@@ -40,8 +43,14 @@ struct ReaderServed : Origin {
   using Source = Readers;
   const Reader& reader;
   const PartitionFetched& result;
-  std::int64_t pause_ns;  ///< From the previous response with records until this request, or 0.
-  bool rewound;           ///< It gets records that it was sent before.
+  std::int64_t position;      ///< The offset that it asked for. At most that, if no captured message shows it.
+  std::int64_t next;          ///< The first offset that it has not been sent.
+  std::int64_t previous_end;  ///< Reader::end before this response.
+  std::int64_t timestamp;     ///< The newest one of the first batch, in ms, or -1.
+  std::int64_t pause_ns;      ///< From the last response that left it at the end until this request. -1 if unknown.
+  std::int64_t repeated;      ///< How many of these offsets it was sent before.
+  bool rewound;               ///< It has just gone back to them.
+  bool named;                 ///< The request named the partition, and did not leave that to its session.
 };
 
 /// A reader was sent records, and has then fetched the same offset and was sent records again.
@@ -107,6 +116,18 @@ class Readers final : public Part,
 
   /// The current connection's reader of this partition. Null if it has none.
   [[nodiscard]] const Reader* find(const TopicRef& topic, std::int32_t number);
+  /// The newest response that has a reader's partition, or whose session left it out because nothing had changed.
+  struct Confirmation {
+    Stamp at;
+    bool empty = false;  ///< It had no record at all, and was not throttled.
+  };
+  /// Nothing if the reader has given the partition up, or the capture may have missed a response.
+  [[nodiscard]] std::optional<Confirmation> confirmation_of(const Reader& reader) const noexcept;
+  /// Calls f(reader).
+  template <class F>
+  void each_of(const Partition& partition, const F& f) {
+    progress_.each(partition, [&f](const Progress& progress) { f(std::as_const(*progress.reader)); });
+  }
   [[nodiscard]] const Pool<Reader>& all() const noexcept { return readers_; }
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::fetches | Wants::batches; }
@@ -130,7 +151,9 @@ class Readers final : public Part,
   /// What is known of a connection that fetches. Epochs are unique among all connections.
   struct Fetcher {
     std::uint64_t instance = 0;
-    std::uint64_t epoch = 0;  ///< It changes when the capture may have missed a response.
+    std::uint64_t epoch = 0;    ///< It changes when the capture may have missed a response.
+    std::uint64_t session = 0;  ///< Likewise, and with each request that lists all its partitions.
+    Stamp responded;
     Limits limits;
     std::uint64_t empty = 0, sessions_opened = 0;
     std::int32_t session_id = 0, min_bytes = 0, max_wait_ms = 0;
@@ -148,6 +171,7 @@ class Readers final : public Part,
     std::uint64_t epoch = 0;         ///< The Fetcher's, if `next` is known.
     std::uint64_t connection = 0;
     std::int64_t offset = -1, next = -1, high_watermark = -1;
+    std::int64_t furthest = -1;  ///< The highest `next` so far.
     std::int64_t requested_ns = 0, answered_ns = 0;
     std::uint64_t times = 0;  ///< Consecutive responses with records for `offset`.
     Stamp since;              ///< The first of them.
@@ -161,9 +185,11 @@ class Readers final : public Part,
     const Topic* topic;
     std::int32_t partition;
     std::int64_t first, last;
+    std::int64_t base, timestamp;  ///< Of the first.
   };
 
   Fetcher& fetcher();
+  void serve(Progress& progress, const Fetched& fetched, const Batches* batches, const Fetcher& from);
   Progress* progress_of(const Partition& partition, const Fetcher& from);
   void remove_disconnected();
   void request(const FetchAsked& fetch, const FetchTarget& target, Fetcher& from);
@@ -193,6 +219,7 @@ class Readers final : public Part,
 
   // The current response.
   std::int64_t requested_ns_ = 0;
+  std::uint64_t serial_ = 0;
   Stamp answered_;
   std::vector<Batches> batches_;
   std::size_t next_batches_ = 0;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/topics.h"
+#include "session/cluster_state.h"
 
 #include <algorithm>
 
@@ -76,6 +77,26 @@ void Topics::learn_names() {
     if (const std::string_view name = cluster_.topic_name(topic.id.data()); !name.empty())
       give_name(topics_.edit(topic), name);
   });
+}
+
+std::map<std::array<std::uint8_t, 16>, std::string> Topics::inferred_names() const {
+  std::map<std::array<std::uint8_t, 16>, std::string> names;
+  for (const auto& id : ClusterState::of(cluster_).inferred) names.emplace(id, cluster_.topic_name(id.data()));
+  topics_.each([&](const Topic& topic) {
+    if (topic.inferred && cluster_.topic_name(topic.id.data()).empty()) names.emplace(topic.id, topic.name);
+  });
+  return names;
+}
+
+void Topics::infer(const Topic& by_id, const Topic& by_name) {
+  if (!by_id.has_id || !by_id.name.empty() || by_name.name.empty() || by_name.has_id || !by_name.owns_name ||
+      !cluster_.topic_name(by_id.id.data()).empty())
+    return;
+  Topic& topic = topics_.edit(by_id);
+  topic.inferred = true;
+  topic.cluster = by_name.cluster;
+  give_name(topic, by_name.name);
+  emit(TopicInferred{topic});
 }
 
 void Topics::on_topic_id(const TopicIdSeen& seen) {

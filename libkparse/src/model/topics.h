@@ -21,7 +21,8 @@ struct Topic : Entity {
   bool has_id = false;
   bool first_by_id = false;
   bool owns_name = false;
-  bool stated = false;  ///< A message has paired its name and its id, and so shown its cluster.
+  bool stated = false;    ///< A message has paired its name and its id, and so shown its cluster.
+  bool inferred = false;  ///< Its name comes from TopicInference.
   std::uint32_t cluster = 0;
   std::optional<std::uint32_t> merged_index;  ///< Of the Topic that had its name before they were joined.
   const Topic* joined = nullptr;              ///< See TopicsJoined. It stays as long as this one.
@@ -40,6 +41,12 @@ struct TopicsJoined {
   const Topic& merged;
 };
 
+/// An id has got a name that no message has stated.
+struct TopicInferred {
+  using Source = Topics;
+  const Topic& topic;
+};
+
 /// An error code in a response.
 struct Failed : Origin {
   using Source = Topics;
@@ -50,7 +57,7 @@ struct Failed : Origin {
   std::string_view group;  ///< Empty likewise.
 };
 
-class Topics final : public Part, public Channels<TopicsJoined, Failed> {
+class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, Failed> {
  public:
   explicit Topics(Model& model);
 
@@ -64,6 +71,10 @@ class Topics final : public Part, public Channels<TopicsJoined, Failed> {
   [[nodiscard]] const Pool<Topic>& all() const noexcept { return topics_; }
   /// Call it before results are taken. It applies the names that the Cluster has from messages that a filter hid.
   void learn_names();
+  /// The ids that this model, or a first pass over the capture, has named by inference.
+  [[nodiscard]] std::map<std::array<std::uint8_t, 16>, std::string> inferred_names() const;
+  /// Joins the two, unless either has been paired meanwhile.
+  void infer(const Topic& by_id, const Topic& by_name);
 
   void expire(std::int64_t before_ns) override;
   void on_topic_id(const TopicIdSeen& seen) override;

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "model/topic_inference.h"
 #include "pipeline/coverage.h"
 #include "pipeline/dialogs.h"
 #include "pipeline/filter.h"
@@ -102,10 +103,18 @@ bool EventSource::can_read_twice() const {
 }
 
 void EventSource::read_ahead() {
-  Observer nobody;
-  Pass first(*this, nobody, false);
+  model::Model model(cluster_, model::Budget::of_bytes(options_.memory_budget));
+  model.part<model::TopicInference>();
+  Pass first(*this, model.events(), false);
   first.reading.read_files(false);
   if (!filter_fails(first)) (void)first.reading.finish(false);
+  // The second pass must not find the sessions and sequence numbers of the first.
+  cluster_.state().forget_traffic();
+  model.part<model::Topics>().all().each([this](const model::Topic& topic) {
+    if (topic.inferred && cluster_.learn_topic(topic.id.data(), topic.name))
+      cluster_.state().inferred.push_back(topic.id);
+  });
+  throw_if_no_memory(cluster_.take_error());
 }
 
 void EventSource::read_files() {

@@ -134,12 +134,12 @@ std::optional<std::array<std::uint8_t, 16>> topic_id_in(const fs::path& folder) 
   const fs::path path = folder / "partition.metadata";
   if (std::error_code ignored; !fs::is_regular_file(path, ignored)) return std::nullopt;
   SegmentSource file(path.string(), nullptr);
-  const std::string content(text(first_bytes(file.bytes(), 256)));
+  const std::string content = text_file_to_utf8(std::string(text(first_bytes(file.bytes(), 256))));
   constexpr std::string_view label = "topic_id: ";
   const std::size_t at = content.find(label);
   if (at == std::string::npos) return std::nullopt;
   const std::string_view rest = std::string_view(content).substr(at + label.size());
-  return topic_id_of(rest.substr(0, rest.find_first_of("\r\n")));
+  return topic_id_of(rest.substr(0, rest.find_first_of(" \t\r\n")));
 }
 
 /// Empty for a pipe, which cannot be read twice.
@@ -360,6 +360,23 @@ SegmentOrigin origin_of_segment(const std::string& name) {
   const std::string_view by_content = log_files::internal_topic_by_content(name);
   if (!named_by_broker || by_content == metadata_log_name) origin.set_internal(by_content);
   return origin;
+}
+
+std::vector<SegmentOrigin> partitions_in(const std::string& directory) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  std::vector<fs::path> folders{fs::canonical(directory, error)};
+  for (fs::directory_iterator it(directory, error), end; !error && it != end; it.increment(error))
+    folders.push_back(it->path());
+  std::ranges::sort(folders);
+  std::vector<SegmentOrigin> partitions;
+  for (const fs::path& path : folders) {
+    // The name of a folder that is set aside may be shortened.
+    const auto folder = log_files::parse_folder_name(path.filename().string());
+    if (const auto id = folder && !folder->set_aside ? log_files::topic_id_in(path) : std::nullopt)
+      partitions.push_back({folder->topic, folder->partition, id});
+  }
+  return partitions;
 }
 
 void SegmentOrigin::set_internal(std::string_view internal_topic) {

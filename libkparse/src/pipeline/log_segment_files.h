@@ -38,6 +38,8 @@ struct SegmentOrigin {
   void set_internal(std::string_view internal_topic);
 };
 [[nodiscard]] SegmentOrigin origin_of_segment(const std::string& name);
+/// The partitions in a broker's log directory that have a topic id, sorted by folder. Empty for any other directory.
+[[nodiscard]] std::vector<SegmentOrigin> partitions_in(const std::string& directory);
 
 /// The bytes of a file or pipe, decompressed if they are in gzip or zstd format.
 class SegmentSource {

@@ -18,7 +18,7 @@ target_link_libraries(kschema PRIVATE kschema_core)
 set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/host)
 
 # The Lua dissector is committed, so that nobody needs a build for it. This target updates it.
-set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/lint/error_severity.txt
+set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/lint/common/error_severity.txt
     ${PROJECT_SOURCE_DIR}/dissector/lua CACHE INTERNAL "")
 add_custom_target(kparse_lua COMMAND kschema lua ${KPARSE_LUA_INPUTS} ${PROJECT_SOURCE_DIR}/dissector/kparse.lua VERBATIM)
 

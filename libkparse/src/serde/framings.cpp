@@ -5,11 +5,11 @@
 
 #include <array>
 
-#include "kparse/carriers.h"
 #include "kparse/wrappers.h"
 #include "serde/avro_container.h"
 #include "serde/inflate.h"
 #include "serde/schema_ids.h"
+#include "wire/schema_id.h"
 
 namespace kparse::serde {
 namespace {
@@ -45,7 +45,7 @@ std::optional<Framed> confluent_id(Bytes bytes) noexcept {
 
 std::optional<Framed> read_confluent_prefix(const Wrapped& in) {
   std::optional<Framed> framed = confluent_id(in.bytes);
-  if (framed) framed->likely = recognise_value(in.bytes, in.record.timestamp).carrier == Carrier::confluent;
+  if (framed) framed->likely = judge_schema_id(in.bytes, in.record.timestamp) >= SchemaIdIs::possible;
   return framed;
 }
 

@@ -82,6 +82,18 @@ class ClusterState {
   Producers producers;
   std::size_t leader_limit = Leaders::limit;
   std::uint64_t told_sessions = 0, told_producers = 0;  ///< of what they left out
+  std::vector<std::array<std::uint8_t, 16>> inferred;  ///< topic ids that a first pass has named by inference
+
+  /// Keeps the limits.
+  void forget_traffic() {
+    FetchSessions no_sessions;
+    no_sessions.session_limit = sessions.session_limit;
+    no_sessions.partition_limit = sessions.partition_limit;
+    sessions = std::move(no_sessions);
+    producers.entry_limit = std::exchange(producers, {}).entry_limit;
+    told_sessions = told_producers = 0;
+  }
+  [[nodiscard]] static const ClusterState& of(const Cluster& c) noexcept { return const_cast<Cluster&>(c).state(); }
 
  private:
   friend class Cluster;

@@ -101,7 +101,9 @@ void ShareSink::end_struct(NodeId node, const std::uint8_t*) {
     case acked_part::self:
       result_.topic = topic_;
       f_.results.push(result_);
-      if (!leaders_ || partition_error_ == 0 || leader_.node < 0) break;  // without an error it says nothing
+      if (!leaders_ || leader_.node < 0) break;
+      // The broker fills it in only with NOT_LEADER_OR_FOLLOWER and FENCED_LEADER_EPOCH, and its default is broker 0.
+      if (partition_error_ != 6 && partition_error_ != 74) break;
       cluster_.learn_leader(topic_, result_.partition, leader_);
       leaders_->on_leader({.source = LeaderTold::Source::share,
                            .topic = topic_,

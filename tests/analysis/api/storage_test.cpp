@@ -190,6 +190,13 @@ TEST(Storage, Version9HasTheMemoryBudget) {
   EXPECT_EQ(summary.run.memory_budget, std::uint64_t{2} << 30);
 }
 
+TEST(Storage, Version10HasInferredNamesAndTheLagThreshold) {
+  const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v10.json"));
+  ASSERT_EQ(summary.inferred_names.size(), 1U);
+  EXPECT_EQ(summary.inferred_names.begin()->second, "clicks");
+  EXPECT_EQ(summary.observations.value().max_lag_ns, 300'000'000'000);
+}
+
 TEST(Storage, TheCurrentVersionHasAFixture) {
   const std::string version = std::to_string(Summary::format_version);
   const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v" + version + ".json");

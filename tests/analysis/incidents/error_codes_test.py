@@ -15,7 +15,6 @@ STEPS = {
     "MEMBER_ID_REQUIRED",
     "ELECTION_NOT_NEEDED",
     "OFFSET_MOVED_TO_TIERED_STORAGE",
-    "INVALID_RECORD_STATE",
 }
 REQUESTS = {
     "Produce": lambda link, at, code: link.produce(at, error=code),

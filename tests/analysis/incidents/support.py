@@ -10,6 +10,7 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "analysis/networks"), str(TESTS / "robustness/hostile")]
+from packets import read_pcap  # noqa: E402
 from results import Checks  # noqa: E402
 from rewrite import Capture  # noqa: E402
 
@@ -37,7 +38,7 @@ class Run(Checks):
     def unpack(self, path):
         plain = self.folder / path.stem
         subprocess.run(["zstd", "-qdf", path, "-o", plain], check=True)
-        capture = Capture.read(plain)
+        capture = Capture.read(plain) or Capture(*read_pcap(plain), frozenset())
         plain.unlink()
         return capture
 

@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: MIT
 # Incidents, the timeline and the HTML report, through the command.
-foreach(script simulated real_captures timeline symptoms identities retransmissions html harm error_codes bursty_groups)
+foreach(script simulated real_captures timeline symptoms identities retransmissions html harm error_codes bursty_groups
+               windows readers)
   kparse_script_test(incidents_${script} ${script}_test.py ${shared}/captures)
 endforeach()
 kparse_script_test(incidents_browser browser_test.py)
 kparse_test(brokers_test SOURCES brokers_test.cpp USES kparse_model)
 if(TARGET kparse_analysis_private)
+  kparse_test(causes_test SOURCES causes_test.cpp USES kparse_analysis_private)
   add_executable(without_detector ${CMAKE_CURRENT_LIST_DIR}/without_detector.cpp)
   target_link_libraries(without_detector PRIVATE kparse_analysis_private)
   kparse_script_test(incidents_without_detector without_detector_test.py $<TARGET_FILE:without_detector>)

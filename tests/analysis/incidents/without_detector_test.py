@@ -95,7 +95,7 @@ FAULTS = {
     "authentication_failed": (crafted(*(connection([LOGIN], begin=duration(at)) for at in range(9))), "app"),
     "throttled": (simulated(throttled=(20, 40)), "reader-b"),
     "rebalance_storm": (simulated(restarts=[15, 23, 31, 39, 47], hung=(12, 55)), "reader-b"),
-    "open_transaction": (crafted(connection([held_fetch(at) for at in every(1)])), "app"),
+    "open_transaction": (crafted(connection([held_fetch(at) for at in every(1, 1, 120)])), "app"),
     "consumer_stopped": (simulated(dead=(20, 50)), "reader-b"),
     "hot_partition": (hot_key, "app"),
 }

@@ -176,7 +176,7 @@ class Files(PartsCase):
     def test_damage_is_named(self):
         good = (self.folder / self.save("a.kps", JAVA)).read_bytes()
         self.assertIn(
-            "format version 3, and this kparse reads up to 2", self.refusal(good.replace(b" 2\n", b" 3\n", 1))
+            "format version 4, and this kparse reads up to 3", self.refusal(good.replace(b" 3\n", b" 4\n", 1))
         )
         self.assertIn("line ends", self.refusal(good.replace(b"\n", b"\r\n")))
         self.assertIn("followed by another", self.refusal(good + good))

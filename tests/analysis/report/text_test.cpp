@@ -82,8 +82,8 @@ API       requests  no response  errors     p50     p99     max  versions
 Produce          3            –       1  2.00ms  3.00ms  3.00ms  v9
 Metadata         1            1       –       –       –       –  v12
 
-Topic   partitions  produced  fetched  on the wire  codec  size p50   p99   max  records/batch
-orders           1         6        –        450 B  none        1 B  71 B  71 B            2.0
+Topic   partitions  produced  fetched  on the wire  codec  size p50   p99   max  per batch
+orders           1         6        –        450 B  none        1 B  71 B  71 B        2.0
   orders  produced by checkout · 3 null values
 
 Headers   share of each topic's records that have the header

@@ -246,8 +246,8 @@ TEST(Carriers, NumbersLengthsAndTimesAreNoPrefix) {
       {"a value with its time", of([](Writer& w) { w.be(now), w.text("value"); })},
       {"a flag and a time", of([](Writer& w) { w.be(std::uint8_t{0}), w.be(now), w.text("value"); })},
       {"two longs", of([](Writer& w) { w.be(std::int64_t{12}), w.be(std::int64_t{13}); })},
-      {"an id past a million",
-       of([](Writer& w) { w.be(std::uint8_t{0}), w.be(std::int32_t{1'000'001}), w.text("value"); })},
+      {"an id past ten million",
+       of([](Writer& w) { w.be(std::uint8_t{0}), w.be(std::int32_t{10'000'001}), w.text("value"); })},
       {"small little-endian numbers",
        of([](Writer& w) { w.bytes(test::from_hex("03000000 05000000 00000000 00000000 00000000")); })},
       {"a Java serialised object",
@@ -295,7 +295,7 @@ TEST(Carriers, PlainValuesOfRealProgramsAreNone) {
   EXPECT_GE(values, 120);
 }
 
-// Of random bytes one in about a million has a prefix of Confluent's; none the marks of others.
+// Of random bytes one in about 100,000 has a prefix of Confluent's; none the marks of others.
 TEST(Carriers, RandomBytes) {
   std::mt19937_64 random(4);
   std::map<Carrier, int> wrong;
@@ -308,7 +308,7 @@ TEST(Carriers, RandomBytes) {
     const auto f = recognise_value({bytes, 5 + static_cast<std::size_t>(random() % 36)}, 1'700'000'000'000);
     if (f.carrier != Carrier::none && f.confidence != Confidence::weak) ++wrong[f.carrier];
   }
-  EXPECT_LE(wrong[Carrier::confluent], 8);
+  EXPECT_LE(wrong[Carrier::confluent], 40);
   EXPECT_LE(wrong[Carrier::glue], 8);
   wrong.erase(Carrier::confluent);
   wrong.erase(Carrier::glue);

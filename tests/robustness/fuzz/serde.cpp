@@ -9,6 +9,7 @@
 #include "kparse/json.h"
 #include "support/json_dom.h"
 #include "targets.h"
+#include "wire/schema_id.h"
 
 namespace kparse::fuzz {
 namespace {
@@ -32,7 +33,7 @@ void decode_with_schema_one(serde::SchemaDecoder& decoder, Bytes payload) {
   const std::string bytes = std::string("\0\0\0\0\1", 5) + std::string(text(payload));
   const Copy value(Bytes(reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()));
   const DecodedValue result = decoder.decode("t", {.value = value}, RecordPart::value);
-  KPARSE_HOLDS(result.decoded() || result.failed());
+  KPARSE_HOLDS(result.decoded() || result.failed() || judge_schema_id(value, -1) == SchemaIdIs::unlikely);
   check_result(result);
 }
 

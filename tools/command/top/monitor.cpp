@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/phrases.h"
+#include "analysis/common/topic_names.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/report_observer.h"
@@ -14,6 +15,7 @@
 #include "analysis/timeline/partition_tracker.h"
 #include "capture/tcp/waits.h"
 #include "model/brokers.h"
+#include "model/topic_inference.h"
 #include "pipeline/filter.h"
 #include "pipeline/reading.h"
 #include "render/human.h"
@@ -61,16 +63,18 @@ class WithoutRecords final : public ForwardingObserver {
 };
 
 struct Monitor::Detectors {
-  Detectors(Model& model, bool short_cuts)
+  Detectors(Model& model, bool short_cuts, std::int64_t max_lag_ns)
       : cluster(model.cluster()),
+        topics(model.part<model::Topics>()),
         report({}, report::no_register(), short_cuts, model.budget()),
         partitions(model, history),
-        incidents(model, false) {
+        incidents(model, false, max_lag_ns) {
+    model.part<model::TopicInference>();
     model.events().add(to_report);
   }
 
   void snapshot(Summary& summary) const {
-    cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+    set_topic_names(cluster, &topics, summary);
     summary.shards.emplace_back();
     report.snapshot(summary);
     partitions.add_results(summary.timeline.emplace());
@@ -78,6 +82,7 @@ struct Monitor::Detectors {
   }
 
   const Cluster& cluster;
+  const model::Topics& topics;
   report::ReportObserver report;
   WithoutRecords to_report{report};
   timeline::Timeline history;
@@ -96,7 +101,7 @@ Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>&
       selection_(reading, cluster, counter_) {
   without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
   model_.expiry().idle_ns = options.expiry_ns;
-  detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts);
+  detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts, options.max_lag_ns);
   model_.part<model::Brokers>().set_given_ports(reading.ports.ranges());
   model_.events().add(clock_, model::Stage::caller);
   model_.events().add(selection_);

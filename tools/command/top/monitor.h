@@ -29,6 +29,7 @@ class Monitor {
     std::int64_t intervals = 1;  ///< In the window.
     std::int64_t expiry_ns = 0;  ///< See model::Expiry.
     RecordOptions records = {};
+    std::int64_t max_lag_ns = 0;
   };
 
   /// The arguments must outlive this object. `source` is null for live traffic.

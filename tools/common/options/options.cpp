@@ -99,10 +99,14 @@ void add_topic_id_options(OptionTable& table, CommonOptions& o, const char* grou
                [&o](const std::string& text) { return add_topic_id(text, o.topic_ids); });
   add_repeated(table,
                {"--topic-ids", "FILE",
-                "Name topic ids from the output of kafka-topics --describe, ID=NAME lines, or another capture", group,
+                "Name topic ids from the output of kafka-topics --describe, ID=NAME lines, a broker's log directory, or another capture", group,
                 "a file name"},
                [&o](const std::string& text) { return append_to(o.topic_id_files)(text) && !text.empty(); })
-      .input([&o] { return with_captures_inside(o.topic_id_files); });
+      .input([&o] {
+        Paths files = with_captures_inside(o.topic_id_files);
+        for (const std::string& folder : with_files_inside(o.topic_id_files)) files.push_back(folder + "/partition.metadata");
+        return files;
+      });
 }
 
 void add_reading_options(OptionTable& table, CommonOptions& o) {

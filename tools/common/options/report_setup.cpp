@@ -5,6 +5,7 @@
 
 #include "common/options/option_kinds.h"
 #include "common/options/parse.h"
+#include "common/process/time_text.h"
 #include "render/human.h"
 
 namespace kparse::cli {
@@ -18,6 +19,13 @@ PipelineOptions report_reading(const Context& context) {
 
 }  // namespace
 
+void add_max_lag(OptionTable& table, std::int64_t& max_lag_ns) {
+  add_value(table,
+            {"--max-lag", "TIME", "A reader that stays further behind than this is an incident (default: 1m)", "Output",
+             "a number and a unit, such as 30s or 5m"},
+            [&max_lag_ns](const std::string& text) { return (max_lag_ns = parse_duration(text).value_or(0)) > 0; });
+}
+
 void ReportSetup::add_options(OptionTable& table) {
   table_ = &table;
   add_flag(table, "--brief", brief_,
@@ -26,7 +34,7 @@ void ReportSetup::add_options(OptionTable& table) {
            "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
            "network problems",
            "Output");
-  add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
+  add_flag(table, "--all", all_, "Show every table, row and header name, and the traffic between brokers", "Output");
   add_flag(table, "--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)", "Output");
   add_value(table,
             {"--max-events", "SIZE",
@@ -38,6 +46,7 @@ void ReportSetup::add_options(OptionTable& table) {
               max_event_bytes_ = size.value_or(0);
               return size.has_value();
             });
+  add_max_lag(table, max_lag_ns_);
   rules_.add(table);
   config_.add(table);
 }
@@ -48,7 +57,8 @@ int ReportSetup::load(Context& context) {
                 .timeline = !brief_,
                 .details = detailed_,
                 .records = context.options.record_options(headers_.decoder()),
-                .headers = &headers_.names};
+                .headers = &headers_.names,
+                .max_lag_ns = max_lag_ns_};
   if (!table_->was_given("--lint")) lint_ = rules_.given() || !brief_;
   if (!lint_) return status_done;
   findings::Config config;

@@ -39,11 +39,14 @@ class ReportSetup {
 
   bool detailed_ = false, lint_ = false, brief_ = false, all_ = false;
   std::uint64_t max_event_bytes_ = Part::default_max_event_bytes;
+  std::int64_t max_lag_ns_ = 0;
   const OptionTable* table_ = nullptr;
   RuleOptions rules_;
   ConfigOptions config_;
   HeaderSetup headers_;
   AnalyzerOptions analyzers_;
 };
+
+void add_max_lag(OptionTable& table, std::int64_t& max_lag_ns);
 
 }  // namespace kparse::cli

@@ -15,6 +15,7 @@
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
 #include "pipeline/event_source.h"
+#include "pipeline/log_segment_files.h"
 #include "render/human.h"
 
 namespace kparse::cli {
@@ -71,6 +72,16 @@ std::string TopicIdFiles::read_list(const std::string& name) {
   std::string path = name;
   if (std::string why = make_rereadable(path); !why.empty()) return why;
   if (std::error_code ignored; std::filesystem::is_directory(path, ignored)) {
+    TopicNames names;
+    for (const SegmentOrigin& partition : partitions_in(path)) {
+      const std::string& known =
+          names.try_emplace(partition.topic_id.value_or(TopicNames::key_type()), partition.topic).first->second;
+      if (known != partition.topic)
+        return fmt::format("the folders of '{}' and '{}' have the same topic id", known, partition.topic);
+    }
+    if (!names.empty()) return add(name, names);
+    if (std::filesystem::exists(path + "/meta.properties", ignored))
+      return "no folder of this log directory has a readable partition.metadata, which Kafka writes from version 2.8";
     captures_.push_back(path);
     return "";
   }

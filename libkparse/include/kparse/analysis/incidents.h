@@ -115,6 +115,8 @@ struct Observations {
   Stamp last;                                          ///< The newest event or tick.
   bool filtered = false;                               ///< Only selected messages, and no TCP segments, were seen.
   std::vector<TableLimit> limits;                      ///< Of the detectors' own tables.
+  /// A reader that stays behind by more than this time is an incident. 0 means a minute. A merge keeps the largest.
+  std::int64_t max_lag_ns = 0;
 
   /// Adds the observations of other connections. Throws std::bad_alloc.
   void merge(Observations&& other, std::uint64_t memory_budget = default_memory_budget);

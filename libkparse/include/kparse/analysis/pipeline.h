@@ -48,6 +48,7 @@ struct AnalyzerOptions {
   /// source drop what has been idle for this long, with one warning. Of the built-in analyzers, only `lint` and
   /// `incidents` can run then.
   std::int64_t expires_after_ns = 0;
+  std::int64_t max_lag_ns = 0;  ///< See incidents::Observations::max_lag_ns.
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

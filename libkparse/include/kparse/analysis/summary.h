@@ -44,7 +44,7 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 9;
+  static constexpr int format_version = 10;
 
   RunStats run;
   TopicNames topic_names;
@@ -57,6 +57,8 @@ struct Summary {
   std::optional<timeline::Timeline> timeline;           ///< From AnalyzerOptions::timeline.
   std::optional<incidents::Observations> observations;  ///< From AnalyzerOptions::incidents. See find_incidents().
   TlsEstimates tls_estimates;                           ///< From AnalyzerOptions::timeline.
+  /// Those of `topic_names` that no message stated, and that were inferred from batches or offsets.
+  TopicNames inferred_names = {};
 
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.

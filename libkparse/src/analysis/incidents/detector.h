@@ -42,8 +42,8 @@ class Tracker {
 struct Detector {
   std::unique_ptr<Tracker> (*start)(Model&, Log&);
   void (*judge)(Facts&, std::vector<Candidate>&);  ///< Null if only other judges read its signals.
-  harm::Kinds kind = 0;                            ///< What its incidents are, if another can explain them.
-  harm::Kinds claims = 0;  ///< What they explain, if it happens at the same time and to the same parties.
+  Fault fault = Fault::none;  ///< What its incidents are, unless the judge says otherwise. See causes.cpp.
+
   /// What the tracker must see at once. A merge of saved summaries joins the episodes of a tracker that needs only
   /// single connections, and runs the others again on the saved events.
   enum class Scope : std::uint8_t {
@@ -52,7 +52,7 @@ struct Detector {
     cluster,  ///< All connections, but only what parts::ChangeRecorder saves of them.
   };
   Scope scope = Scope::connection;
-  std::array<std::string_view, 4> signals = {};  ///< For the wider scopes: the names of all that it records.
+  std::array<std::string_view, 5> signals = {};  ///< For the wider scopes: the names of all that it records.
 };
 
 template <class T>

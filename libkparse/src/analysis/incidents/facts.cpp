@@ -29,6 +29,17 @@ Period Period::widened(std::int64_t before, std::int64_t after) const noexcept {
   return {valid_time(saturated_difference(from, before)), valid_time(saturated_sum(to, after))};
 }
 
+Losses losses_of(const Summary& summary) {
+  if (!summary.traffic) return {};
+  const auto lost = static_cast<double>(summary.traffic->seen.lost_bytes),
+             cut = static_cast<double>(summary.traffic->seen.cut_bytes);
+  const report::EncryptedShare seen = report::encrypted_share(*summary.traffic);
+  // A message counts with its whole size, even if it was cut.
+  const double all =
+      std::max({static_cast<double>(seen.bytes) + static_cast<double>(seen.read_bytes), cut, 1.0}) + lost;
+  return {lost / all, cut / all};
+}
+
 Facts::Facts(const Summary& summary) : summary_(summary), observations_(summary.observations.value()) {
   find_captured();
   name_servers();

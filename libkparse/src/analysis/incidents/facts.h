@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/incidents/harm.h"
+#include "analysis/incidents/fault.h"
 #include "analysis/incidents/log.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
@@ -51,14 +51,14 @@ struct Candidate : Incident {
   std::set<std::string> hosts = {};    ///< Of the clients that it is about.
 
   std::set<std::string> coordinators = {};  ///< Of a consumer.
-  harm::Kinds kind = 0, claims = 0;         ///< What it is and what it can explain. If 0, those of its Detector.
+  Fault fault = Fault::none;                ///< If the judge sets none, that of its Detector.
   std::set<std::int16_t> errors = {};       ///< The codes that it is about.
   std::set<std::string> topics = {};        ///< Likewise, by name or id.
-  harm::Kinds claimed = 0;                  ///< The kinds of its symptoms.
-  std::string detail = {};                  ///< A sentence for the summary of the incident that claims it.
+  Faults absorbed = {};                     ///< Those of its symptoms.
+  std::string detail = {};                  ///< A sentence for the summary of the incident that absorbs it.
   bool tolerable = false;                   ///< It is no more than a planned restart causes.
   bool waited = false;                      ///< Its own requests were late for much of the time.
-  bool causes_others = true;                ///< False for an address that is not known to be a broker.
+  bool causes_others = true;                ///< False if it may be no broker, or no Kafka client.
 
   [[nodiscard]] Period period() const noexcept { return {start_ns, end_ns}; }
 };
@@ -71,6 +71,31 @@ struct Operation {
   std::string summary;
   std::string group = {};  ///< An incident of this group at the same time shows that it was not normal.
 };
+
+/// How far a reader is behind at the end of the capture. Empty members are not known.
+struct ReaderState {
+  Culprit who;                                 ///< A group, a client or a follower.
+  std::optional<std::int64_t> lag;             ///< In offsets.
+  bool partial = true;                         ///< The lag may be that of only some partitions.
+  std::uint64_t measured = 0, partitions = 0;  ///< Of a group: those with a known lag, and all with an offset.
+  std::optional<std::int64_t> behind_ns;
+  bool behind_at_least = false;  ///< Only the wait during the capture is known.
+  std::string_view trend;        ///< "losing", "steady" or "gaining".
+  std::uint64_t sent_again = 0;
+};
+
+/// A fault that returns sooner, while clients are still recovering from it, is one incident.
+inline constexpr std::int64_t longest_respite = 15 * second;
+/// A shorter capture, in seconds, has too few commits to show that a reader loses ground or has stopped.
+inline constexpr double least_length_for_trends = 25;
+/// From this share of lost bytes on, a missing response or request is more likely the capture's fault.
+inline constexpr double least_telling_loss = 0.005;
+
+/// Of the bytes of the Kafka connections, the shares that the capture dropped and that its snapshot length cut off.
+struct Losses {
+  double dropped = 0, cut = 0;
+};
+[[nodiscard]] Losses losses_of(const Summary& summary);
 
 class Facts {
  public:
@@ -152,9 +177,17 @@ class Facts {
   /// Whether the user has selected only some of the messages.
   [[nodiscard]] bool is_selection() const noexcept { return observations_.filtered && summary_.run.merged.parts == 0; }
 
+  [[nodiscard]] std::int64_t end_ns() const noexcept { return observations_.last.time_ns; }
+  /// By default a minute, which is longer than usual commit intervals and retry delays.
+  [[nodiscard]] std::int64_t max_lag_ns() const noexcept {
+    return observations_.max_lag_ns > 0 ? observations_.max_lag_ns : 60 * second;
+  }
+  [[nodiscard]] bool drops_packets() const { return losses_.dropped >= least_telling_loss; }
+  [[nodiscard]] bool cuts_packets() const { return losses_.cut >= least_telling_loss; }
   [[nodiscard]] std::vector<TableLimit> limits() const;
 
   std::vector<Operation> operations;  ///< Judges add what they find to be normal.
+  std::vector<ReaderState> readers;   ///< The furthest behind first.
 
  private:
   struct Loaded {
@@ -168,6 +201,7 @@ class Facts {
 
   const Summary& summary_;
   const Observations& observations_;
+  Losses losses_ = losses_of(summary_);
   std::vector<Period> captured_;
   std::map<std::string_view, Loaded> loaded_;
   std::map<std::string, std::optional<std::int32_t>> brokers_;  ///< By address.

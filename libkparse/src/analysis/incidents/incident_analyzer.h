@@ -13,9 +13,11 @@ namespace kparse::analysis::incidents {
 
 class IncidentAnalyzer final : public Analyzer {
  public:
-  /// `filtered`: see Observations.
-  IncidentAnalyzer(Model& model, bool filtered) : model_(model), log_(model.budget(), model.expiry().idle_ns > 0) {
+  /// See Observations for the last two.
+  IncidentAnalyzer(Model& model, bool filtered, std::int64_t max_lag_ns)
+      : model_(model), log_(model.budget(), model.expiry().idle_ns > 0) {
     log_.observations.filtered = filtered;
+    log_.observations.max_lag_ns = max_lag_ns;
     for (const Detector* detector : detectors) trackers_.push_back(detector->start(model, log_));
   }
 

@@ -17,6 +17,18 @@ namespace {
 
 constexpr std::size_t shown_at_all = 20, shown_operations = 5, shown_clients = 6, shown_symptoms = 3;
 
+/// With this share of the bytes missing, so are the errors and offsets of many partitions.
+constexpr double most_missing = 1.0 / 3;
+/// Slow responses and a slow network must last for nearly so many seconds to be an incident.
+constexpr double least_length_for_delays = 10;
+
+std::string share_text(double share) { return fmt::format("about {:.0f} %", std::max(100 * share, 1.0)); }
+
+double length_of(const Summary& summary) {
+  const Facts facts(summary);
+  return facts.captured_around(facts.end_ns()).length();
+}
+
 void describe_culprit(Fields& f, const Culprit& c) {
   if (c.broker) f.integer("broker", *c.broker);
   const std::pair<std::string_view, const std::string&> texts[] = {{"address", c.address},
@@ -102,6 +114,9 @@ std::string blind_spot(const Summary& summary) {
   if (!summary.traffic) return {};
   if (const report::EncryptedShare share = report::encrypted_share(*summary.traffic); share.bytes > share.read_bytes)
     return "most of the traffic stayed encrypted";
+  const Losses losses = losses_of(summary);
+  if (losses.dropped + losses.cut >= most_missing)
+    return fmt::format("the capture lacks {} of the bytes", share_text(losses.dropped + losses.cut));
   const report::Seen& seen = summary.traffic->seen;
   if (seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due))
     return "the capture lacks most responses";
@@ -144,12 +159,36 @@ std::string coverage_text(const Summary& summary) {
   (signal_of(summary, signals::quick_acks) != nullptr || signal_of(summary, signals::slow_acks) != nullptr ? measured
                                                                                                            : unseen)
       .emplace_back("network delay");
-  (lag ? measured : unseen).emplace_back("lag");
+  if (!lag || length_of(summary) >= least_length_for_trends) (lag ? measured : unseen).emplace_back("lag");
   (signal_of(summary, signals::following) != nullptr ? measured : unseen).emplace_back("followers");
   if (!summary.run.connections.encrypted.empty()) unseen.emplace_back("encrypted requests");
-  if (lag) unseen.emplace_back("consumers that stopped earlier");
+  if (lag) unseen.emplace_back("consumers that stopped earlier or commit elsewhere");
   unseen.emplace_back("other hosts");
   return fmt::format("Measured: {}. Cannot show: {}.", fmt::join(measured, ", "), fmt::join(unseen, ", "));
+}
+
+std::string shortcomings_text(const Summary& summary) {
+  std::vector<std::string> sentences;
+  if (const double length = length_of(summary); length < least_length_for_trends && !summary.run.analysed_nothing()) {
+    sentences.push_back(fmt::format("A capture of {} is too short to judge {}. Capture for at least a minute.",
+                                    duration_text(length),
+                                    length < least_length_for_delays ? "lag, slow brokers or open transactions"
+                                                                     : "whether readers fall behind or have stopped"));
+  }
+  const Losses losses = losses_of(summary);
+  if (losses.dropped >= least_telling_loss) {
+    sentences.push_back(fmt::format(
+        "The capture dropped {} of the bytes, so counts are too low, and single missing responses are not judged. "
+        "Use a larger buffer (tcpdump -B 65536) or a narrower filter.",
+        share_text(losses.dropped)));
+  }
+  if (losses.cut >= least_telling_loss) {
+    sentences.push_back(fmt::format(
+        "The snapshot length cut off {} of the bytes, which hides records, lag and errors in large messages. "
+        "Capture whole packets (tcpdump -s 0).",
+        share_text(losses.cut)));
+  }
+  return fmt::format("{}", fmt::join(sentences, " "));
 }
 
 std::string packet_text(const report::Report& report, const Stamp& packet) {
@@ -193,6 +232,18 @@ void describe(Fields& f, const Verdict& verdict) {
     f.time("start", o.first.time_ns);
     f.time("end", o.end_ns);
     f.text("summary", o.summary);
+  });
+  if (!verdict.readers) return;
+  f.rows("readers", *verdict.readers, [&](const ReaderState& reader) {
+    describe_culprit(f, reader.who);
+    f.integer_or_null("lag", reader.lag.value_or(-1));
+    f.flag("partial", reader.partial);
+    f.count("partitionsMeasured", reader.measured, reader.partitions > 0);
+    f.count("partitions", reader.partitions, reader.partitions > 0);
+    f.duration_or_null("behindMs", reader.behind_ns.value_or(-1));
+    f.flag("behindAtLeast", reader.behind_at_least);
+    f.text_or_null("trend", reader.trend);
+    f.count("sentAgain", reader.sent_again);
   });
 }
 

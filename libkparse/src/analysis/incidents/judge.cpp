@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <iterator>
 
-#include "analysis/incidents/claims.h"
+#include "analysis/incidents/causes.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/detectors/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
-#include "analysis/incidents/root_causes.h"
 #include "analysis/incidents/signals.h"
 #include "model/error_code.h"
 #include "render/guard.h"
@@ -28,14 +27,15 @@ void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
       const bool same = c.culprit.broker
                             ? c.culprit.broker == broker.broker && facts.same_cluster(c.culprit.address, broker.address)
                             : facts.same_broker(c.culprit, broker);
-      return same && (c.cause == "broker-down" || c.cause == "controller-failover") && soon.contains(c.start_ns);
+      return same && (c.fault == Fault::broker_down || c.fault == Fault::controller_failover) &&
+             soon.contains(c.start_ns);
     };
     // A second outage needs a request of its own.
     for (const Candidate& c : all)
-      if (follows(c) && c.cause == "broker-down" && !c.ongoing) soon.to = std::min(soon.to, c.end_ns);
+      if (follows(c) && c.fault == Fault::broker_down && !c.ongoing) soon.to = std::min(soon.to, c.end_ns);
     bool harmless = true;
     for (Candidate& c : all) {
-      if (!follows(c) || c.cause != "broker-down") continue;
+      if (!follows(c) || c.fault != Fault::broker_down) continue;
       harmless = harmless && c.tolerable;
       c.summary += " It had asked for a controlled shutdown.";
       c.next =
@@ -57,7 +57,7 @@ void explain_findings(const Facts& facts, const std::vector<Candidate>& all, con
   for (const Finding& finding : found.findings) {
     if (finding.severity() < Severity::warning) continue;
     for (std::size_t i = 0; i < std::min(all.size(), shown_in_full); ++i) {
-      if (!claims(facts, all[i], finding) || (all[i].cause == injected_fault && !finding.injected)) continue;
+      if (!explains(facts, all[i], finding) || (all[i].cause == injected_fault && !finding.injected)) continue;
       verdict.findings[i].push_back(&finding);
       verdict.explained.insert(&finding);
       break;
@@ -66,9 +66,7 @@ void explain_findings(const Facts& facts, const std::vector<Candidate>& all, con
 }
 
 void mark_if_estimated(Facts& facts, const Summary& summary, Candidate& c) {
-  if (c.cause != "broker-stall" && c.cause != "consumer-stopped" && c.cause != "request-storm" &&
-      !c.cause.starts_with("slow-re"))
-    return;
+  if (!(faults::waits | Fault::broker_stall | Fault::stopped_consumer | Fault::load).has(c.fault)) return;
   // A client with an id was decrypted.
   const bool estimated =
       c.culprit.client_id.empty() && std::ranges::any_of(facts.rows(signals::estimated), [&](const Row* row) {
@@ -96,17 +94,15 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   for (const Detector* detector : detectors) {
     std::vector<Candidate> found;
     if (detector->judge != nullptr && detector != disabled) detector->judge(facts, found);
-    for (Candidate& c : found) {
-      if (c.kind == 0) c.kind = detector->kind;
-      if (c.claims == 0) c.claims = detector->claims;
-    }
+    for (Candidate& c : found)
+      if (c.fault == Fault::none) c.fault = detector->fault;
     sort_rows(found, std::greater(), [](const Candidate& c) { return c.period().length(); });
     std::ranges::move(found, std::back_inserter(all));
   }
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
     // The other causes follow from error codes, and not from the absence of something.
-    const bool stated = c.cause == "throttled" || c.cause == "authentication-failed" || !c.errors.empty();
+    const bool stated = c.fault == Fault::throttled || c.fault == Fault::failed_logins || !c.errors.empty();
     if (summary.observations.value().filtered && !stated)
       c.doubt = summary.run.merged.parts > 0
                     ? "The saved summaries have only a selection of the messages, or lack shards or events. Complete "
@@ -118,15 +114,20 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   attribute_to_faults(facts, all);
   std::erase_if(facts.operations, [&](const Operation& o) {
     return std::ranges::any_of(all, [&](const Candidate& c) {
-      const bool stale = o.kind == "leader-election" && c.cause == "requests-refused" &&
+      const bool stale = o.kind == "leader-election" && faults::errors.has(c.fault) &&
                          c.errors.contains(error_code::not_leader_or_follower);
       return (stale || (!o.group.empty() && c.culprit.group == o.group)) &&
              c.period().touches({o.first.time_ns, o.end_ns});
     });
   });
-  sort_rows(all, std::greater(),
-            [](const Candidate& c) { return std::pair(c.high_confidence(), c.caused_by.empty()); });
+  sort_rows(all, std::greater(), [](const Candidate& c) {
+    const bool of_broker =
+        (faults::outage | Fault::broker_errors | Fault::slow_follower | Fault::slow_broker).has(c.fault);
+    return std::tuple(c.high_confidence(), c.caused_by.empty(), of_broker);
+  });
   Verdict incidents;
+  if (coverage_count(summary, "summaries with readers") >= std::max<std::uint64_t>(summary.run.merged.parts, 1))
+    incidents.readers = std::move(facts.readers);
   incidents.operations = std::move(facts.operations);
   sort_rows(incidents.operations, earlier, &Operation::first);
   incidents.findings.resize(all.size());

@@ -162,6 +162,7 @@ void Observations::merge(Observations&& other, std::uint64_t memory_budget) {
     }
   }
   if (last.packet == 0 || (other.last.packet != 0 && other.last.time_ns > last.time_ns)) last = other.last;
+  max_lag_ns = std::max(max_lag_ns, other.max_lag_ns);
   filtered = filtered || other.filtered;
   merge_limits(limits, other.limits);
 }

@@ -43,9 +43,6 @@ enum Ending : std::int32_t {
 };
 /// Requests to a broker were estimated from TLS records. Subject: server, host.
 inline constexpr SignalType estimated{"estimated", 60 * second};
-/// A reader's lag shrinks. Subject: client_id, host, topic, number, and either the group as name or the server.
-/// total: by how many records. value: the broker id of a follower.
-inline constexpr SignalType catching_up{"catching-up", 0, INT64_MAX};
 /// A broker asks for a controlled shutdown. Subject: its host, and its id as number.
 inline constexpr SignalType shutting_down{"shutting-down", 10 * second, 0};
 /// These three have the subject client_id, host, name (the group) and server. count: requests.
@@ -68,6 +65,10 @@ inline constexpr SignalType pausing{"follower-pausing", 2 * second, 4 * second};
 inline constexpr SignalType controlling{"controlling", 3 * second};
 /// Members of a group join, leave or get partitions. Subject: name. count: joins. clients: the members.
 inline constexpr SignalType rebalancing{"rebalancing", second};
+/// The last stable offset stays below the high watermark. Subject: topic, number, and the producer's client_id, host
+/// and name (its transactional id) if they are known. total: ns. value: the offset. peak: the records behind it, and
+/// peak_at: the last response that showed it. note: the name that the producer gave the topic.
+inline constexpr SignalType held{"held", 0, 8 * second};
 /// A consumer gets records. Subject: client_id, host, topic. value: 1 with read_committed.
 inline constexpr SignalType receiving{"receiving", 5 * second};
 /// A topic gets records. Subject: topic, name (how that was seen). total: records.

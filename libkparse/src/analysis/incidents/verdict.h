@@ -15,6 +15,7 @@ struct Detector;
 struct Verdict : Incidents {
   std::vector<Operation> operations;                  ///< In time order.
   std::vector<std::vector<const Finding*>> findings;  ///< For each incident, the warnings and errors that it explains.
+  std::optional<std::vector<ReaderState>> readers;    ///< Unknown if a summary is from 0.3.0 or earlier.
   std::set<const Finding*> explained;
 };
 

@@ -12,6 +12,7 @@ Report::Report(const Summary& s)
     : data(s.traffic.value()),
       summary(s.run),
       topic_names(s.topic_names),
+      inferred_names(s.inferred_names),
       topics(named_topics(data.topics, s.topic_names)),
       headers(named_headers(data.headers, s.topic_names)),
       headers_by_topic(report::headers_by_topic(data.headers, s.topic_names)),
@@ -32,6 +33,12 @@ Report::Report(const Summary& s)
 
 std::string_view Report::capture(const Stamp& stamp) const {
   return stamp.file < summary.inputs.size() ? std::string_view(summary.inputs[stamp.file].name) : std::string_view();
+}
+
+bool Report::shows_brokers_traffic() const {
+  using timeline::Role;
+  return shows_all() || !timeline->roles.contains(Role::application) ||
+         (!timeline->roles.contains(Role::replication) && !timeline->roles.contains(Role::controller));
 }
 
 bool Report::is_internal(const ClientName& client, const std::string& host) const {

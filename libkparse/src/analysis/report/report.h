@@ -64,7 +64,7 @@ struct Report {
 
   const Traffic& data;
   const RunStats& summary;
-  const TopicNames& topic_names;
+  const TopicNames &topic_names, &inferred_names;
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
   std::map<std::string, std::vector<NamedHeader>> headers_by_topic;
@@ -83,6 +83,10 @@ struct Report {
   std::optional<Edges> edges;
 
   [[nodiscard]] std::size_t rows_shown(std::size_t usual) const noexcept { return std::max(usual, least_rows); }
+  /// False for the default text, which leaves out tables that repeat others.
+  [[nodiscard]] bool shows_all() const noexcept { return least_rows > 0 || timeline == nullptr; }
+  /// False if there is traffic between brokers, and it makes way for that of applications.
+  [[nodiscard]] bool shows_brokers_traffic() const;
   /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.
   [[nodiscard]] bool is_internal(const ClientName&, const std::string& host) const;
 
@@ -124,6 +128,7 @@ void text_seen(Page&, const Report&);
 void text_apis(Page&, const Report&);
 void text_errors(Page&, const Report&);
 void text_topics(Page&, const Report&);
+void text_inferred(Page&, const TopicNames& inferred);
 void text_schemas(Page&, const Report&);
 void text_headers(Page&, const Report&);
 void text_clients(Page&, const Report&);

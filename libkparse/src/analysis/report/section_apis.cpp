@@ -105,6 +105,7 @@ void text_apis(Page& page, const Report& r) {
     for (const auto& [key, row] : r.data.apis) rows[Role::application].push_back(&row);
   }
   text_api_table(page, "API", rows[Role::application]);
+  if (!r.shows_brokers_traffic()) return;
   text_api_table(page, "Replication API", rows[Role::replication]);
   text_api_table(page, "Controller API", rows[Role::controller]);
 }

@@ -25,7 +25,9 @@ void describe_brokers(Fields& f, const Report& r) {
 }
 
 void text_brokers(Page& page, const Report& r) {
-  if (r.brokers.empty()) return;
+  // The table of latencies has the brokers of a cluster, unless they advertise other addresses.
+  const auto is_plain = [](const NamedBroker& b) { return !b.id || (b.server && b.server->address == fmt::format("{}:{}", b.host, b.port)); };
+  if (r.brokers.empty() || (!r.shows_brokers_traffic() && std::ranges::all_of(r.brokers, is_plain))) return;
   Table table({{"Broker"}, {"id", Align::right}, {"conns", Align::right}, {"requests", Align::right},
                     {"bytes in", Align::right}, related_column("bytes out"), {"advertised as"}});
   const std::size_t most = r.rows_shown(12);

@@ -96,7 +96,7 @@ void text_client_table(Page& page, const Report& r, const char* title, std::span
   std::vector<Column> columns = {{title}, {"software"}, {"host"}, {"conns", Align::right}, {"requests", Align::right}, list_column("APIs")};
   if (principals) columns.insert(columns.begin() + 2, {"principal"});
   Table table(std::move(columns));
-  const std::size_t most = r.rows_shown(15);
+  const std::size_t most = r.rows_shown(r.shows_all() ? 15 : 6);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const ClientRow& c = rows[i];
     std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c), human_count(c.connections),
@@ -144,7 +144,7 @@ void text_clients(Page& page, const Report& r) {
   std::vector<ClientRow> rows = folded(r.data.clients);
   const auto internal = std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
   text_client_table(page, r, "Client", {rows.begin(), internal});
-  text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
+  if (r.shows_brokers_traffic()) text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
 }
 
 }  // namespace kparse::analysis::report

@@ -41,10 +41,10 @@ void text_groups(Page& page, const Report& r) {
   std::vector<const GroupRow*> rows = rows_of(r.data.groups);
   const std::size_t all = rows.size();
   std::erase_if(rows, [](const GroupRow* g) { return g->calls.total() == 0; });
-  if (rows.empty()) return;
+  if (rows.empty() || !r.shows_all()) return;
   sort_rows(rows, [](const GroupRow* a, const GroupRow* b) { return a->calls.total() > b->calls.total(); });
   Table table({{"Group"}, {"requests", Align::right}, {"joins", Align::right}, {"commits", Align::right}, {"errors", Align::right},
-                    {"members", Align::right}, {"coordinator"}, list_column("clients")});
+                    {"member ids", Align::right}, {"coordinator"}, list_column("clients")});
   const std::size_t most = r.rows_shown(12);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const GroupRow& g = *rows[i];

@@ -81,7 +81,7 @@ void text_slowest(Page& page, const Report& r) {
   const std::vector<SlowExchange> rows = with_unanswered(r);
   if (rows.empty()) return;
   Table table({{"Slowest"}, key_column("", Align::right), key_column("latency", Align::right), {"client"}, {"broker"}, {"sent at"}, text_column("packets"), text_column("")});
-  const std::size_t most = r.rows_shown(6);
+  const std::size_t most = r.rows_shown(r.shows_all() ? 6 : 3);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const SlowExchange& e = rows[i];
     table.row({api_name(e.api_key), fmt::format("v{}", e.version), (answered(e) ? "" : ">") + brief_duration(e.latency_ns), shown(e.client), broker_shown(r, e.server),

@@ -102,9 +102,12 @@ std::map<std::string, std::uint64_t> replicated_records(const Report& r) {
 }  // namespace
 
 void describe_topics(Fields& f, const Report& r) {
+  std::set<std::string_view> inferred;
+  for (const auto& [id, name] : r.inferred_names) inferred.insert(name);
   f.rows("topics", r.topics, [&](const NamedTopic& t) {
     const TopicRow& row = t.row;
     f.topic(t.label);
+    if (inferred.contains(t.label.name)) f.flag("nameInferred", true);
     if (t.ids.size() > 1) f.texts("topicIds", t.ids);
     f.count("partitions", row.partitions.count());
     describe_flow(f, "produced", row.produced);
@@ -142,11 +145,21 @@ void describe_topics(Fields& f, const Report& r) {
   });
 }
 
+void text_inferred(Page& page, const TopicNames& inferred) {
+  std::vector<std::string> names;
+  for (const auto& [id, name] : inferred) names.push_back(shown(name));
+  std::ranges::sort(names);
+  if (!names.empty()) page.items(0, "Names of topic ids, inferred from the traffic: ", first_of(std::move(names), 50));
+}
+
 void text_topics(Page& page, const Report& r) {
   if (r.topics.empty()) return;
   std::vector<const NamedTopic*> rows;
   std::vector<std::string> silent;
+  std::map<std::string, std::uint64_t> replicated = replicated_records(r);
   for (const NamedTopic& t : r.topics) {
+    const auto copies = replicated.find(t.label.shown());
+    if (!r.shows_brokers_traffic() && copies != replicated.end() && copies->second >= t.row.records()) continue;
     if (t.row.produced.batches + t.row.fetched.batches > 0) {
       rows.push_back(&t);
     } else {
@@ -154,17 +167,17 @@ void text_topics(Page& page, const Report& r) {
     }
   }
   if (rows.empty()) {
+    if (silent.empty()) return;
     page.blank();
     page.items(0, "Topics with no records in the capture: ", first_of(std::move(silent), r.rows_shown(12)));
     return;
   }
   sort_rows(rows, [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
   const std::size_t most = r.rows_shown(15);
-  std::map<std::string, std::uint64_t> replicated = replicated_records(r);
-  const bool replicas = !replicated.empty();
+  const bool replicas = !replicated.empty() && r.shows_brokers_traffic();
   std::vector<Column> columns({{"Topic"}, {"partitions", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
                     {"on the wire", Align::right}, list_column("codec"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
-                    {"records/batch", Align::right}});
+                    {"per batch", Align::right}});
   if (replicas) columns.insert(columns.begin() + 4, {"replicated", Align::right});
   Table table(std::move(columns));
   page.blank();
@@ -189,7 +202,8 @@ void text_topics(Page& page, const Report& r) {
     if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("fetched by " + to);
     if (row.null_values > 0)
       words.push_back(plural(row.null_values, "null value") + (row.fetched.records > 0 ? ", counting each copy" : ""));
-    for (const CarrierTally::Agreed& a : looks_like(*rows[i])) words.push_back(looks_shown(a));
+    for (const CarrierTally::Agreed& a : looks_like(*rows[i]))
+      if (r.shows_all() || a.carrier != Carrier::traceparent) words.push_back(looks_shown(a));  // Headers has that one
     if (words.empty()) continue;
     const std::string label = shown(rows[i]->label.shown());
     width = std::max(width, width_of(label));

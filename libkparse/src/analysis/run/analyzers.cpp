@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/audit/audit_observer.h"
+#include "analysis/common/topic_names.h"
 #include "analysis/details/detail_observer.h"
 #include "analysis/details/network_observer.h"
 #include "analysis/findings/findings_out.h"
@@ -21,6 +22,7 @@
 #include "model/brokers.h"
 #include "model/estimates.h"
 #include "model/routing.h"
+#include "model/topic_inference.h"
 #include "pipeline/filter.h"
 #include "pipeline/reading.h"
 
@@ -124,6 +126,11 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.lint || options.incidents || options.timeline || options.details)
     model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
+  if (options.incidents || options.timeline || options.details || options.groups || options.transactions ||
+      options.trace) {
+    model_.part<model::TopicInference>();
+    topics_ = &model_.part<model::Topics>();
+  }
   if (options.trace) {
     // A consumer's group is in messages that name no topic, so the filter must not drop those.
     trace::Options what = with_limits(*options.trace, options.records);
@@ -141,8 +148,8 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.details || options.timeline) add<details::NetworkObserver>(model_);
   if (options.audit) add<audit::AuditObserver>(model_);
   if (options.incidents)
-    incidents_ =
-        &add<incidents::IncidentAnalyzer>(model_, selects_messages(reading_.filter) || reading_.split.shards > 1);
+    incidents_ = &add<incidents::IncidentAnalyzer>(
+        model_, selects_messages(reading_.filter) || reading_.split.shards > 1, options.max_lag_ns);
   if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
     event_options_.opens = options.records;
   if (extension) all_.push_back(own_.emplace_back(extension(model_)).get());
@@ -214,7 +221,7 @@ bool Analyzers::has_full_table() const {
 Summary Analyzers::begin_summary(RunStats run) const {
   Summary summary;
   summary.run = std::move(run);
-  model_.cluster().each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+  set_topic_names(model_.cluster(), topics_, summary);
   Shard& shard = summary.shards.emplace_back();
   for (const capture::FileInfo& file : summary.run.inputs) shard.captures.push_back(file.name);
   return summary;

@@ -73,6 +73,7 @@ class Analyzers {
   Wanting all_wanted_;
   model::Connections* traffic_ = nullptr;  ///< Only for analyzers that follow the clock.
   std::optional<lint::Engine> linter_;
+  const model::Topics* topics_ = nullptr;  ///< Null unless names are inferred.
   std::optional<lint::StuckFetches> stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;

@@ -28,6 +28,7 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of) {
 
 void describe(Fields& f, const FullReport& all) {
   if (all.incidents) incidents::describe(f, *all.incidents);
+  if (all.incidents) f.text_or_null("notJudged", incidents::shortcomings_text(all.summary));
   describe(f, all.report);
   if (all.summary.network) details::describe_client_hosts(f, *all.summary.network);
   if (all.timeline) describe(f, *all.timeline);
@@ -40,14 +41,21 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
   if (all.incidents) incidents::compose(page, *all.incidents, all.summary, all.report);
   page.section("seen");
+  if (const std::string text = all.incidents ? incidents::shortcomings_text(all.summary) : ""; !text.empty())
+    page.paragraph(text, 0);
   report::text_seen(page, all.report);
+  report::text_inferred(page, all.summary.inferred_names);
 }
 
 void compose_tables(Page& page, const FullReport& all) {
+  if (all.timeline) compose_readers(page, all, *all.timeline);
   if (all.timeline) compose(page, *all.timeline);
   report::compose(page, all.summary.tls_estimates, all.report.rows_shown(12));
   if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
   report::compose_tables(page, all.report);
+  if (all.report.shows_brokers_traffic()) return;
+  page.blank();
+  page.line(0, Style::dim, "--all adds the traffic between brokers, and every row and table.");
 }
 
 }  // namespace kparse::analysis

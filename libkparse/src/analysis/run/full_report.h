@@ -26,6 +26,7 @@ struct FullReport {
 void describe(Fields& f, const FullReport& all);
 /// The inputs, the incidents, and what was not seen.
 void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection);
+void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline);
 void compose_tables(Page& page, const FullReport& all);
 
 }  // namespace kparse::analysis

@@ -249,6 +249,10 @@ bool needs_topic_id_note(const Shard& shard, const RenderOptions& options) {
 }
 
 void compose_topic_id_note(Page& page, const Summary& summary, const RenderOptions& options) {
+  if (!summary.inferred_names.empty() && options.view != View::report) {
+    page.blank();
+    report::text_inferred(page, summary.inferred_names);
+  }
   if (std::ranges::none_of(summary.shards, [&](const Shard& shard) { return needs_topic_id_note(shard, options); }))
     return;
   page.blank();

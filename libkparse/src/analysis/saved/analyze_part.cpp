@@ -68,6 +68,7 @@ class PartRecorder final : public Analyzer {
         part_(part) {
     if (parts::Recorder::is_needed(analyzers, split))
       model.events().add(events_.emplace(analyzers, split, max_bytes), model::Stage::caller);
+    if (events_) model.listen(&*events_, &parts::Recorder::on_clue);
   }
 
   void snapshot(Summary& /*summary*/) const override {}

@@ -44,10 +44,10 @@ ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std
       writers_(model),
       resendable_(model) {
   using Self = ChangeRecorder;
-  model.listen(this, &Self::on_closed, &Self::on_failed, &Self::on_leader_seen, &Self::on_group_request,
-               &Self::on_group_response, &Self::on_sent, &Self::on_appended, &Self::on_fetched, &Self::on_end_moved,
-               &Self::on_committed, &Self::on_settled, &Self::on_txn_writing, &Self::on_txn_request,
-               &Self::on_txn_response);
+  model.listen(this, &Self::on_closed, &Self::on_inferred, &Self::on_clue, &Self::on_failed, &Self::on_leader_seen,
+               &Self::on_group_request, &Self::on_group_response, &Self::on_sent, &Self::on_appended, &Self::on_fetched,
+               &Self::on_end_moved, &Self::on_committed, &Self::on_settled, &Self::on_txn_writing,
+               &Self::on_txn_request, &Self::on_txn_response);
   model.events().add(*this);
 }
 
@@ -83,6 +83,15 @@ void ChangeRecorder::on_topic_id(const TopicIdSeen& seen) {
   const model::Topic* const topic = topics_.of({seen.name, seen.id});
   if (topic != nullptr && !std::exchange(named_[*topic], true)) add_event(TopicNamed{{kept_name(seen.name), seen.id}});
 }
+
+void ChangeRecorder::on_clue(const model::NameClue& clue) {
+  // Some topics are never paired. Beyond this, a merge has the names that each run has inferred alone.
+  constexpr std::uint64_t most_clues = 20'000;
+  if (++clues_ <= most_clues)
+    add_event(clues_ < most_clues ? clue : model::NameClue{model::NameClue::Kind::end_of_clues});
+}
+
+void ChangeRecorder::on_inferred(const model::TopicInferred& inferred) { add_event(TopicNamed{inferred.topic.ref()}); }
 
 // Another part may have no response that names its cluster.
 void ChangeRecorder::on_broker(const BrokerSeen& broker) {

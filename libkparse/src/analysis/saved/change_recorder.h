@@ -67,6 +67,8 @@ class ChangeRecorder final : public Observer {
   void add_with_first(Series& series, const Point& point);
   void add_finished(Series& series, const TxnCall& call, std::int64_t producer_id);
 
+  void on_clue(const model::NameClue& clue);
+  void on_inferred(const model::TopicInferred& inferred);
   void on_closed(const model::Closed& closed);
   void on_failed(const model::Failed& failed);
   void on_leader_seen(const model::LeaderSeen& seen);
@@ -96,6 +98,7 @@ class ChangeRecorder final : public Observer {
   model::Slot<model::TransactionalId, OfTransaction> transactions_;
   model::PerRequest<const model::TransactionalId*> writers_;
   model::PerWrite<bool> resendable_;
+  std::uint64_t clues_ = 0;
 };
 
 }  // namespace kparse::analysis::parts

@@ -14,6 +14,7 @@
 
 #include "analysis/trace/offset_sink.h"
 #include "kparse/events.h"
+#include "model/topic_inference.h"
 
 namespace kparse::analysis::parts {
 
@@ -159,14 +160,14 @@ struct Sampled {
 /// The blocks of the log of series begin with this, and those of the other log do not.
 inline constexpr char series_mark = 's';
 
-/// An event is saved as its index here, followed by its members.
+/// An event is saved as its index here, followed by its members. NameClue is there since version 3.
 using Event =
     std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing,
                  BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode,
                  ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange, OffsetCommit,
                  OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched, ShareAcquired,
                  ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen, ClusterId,
-                 ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen, Peer, Point, Sampled>;
+                 ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen, Peer, Point, Sampled, model::NameClue>;
 
 template <class T>
 struct Members;
@@ -243,6 +244,7 @@ KPARSE_MEMBERS(CoordinatorTold, of, key, node, host, port, error);
 KPARSE_MEMBERS(trace::OffsetRange, from, to);
 KPARSE_MEMBERS(trace::OffsetsSeen, produced, topic, partition, count, ranges);
 
+KPARSE_MEMBERS(model::NameClue, kind, topic, partition, crc, offset, last_offset_delta);
 #undef KPARSE_MEMBERS
 
 template <class T>
@@ -254,6 +256,7 @@ struct Members<T> {
 // The highest value of each enum.
 constexpr Side highest(Side /*of*/) { return Side::server; }
 constexpr Point::Kind highest(Point::Kind /*of*/) { return Point::Kind::txn_finished; }
+constexpr model::NameClue::Kind highest(model::NameClue::Kind /*of*/) { return model::NameClue::Kind::end_of_clues; }
 constexpr Via highest(Via /*of*/) { return Via::snapshot; }
 constexpr GroupKind highest(GroupKind /*of*/) { return GroupKind::streams; }
 constexpr GroupCall::Kind highest(GroupCall::Kind /*of*/) { return GroupCall::Kind::leave; }

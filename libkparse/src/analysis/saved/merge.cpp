@@ -124,7 +124,12 @@ auto analyzers_of(const Summary& summary) {
 void merge_results(Summary& to, Summary& from) {
   renumber(from, static_cast<std::uint32_t>(to.run.inputs.size()), to.run.tcp.conversations);
   merge_run(to.run, from.run);
+  // A stated name wins over an inferred one.
+  for (Summary* const part : {&to, &from})
+    for (const auto& [id, name] : part->inferred_names) part->topic_names.erase(id);
   to.topic_names.merge(from.topic_names);
+  to.inferred_names.merge(from.inferred_names);
+  std::erase_if(to.inferred_names, [&to](const auto& entry) { return !to.topic_names.insert(entry).second; });
   if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic), to.run.memory_budget);
   if (to.network && from.network) to.network->merge(*from.network);
   if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline), to.run.memory_budget);

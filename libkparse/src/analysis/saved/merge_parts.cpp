@@ -137,6 +137,8 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, c
 
 /// Returns the names that are new.
 TopicNames add_topic_names(const std::vector<NamedTopicId>& topic_ids, Summary& summary) {
+  for (const auto& [id, name] : topic_ids)
+    if (!name.empty() && summary.inferred_names.erase(id) > 0) summary.topic_names.erase(id);
   TopicNames added;
   for (const auto& [id, name] : topic_ids)
     if (id != TopicNames::key_type{} && !name.empty() && summary.topic_names.emplace(id, name).second)

@@ -25,6 +25,7 @@ struct Stage {
   model::Connections& traffic;
   trace::TraceObserver* delays;
   PointPlayer points;
+  model::TopicInference& names;
   Producers producers = {};
   std::uint64_t peers = 0;
   std::uint32_t slots = 0;
@@ -194,6 +195,7 @@ class Player {
   void emit(const TopicNamed& e) {
     if (e.topic.id != nullptr) to_.on_topic_id({e.topic.name, e.topic.id});
   }
+  void emit(const model::NameClue& e) { stage_.names.add(e); }
   void emit(const TransactionalId& e) { to_.on_transactional_id(e.id); }
   void emit(const Acks& e) { to_.on_acks(e.acks); }
   void emit(const LongPoll& e) { to_.on_long_poll(e.max_wait_ms, false); }
@@ -279,7 +281,8 @@ class Player {
 
 Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
             const std::atomic<bool>* stop) {
-  Stage stage{cluster, model.events(), model.part<model::Connections>(), delays, PointPlayer(model)};
+  Stage stage{cluster, model.events(),     model.part<model::Connections>(),
+              delays,  PointPlayer(model), model.part<model::TopicInference>()};
   model::Offsets& offsets = model.part<model::Offsets>();
   stage.producers.entry_limit = model.budget().rows(Producers::limit);
   std::deque<Player> players;

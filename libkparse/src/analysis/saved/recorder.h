@@ -26,6 +26,8 @@ class Recorder final : public Observer {
   /// See LogWriter::move_to().
   bool move_to(std::vector<std::string>& blocks) { return log_.move_to(blocks); }
 
+  void on_clue(const model::NameClue& clue) { add(clue); }
+
   [[nodiscard]] Wants wants() const noexcept override;
   void on_segment(const ConversationInfo& c, const SegmentSeen& segment) override;
   void on_tls_record(const ConversationInfo& c, const TlsRecordSeen& record) override;

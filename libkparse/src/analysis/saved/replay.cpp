@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/topic_names.h"
 #include "analysis/details/detail_observer.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/detector.h"
@@ -16,6 +17,7 @@
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/transactions/txn_observer.h"
 #include "model/brokers.h"
+#include "model/topic_inference.h"
 
 namespace kparse::analysis::parts {
 namespace {
@@ -71,7 +73,9 @@ using Scope = incidents::Detector::Scope;
 
 /// What every replay needs, and the trackers of one scope.
 struct Analysis {
-  explicit Analysis(const RunStats& run) : model(cluster, model::Budget::of_bytes(run.memory_budget)) {}
+  explicit Analysis(const RunStats& run) : model(cluster, model::Budget::of_bytes(run.memory_budget)) {
+    model.part<model::TopicInference>().replay();
+  }
 
   void add_trackers(Scope wanted) {
     scope = wanted;
@@ -126,6 +130,7 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
   throw_if_no_memory(a.cluster.take_error());
   a.model.part<model::Topics>().learn_names();
+  set_topic_names(a.cluster, &a.model.part<model::Topics>(), summary);
   if (details) finish_details(*details, summary, *whole);
   if (summary.timeline) {
     partitions.add_results(timeline);

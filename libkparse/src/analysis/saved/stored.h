@@ -23,7 +23,7 @@ namespace kparse::analysis {
   }
 
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
-              tls_estimates);
+              tls_estimates, inferred_names);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings);
 
 KPARSE_STORED(Stamp, time_ns, packet, file);
@@ -106,7 +106,7 @@ KPARSE_STORED(TlsEstimates, rows, left_out);
 KPARSE_STORED(TlsEstimates::Key, client, server, role);
 KPARSE_STORED(TlsEstimate, connections, requests, uncounted, unpaired, latency);
 
-KPARSE_STORED(incidents::Observations, signals, last, filtered, limits);
+KPARSE_STORED(incidents::Observations, signals, last, filtered, limits, max_lag_ns);
 KPARSE_STORED(incidents::Signal, tracks, left_out, dropped);
 KPARSE_STORED(incidents::Track, join_ns, notable, episodes);
 KPARSE_STORED(incidents::Subject, server, client_id, host, name, topic, number);

@@ -21,18 +21,6 @@ using report::brief_percentile;
 constexpr std::size_t least_buckets = 24;
 constexpr std::size_t spark_width = 22;
 
-/// A table whose last columns are sparklines, which it leaves out for a short capture.
-Table table_with_sparklines(const View& view, std::vector<Column> columns,
-                            std::initializer_list<const char*> sparklines) {
-  if (view.report.sparklines && view.size() >= least_buckets)
-    for (const char* title : sparklines) columns.push_back({title});
-  return Table(std::move(columns));
-}
-
-std::string spark(const Values& values, double top = 0) {
-  return sparkline(values, std::max(top, highest(values)), spark_width);
-}
-
 void compose_roles(Page& page, const View& view) {
   const auto& roles = view.timeline.roles;
   if (!roles.contains(Role::replication) && !roles.contains(Role::controller)) return;
@@ -87,7 +75,7 @@ void compose_topics(Page& page, const View& view) {
     if (topic.row.latency.count() > 0) rows.emplace_back(topic.row.latency.percentile(99), &topic);
   if (rows.empty()) return;
   sort_rows(rows, std::greater(), [](const auto& entry) { return entry.first; });
-  const std::size_t most = view.report.rows_shown(10);
+  const std::size_t most = view.report.rows_shown(3);
   Table table =
       table_with_sparklines(view, latency_columns("Produce latency by topic"), {"max over time", "records over time"});
   const double top = highest(view.max_latency_ms(view.timeline.total));
@@ -126,11 +114,22 @@ void compose_lag(Page& page, const View& view) {
 
 }  // namespace
 
+Table table_with_sparklines(const View& view, std::vector<Column> columns,
+                            std::initializer_list<const char*> sparklines) {
+  if (view.report.sparklines && view.size() >= least_buckets)
+    for (const char* title : sparklines) columns.push_back({title});
+  return Table(std::move(columns));
+}
+
+std::string spark(const Values& values, double top) {
+  return sparkline(values, std::max(top, highest(values)), spark_width);
+}
+
 void compose(Page& page, const View& view) {
-  compose_roles(page, view);
+  if (view.report.shows_brokers_traffic()) compose_roles(page, view);
   compose_brokers(page, view);
   compose_topics(page, view);
-  compose_lag(page, view);
+  if (view.report.shows_all()) compose_lag(page, view);
 }
 
 }  // namespace kparse::analysis::timeline

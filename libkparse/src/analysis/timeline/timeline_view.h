@@ -13,6 +13,7 @@
 #include "analysis/report/report.h"
 #include "kparse/analysis/timeline.h"
 #include "render/page.h"
+#include "render/table.h"
 
 namespace kparse::analysis::timeline {
 
@@ -82,5 +83,9 @@ void describe_all_series(Fields& f, const View& view);
 void describe_rows(Fields& f, const View& view);
 void describe_columns(Fields& f);
 void compose(Page& page, const View& view);
+/// A table whose last columns are sparklines, which it leaves out for a short capture.
+[[nodiscard]] Table table_with_sparklines(const View& view, std::vector<Column> columns,
+                                          std::initializer_list<const char*> sparklines);
+[[nodiscard]] std::string spark(const Values& values, double top = 0);
 
 }  // namespace kparse::analysis::timeline

@@ -42,6 +42,8 @@ class OutOfTurnRule : public Rule {
       const Asked& a = *older;
       if (a.serial >= r.serial) break;
       if (!st) st = &state_[c];
+      // No gap shows that responses before the first captured one are missing.
+      if (c.responses <= 1 && !c.any_syn) st->resynced = true;
       if (std::ranges::find(st->passed, a.serial, serial_of) != st->passed.end())
         continue;
       if (!room_.beside(st->passed.size(), !c.lost[0] && !c.lost[1] && !st->resynced)) break;

@@ -6,7 +6,7 @@
 #include <array>
 #include <cstdint>
 
-#include "kparse/carriers.h"
+#include "wire/schema_id.h"
 
 namespace kparse::lint {
 
@@ -35,10 +35,9 @@ class SchemaIds {
   }
   /// `b` begins with a zero byte.
   void add(Bytes b, std::int64_t timestamp) noexcept {
-    if (const ValueFinding found = recognise_value(b, timestamp); found.carrier == Carrier::confluent)
-      add(static_cast<std::int32_t>(found.id));
-    else if (b.size() >= 5 && b[1] == 0 && load_be<std::int32_t>(b.data() + 1) != 0)
-      ++doubtful_;
+    const SchemaIdIs id = judge_schema_id(b, timestamp);
+    if (id == SchemaIdIs::likely) return add(load_be<std::int32_t>(b.data() + 1));
+    doubtful_ += id != SchemaIdIs::absent;
   }
   void add(const SchemaIds& more) noexcept {
     for (std::size_t i = 0; i < more.used_; ++i) add(more.ids_[i].id, more.ids_[i].times);

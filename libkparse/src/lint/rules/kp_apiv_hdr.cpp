@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// lint/diagnoses.cpp reports it.
+// lint/passes/diagnoses.cpp reports it.
 #include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_apiv_hdr {

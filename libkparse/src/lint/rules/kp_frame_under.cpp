@@ -12,7 +12,7 @@ class Under final : public Rule {
  public:
   using Rule::Rule;
 
-  // lint/diagnoses.cpp reports the other cases.
+  // lint/passes/diagnoses.cpp reports the other cases.
   // With a client id that doesn't fit it is no frame at all.
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     if (n.from != Side::client || !n.kafka || c.lost[static_cast<std::size_t>(Side::client)] || n.bytes.size() < 14)

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "kparse/carriers.h"
 #include "kparse/record_walk.h"
 #include "lint/common/batch_rule.h"
 #include "lint/common/schema_headers.h"
+#include "wire/schema_id.h"
 
 namespace kparse::lint::kp_sr_header_mixed {
 namespace {
@@ -63,7 +63,7 @@ class SrHeaderMixed final : public BatchRule {
       std::int64_t time = 0;
       std::int32_t delta = 0;
       at = detail::read_record(at, end, record, time, delta);
-      if (!at || recognise_value(record.value, f.batch.max_timestamp).carrier != Carrier::confluent) continue;
+      if (!at || judge_schema_id(record.value, f.batch.max_timestamp) != SchemaIdIs::likely) continue;
       HeaderReader reader(record);
       RecordHeader h;
       bool named = false;

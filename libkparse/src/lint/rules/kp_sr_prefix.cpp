@@ -28,8 +28,8 @@ class SrPrefix final : public SchemaTopics {
 KPARSE_RULE(SrPrefix, .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "At least 3, and at least 90 %, of a topic's non-null keys or values start with a 0 byte and an int32 "
-                "between 1 and 10^7, and only a few distinct ids occur. 8-byte integers from 2^24 upward look the "
-                "same; only those that could be timestamps are excluded.",
+                "between 1 and 10^7, and only a few distinct ids occur. Those of 8 bytes, and those that start with "
+                "their own length or time, may be plain data and do not count.",
             .why = "The data after these 5 bytes is Avro, Protobuf or JSON with a registered schema.",
             .fix = "Nothing.",
             .example = "orders: values carry schema ids 17 (Schema Registry prefix).", .sources = "schema-registry#150",

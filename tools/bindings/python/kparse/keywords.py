@@ -49,7 +49,8 @@ class _CaptureOptions(TypedDict, total=False):
     topic_id: _Pairs | None
     """Name a topic id that the capture does not name."""
     topic_ids: _Path | Iterable[_Path] | None
-    """Name topic ids from the output of kafka-topics --describe, ID=NAME lines, or another capture."""
+    """Name topic ids from the output of kafka-topics --describe, ID=NAME lines, a broker's log directory, or another
+    capture."""
     keylog: _Path | Iterable[_Path] | None
     """Decrypt TLS with this key log. SSLKEYLOGFILE and secrets in pcapng files are used too."""
     threads: _Number | None
@@ -264,7 +265,7 @@ class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     """Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and network
     problems."""
     all: bool | None
-    """List every table row and header name, not only the first few."""
+    """Show every table, row and header name, and the traffic between brokers."""
     lint: bool | None
     """Include lint findings (default: on, except with --brief)."""
     no_lint: bool | None
@@ -272,3 +273,5 @@ class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     max_events: _Number | None
     """How much of a saved summary the events for shards and --details may take (default: 64M). A larger value also
     keeps that much of the offsets unsampled."""
+    max_lag: _Time | None
+    """A reader that stays further behind than this is an incident (default: 1m)."""

@@ -98,6 +98,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace authentication_failed_detail
 
 const Detector authentication_failed{start<authentication_failed_detail::Watcher>, authentication_failed_detail::judge,
-                                     0, harm::connections | harm::load | harm::lag};
+                                     Fault::failed_logins};
 
 }  // namespace kparse::analysis::incidents

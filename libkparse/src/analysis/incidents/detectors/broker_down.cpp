@@ -364,8 +364,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector broker_down{start<broker_down_detail::Watcher>,
                            broker_down_detail::judge,
-                           0,
-                           harm::of_delay | harm::connections | harm::dead_path,
+                           Fault::broker_down,
                            Detector::Scope::server,
                            {broker_down_detail::refusing.name, broker_down_detail::gone.name}};
 

@@ -175,6 +175,16 @@ bool was_not_captured(Facts& facts, const Row& silence) {
   return !gaps.empty() && 2 * static_cast<double>(joined(gaps).count) >= static_cast<double>(silence.value);
 }
 
+/// Encrypted writes that wait for a dead follower look like a silence, but the broker's other listeners disprove it.
+bool answered_elsewhere(Facts& facts, const Row& silence) {
+  if (std::ranges::none_of(facts.rows(signals::estimated), [&](const Row* row) { return same_server(*row, silence); }))
+    return false;
+  const Period middle = silence.period().widened(-least_overdue, -least_overdue);
+  return middle.length() > 0 && std::ranges::any_of(facts.rows(signals::responding), [&](const Row* row) {
+           return row->period().touches(middle) && !same_server(*row, silence) && same_broker(facts, *row, silence);
+         });
+}
+
 /// How the other servers did meanwhile.
 struct Others {
   std::size_t responding = 0, silent = 0;
@@ -311,7 +321,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const RowList outages = facts.rows(signals::unreachable, [&](const Row& o) {
       return o.subject->name == "server" ? o.subject->host == host_of(row->subject->server) : same_server(o, *row);
     });
-    return covered(outages, row->period()) >= row->period().length() / 2 || was_not_captured(facts, *row);
+    return covered(outages, row->period()) >= row->period().length() / 2 || was_not_captured(facts, *row) ||
+           answered_elsewhere(facts, *row);
   });
   std::vector<ListenerStall> stalls;
   const auto same_listener = [](const Row& a, const Row& b) { return a.subject == b.subject; };
@@ -326,7 +337,12 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const Others others = compare_with_others(facts, all);
     // Short pauses everywhere are an overloaded cluster, which slow_requests reports.
     if (others.silent > 0 && seconds(all.peak) < 5 && (!one_long || others.silent >= others.responding)) continue;
-    stalls.push_back({silences, all});
+    const auto earlier = std::ranges::find_if(stalls, [&](const ListenerStall& s) {
+      return s.all.subject == all.subject && all.first.time_ns - s.all.last.time_ns <= longest_respite;
+    });
+    ListenerStall& stall = earlier != stalls.end() ? *earlier : stalls.emplace_back();
+    stall.silences.insert(stall.silences.end(), silences.begin(), silences.end());
+    stall.all = joined(stall.silences);
   }
   describe_by_broker(facts, std::move(stalls), suspects, found);
 }
@@ -336,8 +352,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector broker_stall{start<broker_stall_detail::Watcher>,
                             broker_stall_detail::judge,
-                            harm::stuck_broker,
-                            harm::of_delay | harm::connections,
+                            Fault::broker_stall,
                             Detector::Scope::server,
                             {broker_stall_detail::silent.name, signals::missing.name}};
 

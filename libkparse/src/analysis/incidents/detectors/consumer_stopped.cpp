@@ -212,12 +212,17 @@ bool any_in(const RowList& rows, const Period& period) {
 
 void find_stops(Facts& facts, const Consumer& consumer, std::vector<Stop>& stops) {
   if (consumer.fetches.empty() || consumer.receipts.empty()) return;
+  // A client without a group that never read for long is a job that has finished, such as the restore of a changelog.
+  const auto is_brief = [](const Row* row) { return row->last.time_ns - row->first.time_ns < fetching.join_ns; };
+  if (consumer.beats.empty() && consumer.commits.empty() && std::ranges::all_of(consumer.fetches, is_brief)) return;
   add_stops(facts, consumer, consumer.fetches, std::max(10.0, 4 * seconds(joined(consumer.fetches).peak)), stops,
             false);
+  // A few lost commits would look like none.
+  const double least = facts.drops_packets() ? 20 : 15;
   if (consumer.commits.empty() || joined(consumer.commits).count < 4) return;
   // A client that prefetches goes on fetching while its application hangs.
   std::vector<Stop> without_commits;
-  add_stops(facts, consumer, consumer.commits, 15, without_commits, true);
+  add_stops(facts, consumer, consumer.commits, least, without_commits, true);
   for (const Stop& stop : without_commits) {
     const Period period = stop.gap.period();
     if (covered(consumer.receipts, period) >= 0.6 * period.length() && consumer.is_alive(period)) stops.push_back(stop);
@@ -386,6 +391,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace consumer_stopped_detail
 
 const Detector consumer_stopped{start<consumer_stopped_detail::Watcher>, consumer_stopped_detail::judge,
-                                harm::stuck_client, harm::lag | harm::waits};
+                                Fault::stopped_consumer};
 
 }  // namespace kparse::analysis::incidents

@@ -73,7 +73,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace controller_failover_detail
 
-const Detector controller_failover{start<controller_failover_detail::Watcher>, controller_failover_detail::judge, 0,
-                                   harm::waits | harm::retries};
+const Detector controller_failover{start<controller_failover_detail::Watcher>, controller_failover_detail::judge,
+                                   Fault::controller_failover};
 
 }  // namespace kparse::analysis::incidents

@@ -220,6 +220,9 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
       "Look for a dominant key in partition {} (kparse records --topic {}), and check the producer's partitioner.",
       partition, topic.shown());
   if (topic.name.empty()) {
+    // No client writes or reads Kafka's own topics.
+    const auto reads_it = [&](const Row* row) { return row->subject->topic == hot.subject->topic; };
+    if (incident.culprit.address.empty() && std::ranges::none_of(facts.rows(signals::receiving), reads_it)) return;
     incident.doubt =
         "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-ids FILE would "
         "settle it.";
@@ -235,6 +238,8 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
         "The capture has no period in which the topic was balanced, so the skew may be normal. A longer capture would "
         "settle it.";
   }
+  // The records that the capture lacks may be those of the other partitions.
+  if (share < 0.5 && (facts.drops_packets() || facts.cuts_packets())) return;
   const auto same = [&](const Candidate& other) {
     return other.cause == incident.cause && other.culprit == incident.culprit;
   };
@@ -253,8 +258,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector hot_partition{start<hot_partition_detail::Watcher>,
                              hot_partition_detail::judge,
-                             0,
-                             harm::lag,
+                             Fault::hot_partition,
                              Detector::Scope::cluster,
                              {hot_partition_detail::skewed.name, signals::written.name}};
 

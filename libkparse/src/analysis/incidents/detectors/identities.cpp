@@ -45,7 +45,7 @@ class Watcher final : public Tracker {
 }  // namespace
 }  // namespace identities_detail
 
-const Detector identities{start<identities_detail::Watcher>, nullptr, 0, 0, Detector::Scope::server,
-                          {signals::identity.name}};
+const Detector identities{
+    start<identities_detail::Watcher>, nullptr, Fault::none, Detector::Scope::server, {signals::identity.name}};
 
 }  // namespace kparse::analysis::incidents

@@ -65,12 +65,12 @@ class Watcher final : public Tracker {
 
 /// Whether the incident can consist of such trouble. What clients do in response is an incident of its own.
 bool consists_of(const Candidate& c, const Subject& trouble) {
-  if (trouble.name == "throttle") return c.cause == "throttled";
+  if (trouble.name == "throttle") return c.fault == Fault::throttled;
   if (trouble.name == "error")
-    return c.errors.contains(static_cast<std::int16_t>(trouble.number)) || c.cause == "authentication-failed";
-  if (c.cause == "broker-down" || c.cause == "connections-rejected") return true;
-  if (trouble.name == "cut") return c.cause == "authentication-failed";
-  return c.cause == "broker-stall" || c.cause.starts_with("slow-re") || (c.kind & harm::waits) != 0;
+    return c.errors.contains(static_cast<std::int16_t>(trouble.number)) || c.fault == Fault::failed_logins;
+  if (c.fault == Fault::broker_down || c.fault == Fault::failed_connections) return true;
+  if (trouble.name == "cut") return c.fault == Fault::failed_logins;
+  return (faults::waits | Fault::broker_stall | Fault::slow_follower).has(c.fault);
 }
 
 }  // namespace

@@ -105,7 +105,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace mtu_black_hole_detail
 
-const Detector mtu_black_hole{start<mtu_black_hole_detail::Watcher>, mtu_black_hole_detail::judge, 0,
-                              harm::of_delay | harm::connections | harm::dead_path};
+const Detector mtu_black_hole{start<mtu_black_hole_detail::Watcher>, mtu_black_hole_detail::judge, Fault::black_hole};
 
 }  // namespace kparse::analysis::incidents

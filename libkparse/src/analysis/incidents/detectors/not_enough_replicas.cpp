@@ -9,6 +9,7 @@
 #include "analysis/incidents/detector.h"
 #include "kparse/enums.h"
 #include "model/error_code.h"
+#include "model/producers.h"
 #include "model/topics.h"
 #include "render/human.h"
 
@@ -25,6 +26,7 @@ class Watcher final : public Tracker {
 
   void on_failed(const model::Failed& f) {
     if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;
+    if (producers_.is_brief_wait(f.code)) return;
     const bool in_transaction =
         f.code == error_code::not_enough_replicas && f.exchange != nullptr && f.exchange->transactional;
     Episode& e = log_.extend(
@@ -34,6 +36,9 @@ class Watcher final : public Tracker {
     e.note = error_text(f.code);
     if (f.client != nullptr) e.clients.add(f.client->name());
   }
+
+ private:
+  const model::Producers& producers_ = model_.part<model::Producers>();
 };
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
@@ -58,6 +63,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
         "min.insync.replicas with the replication factor.";
     // With this error, a leader also makes a producer retry when it cannot verify a transaction (KIP-890).
     if (std::ranges::all_of(rows, [](const Row* row) { return row->subject->number == 1; })) {
+      incident.fault = Fault::retries;
       incident.doubt =
           "All were in transactions, which also get this error while their coordinator is unavailable. The error "
           "message "
@@ -72,7 +78,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace not_enough_replicas_detail
 
-const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge, 0,
-                                   harm::load | harm::lag};
+const Detector not_enough_replicas{start<not_enough_replicas_detail::Watcher>, not_enough_replicas_detail::judge,
+                                   Fault::too_few_replicas};
 
 }  // namespace kparse::analysis::incidents

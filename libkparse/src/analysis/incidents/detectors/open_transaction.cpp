@@ -19,10 +19,7 @@ namespace kparse::analysis::incidents {
 namespace open_transaction_detail {
 namespace {
 
-/// The last stable offset stays below the high watermark. Subject: topic, number, and the producer's client_id, host
-/// and name (its transactional id) if they are known. total: ns. value: the offset. peak: the records behind it, and
-/// peak_at: the last response that showed it. note: the name that the producer gave the topic.
-constexpr SignalType held{"held", 0, 8 * second};
+using signals::held;
 /// Subject: topic. count, total: the number and the length of all times that an offset was held.
 constexpr SignalType holds{"holds", 60 * second};
 /// A producer does nothing in an open transaction. Subject: client_id, host, name, and the topic of its last write.
@@ -51,7 +48,7 @@ class HoldWatcher final : public Tracker {
 
   void add_unfinished(Log& copy) const override {
     holders_.each([&](const model::Hold& hold, const Write& /*holder*/) {
-      if (hold.state != model::Hold::State::held)
+      if (hold.state != model::Hold::State::held && hold.begin_seen)
         count(copy, copy.slot(holds, {.topic = hold.partition->topic->kept()}), seen_.now,
               hold.until.time_ns - hold.since.time_ns);
       add_hold(copy, hold);
@@ -81,7 +78,7 @@ class HoldWatcher final : public Tracker {
     const model::Topic& topic = *ended.hold.partition->topic;
     Slot& totals = totals_[topic];
     if (!totals) totals = log_.slot(holds, {.topic = topic.kept()});
-    count(log_, totals, seen_.now, ended.hold.until.time_ns - ended.hold.since.time_ns);
+    if (ended.hold.begin_seen) count(log_, totals, seen_.now, ended.hold.until.time_ns - ended.hold.since.time_ns);
     add_hold(log_, ended.hold);
   }
 
@@ -110,7 +107,7 @@ class HoldWatcher final : public Tracker {
     e.last = e.open ? seen_.now : hold.until;
     e.total = e.last.time_ns - e.first.time_ns;
     if (e.total < least_hold) return;
-    e.count = 1;
+    e.count = hold.begin_seen ? 1 : 0;
     e.value = hold.offset;
     e.peak = hold.most;
     e.peak_at = hold.shown;
@@ -200,17 +197,21 @@ constexpr double least_incident = 8;
 /// The mean time for which the topic's offsets were held, apart from this incident. Negative if they never were.
 double usual_hold(Facts& facts, const Row& hold) {
   const auto same_topic = [&](const Row& row) { return row.subject->topic == hold.subject->topic; };
-  double count = 0, total = 0;
+  double count = 0, total = 0, longest_other = 0;
   for (const Row* row : facts.rows(holds, same_topic)) {
     count += static_cast<double>(row->count);
     total += seconds(row->total);
   }
   for (const Row* row : facts.rows(held, same_topic)) {
-    if (row->open || row->period().overlap(hold.period()) < row->period().length() / 2) continue;
+    const bool same = row->period().overlap(hold.period()) >= row->period().length() / 2;
+    if (!same) longest_other = std::max(longest_other, seconds(row->total));
+    if (row->open || row->count == 0 || !same) continue;
     count -= static_cast<double>(row->count);
     total -= seconds(row->total);
   }
-  return count >= 1 ? std::max(0.0, total / count) : -1;
+  if (count >= 1) return std::max(0.0, total / count);
+  // One that the capture has cut is no baseline, but it can show that long ones are usual.
+  return longest_other >= std::max(least_incident, seconds(hold.total) / 3) ? longest_other : -1;
 }
 
 /// The mean of the producer's other idle times. Negative if it has had too few to tell.
@@ -227,6 +228,7 @@ double usual_idle(Facts& facts, const Row& wait) {
 /// Whether a fetch showed the offset for long enough, or the producer was seen to idle meanwhile.
 bool is_confirmed(Facts& facts, const Row& hold) {
   if (Period{hold.first.time_ns, hold.peak_at.time_ns}.length() >= least_incident) return true;
+  if (facts.drops_packets()) return false;
   const auto meanwhile = [&](const Row* row) {
     return row->subject->name == hold.subject->name && row->period().overlap(hold.period()) >= least_incident;
   };
@@ -329,7 +331,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   RowList suspects = facts.suspects(held, [](const Row& row) { return row.period().length() >= least_incident; });
   std::erase_if(suspects, [&](const Row* row) {
     // An offset that was never seen again is most likely that of a partition that has moved.
-    return row->period().length() < 5 * usual_hold(facts, *row) || (row->open && !is_confirmed(facts, *row));
+    const bool may_have_ended = row->open || facts.drops_packets() || facts.cuts_packets();
+    return row->period().length() < 5 * usual_hold(facts, *row) || (may_have_ended && !is_confirmed(facts, *row));
   });
   const auto same_transaction = [](const Row& a, const Row& b) {
     const bool named = !a.subject->name.empty() && !b.subject->name.empty();
@@ -342,7 +345,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   for (const Row* row : facts.suspects(idle, long_enough)) {
     const double usual = usual_idle(facts, *row);
     if (usual < 0 || row->period().length() < 10 * usual) continue;
-    if (lacks_traffic(facts, *row->subject, row->period())) continue;
+    if (lacks_traffic(facts, *row->subject, row->period()) || (row->open && facts.drops_packets())) continue;
     const auto same =
         std::find_if(found.begin() + static_cast<std::ptrdiff_t>(first), found.end(), [&](const Candidate& other) {
           const std::string& id = other.culprit.transactional_id;
@@ -362,8 +365,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector open_transaction{start<open_transaction_detail::HoldWatcher>,
                                 open_transaction_detail::judge,
-                                harm::stuck_client,
-                                harm::lag | harm::retries,
+                                Fault::open_transaction,
                                 Detector::Scope::server,
                                 {open_transaction_detail::held.name, open_transaction_detail::holds.name}};
 const Detector idle_transactions{

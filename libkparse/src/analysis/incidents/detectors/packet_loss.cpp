@@ -226,8 +226,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector packet_loss{start<packet_loss_detail::Watcher>,
                            packet_loss_detail::judge,
-                           harm::lost_packets,
-                           harm::of_delay | harm::connections | harm::dead_path | harm::slow_path,
+                           Fault::packet_loss,
                            Detector::Scope::server,
                            {packet_loss_detail::sending.name, packet_loss_detail::losing.name}};
 

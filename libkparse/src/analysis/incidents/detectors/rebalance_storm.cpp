@@ -181,7 +181,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
       "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
       "session.timeout.ms.";
   if (worst.value > 0) {
-    incident.claims = rebalance_storm.claims | harm::repeats;
+    incident.fault = Fault::slow_polls;
     // The application had stopped polling that long before it first left.
     incident.start_ns =
         std::max(all.period().widened(worst.value, 0).from, facts.captured_around(all.first.time_ns).from);
@@ -252,8 +252,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector rebalance_storm{start<rebalance_storm_detail::Watcher>,
                                rebalance_storm_detail::judge,
-                               harm::stuck_client,
-                               harm::of_delay,
+                               Fault::rebalance_storm,
                                Detector::Scope::cluster,
                                {rebalance_storm_detail::flapping.name, signals::rebalancing.name}};
 

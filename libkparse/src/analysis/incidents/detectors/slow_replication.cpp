@@ -140,10 +140,12 @@ Candidate describe(Facts& facts, const RowList& pauses, const Row& worst, bool c
   incident.culprit = facts.broker(all.subject->number, all.subject->host);
   incident.hosts = {all.subject->host};
   for (const Row* row : pauses) incident.servers.insert(row->subject->server);
+  double paused = 0;
+  for (const Row* row : pauses) paused += row->subject == worst.subject ? seconds(row->total) : 0;
   incident.summary = fmt::format(
       "{} replicated slowly: as a follower it paused for up to {} between a response and its next Fetch, {} in total. "
       "Writes with acks=all and consumers wait for it while it is in sync.",
-      facts.name_of(incident.culprit, true), duration_text(seconds(all.peak)), duration_text(seconds(worst.total)));
+      facts.name_of(incident.culprit, true), duration_text(seconds(all.peak)), duration_text(paused));
   incident.evidence.push_back({all.first, "The response before its first long pause."});
   if (all.peak_at != all.first)
     incident.evidence.push_back({all.peak_at, all.open && all.last != all.peak_at
@@ -175,7 +177,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   const RowList suspects = facts.suspects(pausing, [](const Row& row) {
     return seconds(row.total) >= 4 && seconds(row.total) >= row.period().length() / 2;
   });
-  for (const RowList& pauses : bursts(suspects, 5 * second, same_follower)) {
+  for (const RowList& pauses : bursts(suspects, longest_respite, same_follower)) {
     const Row& worst = **std::ranges::max_element(pauses, {}, &Row::total);
     // A distant follower always needs a round trip, so it must also be much slower than it usually is.
     const RowList prompt = facts.rows(signals::following, [&](const Row& row) { return same_follower(row, worst); });
@@ -197,6 +199,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace slow_replication_detail
 
 const Detector slow_replication{start<slow_replication_detail::Watcher>, slow_replication_detail::judge,
-                                harm::stuck_broker, harm::of_delay};
+                                Fault::slow_follower};
 
 }  // namespace kparse::analysis::incidents

@@ -96,7 +96,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace throttled_detail
 
-const Detector throttled{start<throttled_detail::Watcher>, throttled_detail::judge, 0,
-                         harm::of_delay | harm::connections};
+const Detector throttled{start<throttled_detail::Watcher>, throttled_detail::judge, Fault::throttled};
 
 }  // namespace kparse::analysis::incidents

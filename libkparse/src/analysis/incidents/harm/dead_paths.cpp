@@ -158,8 +158,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace dead_paths_detail
 
-const Detector dead_paths{
-    start<dead_paths_detail::Watcher>, dead_paths_detail::judge, harm::dead_path,
-    harm::of_delay | harm::connections | harm::stuck_client | harm::stuck_broker | harm::lost_packets};
+const Detector dead_paths{start<dead_paths_detail::Watcher>, dead_paths_detail::judge, Fault::dead_path};
 
 }  // namespace kparse::analysis::incidents

@@ -150,7 +150,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
   } else {
     incident.doubt = "The broker may be down, or the address may be wrong. A capture on that broker would settle it.";
   }
-  if (!incident.high_confidence()) incident.claims = harm::connections;
+  incident.causes_others = incident.high_confidence();
   return incident;
 }
 
@@ -187,6 +187,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace failed_connections_detail
 
 const Detector failed_connections{start<failed_connections_detail::Watcher>, failed_connections_detail::judge,
-                                  harm::connections, harm::of_delay | harm::connections | harm::stuck_client};
+                                  Fault::failed_connections};
 
 }  // namespace kparse::analysis::incidents

@@ -6,11 +6,13 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/harm/stored_batches.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/enums.h"
 #include "lint/common/error_severity.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
+#include "model/producers.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -49,7 +51,7 @@ class Watcher final : public Tracker {
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("requests that are being retried", quota_);
     model.listen(this, &Watcher::on_failed, &Watcher::on_response, &Watcher::on_appended, &Watcher::on_fetched,
-                 &Watcher::on_leader, &Watcher::on_group_response, &Watcher::on_committed);
+                 &Watcher::on_leader, &Watcher::on_group_response, &Watcher::on_committed, &Watcher::on_missed);
   }
 
   void expire(std::int64_t /*before_ns*/) override { remove_old(); }
@@ -75,7 +77,7 @@ class Watcher final : public Tracker {
     const std::string_view api = name_of_api(f.exchange->api_key);
     const Severity severity = severity_of_error(f.code, api);
     // In Metadata, it only says that a follower is offline.
-    if (severity == Severity::info ||
+    if (severity == Severity::info || (severity > Severity::notice && producers_.is_brief_wait(f.code)) ||
         (f.code == error_code::replica_not_available && f.exchange->api_key == api_key::metadata))
       return;
     Attempts* attempts = nullptr;
@@ -174,6 +176,12 @@ class Watcher final : public Tracker {
       for (const std::int32_t number : {partition.number, -1})
         quota_.give_back(failing->erase({key, 0, partition.topic->index + 1, number}));
   }
+  // A lost response may have been a success.
+  void on_missed(const model::BytesMissed& r) {
+    if (r.gap.cut || of(r) == nullptr) return;
+    for (auto& [target, attempts] : *of(r))
+      if (!attempts.recorded) attempts.count = 0;
+  }
   void on_appended(const model::Appended& a) {
     if (a.error == 0) succeed(a, api_key::produce, a.partition);
   }
@@ -211,6 +219,7 @@ class Watcher final : public Tracker {
     if (failing.empty()) failing_.erase(*origin.client);
   }
 
+  const model::Producers& producers_ = model_.part<model::Producers>();
   Quota quota_{model_.budget().rows(100'000)};
   model::Slot<Client, Failing> failing_{model_};
   model::Slot<Client, std::map<Target, Recurrences>> recurrences_{model_};
@@ -260,7 +269,10 @@ Candidate describe(Facts& facts, const RowList& rows) {
   const Row& worst =
       **std::ranges::max_element(rows, {}, [](const Row* row) { return std::pair(row->peak, row->count); });
   Candidate incident = about_clients("requests-refused", rows);
-  incident.kind = is_of_cluster(code) && code != error_code::kafka_storage_error ? harm::retries : harm::rejections;
+  incident.fault = code == error_code::kafka_storage_error ? Fault::broker_errors
+                   : is_of_cluster(code)                   ? Fault::retries
+                   : has_kind(code, {"fenced"})            ? Fault::fenced
+                                                           : Fault::rejections;
   incident.errors = {code};
   incident.ongoing = persists(all) && facts.near_end(all.last.time_ns, 5 * second);
   std::set<std::string> apis;
@@ -345,6 +357,7 @@ std::vector<RowList> split(const Facts& facts, const RowList& rows) {
 void judge(Facts& facts, std::vector<Candidate>& found) {
   RowList failures = facts.rows(retried);
   std::ranges::copy(facts.rows(rejected), std::back_inserter(failures));
+  remove_stored(facts, failures);
   std::vector<RowList> series;
   for (const RowList& of_code :
        bursts_by(failures, longest_pause, [](const Row& row) { return row.subject->number; })) {
@@ -362,6 +375,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace failing_requests_detail
 
 const Detector failing_requests{start<failing_requests_detail::Watcher>, failing_requests_detail::judge,
-                                harm::rejections, harm::retries | harm::lag | harm::load | harm::stuck_client};
+                                Fault::rejections};
 
 }  // namespace kparse::analysis::incidents

@@ -19,6 +19,9 @@ namespace {
 /// Subject: client_id, host, server, and the API key as number. count: requests. total, peak: their time in ns.
 constexpr SignalType waiting{"waiting", 10 * second, 15 * second};
 
+/// Members learn of a rebalance with their next heartbeat, after 3 s, and a new group waits twice that for more.
+constexpr std::int64_t long_wait = 7 * second;
+
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
@@ -86,15 +89,15 @@ Candidate describe(Facts& facts, const RowList& rows) {
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   const RowList suspects = facts.suspects(waiting, [](const Row& row) {
-    return row.total >= 15 * second && seconds(row.total) >= row.period().length() / 2;
+    return (row.total >= 15 * second || row.peak >= long_wait) && seconds(row.total) >= row.period().length() / 2;
   });
   const auto key = [&](const Row& row) { return std::pair(row.subject->number, facts.group_of(*row.subject)); };
-  for (const RowList& rows : bursts_by(suspects, waiting.join_ns, key)) found.push_back(describe(facts, rows));
+  for (const RowList& rows : bursts_by(suspects, longest_respite, key)) found.push_back(describe(facts, rows));
 }
 
 }  // namespace
 }  // namespace long_waits_detail
 
-const Detector long_waits{start<long_waits_detail::Watcher>, long_waits_detail::judge, harm::waits, harm::lag};
+const Detector long_waits{start<long_waits_detail::Watcher>, long_waits_detail::judge, Fault::long_waits};
 
 }  // namespace kparse::analysis::incidents

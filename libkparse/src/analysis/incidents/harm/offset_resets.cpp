@@ -70,7 +70,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
   const std::string& kind = worst.subject->name;
   const bool forward = kind == "forward" || kind == "skip", forced = kind == "forward" || kind == "back";
   Candidate incident = about_clients(kind == "rewind" ? "consumer-lag" : "records-lost", rows);
-  if (kind == "rewind") incident.kind = harm::lag;
+  if (kind == "rewind") incident.fault = Fault::lag;
   if (forced) incident.errors = {error_code::offset_out_of_range};
   incident.culprit.group = facts.group_of(*worst.subject);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
@@ -103,7 +103,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace offset_resets_detail
 
-const Detector offset_resets{start<offset_resets_detail::Watcher>, offset_resets_detail::judge, harm::lost_records,
-                             harm::lag};
+const Detector offset_resets{start<offset_resets_detail::Watcher>, offset_resets_detail::judge, Fault::offset_reset};
 
 }  // namespace kparse::analysis::incidents

@@ -129,8 +129,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector slow_network{start<slow_network_detail::Watcher>,
                             slow_network_detail::judge,
-                            harm::slow_path,
-                            harm::of_delay | harm::stuck_broker | harm::lost_packets,
+                            Fault::slow_path,
                             Detector::Scope::server,
                             {signals::quick_acks.name, signals::slow_acks.name}};
 

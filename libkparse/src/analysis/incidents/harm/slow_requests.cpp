@@ -80,6 +80,7 @@ double usual_latency(Facts& facts) {
 Candidate describe(Facts& facts, const RowList& waits, bool only_replicated) {
   const Row all = joined(waits);
   Candidate incident = candidate(only_replicated ? "slow-replication" : "slow-requests", all);
+  if (only_replicated) incident.fault = Fault::late_replication;
   incident.ongoing = all.open && facts.near_end(all.last.time_ns, second);
   for (const Row* row : waits) incident.servers.insert(row->subject->server);
   const Culprit server = facts.server(*all.subject);
@@ -119,7 +120,8 @@ Candidate describe(Facts& facts, const RowList& waits, bool only_replicated) {
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   const double threshold = std::max(2.0, 20 * usual_latency(facts));
-  const auto any = [](const Row& /*row*/) { return true; };
+  // If the capture dropped a connection's last packets, nothing shows the gap. So one request proves no wait.
+  const auto any = [lossy = facts.drops_packets()](const Row& row) { return !lossy || !row.open || row.count >= 3; };
   const RowList alone = facts.suspects(signals::late, any);
   RowList all = facts.suspects(signals::late_replicated, any);
   all.insert(all.end(), alone.begin(), alone.end());
@@ -140,7 +142,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace slow_requests_detail
 
-const Detector slow_requests{start<slow_requests_detail::Watcher>, slow_requests_detail::judge, harm::waits,
-                             harm::retries | harm::lag};
+const Detector slow_requests{start<slow_requests_detail::Watcher>, slow_requests_detail::judge, Fault::late_responses};
 
 }  // namespace kparse::analysis::incidents

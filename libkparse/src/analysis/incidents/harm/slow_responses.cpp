@@ -97,7 +97,9 @@ Baseline baseline_of(Facts& facts, const Row& suspect) {
 bool stands_out(Facts& facts, const Row& row) {
   const Baseline usual = baseline_of(facts, row);
   const double mean = mean_of(row);
-  return mean >= 0.2 || mean >= 5 * std::min(usual.past.value_or(mean), usual.peers.value_or(mean));
+  // A broker that is slow throughout has nothing to be compared with.
+  return mean >= 0.2 || (!usual.past && !usual.peers) ||
+         mean >= 5 * std::min(usual.past.value_or(mean), usual.peers.value_or(mean));
 }
 
 /// Whether the capture has the broker's followers, and they fetched without pauses.
@@ -152,6 +154,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
 Candidate describe_writers(Facts& facts, const RowList& rows) {
   const Row all = joined(rows);
   Candidate incident = about_clients("slow-requests", rows);
+  incident.fault = Fault::long_waits;
   incident.ongoing = facts.near_end(all.last.time_ns, 6 * second);
   incident.summary =
       fmt::format("Produce took {} on average for {} on {}, and less for other clients.", duration_text(mean_of(all)),
@@ -182,8 +185,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 const Detector slow_responses{
     start<slow_responses_detail::Watcher>,
     slow_responses_detail::judge,
-    harm::waits,
-    harm::waits | harm::retries | harm::lag,
+    Fault::slow_broker,
     Detector::Scope::server,
     {slow_responses_detail::quick.name, slow_responses_detail::slow.name, slow_responses_detail::slow_writes.name}};
 

@@ -134,8 +134,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 const Detector truncated_logs{start<truncated_logs_detail::Watcher>,
                               truncated_logs_detail::judge,
-                              harm::lost_records,
-                              harm::lost_records,
+                              Fault::truncated_log,
                               Detector::Scope::cluster,
                               {truncated_logs_detail::truncated.name}};
 

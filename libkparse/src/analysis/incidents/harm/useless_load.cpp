@@ -156,6 +156,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 }  // namespace
 }  // namespace useless_load_detail
 
-const Detector useless_load{start<useless_load_detail::Watcher>, useless_load_detail::judge, harm::load, harm::load};
+const Detector useless_load{start<useless_load_detail::Watcher>, useless_load_detail::judge, Fault::load};
 
 }  // namespace kparse::analysis::incidents

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
-// Decides which incidents are only symptoms of others.
+// Decides which incidents and findings are only symptoms of an incident.
 #pragma once
-
-#include <vector>
 
 #include "analysis/incidents/facts.h"
 
@@ -10,5 +8,8 @@ namespace kparse::analysis::incidents {
 
 /// Removes the candidates that another one explains, and adds them to its symptoms. Keeps the order of the rest.
 void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run);
+
+/// Whether the finding is a single occurrence of what `root` sums up or causes.
+[[nodiscard]] bool explains(const Facts& facts, const Candidate& root, const Finding& finding);
 
 }  // namespace kparse::analysis::incidents

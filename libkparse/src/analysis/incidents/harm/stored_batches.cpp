@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/harm/stored_batches.h"
+
+#include "analysis/incidents/detector.h"
+#include "kparse/lint.h"
+#include "model/error_code.h"
+#include "model/partition_map.h"
+
+namespace kparse::analysis::incidents {
+namespace stored_batches_detail {
+
+/// Subject: client_id, host, and the error code as number. count: refused batches. total: those that were stored.
+constexpr SignalType refused{"refused-batches", INT64_MAX};
+/// A write that takes longer has done harm, even if it succeeds.
+constexpr std::int64_t longest_retry = 5 * second;
+/// Several times what a producer has in flight, since each part of a split may be refused again.
+constexpr std::size_t most_pending = 64;
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_appended); }
+
+ private:
+  struct Refusal {
+    std::int64_t time_ns, timestamp, records;
+    std::uint32_t crc;
+    std::int16_t code;
+    std::int64_t stored = 0;  ///< Records, from the first part of a split on.
+  };
+
+  Episode& count(const model::Appended& a, std::int16_t code) {
+    return log_.extend(refused, {.client_id = a.client->id, .host = a.client->host, .number = code}, a.at, a.at);
+  }
+
+  void on_appended(const model::Appended& a) {
+    if (a.client == nullptr || (a.error == 0 && pending_.empty())) return;
+    if (a.error != 0) return on_refused(a);
+    std::vector<Refusal>* const waiting = a.write != nullptr ? pending_.find(a.partition, a.client->number) : nullptr;
+    if (waiting == nullptr) return;
+    for (Refusal& batch : *waiting) {
+      const bool splits = batch.code == error_code::message_too_large && a.records < batch.records;
+      if (batch.stored > 0 || (a.write->timestamp == batch.timestamp && (a.write->crc == batch.crc || splits)))
+        batch.stored += a.records;
+    }
+    std::erase_if(*waiting, [&](const Refusal& batch) {
+      if (a.at.time_ns - batch.time_ns > longest_retry) return true;
+      const bool stored = batch.stored >= batch.records;
+      if (stored) ++count(a, batch.code).total;
+      return stored;
+    });
+    if (waiting->empty()) pending_.erase(a.partition, a.client->number);
+  }
+
+  void on_refused(const model::Appended& a) {
+    // The others are harm only if they persist.
+    if (severity_of_error(a.error, "Produce") <= Severity::notice) return;
+    ++count(a, a.error).count;
+    if (a.write == nullptr || a.write->timestamp <= 0) return;
+    std::vector<Refusal>* const waiting = pending_.get(a.partition, a.client->number);
+    if (waiting != nullptr && waiting->size() < most_pending)
+      waiting->push_back({a.at.time_ns, a.write->timestamp, a.records, a.write->crc, a.error});
+  }
+
+  model::PartitionMap<std::vector<Refusal>> pending_{model_, "partitions with refused batches"};
+};
+
+}  // namespace stored_batches_detail
+
+void remove_stored(Facts& facts, RowList& failures) {
+  std::set<Subject> stored;
+  for (const Row* row : facts.rows(stored_batches_detail::refused))
+    if (static_cast<std::uint64_t>(row->total) == row->count) stored.insert(*row->subject);
+  std::erase_if(failures, [&](const Row* row) {
+    const Subject& who = *row->subject;
+    return row->note == "Produce" &&
+           stored.contains({.client_id = who.client_id, .host = who.host, .number = who.number});
+  });
+}
+
+const Detector stored_batches{start<stored_batches_detail::Watcher>, nullptr};
+
+}  // namespace kparse::analysis::incidents

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/readers/backlog.h"
+#include "kparse/analysis/packet.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace kparse::analysis::incidents::readers {
+namespace {
+
+/// No real lag is this large, and with these bounds no sum overflows.
+constexpr std::int64_t largest_lag = std::int64_t{1} << 40, largest_sum = std::int64_t{1} << 60;
+/// A trend ends without a new extreme in this time, which is longer than Kafka Connect's commit interval.
+constexpr std::int64_t longest_plateau = 70 * second;
+/// It also ends when only this part of it is left. Bursts can undo half of a real one.
+constexpr std::int64_t remaining_divisor = 4;
+/// Below this share of the arrivals or of the lag, a change may be the noise of sampling, and must be three times as
+/// large.
+constexpr double slight_share = 0.05;
+/// Three automatic commits, less their jitter. Applications pause a partition for shorter times.
+constexpr std::int64_t least_standstill = 3 * least_wait - second / 2;
+
+/// With fewer rises of its end, a partition gets bursts, and only the sum of all has a rate.
+constexpr std::uint32_t least_rises = 10;
+/// A change of this share of the arrivals is no noise, however large the lag is.
+constexpr double clear_share = 0.5;
+
+void add_to(std::int64_t& sum, std::int64_t amount) noexcept {
+  sum = std::clamp(sum + std::clamp(amount, -largest_lag, largest_lag), -largest_sum, largest_sum);
+}
+
+}  // namespace
+
+std::int64_t Place::lag() const noexcept { return std::clamp<std::int64_t>(end - position, 0, largest_lag); }
+
+bool Backlog::Trend::is_notable() const noexcept {
+  if (size_at(last) < least_change) return false;
+  const double share =
+      static_cast<double>(size_at(last)) / std::max(static_cast<double>(last.arrived - first.arrived), 1.0);
+  // The change, as the time in which that many records arrive.
+  const double change_ns = share * static_cast<double>(last.at.time_ns - first.at.time_ns);
+  const bool slight = share < slight_share || (share < clear_share && static_cast<double>(size_at(last)) <
+                                                                          slight_share * static_cast<double>(last.lag));
+  if (change_ns < (slight ? 3 : 1) * static_cast<double>(least_wait)) return false;
+  if (sign < 0) return steps >= least_steps - 1;
+  // One jump, and then noise, is no steady loss.
+  if (largest_jump > size_at(last) - size_at(last) / remaining_divisor) return false;
+  return overdue && steps >= least_steps && last.at.time_ns - first_step_ns >= least_trend;
+}
+
+void Backlog::add(Log& log, Place& place, const Sample& sample) {
+  const std::int64_t now_ns = sample.at.time_ns;
+  if (std::abs(now_ns - round_ns_) >= step_time / 2 && now_ns != now_.at.time_ns) {
+    if (now_.at.packet != 0) end_round(log);
+    round_ns_ = now_ns;
+  }
+  const bool known = place.position >= 0;
+  const bool continues = known && sample.position >= place.position && now_ns >= place.seen.time_ns;
+  const bool behind = !continues || sample.position < place.end;
+  if (sample.position != place.position || place.lag() == 0) {
+    add_standstill(log, place, {place.seen, place.position, place.end, sample.partition, sample.client});
+    place.still_since = sample.at;
+    place.still_end = sample.end;
+  }
+  if (sample.position >= place.mark || !continues) {
+    place.mark = behind && continues ? place.end : sample.end;
+    place.mark_ns = behind && continues ? place.seen.time_ns : now_ns;
+  }
+  const std::int64_t arrived = continues ? sample.end - place.end : 0, before = place.counted;
+  if (before == 0 || arrived < 0) {
+    place.first_end = sample.end;
+    place.first_ns = place.grew_ns = now_ns;
+    place.rises = 0;
+  } else if (arrived > 0) {
+    place.grew_ns = now_ns;
+    ++place.rises;
+  }
+  place.position = sample.position;
+  place.end = sample.end;
+  place.seen = now_.at = sample.at;
+  place.counted = behind && place.lag() >= least_lag ? place.lag() : 0;
+
+  add_to(now_.lag, place.counted - before);
+  if (known) add_to(now_.change, place.counted - before);
+  if (place.counted + before > 0) add_to(now_.arrived, std::max<std::int64_t>(arrived, 0));
+  overdue_ = overdue_ || place.wait_ns() >= least_wait;
+  if (place.counted < worst_lag_ && worst_.first != &sample.partition) return;
+  worst_lag_ = place.counted;
+  const decltype(worst_) party(&sample.partition, sample.client);
+  if (worst_lag_ > 0 && std::exchange(worst_, party) != party) now_.worst = subject_of(sample);
+}
+
+std::shared_ptr<const Subject> Backlog::subject_of(const Sample& sample) const {
+  Subject subject = owner_;
+  if (sample.client != nullptr)
+    std::tie(subject.client_id, subject.host) = std::tie(sample.client->id, sample.client->host);
+  subject.topic = sample.partition.topic->kept();
+  subject.number = sample.partition.number;
+  return std::make_shared<const Subject>(std::move(subject));
+}
+
+// The sum is judged only between messages, when all their partitions are in it.
+void Backlog::end_round(Log& log) {
+  const std::int64_t now_ns = now_.at.time_ns;
+  if (now_.lag == 0 || caught_up_.at.packet == 0) caught_up_ = now_;
+  for (Trend& trend : trends_) {
+    const std::int64_t size = trend.size_at(now_), largest = trend.size_at(trend.last);
+    if (trend.first.at.packet == 0 || size <= largest / remaining_divisor ||
+        std::abs(now_ns - trend.last.at.time_ns) > longest_plateau) {
+      record(log, trend, false);
+      trend = {trend.sign, now_, now_};
+    } else if (size > largest) {
+      trend.last = now_;
+      trend.largest_jump = std::max(trend.largest_jump, size - largest);
+      trend.overdue = trend.overdue || overdue_;
+      if (trend.steps > 0 && now_ns - trend.last_step_ns < step_time) continue;
+      if (++trend.steps == 1) trend.first_step_ns = now_ns;
+      trend.last_step_ns = now_ns;
+    }
+  }
+  overdue_ = false;
+}
+
+Episode& Backlog::begin(Log& log, const SignalType& type, const Stamp& from, const Point& to) const {
+  Subject subject = to.worst ? *to.worst : owner_;
+  if (&type == &signals_->backlog) subject.number = owner_.number;
+  Episode& episode = log.begin(log.slot(type, std::move(subject)), from, to.at);
+  episode.value = owner_.number;
+  return episode;
+}
+
+void Backlog::record(Log& log, const Trend& trend, bool open) const {
+  if (!trend.is_notable()) return;
+  Episode& e = begin(log, trend.sign > 0 ? signals_->behind : signals_->catching_up, trend.first.at, trend.last);
+  e.count = trend.steps;
+  e.total = trend.size_at(trend.last);
+  e.note = "advancing";
+  e.open = open;
+  raise_peak(e, trend.last.lag, trend.last.at);
+}
+
+Episode* Backlog::add_standstill(Log& log, const Place& place, const Sample& sample) const {
+  if (place.still_end <= place.position || sample.end - place.still_end < least_change ||
+      sample.at.time_ns - place.still_since.time_ns < least_standstill)
+    return nullptr;
+  Episode& e = begin(log, signals_->still, place.still_since, {.at = sample.at, .worst = subject_of(sample)});
+  e.count = least_steps;
+  e.total = sample.end - place.still_end;
+  e.note = "still";
+  raise_peak(e, sample.end - place.position, sample.at);
+  return &e;
+}
+
+void Backlog::include(const Place& place) noexcept {
+  if (now_.at.time_ns - place.seen.time_ns > longest_plateau) return;  // It has most likely moved to another reader.
+  add_to(included_, place.counted);
+  longest_wait_ns_ = std::max(longest_wait_ns_, place.wait_ns());
+  if (place.counted == 0 || place.grew_ns - place.first_ns < step_time || place.end <= place.first_end) return;
+  const double rate =
+      1e9 * static_cast<double>(place.end - place.first_end) / static_cast<double>(place.grew_ns - place.first_ns);
+  growing_ += static_cast<double>(place.counted);
+  rate_ += rate;
+  if (place.rises >= least_rises) longest_delay_ = std::max(longest_delay_, static_cast<double>(place.counted) / rate);
+}
+
+void Backlog::finish(Log& log) {
+  if (now_.at.packet == 0) return;
+  end_round(log);
+  for (const Trend& trend : trends_)
+    record(log, trend, now_.lag > 0 && trend.size_at(now_) >= trend.size_at(trend.last) / 2);
+  if (included_ == 0) return;
+  Episode& e = begin(log, signals_->backlog, caught_up_.at, now_);
+  e.total = included_;
+  e.count = static_cast<std::uint64_t>(now_.arrived - caught_up_.arrived);
+  e.value = now_.change - caught_up_.change;
+  raise_peak(e, longest_wait_ns_, now_.at);
+  const double delay = std::max(longest_delay_, rate_ > 0 ? growing_ / rate_ : 0);
+  e.peak_at.time_ns =
+      std::max(now_.at.time_ns - static_cast<std::int64_t>(std::min(delay * 1e9, 1e18)), -capture::max_time_ns);
+}
+
+}  // namespace kparse::analysis::incidents::readers

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: MIT
+// The one measure of a reader: the records that wait for it over all its partitions, and how their number changes.
+#pragma once
+
+#include "analysis/incidents/readers/signals.h"
+#include "model/partitions.h"
+
+namespace kparse::analysis::incidents::readers {
+
+/// Transaction markers and a batch in flight explain a smaller lag.
+inline constexpr std::int64_t least_lag = 10;
+/// Likewise for a change, which has that error at both ends.
+inline constexpr std::int64_t least_change = 2 * least_lag;
+/// Records are overdue after the default interval of automatic commits.
+inline constexpr std::int64_t least_wait = 5 * second;
+/// Two rises may be two bursts.
+inline constexpr std::uint32_t least_steps = 3;
+/// Closer samples belong to one round of fetches or commits.
+inline constexpr std::int64_t step_time = 2 * second;
+/// A trend must outlast an ordinary rebalance.
+inline constexpr std::int64_t least_trend = 8 * second;
+
+/// Where a reader is in one partition.
+struct Place {
+  std::int64_t position = -1, end = -1;
+  std::int64_t counted = 0;             ///< Its lag, or 0 if it has reached the end that the previous sample showed.
+  std::int64_t mark = -1, mark_ns = 0;  ///< An end that it has not reached, and since when that is known.
+  Stamp still_since, seen;
+  std::int64_t still_end = -1;                             ///< The end at `still_since`.
+  std::int64_t first_end = -1, first_ns = 0, grew_ns = 0;  ///< For the rate of writes since it has been behind.
+  std::uint32_t rises = 0;
+
+  [[nodiscard]] std::int64_t lag() const noexcept;
+  /// The least time for which its oldest unread record has waited.
+  [[nodiscard]] std::int64_t wait_ns() const noexcept { return counted > 0 ? seen.time_ns - mark_ns : 0; }
+};
+
+class Backlog {
+ public:
+  struct Sample {
+    Stamp at;
+    std::int64_t position, end;  ///< Neither is negative.
+    const model::Partition& partition;
+    const model::Client* client;
+  };
+
+  /// `owner` has the server or the group, and the broker id of a follower as number.
+  Backlog(const LagSignals& signals, Subject owner) : signals_(&signals), owner_(std::move(owner)) {}
+
+  void add(Log& log, Place& place, const Sample& sample);
+  /// Records the standstill that `place` has had until `sample`, if it is long enough. Returns it, or null.
+  Episode* add_standstill(Log& log, const Place& place, const Sample& sample) const;
+
+  /// A snapshot works on a copy: it calls include() for each place that is still read, and then finish().
+  void include(const Place& place) noexcept;
+  void finish(Log& log);
+  [[nodiscard]] const Stamp& seen() const noexcept { return now_.at; }
+
+ private:
+  struct Point {
+    Stamp at;
+    std::int64_t lag = 0;
+    std::int64_t change = 0;  ///< Of the lag, without what partitions had when they were first seen.
+    std::int64_t arrived = 0;
+    std::shared_ptr<const Subject> worst;  ///< The partition with the highest lag, and its client.
+  };
+  /// From a low to the highest lag since, or the reverse.
+  struct Trend {
+    std::int64_t sign;
+    Point first = {}, last = {};
+    std::int64_t first_step_ns = 0, last_step_ns = 0, largest_jump = 0;
+    std::uint32_t steps = 0;
+    bool overdue = false;
+
+    [[nodiscard]] std::int64_t size_at(const Point& point) const noexcept {
+      return sign * (point.change - first.change);
+    }
+    [[nodiscard]] bool is_notable() const noexcept;
+  };
+
+  [[nodiscard]] std::shared_ptr<const Subject> subject_of(const Sample& sample) const;
+  void end_round(Log& log);
+  void record(Log& log, const Trend& trend, bool open) const;
+  Episode& begin(Log& log, const SignalType& type, const Stamp& from, const Point& to) const;
+
+  const LagSignals* signals_;
+  Subject owner_;
+  Point now_, caught_up_;
+  std::pair<const void*, const void*> worst_;  ///< Only compared, so that both can expire.
+  std::array<Trend, 2> trends_{{{1}, {-1}}};
+  std::int64_t round_ns_ = 0, worst_lag_ = 0;
+  bool overdue_ = false;  ///< In this round.
+  std::int64_t included_ = 0, longest_wait_ns_ = 0;
+  double growing_ = 0, rate_ = 0, longest_delay_ = 0;  ///< Of the included places that grow, in records and seconds.
+};
+
+}  // namespace kparse::analysis::incidents::readers

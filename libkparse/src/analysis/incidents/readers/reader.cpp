@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/readers/reader.h"
+
+#include <map>
+#include <tuple>
+
+#include "analysis/incidents/readers/backlog.h"
+#include "analysis/incidents/signals.h"
+#include "kparse/saturate.h"
+
+namespace kparse::analysis::incidents::readers {
+namespace {
+
+/// A state that is older at the end of the capture is that of a reader that has gone. Kafka Connect commits every
+/// minute.
+constexpr std::int64_t longest_silence = 70 * second;
+/// Rates vary by this factor in a short capture. Timestamps that claim more are not the times of the writes.
+constexpr double rate_tolerance = 2;
+/// Waits that grow by less than this share of the time are the jitter of a periodic job.
+constexpr double least_wait_growth = 0.25;
+/// One broker's share of a backlog changes by up to this part by chance.
+constexpr std::int64_t drift_divisor = 10;
+
+bool by_commit(const Row* row) { return !row->subject->name.empty(); }
+
+/// On a consumer's host, a partition's commits also end when a rebalance gives it to another host.
+bool has_moved_away(Facts& facts, const Row& still) {
+  if (!by_commit(&still) || still.note == "left") return false;
+  const auto of_group = [&](const Row& row) { return row.subject->name == still.subject->name; };
+  const Period last_commit = Period{still.peak_at.time_ns, still.peak_at.time_ns}.widened(least_wait, least_wait);
+  return still.last.time_ns > last_commit.to &&
+         std::ranges::any_of(facts.rows(signals::rebalancing),
+                             [&](const Row* row) { return of_group(*row) && row->period().touches(last_commit); }) &&
+         distinct(facts.rows(signals::heartbeats, of_group), &Subject::host).size() == 1;
+}
+
+/// Leaves out what the reader regularly does and recovers from.
+std::vector<RowList> setbacks_of(const Reader& reader) {
+  RowList both = reader.behind;
+  both.insert(both.end(), reader.still.begin(), reader.still.end());
+  std::vector<RowList> setbacks = bursts(both, step_time);
+  std::vector<double> ended;
+  for (const RowList& rows : setbacks)
+    if (const Row all = joined(rows); !all.open) ended.push_back(all.period().length());
+  std::ranges::sort(ended, std::greater());
+  const double usual = ended.size() > 1 ? ended[1] : 0;
+  std::erase_if(setbacks, [&](const RowList& rows) {
+    const Row all = joined(rows);
+    if (all.period().length() < rate_tolerance * usual && (all.open || ended.size() >= least_steps)) return true;
+    if (all.count < least_steps || (all_are(rows, "pausing") && !all.open)) return true;
+    // Some clients drain one partition or broker after the other. A trend already includes its own source's gains.
+    RowList gains = reader.catching_up;
+    std::erase_if(gains, [&](const Row* gain) {
+      return std::ranges::any_of(rows, [&](const Row* row) {
+        return row->note == "troughs" ||
+               (row->note == "advancing" && (by_commit(row) || row->subject->server == gain->subject->server));
+      });
+    });
+    return change_in(gains, all.period()) >= change_in(rows, all.period());
+  });
+  return setbacks;
+}
+
+/// A client that fetches all there is, and then works through it, shows its lag only by ever longer waits.
+RowList longer_waits_of(const Facts& facts, const RowList& reads) {
+  RowList highs;
+  const Row* previous = nullptr;
+  const auto is_trend = [&] {
+    if (highs.size() < least_steps) return false;
+    const Row &first = *highs.front(), &last = *highs.back();
+    const double growth = seconds(last.peak) - seconds(first.peak),
+                 length = Period{first.first.time_ns, last.first.time_ns}.length();
+    return length >= seconds(least_trend) && growth >= std::max(seconds(least_wait), least_wait_growth * length) &&
+           facts.near_end(last.first.time_ns, saturated_sum(last.peak, last.peak));
+  };
+  for (const Row* row : reads) {
+    const bool same_client = previous != nullptr && row->subject == previous->subject;
+    if (!same_client && is_trend()) return highs;
+    // In between, nothing waited.
+    if (!same_client || row->first.time_ns - previous->first.time_ns - step_time > row->peak) highs.clear();
+    previous = row;
+    if (!highs.empty() && row->first.time_ns - highs.back()->first.time_ns < step_time) {
+      if (row->peak > highs.back()->peak) highs.back() = row;
+    } else if (highs.empty() || seconds(row->peak) >= seconds(highs.back()->peak) + seconds(step_time / 2)) {
+      highs.push_back(row);
+    }
+  }
+  return is_trend() ? highs : RowList();
+}
+
+std::int64_t whole(double value) { return static_cast<std::int64_t>(std::clamp(value, 0.0, 1e18)); }
+
+/// Takes the commits' figures if they show more, since a client may have fetched what it has not processed.
+void add_backlog(Reader& reader) {
+  std::array<double, 2> sums{};
+  for (const Row* row : reader.backlogs) sums[by_commit(row) ? 1 : 0] += static_cast<double>(row->total);
+  std::erase_if(reader.backlogs, [&](const Row* row) { return by_commit(row) != (sums[1] >= sums[0]); });
+  if (reader.backlogs.empty()) return;
+  const double overdue = std::max(sums[0], sums[1]), waited = seconds(joined(reader.backlogs).peak);
+  if (!reader.state.lag || whole(sums[0]) > *reader.state.lag) {
+    reader.state.lag = whole(overdue);
+    reader.state.partial = true;
+  }
+  for (const Row* row : reader.backlogs) {
+    if (row->period().length() < seconds(step_time)) continue;
+    reader.arrivals += static_cast<double>(row->count) / row->period().length();
+    reader.change += static_cast<double>(row->value) / row->period().length();
+  }
+  // A single sample may be a burst that is read at once.
+  if (waited <= 0) return reader.state.behind_ns.reset();
+  double by_rate = 0;
+  for (const Row* row : reader.backlogs)
+    by_rate = std::max(by_rate, Period{row->peak_at.time_ns, row->last.time_ns}.length());
+  const double by_timestamps = reader.delivered.empty() ? 0 : seconds(joined(reader.delivered).peak);
+  // That rate is too high for partitions that get bursts, since it leaves out their pauses.
+  const double at_most = std::max(by_rate, reader.arrivals > 0 ? overdue / reader.arrivals : 0);
+  reader.dated = by_timestamps <= rate_tolerance * at_most && by_timestamps > by_rate / rate_tolerance;
+  const double estimate = reader.dated ? by_timestamps : by_rate;
+  reader.state.behind_ns = whole(1e9 * std::max(waited, estimate));
+  reader.state.behind_at_least = waited > estimate;
+}
+
+void add_state(const Facts& facts, Reader& reader) {
+  ReaderState& state = reader.state;
+  if (!reader.lags.empty()) {
+    const Row& lag = *reader.lags.back();
+    state.measured = lag.count;
+    state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.value, 0));
+    state.partial = state.measured < state.partitions;
+    if (lag.count > 0) state.lag = std::max<std::int64_t>(lag.total, 0);
+    if (lag.count > 0 && (lag.total == 0 || !lag.note.empty())) state.behind_ns = 0;
+  }
+  if (!reader.delivered.empty()) state.sent_again = joined(reader.delivered).count;
+  std::erase_if(reader.backlogs, [&](const Row* row) { return facts.end_ns() - row->last.time_ns > longest_silence; });
+  add_backlog(reader);
+  for (const Row* row : reader.still)
+    if (const std::int64_t length = whole(1e9 * row->period().length()); row->open && length > state.behind_ns)
+      std::tie(state.behind_ns, state.behind_at_least) = std::pair(length, true);
+  // A wait holds until the next one would have been seen. A single one may be an error of the producer's clock.
+  for (const Row* row : reader.late_reads)
+    if (facts.end_ns() - row->last.time_ns - step_time <= row->peak &&
+        joined({reader.late_reads.front(), row}).period().length() >= seconds(least_wait))
+      state.behind_ns = std::max(state.behind_ns.value_or(0), row->peak);
+
+  const auto is_open = [](const Row* row) { return row->open; };
+  if (!reader.longer_waits.empty() ||
+      (!reader.setbacks.empty() && std::ranges::any_of(reader.setbacks.back(), is_open))) {
+    state.trend = "losing";
+  } else if (!reader.backlogs.empty() && (std::ranges::any_of(reader.catching_up, is_open) ||
+                                          (state.behind_ns > facts.max_lag_ns() && reader.gains()))) {
+    state.trend = "gaining";
+  } else if (state.behind_ns && facts.captured_around(facts.end_ns()).length() >= least_length_for_trends) {
+    state.trend = "steady";
+  }
+}
+
+}  // namespace
+
+double change_in(const RowList& rows, const Period& period) {
+  std::array<double, 2> sums{};
+  for (const Row* row : rows)
+    sums[row->subject->name.empty() ? 0 : 1] += part_in(*row, static_cast<double>(row->total), period);
+  return std::max(sums[0], sums[1]);
+}
+
+bool all_are(const RowList& rows, std::string_view note) {
+  return std::ranges::all_of(rows, [&](const Row* row) { return row->note == note; });
+}
+
+std::vector<Reader> measure(Facts& facts) {
+  std::map<std::tuple<std::string, std::string, std::string, std::int64_t>, Reader> by_name;
+  const auto add = [&](const RowList& rows, RowList Reader::*list, const auto& follower_of) {
+    for (const Row* row : rows) {
+      const Subject& who = *row->subject;
+      const std::int64_t follower = follower_of(*row);
+      Culprit name{.group = who.name.empty() ? facts.group_of(who) : who.name};
+      if (name.group.empty()) name = {.address = who.host, .client_id = who.client_id};
+      if (follower >= 0) name = {.broker = static_cast<std::int32_t>(follower), .address = who.host};
+      Reader& reader = by_name[{name.group, name.client_id, name.address, follower}];
+      reader.state.who = std::move(name);
+      (reader.*list).push_back(row);
+    }
+  };
+  const auto in_value = [](const Row& row) { return row.value; };
+  const auto in_subject = [](const Row& row) { return row.subject->number; };
+  const auto nowhere = [](const Row& /*row*/) { return -1; };
+  // A group that waits for a transaction is not at fault. Whether the transaction is, its own judge decides.
+  std::map<std::pair<std::string, std::int32_t>, RowList> holds;
+  for (const Row* row : facts.rows(signals::held))
+    if (row->total >= least_trend) holds[{facts.topic(*row->subject).shown(), row->subject->number}].push_back(row);
+  const auto is_free = [&](const Row& row) {
+    const auto held = holds.find({facts.topic(*row.subject).shown(), row.subject->number});
+    return !by_commit(&row) || held == holds.end() || std::ranges::none_of(held->second, [&](const Row* hold) {
+      const Period period = hold->period().widened(2 * least_wait, least_wait);
+      return period.contains(row.first.time_ns) && period.contains(row.last.time_ns);
+    });
+  };
+  for (const LagSignals& source : {by_commits, by_fetches}) {
+    RowList still = facts.rows(source.still, is_free);
+    std::map<std::pair<std::string_view, std::int64_t>, bool> moved;  // One commit has many partitions.
+    std::erase_if(still, [&](const Row* row) {
+      // Two lost commits look like a short one.
+      if (facts.drops_packets() && row->period().length() < least_length_for_trends) return true;
+      const auto [known, added] = moved.try_emplace({row->subject->name, row->peak_at.time_ns});
+      return known->second = added ? has_moved_away(facts, *row) : known->second;
+    });
+    add(still, &Reader::still, in_value);
+    add(facts.rows(source.behind, is_free), &Reader::behind, in_value);
+    add(facts.rows(source.catching_up), &Reader::catching_up, in_value);
+    add(facts.rows(source.backlog), &Reader::backlogs, in_subject);
+  }
+  add(facts.rows(delivered), &Reader::delivered, in_subject);
+  add(facts.rows(group_lag), &Reader::lags, nowhere);
+  add(facts.rows(late_reads), &Reader::late_reads, nowhere);
+  add(facts.rows(not_reading), &Reader::not_reading, nowhere);
+  add(facts.rows(returning), &Reader::returns, nowhere);
+
+  std::vector<Reader> all;
+  all.reserve(by_name.size());
+  for (auto& [name, reader] : by_name) {
+    // Commits have all partitions of a backlog, whereas the share of one broker drifts.
+    const auto whole_backlog = std::ranges::find_if(reader.backlogs, by_commit);
+    const auto drifts = [&](const Row* row) {
+      return whole_backlog != reader.backlogs.end() && !by_commit(row) && (*whole_backlog)->total >= row->peak &&
+             row->total < row->peak / drift_divisor;
+    };
+    std::erase_if(reader.behind, drifts);
+    std::erase_if(reader.catching_up, drifts);
+    reader.setbacks = setbacks_of(reader);
+    reader.longer_waits = longer_waits_of(facts, reader.late_reads);
+    add_state(facts, reader);
+    all.push_back(std::move(reader));
+  }
+  return all;
+}
+
+}  // namespace kparse::analysis::incidents::readers

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: MIT
+// Everything that is known of one reader, from all servers and from both its fetches and its commits.
+#pragma once
+
+#include "analysis/incidents/facts.h"
+
+namespace kparse::analysis::incidents::readers {
+
+/// A group, a follower, or a client whose group is not known.
+struct Reader {
+  ReaderState state;
+  RowList behind, still, catching_up, backlogs, lags, delivered, late_reads, not_reading, returns;
+
+  std::vector<RowList> setbacks;    ///< The periods in which it lost ground or left a partition unread.
+  RowList longer_waits;             ///< Late reads, each later than the one before, up to the end. Mostly empty.
+  double arrivals = 0, change = 0;  ///< Of its overdue records, per second.
+  bool dated = false;               ///< Timestamps confirm state.behind_ns.
+
+  /// Under a sticky partitioner, one broker's partitions gain or lose a third of what arrives by chance.
+  [[nodiscard]] bool gains() const noexcept { return change < -arrivals / 2; }
+};
+
+[[nodiscard]] std::vector<Reader> measure(Facts& facts);
+/// The change of lag during `period`. Commits and fetches may show the same partitions, so the larger sum counts.
+[[nodiscard]] double change_in(const RowList& rows, const Period& period);
+[[nodiscard]] bool all_are(const RowList& rows, std::string_view note);
+
+/// Also fills in Facts::readers.
+void judge(Facts& facts, std::vector<Candidate>& found);
+
+}  // namespace kparse::analysis::incidents::readers

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: MIT
+// The report's table of groups and other readers.
+#include <fmt/format.h>
+
+#include "analysis/report/text_parts.h"
+#include "analysis/run/full_report.h"
+#include "render/human.h"
+#include "render/table.h"
+
+namespace kparse::analysis {
+namespace {
+
+using incidents::ReaderState;
+
+struct ReaderRow {
+  std::string name;
+  ReaderState state;
+  const timeline::GroupRow* history = nullptr;
+};
+
+/// The furthest behind first, and then the groups whose lag is not known.
+std::vector<ReaderRow> reader_rows(const FullReport& all, const timeline::View& timeline) {
+  std::vector<ReaderRow> rows;
+  std::map<std::string_view, std::size_t> places;
+  const auto group = [&](std::string_view name) -> ReaderRow& {
+    const auto [place, added] = places.try_emplace(name, rows.size());
+    if (added) rows.push_back({name.empty() ? "\"\"" : report::shown(name), {}});
+    return rows[place->second];
+  };
+  if (all.incidents && all.incidents->readers) {
+    for (const ReaderState& state : *all.incidents->readers) {
+      const Culprit& who = state.who;
+      if (!who.group.empty())
+        group(who.group).state = state;
+      else if (who.broker)
+        rows.push_back({fmt::format("broker {} (follower)", *who.broker), state});
+      else
+        rows.push_back({report::shown(incidents::client_name(who.client_id, who.address)), state});
+    }
+  }
+  for (const timeline::GroupRow& history : timeline.groups) group(history.name).history = &history;
+  for (const report::GroupRow* requests : report::rows_of(all.report.data.groups))
+    if (requests->calls.total() > 0) group(requests->group);
+  return rows;
+}
+
+std::string lag_text(const ReaderState& state) {
+  if (!state.lag) return std::string(report::none);
+  return (state.partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(*state.lag));
+}
+
+}  // namespace
+
+void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline) {
+  const std::vector<ReaderRow> rows = reader_rows(all, timeline);
+  if (rows.empty()) return;
+  const std::size_t most = all.report.rows_shown(8);
+  const std::string none(report::none);
+  Table table = table_with_sparklines(timeline,
+                                      {{"Group or reader"},
+                                       key_column("lag", Align::right),
+                                       {"partitions", Align::right},
+                                       {"behind", Align::right},
+                                       {"trend"},
+                                       {"peak lag", Align::right}},
+                                      {"lag over time"});
+  for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
+    const auto& [name, state, history] = rows[i];
+    table.row(
+        {name, lag_text(state), state.partitions > 0 ? fmt::format("{} of {}", state.measured, state.partitions) : none,
+         !state.behind_ns ? none
+         : *state.behind_ns == 0
+             ? "keeps up"
+             : (state.behind_at_least ? "≥ " : "") + incidents::duration_text(incidents::seconds(*state.behind_ns)),
+         state.trend.empty() ? none : std::string(state.trend),
+         history != nullptr ? human_count(static_cast<std::uint64_t>(history->lag->peak)) : none,
+
+         history != nullptr ? timeline::spark(timeline.lag(*history->lag)) : ""});
+  }
+  page.section("lag");
+  page.blank();
+  page.table(table, 0);
+  report::and_more(page, most, rows.size(), "groups and readers", all.report.data.groups.left_out > 0);
+
+  std::vector<const ReaderRow*> repeating;
+  for (const ReaderRow& row : rows)
+    if (row.state.sent_again > 0) repeating.push_back(&row);
+  sort_rows(repeating, std::greater(), [](const ReaderRow* row) { return row->state.sent_again; });
+  std::vector<std::string> items;
+  items.reserve(repeating.size());
+  for (const ReaderRow* row : repeating)
+    items.push_back(fmt::format("{} to {}", human_count(row->state.sent_again), row->name));
+  if (!items.empty())
+    page.line(2, "Records that were sent again: {}", report::listed(items, all.report.rows_shown(3), false));
+}
+
+}  // namespace kparse::analysis

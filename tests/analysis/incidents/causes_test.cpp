@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: MIT
+// One situation for each row of the table of causes.
+#include "analysis/incidents/causes.h"
+
+#include <gtest/gtest.h>
+
+namespace kparse::analysis::incidents {
+namespace {
+
+using enum Fault;
+
+struct Situation {
+  const char* what;
+  Fault cause, effect;
+  bool listed = false;
+};
+
+const Situation situations[] = {
+    {"a rejected login has an error code", failed_logins, rejections},
+    {"a stopped consumer lags", stopped_consumer, lag},
+    {"a group waits for a dead member", stopped_consumer, long_waits},
+    {"members do not fetch while they rebalance", rebalance_storm, stopped_consumer},
+    {"a member that was removed starts at its last commit", slow_polls, repeats},
+    {"a poison record restarts its consumer", repeats, rebalance_storm},
+    {"a quota holds a consumer back", throttled, old_lag},
+    {"a rejected client connects again", failed_logins, failed_connections},
+    {"a refused write aborts its transaction", rejections, aborts},
+    {"errors make a client ask for Metadata", retries, load},
+    {"a hot partition overwhelms its consumer", hot_partition, lag},
+    {"a throttled producer sends larger batches", throttled, hot_partition},
+    {"consumers reset after a truncation", truncated_log, offset_reset},
+    {"a dead broker refuses connections", broker_down, failed_connections},
+    {"a dead host acknowledges nothing", broker_down, dead_path},
+    {"a dead broker is silent", broker_down, broker_stall},
+    {"a frozen broker does not replicate", broker_stall, slow_follower},
+    {"a failed disk moves leaders", broker_errors, retries},
+    {"writes wait for a follower", slow_follower, late_replication},
+    {"transactions time out on a frozen broker", broker_stall, fenced},
+    {"requests fail during a failover", controller_failover, retries},
+    {"a dead path stops a consumer", dead_path, stopped_consumer},
+    {"a dead path stops a follower", dead_path, slow_follower},
+    {"a slow path causes retransmissions", slow_path, packet_loss},
+    {"a black hole looks like a dead path", black_hole, dead_path},
+    {"a slow broker has late responses", slow_broker, late_responses},
+    {"a slow broker holds consumers back", slow_broker, lag},
+    {"another controller takes over", broker_down, controller_failover, true},
+    {"a dead broker leaves the ISR", broker_down, too_few_replicas, true},
+};
+
+Candidate incident_of(Fault fault, std::int64_t start_s) {
+  Candidate made;
+  made.cause = "some-cause";
+  made.fault = fault;
+  made.start_ns = start_s * second;
+  made.end_ns = made.start_ns + 20 * second;
+  made.culprit = {.address = "10.0.0.1:9092", .topic = "orders"};
+  made.servers = {"10.0.0.1:9092"};
+  made.hosts = {"10.0.1.1"};
+  made.affected = {"app"};
+  if (fault == failed_logins || fault == rejections) made.errors = {58};
+  return made;
+}
+
+std::vector<Candidate> roots_of(std::vector<Candidate> all) {
+  Summary summary;
+  summary.observations.emplace().last.time_ns = 1000 * second;
+  absorb_symptoms(Facts(summary), all, summary.run);
+  return all;
+}
+
+TEST(Causes, AnEffectAtTheSameTimeIsExplained) {
+  for (const Situation& s : situations) {
+    const auto roots = roots_of({incident_of(s.cause, 100), incident_of(s.effect, 101)});
+    EXPECT_EQ(roots.front().fault, s.cause) << s.what;
+    EXPECT_EQ(roots.size(), s.listed ? 2U : 1U) << s.what;
+    EXPECT_EQ(!roots.back().caused_by.empty(), s.listed) << s.what;
+  }
+}
+
+TEST(Causes, ALaterOneIsNot) {
+  for (const Situation& s : situations) {
+    const auto roots = roots_of({incident_of(s.cause, 100), incident_of(s.effect, 300)});
+    EXPECT_EQ(roots.size(), 2U) << s.what;
+    EXPECT_EQ(roots.back().caused_by, "") << s.what;
+  }
+}
+
+TEST(Causes, AClientsFaultLeavesOtherClientsAlone) {
+  Candidate other = incident_of(lag, 101);
+  other.culprit = {.topic = "clicks"};
+  other.hosts = {"10.0.1.2"};
+  other.affected = {"other"};
+  for (const Fault fault : {stopped_consumer, throttled, rejections, hot_partition, dead_path})
+    EXPECT_EQ(roots_of({incident_of(fault, 100), other}).size(), 2U) << static_cast<int>(fault);
+}
+
+}  // namespace
+}  // namespace kparse::analysis::incidents
