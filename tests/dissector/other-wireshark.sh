@@ -61,7 +61,7 @@ fi
 mkdir -p "$root/kparse"
 rm -rf "$root/kparse/source"
 mkdir "$root/kparse/source"
-cp -a CMakeLists.txt CHANGELOG.md LICENSE cmake libkparse dissector tools "$root/kparse/source/"
+cp -a CMakeLists.txt CHANGELOG.md LICENSE libkparse dissector tools "$root/kparse/source/"
 
 inside() { chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/tmp LC_ALL=C.UTF-8 "$@"; }
 if [ -n "${KPARSE_WITH_COMMAND:-}" ]; then

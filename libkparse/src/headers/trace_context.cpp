@@ -2,6 +2,7 @@
 #include "headers/trace_context.h"
 
 #include <algorithm>
+#include <bit>
 #include <charconv>
 #include <cstddef>
 #include <cstring>
@@ -194,8 +195,15 @@ std::optional<TraceId> datadog_trace_id(const Record& record) noexcept {
 int trace_header(std::string_view name) noexcept {
   const auto all = header_conventions();
   if (same_text(name, all[0].pattern)) return 0;
-  for (std::size_t i = all.size(); i-- > 0;)
-    if ((bit_of(all[i].carrier) & tracing_marks) != 0 && fits_pattern(name, all[i].pattern)) return static_cast<int>(i);
+  // Lint asks for every header of every record, and the first letter rules out nearly all patterns.
+  static const auto by_letter = [&] {
+    std::array<std::uint64_t, 32> patterns{};
+    for (std::size_t i = 0; i < all.size(); ++i)
+      if ((bit_of(all[i].carrier) & tracing_marks) != 0) patterns[all[i].pattern[0] & 31] |= std::uint64_t{1} << i;
+    return patterns;
+  }();
+  for (std::uint64_t left = name.empty() ? 0 : by_letter[name[0] & 31]; left != 0; left ^= std::bit_floor(left))
+    if (const int i = 63 - std::countl_zero(left); fits_pattern(name, all[i].pattern)) return i;
   return -1;
 }
 

@@ -100,7 +100,7 @@ std::size_t width_of(std::string_view text) noexcept {
       continue;
     }
     char32_t code = 0;
-    const std::size_t length = decode_utf8(text, code);
+    const std::size_t length = static_cast<unsigned char>(text[0]) < 0x80 ? 0 : decode_utf8(text, code);
     if (length == 0) {
       ++width;
       text.remove_prefix(1);
