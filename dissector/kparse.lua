@@ -18,7 +18,8 @@ function modules.body()
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
-local read_records = require("records")
+local legacy = require("legacy")
+local records = require("records")
 local schema = require("schema")
 local secrets = require("secrets")
 local add, hidden, set_text, fail = items.add, items.hidden, items.set_text, bytes.fail
@@ -111,15 +112,19 @@ local function read_string(message, tree, row, scope)
   if mark == "configValue" and secrets.is_secret_config(scope.config or "", message.data:sub(at + 1, at + size)) then
     message.sensitive[scope.at] = true
   end
-  if size < 0 then return set_text(add(tree, row.field, tvb, at, 0, ""), row.label, ": null") end
+  if size < 0 then return set_text(add(tree, row.field, tvb, at, 0, "", legacy.NULL), row.label, ": null") end
   if message.api.name == "FindCoordinator" and is_group_key(message, scope) then mark = "group" end
-  if not (mark or (tree and items.wanted[row.field])) then return end
+  local is_key = message.api.name == "FindCoordinator" and message.is_request and not row.array
+  if not (mark or is_key or (tree and items.wanted[row.field])) then return end
   local text = message.data:sub(at + 1, at + size)
   if mark == "configName" then scope.config = text end
   if not tree then return end
   text = bytes.clean(text)
   if mark == "configValue" and scope.sensitive and size > 0 then size, text = 0, "(redacted)" end
   add(tree, row.field, tvb, at, size, text)
+  if is_key then
+    hidden(tree, message.version == 0 and legacy.consumer_group or legacy.coordinator_key, tvb, at, size, text)
+  end
   if mark == "topic" then
     scope.topic = text
     add_topic(message, tree, scope, at, size, text, hidden)
@@ -151,13 +156,16 @@ local function read_record_set(message, tree, row, scope)
   local size, at, data = length(message, 4, row.label), message.at, message.data
   if size < 0 then return set_text(add(tree, row.field, message.tvb, at, 0, 0), row.label, ": null") end
   local stop = math.min(at + size, #data)
+  if message.record_sets and at + size <= message.stop and not scope.has_position then
+    table.insert(message.record_sets, { at = at, stop = stop })
+  end
   if tree and at + size <= message.stop then
     local has_secrets = message.redacts and message.topic == secrets.METADATA_TOPIC
     message.hides = message.hides or has_secrets
     local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)
     set_text(item, row.label, ": ", size, " bytes")
     -- Of the pieces of a snapshot, only the first begins with a batch.
-    if not scope.has_position then read_records(message, item or tree, at, stop, has_secrets) end
+    if not scope.has_position then records.read(message, item or tree, at, stop, has_secrets) end
   end
   take(message, size, row.label)
 end
@@ -180,7 +188,7 @@ local function read_array(message, tree, row, scope)
   local item = add(tree, row.fields and row.field or fields.array, tvb, start, 0, row.fields and count)
   set_text(item, row.label, ": ", count < 0 and "null" or count)
   if count > message.stop - message.at then
-    fail(("%s has %d elements, but only %d bytes are left"):format(row.label, count, message.stop - message.at))
+    fail(("%s has %.0f elements, but only %.0f bytes are left"):format(row.label, count, message.stop - message.at))
   end
   for index = 0, count - 1 do
     if row.fields then
@@ -307,6 +315,13 @@ function body.fits(message, version)
   return false
 end
 
+-- Returns where the record sets are. It reads a copy of the message, from the `start` of its body.
+local function find_record_sets(message, layout, start, stop)
+  local copy = setmetatable({ at = start, stop = stop, record_sets = {} }, { __index = message })
+  fits(copy, layout)
+  return copy.record_sets
+end
+
 -- Calls bytes.fail().
 function body.read(message, tree, version)
   local kind = kind_of(message)
@@ -314,7 +329,7 @@ function body.read(message, tree, version)
   if #layouts == 0 or version < 0 then fail("Version " .. version .. " is not known here", "unknown") end
   message.hides = message.redacts and kind.secrets
   read_header_tags(message, tree, version)
-  local layout, start = layouts[1], message.at
+  local layout, start, stop = layouts[1], message.at, message.stop
   for _, other in ipairs(#layouts > 1 and layouts or {}) do
     if fits(message, other) then layout = other break end
   end
@@ -327,6 +342,7 @@ function body.read(message, tree, version)
     if failure then fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind) end
   end
   use(message, layout)
+  function message.find_record_sets() return find_record_sets(message, layout, start, stop) end
   local item = add(tree, kind.field, message.tvb, start, 0)
   read_struct(message, item or tree, layout.fields)
   close(message, item, start)
@@ -375,6 +391,11 @@ function boundaries.is_request(data, at, expected, last_client_id)
   if not bytes.is_text(client_id) then return expected and client_id == last_client_id end
   if stop > #data then return #client_id >= (expected and 1 or 4) or (expected and client_id == last_client_id) end
   return expected or fits(data, after, stop, api, version, true), true
+end
+
+-- The heuristic for traffic that is not known to be Kafka.
+function boundaries.starts_with_request(tvb)
+  return tvb:len() >= 14 and tvb:raw(0, 1) <= "\6" and boundaries.is_request(tvb:raw(), 0, false)
 end
 
 -- The place of the oldest request with this correlation id among those that wait for a response.
@@ -440,8 +461,9 @@ function bytes.fail(text, kind)
   error({ text = text, kind = kind }, 0)
 end
 
+-- In Lua 5.2, %d raises an error from 2^31 on where a long has 32 bits, as on Windows.
 function bytes.fail_short(what, size, left)
-  bytes.fail(("%s needs %d bytes, but %d are left"):format(what, size, left))
+  bytes.fail(("%s needs %.0f bytes, but %.0f are left"):format(what, size, left))
 end
 
 -- Returns what bytes.fail() was given, or nil. Any other error is a bug, and is raised again.
@@ -535,6 +557,8 @@ function modules.decompress()
 -- Kafka's codecs. The checksums inside them are not verified.
 local bytes = require("bytes")
 local byte, floor, fail, little_endian = string.byte, math.floor, bytes.fail, bytes.little_endian
+
+local decompress = {}
 
 local CHUNK, WINDOW = 4096, 131072
 
@@ -685,11 +709,16 @@ local function zstd_bound(data)
   return bound
 end
 
+local function zstd_function(range)
+  local offered, uncompress = pcall(function() return range.uncompress_zstd end)
+  return offered and uncompress
+end
+
 local function zstd(data, range, budget)
   local bound = zstd_bound(data)
   if bound > 4 * budget.bytes then too_large() end
-  local offered, uncompress = pcall(function() return range.uncompress_zstd end)
-  if not (offered and uncompress) then fail("Not decompressed: this Wireshark offers no zstd to Lua", "limit") end
+  local uncompress = zstd_function(range)
+  if not uncompress then fail("Not decompressed: this Wireshark offers no zstd to Lua", "limit") end
   local ok, plain = pcall(uncompress, range, "Decompressed records")
   budget.bytes = budget.bytes - (ok and plain and plain:len() or math.floor(bound / 4))
   if not (ok and plain) then fail("The zstd data is broken") end
@@ -701,7 +730,7 @@ local CODECS = { require("inflate"), snappy, lz4 }
 
 -- Returns the content of `range` as a string, and as a Tvb if there is one already. Its size is taken from
 -- `budget.bytes`. Calls bytes.fail().
-return function(codec, range, budget)
+function decompress.one(codec, range, budget)
   local data = range:len() > 0 and range:raw() or ""
   if codec == 4 then return zstd(data, range, budget) end
   if budget.bytes <= 0 then too_large() end
@@ -711,6 +740,59 @@ return function(codec, range, budget)
   if failure then fail(failure.text, failure.kind) end
   return out.finish()
 end
+
+-- Wireshark adds a byte tab for each call of its zstd function. So many batches are decompressed in one call, each
+-- followed by a frame that holds only SEPARATOR.
+local SEPARATOR, FEW_TABS = "\255kparse: end of batch\254", 4
+local SEPARATOR_FRAME = "\40\181\47\253\32" .. string.char(#SEPARATOR, #SEPARATOR * 8 + 1, 0, 0) .. SEPARATOR
+
+-- Gives `data` to the zstd parts from `first` on, as far as the budget allows. Returns whether it did.
+local function zstd_together(parts, first, budget)
+  local chosen, frames, bound = {}, {}, 0
+  for i = first, #parts do
+    local data = parts[i].codec == 4 and parts[i].range:len() > 0 and parts[i].range:raw()
+    if data and not bytes.try(function() bound = bound + zstd_bound(data) end) then
+      if bound > 4 * budget.bytes then break end
+      chosen[#chosen + 1], frames[#frames + 1] = parts[i], data .. SEPARATOR_FRAME
+    end
+  end
+  if #chosen <= FEW_TABS then return false end
+  local range = ByteArray.new(table.concat(frames), true):tvb("Compressed records")()
+  local ok, plain = pcall(zstd_function(range), range, "Output of zstd")
+  local size = ok and plain and plain:len() - #chosen * #SEPARATOR
+  budget.zstd_failed = true
+  if not size or size > budget.bytes then return false end
+  local all, pieces, at = plain:raw(), {}, 1
+  for i = 1, #chosen do
+    local from, to = all:find(SEPARATOR, at, true)
+    if not from then return false end
+    pieces[i], at = all:sub(at, from - 1), to + 1
+  end
+  if at <= #all then return false end -- A record contains the separator.
+  for i, part in ipairs(chosen) do part.data = pieces[i] end
+  budget.bytes, budget.zstd_failed = budget.bytes - size, false
+  return true
+end
+
+-- Each part has a `codec` and a `range`. It gets a `failure`, or else its `data` and a `tvb` of it, unless it is empty.
+-- The parts share one byte tab, because thousands of tabs stall the GUI.
+function decompress.all(parts, budget)
+  local shared, pieces, together = {}, {}, not budget.zstd_failed
+  for i, part in ipairs(parts) do
+    if together and part.codec == 4 and not part.data then
+      together = zstd_function(part.range) and zstd_together(parts, i, budget)
+    end
+    if not part.data then
+      part.failure = bytes.try(function() part.data, part.tvb = decompress.one(part.codec, part.range, budget) end)
+    end
+    if part.data and #part.data > 0 and not part.tvb then shared[#shared + 1], pieces[#pieces + 1] = part, part.data end
+  end
+  if #shared == 0 then return end
+  local tvb, at = ByteArray.new(table.concat(pieces), true):tvb("Decompressed records"), 0
+  for _, part in ipairs(shared) do part.tvb, at = tvb(at, #part.data):tvb(), at + #part.data end
+end
+
+return decompress
 end
 
 function modules.fields()
@@ -718,11 +800,15 @@ function modules.fields()
 local schema = require("schema")
 local fields, by_name = { all = {}, experts = {}, headers = {} }, {}
 
-local function field(name, label, kind, names, display)
+function fields.register(name, label, kind, names, display)
   local unsigned = {}
   for value, text in pairs(names or {}) do unsigned[value % 4294967296] = text end
-  by_name[name] = ProtoField.new(label, "kparse." .. name, ftypes[kind], names and unsigned, display)
-  table.insert(fields.all, by_name[name])
+  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names and unsigned, display))
+  return fields.all[#fields.all]
+end
+
+local function field(name, ...)
+  by_name[name] = fields.register("kparse." .. name, ...)
   return by_name[name]
 end
 
@@ -773,6 +859,7 @@ for name, row in pairs({
   remark = { "PROTOCOL", "NOTE", "Unusual, but known to occur" },
   limit = { "UNDECODED", "NOTE", "Output truncated" },
   bytesLost = { "SEQUENCE", "WARN", "Bytes missing from the capture" },
+  segmentSkipped = { "SEQUENCE", "NOTE", "A retransmitted or out-of-order segment is not decoded" },
   resync = { "SEQUENCE", "WARN", "Bytes skipped to find the next message" },
   responseMissing = { "SEQUENCE", "NOTE", "The response is not in this capture" },
   errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },
@@ -1004,6 +1091,7 @@ end
 function modules.items()
 -- Adds items to Wireshark's tree. They are slow in Lua, so a tree that nobody sees gets only what a filter or a column
 -- asks for. Without a tree, these functions do nothing.
+local aliases = require("legacy").aliases
 local bytes = require("bytes")
 local fields = require("fields")
 local items = {}
@@ -1018,7 +1106,8 @@ function items.begin(tree)
   items.visible = tree.visible
   items.wanted = setmetatable({}, {
     __index = function(known, field)
-      known[field] = count < MOST_ITEMS and root:referenced(field)
+      known[field] = count < MOST_ITEMS and (root:referenced(field) or aliases[field] and known[aliases[field]])
+        or false
       return known[field]
     end,
   })
@@ -1032,11 +1121,20 @@ local function has_room(tree)
   return count < MOST_ITEMS
 end
 
--- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes.
-function items.add(tree, field, tvb, at, size, value)
+local function add_item(tree, field, range, value)
+  if value == nil then return tree:add(field, range) end
+  return tree:add(field, range, value)
+end
+
+-- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes. The field's alias gets the same
+-- value, unless there is an `alias_value`.
+function items.add(tree, field, tvb, at, size, value, alias_value)
   if not (tree and items.wanted[field] and has_room(tree)) then return nil end
-  if value == nil then return tree:add(field, tvb(at, size)) end
-  return tree:add(field, tvb(at, size), value)
+  local range, alias = tvb(at, size), aliases[field]
+  if alias and items.wanted[alias] and has_room(tree) then
+    add_item(tree, alias, range, alias_value or value):set_hidden()
+  end
+  return add_item(tree, field, range, value)
 end
 local add = items.add
 
@@ -1086,6 +1184,223 @@ end
 return items
 end
 
+function modules.legacy()
+-- The common fields of Wireshark's own dissector, so that existing kafka.* filters work. They are a subset of
+-- dissector/fields/legacy_table.cpp. An alias is a hidden item with the bytes and the value of one of kparse's items,
+-- so it is redacted whenever that item is.
+local fields = require("fields")
+local names = require("legacy_names")
+local schema = require("schema")
+local legacy = { aliases = {}, NULL = "[ Null ]" }
+
+-- `of` names a member of `fields`. `rows` selects rows of the schema by path, or else by name, or else by @mark.
+local FIELDS = {
+  { "len", "Length", "INT32", of = "length" },
+  { "api_key", "API Key", "INT16", names.apis, of = "api_key" },
+  { "request_key", "API Key", "INT16", names.apis },
+  { "response_key", "API Key", "INT16", names.apis },
+  { "api_version", "API Version", "INT16" },
+  { "request.version", "API Version", "INT16" },
+  { "response.version", "API Version", "INT16" },
+  { "correlation_id", "Correlation ID", "INT32", of = "correlation_id" },
+  { "client_id", "Client ID", "STRING", rows = "clientId" },
+  { "request_frame", "Request Frame", "FRAMENUM", of = "request_in" },
+  { "response_frame", "Response Frame", "FRAMENUM", of = "response_in" },
+
+  { "topic_name", "Topic Name", "STRING", rows = "@topic" },
+  { "partition_id", "Partition ID", "INT32", rows = "@partition" },
+  { "forgotten_topic_name", "Forgotten Topic Name", "STRING", rows = "FetchRequest.forgottenTopicsData.topic" },
+  { "forgotten_topic_partition", "Forgotten Topic Partition", "INT64",
+    rows = "FetchRequest.forgottenTopicsData.partitions ShareFetchRequest.forgottenTopicsData.partitions" },
+  { "error", "Error", "INT16", names.errors, rows = "@error" },
+  { "error_message", "Error Message", "STRING", rows = "errorMessage" },
+  { "offset", "Offset", "INT64", of = "batch_baseOffset",
+    rows = [[@offset baseOffset fetchOffset committedOffset highWatermark endOffset lowWatermark oldStyleOffsets
+      DeleteRecordsRequest.topics.partitions.offset ListOffsetsResponse.topics.partitions.offset]] },
+  { "first_offset", "First Offset", "INT64", rows = "firstOffset" },
+  { "last_stable_offset", "Last Stable Offset", "INT64", rows = "lastStableOffset" },
+  { "log_start_offset", "Log Start Offset", "INT64", rows = "logStartOffset" },
+  { "consumer_group", "Consumer Group", "STRING", rows = "@group" },
+  { "group_id", "Group ID", "STRING", rows = "OffsetFetchRequest.groups.groupId OffsetFetchResponse.groups.groupId" },
+  { "coordinator_key", "Coordinator Key", "STRING", rows = "coordinatorKeys FindCoordinatorResponse.coordinators.key" },
+  { "group_leader_id", "Leader ID", "STRING", rows = "JoinGroupResponse.leader" },
+  { "member_id", "Consumer Group Member ID", "STRING", rows = "@member" },
+  { "member_epoch", "Member Epoch", "INT32", rows = "memberEpoch" },
+  { "generation_id", "Generation ID", "INT32", rows = "@generation" },
+  { "transactional_id", "Transactional ID", "STRING", rows = "@transactionalId" },
+  { "producer_id", "Producer ID", "INT64", of = "batch_producerId", rows = "@producerId" },
+  { "producer_id_start", "First Producer ID", "INT64", rows = "producerIdStart" },
+  { "producer_epoch", "Producer Epoch", "INT16", of = "batch_producerEpoch", rows = "@producerEpoch producerEpoch" },
+  { "required_acks", "Required Acks", "INT16", names.acks, rows = "@acks" },
+  { "throttle_time", "Throttle time", "INT32", rows = "@throttle" },
+
+  { "message_size", "Message Size", "INT32", of = "batch_batchLength" },
+  { "batch_codec", "Compression Codec", "UINT16", names.codecs },
+  { "batch_size", "Size", "UINT32", of = "batch_count" },
+  { "message_key", "Key", "BYTES", of = "record_key" },
+  { "message_value", "Value", "BYTES", of = "record_value" },
+  { "header", "Header", "STRING", of = "record_header" },
+  { "header_key", "Header Key", "STRING", of = "record_header_name" },
+  { "header_value", "Header Value", "BYTES", of = "record_header_value" },
+}
+local ROW_TYPES = { STRING = { string = true }, INT16 = { int16 = true }, INT32 = { int16 = true, int32 = true },
+  INT64 = { int32 = true, int64 = true } }
+
+local rules = {}
+for _, entry in ipairs(FIELDS) do
+  local field = fields.register("kafka." .. entry[1], table.unpack(entry, 2, 4))
+  legacy[entry[1]:gsub("%.", "_")] = field
+  if entry.of then legacy.aliases[fields[entry.of]] = field end
+  for word in (entry.rows or ""):gmatch("%S+") do rules[word] = { field = field, types = ROW_TYPES[entry[3]] } end
+end
+
+-- Wireshark's own dissector does not decode tagged fields.
+local function add_aliases(rows, prefix)
+  for _, row in ipairs(rows) do
+    if not row.tag then
+      local path = prefix .. "." .. row.name
+      local rule = rules[path] or rules[row.name] or rules["@" .. (row.mark or "")]
+      if rule and rule.types[row.type] then legacy.aliases[row.field] = rule.field end
+      add_aliases(row.fields or {}, path)
+    end
+  end
+end
+
+for _, api in pairs(schema.apis) do
+  for _, side in ipairs({ "Request", "Response" }) do
+    local message = api[side:lower()]
+    add_aliases(message.fields, api.name .. side)
+    for _, layout in ipairs(message.alternatives or {}) do add_aliases(layout.fields, api.name .. side) end
+  end
+end
+
+return legacy
+end
+
+function modules.legacy_names()
+-- The names that Wireshark 4.0's own dissector gives to numbers (`tshark -G values`), for filters such as
+-- kafka.error != "No Error". Lua cannot read them from Wireshark. Other numbers have Kafka's names.
+local schema = require("schema")
+local names = {
+  apis = { [2] = "Offsets" },
+  acks = { [-1] = "Full ISR", [0] = "Not Required", "Leader" },
+  codecs = { [0] = "None", "Gzip", "Snappy", "LZ4", "Zstd" },
+}
+
+names.errors = {
+  [-1] = "Unexpected Server Error", [0] = "No Error", [1] = "Offset Out Of Range", [2] = "Invalid Message",
+  [3] = "Unknown Topic or Partition", [4] = "Invalid Message Size", [5] = "Leader Not Available",
+  [6] = "Not Leader For Partition", [7] = "Request Timed Out", [8] = "Broker Not Available",
+  [10] = "Message Size Too Large", [11] = "Stale Controller Epoch Code", [12] = "Offset Metadata Too Large",
+  [14] = "Offsets Load In Progress", [15] = "The Coordinator is not Available", [16] = "Not Coordinator For Consumer",
+  [17] = "Invalid topic", [18] = "Message batch larger than configured server segment size",
+  [19] = "Not enough in-sync replicas", [20] = "Message(s) written to insufficient number of in-sync replicas",
+  [21] = "Invalid required acks value", [22] = "Specified group generation id is not valid",
+  [23] = "Inconsistent group protocol", [24] = "Invalid group.id", [25] = "Unknown member",
+  [26] = "Invalid session timeout", [27] = "Group rebalance in progress", [28] = "Commit offset data size is not valid",
+  [29] = "Topic authorization failed", [30] = "Group authorization failed", [31] = "Cluster authorization failed",
+  [32] = "Invalid timestamp", [33] = "Unsupported SASL mechanism", [34] = "Illegal SASL state",
+  [35] = "Unsupported version", [36] = "Topic already exists", [37] = "Invalid number of partitions",
+  [38] = "Invalid replication-factor", [39] = "Invalid replica assignment", [40] = "Invalid configuration",
+  [41] = "Not controller", [42] = "Invalid request", [43] = "Unsupported for Message Format", [44] = "Policy Violation",
+  [45] = "Out of Order Sequence Number", [46] = "Duplicate Sequence Number", [47] = "Invalid Producer Epoch",
+  [48] = "Invalid Transaction State", [49] = "Invalid Producer ID Mapping", [50] = "Invalid Transaction Timeout",
+  [51] = "Concurrent Transactions", [52] = "Transaction Coordinator Fenced",
+  [53] = "Transactional ID Authorization Failed", [54] = "Security Disabled", [55] = "Operation not Attempted",
+  [56] = "Kafka Storage Error", [57] = "Log Directory not Found", [58] = "SASL Authentication failed",
+  [59] = "Unknown Producer ID", [60] = "Partition Reassignment in Progress", [61] = "Delegation Token Auth Disabled",
+  [62] = "Delegation Token not Found", [63] = "Delegation Token Owner Mismatch",
+  [64] = "Delegation Token Request not Allowed", [65] = "Delegation Token Authorization Failed",
+  [66] = "Delegation Token Expired", [67] = "Supplied Principal Type Unsupported", [68] = "Not Empty Group",
+  [69] = "Group ID not Found", [70] = "Fetch Session ID not Found", [71] = "Invalid Fetch Session Epoch",
+  [72] = "Listener not Found", [73] = "Topic Deletion Disabled", [74] = "Fenced Leader Epoch",
+  [75] = "Unknown Leader Epoch", [76] = "Unsupported Compression Type", [77] = "Stale Broker Epoch",
+  [78] = "Offset not Available", [79] = "Member ID Required", [80] = "Preferred Leader not Available",
+  [81] = "Group Max Size Reached", [82] = "Fenced Instance ID",
+  [83] = "Eligible topic partition leaders are not available", [84] = "Leader election not needed for topic partition",
+  [85] = "No partition reassignment is in progress",
+  [86] = "Deleting offsets of a topic is forbidden while the consumer group is actively subscribed to it",
+  [87] = "This record has failed the validation on broker and hence will be rejected",
+  [88] = "There are unstable offsets that need to be cleared",
+}
+
+for key, api in pairs(schema.apis) do names.apis[key] = names.apis[key] or api.name end
+for code, name in pairs(schema.errors) do names.errors[code] = names.errors[code] or name end
+
+return names
+end
+
+function modules.losses()
+-- Warns where records may be missing. TCP does not call a dissector for the segments that it drops or holds back, so
+-- this runs after each packet and reads TCP's own analysis. The first pass may have no tree and therefore no fields,
+-- so nothing that is read from them is kept.
+local boundaries = require("boundaries")
+local fields = require("fields")
+local ports = require("ports")
+local stream = require("stream")
+local losses = {}
+
+local tcp = {}
+for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.lost_segment", "analysis.keep_alive",
+  "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission" }) do
+  tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
+end
+
+local TCP_PORTS = 2
+local GAP = "A TCP segment is missing or late, so Kafka records may be missing. "
+  .. "If it arrives later, turn on tcp.reassemble_out_of_order"
+local BLOCKING_GAP = "A TCP segment is missing or late. If it was never captured, all later Kafka records in its "
+  .. "direction may be missing: turn off tcp.reassemble_out_of_order"
+local UNFINISHED = "These bytes are not decoded, so Kafka records may be missing: their message was not captured whole"
+local BLOCKED = UNFINISHED .. ", or tcp.reassemble_out_of_order is waiting for an earlier segment"
+local SKIPPED = "This retransmitted or out-of-order segment is not decoded. "
+  .. "Unless it is a duplicate, Kafka records may be missing: see tcp.reassemble_out_of_order"
+local OTHER_DISSECTOR = "The dissector of the client's port took this Kafka request, so records may be missing. "
+  .. "Turn on tcp.try_heuristic_first"
+local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
+local printed = {}
+
+function losses.reset()
+  printed = {}
+end
+
+local function is_request_taken(pinfo)
+  local payload = ports.has_other_dissector(pinfo.src_port) and not stream.was_dissected(pinfo) and tcp.payload()
+  return payload and payload.len > 0 and boundaries.starts_with_request(payload.range:tvb())
+end
+
+-- Returns one of the texts above, or nil.
+local function segment_warning(pinfo, progress)
+  local reorders = get_preference("tcp.reassemble_out_of_order")
+  local is_used = stream.was_dissected(pinfo) or tcp.reassembled_in()
+  if tcp.ack_lost_segment() or (tcp.lost_segment() and not (reorders and is_used)) then
+    return reorders and BLOCKING_GAP or GAP
+  end
+  if tcp.out_of_order() or tcp.retransmission() then return not is_used and tcp.payload() and SKIPPED or nil end
+  if pinfo.number == progress.first and not get_preference("tcp.analyze_sequence_numbers") then return UNCHECKED end
+  if not pinfo.visited or pinfo.number < progress.last then return nil end
+  local is_held = pinfo.number > progress.last and not is_used and tcp.segment_data() and not tcp.keep_alive()
+  if is_held or (pinfo.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
+end
+
+function losses.check(proto, tvb, pinfo, root)
+  if pinfo.port_type ~= TCP_PORTS or proto.prefs.give_way then return end
+  local progress = stream.progress(pinfo)
+  local text = proto.prefs.heuristic and not (progress and progress.first) and is_request_taken(pinfo)
+    and OTHER_DISSECTOR or progress and segment_warning(pinfo, progress)
+  if not text then return end
+  local tree = root:add(proto, tvb(0, 0)):append_text(", records may be missing")
+  tree:add_proto_expert_info(fields.experts[text == SKIPPED and "segmentSkipped" or "bytesLost"], text)
+  -- A filter on records hides the packets with these expert items. Most skipped segments are only duplicates.
+  if not (gui_enabled() or printed[text] or text == SKIPPED) then
+    printed[text] = true
+    io.stderr:write("kparse: packet ", pinfo.number, ": ", text, ".\n")
+  end
+end
+
+return losses
+end
+
 function modules.main()
 -- Registers the protocol, unless the native plugin or another copy of this file has done so.
 local registered, proto = pcall(Proto.new, "kparse", "Kafka (kparse)")
@@ -1093,6 +1408,8 @@ if not registered then return end
 
 local boundaries = require("boundaries")
 local fields = require("fields")
+local losses = require("losses")
+local ports = require("ports")
 local stream = require("stream")
 require("header_fields")
 
@@ -1114,27 +1431,38 @@ function proto.dissector(tvb, pinfo, tree)
   return stream.dissect(proto, tvb, pinfo, tree)
 end
 
+-- A protocol has only one dissector in Lua.
+local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
+local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
+
 local function heuristic(tvb, pinfo, tree)
   if not prefs.heuristic or prefs.give_way or tvb:len() == 0 then return false end
-  if not stream.is_known(pinfo) then
-    if tvb:len() < 14 or tvb:raw(0, 1) > "\6" or not boundaries.is_request(tvb:raw(), 0, false) then return false end
-  end
-  if stream.is_other_protocol(tvb, pinfo) then return false end
+  local is_known = stream.is_known(pinfo)
+  if not is_known and pinfo.visited and not stream.was_dissected(pinfo) then return false end
+  if not (is_known or boundaries.starts_with_request(tvb)) or stream.is_other_protocol(tvb, pinfo) then return false end
+  if not (is_known or pinfo.visited) then ports.learn(pinfo.dst_port, learned_proto) end
   stream.dissect(proto, tvb, pinfo, tree)
   return true
 end
 proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", heuristic)
+DissectorTable.get("tcp.port"):add_for_decode_as(proto)
 
-local ports, claimed = DissectorTable.get("tcp.port"), ""
-ports:add_for_decode_as(proto)
+function learned_proto.dissector(tvb, pinfo, tree)
+  local is_contested = ports.has_other_dissector(pinfo.src_port) or ports.has_other_dissector(pinfo.dst_port)
+  return is_contested and heuristic(tvb, pinfo, tree) and tvb:len() or 0
+end
 
--- Wireshark's own dissector takes its port again whenever preferences are applied.
+function losses_proto.dissector(tvb, pinfo, tree)
+  losses.check(proto, tvb, pinfo, tree)
+  return 0
+end
+register_postdissector(losses_proto)
+
 function proto.init()
   stream.reset()
-  if claimed ~= "" then ports:remove(claimed, proto) end
-  claimed = prefs.give_way and "" or prefs["tcp.port"]
-  if claimed ~= "" then ports:add(claimed, proto) end
+  losses.reset()
+  ports.reset(proto, prefs.give_way and "" or prefs["tcp.port"], learned_proto)
 end
 end
 
@@ -1145,6 +1473,7 @@ local boundaries = require("boundaries")
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
+local legacy = require("legacy")
 local add, generated, hidden = items.add, items.generated, items.hidden
 local messages = {}
 
@@ -1197,12 +1526,17 @@ function messages.request(message, tree, exchange, visited)
   if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
   add(tree, fields.version, tvb, at + 6, 2)
   add(tree, fields.correlation_id, tvb, at + 8, 4)
+  hidden(tree, legacy.request_key, tvb, at + 4, 2)
+  hidden(tree, legacy.api_version, tvb, at + 6, 2)
+  hidden(tree, legacy.request_version, tvb, at + 6, 2)
+  if not client_id and after > at + 12 then hidden(tree, legacy.client_id, tvb, at + 12, 2, legacy.NULL) end
   -- With a wrong length, the client id takes in the body.
   local may_leak = message.redacts and exchange.api and exchange.api.request.secrets and client_id
   if may_leak and not bytes.is_text(client_id) then client_id = nil end
   if client_id and after <= math.min(message.stop, #data) then
     exchange.client_id = bytes.clean(client_id)
     add(tree, fields.client_id, tvb, at + 14, #client_id, exchange.client_id)
+    hidden(tree, legacy.client_id, tvb, at + 14, #client_id, exchange.client_id)
   end
   if exchange.response_packet then
     generated(tree, fields.response_in, tvb, at, 0, exchange.response_packet)
@@ -1228,6 +1562,8 @@ function messages.response(message, tree, exchange)
   generated(tree, fields.api_key, tvb, at, 0, exchange.key)
   if exchange.api then hidden(tree, fields.api, tvb, at, 0, exchange.api.name) end
   generated(tree, fields.version, tvb, at, 0, exchange.version)
+  hidden(tree, legacy.response_key, tvb, at, 0, exchange.key)
+  hidden(tree, legacy.response_version, tvb, at, 0, exchange.version)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
   if items.wanted[fields.response_time] and math.abs(exchange.seconds) < 1e9 then
@@ -1251,19 +1587,64 @@ end
 return messages
 end
 
+function modules.ports()
+-- The entries in TCP's table of ports. TCP tries the dissectors of both ports before any heuristic, so a broker that
+-- the heuristic found needs an entry too. Otherwise a client port such as 44818 (EtherNet/IP) takes the connection.
+local ports = {}
+
+local tcp_ports = DissectorTable.get("tcp.port")
+local configured, learned, own_name = "", {}, nil
+
+local function name_at(port)
+  local dissector = tcp_ports:get_dissector(port)
+  return dissector and tostring(dissector)
+end
+
+-- Wireshark's own dissector takes its port again whenever preferences are applied.
+function ports.reset(proto, range, learned_proto)
+  for port, name in pairs(learned) do
+    if name_at(port) == name then tcp_ports:remove(port, learned_proto) end
+  end
+  if configured ~= "" then tcp_ports:remove(configured, proto) end
+  configured, learned, own_name = range, {}, tostring(Dissector.get("kparse"))
+  if configured ~= "" then tcp_ports:add(configured, proto) end
+end
+
+function ports.learn(port, learned_proto)
+  if name_at(port) then return end
+  tcp_ports:add(port, learned_proto)
+  learned[port] = name_at(port)
+end
+
+-- Whether the preference or Decode As gives this port to kparse.
+function ports.is_configured(port)
+  return name_at(port) == own_name
+end
+
+function ports.has_other_dissector(port)
+  local name = name_at(port)
+  return name ~= nil and name ~= own_name and name ~= learned[port]
+end
+
+return ports
+end
+
 function modules.records()
 -- Record batches, and the message sets of magic 0 and 1. `message` is the state of the enclosing message; see body.lua.
 local bytes = require("bytes")
 local decompress = require("decompress")
 local fields = require("fields")
 local items = require("items")
+local legacy = require("legacy")
 local secrets = require("secrets")
 local byte, floor, fail, int32 = string.byte, math.floor, bytes.fail, bytes.int32
 local add, generated, hidden, content = items.add, items.generated, items.hidden, items.content
+local records = {}
 
 local CONTROL_TYPES = { [0] = "ABORT", "COMMIT", "LeaderChange", "SnapshotHeader", "SnapshotFooter", "KRaftVersion",
   "KRaftVoters" }
 local CRC_TABLES = {}
+local HEADERS_IN_LABEL = 3
 
 local function crc_of(data, from, stop, polynomial)
   local xor, shift, known = bit.bxor, bit.rshift, CRC_TABLES[polynomial] or {}
@@ -1321,6 +1702,12 @@ local function add_header(tree, tvb, at, name, name_at, value, value_at, stop)
   if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, name) end
 end
 
+local function append_header(record, index, count, name, value)
+  if index > HEADERS_IN_LABEL then return end
+  local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
+  record:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.shown(value, 30) .. ending)
+end
+
 local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   message.records = message.records + (batch.control and 0 or 1)
   if not tree then return end
@@ -1363,24 +1750,26 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
     local wanted = items.wanted
     tree = open_record(batch, tree, tvb, start, stop, wanted[fields.record_offset] and batch.offset + delta,
       wanted[fields.record_timestamp] and (batch.append_time or batch.timestamp + varlong(data, time_at)))
+    if wanted[legacy.offset] then hidden(tree, legacy.offset, tvb, start, 0, batch.offset + delta) end
   end
   key, key_at, at = varint_sized(data, at, stop, "The key")
   value, value_at, at = varint_sized(data, at, stop, "The value")
   add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   headers, at = varint(data, at, stop, "The number of headers")
   if headers < 0 then fail("The number of headers is " .. headers) end
-  for _ = 1, headers do
+  for index = 1, headers do
     local name, name_at, after = varint_sized(data, at, stop, "A header's key")
     value, value_at, after = varint_sized(data, after, stop, "A header's value")
     if not name then fail("A header's key is null") end
     if tree then add_header(tree, tvb, at, name, name_at, value, value_at, after) end
+    if tree and items.visible then append_header(tree, index, headers, name, value) end
     at = after
   end
   if at < stop then fail(stop - at .. " bytes follow the last header") end
   return stop
 end
 
-local RECORD_FIELDS = {}
+local RECORD_FIELDS = { legacy.offset, legacy.message_size }
 for name, field in pairs(fields) do
   if name:find("^record") then RECORD_FIELDS[#RECORD_FIELDS + 1] = field end
 end
@@ -1395,9 +1784,61 @@ local function wants_records()
   return false
 end
 
--- Returns a Tvb, if `tree` is given, and the string.
-local function decompressed(message, tree, codec, range)
-  local data, tvb = decompress(codec, range, message.budget)
+-- Returns the attributes, then the key and the value with their positions.
+local function old_message(data, at, stop)
+  local magic = stop - at >= 26 and byte(data, at + 17) or fail("The message is shorter than its header")
+  local size_at = at + (magic == 0 and 18 or 26)
+  if magic > 1 or size_at + 8 > stop then fail("The message has the wrong magic or length") end
+  local key, key_at, after = sized(data, int32(data, size_at), size_at + 4, stop - 4, "The key")
+  return byte(data, at + 18), key, key_at, sized(data, int32(data, after), after + 4, stop, "The value")
+end
+
+-- With its offset and length. It is infinite if the batch ends before its magic.
+local function batch_size(data, at, stop)
+  return at + 17 <= stop and int32(data, at + 8) + 12 or math.huge
+end
+
+-- Returns the codec of a batch, and the position and size of what it applies to. The codec is 0 for a broken header.
+local function payload_of(data, at, stop)
+  local magic, codec, start, size = byte(data, at + 17), 0, at + 61, stop - at - 61
+  if magic == 2 and size >= 0 and int32(data, at + 57) > 0 then
+    codec = byte(data, at + 23) % 8
+  elseif magic < 2 then
+    bytes.try(function()
+      local attributes, _, _, value, value_at = old_message(data, at, stop)
+      codec, start, size = attributes % 8, value_at, #(value or "")
+    end)
+  end
+  return codec, start, size
+end
+
+-- Returns the parts of decompress.all() for the whole message, by position.
+local function decompress_message(message)
+  local parts, by_position = {}, {}
+  for _, set in ipairs(message.find_record_sets()) do
+    local at, size = set.at, batch_size(message.data, set.at, set.stop)
+    while size >= 17 and at + size <= set.stop do
+      local codec, start, length = payload_of(message.data, at, at + size)
+      if codec > 0 then
+        by_position[start] = { codec = codec, range = message.tvb(start, length) }
+        parts[#parts + 1] = by_position[start]
+      end
+      at, size = at + size, batch_size(message.data, at + size, set.stop)
+    end
+  end
+  decompress.all(parts, message.budget)
+  return by_position
+end
+
+-- Returns a Tvb, if `tree` is given, and the string. Only a visible tree has its byte tabs drawn.
+local function decompressed(message, tree, codec, at, size)
+  if items.visible then
+    message.parts = message.parts or decompress_message(message)
+    local part = message.parts[at]
+    if part.failure then fail(part.failure.text, part.failure.kind) end
+    return part.tvb, part.data
+  end
+  local data, tvb = decompress.one(codec, message.tvb(at, size), message.budget)
   return tree and (tvb or #data > 0 and ByteArray.new(data, true):tvb("Decompressed records")), data
 end
 
@@ -1406,6 +1847,7 @@ local function add_attributes(tree, tvb, at, size, attributes, time_type)
   add(inside, fields.batch_codec, tvb, at, size, attributes % 8)
   add(inside, fields.batch_timestampType, tvb, at, size, time_type)
   if size == 1 then return end
+  hidden(inside, legacy.batch_codec, tvb, at, size, attributes % 8)
   add(inside, fields.batch_transactional, tvb, at, size, floor(attributes / 16) % 2 == 1)
   add(inside, fields.batch_control, tvb, at, size, floor(attributes / 32) % 2 == 1)
 end
@@ -1446,7 +1888,7 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   end
   at = at + 61
   if codec > 0 and count > 0 then
-    tvb, data = decompressed(message, tree, codec, tvb(at, stop - at))
+    tvb, data = decompressed(message, tree, codec, at, stop - at)
     at, stop = 0, #data
   end
   for index = 0, count - 1 do
@@ -1455,15 +1897,6 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   end
   batch.index = nil
   if at < stop and count > 0 then fail(stop - at .. " bytes follow the last record") end
-end
-
--- Returns the attributes, then the key and the value with their positions.
-local function old_message(data, at, stop)
-  local magic = stop - at >= 26 and byte(data, at + 17) or fail("The message is shorter than its header")
-  local size_at = at + (magic == 0 and 18 or 26)
-  if magic > 1 or size_at + 8 > stop then fail("The message has the wrong magic or length") end
-  local key, key_at, after = sized(data, int32(data, size_at), size_at + 4, stop - 4, "The key")
-  return byte(data, at + 18), key, key_at, sized(data, int32(data, after), after + 4, stop, "The value")
 end
 
 local function read_old_record(message, batch, tree, tvb, data, at, stop)
@@ -1477,7 +1910,7 @@ local function read_old_record(message, batch, tree, tvb, data, at, stop)
 end
 
 local function read_message(message, batch, tree, tvb, data, at, stop)
-  local magic, attributes, _, _, value, value_at = byte(data, at + 17), old_message(data, at, stop)
+  local magic, attributes, key, key_at, value, value_at = byte(data, at + 17), old_message(data, at, stop)
   local time_type = magic == 0 and -1 or floor(attributes / 8) % 2
   add(tree, fields.batch_crc, tvb, at + 12, 4)
   check_crc(message, tree, data, at + 12, stop, 0xedb88320)
@@ -1486,9 +1919,10 @@ local function read_message(message, batch, tree, tvb, data, at, stop)
   if magic == 1 and attributes % 8 > 0 then add(tree, fields.batch_baseTimestamp, tvb, at + 18, 8) end
   tree, batch.offset, batch.index = wants_records() and tree, 0, 0
   if attributes % 8 == 0 then return read_old_record(message, batch, tree, tvb, data, at, stop) end
+  hidden(tree, legacy.message_key, tvb, key_at, #(key or ""))
   local last_offset, starts = tvb(at, 8):int64(), { 0 }
   batch.index, batch.append_time = nil, time_type == 1 and tvb(at + 18, 8):int64()
-  tvb, data = decompressed(message, tree, attributes % 8, tvb(value_at, #(value or "")))
+  tvb, data = decompressed(message, tree, attributes % 8, value_at, #(value or ""))
   repeat
     local start = starts[#starts]
     local size = start + 12 <= #data and int32(data, start + 8) or -1
@@ -1501,15 +1935,17 @@ local function read_message(message, batch, tree, tvb, data, at, stop)
   end
   for i = 1, #starts - 1 do
     batch.index = i - 1
+    hidden(tree, legacy.offset, tvb, starts[i], 8)
+    hidden(tree, legacy.message_size, tvb, starts[i] + 8, 4)
     read_old_record(message, batch, tree, tvb, data, starts[i], starts[i + 1])
   end
 end
 
 -- Reads the batches from `at` to `stop`. A broken one gets an expert item, and the next one is read all the same.
-return function(message, tree, at, stop, has_secrets)
+function records.read(message, tree, at, stop, has_secrets)
   local tvb, data, index = message.tvb, message.data, 0
   while at < stop do
-    local size = at + 17 <= stop and int32(data, at + 8) + 12 or math.huge
+    local size = batch_size(data, at, stop)
     if size < 17 or (at + size > stop and message.is_request and not message.cut) then
       message.malformed = true
       return items.expert(tree, "batch.unreadable", "A batch has the wrong length")
@@ -1532,6 +1968,8 @@ return function(message, tree, at, stop, has_secrets)
     at, index = at + size, index + 1
   end
 end
+
+return records
 end
 
 function modules.secrets()
@@ -1571,13 +2009,15 @@ local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
 local messages = require("message")
+local ports = require("ports")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
-local connections, servers, server_ports, steps
+-- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
+local connections, servers, used_ports, steps, dissected, other_protocols
 
 function stream.reset()
-  connections, servers, server_ports, steps = {}, {}, {}, {}
+  connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
   body.forget_topics()
 end
 
@@ -1585,11 +2025,16 @@ local function endpoints(pinfo)
   return tostring(pinfo.src) .. " " .. pinfo.src_port, tostring(pinfo.dst) .. " " .. pinfo.dst_port
 end
 
+-- A revisited packet must be judged by what was known on the first pass.
+local function is_reached(packet, pinfo)
+  return packet ~= nil and packet <= pinfo.number
+end
+
 -- Whether one end is a broker that was seen before. The ports spare other traffic the cost of the addresses.
 function stream.is_known(pinfo)
-  if not (server_ports[pinfo.src_port] or server_ports[pinfo.dst_port]) then return false end
+  if not (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port]) then return false end
   local source, destination = endpoints(pinfo)
-  return servers[source] or servers[destination] or false
+  return is_reached(servers[source], pinfo) or is_reached(servers[destination], pinfo)
 end
 
 -- The keys of a connection in both directions, and its two ends.
@@ -1605,7 +2050,27 @@ function stream.is_other_protocol(tvb, pinfo)
     return false
   end
   local there, back = keys_of(pinfo)
-  return not (connections[there] or connections[back] or {}).has_requests
+  if is_reached((connections[there] or connections[back] or {}).first_request, pinfo) then return false end
+  if not pinfo.visited then other_protocols[there], other_protocols[back] = true, true end
+  return true
+end
+
+-- Whether TCP passed on any bytes in this packet on the first pass.
+function stream.was_dissected(pinfo)
+  return dissected[pinfo.number]
+end
+
+-- For the direction of a packet: the `first` and `last` packets that were dissected, and whether the last one `waits`
+-- for more bytes. Returns nil for other traffic than Kafka.
+function stream.progress(pinfo)
+  local from, to = pinfo.src_port, pinfo.dst_port
+  local is_configured = ports.is_configured(from) or ports.is_configured(to)
+  if not (is_configured or used_ports[from] or used_ports[to]) then return nil end
+  local there, back = keys_of(pinfo)
+  local connection = connections[there] or connections[back]
+  if other_protocols[there] and not (connection and connection.first_request) then return nil end
+  if connection then return connection.progress[connections[there] ~= nil] end
+  return (is_configured or stream.is_known(pinfo)) and { last = 0 } or nil
 end
 
 -- Returns the connection, and whether the packet comes from its client.
@@ -1614,9 +2079,10 @@ local function connection_of(pinfo, data)
   if connections[there] then return connections[there], true end
   if connections[back] then return connections[back], false end
   local is_request = boundaries.is_request(data, 0, false)
-  if is_request then servers[destination], server_ports[pinfo.dst_port] = true, true end
-  local from_client = is_request or servers[destination] or (not servers[source] and pinfo.match_uint == pinfo.dst_port)
-  local connection = { pending = {}, in_step = {} }
+  if is_request then servers[destination] = servers[destination] or pinfo.number end
+  local from_client = servers[destination] ~= nil or (not servers[source] and pinfo.match_uint == pinfo.dst_port)
+  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
+  used_ports[from_client and pinfo.dst_port or pinfo.src_port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end
@@ -1627,7 +2093,7 @@ local function is_token(data, at, connection, from_client)
   if size < 0 or size > LARGEST_TOKEN then return false end
   if not from_client then return connection.sasl and #connection.pending == 0 end
   -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
-  local token = not connection.has_requests and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
+  local token = not connection.first_request and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
   local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
   connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
   return connection.sasl
@@ -1670,6 +2136,7 @@ end
 local function show(step, message, connection, pinfo, tree)
   if step.kind == "response" and not pinfo.visited then pair_response(step, message, connection, pinfo) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
+  if pinfo.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
   items.add(tree, fields.length, tvb, at, 4)
   local info = messages[step.kind](message, tree, exchange, pinfo.visited)
   if message.cut then
@@ -1679,7 +2146,7 @@ local function show(step, message, connection, pinfo, tree)
   end
   if step.kind == "request" and not pinfo.visited then
     exchange.packet, exchange.time = pinfo.number, pinfo.rel_ts
-    connection.client_id, connection.has_requests = exchange.client_id or "", true
+    connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or pinfo.number
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
     local last = connection.pending[#connection.pending]
@@ -1700,7 +2167,8 @@ end
 
 function stream.dissect(proto, tvb, pinfo, root)
   local data, at, infos, prefs = tvb:raw(), 0, {}, proto.prefs
-  local connection, from_client = connection_of(pinfo, data)
+  local connection, from_client
+  if not pinfo.visited then connection, from_client = connection_of(pinfo, data) end
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
   local budget = { bytes = prefs.max_uncompressed * 1048576 }
   items.begin(root)
@@ -1708,7 +2176,7 @@ function stream.dissect(proto, tvb, pinfo, root)
     local key = pinfo.number .. " " .. tvb:offset() + at .. " " .. data:sub(at + 1, at + 12)
     local step = pinfo.visited and (steps[key] or { skip = #data - at })
       or decide(data, at, connection, from_client, can_wait)
-    steps[key] = step
+    if not pinfo.visited then steps[key], step.exchange = step, step.kind and {} end
     local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
     if step.more or (step.kind and stop > #data and can_wait) then
       pinfo.desegment_offset, pinfo.desegment_len = at, step.more or stop - #data
@@ -1721,12 +2189,16 @@ function stream.dissect(proto, tvb, pinfo, root)
       infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
     else
-      step.exchange = step.exchange or {}
       infos[#infos + 1] = show(step, { tvb = tvb, data = data, start = at, stop = stop, cut = stop > #data,
         prefs = prefs, redacts = not prefs.show_secrets, learns = not pinfo.visited, budget = budget,
         topics = {}, errors = {}, sensitive = {}, records = 0 }, connection, pinfo, tree)
     end
     at = stop
+  end
+  if not pinfo.visited then
+    local progress = connection.progress[from_client]
+    progress.first, progress.last, progress.waits = progress.first or pinfo.number, pinfo.number, at < #data
+    dissected[pinfo.number] = true
   end
   set_columns(pinfo, infos)
   return #data

@@ -6,7 +6,8 @@
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
-local read_records = require("records")
+local legacy = require("legacy")
+local records = require("records")
 local schema = require("schema")
 local secrets = require("secrets")
 local add, hidden, set_text, fail = items.add, items.hidden, items.set_text, bytes.fail
@@ -99,15 +100,19 @@ local function read_string(message, tree, row, scope)
   if mark == "configValue" and secrets.is_secret_config(scope.config or "", message.data:sub(at + 1, at + size)) then
     message.sensitive[scope.at] = true
   end
-  if size < 0 then return set_text(add(tree, row.field, tvb, at, 0, ""), row.label, ": null") end
+  if size < 0 then return set_text(add(tree, row.field, tvb, at, 0, "", legacy.NULL), row.label, ": null") end
   if message.api.name == "FindCoordinator" and is_group_key(message, scope) then mark = "group" end
-  if not (mark or (tree and items.wanted[row.field])) then return end
+  local is_key = message.api.name == "FindCoordinator" and message.is_request and not row.array
+  if not (mark or is_key or (tree and items.wanted[row.field])) then return end
   local text = message.data:sub(at + 1, at + size)
   if mark == "configName" then scope.config = text end
   if not tree then return end
   text = bytes.clean(text)
   if mark == "configValue" and scope.sensitive and size > 0 then size, text = 0, "(redacted)" end
   add(tree, row.field, tvb, at, size, text)
+  if is_key then
+    hidden(tree, message.version == 0 and legacy.consumer_group or legacy.coordinator_key, tvb, at, size, text)
+  end
   if mark == "topic" then
     scope.topic = text
     add_topic(message, tree, scope, at, size, text, hidden)
@@ -139,13 +144,16 @@ local function read_record_set(message, tree, row, scope)
   local size, at, data = length(message, 4, row.label), message.at, message.data
   if size < 0 then return set_text(add(tree, row.field, message.tvb, at, 0, 0), row.label, ": null") end
   local stop = math.min(at + size, #data)
+  if message.record_sets and at + size <= message.stop and not scope.has_position then
+    table.insert(message.record_sets, { at = at, stop = stop })
+  end
   if tree and at + size <= message.stop then
     local has_secrets = message.redacts and message.topic == secrets.METADATA_TOPIC
     message.hides = message.hides or has_secrets
     local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)
     set_text(item, row.label, ": ", size, " bytes")
     -- Of the pieces of a snapshot, only the first begins with a batch.
-    if not scope.has_position then read_records(message, item or tree, at, stop, has_secrets) end
+    if not scope.has_position then records.read(message, item or tree, at, stop, has_secrets) end
   end
   take(message, size, row.label)
 end
@@ -168,7 +176,7 @@ local function read_array(message, tree, row, scope)
   local item = add(tree, row.fields and row.field or fields.array, tvb, start, 0, row.fields and count)
   set_text(item, row.label, ": ", count < 0 and "null" or count)
   if count > message.stop - message.at then
-    fail(("%s has %d elements, but only %d bytes are left"):format(row.label, count, message.stop - message.at))
+    fail(("%s has %.0f elements, but only %.0f bytes are left"):format(row.label, count, message.stop - message.at))
   end
   for index = 0, count - 1 do
     if row.fields then
@@ -295,6 +303,13 @@ function body.fits(message, version)
   return false
 end
 
+-- Returns where the record sets are. It reads a copy of the message, from the `start` of its body.
+local function find_record_sets(message, layout, start, stop)
+  local copy = setmetatable({ at = start, stop = stop, record_sets = {} }, { __index = message })
+  fits(copy, layout)
+  return copy.record_sets
+end
+
 -- Calls bytes.fail().
 function body.read(message, tree, version)
   local kind = kind_of(message)
@@ -302,7 +317,7 @@ function body.read(message, tree, version)
   if #layouts == 0 or version < 0 then fail("Version " .. version .. " is not known here", "unknown") end
   message.hides = message.redacts and kind.secrets
   read_header_tags(message, tree, version)
-  local layout, start = layouts[1], message.at
+  local layout, start, stop = layouts[1], message.at, message.stop
   for _, other in ipairs(#layouts > 1 and layouts or {}) do
     if fits(message, other) then layout = other break end
   end
@@ -315,6 +330,7 @@ function body.read(message, tree, version)
     if failure then fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind) end
   end
   use(message, layout)
+  function message.find_record_sets() return find_record_sets(message, layout, start, stop) end
   local item = add(tree, kind.field, message.tvb, start, 0)
   read_struct(message, item or tree, layout.fields)
   close(message, item, start)

@@ -38,6 +38,11 @@ function boundaries.is_request(data, at, expected, last_client_id)
   return expected or fits(data, after, stop, api, version, true), true
 end
 
+-- The heuristic for traffic that is not known to be Kafka.
+function boundaries.starts_with_request(tvb)
+  return tvb:len() >= 14 and tvb:raw(0, 1) <= "\6" and boundaries.is_request(tvb:raw(), 0, false)
+end
+
 -- The place of the oldest request with this correlation id among those that wait for a response.
 function boundaries.find_pending(connection, id)
   for i, request in ipairs(connection.pending) do

@@ -9,8 +9,9 @@ function bytes.fail(text, kind)
   error({ text = text, kind = kind }, 0)
 end
 
+-- In Lua 5.2, %d raises an error from 2^31 on where a long has 32 bits, as on Windows.
 function bytes.fail_short(what, size, left)
-  bytes.fail(("%s needs %d bytes, but %d are left"):format(what, size, left))
+  bytes.fail(("%s needs %.0f bytes, but %.0f are left"):format(what, size, left))
 end
 
 -- Returns what bytes.fail() was given, or nil. Any other error is a bug, and is raised again.

@@ -3,6 +3,8 @@
 local bytes = require("bytes")
 local byte, floor, fail, little_endian = string.byte, math.floor, bytes.fail, bytes.little_endian
 
+local decompress = {}
+
 local CHUNK, WINDOW = 4096, 131072
 
 local function too_large()
@@ -152,11 +154,16 @@ local function zstd_bound(data)
   return bound
 end
 
+local function zstd_function(range)
+  local offered, uncompress = pcall(function() return range.uncompress_zstd end)
+  return offered and uncompress
+end
+
 local function zstd(data, range, budget)
   local bound = zstd_bound(data)
   if bound > 4 * budget.bytes then too_large() end
-  local offered, uncompress = pcall(function() return range.uncompress_zstd end)
-  if not (offered and uncompress) then fail("Not decompressed: this Wireshark offers no zstd to Lua", "limit") end
+  local uncompress = zstd_function(range)
+  if not uncompress then fail("Not decompressed: this Wireshark offers no zstd to Lua", "limit") end
   local ok, plain = pcall(uncompress, range, "Decompressed records")
   budget.bytes = budget.bytes - (ok and plain and plain:len() or math.floor(bound / 4))
   if not (ok and plain) then fail("The zstd data is broken") end
@@ -168,7 +175,7 @@ local CODECS = { require("inflate"), snappy, lz4 }
 
 -- Returns the content of `range` as a string, and as a Tvb if there is one already. Its size is taken from
 -- `budget.bytes`. Calls bytes.fail().
-return function(codec, range, budget)
+function decompress.one(codec, range, budget)
   local data = range:len() > 0 and range:raw() or ""
   if codec == 4 then return zstd(data, range, budget) end
   if budget.bytes <= 0 then too_large() end
@@ -178,3 +185,56 @@ return function(codec, range, budget)
   if failure then fail(failure.text, failure.kind) end
   return out.finish()
 end
+
+-- Wireshark adds a byte tab for each call of its zstd function. So many batches are decompressed in one call, each
+-- followed by a frame that holds only SEPARATOR.
+local SEPARATOR, FEW_TABS = "\255kparse: end of batch\254", 4
+local SEPARATOR_FRAME = "\40\181\47\253\32" .. string.char(#SEPARATOR, #SEPARATOR * 8 + 1, 0, 0) .. SEPARATOR
+
+-- Gives `data` to the zstd parts from `first` on, as far as the budget allows. Returns whether it did.
+local function zstd_together(parts, first, budget)
+  local chosen, frames, bound = {}, {}, 0
+  for i = first, #parts do
+    local data = parts[i].codec == 4 and parts[i].range:len() > 0 and parts[i].range:raw()
+    if data and not bytes.try(function() bound = bound + zstd_bound(data) end) then
+      if bound > 4 * budget.bytes then break end
+      chosen[#chosen + 1], frames[#frames + 1] = parts[i], data .. SEPARATOR_FRAME
+    end
+  end
+  if #chosen <= FEW_TABS then return false end
+  local range = ByteArray.new(table.concat(frames), true):tvb("Compressed records")()
+  local ok, plain = pcall(zstd_function(range), range, "Output of zstd")
+  local size = ok and plain and plain:len() - #chosen * #SEPARATOR
+  budget.zstd_failed = true
+  if not size or size > budget.bytes then return false end
+  local all, pieces, at = plain:raw(), {}, 1
+  for i = 1, #chosen do
+    local from, to = all:find(SEPARATOR, at, true)
+    if not from then return false end
+    pieces[i], at = all:sub(at, from - 1), to + 1
+  end
+  if at <= #all then return false end -- A record contains the separator.
+  for i, part in ipairs(chosen) do part.data = pieces[i] end
+  budget.bytes, budget.zstd_failed = budget.bytes - size, false
+  return true
+end
+
+-- Each part has a `codec` and a `range`. It gets a `failure`, or else its `data` and a `tvb` of it, unless it is empty.
+-- The parts share one byte tab, because thousands of tabs stall the GUI.
+function decompress.all(parts, budget)
+  local shared, pieces, together = {}, {}, not budget.zstd_failed
+  for i, part in ipairs(parts) do
+    if together and part.codec == 4 and not part.data then
+      together = zstd_function(part.range) and zstd_together(parts, i, budget)
+    end
+    if not part.data then
+      part.failure = bytes.try(function() part.data, part.tvb = decompress.one(part.codec, part.range, budget) end)
+    end
+    if part.data and #part.data > 0 and not part.tvb then shared[#shared + 1], pieces[#pieces + 1] = part, part.data end
+  end
+  if #shared == 0 then return end
+  local tvb, at = ByteArray.new(table.concat(pieces), true):tvb("Decompressed records"), 0
+  for _, part in ipairs(shared) do part.tvb, at = tvb(at, #part.data):tvb(), at + #part.data end
+end
+
+return decompress

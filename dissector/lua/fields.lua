@@ -3,11 +3,15 @@
 local schema = require("schema")
 local fields, by_name = { all = {}, experts = {}, headers = {} }, {}
 
-local function field(name, label, kind, names, display)
+function fields.register(name, label, kind, names, display)
   local unsigned = {}
   for value, text in pairs(names or {}) do unsigned[value % 4294967296] = text end
-  by_name[name] = ProtoField.new(label, "kparse." .. name, ftypes[kind], names and unsigned, display)
-  table.insert(fields.all, by_name[name])
+  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names and unsigned, display))
+  return fields.all[#fields.all]
+end
+
+local function field(name, ...)
+  by_name[name] = fields.register("kparse." .. name, ...)
   return by_name[name]
 end
 
@@ -58,6 +62,7 @@ for name, row in pairs({
   remark = { "PROTOCOL", "NOTE", "Unusual, but known to occur" },
   limit = { "UNDECODED", "NOTE", "Output truncated" },
   bytesLost = { "SEQUENCE", "WARN", "Bytes missing from the capture" },
+  segmentSkipped = { "SEQUENCE", "NOTE", "A retransmitted or out-of-order segment is not decoded" },
   resync = { "SEQUENCE", "WARN", "Bytes skipped to find the next message" },
   responseMissing = { "SEQUENCE", "NOTE", "The response is not in this capture" },
   errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },

@@ -1,6 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Adds items to Wireshark's tree. They are slow in Lua, so a tree that nobody sees gets only what a filter or a column
 -- asks for. Without a tree, these functions do nothing.
+local aliases = require("legacy").aliases
 local bytes = require("bytes")
 local fields = require("fields")
 local items = {}
@@ -15,7 +16,8 @@ function items.begin(tree)
   items.visible = tree.visible
   items.wanted = setmetatable({}, {
     __index = function(known, field)
-      known[field] = count < MOST_ITEMS and root:referenced(field)
+      known[field] = count < MOST_ITEMS and (root:referenced(field) or aliases[field] and known[aliases[field]])
+        or false
       return known[field]
     end,
   })
@@ -29,11 +31,20 @@ local function has_room(tree)
   return count < MOST_ITEMS
 end
 
--- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes.
-function items.add(tree, field, tvb, at, size, value)
+local function add_item(tree, field, range, value)
+  if value == nil then return tree:add(field, range) end
+  return tree:add(field, range, value)
+end
+
+-- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes. The field's alias gets the same
+-- value, unless there is an `alias_value`.
+function items.add(tree, field, tvb, at, size, value, alias_value)
   if not (tree and items.wanted[field] and has_room(tree)) then return nil end
-  if value == nil then return tree:add(field, tvb(at, size)) end
-  return tree:add(field, tvb(at, size), value)
+  local range, alias = tvb(at, size), aliases[field]
+  if alias and items.wanted[alias] and has_room(tree) then
+    add_item(tree, alias, range, alias_value or value):set_hidden()
+  end
+  return add_item(tree, field, range, value)
 end
 local add = items.add
 

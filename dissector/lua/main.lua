@@ -5,6 +5,8 @@ if not registered then return end
 
 local boundaries = require("boundaries")
 local fields = require("fields")
+local losses = require("losses")
+local ports = require("ports")
 local stream = require("stream")
 require("header_fields")
 
@@ -26,25 +28,36 @@ function proto.dissector(tvb, pinfo, tree)
   return stream.dissect(proto, tvb, pinfo, tree)
 end
 
+-- A protocol has only one dissector in Lua.
+local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
+local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
+
 local function heuristic(tvb, pinfo, tree)
   if not prefs.heuristic or prefs.give_way or tvb:len() == 0 then return false end
-  if not stream.is_known(pinfo) then
-    if tvb:len() < 14 or tvb:raw(0, 1) > "\6" or not boundaries.is_request(tvb:raw(), 0, false) then return false end
-  end
-  if stream.is_other_protocol(tvb, pinfo) then return false end
+  local is_known = stream.is_known(pinfo)
+  if not is_known and pinfo.visited and not stream.was_dissected(pinfo) then return false end
+  if not (is_known or boundaries.starts_with_request(tvb)) or stream.is_other_protocol(tvb, pinfo) then return false end
+  if not (is_known or pinfo.visited) then ports.learn(pinfo.dst_port, learned_proto) end
   stream.dissect(proto, tvb, pinfo, tree)
   return true
 end
 proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", heuristic)
+DissectorTable.get("tcp.port"):add_for_decode_as(proto)
 
-local ports, claimed = DissectorTable.get("tcp.port"), ""
-ports:add_for_decode_as(proto)
+function learned_proto.dissector(tvb, pinfo, tree)
+  local is_contested = ports.has_other_dissector(pinfo.src_port) or ports.has_other_dissector(pinfo.dst_port)
+  return is_contested and heuristic(tvb, pinfo, tree) and tvb:len() or 0
+end
 
--- Wireshark's own dissector takes its port again whenever preferences are applied.
+function losses_proto.dissector(tvb, pinfo, tree)
+  losses.check(proto, tvb, pinfo, tree)
+  return 0
+end
+register_postdissector(losses_proto)
+
 function proto.init()
   stream.reset()
-  if claimed ~= "" then ports:remove(claimed, proto) end
-  claimed = prefs.give_way and "" or prefs["tcp.port"]
-  if claimed ~= "" then ports:add(claimed, proto) end
+  losses.reset()
+  ports.reset(proto, prefs.give_way and "" or prefs["tcp.port"], learned_proto)
 end

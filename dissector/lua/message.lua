@@ -5,6 +5,7 @@ local boundaries = require("boundaries")
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
+local legacy = require("legacy")
 local add, generated, hidden = items.add, items.generated, items.hidden
 local messages = {}
 
@@ -57,12 +58,17 @@ function messages.request(message, tree, exchange, visited)
   if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
   add(tree, fields.version, tvb, at + 6, 2)
   add(tree, fields.correlation_id, tvb, at + 8, 4)
+  hidden(tree, legacy.request_key, tvb, at + 4, 2)
+  hidden(tree, legacy.api_version, tvb, at + 6, 2)
+  hidden(tree, legacy.request_version, tvb, at + 6, 2)
+  if not client_id and after > at + 12 then hidden(tree, legacy.client_id, tvb, at + 12, 2, legacy.NULL) end
   -- With a wrong length, the client id takes in the body.
   local may_leak = message.redacts and exchange.api and exchange.api.request.secrets and client_id
   if may_leak and not bytes.is_text(client_id) then client_id = nil end
   if client_id and after <= math.min(message.stop, #data) then
     exchange.client_id = bytes.clean(client_id)
     add(tree, fields.client_id, tvb, at + 14, #client_id, exchange.client_id)
+    hidden(tree, legacy.client_id, tvb, at + 14, #client_id, exchange.client_id)
   end
   if exchange.response_packet then
     generated(tree, fields.response_in, tvb, at, 0, exchange.response_packet)
@@ -88,6 +94,8 @@ function messages.response(message, tree, exchange)
   generated(tree, fields.api_key, tvb, at, 0, exchange.key)
   if exchange.api then hidden(tree, fields.api, tvb, at, 0, exchange.api.name) end
   generated(tree, fields.version, tvb, at, 0, exchange.version)
+  hidden(tree, legacy.response_key, tvb, at, 0, exchange.key)
+  hidden(tree, legacy.response_version, tvb, at, 0, exchange.version)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
   if items.wanted[fields.response_time] and math.abs(exchange.seconds) < 1e9 then

@@ -4,13 +4,16 @@ local bytes = require("bytes")
 local decompress = require("decompress")
 local fields = require("fields")
 local items = require("items")
+local legacy = require("legacy")
 local secrets = require("secrets")
 local byte, floor, fail, int32 = string.byte, math.floor, bytes.fail, bytes.int32
 local add, generated, hidden, content = items.add, items.generated, items.hidden, items.content
+local records = {}
 
 local CONTROL_TYPES = { [0] = "ABORT", "COMMIT", "LeaderChange", "SnapshotHeader", "SnapshotFooter", "KRaftVersion",
   "KRaftVoters" }
 local CRC_TABLES = {}
+local HEADERS_IN_LABEL = 3
 
 local function crc_of(data, from, stop, polynomial)
   local xor, shift, known = bit.bxor, bit.rshift, CRC_TABLES[polynomial] or {}
@@ -68,6 +71,12 @@ local function add_header(tree, tvb, at, name, name_at, value, value_at, stop)
   if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, name) end
 end
 
+local function append_header(record, index, count, name, value)
+  if index > HEADERS_IN_LABEL then return end
+  local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
+  record:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.shown(value, 30) .. ending)
+end
+
 local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   message.records = message.records + (batch.control and 0 or 1)
   if not tree then return end
@@ -110,24 +119,26 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
     local wanted = items.wanted
     tree = open_record(batch, tree, tvb, start, stop, wanted[fields.record_offset] and batch.offset + delta,
       wanted[fields.record_timestamp] and (batch.append_time or batch.timestamp + varlong(data, time_at)))
+    if wanted[legacy.offset] then hidden(tree, legacy.offset, tvb, start, 0, batch.offset + delta) end
   end
   key, key_at, at = varint_sized(data, at, stop, "The key")
   value, value_at, at = varint_sized(data, at, stop, "The value")
   add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   headers, at = varint(data, at, stop, "The number of headers")
   if headers < 0 then fail("The number of headers is " .. headers) end
-  for _ = 1, headers do
+  for index = 1, headers do
     local name, name_at, after = varint_sized(data, at, stop, "A header's key")
     value, value_at, after = varint_sized(data, after, stop, "A header's value")
     if not name then fail("A header's key is null") end
     if tree then add_header(tree, tvb, at, name, name_at, value, value_at, after) end
+    if tree and items.visible then append_header(tree, index, headers, name, value) end
     at = after
   end
   if at < stop then fail(stop - at .. " bytes follow the last header") end
   return stop
 end
 
-local RECORD_FIELDS = {}
+local RECORD_FIELDS = { legacy.offset, legacy.message_size }
 for name, field in pairs(fields) do
   if name:find("^record") then RECORD_FIELDS[#RECORD_FIELDS + 1] = field end
 end
@@ -142,9 +153,61 @@ local function wants_records()
   return false
 end
 
--- Returns a Tvb, if `tree` is given, and the string.
-local function decompressed(message, tree, codec, range)
-  local data, tvb = decompress(codec, range, message.budget)
+-- Returns the attributes, then the key and the value with their positions.
+local function old_message(data, at, stop)
+  local magic = stop - at >= 26 and byte(data, at + 17) or fail("The message is shorter than its header")
+  local size_at = at + (magic == 0 and 18 or 26)
+  if magic > 1 or size_at + 8 > stop then fail("The message has the wrong magic or length") end
+  local key, key_at, after = sized(data, int32(data, size_at), size_at + 4, stop - 4, "The key")
+  return byte(data, at + 18), key, key_at, sized(data, int32(data, after), after + 4, stop, "The value")
+end
+
+-- With its offset and length. It is infinite if the batch ends before its magic.
+local function batch_size(data, at, stop)
+  return at + 17 <= stop and int32(data, at + 8) + 12 or math.huge
+end
+
+-- Returns the codec of a batch, and the position and size of what it applies to. The codec is 0 for a broken header.
+local function payload_of(data, at, stop)
+  local magic, codec, start, size = byte(data, at + 17), 0, at + 61, stop - at - 61
+  if magic == 2 and size >= 0 and int32(data, at + 57) > 0 then
+    codec = byte(data, at + 23) % 8
+  elseif magic < 2 then
+    bytes.try(function()
+      local attributes, _, _, value, value_at = old_message(data, at, stop)
+      codec, start, size = attributes % 8, value_at, #(value or "")
+    end)
+  end
+  return codec, start, size
+end
+
+-- Returns the parts of decompress.all() for the whole message, by position.
+local function decompress_message(message)
+  local parts, by_position = {}, {}
+  for _, set in ipairs(message.find_record_sets()) do
+    local at, size = set.at, batch_size(message.data, set.at, set.stop)
+    while size >= 17 and at + size <= set.stop do
+      local codec, start, length = payload_of(message.data, at, at + size)
+      if codec > 0 then
+        by_position[start] = { codec = codec, range = message.tvb(start, length) }
+        parts[#parts + 1] = by_position[start]
+      end
+      at, size = at + size, batch_size(message.data, at + size, set.stop)
+    end
+  end
+  decompress.all(parts, message.budget)
+  return by_position
+end
+
+-- Returns a Tvb, if `tree` is given, and the string. Only a visible tree has its byte tabs drawn.
+local function decompressed(message, tree, codec, at, size)
+  if items.visible then
+    message.parts = message.parts or decompress_message(message)
+    local part = message.parts[at]
+    if part.failure then fail(part.failure.text, part.failure.kind) end
+    return part.tvb, part.data
+  end
+  local data, tvb = decompress.one(codec, message.tvb(at, size), message.budget)
   return tree and (tvb or #data > 0 and ByteArray.new(data, true):tvb("Decompressed records")), data
 end
 
@@ -153,6 +216,7 @@ local function add_attributes(tree, tvb, at, size, attributes, time_type)
   add(inside, fields.batch_codec, tvb, at, size, attributes % 8)
   add(inside, fields.batch_timestampType, tvb, at, size, time_type)
   if size == 1 then return end
+  hidden(inside, legacy.batch_codec, tvb, at, size, attributes % 8)
   add(inside, fields.batch_transactional, tvb, at, size, floor(attributes / 16) % 2 == 1)
   add(inside, fields.batch_control, tvb, at, size, floor(attributes / 32) % 2 == 1)
 end
@@ -193,7 +257,7 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   end
   at = at + 61
   if codec > 0 and count > 0 then
-    tvb, data = decompressed(message, tree, codec, tvb(at, stop - at))
+    tvb, data = decompressed(message, tree, codec, at, stop - at)
     at, stop = 0, #data
   end
   for index = 0, count - 1 do
@@ -202,15 +266,6 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   end
   batch.index = nil
   if at < stop and count > 0 then fail(stop - at .. " bytes follow the last record") end
-end
-
--- Returns the attributes, then the key and the value with their positions.
-local function old_message(data, at, stop)
-  local magic = stop - at >= 26 and byte(data, at + 17) or fail("The message is shorter than its header")
-  local size_at = at + (magic == 0 and 18 or 26)
-  if magic > 1 or size_at + 8 > stop then fail("The message has the wrong magic or length") end
-  local key, key_at, after = sized(data, int32(data, size_at), size_at + 4, stop - 4, "The key")
-  return byte(data, at + 18), key, key_at, sized(data, int32(data, after), after + 4, stop, "The value")
 end
 
 local function read_old_record(message, batch, tree, tvb, data, at, stop)
@@ -224,7 +279,7 @@ local function read_old_record(message, batch, tree, tvb, data, at, stop)
 end
 
 local function read_message(message, batch, tree, tvb, data, at, stop)
-  local magic, attributes, _, _, value, value_at = byte(data, at + 17), old_message(data, at, stop)
+  local magic, attributes, key, key_at, value, value_at = byte(data, at + 17), old_message(data, at, stop)
   local time_type = magic == 0 and -1 or floor(attributes / 8) % 2
   add(tree, fields.batch_crc, tvb, at + 12, 4)
   check_crc(message, tree, data, at + 12, stop, 0xedb88320)
@@ -233,9 +288,10 @@ local function read_message(message, batch, tree, tvb, data, at, stop)
   if magic == 1 and attributes % 8 > 0 then add(tree, fields.batch_baseTimestamp, tvb, at + 18, 8) end
   tree, batch.offset, batch.index = wants_records() and tree, 0, 0
   if attributes % 8 == 0 then return read_old_record(message, batch, tree, tvb, data, at, stop) end
+  hidden(tree, legacy.message_key, tvb, key_at, #(key or ""))
   local last_offset, starts = tvb(at, 8):int64(), { 0 }
   batch.index, batch.append_time = nil, time_type == 1 and tvb(at + 18, 8):int64()
-  tvb, data = decompressed(message, tree, attributes % 8, tvb(value_at, #(value or "")))
+  tvb, data = decompressed(message, tree, attributes % 8, value_at, #(value or ""))
   repeat
     local start = starts[#starts]
     local size = start + 12 <= #data and int32(data, start + 8) or -1
@@ -248,15 +304,17 @@ local function read_message(message, batch, tree, tvb, data, at, stop)
   end
   for i = 1, #starts - 1 do
     batch.index = i - 1
+    hidden(tree, legacy.offset, tvb, starts[i], 8)
+    hidden(tree, legacy.message_size, tvb, starts[i] + 8, 4)
     read_old_record(message, batch, tree, tvb, data, starts[i], starts[i + 1])
   end
 end
 
 -- Reads the batches from `at` to `stop`. A broken one gets an expert item, and the next one is read all the same.
-return function(message, tree, at, stop, has_secrets)
+function records.read(message, tree, at, stop, has_secrets)
   local tvb, data, index = message.tvb, message.data, 0
   while at < stop do
-    local size = at + 17 <= stop and int32(data, at + 8) + 12 or math.huge
+    local size = batch_size(data, at, stop)
     if size < 17 or (at + size > stop and message.is_request and not message.cut) then
       message.malformed = true
       return items.expert(tree, "batch.unreadable", "A batch has the wrong length")
@@ -279,3 +337,5 @@ return function(message, tree, at, stop, has_secrets)
     at, index = at + size, index + 1
   end
 end
+
+return records

@@ -7,13 +7,15 @@ local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
 local messages = require("message")
+local ports = require("ports")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
-local connections, servers, server_ports, steps
+-- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
+local connections, servers, used_ports, steps, dissected, other_protocols
 
 function stream.reset()
-  connections, servers, server_ports, steps = {}, {}, {}, {}
+  connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
   body.forget_topics()
 end
 
@@ -21,11 +23,16 @@ local function endpoints(pinfo)
   return tostring(pinfo.src) .. " " .. pinfo.src_port, tostring(pinfo.dst) .. " " .. pinfo.dst_port
 end
 
+-- A revisited packet must be judged by what was known on the first pass.
+local function is_reached(packet, pinfo)
+  return packet ~= nil and packet <= pinfo.number
+end
+
 -- Whether one end is a broker that was seen before. The ports spare other traffic the cost of the addresses.
 function stream.is_known(pinfo)
-  if not (server_ports[pinfo.src_port] or server_ports[pinfo.dst_port]) then return false end
+  if not (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port]) then return false end
   local source, destination = endpoints(pinfo)
-  return servers[source] or servers[destination] or false
+  return is_reached(servers[source], pinfo) or is_reached(servers[destination], pinfo)
 end
 
 -- The keys of a connection in both directions, and its two ends.
@@ -41,7 +48,27 @@ function stream.is_other_protocol(tvb, pinfo)
     return false
   end
   local there, back = keys_of(pinfo)
-  return not (connections[there] or connections[back] or {}).has_requests
+  if is_reached((connections[there] or connections[back] or {}).first_request, pinfo) then return false end
+  if not pinfo.visited then other_protocols[there], other_protocols[back] = true, true end
+  return true
+end
+
+-- Whether TCP passed on any bytes in this packet on the first pass.
+function stream.was_dissected(pinfo)
+  return dissected[pinfo.number]
+end
+
+-- For the direction of a packet: the `first` and `last` packets that were dissected, and whether the last one `waits`
+-- for more bytes. Returns nil for other traffic than Kafka.
+function stream.progress(pinfo)
+  local from, to = pinfo.src_port, pinfo.dst_port
+  local is_configured = ports.is_configured(from) or ports.is_configured(to)
+  if not (is_configured or used_ports[from] or used_ports[to]) then return nil end
+  local there, back = keys_of(pinfo)
+  local connection = connections[there] or connections[back]
+  if other_protocols[there] and not (connection and connection.first_request) then return nil end
+  if connection then return connection.progress[connections[there] ~= nil] end
+  return (is_configured or stream.is_known(pinfo)) and { last = 0 } or nil
 end
 
 -- Returns the connection, and whether the packet comes from its client.
@@ -50,9 +77,10 @@ local function connection_of(pinfo, data)
   if connections[there] then return connections[there], true end
   if connections[back] then return connections[back], false end
   local is_request = boundaries.is_request(data, 0, false)
-  if is_request then servers[destination], server_ports[pinfo.dst_port] = true, true end
-  local from_client = is_request or servers[destination] or (not servers[source] and pinfo.match_uint == pinfo.dst_port)
-  local connection = { pending = {}, in_step = {} }
+  if is_request then servers[destination] = servers[destination] or pinfo.number end
+  local from_client = servers[destination] ~= nil or (not servers[source] and pinfo.match_uint == pinfo.dst_port)
+  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
+  used_ports[from_client and pinfo.dst_port or pinfo.src_port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end
@@ -63,7 +91,7 @@ local function is_token(data, at, connection, from_client)
   if size < 0 or size > LARGEST_TOKEN then return false end
   if not from_client then return connection.sasl and #connection.pending == 0 end
   -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
-  local token = not connection.has_requests and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
+  local token = not connection.first_request and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
   local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
   connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
   return connection.sasl
@@ -106,6 +134,7 @@ end
 local function show(step, message, connection, pinfo, tree)
   if step.kind == "response" and not pinfo.visited then pair_response(step, message, connection, pinfo) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
+  if pinfo.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
   items.add(tree, fields.length, tvb, at, 4)
   local info = messages[step.kind](message, tree, exchange, pinfo.visited)
   if message.cut then
@@ -115,7 +144,7 @@ local function show(step, message, connection, pinfo, tree)
   end
   if step.kind == "request" and not pinfo.visited then
     exchange.packet, exchange.time = pinfo.number, pinfo.rel_ts
-    connection.client_id, connection.has_requests = exchange.client_id or "", true
+    connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or pinfo.number
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
     local last = connection.pending[#connection.pending]
@@ -136,7 +165,8 @@ end
 
 function stream.dissect(proto, tvb, pinfo, root)
   local data, at, infos, prefs = tvb:raw(), 0, {}, proto.prefs
-  local connection, from_client = connection_of(pinfo, data)
+  local connection, from_client
+  if not pinfo.visited then connection, from_client = connection_of(pinfo, data) end
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
   local budget = { bytes = prefs.max_uncompressed * 1048576 }
   items.begin(root)
@@ -144,7 +174,7 @@ function stream.dissect(proto, tvb, pinfo, root)
     local key = pinfo.number .. " " .. tvb:offset() + at .. " " .. data:sub(at + 1, at + 12)
     local step = pinfo.visited and (steps[key] or { skip = #data - at })
       or decide(data, at, connection, from_client, can_wait)
-    steps[key] = step
+    if not pinfo.visited then steps[key], step.exchange = step, step.kind and {} end
     local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
     if step.more or (step.kind and stop > #data and can_wait) then
       pinfo.desegment_offset, pinfo.desegment_len = at, step.more or stop - #data
@@ -157,12 +187,16 @@ function stream.dissect(proto, tvb, pinfo, root)
       infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
     else
-      step.exchange = step.exchange or {}
       infos[#infos + 1] = show(step, { tvb = tvb, data = data, start = at, stop = stop, cut = stop > #data,
         prefs = prefs, redacts = not prefs.show_secrets, learns = not pinfo.visited, budget = budget,
         topics = {}, errors = {}, sensitive = {}, records = 0 }, connection, pinfo, tree)
     end
     at = stop
+  end
+  if not pinfo.visited then
+    local progress = connection.progress[from_client]
+    progress.first, progress.last, progress.waits = progress.first or pinfo.number, pinfo.number, at < #data
+    dissected[pinfo.number] = true
   end
   set_columns(pinfo, infos)
   return #data

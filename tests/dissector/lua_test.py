@@ -20,6 +20,9 @@ from lua_wireshark import ROOT, LuaWireshark, field_types
 
 SAMPLES = ROOT / "samples/captures"
 PLUGIN = not os.environ.get("KPARSE_WIRESHARK_ROOT") and os.environ.get("KPARSE_PLUGIN")
+LUA_ONLY = {"kparse.unknown", "kparse.segmentSkipped"}
+LEGACY = ["kafka." + name for name in re.findall(r'\n  { "(.*?)"', (ROOT / "dissector/lua/legacy.lua").read_text())]
+REORDER = ("-o", "tcp.reassemble_out_of_order:TRUE")
 needs_plugin = unittest.skipUnless(PLUGIN, "there is no native plugin for this Wireshark")
 
 
@@ -31,6 +34,14 @@ def batch(codec, payload, count=1):
 def produce(number, records):
     topic = craft.text("t") + struct.pack(">iii", 1, 0, len(records)) + records
     return craft.request(0, 3, number, struct.pack(">hhii", -1, 0, 0, 1) + topic)
+
+
+def record_of(value):
+    return bytes([2 * (6 + len(value)), 0, 0, 0, 1, 2 * len(value)]) + value + b"\0"
+
+
+def zstd_frame(data):
+    return b"\x28\xb5\x2f\xfd\x20" + bytes([len(data)]) + (len(data) * 8 + 1).to_bytes(3, "little") + data
 
 
 class Lua(unittest.TestCase):
@@ -60,13 +71,13 @@ class Lua(unittest.TestCase):
             theirs = field_types(native)
         ours = field_types(self.shark)
         self.assertGreater(len(ours), 2000)
-        self.assertEqual({name for name in ours if ours[name] != theirs.get(name)}, {"kparse.unknown"})
+        self.assertEqual({name for name in ours if ours[name] != theirs.get(name)}, LUA_ONLY)
 
     @needs_plugin
     def test_values_are_the_plugins(self):
         """With both installed, the Lua file stands aside without a word."""
-        own = {"kparse." + name for name in ("unknown", "batch.cut", "remark", "array", "element")}
-        names = [name for name in field_types(self.shark) if not name[7].isupper() and name not in own]
+        own = LUA_ONLY | {"kparse." + name for name in ("batch.cut", "remark", "array", "element")}
+        names = [name for name in field_types(self.shark) if not name[7].isupper() and name not in own] + LEGACY
         # The plugin also reads the consumer protocol in group messages, and shows messages that never end.
         cut = {"kafka-0.10-logappendtime.pcap": "{78, 88}", "kafka-0.8-message-sets.pcap": "{189, 193}"}
         whole = ["errors-unknown-topic", "java-4.3-headers-lz4", "librdkafka-share-group", "librdkafka-sasl-scram"]
@@ -209,6 +220,8 @@ class Lua(unittest.TestCase):
     def test_bad_bytes_are_named(self):
         for request, name, text in [
             (craft.request(3, 1, 1, struct.pack(">i", 9)), "malformed", "Topics has 9 elements"),
+            (craft.request(18, 3, 1, b"\0\xff\xff\xff\xff\x0f"), "malformed", "needs 4294967294 bytes"),
+            (craft.request(3, 9, 1, b"\0\xff\xff\xff\xff\x0f"), "malformed", "has 4294967294 elements"),
             (craft.request(3, 99, 1, b""), "unknown", "Version 99"),
             (craft.request(999, 0, 1, b""), "unknown", "API key 999"),
             (produce(1, batch(0, b"\x0c\0\0\0\x10\0\0")), "batch.unreadable", "Record 0: The key needs 8 bytes"),
@@ -218,6 +231,83 @@ class Lua(unittest.TestCase):
         ]:
             found = self.messages(self.send(request), "-o", "kparse.verify_crc:TRUE", "-Y", "kparse." + name)
             self.assertIn(text, str(found))
+
+    def test_filters_of_the_built_in_dissector(self):
+        batches = [{"records": [{"key": "k", "value": "v", "headers": [["tenant", "acme"]]}] * 2}]
+        groups = [{"request": "FindCoordinator", "version": version, "body": {"key": "g"}} for version in (0, 1)]
+        groups += [{"request": "Heartbeat", "version": 1, "body": {"groupId": "g", "memberId": "m"}}]
+        capture = self.crafted(traffic.produce(batches, 7, error=6, partition=3), traffic.fetch(batches), *groups)
+        names = [name for name in LEGACY if name != "kafka.header"]
+        ours, theirs = (self.shark.counts(capture, names, "-2", "-o", f"kparse.give_way:{on}") for on in (False, True))
+        self.assertEqual(theirs - ours, {})
+        # The built-in dissector links only some requests to their responses.
+        self.assertLessEqual({name for name, _ in ours - theirs}, {"kafka.response_frame"})
+        for text in (
+            'kafka.header_key == "tenant" && kafka.api_key == "Produce" && kafka.response_frame',
+            'kafka.error == "Not Leader For Partition" && kafka.partition_id == 3 && kafka.topic_name == "orders"',
+            'kafka.message_value contains "v" && kafka.request_frame',
+            "kafka.offset == 1 && kafka.request_key == 0",
+            'kafka.coordinator_key == "g"',
+        ):
+            self.assertEqual(len(self.shark.read(capture, "-2", "-Y", text).splitlines()), 1, text)
+
+    def test_the_manual_lists_the_built_in_fields(self):
+        manual = (ROOT / "docs/wireshark-lua.md").read_text()
+        self.assertEqual([name for name in LEGACY if f"`{name.removeprefix('kafka.')}`" not in manual], [])
+
+    def test_labels_have_headers(self):
+        records = [{"value": "v", "headers": [["a", "b"], ["c", None]] * count} for count in (1, 2)]
+        tree = self.shark.read(self.crafted(traffic.produce([{"records": records}])), "-O", "kparse")
+        self.assertEqual(re.findall("= v (.*)", tree), ["[a=b, c=null]", "[a=b, c=null, a=b, …]"])
+
+    def test_batches_share_a_byte_tab(self):
+        values = [b"v%d" % n for n in range(30)]
+        for codec, compress in [(1, gzip.compress), (4, zstd_frame)][: 1 + self.shark.has_zstd]:
+            batches = [batch(codec, compress(record_of(value))) for value in values]
+            capture = self.send(produce(1, batch(codec, b"broken") + b"".join(batches)))
+            self.assertEqual(self.shark.values(capture, "kparse.record.value", "-V"), [one.hex() for one in values])
+            self.assertIn(self.shark.read(capture, "-Vx").count(" bytes):\n"), (2, 4))
+
+    def test_a_client_port_of_another_protocol(self):
+        plain = Path(self.send(produce(1, batch(0, record_of(b"v"))), port=9093)).read_bytes()
+        taken = plain.replace(struct.pack(">H", 40000), struct.pack(">H", 44818))
+        for passes in ([], ["-2"]):
+            Path(self.path).write_bytes(plain + taken[24:])
+            self.assertEqual(self.shark.values(self.path, "kparse.record.value.text", *passes), ["v", "v"])
+            Path(self.path).write_bytes(taken + plain[24:])
+            self.assertIn("tcp.try_heuristic_first", str(self.messages(self.path, *passes)))
+        self.assertEqual(len(self.shark.values(self.path, "kparse.api", "-o", "tcp.try_heuristic_first:TRUE")), 2)
+
+    def segments(self, order):
+        """Three requests in two segments each. The first of `order` is packet 3."""
+        data = b"".join(produce(n, batch(0, record_of(b"vv"))) for n in range(3))
+        pcap = craft.Pcap(self.path)
+        for index in order:
+            start, stop = (len(data) * n // 6 for n in (index, index + 1))
+            pcap.seq[0] = 1001 + start
+            pcap.packet(0, data[start:stop])
+        pcap.file.close()
+        return self.path
+
+    def test_records_are_not_lost_silently(self):
+        for order in ([0, 1, 4, 5, 2, 3], [0, 1, 2, 4, 5], [1, 2, 3, 4, 5]):
+            for options in ([], ["-2"], REORDER, ["-2", *REORDER]):
+                done = self.shark.run("-r", self.shark.readable(self.segments(order)), "-O", "kparse", *options)
+                if done.stdout.count("Record [") < 3:
+                    for text in (done.stdout, done.stderr):
+                        self.assertRegex(text, "may be missing.*tcp.reassemble_out_of_order", (order, options))
+
+    def test_which_packets_warn(self):
+        for order, options, packets in [
+            (range(6), [], []),
+            ([0, 1, 4, 5, 2, 3], REORDER, []),
+            ([0, 1, 3, 4, 5], REORDER, ["5", "6", "7"]),
+            (range(5), [], ["7"]),
+            (range(6), ["-o", "tcp.analyze_sequence_numbers:FALSE"], ["3"]),
+            ([0, 1, 4, 5], ["-o", "kparse.give_way:TRUE"], []),
+        ]:
+            found = self.shark.values(self.segments(order), "frame.number", "-2", "-Y", "kparse.bytesLost", *options)
+            self.assertEqual(found, packets, (order, options))
 
     def test_random_damage(self):
         self.assertGreater(craft.damage(sorted(map(str, SAMPLES.glob("*.pcap"))), self.path, 1, 3), 20)
