@@ -217,7 +217,8 @@ std::vector<Reader> measure(Facts& facts) {
 
   std::vector<Reader> all;
   all.reserve(by_name.size());
-  for (auto& [name, reader] : by_name) {
+  for (auto& entry : by_name) {
+    Reader& reader = entry.second;
     // Commits have all partitions of a backlog, whereas the share of one broker drifts.
     const auto whole_backlog = std::ranges::find_if(reader.backlogs, by_commit);
     const auto drifts = [&](const Row* row) {
