@@ -92,7 +92,7 @@ void read_batch(Bytes entry, const RecordOptions& options, Batch& b, Entry& out)
 void read_outer_message(Bytes entry, const RecordOptions& options, Batch& b, Entry& out) noexcept {
   const Bytes body = entry.subspan(entry_overhead);
   const std::uint64_t body_at = b.position + entry_overhead;
-  Message m;
+  LegacyMessage m;
   out.error = read_message(body, body_at, m);
   b.readable = m.magic == 0 || body.size() >= static_cast<std::size_t>(smallest_message1);
   if (!b.readable) return;

@@ -99,7 +99,7 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
   }
   const Bytes body = set.data.subspan(set.at + entry_overhead, length);
   const std::uint64_t body_at = set.at + entry_overhead;
-  Message message;
+  LegacyMessage message;
   DraftRecord draft;
   if (set.draft && body[4] == 2) {
     if (const Error e = set.draft->read(body, body_at, draft)) return stop(e);

@@ -31,7 +31,7 @@ Error read_sized(Bytes body, std::size_t& at, std::uint64_t base, Bytes& out) no
 
 bool crc_fits(Bytes body) noexcept { return crc32(body.subspan(4)) == load_be<std::uint32_t>(body.data()); }
 
-Error read_message(Bytes body, std::uint64_t base, Message& out) noexcept {
+Error read_message(Bytes body, std::uint64_t base, LegacyMessage& out) noexcept {
   out.crc = load_be<std::uint32_t>(body.data());
   out.magic = body[4];
   out.attributes = body[5];

@@ -13,7 +13,7 @@ inline constexpr std::uint64_t entry_overhead = 12;    // offset, size
 inline constexpr std::int32_t smallest_message = 14;   // magic 0: CRC, magic, attributes, two lengths
 inline constexpr std::int32_t smallest_message1 = 22;  // and a timestamp
 
-struct Message {
+struct LegacyMessage {
   std::uint32_t crc = 0;
   std::uint8_t magic = 0;
   std::uint8_t attributes = 0;
@@ -24,7 +24,7 @@ struct Message {
 
 /// The first fields are set as far as they are there, whatever the answer. `body` begins with the CRC and has at least
 /// smallest_message bytes; `base` is added to an error's offset.
-[[nodiscard]] Error read_message(Bytes body, std::uint64_t base, Message& out) noexcept;
+[[nodiscard]] Error read_message(Bytes body, std::uint64_t base, LegacyMessage& out) noexcept;
 
 /// Does the stored CRC fit?
 [[nodiscard]] bool crc_fits(Bytes body) noexcept;
