@@ -5,11 +5,11 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <functional>
 
+#include "../../data_folder.h"
 #include "kparse/crc.h"
 #include "kparse/draft_headers.h"
 #include "kparse/headers.h"
@@ -317,9 +317,7 @@ TEST(Vectors, EveryOneReadAndWritten) {
 }
 
 TEST(Vectors, AreThoseOfTheFormatDescription) {
-  const char* folder = std::getenv("KPARSE_SHARED");
-  const std::filesystem::path theirs =
-      std::filesystem::path(folder ? folder : KPARSE_SOURCE_DIR "/../shared") / "formats/vectors.json";
+  const std::filesystem::path theirs = test::data_folder() / "formats/vectors.json";
   if (!std::filesystem::exists(theirs)) GTEST_SKIP() << "no " << theirs;
   const auto read = [](const std::filesystem::path& p) {
     std::ifstream in(p, std::ios::binary);

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "../../data_folder.h"
 #include "gen/command.h"
 
 namespace kschema {
@@ -292,8 +293,7 @@ TEST_F(Import, HeaderVersionsMustBeThoseOfTheDecoder) {
 
 /// The committed files say what the study of 46 releases found: importing it changes nothing.
 TEST_F(Import, NoDriftFromTheMergedForm) {
-  const char* given = std::getenv("KPARSE_SHARED");
-  const fs::path shared = given ? fs::path(given) : fs::path(KPARSE_SOURCE_DIR) / "../shared";
+  const fs::path shared = kparse::test::data_folder();
   if (!fs::exists(shared / "protocol/schemas.json")) GTEST_SKIP() << "no " << shared;
   const fs::path committed = fs::path(KPARSE_SOURCE_DIR) / "libkparse/schema";
   fs::copy(committed, dir_ / "k", fs::copy_options::recursive);
