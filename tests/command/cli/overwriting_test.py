@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Outputs and the files that no option names directly. option_files_test.cpp has the pairs of options."""
 
+import socket
 import subprocess
 import unittest
 
@@ -43,6 +44,25 @@ class Overwriting(KparseCase):
             self.refused(name, "extract", "--api", "Produce", source, "-o", name)
         self.refused("c.zip", "extract", "--api", "Produce", "a.pcap", "-o", "c.zip")
         self.refused("all/b.cap", "extract", "--api", "Produce", "a.pcap", "--topic-ids", "all", "-o", "all/b.cap")
+
+    def test_the_files_of_a_ring(self):
+        ring = ["report", "-i", "lo", "--duration", "1s", "-w", "r.pcapng", "--ring", "3x1M"]
+        self.file("r-02.pcapng", (TLS / "tls13.keylog.txt").read_bytes())
+        self.refused("r-02.pcapng", *ring)
+        self.file("r-02.pcapng", FIRST)
+        self.refused("r-02.pcapng", *ring, "--topic-ids", "r-02.pcapng")
+        self.run_kparse(*ring, "-o", "r-01.pcapng", status=2)
+        self.assertIn("name the same file", self.said)
+
+    def test_the_stores_that_properties_name(self):
+        stores = {"ssl.ca.location": "ca.pem", "ssl.certificate.location": "own.pem", "ssl.key.location": "own.key"}
+        self.file("client.properties", "security.protocol=SSL\n" + "".join(f"{k}={v}\n" for k, v in stores.items()))
+        for name in stores.values():
+            self.file(name, "secret")
+        with socket.create_server(("127.0.0.1", 0)) as broker:
+            proxy = ["proxy", f"127.0.0.1:{broker.getsockname()[1]}", "--properties", "client.properties"]
+            for name in "client.properties", *stores.values():
+                self.refused(name, *proxy, "-w", name)
 
     def test_standard_input(self):
         for words in ["extract", "--api", "Produce", "-"], ["xerial", "encode"], ["decode"], ["craft", "-"]:
