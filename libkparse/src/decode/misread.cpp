@@ -2,7 +2,6 @@
 #include "decode/misread.h"
 
 #include "kparse/walker.h"
-#include "schema/secret_names.h"
 
 namespace kparse {
 namespace {
@@ -10,18 +9,23 @@ namespace {
 struct ShiftSink : Sink {
   bool shifted = false;
   void note(const Note& n) noexcept {
-    shifted = shifted || n.rule == Note::Rule::tagSize || n.rule == Note::Rule::tagOrder ||
-              (n.rule == Note::Rule::surplusBytes && n.have > harmless_surplus_bytes);
+    // Brokers do send null records where the schema forbids it.
+    const bool wrong_null = n.rule == Note::Rule::nullNotAllowed && field(n.node).type != Type::records;
+    shifted = shifted || wrong_null || n.rule == Note::Rule::tagSize || n.rule == Note::Rule::tagOrder ||
+              n.rule == Note::Rule::surplusBytes;
   }
 };
 
 }  // namespace
 
-bool may_misplace_secret(ProgramSet& programs, const Message& message, int version, Bytes body) {
-  if (!may_hold_secrets(message, body)) return false;
+bool is_malformed(ProgramSet& programs, const Message& message, int version, Bytes body) {
   ShiftSink sink;
   const Error error = walk(programs.require(layout_for(message, version, body)), body, sink);
   return sink.shifted || error;
+}
+
+bool may_misplace_secret(ProgramSet& programs, const Message& message, int version, Bytes body) {
+  return may_hold_secrets(message, body) && is_malformed(programs, message, version, body);
 }
 
 }  // namespace kparse

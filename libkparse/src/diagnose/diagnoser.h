@@ -117,11 +117,6 @@ class Diagnoser {
 /// The start of Snappy's own framing format, which Kafka does not use.
 inline constexpr std::string_view snappy_stream_magic("\xff\x06\0\0sNaPpY", 10);
 
-/// Whether the decoder may have read one field's bytes as another's, so that a secret would escape redaction.
-[[nodiscard]] inline bool may_shift_fields(const Mistake& mistake) noexcept {
-  return mistake.field != "size" && (mistake.field != "body" || mistake.kind == "unexplained");
-}
-
 /// Whether the bytes after the last field are what a known client adds. They are no mistake worth a diagnosis.
 enum class Habit : std::uint8_t { none, api_versions_zeros, all_topics };
 [[nodiscard]] Habit habit_of(const Message& message, int version, Bytes body, std::size_t surplus) noexcept;

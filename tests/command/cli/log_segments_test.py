@@ -4,6 +4,7 @@
 import base64
 import csv
 import gzip
+import json
 import re
 import shutil
 import struct
@@ -133,6 +134,15 @@ class LogSegments(KparseCase):
             text = self.run_kparse("records", *words, DATA / "__cluster_metadata-0")
             self.assertIn("(redacted)", text)
             self.assertNotRegex(text, "|".join(map(re.escape, (salt, raw.hex(), raw.decode()))))
+
+    def test_decode_withholds_a_fetch_of_the_metadata_log_with_a_damaged_batch(self):
+        message = ["--message", "FetchResponse", "--version", 12]
+        intact = (DATA / "__cluster_metadata-0" / FIRST).read_bytes()
+        for records in intact, intact[:-2] + bytes([intact[-2] ^ 1]) + intact[-1:]:
+            topic = {"topic": "__cluster_metadata", "partitions": [{"records": base64.b64encode(records).decode()}]}
+            body = self.run_kparse("encode", "--defaults", *message, stdin=json.dumps({"responses": [topic]}).encode())
+            decoded = self.run_kparse("decode", *message, stdin=body.encode())
+            self.assertEqual("__cluster_metadata" in decoded, records == intact)
 
     def test_internal_logs_are_recognised_under_any_name(self):
         def contents(*args, **how):

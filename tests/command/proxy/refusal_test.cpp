@@ -68,8 +68,8 @@ TEST(ProxyRefusal, DecodesAndCarriesTheError) {
       const std::vector<std::uint8_t> refusal = build_refusal(header, request, not_leader_or_follower);
       EXPECT_EQ(load_be<std::uint32_t>(refusal.data()), refusal.size() - 4);
       EXPECT_EQ(load_be<std::int32_t>(refusal.data() + 4), 42);
-      ASSERT_TRUE(response.decode(*api.response, version, Bytes(refusal).subspan(body_offset_of(api, version))));
-      EXPECT_FALSE(response.has_unread_bytes());
+      const Bytes refused = Bytes(refusal).subspan(body_offset_of(api, version));
+      ASSERT_TRUE(response.decode_strictly(*api.response, version, refused));
       // Before v3, its only error field belongs to a log directory, which the request does not name.
       EXPECT_EQ(values_of(response, Mark::error).contains("6"), api.name != "DescribeLogDirs" || version >= 3);
       if (!by_partition.contains(api.name)) continue;
@@ -93,8 +93,7 @@ TEST(ProxyRewrite, ReplacesEveryAddress) {
       Buffer out;
       ASSERT_EQ(rewriter.rewrite(*api.response, version, frame.view(), offset, router, out),
                 AddressRewriter::Result::done);
-      ASSERT_TRUE(body.decode(*api.response, version, out.view().subspan(offset)));
-      EXPECT_FALSE(body.has_unread_bytes());
+      ASSERT_TRUE(body.decode_strictly(*api.response, version, out.view().subspan(offset)));
       EXPECT_EQ(values_of(body, Mark::host), std::set<std::string>{"127.0.0.1"});
       EXPECT_EQ(values_of(body, Mark::port), std::set<std::string>{"40000"});
     }

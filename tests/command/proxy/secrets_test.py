@@ -2,6 +2,7 @@
 """The broker gets every secret, and the recording none."""
 
 import base64
+import json
 import subprocess
 import unittest
 
@@ -121,6 +122,39 @@ class Secrets(ProxyTest):
         self.stop()
         self.assertNotIn(b"hunter2", self.recording.read_bytes())
         self.assertIn(b"ordinary", self.recording.read_bytes())
+
+    def test_dump_decode_and_the_recording_withhold_the_same_bodies(self):
+        def body(name, tags=b"\0"):
+            return b"\2\4\7marker\2" + name + b"\2v\0\0\0" + tags
+
+        bodies = {
+            "well-formed": body(b"\2n"),
+            "one surplus byte": body(b"\2n") + b"\0",
+            "a forbidden null": body(b"\0"),
+            "tags out of order": body(b"\2n", tags=b"\2\5\0\4\0"),
+            "too short": body(b"\2n")[:-2],
+        }
+        header = numbers("hhi", wire.ALTER_CONFIGS, 2, 1) + string("app") + b"\0"
+        requests = [sized(header + content) for content in bodies.values()]
+
+        def record(*options):
+            self.start(*options)
+            for request in requests:
+                self.connect()
+                self.send(request)
+            self.stop()
+
+        def output(*words):
+            return subprocess.run([KPARSE, *words], capture_output=True, check=False).stdout
+
+        record("--secrets", "show")
+        dumped = output("dump", "--format", "ndjson", self.recording).splitlines()
+        self.assertEqual([json.loads(line)["body"] != {} for line in dumped], [True] + [False] * 4)
+        for what, request in zip(bodies, requests, strict=True):
+            decoded = output("decode", "--frame", "--message", "AlterConfigsRequest", "--version", "2", request.hex())
+            self.assertEqual(json.loads(decoded)["body"] != {}, what == "well-formed", what)
+        record()
+        self.assertEqual(self.recording.read_bytes().count(b"marker"), 1)
 
     def test_tokens_without_a_handshake(self):
         self.start()

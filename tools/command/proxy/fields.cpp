@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "command/proxy/fields.h"
 
-#include <algorithm>
+#include "decode/misread.h"
 
 namespace kparse::proxy {
 namespace {
@@ -21,10 +21,8 @@ bool Body::decode(const Message& message, int version, Bytes bytes) {
   return !error && tree_.left_out() == 0;
 }
 
-bool Body::has_unread_bytes() const noexcept {
-  return std::ranges::any_of(tree_.notes(), [](const Note& note) {
-    return note.rule == Note::Rule::surplusBytes || note.rule == Note::Rule::tagSize;
-  });
+bool Body::decode_strictly(const Message& message, int version, Bytes bytes) {
+  return decode(message, version, bytes) && !is_malformed(programs_, message, version, bytes);
 }
 
 std::vector<Body::Row> Body::children(Row row) const {

@@ -31,11 +31,11 @@ class Body {
 
   /// False: it cannot be decoded. `bytes` must stay valid while the rows are used.
   [[nodiscard]] bool decode(const Message& message, int version, Bytes bytes);
+  /// Also false if it is malformed in a way that does not stop the decoder.
+  [[nodiscard]] bool decode_strictly(const Message& message, int version, Bytes bytes);
 
   [[nodiscard]] Row rows() const noexcept { return static_cast<Row>(tree_.nodes().size()); }
   [[nodiscard]] const TreeNode& operator[](Row row) const noexcept { return tree_.nodes()[row]; }
-  /// Whether bytes are left over after the last field, or in a tagged field.
-  [[nodiscard]] bool has_unread_bytes() const noexcept;
 
   /// The fields of a struct, or the elements of an array.
   [[nodiscard]] std::vector<Row> children(Row row) const;

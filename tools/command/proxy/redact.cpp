@@ -104,7 +104,7 @@ void redact_token(std::string_view mechanism, MutableBytes token, bool from_clie
 }
 
 bool redact_body(const Message& message, int version, std::string_view mechanism, MutableBytes bytes, Body& scratch) {
-  if (!scratch.decode(message, version, bytes) || scratch.has_unread_bytes()) {
+  if (!scratch.decode_strictly(message, version, bytes)) {
     redact_all(bytes);
     return true;
   }

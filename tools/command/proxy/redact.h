@@ -21,7 +21,7 @@ void mark_overwritten(std::string& comment);
 void redact_all(MutableBytes bytes) noexcept;
 /// Keeps the user's name and the token's structure, where the mechanism is known.
 void redact_token(std::string_view mechanism, MutableBytes token, bool from_client);
-/// A body that cannot be decoded to its last byte is overwritten as a whole. `scratch` is used for decoding.
+/// A malformed body is overwritten as a whole. `scratch` is used for decoding.
 /// Returns whether that was so.
 bool redact_body(const Message& message, int version, std::string_view mechanism, MutableBytes bytes, Body& scratch);
 

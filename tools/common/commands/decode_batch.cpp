@@ -36,7 +36,7 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFin
   if (job.what == DecodeWhat::records) findings.check_records(*bytes);
   if (message != nullptr && message->versions.has(job.version))
     findings.check({.message = message, .version = job.version, .header = job.header, .bytes = *bytes});
-  job.shifted = findings.shifted();
+  job.damaged = findings.locates_failure();
 
   const std::size_t before = out.size();
   out.key("json");

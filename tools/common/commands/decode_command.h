@@ -25,7 +25,8 @@ struct DecodeJob {
   int version = -1;
   int api_key = -1;     ///< coordinator values: the type of the key
   bool header = false;  ///< a request or response header comes before the body
-  bool shifted = false;  ///< A mistake may have shifted its fields, so a body that can hold secrets is written empty.
+  /// It is cut or has a mistake. Its size prefix or a batch can be wrong while the body itself is well-formed.
+  bool damaged = false;
 };
 
 /// Decodes what one command asked for. Not thread-safe.
@@ -52,7 +53,7 @@ class JobDecoder {
   std::string with_header(const Message&, int version, Bytes, JsonWriter&);
 
   JsonDump dump_;
-  ProgramSet checks_{Interest::nothing()};
+  ProgramSet checks_{Interest::everything()};
   Error error_;
   bool failed_ = false, withheld_ = false, found_no_batch_ = false;
   std::vector<Note> notes_;

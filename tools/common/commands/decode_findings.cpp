@@ -33,12 +33,6 @@ bool DecodeFindings::locates_failure() const noexcept {
   return std::ranges::any_of(findings_, [](const Finding& finding) { return !finding.mistakes.empty(); });
 }
 
-bool DecodeFindings::shifted() const noexcept {
-  return std::ranges::any_of(findings_, [](const Finding& finding) {
-    return !finding.mistakes.empty() && diagnose::may_shift_fields(finding.mistakes[0]);
-  });
-}
-
 void DecodeFindings::write_member(JsonWriter& out) const {
   if (findings_.empty()) return;
   out.key("findings");

@@ -25,8 +25,6 @@ class DecodeFindings {
 
   /// Whether a finding says what the mistake is or where decoding stopped.
   [[nodiscard]] bool locates_failure() const noexcept;
-  /// See diagnose::may_shift_fields().
-  [[nodiscard]] bool shifted() const noexcept;
   /// Whether a finding of any call so far meets --fail-on.
   [[nodiscard]] bool failed() const noexcept { return failed_; }
 

@@ -50,7 +50,7 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
 std::string JobDecoder::message(const DecodeJob& job, Bytes bytes, JsonWriter& out) {
   const Message* m = nullptr;
   if (std::string wrong = resolve_message(job.name, job.version, m); !wrong.empty()) return wrong;
-  withheld_ = job.shifted && !dump_.options().show_secrets && may_hold_secrets(*m, bytes);
+  withheld_ = job.damaged && !dump_.options().show_secrets && may_hold_secrets(*m, bytes);
   if (job.header) return with_header(*m, job.version, bytes, out);
   body(*m, job.version, bytes, out);
   return "";
@@ -100,7 +100,9 @@ std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, 
   out.key("headerVersion");
   out.integer(header_of.version);
   out.key("header");
-  const bool body_withheld = std::exchange(withheld_, withheld_ && (broken || overlong));
+  const bool body_withheld = withheld_ || (!dump_.options().show_secrets && may_hold_secrets(m, bytes) &&
+                                           (broken || is_malformed(checks_, m, version, bytes.subspan(size))));
+  withheld_ = body_withheld && (broken || overlong);
   body(*header, header_of.version, bytes.first(broken ? bytes.size() : size), out);
   withheld_ = body_withheld;
   const Error in_header = error_ ? error_ : broken;

@@ -126,7 +126,7 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   const DecodeJob job{.name = std::string(found.message->name),
                       .version = found.version,
                       .header = found.header,
-                      .shifted = findings_.shifted()};
+                      .damaged = found.missing() > 0 || findings_.locates_failure()};
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();

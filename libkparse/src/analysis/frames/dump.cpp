@@ -53,7 +53,6 @@ class Dump final : public Observer {
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
     if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
     Context& context = contexts_[c];
-    withheld_ = r.known && hides_secrets(*r.api->request, r.body) && is_shifted(diagnoser().request(r, context.lossy));
     body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.body_version(), r.body, context, {},
          error);
     if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
@@ -75,8 +74,6 @@ class Dump final : public Observer {
     std::pair<int, int> inner{-1, -1};
     if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
     if (r.matched) {
-      withheld_ =
-          r.known && hides_secrets(*r.api->response, r.body) && is_shifted(diagnoser().response(r, context.lossy));
       body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
            error);
       if (shown_ && r.known && is_suspect(error, r.header_whole, false))
@@ -178,12 +175,12 @@ class Dump final : public Observer {
       };
       const BodyContext given{
           context.protocol_type, context.protocol_name, context.mechanism, inner.first, inner.second, name, &cluster_};
-      withheld_ =
-          withheld_ || (!options_.show_secrets && may_misplace_secret(json_.impl().programs, *message, version, bytes));
+      const bool withheld = !options_.show_secrets && may_hold_secrets(*message, bytes) &&
+                            (!frame.whole() || is_malformed(json_.impl().programs, *message, version, bytes));
       JsonWriter unseen;
-      const Error stopped = json_.body(withheld_ ? unseen : w_, *message, version, bytes, given);
+      const Error stopped = json_.body(withheld ? unseen : w_, *message, version, bytes, given);
       throw_if_no_memory(stopped);
-      if (withheld_) w_.begin_object(), w_.end_object();
+      if (withheld) w_.begin_object(), w_.end_object();
       error = frame.error;
       if (!error) {
         error = stopped;
@@ -204,13 +201,6 @@ class Dump final : public Observer {
     if (!diagnoser_) diagnoser_.emplace();
     diagnoser_->begin_message();
     return *diagnoser_;
-  }
-
-  bool hides_secrets(const Message& message, Bytes body) const {
-    return !options_.show_secrets && may_hold_secrets(message, body);
-  }
-  static bool is_shifted(const diagnose::Diagnosis& d) {
-    return !d.mistakes.empty() && diagnose::may_shift_fields(d.mistakes[0]);
   }
 
   bool is_suspect(const Error& error, bool header_whole, bool request) {
@@ -293,7 +283,6 @@ class Dump final : public Observer {
   Painter paint_;
   std::string heading_, diagnosis_text_;
   std::optional<diagnose::Diagnoser> diagnoser_;
-  bool withheld_ = false;  ///< The current body is printed empty.
   ConnectionMap<Context> contexts_;
 };
 
