@@ -22,7 +22,7 @@ import kparse.distributed
 from kparse.distributed._cluster import connected
 from kparse.distributed._plan import Capture, Task
 from kparse.distributed._worker import summarize
-from python_case import CLUSTER, PLACES, SHARED, PythonCase, causes, split_by_host
+from python_case import CLUSTER, PLACES, SAMPLES, SHARED, PythonCase, causes, split_by_host
 
 KEY = 'client, server, via, topic, partition, "offset", time_ns, key, value'
 PATIENCE_S = 120
@@ -167,6 +167,15 @@ class Distributed(PythonCase):
             kparse.distributed.export(self.captures, out, client=self.client, overwrite=True, schemas="missing")
         self.assert_exported(out)
         self.assertTrue((out / "part-list.csv").exists() and (out / "_SUCCESS").exists())
+
+    def test_export_replaces_no_capture(self):
+        out = self.folder / "out"
+        out.mkdir()
+        capture = (SAMPLES / "lost-packets.pcap").read_bytes()
+        (out / "part-00000.parquet").write_bytes(capture)
+        with self.assertRaisesRegex(kparse.UsageError, "is a capture"):
+            kparse.distributed.export(self.captures, out, client=self.client, overwrite=True)
+        self.assertEqual((out / "part-00000.parquet").read_bytes(), capture)
 
     def test_local_worker_returns_however_long_its_restart_takes(self):
         with dask.config.set({"distributed.deploy.lost-worker-timeout": "1ms"}), connected(None, 1) as client:
