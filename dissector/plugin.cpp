@@ -15,6 +15,7 @@
 #include "schema_fields.h"
 #include "subdissectors.h"
 #include "taps.h"
+#include "wanted.h"
 
 namespace kparse::dissector {
 
@@ -36,6 +37,7 @@ void register_protocol() {
   register_decoded_fields(proto_kparse);
   register_subdissector_tables(proto_kparse);
   register_preferences(proto_kparse);
+  watch_common_fields(proto_kparse);
   register_taps(proto_kparse);
   register_dissectors(proto_kparse);
 }

@@ -43,6 +43,7 @@ struct Capture {
   std::set<ServerKey> servers;  ///< Known to speak plaintext Kafka.
   BatchLinks links{cluster};
   TopicSources topic_sources;
+  bool finished = false;  ///< No more packets will come.
   bool warned_of_builtin = false, warned_of_filter = false, warned_of_ids = false, warned_of_links = false;
   unsigned warned_of_omissions = 0;  ///< A bit for each kind.
 };

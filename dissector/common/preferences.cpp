@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "preferences.h"
 
+#include <array>
+
 #include "decoded_values.h"
 #include "draft_items.h"
 #include "header_fields.h"
@@ -29,7 +31,23 @@ const enum_val_t profiles[] = {
     {"kip82-map-always", "kip82-map-always: a serialised map, always", of(DraftProfile::kip82_map_always)},
     {nullptr, nullptr, 0}};
 
+/// Returns whether they differ from those of the last call.
+bool remember_text_preferences() {
+  const Preferences& p = preferences;
+  const std::array now{p.only_topic, p.only_key, p.only_header, p.header_types, p.header_register, p.schemas};
+  static std::array<char*, now.size()> before{};
+  bool differ = false;
+  for (std::size_t i = 0; i < now.size(); ++i) {
+    if (g_strcmp0(before[i], now[i]) == 0) continue;
+    g_free(before[i]);
+    before[i] = g_strdup(now[i]);
+    differ = true;
+  }
+  return differ;
+}
+
 void changed() {
+  remember_text_preferences();
   load_header_register(preferences.header_register);
   load_schemas(preferences.schemas);
   guarded<load_header_types, void>();
@@ -37,6 +55,10 @@ void changed() {
 }
 
 }  // namespace
+
+void refresh_preferences() {
+  if (remember_text_preferences()) changed();
+}
 
 void register_preferences(int proto) {
   module_t* const m = prefs_register_protocol(proto, changed);

@@ -16,6 +16,7 @@ struct Preferences {
   unsigned max_records = 0;         ///< shown of a batch; 0: all
   unsigned max_linked_batches = 1'000'000;
   const char *only_topic = "", *only_key = "", *only_header = "";  ///< "": any
+  const char* header_types = "";
   Flag show_secrets = FALSE;
   gint draft_headers = -1;           ///< a DraftProfile; -1: nothing looks for messages of the drafts
   Flag lint = FALSE;                 ///< what is wrong or risky, as expert items
@@ -26,5 +27,8 @@ struct Preferences {
 extern Preferences preferences;
 
 void register_preferences(int proto);
+/// Reloads what is derived from text preferences, if any has changed. Call it for each packet, because Wireshark announces
+/// neither a return to the default with another profile nor sharkd's setconf.
+void refresh_preferences();
 
 }  // namespace kparse::dissector

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "text_table.h"
 
-#include <wsutil/filesystem.h>
-
-#include <cstdio>
-#include <string_view>
-
 namespace kparse::dissector {
 namespace {
 
@@ -26,21 +21,6 @@ void free_text_row(void* row) noexcept {
 }
 
 }  // namespace
-
-void warn_of_unread_rows() {
-  for (const char* table : {"kparse_header_fields", "kparse_topic_ids", "kparse_topic_formats"}) {
-    char* const path = get_persconffile_path(table, TRUE);
-    char* content = nullptr;
-    if (g_file_get_contents(path, &content, nullptr, nullptr)) {
-      const std::string_view text = content;
-      if (text.find('"', text.rfind('\n') + 1) != text.npos)
-        std::fprintf(stderr, "kparse: %s does not end with a line break, so Wireshark may ignore its last row.\n",
-                     path);
-    }
-    g_free(content);
-    g_free(path);
-  }
-}
 
 void TextTable::register_in(module_t* module, const Description& d) {
   columns_ = {{UAT_FLD_CSTRING(text_row, first, d.first.title, d.first.help),

@@ -12,9 +12,6 @@
 
 namespace kparse::dissector {
 
-/// Checks the files of the plugin's tables in the current profile for a row that Wireshark drops without a word.
-void warn_of_unread_rows();
-
 class TextTable {
  public:
   /// Wireshark owns the strings, which may be null. They are valid until the table changes.

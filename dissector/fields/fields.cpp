@@ -186,6 +186,7 @@ void register_record_fields(int proto) {
       number(r.offset, "kparse.record.offset", "Offset", FT_INT64, "Offset in the partition"),
       number(r.timestamp, "kparse.record.timestamp", "Timestamp", FT_INT64,
              "ms since 1970, as the batch's timestampType says"),
+      flag(r.aborted, "kparse.record.aborted", "Aborted", "The Fetch response lists its transaction as aborted, so the consumer discards it"),
       number(r.sequence, "kparse.record.sequence", "Sequence", FT_INT32, "Sequence number of an idempotent producer"),
       hex(r.attributes, "kparse.record.attributes", "Attributes", FT_UINT8, "Unused in magic 2"),
       number(r.size, "kparse.record.size", "Length", FT_INT32, "Bytes of the record after this field"),

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "wanted.h"
 
+#include <algorithm>
+#include <array>
 #include <optional>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
+#include "decoded_values.h"
 #include "experts.h"
 #include "fields.h"
+#include "header_fields.h"
 #include "items.h"
 #include "legacy.h"
 #include "record_tree.h"
 #include "schema_fields.h"
+#include "subdissectors.h"
 
 namespace kparse::dissector {
 namespace {
@@ -38,8 +44,22 @@ struct Asked {
   }
 };
 
-std::optional<Asked> asked_in_packet;
-std::uint64_t packet_serial = 1;
+std::optional<Asked> asked_now;
+std::uint64_t wanted_serial = 1;
+
+/// The fields on which the stored answers depend, each with the way in which filters referred to it.
+auto& watched_fields = *new std::vector<std::pair<const header_field_info*, hf_ref_type>>;
+
+void watch_field(int id) {
+  const header_field_info* const f = id < 0 ? nullptr : proto_registrar_get_nth(static_cast<unsigned>(id));
+  if (f) watched_fields.emplace_back(f, f->ref_type);
+}
+
+bool watched_fields_changed() noexcept {
+  if (std::ranges::all_of(watched_fields, [](const auto& w) { return w.first->ref_type == w.second; })) return false;
+  for (auto& [f, reference] : watched_fields) reference = f->ref_type;
+  return true;
+}
 
 bool payload_wanted(const Field& f, const Message* inner) {
   return inner && (f.mark == Mark::metadata || f.mark == Mark::assignment) && wanted_below(*inner);
@@ -88,8 +108,8 @@ std::vector<std::uint8_t>& table() {
 
 void fill(NodeId root) {
   std::vector<std::uint8_t>& wants = table();
-  if (!asked_in_packet) asked_in_packet = Asked::now();
-  const Asked asked = *asked_in_packet;
+  if (!asked_now) asked_now = Asked::now();
+  const Asked asked = *asked_now;
   const int last = root + field(root).below;
   for (int n = root; n <= last; ++n) wants[static_cast<std::size_t>(n)] = 0;
   for (int n = last; n >= root; --n) {
@@ -110,16 +130,29 @@ const std::uint8_t* wanted_fields(NodeId root, bool all) {
     return everything.data();
   }
   static auto& filled_for = *new std::vector<std::uint64_t>(kparse::fields().size());
-  if (std::exchange(filled_for[root], packet_serial) != packet_serial) fill(root);
+  if (filled_for[root] == 0)
+    for (int n = root; n <= root + field(root).below; ++n) watch_field(schema_field(static_cast<NodeId>(n)));
+  if (std::exchange(filled_for[root], wanted_serial) != wanted_serial) fill(root);
   return table().data();
 }
 
+void watch_common_fields(int proto) {
+  std::unordered_set<int> of_schema;
+  for (std::size_t n = 0; n < kparse::fields().size(); ++n) of_schema.insert(schema_field(static_cast<NodeId>(n)));
+  void* cookie = nullptr;
+  for (const auto* f = proto_get_first_protocol_field(proto, &cookie); f; f = proto_get_next_protocol_field(proto, &cookie))
+    if (!of_schema.contains(f->id)) watch_field(f->id);
+}
+
 void forget_wanted() {
-  static bool varied = true;
-  const bool varies = filters_look() || experts_wanted();
-  if (!std::exchange(varied, varies) && !varies) return;
-  ++packet_serial;
-  asked_in_packet.reset();
+  // The user's header fields can be deregistered, so they are counted and not watched.
+  static std::array<int, 5> before{};
+  const bool filtered = filters_look();
+  const std::array<int, 5> now{filtered, experts_wanted(), subdissectors_wanted(), header_fields_asked_for(), value_decoder() != nullptr};
+  const bool same = std::exchange(before, now) == now;
+  if (!(filtered && watched_fields_changed()) && same) return;
+  ++wanted_serial;
+  asked_now.reset();
   forget_record_wants();
 }
 

@@ -23,6 +23,8 @@ struct Want {
 /// What an outline of the body shows of this field.
 [[nodiscard]] std::uint8_t outline_wants(NodeId) noexcept;
 
+/// Call it once, after all fields have been registered.
+void watch_common_fields(int proto);
 /// Filters and columns may differ from one packet to the next: call it before each.
 void forget_wanted();
 

@@ -21,7 +21,7 @@ struct ActiveFilter {
   std::vector<std::string> topics, keys, headers;
   std::vector<std::array<std::uint8_t, 16>> topic_ids;
   std::optional<RecordMatcher> matcher;
-  std::string text;
+  std::string text, names;
 
   [[nodiscard]] bool has_topic(const RecordSet& set) const noexcept {
     return topics.empty() ||
@@ -57,6 +57,7 @@ struct ActiveFilter {
     const std::size_t begin = typed.find_first_not_of(" \t\r\n");
     if (begin == typed.npos) return;
     list.emplace_back(typed.substr(begin, typed.find_last_not_of(" \t\r\n") + 1 - begin));
+    names.append(names.empty() ? "" : " and ").append(preference);
     text.append(text.empty() ? "" : " and ").append(preference).append(" \"").append(list.back()).append("\"");
   }
 };
@@ -78,6 +79,8 @@ void load_record_filter() {
 }
 
 const char* record_filter_text() noexcept { return active_filter.text.c_str(); }
+
+const char* record_filter_names() noexcept { return active_filter.names.c_str(); }
 
 bool whole_set_selected(const RecordSet& set) noexcept {
   return !active_filter.matcher || (active_filter.matcher->empty() && active_filter.has_topic(set));

@@ -10,6 +10,8 @@ namespace kparse::dissector {
 void load_record_filter();
 /// The preferences that are set, for messages. Empty if there are none.
 [[nodiscard]] const char* record_filter_text() noexcept;
+/// The same without their values.
+[[nodiscard]] const char* record_filter_names() noexcept;
 [[nodiscard]] inline bool records_are_filtered() noexcept { return *record_filter_text() != 0; }
 /// Every record of the set is selected, even one that cannot be read.
 [[nodiscard]] bool whole_set_selected(const RecordSet& set) noexcept;

@@ -146,14 +146,15 @@ void RecordItems::open_row(const RecordRow& row) {
     line.put(std::int64_t{record.index});
     line.put(assigned ? "] assigned offset " : "] offset ");
     line.put(offset.value_or(record.offset));
-    line.put(": ");
+    line.put(place.aborted ? " [aborted]: " : ": ");
     put_record_summary(line, batch, record, decoded);
     const bool secret = decoded.key_secret || decoded.value_secret;
     out.tree = add_branch(out.tree, f.row, subtrees.record, place.tvb, at, secret ? 0 : static_cast<int>(row.size), line.text());
   }
+  if (place.aborted) (void)out.made_up(f.aborted, at, 0, 1);
   if (assigned) (void)out.made_up(f.assigned_offset, at, 0, *offset);
   if (place.linked) add_link_items(out, *place.linked, record);
-  if (out.wants_twin(f.json)) out.twin_text(f.json, at, 0, record_json(place.set, batch, record, decoded, offset));
+  if (out.wants_twin(f.json)) out.twin_text(f.json, at, 0, record_json(place.set, batch, record, decoded, offset, place.aborted));
 }
 
 void RecordItems::add_key(int at) const {

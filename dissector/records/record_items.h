@@ -36,6 +36,7 @@ struct RecordPlace {
   packet_info* pinfo;
   const RecordSet& set;
   const LinkedBatch* linked;  ///< may be null
+  bool aborted = false;
 
   /// Hides undecoded bytes of Kafka's own topics, whose records may hold secrets.
   [[nodiscard]] ItemWriter writer(proto_tree*, const RecordWants&) const;

@@ -127,7 +127,7 @@ RecordWants asked_of_records() {
                                  r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
   constexpr int repeated = 4;  // A guess for the fields that a record may have several times.
   w.record_fields = layout + content + repeated * (links + w.conventions) +
-                    count_asked({r.offset, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
+                    count_asked({r.offset, r.aborted, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
                                  o.record_attributes, o.message_timestamp, o.message_size, o.message_magic, o.message_crc,
                                  o.message_codec, o.message_timestamp_type});
   const int sizes = count_asked({fields.batch.uncompressed, o.message_compression_reduction});

@@ -6,6 +6,7 @@
 
 #include "kparse/record_walk.h"
 #include "no_memory.h"
+#include "preferences.h"
 #include "record_filter.h"
 
 namespace kparse::dissector {
@@ -83,15 +84,19 @@ struct Rows : RecordSink {
 struct Counter : RecordSink {
   RecordCount& count;
   const RecordSet& set;
+  std::uint64_t selected = 0;  ///< in this batch
 
   Counter(RecordCount& c, const RecordSet& s) noexcept : count(c), set(s) {}
 
   void record(const Batch& b, const Record& r) {
     if (b.magic < 2 || b.draft) ++count.records;
     if (!record_selected(set, b, r)) ++count.filtered;
+    else if (++selected > preferences.max_records && preferences.max_records > 0) ++count.surplus;
+    if (is_aborted(set, b, b.position)) ++count.aborted;
   }
   void end_batch(const Batch& b, const Error& e) noexcept {
     if (b.magic == 2 && !b.draft && b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
+    selected = 0;
     if (e) ++count.unreadable;
     if (e && e.code != Code::tooLarge && e.code != Code::tooDense && e.code != Code::noMemory) count.malformed = true;
     if (has_bad_crc(b)) ++count.bad_crc;
@@ -104,6 +109,11 @@ struct Counter : RecordSink {
 };
 
 }  // namespace
+
+AbortedBatches& aborted_batches() {
+  static auto& batches = *new AbortedBatches;
+  return batches;
+}
 
 void count_records(const RecordSet& set, const RecordOptions& options, RecordCount& count) {
   Counter counter(count, set);

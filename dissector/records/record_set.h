@@ -8,6 +8,7 @@
 
 #include "kparse/records.h"
 #include "pdu.h"
+#include "model/aborted_batches.h"
 
 namespace kparse::dissector {
 
@@ -23,6 +24,13 @@ struct RecordSet {
 
   [[nodiscard]] bool produced() const noexcept { return message->kind == Pdu::Kind::request; }
 };
+
+/// For the outermost message that was decoded last.
+[[nodiscard]] AbortedBatches& aborted_batches();
+/// `position` is that of the batch in the set.
+[[nodiscard]] inline bool is_aborted(const RecordSet& set, const Batch& batch, std::uint64_t position) {
+  return batch.transactional && aborted_batches().contains(set.bytes.data() + position);
+}
 
 /// Where a batch, or an outer message, stands in the set.
 struct BatchPlace {
@@ -40,7 +48,8 @@ struct BatchPlaces {
 [[nodiscard]] BatchPlaces find_batches(Bytes set);
 
 struct RecordCount {
-  std::uint64_t records = 0, filtered = 0;
+  std::uint64_t records = 0, filtered = 0, aborted = 0;
+  std::uint64_t surplus = 0;  ///< beyond kparse.max_records
   bool malformed = false;
   std::uint64_t unreadable = 0, bad_crc = 0;  ///< batches
 };

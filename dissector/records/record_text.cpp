@@ -141,7 +141,7 @@ void put_record_summary(TextLine& line, const Batch& batch, const Record& record
 }
 
 std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record, const Decoded& decoded,
-                             std::optional<std::int64_t> offset) {
+                             std::optional<std::int64_t> offset, bool aborted) {
   static JsonWriter& json = *new JsonWriter;
   json.clear();
   json.begin_object();
@@ -151,6 +151,10 @@ std::string_view record_json(const RecordSet& set, const Batch& batch, const Rec
   if (batch.control) {
     json.key("control");
     json.string(control_type_name(record.control_type));
+  }
+  if (aborted) {
+    json.key("aborted");
+    json.boolean(true);
   }
   json.key("key");
   write_json_bytes(json, record.key, decoded.key_secret);

@@ -30,6 +30,6 @@ void put_record_summary(TextLine& line, const Batch& batch, const Record& record
 
 /// Its members are named as in `kparse records`. Valid until the next call.
 [[nodiscard]] std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record,
-                                           const Decoded& decoded, std::optional<std::int64_t> offset);
+                                           const Decoded& decoded, std::optional<std::int64_t> offset, bool aborted);
 
 }  // namespace kparse::dissector

@@ -118,15 +118,16 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
   }
 
   const int at = s.at + static_cast<int>(where.at);
+  const bool aborted = is_aborted(s.set, b, where.at);
   proto_tree* tree = s.tree;
   if (displayed(tree)) {
     budget.choose_detail(tree, batch_cost(faulty), full_batch_cost);
     if (!visible(tree)) ++budget.omitted.abridged_batches;
   }
   if (displayed(tree) || asked_for(fields.batch.row))
-    tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, static_cast<int>(where.size), batch_label(b, index, s.pinfo));
+    tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, static_cast<int>(where.size), batch_label(b, index, aborted, s.pinfo));
   const RecordWants wants = RecordWants::of(tree);
-  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links ? linked_batch(s.set, entry.data()) : nullptr};
+  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links ? linked_batch(s.set, entry.data()) : nullptr, aborted};
   const ItemWriter out = place.writer(tree, wants);
   add_batch_header(out, b, entry, at);
   if (b.readable && b.codec != Codec::none) {

@@ -10,12 +10,12 @@
 
 #include "fields.h"
 #include "header_fields.h"
+#include "preferences.h"
 #include "record_text.h"
 
 namespace kparse::dissector {
 namespace {
 
-const char* header_types_preference = "";
 int decoded_pair_id = -1, decoded_header_id = -1, header_number_id = -1, header_mismatch_id = -1;
 
 HeaderTypes& loaded_header_types() {
@@ -43,12 +43,12 @@ void register_typed_header_fields(module_t* module, int proto) {
   proto_register_field_array(proto, rows.data(), static_cast<int>(rows.size()));
   prefs_register_string_preference(module, "header_types", "Types of headers",
                                    "NAME=TYPE, separated by commas, such as retries=int32. * and ? are wildcards.",
-                                   &header_types_preference);
+                                   &preferences.header_types);
 }
 
 void load_header_types() {
   static auto& loaded = *new std::string;
-  const std::string_view list = header_types_preference != nullptr ? header_types_preference : "";
+  const std::string_view list = preferences.header_types != nullptr ? preferences.header_types : "";
   if (list == loaded) return;
   std::vector<std::string> assignments;
   for (std::size_t at = 0; (at = list.find_first_not_of(", \t", at)) != std::string_view::npos;) {

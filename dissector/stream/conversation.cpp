@@ -2,7 +2,6 @@
 #include "conversation.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cstring>
 #include <new>
 #include <utility>
@@ -46,13 +45,6 @@ InterpreterPrograms& interpreter_programs() {
   return *programs;
 }
 
-/// Nothing more will come: it isn't being captured just now.
-bool is_over(Stamp last) noexcept {
-  constexpr std::int64_t silence_ns = 60'000'000'000;
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() - last.time_ns > silence_ns;
-}
-
 }  // namespace
 
 Cluster& cluster() noexcept { return capture()->cluster; }
@@ -64,16 +56,6 @@ Conversation& new_conversation() {
 void forget_conversations() {
   close_capture();
   forget_lint();
-}
-
-void settle_lint() {
-  Lint* const l = lint();
-  if (!l || l->finished() || !is_over(l->last())) return;
-  for (const auto& c : capture()->conversations) {
-    (void)c->settle({});
-    c->close();
-  }
-  l->finish();
 }
 
 namespace {
@@ -141,13 +123,6 @@ void Conversation::begin(int direction, Bytes bytes, std::int64_t offset, std::u
   bytes_direction_ = direction;
   last_ = at;
   if (lint_) lint_->now(at);
-  settled_ = false;
-  if (!finished_) return;
-  // A live capture goes on after all.
-  finished_ = false;
-  open_.clear();
-  connection_.emplace(connection_options(), *this);
-  connection_->set_higher_port(client_);
 }
 
 const Shown* Conversation::end() {
@@ -210,23 +185,36 @@ Shown* Conversation::last_call(std::uint32_t packet) noexcept {
   return it == shown_.begin() ? nullptr : &*std::prev(it);
 }
 
-std::span<const Pdu* const> Conversation::settle(const Shown& call) noexcept try {
-  if (!settled_ && !failed_) {
-    settled_ = true;
-    order_.finish(last_);
-    if (is_over(last_)) {
-      finished_ = true;
-      connection_->finish(last_);
-    } else {
-      connection_->settle(last_);
-    }
-  }
+std::span<const Pdu* const> Conversation::late_frames(const Shown& call) const noexcept {
   const auto it = late_.find(call.packet);
-  if (it == late_.end() || last_call(call.packet) != &call) return {};
-  return it->second;
+  if (it == late_.end()) return {};
+  const Shown& last = *std::prev(std::ranges::upper_bound(shown_, call.packet, {}, &Shown::packet));
+  return &last == &call ? it->second : std::span<const Pdu* const>{};
+}
+
+void Conversation::finish() noexcept try {
+  if (failed_) return;
+  order_.finish(last_);
+  connection_->finish(last_);
 } catch (const std::exception&) {
   on_failure({.code = Code::noMemory});
-  return {};
+}
+
+void Conversation::set_to_broker(int direction) noexcept {
+  broker_known_ = true;
+  connection_->set_kafka_port(direction);
+  connection_->set_higher_port(direction);
+}
+
+/// Whether size fields lead from the start of a segment exactly to the end of these bytes.
+bool Conversation::ends_message(Direction& d, std::uint64_t offset, Bytes bytes) noexcept {
+  const std::uint64_t end = offset + bytes.size();
+  for (d.next_size = std::max(d.next_size, offset); d.next_size + 4 <= end;) {
+    const auto size = load_be<std::uint32_t>(bytes.data() + (d.next_size - offset));
+    if (size < 4 || size > 100u << 20) return false;
+    d.next_size += 4 + size;
+  }
+  return d.next_size == end;
 }
 
 void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, Stamp carried, Stamp now) noexcept try {
@@ -236,6 +224,9 @@ void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, St
   d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), last_call(static_cast<std::uint32_t>(carried.packet))});
   if (saw_handshake && offset == 0 && d.arrived.back().shown) d.arrived.back().shown->begins_stream = true;
   connection_->data(direction, offset, bytes, carried, now);
+  // The library would wait for the next message to confirm this one, but there may be none to show it with.
+  if (ends_message(d, offset, bytes) && (broker_known_ || has_request_))
+    while (connection_->held_since()) connection_->stop_waiting(now);
   if (foreign_) d.arrived.clear();
 } catch (const std::bad_alloc&) {
   on_failure({.code = Code::noMemory});
@@ -255,6 +246,7 @@ void Conversation::on_missing(int direction, std::uint64_t offset, std::uint64_t
                               Stamp now) noexcept {
   if (failed_) return;
   directions_[direction].fed = offset + bytes;
+  directions_[direction].next_size = 0;
   connection_->gap(direction, offset, bytes, cut, shown, now);
 }
 

@@ -67,6 +67,8 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   /// Who sent the SYN, and the direction that comes from the higher port: before the first bytes.
   void syn_from(int direction) noexcept { connection_->syn_from(direction); }
   void set_higher_port(int direction) noexcept { connection_->set_higher_port(direction); }
+  /// This direction goes to the port of a known broker. Call it before the first bytes.
+  void set_to_broker(int direction) noexcept;
   [[nodiscard]] SegmentOrder& order() noexcept { return order_; }
 
   /// Bytes of a TCP segment. `acked[d]`: up to where direction d's bytes are acknowledged.
@@ -88,10 +90,11 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   [[nodiscard]] bool has_request() const noexcept { return has_request_; }
   [[nodiscard]] Side sender(int direction) const noexcept { return direction == client_ ? Side::client : Side::server; }
   [[nodiscard]] const char* foreign_name() const noexcept { return foreign_name_; }
-  /// The first pass is over. Returns the frames of this call's packet that became known only later: those behind a hole,
-  /// those at the start of a connection that began before the capture, and those whose rest is not in the capture.
-  /// Packets of the last minute may be followed by more (a live capture): then frames that aren't whole go on waiting.
-  [[nodiscard]] std::span<const Pdu* const> settle(const Shown&) noexcept;
+  /// The frames of this call's packet that became known only later: those behind a hole, those at the start of a
+  /// connection that began before the capture, and those whose rest is not in the capture.
+  [[nodiscard]] std::span<const Pdu* const> late_frames(const Shown&) const noexcept;
+  /// The capture has ended, so nothing is waited for any longer.
+  void finish() noexcept;
   /// No more will come: tells lint.
   void close() noexcept;
 
@@ -119,6 +122,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
     std::uint64_t fed = 0;                  // stream bytes given to the library
     std::uint64_t done = 0;                 // those that frames and gaps have claimed
     std::uint64_t without_secrets = 0;      // the end of the latest message that is known to hold none
+    std::uint64_t next_size = 0;            // see ends_message()
     bool disturbed = false;                 // it has had a gap, or bytes that were no frame
   };
 
@@ -136,6 +140,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   void place(Pdu&, const Frame&);
   void find_pieces(Kept&, const Frame&, int direction, std::uint32_t length);
   [[nodiscard]] bool rest_is_without_secrets(Direction&) const noexcept;
+  [[nodiscard]] static bool ends_message(Direction&, std::uint64_t offset, Bytes) noexcept;
   void claim(const Pdu&);
   void learn(Pdu&, const Message*, int version, Bytes body);
   [[nodiscard]] int direction_of(Side s) const noexcept { return s == Side::client ? client_ : 1 - client_; }
@@ -158,7 +163,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   bool failed_ = false;  // memory ran out: nothing more of it is shown
   bool has_request_ = false;
   bool any_ = false;  // something was shown
-  bool settled_ = false, finished_ = false;
+  bool broker_known_ = false;
   Stamp last_;
   std::unordered_map<std::uint32_t, std::vector<const Pdu*>> late_;  // by packet: what became known after it
   const Words* words_;
@@ -182,8 +187,6 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
 
 /// All conversations of the capture that is open; they live as long as it.
 [[nodiscard]] Conversation& new_conversation();
-/// The first pass is over: lint says its last words. Cheap when it has.
-void settle_lint();
 void forget_conversations();
 
 }  // namespace kparse::dissector

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "capture_end.h"
 #include "compat.h"
 #include "conversation.h"
 #include "frame_tree.h"
@@ -14,7 +15,6 @@
 #include "protocol.h"
 #include "recognise.h"
 #include "subdissectors.h"
-#include "text_table.h"
 #include "topics.h"
 #include "transcript.h"
 
@@ -70,7 +70,13 @@ void prepare(Conversation& c, const tcp_analysis& tcp, const packet_info* pinfo,
     if (flows[d]->static_flags & saw_syn) client = d;
     if (flows[d]->static_flags & saw_synack) client = 1 - d;
   }
-  if (client < 0) return;
+  if (client < 0) {
+    const bool to_broker = is_broker(pinfo->dst, pinfo->destport);
+    if (to_broker != is_broker(pinfo->src, pinfo->srcport)) c.set_to_broker(to_broker ? direction : 1 - direction);
+    return;
+  }
+  const unsigned both = saw_syn | saw_synack, seen = tcp.flow1.static_flags | tcp.flow2.static_flags;
+  c.saw_handshake = (seen & both) == both;
   c.syn_from(client);
   for (int d : {0, 1}) {
     if (flows[d]->static_flags & base_seq_set)
@@ -89,8 +95,6 @@ void name(Conversation& c, const tcp_analysis& tcp, packet_info* pinfo, int dire
   ends[direction] = end_of(pinfo->src, pinfo->srcport, pinfo);
   ends[1 - direction] = end_of(pinfo->dst, pinfo->destport, pinfo);
   c.set_name(tcp.stream, ends);
-  const unsigned both = saw_syn | saw_synack, seen = tcp.flow1.static_flags | tcp.flow2.static_flags;
-  c.saw_handshake = (seen & both) == both;
   if (c.saw_handshake) c.tell_begin(tcp.flow1.static_flags & saw_syn ? 0 : 1, stamp_of(pinfo));
 }
 
@@ -98,6 +102,7 @@ void name(Conversation& c, const tcp_analysis& tcp, packet_info* pinfo, int dire
 Conversation* find_or_open(conversation_t* c, packet_info* pinfo, bool decrypted = false) noexcept try {
   // On a Kafka port, the TLS handshake came here first. The decrypted bytes are a new stream.
   if (Conversation* known = find(c); known && (!decrypted || known->inside_tls())) return known;
+  refresh_preferences();
   Conversation& made = new_conversation();
   conversation_add_proto_data(c, proto_kparse, &made);
   if (const tcp_analysis* tcp = get_tcp_conversation_data(c, pinfo)) {
@@ -151,9 +156,10 @@ const Shown* first_pass_tcp(Conversation& c, const TcpPayload& payload, packet_i
 int show(const Shown* shown, Conversation& c, int direction, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
   if (!shown || shown->foreign) return 0;
   PacketContent content{.shown = *shown};
+  refresh_preferences();
   if (PINFO_FD_VISITED(pinfo)) {
-    settle_lint();
-    content.late = c.settle(*shown);
+    follow_pass(pinfo);
+    content.late = c.late_frames(*shown);
   }
   // TCP describes retransmissions and keep-alives itself.
   if (shown->rest == Shown::Rest::old && !shown->first && content.late.empty()) return static_cast<int>(tvb_captured_length(tvb));
@@ -268,14 +274,14 @@ int dissect_missed_segment(packet_info* pinfo, proto_tree* tree) {
 
 /// Of any packet, after all that is in it.
 int look_at_packet(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
+  follow_pass(pinfo);
   int used = 0;
   if (std::exchange(seen_packet, 0) != pinfo->num && pinfo->ptype == PT_TCP &&
       (preferences.give_way || !warn_of_builtin(tvb, pinfo, tree)))
     used = dissect_missed_segment(pinfo, tree);
   seen_packet = 0;
   if (Lint* const l = lint()) {
-    if (PINFO_FD_VISITED(pinfo)) settle_lint();
-    else l->now(stamp_of(pinfo));
+    if (!PINFO_FD_VISITED(pinfo)) l->now(stamp_of(pinfo));
     add_packet_lint(tvb, pinfo, tree);
   }
   note_selected_packet(pinfo, tree);
@@ -297,6 +303,7 @@ void register_dissectors(int proto) {
   tls_handle = register_dissector("kparse.tls", guarded<dissect_tls>, proto);
   register_postdissector(create_dissector_handle(guarded<look_at_packet>, proto));
   register_init_routine(guarded<open_capture>);
+  register_postseq_cleanup_routine(guarded<finish_capture>);
   register_cleanup_routine(guarded<open_capture>);
 }
 
@@ -312,7 +319,6 @@ void hand_off() {
                      HEURISTIC_ENABLE);
   tcp_heuristic = find_heur_dissector_by_unique_short_name("kparse_tcp");
   prepare_routes();
-  warn_of_unread_rows();
   ssl_dissector_add(0, tls_handle);
   set_builtin_protocol(proto_get_id_by_filter_name("kafka"));
 }

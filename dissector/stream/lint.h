@@ -45,8 +45,6 @@ class Lint final : private FindingListener {
   void end_frame(const Pdu*) noexcept;
   /// The first pass is over, all connections have been told as closed. Nothing is looked at after that.
   void finish() noexcept;
-  [[nodiscard]] bool finished() const noexcept { return finished_; }
-  [[nodiscard]] Stamp last() const noexcept { return now_; }
 
   // What to show; skip what is `dropped`.
   [[nodiscard]] std::span<const LintHit> of(const Pdu&) const noexcept;

@@ -63,6 +63,11 @@ bool kept_by_tcp(const packet_info* pinfo) { return innermost_protocol(pinfo) ==
 
 void remember_server(const address& server, std::uint32_t port) { capture()->servers.insert(server_key(server, port)); }
 
+bool is_broker(const address& host, std::uint32_t port) {
+  return dissector_get_uint_handle(tcp_ports, port) == tcp_handle ||
+         capture()->servers.contains(server_key(host, port));
+}
+
 bool has_known_server(const packet_info* pinfo) {
   const auto& servers = capture()->servers;
   return servers.contains(server_key(pinfo->dst, pinfo->destport)) ||

@@ -25,6 +25,8 @@ void prepare_routes();
 void remember_server(const address&, std::uint32_t port);
 /// The packet goes to or comes from a remembered server.
 [[nodiscard]] bool has_known_server(const packet_info*);
+/// The port is one of the plugin, or a request to this address has been seen.
+[[nodiscard]] bool is_broker(const address& host, std::uint32_t port);
 
 struct PacketSegment {
   FoundSegment header;

@@ -12,6 +12,7 @@ namespace {
 // of any kind): it doesn't have to show what comes behind the hole in a packet of its own.
 constexpr std::uint32_t wait_packets = 16, long_wait = 1024;
 constexpr std::int64_t wait_ns = 20'000'000;
+constexpr std::int64_t quiet_wait_ns = 200'000'000;  // however few packets came
 constexpr std::size_t most_held = 16u << 20;
 
 }  // namespace
@@ -151,12 +152,15 @@ void SegmentOrder::check(Stamp now, const bool (&known)[2], const std::uint32_t 
     Stream& s = streams_[d];
     if (s.held.empty()) continue;
     ++s.waited;
-    while (!s.held.empty() && s.held_bytes > most_held) give_up(d, now);
-    if (s.held.empty()) continue;
-    const bool needless = s.held.begin()->first <= s.next ||  // only what the other direction lacks holds it back
-                          (known[d] && offset_of(d, acked[d]) >= static_cast<std::int64_t>(s.held.begin()->first));
-    if (s.waited > long_wait || (needless && s.waited > wait_packets && now.time_ns - s.since_ns > wait_ns))
+    while (!s.held.empty()) {
+      const auto& [offset, first] = *s.held.begin();
+      const bool needless = offset <= s.next ||  // only what the other direction lacks holds it back
+                            (known[d] && offset_of(d, acked[d]) >= static_cast<std::int64_t>(offset));
+      const bool overdue = (s.waited > wait_packets && now.time_ns - s.since_ns > wait_ns) ||
+                           now.time_ns - first.stamp.time_ns > quiet_wait_ns;
+      if (s.held_bytes <= most_held && s.waited <= long_wait && !(needless && overdue)) break;
       give_up(d, now);
+    }
   }
 }
 

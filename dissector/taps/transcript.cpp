@@ -87,7 +87,7 @@ struct TranscriptRecords : RecordSink {
     const auto offset = log_offset(*set, linked_batch(*set, set->bytes.data() + batch.position), record);
     const std::string title = place() + "@" + (offset ? std::to_string(*offset) : "?");
     if (batch.control) return out.line(title + " ", control_type_name(record.control_type));
-    out.line(title);
+    out.line(title, is_aborted(*set, batch, batch.position) ? " [aborted]" : "");
     const Decoded d = decode_record(batch, record, set->name, true);
     part("key", record.key, d.key.empty() ? d.schema_key.json : d.key, d.key_secret);
     HeaderReader headers(record);
@@ -109,11 +109,10 @@ tap_packet_status transcribe(void* with, packet_info* pinfo, epan_dissect_t*, co
   const auto& tap = *static_cast<const FrameTap*>(data);
   if (out.full()) return TAP_PACKET_DONT_REDRAW;
   const Body body = decoded(tap);
-  const char* const title =
-      wmem_strdup_printf(pinfo->pool, "packet %u  %s s  stream %u  %s  %s%s%s", pinfo->num,
-                         rel_time_to_secs_str(pinfo->pool, &pinfo->rel_ts), stream_of(pinfo),
-                         tap.pdu->from == Side::client ? "->" : "<-", title_with_id(*tap.pdu, pinfo),
-                         tap.pdu->whole() ? "" : " [incomplete]", body.message ? summary_of(body, pinfo) : "");
+  const char* const title = wmem_strdup_printf(
+      pinfo->pool, "packet %u  %s s  stream %u  %s  %s%s", pinfo->num,
+      rel_time_to_secs_str(pinfo->pool, &pinfo->rel_ts), stream_of(pinfo), tap.pdu->from == Side::client ? "->" : "<-",
+      title_with_id(*tap.pdu, pinfo), body.message ? summary_of(body, pinfo) : "");
   out.line(without_controls(title));
   TranscriptRecords records{{}, out, pinfo};
   visit_record_sets(body, &records, [](void* sink, const RecordSet& set) {

@@ -18,7 +18,7 @@ using What = TreeNode::What;
 
 /// Never destroyed: Wireshark may still be dissecting while the process ends.
 Tree& tree_at(int depth) {
-  static std::array<Tree, max_depth>& trees = *new std::array<Tree, max_depth>;
+  static std::array<Tree, max_depth + 1>& trees = *new std::array<Tree, max_depth + 1>;
   return trees[static_cast<std::size_t>(depth)];
 }
 
@@ -142,13 +142,14 @@ Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pd
   body.depth = depth;
   body.context = context_of(pdu);
   if (depth < 0 || depth >= max_depth) return body;
-  Tree& tree = tree_at(depth);
+  const bool header = message.kind == Kind::header;
+  Tree& tree = tree_at(header ? max_depth : depth);  // The body may have been decoded before its header.
   const Layout layout = layout_for(message, version, bytes);
   body.version = layout.version;
   body.error = tree.fill(programs(), layout, bytes);
   throw_if_no_memory(body.error);
   body.tree = &tree;
-  const bool header = message.kind == Kind::header;
+  if (depth == 0 && !header) aborted_batches().begin_message(&message, version, bytes);
   body.may_hide = header ? hides_undecoded(pdu, {}) : !preferences.show_secrets && may_hold_secrets(message, bytes);
   body.withheld = body.may_hide && !header && may_misplace_secret(programs(), message, version, bytes);
   return body;

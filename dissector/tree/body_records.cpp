@@ -4,7 +4,6 @@
 #include "body_values.h"
 #include "items.h"
 #include "kparse/api_key.h"
-#include "kparse/varint.h"
 #include "topics.h"
 
 namespace kparse::dissector {
@@ -13,12 +12,7 @@ namespace {
 /// What the capture has of a records field in which it ends.
 Bytes cut_records(const Body& body, const TreeNode& rest) noexcept {
   if (!ends_with_capture(body) || body.error.node == no_node || field(body.error.node).type != Type::records) return {};
-  const Bytes bytes = body.bytes.subspan(rest.offset);
-  if (!body.message->flexible.has(body.version)) return bytes.size() < 4 ? Bytes{} : bytes.subspan(4);
-  std::uint32_t size = 0;
-  const std::uint8_t* const end = bytes.data() + bytes.size();
-  const std::uint8_t* const begin = read_uvarint(bytes.data(), end, size);
-  return begin ? Bytes(begin, end) : Bytes{};
+  return records_after_length(body.bytes.subspan(rest.offset), body.message->flexible.has(body.version));
 }
 
 }  // namespace

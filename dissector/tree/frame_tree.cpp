@@ -2,6 +2,7 @@
 #include "frame_tree.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "body.h"
@@ -19,6 +20,7 @@
 #include "lint_items.h"
 #include "mistake_items.h"
 #include "message_text.h"
+#include "open_capture.h"
 #include "payload_tree.h"
 #include "preferences.h"
 #include "protocol.h"
@@ -95,7 +97,7 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
       hidden(proto_tree_add_uint(tree, old.response_frame, tvb, 0, 0, shown_in(*e->response, pinfo)));
     } else if (!e->answer_expected) {
       generated(proto_tree_add_string(tree, fields.no_response, tvb, 0, 0, "none expected (acks=0)"));
-    } else if (PINFO_FD_VISITED(pinfo)) {
+    } else if (capture()->finished) {
       proto_item* const item =
           generated(proto_tree_add_string(tree, fields.no_response, tvb, 0, 0, "none in this capture"));
       expert_add_info(pinfo, item, &experts.no_response);
@@ -210,8 +212,8 @@ bool frame_fields_asked() {
   return false;
 }
 
-void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbuff_t* tvb, packet_info* pinfo,
-               proto_tree* tree) {
+void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, const std::optional<Body>& decoded,
+               tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
   const bool all = visible(tree);
   const int bytes = static_cast<int>(p.bytes);
   const bool as_builtin = all && builtin_protocol >= 0 && named_fields.prints_builtin;
@@ -249,8 +251,8 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, tvbu
   if (!message)
     add_undecoded(p, tvb, p.header_whole ? body_at : 4, pinfo, sub);
   else if (wants_body(tree, *message))
-    add_body(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb, static_cast<int>(body_at), pinfo, sub,
-             top);
+    add_body(decoded ? *decoded : decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb,
+             static_cast<int>(body_at), pinfo, sub, top);
   add_mistakes(p, decoding_trouble, tvb, pinfo, sub);
   budget.report(pinfo, top);
 }
@@ -312,9 +314,12 @@ void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo,
   const Message* const message = p.message();
   const std::uint32_t body_at = p.body_at < p.bytes ? p.body_at : p.bytes;
 
-  if (info && message)
-    col_append_str(pinfo->cinfo, COL_INFO, summary_of(decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), pinfo));
-  if (fill) add_frame(p, message, body_at, tvb, pinfo, tree);
+  std::optional<Body> body;
+  if (info && message) {
+    body = decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0);
+    col_append_str(pinfo->cinfo, COL_INFO, summary_of(*body, pinfo));
+  }
+  if (fill) add_frame(p, message, body_at, body, tvb, pinfo, tree);
   const bool tells_client = p.kind == Pdu::Kind::request && !p.client_id_null && have_tap_listener(frame_tap);
   tap_frame(p, sender, tvb, pinfo, tells_client ? client_id_of(p, tvb, pinfo) : nullptr);
 }

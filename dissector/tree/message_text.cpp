@@ -6,6 +6,7 @@
 
 #include "body_values.h"
 #include "items.h"
+#include "record_filter.h"
 
 namespace kparse::dissector {
 namespace {
@@ -65,7 +66,10 @@ bool is_malformed(const Body& body) noexcept {
 void append_records(wmem_strbuf_t* line, const RecordCount& count) {
   if (count.records > 0 || count.unreadable == 0)
     wmem_strbuf_append_printf(line, " · %" PRIu64 " record%s", count.records, plural(count.records));
-  if (count.filtered > 0) wmem_strbuf_append_printf(line, " (%" PRIu64 " hidden)", count.filtered);
+  if (count.aborted > 0) wmem_strbuf_append_printf(line, " (%" PRIu64 " aborted)", count.aborted);
+  if (count.filtered > 0)
+    wmem_strbuf_append_printf(line, " (%" PRIu64 " hidden by %s)", count.filtered, record_filter_names());
+  if (count.surplus > 0) wmem_strbuf_append_printf(line, " (%" PRIu64 " hidden by kparse.max_records)", count.surplus);
   if (count.unreadable > 0)
     wmem_strbuf_append_printf(line, " · %" PRIu64 " unreadable batch%s", count.unreadable,
                               count.unreadable == 1 ? "" : "es");
@@ -106,9 +110,11 @@ const char* title_of(const Pdu& p, packet_info* pinfo) {
 const char* title_with_id(const Pdu& p, packet_info* pinfo) {
   const char* const title = title_of(p, pinfo);
   if (p.malformed_header()) return wmem_strdup_printf(pinfo->pool, "%s [Malformed]", title);
-  if ((p.kind != Pdu::Kind::request && p.kind != Pdu::Kind::response) || !p.header_whole) return title;
+  const char* const cut = p.whole() ? "" : " [incomplete]";
+  if ((p.kind != Pdu::Kind::request && p.kind != Pdu::Kind::response) || !p.header_whole)
+    return wmem_strdup_printf(pinfo->pool, "%s%s", title, cut);
   if (!p.matched || !p.whole() || !p.exchange || !p.exchange->request->whole() || p.latency_ns < 0)
-    return wmem_strdup_printf(pinfo->pool, "%s (id %d)", title, p.correlation_id);
+    return wmem_strdup_printf(pinfo->pool, "%s (id %d)%s", title, p.correlation_id, cut);
   // Integers, because the GUI's locale would change the decimal point.
   const std::int64_t hundredths = (p.latency_ns / 1000 + 5) / 10;
   return wmem_strdup_printf(pinfo->pool, "%s (id %d, %" PRId64 ".%02d ms)", title, p.correlation_id, hundredths / 100,
@@ -126,7 +132,7 @@ const char* summary_of(const Body& body, packet_info* pinfo) {
   if (summary.group && *summary.group) wmem_strbuf_append_printf(line, " · group %s", summary.group);
   if (summary.group_count > 1) wmem_strbuf_append_printf(line, " and %zu more", summary.group_count - 1);
   append_topics(line, summary);
-  if (summary.has_records) append_records(line, summary.records);
+  if (summary.has_records || summary.records.records > 0) append_records(line, summary.records);
   return wmem_strbuf_get_str(line);
 }
 

@@ -67,7 +67,7 @@ def test_cut_frame_comes_before_what_is_cut(c):
     pcap = craft.Pcap(path, 9092)
     pcap.packet(0, craft.request(3, 1, 1, struct.pack('>i', 1) + craft.text('orders')), cut=5)
     pcap.close()
-    assert ['Metadata v1 Request (id 1) | 5 bytes cut by the snapshot length'] in c.fields(path, '_ws.col.Info'), c.fields(path, '_ws.col.Info')
+    assert ['Metadata v1 Request (id 1) [incomplete] | 5 bytes cut by the snapshot length'] in c.fields(path, '_ws.col.Info'), c.fields(path, '_ws.col.Info')
 
 
 def test_bytes_of_no_frame(c):

@@ -71,7 +71,11 @@ def test_record_preferences(c):
         equal(list(map(int, subprocess.run(command, capture_output=True).stdout.split())), offsets)
     equal(values(c, path, "kparse.record.offset", "-o", "kparse.only_header:größe.: 00ff"), ["2", "12"])
     done = run(c, path, "-PV", "-o", "kparse.only_header:tenant: acme")
-    contains(done.stdout, "3 records (2 hidden)", 'Records hidden by kparse.only_header "tenant: acme": 2')
+    contains(
+        done.stdout,
+        "3 records (2 hidden by kparse.only_header)",
+        'Records hidden by kparse.only_header "tenant: acme": 2',
+    )
     contains(done.stderr, "kparse.only_header")
 
 

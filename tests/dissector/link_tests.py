@@ -82,9 +82,6 @@ def test_stored_tables(c):
             file.write(f"# A comment.\r\n{row}\r\n")
     path = capture(c, fetch([{"records": [{"headers": {"tenant": "acme"}}]}], TOPIC_ID))
     equal(c.fields(path, "kparse.topic", "kparse.header.tenant", filter="kparse.record"), [["named", "acme"]])
-    with open(file.name, "a") as unfinished:
-        unfinished.write('"trace",""')
-    contains(run(c, path).stderr, "kparse_header_fields", "line break")
 
 
 def test_tls_on_a_kafka_port(c):

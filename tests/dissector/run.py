@@ -29,12 +29,14 @@ import record_tests
 import size_tests
 import takeover_tests
 import value_tests
+import viewing_tests
 from wireshark import Wireshark
 
 SKIPPED = 77
 TESTS = {}
 for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests, connection_tests,
-               coverage_tests, presentation_tests, value_tests, broken_tests, header_tests, link_tests, size_tests):
+               coverage_tests, presentation_tests, value_tests, broken_tests, header_tests, link_tests, size_tests,
+               viewing_tests):
     TESTS.update({name[5:]: getattr(module, name) for name in dir(module) if name.startswith('test_')})
 
 

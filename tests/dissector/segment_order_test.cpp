@@ -103,6 +103,17 @@ TEST(SegmentOrder, AHoleThatTheAckCoversIsGivenUp) {
   EXPECT_EQ(f.add(4, "de"), SegmentOrder::Got::old);  // too late
 }
 
+TEST(SegmentOrder, AQuietConnectionNeedsOnlyOneLaterPacket) {
+  for (const bool acknowledged : {true, false}) {
+    Feed f;
+    f.add(1, "abc");
+    f.add(6, "fgh");
+    f.packet += 500;  // one second
+    f.pass(1, true, acknowledged ? 9 : 4);
+    EXPECT_EQ(f.stream.text, acknowledged ? "abc__fgh" : "abc");
+  }
+}
+
 TEST(SegmentOrder, AHoleThatNobodyAcknowledgesWaitsLonger) {
   Feed f;
   f.add(1, "abc");

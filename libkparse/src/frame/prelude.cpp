@@ -82,7 +82,7 @@ void Prelude::try_requests(SideState& s, bool last) {
     const Bytes found = Bytes(s.bytes).subspan(s.cursor, std::min(full, s.bytes.size() - s.cursor));
     // Answers can look like requests: an answer to Produce with id 2 like Produce v2, client id and all.
     const bool sure = s.seeker.evidence() == Evidence::strong &&
-                      (syn_from >= 0 || s.strong > 0 || found.size() < full || !fits_some_response(found.subspan(8)));
+                      (syn_from >= 0 || to_kafka_port[&s - side_] || s.strong > 0 || found.size() < full || !fits_some_response(found.subspan(8)));
     ++(sure ? s.strong : s.weak);
     s.cursor += found.size();
   }

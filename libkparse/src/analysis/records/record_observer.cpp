@@ -24,11 +24,13 @@ struct RecordObserver::Sink : RecordSink {
   const RecordsPlace& place;
   const std::int64_t base;               ///< negative: not known
   std::int64_t index = 0;                ///< in the field: the answer counts from its first record
+  const Bytes records;
 
-  Sink(RecordObserver& s, const RecordsPlace& p, std::int64_t b) : self(s), place(p), base(b) {}
+  Sink(RecordObserver& s, const RecordsPlace& p, std::int64_t b, Bytes r) : self(s), place(p), base(b), records(r) {}
 
   bool begin_batch(const Batch& b) {
     self.out_.begin_batch(b);
+    if (b.transactional && place.via == Via::fetch) self.out_.set_aborted(self.aborted_.contains(records.data() + b.position));
     return true;
   }
   void record(const Batch& b, const Record& r) {
@@ -43,6 +45,7 @@ struct RecordObserver::Sink : RecordSink {
     self.out_.record(b, r, offset);
   }
   [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) {
+    if (b.transactional) self.out_.set_aborted(false);
     if (e) return unreadable(e);
     if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
       self.unread_.wrong_crc_at = place.at;
@@ -91,6 +94,7 @@ void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes r
 void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
   conversation_ = &state_of(c);
   response_ = &r;
+  aborted_.begin_message(r.api ? r.api->response : nullptr, r.version, r.body);
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
 
@@ -190,7 +194,7 @@ void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
 
 void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
   out_.begin_field(place);
-  Sink sink(*this, place, base_offset);
+  Sink sink(*this, place, base_offset, records);
   read_records(records, options_, scratch_, sink);
 }
 

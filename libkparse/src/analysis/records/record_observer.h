@@ -14,6 +14,7 @@
 #include "analysis/records/client_ids.h"
 #include "analysis/records/produce_hold.h"
 #include "analysis/records/record_out.h"
+#include "model/aborted_batches.h"
 
 namespace kparse::analysis {
 
@@ -80,6 +81,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   const RecordOptions options_;
   RecordOut& out_;
   Scratch scratch_;
+  AbortedBatches aborted_;
   ProduceHold hold_;
   ConnectionMap<Conversation> conversations_;
   std::vector<Answer> answers_;          ///< of the response at hand

@@ -45,6 +45,11 @@ class RecordOut {
   virtual void record(const Batch&, const Record&, std::optional<std::int64_t> offset) = 0;
   /// Writes what is buffered.
   virtual void flush() {}
+  /// Whether the Fetch response lists the transaction of the following records as aborted.
+  virtual void set_aborted(bool aborted) { aborted_ = aborted; }
+
+ protected:
+  bool aborted_ = false;
 };
 
 }  // namespace kparse::analysis

@@ -155,6 +155,8 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     form_ == Form::typed ? describe_typed_content(batch, record) : describe_content(batch, record);
     if (extras_.values != nullptr || form_ != Form::flat)
       for (const RecordPart part : {RecordPart::key, RecordPart::value}) describe_decoded(batch, record, part);
+    // Last, so that the released columns keep their positions.
+    f_.add("aborted", FieldType::boolean, true, aborted_);
   });
 }
 

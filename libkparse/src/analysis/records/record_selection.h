@@ -27,6 +27,7 @@ class RecordSelection final : public RecordOut {
 
   void begin_field(const RecordsPlace& place) override;
   void begin_batch(const Batch& batch) override { next_.begin_batch(batch); }
+  void set_aborted(bool aborted) override { next_.set_aborted(aborted); }
   void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override;
   void flush() override { next_.flush(); }
 

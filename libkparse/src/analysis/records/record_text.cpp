@@ -106,6 +106,7 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
     line_.add(paint_(Style::dim, control_type_name(r.control_type)));
     return line_.end();
   }
+  if (aborted_) line_.add(paint_(Style::yellow, "[aborted]"));
   const DecodedValue decoded_key = decode_part(extras_.values, topic_name_, b, r, RecordPart::key);
   const DecodedValue decoded_value = decode_part(extras_.values, topic_name_, b, r, RecordPart::value);
   const auto part = [&](RecordPart which, const DecodedValue& decoded, Bytes bytes, std::size_t width) {

@@ -8,7 +8,6 @@
 
 #include "analysis/audit/audit_observer.h"
 #include "analysis/common/topic_names.h"
-#include "analysis/details/detail_observer.h"
 #include "analysis/details/network_observer.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/groups/group_observer.h"

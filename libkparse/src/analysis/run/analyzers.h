@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "analysis/common/model.h"
+#include "analysis/details/detail_observer.h"
 #include "kparse/analysis/pipeline.h"
-#include "lint/common/stuck_fetches.h"
 #include "lint/engine/engine.h"
 #include "pipeline/event_source.h"
 

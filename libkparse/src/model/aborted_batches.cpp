@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: MIT
+#include "model/aborted_batches.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "decode/read_fields.h"
+#include "kparse/api_key.h"
+#include "kparse/node.h"
+#include "kparse/record_walk.h"
+#include "kparse/saturate.h"
+#include "kparse/varint.h"
+
+namespace kparse {
+namespace {
+
+namespace fetched = node::fetch_response::responses::partitions;
+
+/// A listed transaction lasts from its first offset to its producer's next marker (KIP-98).
+struct AbortedSearch : RecordSink {
+  std::vector<const std::uint8_t*>& aborted;
+  std::set<std::pair<std::int64_t, std::int64_t>> listed{};  ///< First offset and producer id.
+  std::set<std::int64_t> open{};                             ///< Producer ids.
+  const std::uint8_t* start = nullptr;
+
+  bool begin_batch(const Batch& batch) {
+    if (!batch.transactional) return false;
+    const std::int64_t last = saturated_sum(batch.base_offset, std::int64_t{batch.last_offset_delta});
+    for (; !listed.empty() && listed.begin()->first <= last; listed.erase(listed.begin()))
+      open.insert(listed.begin()->second);
+    if (batch.control) open.erase(batch.producer_id);
+    if (open.contains(batch.producer_id)) aborted.push_back(start + batch.position);
+    return false;
+  }
+
+  void read_partition(Bytes records, Scratch& scratch) {
+    RecordOptions options;
+    options.open = options.verify_crc = false;
+    start = records.data();
+    if (!listed.empty()) read_records(records, options, scratch, *this);
+    listed.clear();
+    open.clear();
+  }
+};
+
+}  // namespace
+
+AbortedBatches::AbortedBatches()
+    : programs_(interest_in({fetched::aborted_transactions::producer_id, fetched::aborted_transactions::first_offset,
+                             fetched::records})) {}
+
+bool AbortedBatches::contains(const std::uint8_t* batch) {
+  if (message_ == nullptr || message_->api_key != api_key::fetch || message_->kind != Kind::response) return false;
+  if (!std::exchange(searched_, true)) search();
+  return std::binary_search(aborted_.begin(), aborted_.end(), batch);
+}
+
+void AbortedBatches::search() {
+  aborted_.clear();
+  AbortedSearch partition{{}, aborted_};
+  std::int64_t producer = -1;
+  const Program& program = programs_.require(layout_for(*message_, version_, body_));
+  const Error error = read_fields(program, body_, [&](const FieldValue& value) {
+    if (value.node == fetched::aborted_transactions::producer_id) producer = value.number;
+    if (value.node == fetched::aborted_transactions::first_offset) partition.listed.emplace(value.number, producer);
+    if (value.node == fetched::records) partition.read_partition(value.bytes, scratch_);
+  });
+  throw_if_no_memory(error);
+  if (error && error.node == fetched::records && error.offset < body_.size())
+    partition.read_partition(records_after_length(body_.subspan(error.offset), message_->flexible.has(version_)),
+                             scratch_);
+}
+
+Bytes records_after_length(Bytes field, bool flexible) noexcept {
+  if (!flexible) return field.size() < 4 ? Bytes{} : field.subspan(4);
+  std::uint32_t size = 0;
+  const std::uint8_t* const end = field.data() + field.size();
+  const std::uint8_t* const begin = read_uvarint(field.data(), end, size);
+  return begin != nullptr ? Bytes(begin, end) : Bytes{};
+}
+
+}  // namespace kparse
