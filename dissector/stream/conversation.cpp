@@ -126,6 +126,10 @@ void Conversation::begin(int direction, Bytes bytes, std::int64_t offset, std::u
 }
 
 const Shown* Conversation::end() {
+  // The library would wait for the next message to confirm this one, but there may be none to show it with.
+  // Not earlier, because one packet can release a response and then its request.
+  if (std::exchange(message_ended_, false) && (broker_known_ || has_request_))
+    while (connection_->held_since()) connection_->stop_waiting(last_);
   Direction& d = directions_[bytes_direction_];
   Shown& s = *now_;
   now_ = nullptr;
@@ -224,9 +228,7 @@ void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, St
   d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), last_call(static_cast<std::uint32_t>(carried.packet))});
   if (saw_handshake && offset == 0 && d.arrived.back().shown) d.arrived.back().shown->begins_stream = true;
   connection_->data(direction, offset, bytes, carried, now);
-  // The library would wait for the next message to confirm this one, but there may be none to show it with.
-  if (ends_message(d, offset, bytes) && (broker_known_ || has_request_))
-    while (connection_->held_since()) connection_->stop_waiting(now);
+  message_ended_ = ends_message(d, offset, bytes);
   if (foreign_) d.arrived.clear();
 } catch (const std::bad_alloc&) {
   on_failure({.code = Code::noMemory});

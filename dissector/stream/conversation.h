@@ -164,6 +164,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   bool has_request_ = false;
   bool any_ = false;  // something was shown
   bool broker_known_ = false;
+  bool message_ended_ = false;  // with the latest bytes, according to ends_message()
   Stamp last_;
   std::unordered_map<std::uint32_t, std::vector<const Pdu*>> late_;  // by packet: what became known after it
   const Words* words_;
