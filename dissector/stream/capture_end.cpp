@@ -13,7 +13,6 @@ namespace {
 struct PacketIdentity {
   std::uint32_t number = 0, length = 0;
   std::int64_t file_offset = 0;
-  int nanoseconds = 0;
 
   bool operator==(const PacketIdentity&) const = default;
 };
@@ -36,7 +35,7 @@ void finish_capture() {
 
 void follow_pass(const packet_info* pinfo) {
   if (!PINFO_FD_VISITED(pinfo))
-    newest_packet = {pinfo->num, pinfo->fd->pkt_len, pinfo->fd->file_off, pinfo->rec->ts.nsecs};
+    newest_packet = {pinfo->num, pinfo->fd->pkt_len, pinfo->fd->file_off};
   else if (newest_packet == final_packet)
     finish_capture();
 }
