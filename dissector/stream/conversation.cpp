@@ -210,14 +210,20 @@ void Conversation::set_to_broker(int direction) noexcept {
   connection_->set_higher_port(direction);
 }
 
-/// Whether size fields lead from the start of a segment exactly to the end of these bytes.
+/// Whether size fields lead from the start of this segment or an earlier one exactly to the end of these bytes.
 bool Conversation::ends_message(Direction& d, std::uint64_t offset, Bytes bytes) noexcept {
+  constexpr std::uint32_t largest_message = 100u << 20;
   const std::uint64_t end = offset + bytes.size();
-  for (d.next_size = std::max(d.next_size, offset); d.next_size + 4 <= end;) {
-    const auto size = load_be<std::uint32_t>(bytes.data() + (d.next_size - offset));
-    if (size < 4 || size > 100u << 20) return false;
-    d.next_size += 4 + size;
-  }
+  const auto follow_sizes = [&](std::uint64_t at) -> std::uint64_t {
+    while (at + 4 <= end) {
+      const auto size = load_be<std::uint32_t>(bytes.data() + (at - offset));
+      if (size < 4 || size > largest_message) return 0;
+      at += 4 + size;
+    }
+    return at;
+  };
+  // An earlier segment may have begun with bytes that only looked like a size.
+  d.next_size = follow_sizes(offset) == end ? end : follow_sizes(std::max(d.next_size, offset));
   return d.next_size == end;
 }
 

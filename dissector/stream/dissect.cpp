@@ -252,18 +252,20 @@ int dissect_missed_segment(packet_info* pinfo, proto_tree* tree) {
   conversation_t* const conversation = find_conversation(pinfo->num, &pinfo->src, &pinfo->dst, CONVERSATION_TCP,
                                                          pinfo->srcport, pinfo->destport, 0);
   if (!conversation) return 0;
-  const Conversation* const c = find(conversation);
+  Conversation* const c = find(conversation);
   if (c ? c->foreign() || c->inside_tls() : !first_pass || !(kafka_port || known_server || may_search)) return 0;
 
   const std::optional<PacketSegment> segment = segment_of(pinfo);
   if (!segment || (segment->header.flags & FoundSegment::reset) != 0 || (!c && port_given_away(pinfo))) return 0;
-  if (segment->header.payload_size == 0) {
-    if (!c && known_server) conversation_set_dissector(conversation, tcp_handle);
-    return 0;
-  }
   const tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
   if (!tcp) return 0;
   const TcpPayload payload = as_tcp_numbers_it(*segment, *tcp);
+  if (segment->header.payload_size == 0) {
+    if (!c && known_server) conversation_set_dissector(conversation, tcp_handle);
+    if (c && first_pass && (segment->header.flags & FoundSegment::syn) == 0)
+      c->order().acknowledged(1 - direction_of(tcp), payload.ack, stamp_of(pinfo));
+    return 0;
+  }
   if (c || ((kafka_port || known_server) && kept_by_tcp(pinfo))) {
     if (first_pass && !preferences.every_segment && kept_by_tcp(pinfo)) return 0;
     return dissect_payload(payload, conversation, pinfo, tree);

@@ -60,7 +60,15 @@ void SegmentOrder::hold(int direction, std::uint64_t offset, const Segment& segm
   h.stamp = segment.stamp;
 }
 
+void SegmentOrder::acknowledged(int direction, std::uint32_t ack, Stamp at) noexcept {
+  Stream& s = streams_[direction];
+  if (s.acked_to > static_cast<std::int64_t>(s.next)) return;
+  s.acked_to = offset_of(direction, ack);
+  s.acked_ns = at.time_ns;
+}
+
 SegmentOrder::Got SegmentOrder::add(int direction, const Segment& segment) {
+  acknowledged(1 - direction, segment.ack, segment.stamp);
   Stream& s = streams_[direction];
   if (!s.begun) begin_at(direction, segment.seq);
   const std::int64_t at = offset_of(direction, segment.seq);
@@ -156,8 +164,12 @@ void SegmentOrder::check(Stamp now, const bool (&known)[2], const std::uint32_t 
       const auto& [offset, first] = *s.held.begin();
       const bool needless = offset <= s.next ||  // only what the other direction lacks holds it back
                             (known[d] && offset_of(d, acked[d]) >= static_cast<std::int64_t>(offset));
-      const bool overdue = (s.waited > wait_packets && now.time_ns - s.since_ns > wait_ns) ||
-                           now.time_ns - first.stamp.time_ns > quiet_wait_ns;
+      const Stream& lacking = offset > s.next ? s : streams_[1 - d];
+      const std::int64_t missed_ns = lacking.acked_to > static_cast<std::int64_t>(lacking.next)
+                                         ? std::min(lacking.acked_ns, first.stamp.time_ns)
+                                         : first.stamp.time_ns;
+      const bool overdue =
+          (s.waited > wait_packets && now.time_ns - s.since_ns > wait_ns) || now.time_ns - missed_ns > quiet_wait_ns;
       if (s.held_bytes <= most_held && s.waited <= long_wait && !(needless && overdue)) break;
       give_up(d, now);
     }

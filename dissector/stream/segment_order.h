@@ -56,6 +56,8 @@ class SegmentOrder {
   [[nodiscard]] std::uint64_t next(int direction) const noexcept { return streams_[direction].next; }
 
   Got add(int direction, const Segment&);
+  /// A packet of the other direction, with or without data, has this acknowledgement number.
+  void acknowledged(int direction, std::uint32_t ack, Stamp) noexcept;
   /// Gives up what will hardly come any more. `acked`: up to where each direction is acknowledged, if `known`. Call after
   /// each segment of the connection.
   void check(Stamp now, const bool (&known)[2], const std::uint32_t (&acked)[2]);
@@ -81,6 +83,7 @@ class SegmentOrder {
     std::size_t held_bytes = 0;
     std::uint32_t waited = 0;  // packets since something waits
     std::int64_t since_ns = 0;
+    std::int64_t acked_to = 0, acked_ns = 0;  // the first acknowledgement of bytes that are still missing
   };
   /// Its sender had bytes of the other direction that have not come out yet.
   [[nodiscard]] bool answers_what_is_missing(int direction, std::uint32_t ack) const noexcept;

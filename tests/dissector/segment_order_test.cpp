@@ -114,6 +114,16 @@ TEST(SegmentOrder, AQuietConnectionNeedsOnlyOneLaterPacket) {
   }
 }
 
+TEST(SegmentOrder, TheWaitBeginsWithTheAcknowledgement) {
+  Feed f;
+  f.add(1, "abc");
+  f.order.acknowledged(0, 6, {});
+  f.packet += 500;
+  f.add(6, "fgh");
+  f.pass(1, true, 6);
+  EXPECT_EQ(f.stream.text, "abc__fgh");
+}
+
 TEST(SegmentOrder, AHoleThatNobodyAcknowledgesWaitsLonger) {
   Feed f;
   f.add(1, "abc");

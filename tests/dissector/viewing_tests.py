@@ -191,6 +191,20 @@ def test_quiet_connections(c):
     equal(values(c, path, "kparse.api"), ["Metadata"] * 6)
 
 
+def test_the_port_names_the_client(c):
+    """The capture begins within a response. The request would also fit as a response, and the reverse."""
+    body = {"groupId": "grp", "generationId": 1, "memberId": "mem"}
+    heartbeat = {"request": "Heartbeat", "version": 1, "body": body, "answer": {}, "correlationId": 7, "at": "1s"}
+    for start in ("41414141", "00100000"):
+        tail = {"bytes": start + "78" * 40, "from": "server"}
+        path = capture(c, tail, heartbeat, handshake=False, close="open", clientId="cli")
+        equal(values(c, path, "kparse.api"), ["Heartbeat"] * 2)
+        listing = subprocess.run([c.kparse, "frames", "--format", "ndjson", path], capture_output=True, check=True)
+        equal(
+            [line["api"] for line in map(json.loads, listing.stdout.splitlines()) if "api" in line], ["Heartbeat"] * 2
+        )
+
+
 def test_cut_message(c):
     """The date of a capture makes no difference."""
     batches = [{"records": [{"value": "whole"}]}, {"records": [{"value": "x" * 3000}]}]

@@ -79,6 +79,8 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     c.user = reinterpret_cast<std::uintptr_t>(d);
     if (c.sender(0).port != c.sender(1).port) d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
     d->set_likely_client(likely_client(c, ports_));
+    for (const int client : {0, 1})
+      if (is_kafka_port(c.sender(1 - client).port) && !is_kafka_port(c.sender(client).port)) d->set_kafka_port(client);
   }
   void on_syn(capture::Conn& c, int direction, const Stamp&) override {
     Dialog* const d = dialog(c);
@@ -156,12 +158,12 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     if (shared_.stages != nullptr) shared_.stages->retire(std::move(dialog));
     dialog.reset();
   }
+  [[nodiscard]] bool is_kafka_port(std::uint16_t port) const { return model::is_usual_port(port) || ports_.has(port); }
   /// For a connection whose SYN was seen.
   void mark_kafka_port(const capture::Conn& c, Dialog& d) const {
     const int client = c.syn_from();
     for (const capture::Endpoint* server : {&c.address(1 - client), c.translated_address(1 - client)}) {
-      if (server != nullptr && (model::is_usual_port(server->port) || ports_.has(server->port) ||
-                                shared_.listeners.contains(server->text())))
+      if (server != nullptr && (is_kafka_port(server->port) || shared_.listeners.contains(server->text())))
         d.set_kafka_port(client);
     }
   }
