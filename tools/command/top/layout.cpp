@@ -27,6 +27,7 @@ std::string row_name(const Row& row, By by) {
   if (row.key.kind == RowKey::Kind::other) return "(other)";
   if (row.key.name.empty()) return by == By::client ? "(no client id)" : "(no name)";
   if (row.key.kind == RowKey::Kind::topic_id) return "id " + row.key.name;
+  if (row.inferred) return printable(row.key.name) + " (inferred)";
   return printable(row.key.name) + (row.broker_id ? fmt::format(" #{}", *row.broker_id) : "");
 }
 

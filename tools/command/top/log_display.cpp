@@ -21,6 +21,7 @@ void describe_name(Fields& f, const Row& row, By by) {
     case By::topic:
       f.text("topic", row.key.name, named);
       f.text("topicId", row.key.name, row.key.kind == RowKey::Kind::topic_id);
+      if (row.inferred) f.flag("nameInferred", true);
       break;
     case By::client:
       f.text("clientId", row.key.name, named);

@@ -2,6 +2,7 @@
 #include "command/top/monitor.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -14,6 +15,7 @@
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "capture/tcp/waits.h"
+#include "kparse/convert.h"
 #include "model/brokers.h"
 #include "model/topic_inference.h"
 #include "pipeline/filter.h"
@@ -160,11 +162,17 @@ Sample Monitor::sample(std::int64_t time_ns) {
   sample.not_seen = run_.not_seen;
   for (const capture::FileInfo& input : run_.inputs) sample.captures.push_back(input.name);
   for (NotSeen& entry : not_counted()) sample.not_seen.push_back(std::move(entry));
-  window_.fill(sample);
 
   Summary summary;
   summary.run = run_;
   detectors_->snapshot(summary);
+  std::set<std::string_view> inferred;
+  for (const auto& [id, name] : summary.inferred_names) {
+    window_.name_topic(uuid_text(id.data()), name);
+    inferred.insert(name);
+  }
+  window_.fill(sample);
+  for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.contains(row.key.name);
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
 

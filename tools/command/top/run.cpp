@@ -73,10 +73,10 @@ void learn_topic_names(const PipelineOptions& reading, const std::vector<std::st
   }
   PipelineOptions quietly = reading;
   quietly.filter = {};
-  quietly.names_first = false;
+  quietly.names_first = true;  // Only that pass infers names.
   quietly.diagnostics = nullptr;
   Observer nobody;
-  (void)read_events(quietly, files, cluster, nobody);
+  (void)read_events(quietly, files, cluster, nobody, {.needs_names = true});
 }
 
 Status run_live(const PipelineOptions& reading, Monitor& monitor, Player& player, Display& display) {

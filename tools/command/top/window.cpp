@@ -43,6 +43,25 @@ void Window::advance(std::int64_t intervals) {
   }
 }
 
+void Window::name_topic(const std::string& id, const std::string& name) {
+  auto& table = tables_[place(By::topic)];
+  for (const Traffic traffic : {Traffic::application, Traffic::replication}) {
+    auto by_id = table.extract({traffic, RowKey::Kind::topic_id, id});
+    if (by_id.empty()) continue;
+    Series& named = table[{traffic, RowKey::Kind::named, name}];
+    named.last_interval = std::max(named.last_interval, by_id.mapped().last_interval);
+    for (Slot& slot : by_id.mapped().slots) {
+      const auto same = std::ranges::lower_bound(named.slots, slot.interval, {}, &Slot::interval);
+      if (same == named.slots.end() || same->interval != slot.interval) {
+        named.slots.insert(same, std::move(slot));
+        continue;
+      }
+      same->counts.add(slot.counts);
+      same->latency_ns.merge(slot.latency_ns);
+    }
+  }
+}
+
 Row Window::summarize(const RowKey& key, const Series& series) {
   Row row{.key = key, .active = !series.slots.empty()};
   Histogram latency_ns;
