@@ -17,6 +17,7 @@ struct Situation {
 
 const Situation situations[] = {
     {"a rejected login has an error code", failed_logins, rejections},
+    {"a fenced producer gets two error codes", fenced, fenced},
     {"a stopped consumer lags", stopped_consumer, lag},
     {"a group waits for a dead member", stopped_consumer, long_waits},
     {"members do not fetch while they rebalance", rebalance_storm, stopped_consumer},
@@ -58,6 +59,7 @@ Candidate incident_of(Fault fault, std::int64_t start_s) {
   made.hosts = {"10.0.1.1"};
   made.affected = {"app"};
   if (fault == failed_logins || fault == rejections) made.errors = {58};
+  if (fault == fenced) made.errors = {47};
   return made;
 }
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include <fmt/format.h>
+
 #include "analysis/common/phrases.h"
 #include "kparse/convert.h"
 #include "lint/common/error_severity.h"
@@ -114,6 +116,15 @@ struct Pair {
     return topic() && intersect(cause.errors, missing) && intersect(effect.errors, missing);
   }
 
+  /// A fenced producer gets one error from a leader and another from its coordinator. A leader that adds a partition to
+  /// the transaction for it (KIP-890) gets them too.
+  [[nodiscard]] bool producer() const {
+    const std::set<std::int16_t> old_epoch{error_code::invalid_producer_epoch, error_code::producer_fenced};
+    const auto is_broker = [&](const std::string& host) { return !facts.on_host(host).address.empty(); };
+    const bool relayed = std::ranges::all_of(effect.hosts, is_broker) && !std::ranges::all_of(cause.hosts, is_broker);
+    return intersect(cause.errors, old_epoch) && intersect(effect.errors, old_epoch) && (clients() || relayed);
+  }
+
   // Their times
 
   [[nodiscard]] Period reach() const {
@@ -158,6 +169,7 @@ constexpr Faults of_broker = outage | broker_errors | slow_follower;
 // clang-format off
 constexpr Link links[] = {
     {failed_logins | too_few_replicas | throttled | rejections, errors, &Pair::error, &Pair::near},
+    {fenced, fenced, &Pair::producer, &Pair::near},
     {stuck_clients | repeats | offset_reset | long_waits, lag | old_lag, &Pair::clients, &Pair::mostly_during},
     {rebalances | stopped_consumer | repeats, long_waits | load, &Pair::clients, &Pair::mostly_during},
     {rebalances | open_transaction, stopped_consumer | aborts | retries | fenced, &Pair::clients, &Pair::during},
@@ -195,12 +207,16 @@ constexpr Link links[] = {
 
 }  // namespace table
 
+bool fits(const Link& link, const Pair& pair) {
+  return link.causes.has(pair.cause.fault) && link.effects.has(pair.effect.fault) && &pair.cause != &pair.effect &&
+         (pair.*link.time)() && (pair.*link.party)();
+}
+
 bool holds(const Link& link, const Pair& pair) {
   if (!pair.cause.causes_others && !(Fault::failed_connections | Fault::dead_path).has(pair.effect.fault) &&
       (pair.cause.fault != Fault::broker_down || !pair.clients()))
     return false;
-  return link.causes.has(pair.cause.fault) && link.effects.has(pair.effect.fault) && &pair.cause != &pair.effect &&
-         (pair.*link.time)() && (pair.*link.party)();
+  return fits(link, pair);
 }
 
 /// If each of two can explain the other, the more certain one wins, or else the longer one. But a slow or dead path
@@ -241,6 +257,18 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
                         (symptom.fault == Fault::lag && (Fault::stopped_consumer | Fault::repeats).has(root.fault));
   if (!restates && (!symptom.culprit.broker || !symptom.errors.empty()))
     root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
+}
+
+/// A cause that may be no broker at all explains nothing, but it is the first thing to check.
+void mention_doubtful_causes(const Facts& facts, const std::vector<Candidate>& candidates, Candidate& effect) {
+  for (const Candidate& cause : candidates) {
+    if (cause.causes_others) continue;
+    const auto explains = [&](const Link& link) { return link.listed && fits(link, {facts, cause, effect}); };
+    if (std::ranges::none_of(table::links, explains)) continue;
+    effect.next = fmt::format("If {} is a broker of this cluster, its {} incident is the likely cause. {}",
+                              facts.name_of(cause.culprit, false), cause.cause, effect.next);
+    return;
+  }
 }
 
 /// The rules that report a single occurrence of what an incident sums up.
@@ -303,6 +331,7 @@ void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, con
         return link.listed && holds(link, {facts, c, effect});
       });
     });
+    if (cause == candidates.end() && effect.causes_others) mention_doubtful_causes(facts, candidates, effect);
     if (cause == candidates.end() || (effect.fault == Fault::too_few_replicas && !cause->high_confidence())) continue;
     effect.caused_by = cause->cause;
     cause->tolerable = cause->tolerable && effect.fault == Fault::controller_failover;

@@ -10,6 +10,7 @@
 #include "analysis/incidents/signals.h"
 #include "model/error_code.h"
 #include "render/guard.h"
+#include "render/human.h"
 #include "render/sort_rows.h"
 
 namespace kparse::analysis {
@@ -78,6 +79,16 @@ void mark_if_estimated(Facts& facts, const Summary& summary, Candidate& c) {
                                                   : " Estimates from encrypted traffic are part of this.";
 }
 
+/// A client's trouble matters by what it does to its work, even if the lag alone is no incident yet.
+void add_lag(Facts& facts, Candidate& c) {
+  if (!c.ongoing || !(faults::network | faults::rebalances | Fault::throttled).has(c.fault)) return;
+  const std::string group = facts.group_of({.client_id = c.culprit.client_id, .host = c.culprit.address});
+  const auto state = std::ranges::find(facts.readers, group, [](const ReaderState& s) { return s.who.group; });
+  if (group.empty() || state == facts.readers.end() || state->lag.value_or(0) == 0 || state->behind_ns == 0) return;
+  c.summary += fmt::format(" At the end, group {} was {}{} behind.", group, state->partial ? "at least " : "",
+                           plural(static_cast<std::uint64_t>(state->lag.value_or(0)), "record"));
+}
+
 void tidy(Incident& incident) {
   std::vector<std::string>& affected = incident.affected;
   std::ranges::sort(affected);
@@ -112,6 +123,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   absorb_symptoms(facts, all, summary.run);
   excuse_restarts(facts, all);
   attribute_to_faults(facts, all);
+  for (Candidate& c : all) add_lag(facts, c);
   std::erase_if(facts.operations, [&](const Operation& o) {
     return std::ranges::any_of(all, [&](const Candidate& c) {
       const bool stale = o.kind == "leader-election" && faults::errors.has(c.fault) &&

@@ -21,6 +21,9 @@ inline constexpr SignalType late_replicated{"late-replicated", 3 * second, 2 * s
 /// The capture lacks bytes of a connection, somewhere between its last response and now. What seems to be a silence may
 /// then be none. Subject: server, client_id, host. count: gaps.
 inline constexpr SignalType missing{"missing", 0, 60 * second};
+/// A throttle that was announced before a connection's first captured request held that request back. Subject: server,
+/// client_id, host. count: connections.
+inline constexpr SignalType muted{"muted", 0, 0};
 /// Retransmissions get no acknowledgement. Subject: server, client_id, host, and as name the sender, "client" or
 /// "server". count, total: retransmissions. value: 1 if the receiver's own packets still arrive. note: "connect" for a
 /// SYN. clients: the client's host. Summaries of 0.2.0 have only the server as subject.
@@ -67,8 +70,11 @@ inline constexpr SignalType controlling{"controlling", 3 * second};
 inline constexpr SignalType rebalancing{"rebalancing", second};
 /// The last stable offset stays below the high watermark. Subject: topic, number, and the producer's client_id, host
 /// and name (its transactional id) if they are known. total: ns. value: the offset. peak: the records behind it, and
-/// peak_at: the last response that showed it. note: the name that the producer gave the topic.
+/// peak_at: the last response that showed it. note: the name that the producer gave the topic. count: 1 if its start
+/// was seen. clients: the consumers with read_committed that were shown it.
 inline constexpr SignalType held{"held", 0, 8 * second};
+/// A transactional id is used from another host than before. Subject: name. count, total: times. clients: the hosts.
+inline constexpr SignalType taken_over{"taken-over", 70 * second, 3};
 /// A consumer gets records. Subject: client_id, host, topic. value: 1 with read_committed.
 inline constexpr SignalType receiving{"receiving", 5 * second};
 /// A topic gets records. Subject: topic, name (how that was seen). total: records.

@@ -66,6 +66,8 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
                                       {"lag over time"});
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const auto& [name, state, history] = rows[i];
+    // The peak is that of committed offsets, which may be known for fewer partitions than the lag.
+    const bool has_peak = history != nullptr && history->lag->peak >= state.lag.value_or(0);
     table.row(
         {name, lag_text(state), state.partitions > 0 ? fmt::format("{} of {}", state.measured, state.partitions) : none,
          !state.behind_ns ? none
@@ -73,8 +75,7 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
              ? "keeps up"
              : (state.behind_at_least ? "≥ " : "") + incidents::duration_text(incidents::seconds(*state.behind_ns)),
          state.trend.empty() ? none : std::string(state.trend),
-         history != nullptr ? human_count(static_cast<std::uint64_t>(history->lag->peak)) : none,
-
+         has_peak ? human_count(static_cast<std::uint64_t>(history->lag->peak)) : none,
          history != nullptr ? timeline::spark(timeline.lag(*history->lag)) : ""});
   }
   page.section("lag");

@@ -175,6 +175,14 @@ bool was_not_captured(Facts& facts, const Row& silence) {
   return !gaps.empty() && 2 * static_cast<double>(joined(gaps).count) >= static_cast<double>(silence.value);
 }
 
+/// A broker reads nothing from a throttled connection, and the capture may begin after it has said so.
+bool was_throttling(Facts& facts, const Row& silence) {
+  const RowList pauses = facts.rows(signals::muted, [&](const Row& row) {
+    return same_server(row, silence) && row.period().overlap(silence.period()) >= silence.period().length() / 2;
+  });
+  return !pauses.empty() && static_cast<double>(joined(pauses).count) >= static_cast<double>(silence.value);
+}
+
 /// Encrypted writes that wait for a dead follower look like a silence, but the broker's other listeners disprove it.
 bool answered_elsewhere(Facts& facts, const Row& silence) {
   if (std::ranges::none_of(facts.rows(signals::estimated), [&](const Row* row) { return same_server(*row, silence); }))
@@ -322,7 +330,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
       return o.subject->name == "server" ? o.subject->host == host_of(row->subject->server) : same_server(o, *row);
     });
     return covered(outages, row->period()) >= row->period().length() / 2 || was_not_captured(facts, *row) ||
-           answered_elsewhere(facts, *row);
+           was_throttling(facts, *row) || answered_elsewhere(facts, *row);
   });
   std::vector<ListenerStall> stalls;
   const auto same_listener = [](const Row& a, const Row& b) { return a.subject == b.subject; };

@@ -61,6 +61,9 @@ class HoldWatcher final : public Tracker {
     model::Ref<Client> client;
     model::Ref<model::Topic> topic;
   };
+  struct Waiting {
+    SmallSet<std::string> clients{Episode::max_clients};
+  };
   using Position = std::pair<std::int32_t, std::int64_t>;
   static constexpr std::size_t max_examined = 64;
 
@@ -73,7 +76,13 @@ class HoldWatcher final : public Tracker {
     recent_.push_back(writes_.emplace(Position(write.partition.number, write.offset),
                                       Write{&write.transactional_id, write.client, write.partition.topic}));
   }
-  void on_hold(const model::HoldSeen& seen) { holders_[seen.hold] = holder_of(seen.hold); }
+  void on_hold(const model::HoldSeen& seen) {
+    holders_[seen.hold] = holder_of(seen.hold);
+    // A consumer that is held back gets no records, so nothing else connects it with the topic.
+    if (seen_.now.time_ns - seen.hold.since.time_ns >= least_hold && seen_.exchange != nullptr &&
+        seen_.exchange->read_committed && seen_.connection->from != nullptr)
+      waiting_[seen.hold].clients.add(seen_.connection->from->name());
+  }
   void on_hold_ended(const model::HoldEnded& ended) {
     const model::Topic& topic = *ended.hold.partition->topic;
     Slot& totals = totals_[topic];
@@ -111,6 +120,7 @@ class HoldWatcher final : public Tracker {
     e.value = hold.offset;
     e.peak = hold.most;
     e.peak_at = hold.shown;
+    if (const Waiting* const waiting = waiting_.find(hold)) e.clients = waiting->clients;
     Subject subject;
     if (const Write holder = holder_of(hold); holder.id != nullptr) {
       subject = subject_of(*holder.id, *holder.client);
@@ -122,6 +132,7 @@ class HoldWatcher final : public Tracker {
   }
 
   model::Slot<model::Hold, Write> holders_{model_};
+  model::Slot<model::Hold, Waiting> waiting_{model_};
   model::Slot<model::Topic, Slot> totals_{model_};
   std::multimap<Position, Write> writes_;
   std::deque<std::multimap<Position, Write>::iterator> recent_;
@@ -145,9 +156,27 @@ class IdleWatcher final : public Tracker {
   struct Producer {
     model::Ref<Client> client, ended_by;
     model::Ref<model::Topic> topic;
-    Stamp last_write;  ///< In the open transaction.
-    Slot endings;      ///< Those of `ended_by`.
+    Stamp last_write;         ///< In the open transaction.
+    Slot endings;             ///< Those of `ended_by`.
+    model::Ref<Client> user;  ///< Who last spoke to the coordinator, and when.
+    std::int64_t used_ns = 0;
   };
+  /// A proxy forwards a request sooner, and its copy is no second user.
+  static constexpr std::int64_t forwarding_time = 500 * millisecond;
+
+  void note_user(const model::TransactionalId& id, const model::Origin& request) {
+    if (request.client == nullptr) return;
+    Producer& producer = producers_[id];
+    if (producer.user != nullptr && producer.user != request.client && producer.user->host != request.client->host) {
+      if (request.at.time_ns - producer.used_ns < forwarding_time) return;
+      Episode& e = log_.extend(signals::taken_over, {.name = id.name}, request.at, request.at);
+      e.total = static_cast<std::int64_t>(++e.count);
+      e.clients.add(producer.user->host);
+      e.clients.add(request.client->host);
+    }
+    producer.user = request.client;
+    producer.used_ns = request.at.time_ns;
+  }
 
   // Another client is a proxy or has been fenced, unless the broker acknowledges its write.
   void on_writing(const model::TxnWriting& request) {
@@ -167,6 +196,7 @@ class IdleWatcher final : public Tracker {
     const bool restarts = request.call.kind == TxnCall::Kind::init;
     if (request.transactional_id == nullptr || (!restarts && request.call.kind != TxnCall::Kind::end)) return;
     const model::TransactionalId& id = *request.transactional_id;
+    note_user(id, request);
     Producer* const producer = producers_.find(id);
     if (producer == nullptr || producer->last_write.packet == 0) return;
     // Sampled series may lack later writes of the same interval.
@@ -275,23 +305,30 @@ Candidate describe_holds(Facts& facts, const RowList& rows, double usual) {
   Candidate incident = begin(facts, all, who);
   if (facts.topic(who).name.empty() && !main.note.empty()) incident.culprit.topic = main.note;
   incident.culprit.partition = who.number;
+  add_affected(incident, all.clients);
+  const bool began_earlier = main.count == 0;
   std::set<std::pair<TopicKept, std::int32_t>> partitions;
   for (const Row* row : rows) partitions.emplace(row->subject->topic, row->subject->number);
   incident.summary = fmt::format(
-      "{} stayed open for {}. Consumers with read_committed could not read past it in {}{}-{}{}; up to {} waited in a "
+      "{} stayed open for {}{}. Consumers with read_committed could not read past it in {}{}-{}{}; up to {} waited in "
+      "a "
       "partition.",
       who.name.empty()
           ? "A transaction"
           : fmt::format("A transaction of {}, transactional id {},", client_name(who.client_id, who.host), who.name),
-      duration_text(main.period().length()), facts.topic(who).name.empty() && main.note.empty() ? "topic id " : "",
-      incident.culprit.topic, who.number,
+      began_earlier || main.open ? "at least " : "", duration_text(main.period().length()),
+      facts.topic(who).name.empty() && main.note.empty() ? "topic id " : "", incident.culprit.topic, who.number,
       partitions.size() > 1 ? " and " + plural(partitions.size() - 1, "other partition") : "",
       plural(static_cast<std::uint64_t>(std::max<std::int64_t>(all.peak, 0)), "record"));
   incident.evidence.push_back({main.first, fmt::format("The last stable offset stops at {}.", main.value)});
   incident.evidence.push_back(main.open ? Evidence{main.peak_at, "The last stable offset has still not advanced."}
                                         : Evidence{main.last, "The last stable offset advances again."});
 
-  if (who.name.empty()) {
+  if (who.name.empty() && began_earlier) {
+    incident.doubt =
+        "It began before the capture, which therefore shows neither its producer nor its whole length. "
+        "kafka-transactions.sh describe-producers would settle it.";
+  } else if (who.name.empty()) {
     incident.doubt = fmt::format(
         "The capture does not have the write at offset {}. One on the partition's leader would name the producer, as "
         "does kafka-transactions.sh describe-producers.",
@@ -372,6 +409,6 @@ const Detector idle_transactions{
     .start = start<open_transaction_detail::IdleWatcher>,
     .judge = nullptr,
     .scope = Detector::Scope::cluster,
-    .signals = {open_transaction_detail::idle.name, open_transaction_detail::endings.name}};
+    .signals = {open_transaction_detail::idle.name, open_transaction_detail::endings.name, signals::taken_over.name}};
 
 }  // namespace kparse::analysis::incidents

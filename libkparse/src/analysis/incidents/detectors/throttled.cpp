@@ -7,6 +7,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/saturate.h"
 #include "model/partitions.h"
@@ -19,6 +20,10 @@ namespace {
 /// Subject: client_id, host, the user as name, and the topic of the response, if any. count: responses. total, peak:
 /// throttle time in ns. value: the bytes of those requests and of their fetched records.
 constexpr SignalType throttling{"throttling", 10 * second, second};
+/// When a pause ends, the broker serves the request that waited, and throttles it or one of the next two.
+constexpr std::uint64_t most_requests_to_throttle = 3;
+/// Consecutive throttle times of one client differ by less than this factor.
+constexpr std::int64_t throttle_variation = 2;
 
 class Watcher final : public Tracker {
  public:
@@ -49,9 +54,21 @@ class Watcher final : public Tracker {
     e.total = saturated_sum(e.total, time);
     e.note = name_or_key(r.api_key);
     raise_peak(e, time, r.first);
+    add_earlier_pause(r, time);
   }
 
  private:
+  void add_earlier_pause(const model::Responded& r, std::int64_t throttle_ns) {
+    const model::Connection& c = r.connection;
+    if (c.any_syn || c.requests > most_requests_to_throttle || r.server == nullptr ||
+        std::exchange(throttled_[c], true) || r.at.time_ns - c.opened.time_ns > throttle_variation * throttle_ns)
+      return;
+    ++log_.extend(signals::muted, {.server = r.server->address, .client_id = r.client->id, .host = r.client->host},
+                  c.opened, r.at)
+          .count;
+  }
+
+  model::PerConnection<bool> throttled_{model_};
   std::uint64_t fetched_ = 0;
   const model::Topic* topic_ = nullptr;  ///< The last one in the current response.
 };
@@ -73,6 +90,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
                            }))->subject;
     Candidate incident = about_clients("throttled", rows);
     incident.ongoing = facts.near_end(all.last.time_ns, second);
+    for (const Row* pause : facts.rows(signals::muted))
+      if (pause->subject->client_id == main.client_id && incident.hosts.contains(pause->subject->host) &&
+          pause->period().touches(all.period()))
+        incident.start_ns = std::min(incident.start_ns, pause->first.time_ns);
     incident.culprit = {.address = main.host, .client_id = main.client_id, .topic = facts.topic(main).shown()};
     incident.summary =
         fmt::format("Brokers throttled {}{} for exceeding a quota: {} to {} told it to wait, for up to {} each.",

@@ -263,6 +263,22 @@ std::string find_target(const Facts& facts, const RowList& rows, Candidate& inci
   return incident.culprit.group.empty() ? "" : " for group " + incident.culprit.group;
 }
 
+/// A failover hands a transactional id on once, and perhaps back again.
+constexpr std::uint64_t least_takeovers = 3;
+
+/// Names the transactional id that the fenced producers take from each other.
+void add_rivals(Facts& facts, Candidate& incident) {
+  for (const Row* row : facts.rows(signals::taken_over)) {
+    const std::set<std::string> hosts(row->clients.items().begin(), row->clients.items().end());
+    if (row->count < least_takeovers || !row->period().touches(incident.period()) || hosts != incident.hosts) continue;
+    incident.culprit.transactional_id = row->subject->name;
+    incident.summary += fmt::format(" {} take turns with the transactional id {}, and so fence each other.",
+                                    names_text(hosts, "host"), row->subject->name);
+    incident.next = "Give each instance its own transactional.id, or stop all but one.";
+    return;
+  }
+}
+
 Candidate describe(Facts& facts, const RowList& rows) {
   const std::int16_t code = code_of(rows);
   const Row all = joined(rows);
@@ -295,6 +311,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
   } else if (all.peak > 0) {
     incident.summary += fmt::format(" Retries did not succeed for at least {}.", duration_text(seconds(all.peak)));
   }
+  if (code == error_code::invalid_producer_epoch || code == error_code::producer_fenced) add_rivals(facts, incident);
   if (!persists(all)) {
     incident.tolerable = true;
     incident.doubt = "The error did not last: the client may have recovered or given up. Its log would settle it.";

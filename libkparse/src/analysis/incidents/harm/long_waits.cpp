@@ -40,9 +40,9 @@ class Watcher final : public Tracker {
 
   void on_response(const model::Responded& r) {
     if (r.exchange == nullptr) return;
-    if (r.throttle_ms > 0) return add(log_, r.connection, *r.exchange, r.throttle_ms * millisecond, r.at);
+    if (r.throttle_ms > 0) return add(log_, r.connection, *r.exchange, r.throttle_ms * millisecond, r.at, false);
     if (r.overdue_ns >= least_wait && r.exchange->needs == Needs::other)
-      add(log_, r.connection, *r.exchange, r.overdue_ns, r.at);
+      add(log_, r.connection, *r.exchange, r.overdue_ns, r.at, false);
   }
 
   void on_no_response(const model::NoResponse& r) { add_unanswered(log_, r.connection, r.exchange); }
@@ -50,17 +50,25 @@ class Watcher final : public Tracker {
   void add_unanswered(Log& log, const model::Connection& c, const Exchange& request) const {
     const Stamp& until = c.closer >= 0 ? c.ended[c.closer] : seen_.now;
     const std::int64_t time_ns = until.time_ns - c.due_ns(request);
-    if (time_ns >= least_wait && request.needs == Needs::other && seen_.is_sure(c, request))
-      add(log, c, request, time_ns, until);
+    if (time_ns >= least_wait && request.needs == Needs::other && seen_.is_sure(c, request) && has_arrived(c))
+      add(log, c, request, time_ns, until, true);
+  }
+
+  /// A broker's kernel acknowledges a request that waits. Otherwise the capture lacks the response, or the path is
+  /// dead.
+  static bool has_arrived(const model::Connection& c) {
+    const model::Flow& sent = c.flow(Side::client);
+    return !c.segments || !sent.placed || sent.acknowledged >= sent.next || c.outstanding.awaited().size() > 1;
   }
 
   static void add(Log& log, const model::Connection& c, const Exchange& request, std::int64_t time_ns,
-                  const Stamp& until) {
+                  const Stamp& until, bool unanswered) {
     if (c.from == nullptr || c.to == nullptr) return;
     Episode& e = log.extend(
         waiting, {.server = c.to->address, .client_id = c.from->id, .host = c.from->host, .number = request.api_key},
         request.first, until);
     ++e.count;
+    e.open = unanswered;
     e.total = saturated_sum(e.total, time_ns);
     raise_peak(e, time_ns, request.first);
   }
@@ -88,7 +96,9 @@ Candidate describe(Facts& facts, const RowList& rows) {
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
-  const RowList suspects = facts.suspects(waiting, [](const Row& row) {
+  const RowList suspects = facts.suspects(waiting, [lossy = facts.drops_packets()](const Row& row) {
+    // If the capture dropped a connection's last packets, nothing shows the gap.
+    if (lossy && row.open && row.count == 1) return false;
     return (row.total >= 15 * second || row.peak >= long_wait) && seconds(row.total) >= row.period().length() / 2;
   });
   const auto key = [&](const Row& row) { return std::pair(row.subject->number, facts.group_of(*row.subject)); };

@@ -16,6 +16,8 @@ namespace slow_network_detail {
 namespace {
 
 constexpr Gauge::Scale scale{&signals::quick_acks, signals::slow_acks, model::Tcp::least_distant_ns, 0.9};
+/// In seconds. No distance explains a longer round trip, not even that of a geostationary satellite.
+constexpr double longest_route = 0.75;
 
 class Watcher final : public Tracker {
  public:
@@ -81,7 +83,7 @@ Candidate describe(Facts& facts, const RowList& rows, const std::string& host) {
                        {all.peak_at, fmt::format("The slowest one, after {}.", duration_text(seconds(all.peak)))}};
   add_affected(incident, all.clients);
   incident.next = fmt::format("Look for a full link, traffic shaping or a longer route on the way to {}.", host);
-  if (!usual) {
+  if (!usual && mean_of(all) < longest_route) {
     incident.doubt =
         "It was never faster, so the host may just be far away. A capture of a healthy period would settle it.";
   } else if (mean_of(all) < 0.25) {

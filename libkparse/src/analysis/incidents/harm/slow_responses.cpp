@@ -94,12 +94,17 @@ Baseline baseline_of(Facts& facts, const Row& suspect) {
   return {mean(past), mean(peers)};
 }
 
+/// A mean of so many seconds is slow, whatever is usual.
+constexpr double always_slow = 0.2;
+/// Load alone makes a healthy broker's mean vary by less than this factor.
+constexpr double least_slowdown = 4;
+
 bool stands_out(Facts& facts, const Row& row) {
   const Baseline usual = baseline_of(facts, row);
   const double mean = mean_of(row);
   // A broker that is slow throughout has nothing to be compared with.
-  return mean >= 0.2 || (!usual.past && !usual.peers) ||
-         mean >= 5 * std::min(usual.past.value_or(mean), usual.peers.value_or(mean));
+  return mean >= always_slow || (!usual.past && !usual.peers) ||
+         mean >= least_slowdown * std::min(usual.past.value_or(mean), usual.peers.value_or(mean));
 }
 
 /// Whether the capture has the broker's followers, and they fetched without pauses.
@@ -110,6 +115,15 @@ bool has_prompt_followers(Facts& facts, const Row& suspect) {
   const Period period = suspect.period();
   return covered(facts.rows(signals::following, of_leader), period) >= period.length() / 2 &&
          covered(facts.rows(signals::pausing, of_leader), period) < period.length() / 4;
+}
+
+/// Whether another leader's requests waited for replication too, which points to a follower that they share.
+bool others_wait(Facts& facts, const Row& suspect) {
+  const Culprit own = facts.server(*suspect.subject);
+  return std::ranges::any_of(facts.rows(signals::late_replicated), [&](const Row* row) {
+    return row->period().touches(suspect.period()) && facts.same_cluster(own.address, row->subject->server) &&
+           !facts.same_broker(own, facts.server(*row->subject));
+  });
 }
 
 Candidate describe(Facts& facts, const RowList& rows) {
@@ -144,7 +158,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
         "followers' fetches, would settle it.";
   } else if (!usual.past || mean_of(worst) < 10 * *usual.past || worst.period().length() < 15) {
     incident.doubt = "This may be usual for that broker and its load. A capture of a healthy period would settle it.";
-  } else if (replicated && !usual.peers && !has_prompt_followers(facts, worst)) {
+  } else if (replicated && (!usual.peers || others_wait(facts, worst)) && !has_prompt_followers(facts, worst)) {
     incident.doubt =
         "These requests also wait for followers. A capture on that broker, and one on them, would settle it.";
   }

@@ -14,9 +14,9 @@ constexpr std::int64_t largest_lag = std::int64_t{1} << 40, largest_sum = std::i
 constexpr std::int64_t longest_plateau = 70 * second;
 /// It also ends when only this part of it is left. Bursts can undo half of a real one.
 constexpr std::int64_t remaining_divisor = 4;
-/// Below this share of the arrivals or of the lag, a change may be the noise of sampling, and must be three times as
-/// large.
-constexpr double slight_share = 0.05;
+/// Below this share of the arrivals or of the lag, a change may be the noise of sampling, and must be larger by the
+/// factor.
+constexpr double slight_share = 0.05, slight_factor = 3;
 /// Three automatic commits, less their jitter. Applications pause a partition for shorter times.
 constexpr std::int64_t least_standstill = 3 * least_wait - second / 2;
 
@@ -41,7 +41,7 @@ bool Backlog::Trend::is_notable() const noexcept {
   const double change_ns = share * static_cast<double>(last.at.time_ns - first.at.time_ns);
   const bool slight = share < slight_share || (share < clear_share && static_cast<double>(size_at(last)) <
                                                                           slight_share * static_cast<double>(last.lag));
-  if (change_ns < (slight ? 3 : 1) * static_cast<double>(least_wait)) return false;
+  if (change_ns < (slight ? slight_factor : 1) * static_cast<double>(least_wait)) return false;
   if (sign < 0) return steps >= least_steps - 1;
   // One jump, and then noise, is no steady loss.
   if (largest_jump > size_at(last) - size_at(last) / remaining_divisor) return false;

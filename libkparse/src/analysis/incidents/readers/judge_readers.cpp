@@ -20,7 +20,7 @@ constexpr double longest_recovery = 3600;
 constexpr double still_share = 0.75;
 /// Growth may be a burst unless it lasts for a quarter of the capture, within these seconds. After a recovery, which
 /// shows that the reader has spare capacity, it must last as long as the default max.poll.interval.ms.
-constexpr double shortest_burst = 25, longest_burst = 120, longest_burst_with_recovery = 300;
+constexpr double burst_share = 0.25, shortest_burst = 25, longest_burst = 120, longest_burst_with_recovery = 300;
 /// The seconds for which an error handler commonly retries a record.
 constexpr double longest_retries = 30;
 /// Episodes of one reader that are closer, as across a restart, are one.
@@ -28,6 +28,8 @@ constexpr std::int64_t longest_break = 10 * second;
 /// So many recoveries are a sample of the workload, and a setback must be so many times as long to stand out.
 constexpr std::size_t least_recoveries = 10;
 constexpr double unusual_factor = 3;
+/// Zero windows explain a lag if they cover the first share of its time. With the second, they are harm themselves.
+constexpr double explaining_share = 0.25, blocking_share = 0.5;
 
 std::uint64_t records(double n) { return static_cast<std::uint64_t>(std::clamp(n, 0.0, 1e18)); }
 std::uint64_t records(std::int64_t n) { return records(static_cast<double>(n)); }
@@ -55,9 +57,17 @@ void add_doubt_of_growth(const Facts& facts, const Reader& reader, Candidate& in
   const Period period = incident.period();
   const bool recovered_before =
       std::ranges::any_of(reader.catching_up, [&](const Row* row) { return row->last.time_ns < period.from; });
-  const double burst = std::clamp(facts.captured_around(period.from).length() / 4, shortest_burst, longest_burst);
+  const double burst =
+      std::clamp(burst_share * facts.captured_around(period.from).length(), shortest_burst, longest_burst);
   if (period.length() < (incident.ongoing && !recovered_before ? burst : longest_burst_with_recovery))
     incident.doubt = "It may be working off a burst of records. A longer capture would settle it.";
+}
+
+bool gets_records(Facts& facts, const Subject& client, const Period& period) {
+  return std::ranges::any_of(facts.rows(signals::receiving), [&](const Row* row) {
+    return row->subject->client_id == client.client_id && row->subject->host == client.host &&
+           row->period().touches(period);
+  });
 }
 
 Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& rows) {
@@ -91,13 +101,17 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& ro
       incident.doubt =
           "A reassignment under a quota looks the same. kafka-reassign-partitions.sh --list would settle it.";
     } else {
-      incident.next = "Take a thread dump of that application, and look for calls of pause().";
+      incident.next =
+          "Look in that application's log for a record that keeps failing, and in a thread dump for calls of pause().";
       incident.doubt =
-          "It may have been stopped on purpose, be busy with other partitions, or wait for a transaction or for "
-          "replication. Its log would settle it.";
+          gets_records(facts, *worst.subject, period)
+              ? "It may have been stopped on purpose, be busy with other partitions, or wait for a transaction or for "
+                "replication. Its log would settle it."
+              : "It was not seen to get any records, but it may have been stopped on purpose, or be held back by a "
+                "broker that the capture lacks. Its log would settle it.";
     }
   }
-  if (covered(reader.not_reading, period) >= period.length() / 4)
+  if (covered(reader.not_reading, period) >= explaining_share * period.length())
     incident.summary += " It advertised zero TCP windows, so it reads its sockets too slowly.";
   return incident;
 }
@@ -266,11 +280,11 @@ void judge_lag(Facts& facts, const Reader& reader, std::vector<Candidate>& found
     found.push_back(describe_waits(facts, reader.longer_waits));
   }
   if (found.size() > before) return;
-  if (reader.behind.empty()) add_backfills(facts, reader);
+  if (reader.behind.empty() && !reader.overstated) add_backfills(facts, reader);
   if (!reader.catching_up.empty()) return;
   for (const Row* row : reader.not_reading)
     if (row->count >= least_steps && row->period().length() >= seconds(not_reading.notable) &&
-        seconds(row->total) >= row->period().length() / 2)
+        seconds(row->total) >= blocking_share * row->period().length())
       found.push_back(describe_windows(facts, *row));
 }
 

@@ -20,6 +20,8 @@ constexpr double rate_tolerance = 2;
 constexpr double least_wait_growth = 0.25;
 /// One broker's share of a backlog changes by up to this part by chance.
 constexpr std::int64_t drift_divisor = 10;
+/// A consumer that gets nothing is checked every step_time, so after two of them it has got its records.
+constexpr std::int64_t starvation_ends = 2 * step_time;
 
 bool by_commit(const Row* row) { return !row->subject->name.empty(); }
 
@@ -120,6 +122,25 @@ void add_backlog(Reader& reader) {
   reader.state.behind_at_least = waited > estimate;
 }
 
+/// A consumer that the broker holds back neither advances nor commits, so only the records that wait show its state.
+void add_withheld(const Facts& facts, Reader& reader) {
+  if (!reader.backlogs.empty()) return;
+  std::map<std::pair<TopicKept, std::int32_t>, std::int64_t> waiting;
+  for (const Row* row : reader.starved) {
+    if (facts.end_ns() - row->last.time_ns > starvation_ends) continue;
+    waiting[{row->subject->topic, row->subject->number}] = row->peak;
+    if (const std::int64_t length = whole(1e9 * row->period().length()); length > reader.state.behind_ns) {
+      reader.state.behind_ns = length;
+      reader.state.behind_at_least = true;
+    }
+  }
+  std::int64_t sum = 0;
+  for (const auto& partition : waiting) sum = saturated_sum(sum, partition.second);
+  if (sum <= reader.state.lag.value_or(0)) return;
+  reader.state.lag = sum;
+  reader.state.partial = true;
+}
+
 void add_state(const Facts& facts, Reader& reader) {
   ReaderState& state = reader.state;
   if (!reader.lags.empty()) {
@@ -148,10 +169,11 @@ void add_state(const Facts& facts, Reader& reader) {
     state.trend = "losing";
   } else if (!reader.backlogs.empty() && (std::ranges::any_of(reader.catching_up, is_open) ||
                                           (state.behind_ns > facts.max_lag_ns() && reader.gains()))) {
-    state.trend = "gaining";
+    if (!reader.overstated) state.trend = "gaining";
   } else if (state.behind_ns && facts.captured_around(facts.end_ns()).length() >= least_length_for_trends) {
     state.trend = "steady";
   }
+  add_withheld(facts, reader);
 }
 
 }  // namespace
@@ -214,6 +236,7 @@ std::vector<Reader> measure(Facts& facts) {
   add(facts.rows(late_reads), &Reader::late_reads, nowhere);
   add(facts.rows(not_reading), &Reader::not_reading, nowhere);
   add(facts.rows(returning), &Reader::returns, nowhere);
+  add(facts.rows(starving), &Reader::starved, nowhere);
 
   std::vector<Reader> all;
   all.reserve(by_name.size());
@@ -227,6 +250,7 @@ std::vector<Reader> measure(Facts& facts) {
     };
     std::erase_if(reader.behind, drifts);
     std::erase_if(reader.catching_up, drifts);
+    reader.overstated = facts.cuts_packets() && std::ranges::none_of(reader.catching_up, by_commit);
     reader.setbacks = setbacks_of(reader);
     reader.longer_waits = longer_waits_of(facts, reader.late_reads);
     add_state(facts, reader);

@@ -9,11 +9,12 @@ namespace kparse::analysis::incidents::readers {
 /// A group, a follower, or a client whose group is not known.
 struct Reader {
   ReaderState state;
-  RowList behind, still, catching_up, backlogs, lags, delivered, late_reads, not_reading, returns;
+  RowList behind, still, catching_up, backlogs, lags, delivered, late_reads, not_reading, returns, starved;
 
   std::vector<RowList> setbacks;    ///< The periods in which it lost ground or left a partition unread.
   RowList longer_waits;             ///< Late reads, each later than the one before, up to the end. Mostly empty.
   double arrivals = 0, change = 0;  ///< Of its overdue records, per second.
+  bool overstated = false;          ///< A cut response seems to leave records behind, and the next one to gain them.
   bool dated = false;               ///< Timestamps confirm state.behind_ns.
 
   /// Under a sticky partitioner, one broker's partitions gain or lose a third of what arrives by chance.
