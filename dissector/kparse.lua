@@ -336,7 +336,7 @@ function body.read(message, tree, version)
   if message.hides then
     -- This pass finds the sensitive configs. And a wrong length can put a secret in any field.
     local _, failure, left = fits(message, layout)
-    if not failure and left > schema.harmless_surplus then
+    if not failure and left > 0 then
       failure = { text = left .. " bytes follow the last field", kind = "remark" }
     end
     if failure then fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind) end
@@ -5147,7 +5147,6 @@ schema.errors[135] = "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED"
 schema.errors[136] = "CONTROLLER_ID_NOT_REGISTERED"
 schema.secret_words = { "password", "passwd", "passphrase", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates", "user.info", "account.key", "api.key", "connection.string", }
 schema.log_levels = { ALL = true, TRACE = true, DEBUG = true, INFO = true, WARN = true, ERROR = true, FATAL = true, OFF = true, }
-schema.harmless_surplus = 4
 schema.severities[-1] = { "error" }
 schema.severities[1] = { "warning" }
 schema.severities[1].OffsetForLeaderEpoch = "notice"

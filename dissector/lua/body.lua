@@ -324,7 +324,7 @@ function body.read(message, tree, version)
   if message.hides then
     -- This pass finds the sensitive configs. And a wrong length can put a secret in any field.
     local _, failure, left = fits(message, layout)
-    if not failure and left > schema.harmless_surplus then
+    if not failure and left > 0 then
       failure = { text = left .. " bytes follow the last field", kind = "remark" }
     end
     if failure then fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind) end

@@ -151,7 +151,8 @@ Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pd
   body.tree = &tree;
   if (depth == 0 && !header) aborted_batches().begin_message(&message, version, bytes);
   body.may_hide = header ? hides_undecoded(pdu, {}) : !preferences.show_secrets && may_hold_secrets(message, bytes);
-  body.withheld = body.may_hide && !header && may_misplace_secret(programs(), message, version, bytes);
+  body.withheld = body.may_hide && !header &&
+                  ((depth == 0 && !pdu.whole()) || is_malformed(programs(), message, version, bytes));
   return body;
 }
 

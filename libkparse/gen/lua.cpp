@@ -62,7 +62,7 @@ class LuaTables {
     for (const std::string_view word : kparse::secret_config_words) out_ << " \"" << word << "\",";
     out_ << " }\nschema.log_levels = {";
     for (const std::string_view level : kparse::log_levels) out_ << ' ' << level << " = true,";
-    out_ << " }\nschema.harmless_surplus = " << kparse::harmless_surplus_bytes << '\n';
+    out_ << " }\n";
     write_severities(severities);
     out_ << "return schema\n";
     return out_.str();

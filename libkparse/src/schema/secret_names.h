@@ -15,7 +15,4 @@ inline constexpr std::string_view secret_config_words[] = {
 /// The values of a broker's loggers. Source: Kafka's LogLevelConfig, and Log4j's levels ALL and OFF.
 inline constexpr std::string_view log_levels[] = {"ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"};
 
-/// Kafka ignores bytes after the last field, and some clients add a few. More suggest a wrong length.
-inline constexpr unsigned harmless_surplus_bytes = 4;
-
 }  // namespace kparse

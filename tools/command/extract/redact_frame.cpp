@@ -150,7 +150,7 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
   context.protocol_type = protocol;
   PayloadGuide guide(*m, context);
   const bool compact = layout.alt != nullptr ? layout.alt->flexible : layout.message->flexible.has(layout.version);
-  if (may_misplace_secret(programs_, *m, version, body)) return;
+  if (cut ? may_hold_secrets(*m, body) : may_misplace_secret(programs_, *m, version, body)) return;
   (void)part(programs_.require(layout), body, to, guide, compact, &replacements, base, cut);
   if (!guide.protocol_type().empty() && guide.protocol_type() != protocol) protocol = std::string(guide.protocol_type());
 }
