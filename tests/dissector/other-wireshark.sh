@@ -6,6 +6,7 @@
 #   tests/dissector/other-wireshark.sh trixie|sid [CAPTURE|FOLDER...]
 # KPARSE_WITH_COMMAND=1: builds the command in there instead, without optimisation, and compares its reports.
 # KPARSE_WITH_LUA=1: builds nothing, and runs the tests of the Lua dissector in there instead.
+# KPARSE_TESTS: names of tests in run.py, or "all". They run in place of the comparison.
 # KPARSE_OTHER: the folder of the chroots, one for each suite (default: kparse/ in the user's cache folder).
 # KPARSE_COMMAND: the kparse command to compare with (default: build/release/bin/kparse).
 # Needs root. Where it can't be done, the last line is "skipped: ..." and the status 77.
@@ -28,6 +29,7 @@ skip() {
 root=${KPARSE_OTHER:-${XDG_CACHE_HOME:-$HOME/.cache}/kparse}/$suite
 kparse=${KPARSE_COMMAND:-build/release/bin/kparse}
 packages=tshark,wireshark-dev,g++,cmake,ninja-build,pkg-config,libisal-dev,libsnappy-dev,liblz4-dev,libzstd-dev,zlib1g-dev,libssl-dev
+packages+=,rapidjson-dev,libhttp-parser-dev,libprotobuf-dev,libprotoc-dev
 
 [ -z "${KPARSE_WITH_LUA:-}" ] || { root=$root-tshark; packages=tshark; }
 
@@ -78,10 +80,22 @@ if [ -n "${KPARSE_WITH_COMMAND:-}" ]; then
   exit
 fi
 inside cmake -S /kparse/source -B /kparse/build -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKPARSE_TOOLS=OFF \
-  -DKPARSE_TESTS=OFF >/dev/null
+  -DKPARSE_SERDE=ON -DKPARSE_TESTS=OFF >/dev/null
 inside cmake --build /kparse/build --target kparse_plugin -j "$(nproc)"
 
 plugin=$root/kparse/build/plugins/kparse.so
 [ -e "$plugin" ] || { echo "no plugin came out of the build"; exit 1; }
 inside tshark --version | sed -n 1p  # not head: what it leaves unread would end this script
+if [ -n "${KPARSE_TESTS:-}" ]; then
+  [ "$KPARSE_TESTS" != all ] || KPARSE_TESTS=$(python3 -B tests/dissector/run.py)
+  checked=0 wrong=0
+  for test in $KPARSE_TESTS; do
+    checked=$((checked + 1))
+    # The plugin reads tshark's options from /proc.
+    unshare --mount-proc="$root/proc" python3 -B tests/dissector/run.py "$test" --kparse "$kparse" --plugin "$plugin" --root "$root" ||
+      [ $? -eq 77 ] || { echo "WRONG $test"; wrong=$((wrong + 1)); }
+  done
+  echo "$checked checked, $wrong wrong"
+  exit $((wrong > 0))
+fi
 exec python3 tests/dissector/compare.py "$kparse" "$plugin" "${captures[@]}" --root "$root"
