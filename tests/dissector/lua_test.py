@@ -275,7 +275,9 @@ class Lua(unittest.TestCase):
             Path(self.path).write_bytes(plain + taken[24:])
             self.assertEqual(self.shark.values(self.path, "kparse.record.value.text", *passes), ["v", "v"])
             Path(self.path).write_bytes(taken + plain[24:])
-            self.assertIn("tcp.try_heuristic_first", str(self.messages(self.path, *passes)))
+            # Since Wireshark 4.4, the dissector of that port declines these bytes.
+            lost = len(self.shark.values(self.path, "kparse.record.value.text", *passes)) < 2
+            self.assertEqual("tcp.try_heuristic_first" in str(self.messages(self.path, *passes)), lost)
         self.assertEqual(len(self.shark.values(self.path, "kparse.api", "-o", "tcp.try_heuristic_first:TRUE")), 2)
 
     def segments(self, order):
