@@ -6,5 +6,5 @@ hit:
         - {request: Produce, version: 9, body: {acks: 1}, answer: {}, clientId: new}
       client: '10.0.0.1:50000'
       begin: 0s
-message: '10.0.0.1:50000 ("old") sends Produce v2 (1 time): Kafka 4 supports only v3 and later.'
+message: '10.0.0.1:50000 ("old") sends Produce v2 (1 time): Kafka 4 supports only v3 and later, and this version cannot carry record headers.'
 count: 1

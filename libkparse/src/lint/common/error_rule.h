@@ -96,9 +96,13 @@ class ErrorRule : public Rule {
           } else {
             t << About{name, e.partition, group};
           }
-          t << ": " << advice_for(a, api);
+          t << ": " << advice(e, advice_for(a, api));
         });
   }
+
+ protected:
+  /// For a rule that knows more about the request. It is called only when a message is written.
+  [[nodiscard]] virtual std::string_view advice(const ErrorSeen&, std::string_view usual) { return usual; }
 
  private:
   struct LookedFor {

@@ -38,7 +38,7 @@ class OldCallRule : public Rule {
         if (all->count == 0) all->who = k.by;
         all->count += k.count;
         hit({.api = k.api->name, .cause = what, .witness = &k.by, .count = k.count, .renewed = true},
-            [&](Text& t) { tell(t << who(all->who) << " sends " << what, *k.api, all->count); });
+            [&](Text& t) { tell(t << who(all->who) << " sends " << what, *k.api, k.version, all->count); });
       }
     }
   }
@@ -46,7 +46,7 @@ class OldCallRule : public Rule {
  protected:
   [[nodiscard]] virtual bool is_old(const Api&, int version) const = 0;
   /// What comes after "... sends Fetch v3".
-  virtual void tell(Text&, const Api&, std::uint64_t times) const = 0;
+  virtual void tell(Text&, const Api&, int version, std::uint64_t times) const = 0;
 
  private:
   struct Call {

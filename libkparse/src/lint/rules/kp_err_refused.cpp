@@ -1,10 +1,57 @@
 // SPDX-License-Identifier: MIT
+#include "lint/common/batch_rule.h"
 #include "lint/common/error_rule.h"
+#include "model/partitions.h"
 
 namespace kparse::lint::kp_err_refused {
 namespace {
 
-using ErrRefused = ErrorRule<Severity::error>;
+/// A broker that cannot convert record headers to a topic's old message format returns only UNKNOWN_SERVER_ERROR, so
+/// the advice for that code depends on what the refused batch held.
+class ErrRefused final : public ErrorRule<Severity::error> {
+ public:
+  using ErrorRule::ErrorRule;
+
+  Hooks skips(Routine r) const noexcept override { return r == Routine::fetch ? these(Hook::end_batch) : no_hooks; }
+
+  void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
+    const model::Write* const write = r.via == Via::produce ? partitions_.write(r.topic, r.partition) : nullptr;
+    if (!write) return;
+    Sent& sent = sent_[*write];
+    sent.readable = sent.readable && f.complete && sound(f.batch);
+    sent.headers = sent.headers || f.largest_headers > 0;
+  }
+
+ private:
+  struct Sent {
+    bool readable = true, headers = false;
+  };
+
+  std::string_view advice(const ErrorSeen& e, std::string_view usual) override {
+    constexpr std::int16_t unknown_server_error = -1;
+    // It came with Kafka 4.0, which writes only message format 2.
+    constexpr std::int16_t produce_without_old_formats = 12;
+    const Response& response = *frames().response;
+    if (e.code != unknown_server_error || response.api_key != api_key::produce) return usual;
+    const Sent* const sent = refused(e);
+    if (!sent || !sent->readable) return usual;
+    if (!sent->headers || response.request_version >= produce_without_old_formats)
+      return "The broker hit an unexpected exception; see its log.";
+    return "The batch is readable and has record headers, which a broker refuses in this way if the topic's "
+           "message.format.version is older than 0.11. Check that setting, and see the broker's log for other causes.";
+  }
+
+  const Sent* refused(const ErrorSeen& e) {
+    if (!exchange() || e.partition < 0) return nullptr;
+    const model::Partition* const partition = partitions_.of(e.topic, e.partition);
+    for (const model::Write* write : partitions_.writes_of(*exchange()))
+      if (write->partition == partition) return sent_.find(*write);
+    return nullptr;
+  }
+
+  model::Partitions& partitions_ = model().part<model::Partitions>();
+  model::PerWrite<Sent> sent_{model()};
+};
 
 }  // namespace
 
